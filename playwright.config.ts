@@ -1,6 +1,6 @@
 /**
  * The site's tests, in a real Chromium, on the built book: `npm run build`, then
- * `npm run test:site -- tests/site/some.spec.ts:12`. SITE_FOLDER names a book in another folder than `dist`.
+ * `npm run test:site -- tests/e2e/some.spec.ts:12`. SITE_FOLDER names a book in another folder than `dist`.
  */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -25,7 +25,7 @@ const journeys = `**/${JOURNEYS}*.spec.ts`;
 const needsTheMachine = /many-nodes\.spec\.ts$/;
 
 export default defineConfig({
-  testDir: 'tests/site',
+  testDir: 'tests/e2e',
   // One more than the cores that CI has: some tests wait for a clock.
   workers: 3,
   fullyParallel: true,

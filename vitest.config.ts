@@ -10,7 +10,7 @@ export default defineConfig({
   plugins: [{ ...nameEmitCalls(import.meta.dirname, true), enforce: 'pre' }, emitCallsModule()],
   test: {
     include: ['tests/**/*.test.ts'],
-    exclude: ['tests/site/**', 'tests/bench/**'],
+    exclude: ['tests/e2e/**', 'tests/bench/**'],
     // The poster reads its colors from style sheets, and Vitest empties those by default.
     css: { include: [/\.css\?raw$/] },
     setupFiles: ['tests/seed-random-tests.ts', 'tests/restore-host.ts'],

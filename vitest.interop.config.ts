@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 
 export default defineConfig({
   test: {
-    include: ['tests/interop/*.interop.ts', 'tests/serve/client-node.test.ts'],
+    include: ['tests/interop/*.interop.ts', 'tests/cli/serve/client-node.test.ts'],
     // This reporter prints why a test was skipped.
     reporters: ['verbose'],
     testTimeout: 600_000,

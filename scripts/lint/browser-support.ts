@@ -1,6 +1,6 @@
 /**
  * Finds what a built script or style sheet uses and one of the oldest browsers lacks, according to MDN's compatibility
- * data. tests/site/oldest-browsers.spec.ts runs it on `dist`.
+ * data. tests/e2e/oldest-browsers.spec.ts runs it on `dist`.
  *
  * Built scripts have no types, so a method is only reported if nothing older has the same name and no script of the
  * bundle defines it. A name that the script also tests for, as in `'name' in window` or `name?.()`, isn't reported.

@@ -94,7 +94,7 @@ export function playwrightOutcome(succeeded: boolean, report: PlaywrightReport |
   const withStatus = (...wanted: string[]) =>
     specs.filter(({ tests }) => tests.some(({ status }) => wanted.includes(status)));
   const again = withStatus('unexpected', 'flaky').map(
-    ({ file, line, title }) => `npm test -- tests/site/${file}:${line} -t ${quoted(title)}`,
+    ({ file, line, title }) => `npm test -- tests/e2e/${file}:${line} -t ${quoted(title)}`,
   );
   return {
     passed: withStatus('expected').length,

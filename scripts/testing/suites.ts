@@ -1,7 +1,7 @@
-/** What `npm test` runs in a browser. Every other file in tests/site is left for `npm run test:slow`. */
+/** What `npm test` runs in a browser. Every other file in tests/e2e is left for `npm run test:slow`. */
 
 /** One short journey through each kind of page. */
-export const JOURNEYS = 'tests/site/journeys/';
+export const JOURNEYS = 'tests/e2e/journeys/';
 
 /** Where `npm test` builds the pages that the journeys visit, so that `dist` stays as it is. */
 export const SMALL_BOOK = '.cache/small-book';

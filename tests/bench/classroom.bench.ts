@@ -7,9 +7,9 @@
 import { spawn } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { builtPack } from '../../src/build/workshop-pack/pack.ts';
-import { cell, solve } from '../site/cell-card.ts';
-import { phone } from '../site/fixtures.ts';
-import { unpackWorkshop } from '../site/unpacked-workshop.ts';
+import { cell, solve } from '../e2e/cell-card.ts';
+import { phone } from '../e2e/fixtures.ts';
+import { unpackWorkshop } from '../e2e/unpacked-workshop.ts';
 import { type Bench, median } from './bench.ts';
 
 const READERS = 30;

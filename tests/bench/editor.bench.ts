@@ -4,8 +4,8 @@
  */
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { chooseEditor } from '../site/choose-editor.ts';
-import { scriptBytes, sum } from '../site/downloaded.ts';
+import { chooseEditor } from '../e2e/choose-editor.ts';
+import { scriptBytes, sum } from '../e2e/downloaded.ts';
 import { type Bench, median } from './bench.ts';
 
 const PAGES = 5;

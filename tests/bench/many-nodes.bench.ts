@@ -4,7 +4,7 @@
  */
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { manyNodesProgram } from '../site/many-nodes-program.ts';
+import { manyNodesProgram } from '../e2e/many-nodes-program.ts';
 import { type Bench, median } from './bench.ts';
 
 const RERUNS = 9;

@@ -7,9 +7,9 @@
  * and the longest task.
  */
 import type { Page } from '@playwright/test';
-import { pageOf } from '../site/cell-card.ts';
-import { runCell, scriptBytes, sum } from '../site/downloaded.ts';
-import { kubectl, openMap, playerOf, scrubberOf } from '../site/run-column.ts';
+import { pageOf } from '../e2e/cell-card.ts';
+import { runCell, scriptBytes, sum } from '../e2e/downloaded.ts';
+import { kubectl, openMap, playerOf, scrubberOf } from '../e2e/run-column.ts';
 import { type Bench, type Measures, median } from './bench.ts';
 
 const cell = 'steps/score.ts';

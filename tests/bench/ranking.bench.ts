@@ -4,7 +4,7 @@ import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
 import { ClassRequests } from '../../src/cli/workshop/class/class-requests.ts';
 import { ClassStore } from '../../src/cli/workshop/class/class-store.ts';
 import { serve } from '../../src/cli/workshop/site-server.ts';
-import { cheap, good, scoring } from '../workshop/plugins.ts';
+import { cheap, good, scoring } from '../browser/pages/class/plugins.ts';
 import type { Bench } from './bench.ts';
 
 const plugins = [

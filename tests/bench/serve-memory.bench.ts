@@ -1,7 +1,7 @@
 /** The memory of `one-pod serve` over a day, in which a CronJob runs a Pod every minute. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { fastForwardCluster } from '../serve/fast-forward.ts';
+import { fastForwardCluster } from '../cli/serve/fast-forward.ts';
 import type { Bench, Measures } from './bench.ts';
 
 const template = {

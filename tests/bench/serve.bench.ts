@@ -2,6 +2,8 @@
  * `one-pod serve --data` and a real kube-apiserver under the same load, one after the other. Each of 50 clients creates,
  * reads, changes, lists and deletes a Pod in its own namespace, over and over. 1,000 watchers follow those namespaces.
  */
+
+import { Client } from '../cli/serve/client.ts';
 import { startOurApiServer } from '../interop/our-api-server.ts';
 import {
   API_SERVER_PROGRAMS,
@@ -9,7 +11,6 @@ import {
   startRealApiServer,
 } from '../interop/real-api-server.ts';
 import { whyUnavailable } from '../interop/real-programs.ts';
-import { Client } from '../serve/client.ts';
 import type { Bench, Measures } from './bench.ts';
 
 const CLIENTS = 50;

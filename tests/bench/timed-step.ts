@@ -1,6 +1,6 @@
 /** A step's page, in which each change is timed from its input event until the frame with the new picture is painted. */
 import type { Browser, CDPSession, Locator, Page } from '@playwright/test';
-import { openEditor } from '../site/cell-card.ts';
+import { openEditor } from '../e2e/cell-card.ts';
 
 export interface Timing {
   readonly ms: number;

@@ -3,7 +3,7 @@ import { createWriteStream, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { largeExport } from '../why/large-export.ts';
+import { largeExport } from '../explain/why/large-export.ts';
 import type { Bench } from './bench.ts';
 
 export const bench: Bench = {

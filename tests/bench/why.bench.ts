@@ -3,8 +3,8 @@ import { createWriteStream, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { whyWithKubectl } from '../why/fake-kubectl.ts';
-import { largeExport } from '../why/large-export.ts';
+import { whyWithKubectl } from '../cli/why/fake-kubectl.ts';
+import { largeExport } from '../explain/why/large-export.ts';
 import type { Bench, Measures } from './bench.ts';
 
 const secondsSince = (millis: number): number => Math.round((Date.now() - millis) / 100) / 10;

@@ -70,7 +70,7 @@ export async function followStep(step: StepName, folder: string, cluster: Reader
   // Step 13 refers to the commands of step 14.
   const page = readFileSync(join(ROOT, `content/steps/${usesExtender(step) ? 'score' : step}.mdx`), 'utf8');
   const [, section = ''] = page.split('<More title="Use it on your cluster">');
-  // The page's line downloads the package from the site, which tests/site/site-package.spec.ts tries.
+  // The page's line downloads the package from the site, which tests/e2e/site-package.spec.ts tries.
   const serve = `npx one-pod ${/<OnePodCommand args="(.*?)"/.exec(section)?.[1]}`;
   const lines = [...section.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) =>
     block.replaceAll('\\\n', '').split('\n'),

@@ -1,4 +1,4 @@
-/** The book inside the package, with a small stand-in. tests/site/package.spec.ts has the real one. */
+/** The book inside the package, with a small stand-in. tests/e2e/package.spec.ts has the real one. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, zipSync } from 'fflate';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { play as playInThread, startThread } from '../../src/cli/mystery/play.ts';
 import { variantOf } from '../../src/explain/mystery/variant.ts';
-import { example, parsed } from '../mysteries/book-mysteries.ts';
+import { example, parsed } from '../explain/mystery/book-mysteries.ts';
 
 const main = join(import.meta.dirname, '../../src/cli/main.ts');
 const cwd = mkdtempSync(join(tmpdir(), 'one-pod-mystery-'));

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import schema from '@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json' with { type: 'json' };
 import Ajv from 'ajv-draft-04';
 import { afterAll, expect, test } from 'vitest';
-import { app, avoiding, budget, object } from '../rehearsal/manifests.ts';
+import { app, avoiding, budget, object } from '../explain/rehearsal/manifests.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rehearse-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,12 +1,12 @@
 /** Read in order, steps 1 to 23 follow one Pod. */
 import { assert, expect, test } from 'vitest';
-import type { Pod } from '#engine';
+import type { ReadonlyPod } from '#engine';
 import { loadCloseUp } from '../../src/browser/pictures/close-ups/load-close-up.ts';
 import { sceneOf, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
 import { partOneSteps } from '../../src/build/book/steps.ts';
 import { runCell } from './run-cell.ts';
 
-const placeOf = (pod?: Pod): unknown[] => [pod?.status.phase, pod?.spec.nodeName, pod?.status.podIP];
+const placeOf = (pod?: ReadonlyPod): unknown[] => [pod?.status.phase, pod?.spec.nodeName, pod?.status.podIP];
 
 test.each(partOneSteps())('step $number opens on nginx getting through', async ({ name }) => {
   const run = await runCell(`steps/${name}.ts`);

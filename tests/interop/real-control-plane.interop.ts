@@ -1,6 +1,6 @@
 /** The real scheduler and controllers take the place of ours, with their usual permissions. */
 import { expect, onTestFinished, test } from 'vitest';
-import type { Address } from '../serve/client.ts';
+import type { Address } from '../cli/serve/client.ts';
 import { kubeconfigFor } from './real-api-server.ts';
 import { kubectl, needs, start } from './real-programs.ts';
 import { serverForFlow } from './recorder.ts';

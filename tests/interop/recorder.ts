@@ -1,4 +1,4 @@
-/** A proxy between real clients and our API server, which records their requests for tests/serve/real-clients.test.ts. */
+/** A proxy between real clients and our API server, which records their requests for tests/cli/serve/real-clients.test.ts. */
 import { writeFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -7,8 +7,8 @@ import type { TLSSocket } from 'node:tls';
 import { expect, onTestFinished } from 'vitest';
 import { authorityIn, LOOPBACK_NAMES, serverCertificate } from '../../src/cli/server/certificates.ts';
 import { listen, type Request } from '../../src/cli/server/listen.ts';
-import { ADMINISTRATOR, type Address, Client, contentOf, objectIn } from '../serve/client.ts';
-import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from '../serve/recording.ts';
+import { ADMINISTRATOR, type Address, Client, contentOf, objectIn } from '../cli/serve/client.ts';
+import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from '../cli/serve/recording.ts';
 import { startOurApiServer } from './our-api-server.ts';
 import { kubeconfigFor } from './real-api-server.ts';
 

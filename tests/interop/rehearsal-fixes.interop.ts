@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { rehearse } from '../../src/explain/rehearsal/rehearse.ts';
 import { usualSetup } from '../../src/explain/rehearsal/report.ts';
-import { app, budget, object } from '../rehearsal/manifests.ts';
+import { app, budget, object } from '../explain/rehearsal/manifests.ts';
 import { realCluster } from './real-cluster.ts';
 
 const pod = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'web' } }] };

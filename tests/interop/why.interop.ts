@@ -4,9 +4,9 @@ import { delimiter, dirname, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { PersistentVolume, Pod } from '../../src/engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../src/engine/api/object.ts';
-import { explain, node, pod } from '../why/objects.ts';
-import { pathOf, RealCluster, WITHOUT_ADMISSION } from '../why/real-cluster.ts';
-import { configurationOf, exportOf, unfitCases } from '../why/recorded-cases.ts';
+import { explain, node, pod } from '../explain/why/objects.ts';
+import { pathOf, RealCluster, WITHOUT_ADMISSION } from '../explain/why/real-cluster.ts';
+import { configurationOf, exportOf, unfitCases } from '../explain/why/recorded-cases.ts';
 import {
   API_SERVER_PROGRAMS,
   kubeconfigFor,

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { programOfFragment } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../src/browser/pictures/close-ups/share/version-2.ts';
-import { type Drawn, draw, play } from '../close-ups/play.ts';
+import { type Drawn, draw, play } from '../browser/pictures/close-ups/play.ts';
 import { runText } from '../content/run-cell.ts';
 import { closeUpOf, recordedEmbeds, recordedProgram } from './recordings.ts';
 

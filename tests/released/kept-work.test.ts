@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { draw } from '../close-ups/play.ts';
+import { draw } from '../browser/pictures/close-ups/play.ts';
 import { programFor, runText } from '../content/run-cell.ts';
 import { closeUpOf, recordedLinks, recordedWorkFile } from './recordings.ts';
 

@@ -9,7 +9,7 @@ import { type Command, planOf } from '../../scripts/testing/plans.ts';
 import { selectionOf } from '../../scripts/testing/selection.ts';
 import type { Turn } from '../../scripts/testing/turns.ts';
 
-const files = ['tests/map/map.test.ts', 'tests/site/map.spec.ts', 'tests/site/journeys/step.spec.ts'];
+const files = ['tests/map/map.test.ts', 'tests/e2e/map.spec.ts', 'tests/e2e/journeys/step.spec.ts'];
 const stagesOf = (command: Command, words: readonly string[], hasBrowser = true) =>
   planOf(command, selectionOf(words, files), hasBrowser).parts.flat(2);
 
@@ -55,8 +55,8 @@ test.each<[Command, string[], string[]]>([
   ['test', ['map'], ['vitest run map', 'npm run build', 'playwright test map']],
   [
     'test',
-    ['tests/site/journeys'],
-    ['npm run build -- --outDir .cache/small-book', 'playwright test tests/site/journeys'],
+    ['tests/e2e/journeys'],
+    ['npm run build -- --outDir .cache/small-book', 'playwright test tests/e2e/journeys'],
   ],
 ])('npm run %s -- %j runs just that', async (command, words, lines) => {
   expect(await linesOf(command, ...words)).toEqual(lines);

@@ -27,7 +27,7 @@ const isCurrent = (environment = {}): boolean => isUpToDate(root, hashOfInputs(r
 test('a build is up to date until something that it reads changes', () => {
   expect(isCurrent()).toBe(true);
   utimesSync(join(root, 'src/engine/index.ts'), 1, 1);
-  write('tests/site/pages.spec.ts', 'a test');
+  write('tests/e2e/pages.spec.ts', 'a test');
   write('docs/architecture.md', 'a document');
   write('start.log', 'what npm start says');
   expect(isCurrent()).toBe(true);

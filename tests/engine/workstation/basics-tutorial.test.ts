@@ -1,7 +1,7 @@
 /** The lines of kubernetes.io/docs/tutorials/kubernetes-basics, as they're typed at the book's prompt. */
 import { beforeAll, expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { readPasted } from '../../browser/terminal/read-pasted.ts';
+import { readPasted } from '../../browser/state/terminal/read-pasted.ts';
 
 const EXPORT_POD = `export POD_NAME="$(kubectl get pods -o go-template --template '{{range .items}}{{.metadata.name}}{{"\\n"}}{{end}}')"`;
 const EXPORT_PORT = `export NODE_PORT="$(kubectl get services/kubernetes-bootcamp -o go-template='{{(index .spec.ports 0).nodePort}}')"`;

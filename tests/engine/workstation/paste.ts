@@ -1,6 +1,6 @@
 import { Cluster } from '#engine';
 import { PageFiles } from '../../../src/browser/state/terminal/page-files.ts';
-import { readPasted } from '../../browser/terminal/read-pasted.ts';
+import { readPasted } from '../../browser/state/terminal/read-pasted.ts';
 
 /** The book's prompt without a page. */
 export class TestPrompt {

@@ -1,8 +1,8 @@
 /** Cuts the response of a watch into its events. */
 import type { IncomingMessage } from 'node:http';
 import { readObject } from '../../../src/engine/api/protobuf/envelope.ts';
+import { PROTOBUF } from '../../cli/serve/client.ts';
 import type { Chunk } from '../../golden/adapters/kubectl/recording.ts';
-import { PROTOBUF } from '../../serve/client.ts';
 
 export async function* chunksOf(response: IncomingMessage): AsyncGenerator<{ bytes: Buffer; chunk: Chunk }> {
   const isProtobuf = response.headers['content-type']?.startsWith(PROTOBUF);

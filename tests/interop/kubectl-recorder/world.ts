@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import type { KubeObject } from '#engine';
-import { Client } from '../../serve/client.ts';
+import { Client } from '../../cli/serve/client.ts';
 import { type RunningApiServer, startRealApiServer } from '../real-api-server.ts';
 
 type Manifest = KubeObject & { readonly spec?: { readonly nodeName?: string }; readonly status?: object };

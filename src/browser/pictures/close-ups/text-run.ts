@@ -87,7 +87,9 @@ export class TextRun {
 
   async undo(): Promise<void> {
     const asked = this.#asked.peek();
-    await (asked?.program === this.#card.text.peek() ? this.#state.replace(asked.before, 'undone') : this.#state.run());
+    await (asked?.program === this.#card.text.peek()
+      ? this.#state.replace(asked.before, 'undone')
+      : this.#state.run());
     if (this.#asked.peek() === asked) this.#asked.value = undefined;
   }
 }

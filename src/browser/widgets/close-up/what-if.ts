@@ -1,8 +1,9 @@
 /** Connects the `<WhatIf>` buttons in a step's text to its picture. A second press undoes the first. */
-import type { Cell } from '../cell/cell.ts';
-import type { Notice } from '../cell/notices.tsx';
+
 import { effect } from '@preact/signals';
 import type { TextRun, WhatIf } from '../../pictures/close-ups/text-run.ts';
+import type { Cell } from '../cell/cell.ts';
+import type { Notice } from '../cell/notices.tsx';
 
 export function connectWhatIfs(textRun: TextRun, cell: Cell): void {
   // The text around the card describes the book's program.

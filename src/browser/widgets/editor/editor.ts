@@ -1,6 +1,6 @@
 /**
  * What a cell needs of an editor. Monaco implements it for mouse and keyboard, CodeMirror for touch; both pass
- * tests/site/editor.spec.ts.
+ * tests/e2e/editor.spec.ts.
  */
 export interface Editor {
   readonly value: string;

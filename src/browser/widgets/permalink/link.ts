@@ -1,6 +1,6 @@
 /**
  * A permalink: what a cell held, in the hash of its page's address. Links of version 1 are read for ever
- * (tests/browser/permalink/link.test.ts holds some). A link comes from anybody: nothing in it is believed.
+ * (tests/browser/widgets/permalink/link.test.ts holds some). A link comes from anybody: nothing in it is believed.
  */
 
 import { isJsonObject } from '../../../engine/api/object.ts';

@@ -25,7 +25,11 @@ const volume: Place = {
         const source = Object.entries(sources)
           .find(([each]) => each === kind)
           ?.join(': ');
-        return together(mounts, volumes(source)).find(text)?.write(source !== undefined) ?? text;
+        return (
+          together(mounts, volumes(source))
+            .find(text)
+            ?.write(source !== undefined) ?? text
+        );
       },
     };
   },

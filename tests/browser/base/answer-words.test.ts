@@ -1,0 +1,20 @@
+/** The sentence that sums up why the API server rejected a request. */
+import { expect, test } from 'vitest';
+import { answerWords } from '../../../src/browser/base/words/answer-words.ts';
+
+test.each([
+  [
+    400,
+    'Pod in version "v1" cannot be handled as a Pod: strict decoding error: unknown field "spec.image"',
+    `The API server can't read the Pod: unknown field "spec.image"`,
+  ],
+  [
+    400,
+    'admission webhook "tags.example.com" denied the request: use a tag',
+    'tags.example.com rejects the Pod: use a tag',
+  ],
+  [404, 'pods "web" not found', "There's no Pod named web"],
+  [409, 'pods "web" already exists', "There's already a Pod named web"],
+])('%i: %s', (status, message, words) => {
+  expect(answerWords(status, message, { verb: 'create', resource: 'pods' })).toBe(words);
+});

@@ -1,0 +1,46 @@
+/** The columns and the summary of the class view. */
+import { expect, test } from 'vitest';
+import { columnGroups, summaryOf } from '../../../../src/browser/pages/class/results.ts';
+import type { Plan } from '../../../../src/cli/workshop/class/contents.ts';
+import { contents } from '../../../cli/workshop/small-book.ts';
+
+const plan: Plan = {
+  ...contents,
+  own: ['shop', 'later'].map((id) => ({ id, title: id, difficulty: 'easy' })),
+  choice: { hiddenSteps: [2], hiddenMysteries: ['later'] },
+  problems: [],
+};
+const ada = {
+  number: 1,
+  name: 'Ada',
+  joined: 0,
+  solved: ['client/robot.ts', 'gate/forbidden.ts', 'mysteries/deleted'].map((cell) => ({ cell, at: 0 })),
+  usedSolutions: ['mysteries/no-answer'],
+};
+const titles = (participants: (typeof ada)[]) =>
+  columnGroups(plan, participants).map(({ title, columns }) => [title, ...columns.map((each) => each.title)]);
+
+test('without results, only the mysteries that the instructor hands out have a column', () => {
+  expect(titles([])).toEqual([['Your mysteries', 'shop']]);
+});
+
+test('every result has a column, also if its step is hidden or its file is gone', () => {
+  expect(titles([ada])).toEqual([
+    ['Step 2', 'Reach prod.', 'A robot'],
+    ['Mysteries', 'Forbidden', 'No answer'],
+    ['Your mysteries', 'shop'],
+    ['Removed', 'deleted'],
+  ]);
+  expect(summaryOf(plan, [ada])).toBe('1 participant, 1 exercise and 2 mysteries solved');
+});
+
+test('goals and questions have columns, and are counted', () => {
+  const solved = [...contents.goals, ...contents.questions].map(({ cell }) => ({ cell, at: 0 }));
+  const people = [{ ...ada, solved, usedSolutions: [] }];
+  expect(titles(people)).toEqual([
+    ['Step 2', 'Reach prod.', 'A robot'],
+    ['The client', 'Who noticed?'],
+    ['Your mysteries', 'shop'],
+  ]);
+  expect(summaryOf(plan, people)).toBe('1 participant, 1 goal and 1 question solved');
+});

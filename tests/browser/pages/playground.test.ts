@@ -1,0 +1,124 @@
+/** The Playground's buttons, on a real cluster: what each one does, and what the map plays for it. */
+import { afterEach, expect, test } from 'vitest';
+import { Bench } from '../../../src/browser/pages/playground/bench.ts';
+import type { Experiment } from '../../../src/browser/pages/playground/experiments.ts';
+import { emptyRun, playgroundRun } from '../../../src/browser/pages/playground/first-run.ts';
+import { firstManifest } from '../../../src/browser/pages/playground/manifest.ts';
+import { filmOf } from '../../../src/browser/pictures/world/run/film.ts';
+import type { PageRun } from '../../../src/browser/state/run/run.ts';
+import { Terminal } from '../../../src/browser/state/terminal/terminal.ts';
+import { Playback } from '../../../src/browser/widgets/player/playback.ts';
+import { fleetsAt } from '../../../src/explain/questions/fleet.ts';
+import { typedProgram } from '../../../src/runtime/replay/typed-program.ts';
+import { runText } from '../../content/run-cell.ts';
+import { nodeStore } from '../state/run/node-sandbox.ts';
+
+let terminal: Terminal;
+afterEach(() => terminal.close());
+
+function newBench(): Bench {
+  terminal = new Terminal(nodeStore().store);
+  terminal.store.firstRun = playgroundRun;
+  return new Bench(terminal);
+}
+
+async function answerTo(line: string): Promise<string | undefined> {
+  await terminal.submit(line);
+  return terminal.store.answer.value?.stdout;
+}
+
+/** The captions of the film of an experiment. */
+async function filmed(bench: Bench, experiment: Experiment): Promise<string> {
+  const from = terminal.store.run.value?.events.length;
+  await bench.try(experiment);
+  await terminal.submit('sleep 10s');
+  const { stops } = filmOf(terminal.store.run.value ?? { events: [], untraced: [] }, from);
+  return stops.map(({ caption }) => caption).join('\n');
+}
+
+test('the experiments work one after the other, starting with the sample app', {
+  tags: ['slow'],
+}, async () => {
+  const bench = newBench();
+  const ready = () => answerTo('get deployment sample -o jsonpath={.status.readyReplicas}');
+  expect(await filmed(bench, 'scale')).toContain('kubectl scales the Deployment to 6');
+  expect(await ready()).toBe('6');
+  expect(await filmed(bench, 'scale')).toContain('kubectl scales the Deployment down to 2');
+  expect(await filmed(bench, 'rollout')).toMatch(/creates a ReplicaSet.*scales the ReplicaSet down to 0/s);
+  expect(await filmed(bench, 'budget')).toMatch(/cordons node-\d.*the budget says no/s);
+  expect(await filmed(bench, 'drain')).toMatch(/cordons node-\d.*to stop.*as ready/s);
+  expect(await filmed(bench, 'dead')).toMatch(/components stop.*NotReady.*to stop.*as ready/s);
+  expect(await ready()).toBe('2');
+  await filmed(bench, 'drain');
+  expect(await answerTo('get nodes')).not.toContain('NotReady');
+  expect(await ready()).toBe('2');
+});
+
+test('a drain plays as one film of all nodes, a lost node is dead, and both become a program', {
+  tags: ['slow'],
+}, async () => {
+  const bench = newBench();
+  const { store } = terminal;
+  const playback = new Playback(store, undefined, {
+    nextFrame: () => () => {},
+    prefersReducedMotion: () => false,
+  });
+  await bench.try('drain');
+  const cordoned = playback.film.value.stops.flatMap(({ changes }) =>
+    changes.flatMap(({ name, node }) => (name === 'Cordoned' ? node : [])),
+  );
+  expect(cordoned).toEqual(['node-1', 'node-2', 'node-3']);
+
+  await bench.try('dead');
+  playback.clock.seek(1);
+  expect(playback.words.value).toMatch(/^node-\d stops$/);
+  playback.close();
+  const run = store.run.value as PageRun;
+  const [fleet] = fleetsAt(run, [run.events.length]);
+  const dead = fleet?.nodes.filter(({ isDown }) => isDown).map(({ name }) => name) ?? [];
+  expect(dead).toHaveLength(1);
+  expect(fleet?.pods.filter(({ node }) => node === dead[0]).length).toBeGreaterThanOrEqual(1);
+
+  const program = typedProgram(run.program, run.typed);
+  const { cluster, error } = await runText(program?.files[program.entry] ?? '');
+  expect(error).toBeUndefined();
+  expect((await cluster?.ssh(dead[0] ?? '', 'true'))?.stderr).toContain('No route to host');
+});
+
+test('an experiment uses the reader’s own Deployment, in its namespace', async () => {
+  const bench = newBench();
+  const namespace = 'apiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\n---\n';
+  bench.write(namespace + firstManifest.replace('name: sample', 'name: cart\n  namespace: shop'));
+  await bench.try('scale');
+  expect(await answerTo('get deployment cart -n shop')).toMatch(/cart +6\/6/);
+});
+
+test('a manifest that fails, or has no Deployment, says so', async () => {
+  const bench = newBench();
+  await bench.startOver(emptyRun());
+  bench.write(firstManifest.replace('replicas', 'replica'));
+  await bench.try('scale');
+  expect(bench.problem.value).toContain('unknown field "spec.replica"');
+  bench.write('apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n');
+  await bench.try('drain');
+  expect(bench.problem.value).toBe('Add a Deployment to your YAML to try that.');
+});
+
+test('the editor and the terminal share the file', async () => {
+  const bench = newBench();
+  expect(await answerTo('cat playground.yaml')).toBe(firstManifest);
+  await terminal.submit('sed -i s/nginx/redis/ playground.yaml');
+  expect(bench.text.value).toContain('image: redis');
+});
+
+test('kube-system has its Pods, but the map only has the reader’s', async () => {
+  const bench = newBench();
+  await bench.apply();
+  await terminal.submit('rollout restart -n kube-system deployment coredns');
+  await terminal.submit('sleep 10s');
+  expect(await answerTo('get pods -n kube-system')).toMatch(/coredns.*kube-apiserver-control-plane +1\/1/s);
+  const { stops } = filmOf(terminal.store.run.value ?? { events: [], untraced: [] });
+  expect(new Set(stops.at(-1)?.census.pods.map(({ id }) => id.slice(0, 14)))).toEqual(
+    new Set(['default/sample']),
+  );
+});

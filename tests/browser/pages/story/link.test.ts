@@ -1,0 +1,104 @@
+/** Links to a story, and the files that a story can come from. */
+import { expect, test } from 'vitest';
+import { fragmentOf, linkIn, type StoryLink } from '../../../../src/browser/pages/story/link.ts';
+import { pack } from '../../../../src/browser/widgets/permalink/packing.ts';
+import { textOfFiles } from '../../../../src/explain/manifest/file-text.ts';
+import { readManifest } from '../../../../src/explain/manifest/read.ts';
+import type { StoryInput } from '../../../../src/explain/story/input.ts';
+
+const originals = { webhook: 'the webhook', plugin: 'the plugin' };
+const shared = async (link: StoryLink): Promise<StoryLink> =>
+  linkIn((await fragmentOf(link, originals)).fragment, originals);
+const sharedInput = async (input: StoryInput): Promise<StoryInput> =>
+  (await shared({ input, programs: {}, scene: 'send' })).input;
+
+test('a link has the input, the programs and the scene', async () => {
+  const link = {
+    input: { command: 'run a --image b' },
+    programs: { webhook: 'edited', plugin: 'the plugin' },
+    scene: 'bind',
+  };
+  expect(await shared(link)).toEqual(link);
+});
+
+test('only a link with interventions needs version 2, and their targets are plain names', async () => {
+  const plain = { input: { command: 'run a --image b' }, programs: {}, scene: 'watch' };
+  const touched: StoryLink = { ...plain, interventions: ['cordon node-1', 'stop kube-scheduler'] };
+  expect((await fragmentOf(plain, originals)).fragment).toMatch(/^#story1\./);
+  expect((await fragmentOf(touched, originals)).fragment).toMatch(/^#story2\./);
+  expect(await shared(touched)).toEqual(touched);
+  await expect(shared({ ...plain, interventions: ['as jane; ls'] })).rejects.toThrow();
+});
+
+test('a link of version 1 opens', async () => {
+  const fragment = `#story1.${await pack('{"command":"","manifest":"kind: Pod","follow":0,"plugin":true,"scene":"check"}')}`;
+  expect(await linkIn(fragment, originals)).toEqual({
+    input: { command: '', manifest: 'kind: Pod', follow: 0 },
+    programs: { plugin: 'the plugin' },
+    scene: 'check',
+  });
+  await expect(linkIn(fragment.replace('story1', 'story3'), originals)).rejects.toThrow('newer version');
+  await expect(linkIn(fragment.slice(0, -9), originals)).rejects.toThrow('missing');
+});
+
+test('a link has the keys of Secrets, but not their values', async () => {
+  const manifest = `# password: hunter0
+apiVersion: v1
+kind: Secret
+metadata:
+  name: a
+  annotations:
+    kubectl.kubernetes.io/last-applied-configuration: '{"data":{"key":"hunter1"}}'
+    kapp.k14s.io/original: '{"stringData":{"key":"hunter2"}}'
+data: {key: hunter3}
+stringData:
+  other: |
+    hunter4
+---
+{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: Secret, metadata: {name: b}, data: {key: hunter5}}]}
+---
+{apiVersion: v1, kind: SecretList, items: [{metadata: {name: c}, stringdata: {key: hunter6}}]}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: d}, data: {key: plain}}
+`;
+  const { manifest: sent = '' } = await sharedInput({ command: '', manifest });
+  expect(sent).not.toContain('hunter');
+  expect(readManifest(sent).objects).toMatchObject([
+    { data: { key: 'e30=' }, stringData: { other: '{}' } },
+    { metadata: { name: 'b' } },
+    { metadata: { name: 'c' } },
+    { data: { key: 'plain' } },
+  ]);
+});
+
+test.for([
+  [
+    "create secret generic a --from-literal='k=hunter 1' --from-literal j=hunter2",
+    'create secret generic a --from-literal=k=removed --from-literal j=removed',
+  ],
+  [
+    'create secret docker-registry a --docker-password hunter3',
+    'create secret docker-registry a --docker-password removed',
+  ],
+])('a link leaves the values out of %s', async ([command = '', sent]) => {
+  expect((await sharedInput({ command })).command).toBe(sent);
+});
+
+test('a file gives the same text in every encoding', async () => {
+  const text = 'kind: Pod\r\n# Zoë\r\n';
+  const littleEndian = Buffer.from(`\ufeff${text}`, 'utf16le');
+  const files = [
+    Buffer.from(`\ufeff${text}`),
+    littleEndian,
+    Buffer.from(littleEndian).swap16(),
+    littleEndian.subarray(2),
+    Buffer.from(text, 'latin1'),
+  ];
+  for (const bytes of files)
+    expect(await textOfFiles([new Blob([new Uint8Array(bytes)])])).toBe('kind: Pod\n# Zoë\n');
+});
+
+test('a link has the assumptions that were taken away', async () => {
+  const input = { command: '', manifest: 'kind: Pod\n', without: ['size', 'Secret'] };
+  expect(await sharedInput(input)).toEqual(input);
+});

@@ -1,0 +1,70 @@
+import { describe, expect, test } from 'vitest';
+import { type Clock, createClock, type Stop } from '../../../src/browser/pictures/clock/clock.ts';
+
+const stops: Stop[] = [
+  { name: 'Sent' },
+  { name: 'Checked', seconds: 2 },
+  { name: 'Stored', seconds: 4 },
+  { name: 'Running', isMissed: true },
+];
+
+/** A clock at its first stop, and a function that draws a frame some seconds after the first one. */
+function start(isReduced = false, restSeconds = 0): [Clock, (seconds: number) => number] {
+  let draw: ((now: number) => void) | undefined;
+  const nextFrame = (next: typeof draw) => {
+    draw = next;
+    return () => (draw = undefined);
+  };
+  const clock = createClock(stops, {
+    restSeconds,
+    display: { nextFrame, prefersReducedMotion: () => isReduced },
+  });
+  clock.seek(0);
+  return [
+    clock,
+    (seconds) => {
+      draw?.(seconds * 1000);
+      return clock.time.value;
+    },
+  ];
+}
+
+describe('the clock', () => {
+  test('starts at the last stop that the run reached', () => {
+    expect(createClock(stops).time.value).toBe(2);
+  });
+
+  test('plays each move at its own pace, rests at its start and at stops, and never loops', () => {
+    const [clock, timeAfter] = start(false, 1);
+    clock.play();
+    expect([0, 1, 2, 3.5, 5, 8, 60].map(timeAfter)).toEqual([0, 0, 0.5, 1, 1.25, 2, 2]);
+    expect(clock.isPlaying.value).toBe(false);
+  });
+
+  test('cuts from stop to stop with reduced motion', () => {
+    const [clock, timeAfter] = start(true);
+    clock.play();
+    expect([0, 0.9, 1.1, 2.9, 3.1].map(timeAfter)).toEqual([0, 0, 1, 1, 2]);
+    clock.seek(0.7);
+    expect(clock.time.value).toBe(1);
+    clock.goTo(0);
+    expect(clock.time.value).toBe(0);
+  });
+
+  test('reaches a stop within two seconds, and never a missed one', () => {
+    const [clock, timeAfter] = start();
+    clock.goTo(3);
+    expect([0, 0.3, 2].map(timeAfter)).toEqual([0, 0.5, 2]);
+  });
+
+  test('stays where it is after a pause, and starts over from the end', () => {
+    const [clock, timeAfter] = start();
+    clock.play();
+    [0, 1].forEach(timeAfter);
+    clock.pause();
+    expect(timeAfter(5)).toBe(0.5);
+    clock.load(stops);
+    clock.play();
+    expect(clock.time.value).toBe(0);
+  });
+});

@@ -1,0 +1,264 @@
+/** Readers' own webhooks, policies and objects in the table of steps 7 and 9. */
+import { describe, expect, expectTypeOf, test } from 'vitest';
+import { Cluster, type MutatingHook } from '#engine';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { digestOf } from '../../../../src/browser/pictures/close-ups/steps/admission/book-objects.ts';
+import { byTitle } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import { day as hookDay } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/limits-goal.ts';
+import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { day, twoPods } from '../../../../src/browser/pictures/close-ups/steps/validating-admission/goals.ts';
+import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
+import { withStarter } from '../../../../src/browser/widgets/cell/with-starter.ts';
+import { startersOf } from '../../../../src/build/book/starters.ts';
+import { policyFileOf } from '../../../../src/explain/admission/policy-file.ts';
+import { admissionsOf } from '../../../../src/explain/questions/admission.ts';
+import { withFile } from '../../../../src/runtime/card-text.ts';
+import { draw, programOf, runText } from './play.ts';
+
+async function busyDay<Facts>(
+  closeUp: CloseUp<Facts>,
+  edit = (text: string) => text,
+  settings: Settings = {},
+) {
+  const program = edit(withSettings(programOf(closeUp), { busyDay: true, ...settings }, closeUp.settings));
+  const run = await runText(program);
+  const open = (subject: string): string => draw(closeUp, run, { subject }).text;
+  return { ...draw(closeUp, run, { program, goal: 1 }), run, open };
+}
+
+const hook = (body: string, settings?: Settings) =>
+  busyDay(mutating, (text) => text.replace(/metadata.labels = .*/, body), settings);
+const answering = (response: string) =>
+  busyDay(mutating, (text) => text.replace('{ allowed: true, patch }', response));
+const pasted = (policy: string, objects = service()) =>
+  busyDay(validating, (text) => withFile(withFile(text, 'policy.yaml', policy), 'objects.yaml', objects));
+
+const service = (port = 80, metadata = ''): string =>
+  `apiVersion: v1\nkind: Service\nmetadata: { name: web, ${metadata} }\nspec: { ports: [{ port: ${port} }] }\n---\n`;
+const policy = (expression: string, more = ''): string => `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: { name: p }
+spec:
+  matchConstraints:
+    resourceRules: [{ apiGroups: [''], apiVersions: [v1], operations: ['*'], resources: [services] }]
+  validations:
+  - message: No.
+    expression: >
+      ${expression}
+  ${more}
+---\n`;
+const binding = (spec: string): string =>
+  `apiVersion: admissionregistration.k8s.io/v1\nkind: ValidatingAdmissionPolicyBinding\nmetadata: { name: b }\nspec: { policyName: p, ${spec} }`;
+
+test('a Deployment’s row has its rejected Pods, and opens on the field that decided', async () => {
+  const { text, open } = await busyDay(validating);
+  expect(text).toContain(
+    'Deployment agent not matched by no-privileged accepted Its Pods denied by no-privileged',
+  );
+  expect(text).toContain('Deployment shop (update) not matched by no-privileged accepted Its Pods allowed');
+  expect(open('Deployment agent')).toMatch(
+    /don't cover this CREATE of deployments.*was false.*privileged: true read/,
+  );
+});
+
+test('the goals know the book’s objects', async () => {
+  const digests: string[] = [];
+  for (const [closeUp, { titles }] of [
+    [mutating, hookDay],
+    [validating, day],
+    [validating, twoPods],
+  ] as const) {
+    const { run } = await busyDay(closeUp as CloseUp, undefined, { sendsRisky: true });
+    digests.push(digestOf(byTitle(admissionsOf(run)), titles));
+  }
+  expect(digests).toEqual([hookDay.digest, day.digest, twoPods.digest]);
+});
+
+describe('a pasted policy', { tags: ['slow'] }, () => {
+  test.each([
+    ['allowed by p accepted', policy(String.raw`'a1'.matches(r'a\d')`)],
+    ['denied by p: No. rejected', policy('false')],
+    [
+      'denied by p: No. rejected',
+      `\ufeff---\n${policy('false').replace('/v1', '/v1beta1')}`.replaceAll('\n', '\r\n'),
+    ],
+    ['warned by p: No. accepted', policy('false') + binding('validationActions: [Warn]')],
+    ['audited by p: No. accepted', policy('false') + binding('validationActions: [Audit]')],
+    ['failed in p: no such key: x rejected', policy('object.spec.x == 1')],
+    ['failed (ignored) in p: no such key: x accepted', policy('object.spec.x == 1', 'failurePolicy: Ignore')],
+    ['not matched by p accepted', policy('false', "matchConditions: [{ name: a, expression: 'false' }]")],
+    [
+      'denied by p',
+      policy('false') + binding('matchResources: { namespaceSelector: { matchLabels: { a: b } } }'),
+    ],
+  ])('gives “%s”, and no hint (%#)', async (words, yaml) => {
+    expect(await pasted(yaml)).toMatchObject({
+      text: expect.stringContaining(`Service web ${words}`),
+      hint: undefined,
+    });
+  });
+
+  test('sees the old object of an update, in an assumed namespace', async () => {
+    const rule = policy('oldObject == null || oldObject.spec.ports[0].port == object.spec.ports[0].port');
+    const { text, open } = await pasted(rule, service(80, 'namespace: a') + service(81, 'namespace: a'));
+    expect(text).toMatch(/no binding.*no namespace a.*web allowed.*\(update\) denied/);
+    expect(open('Service a/web (update)')).toMatch(/oldObject.spec.ports.0.port: 80.* port: 81 read/);
+  });
+
+  test('can be about a custom kind that isn’t installed', async () => {
+    const rule = policy('object.spec.size < 2')
+      .replace("['']", '[example.com]')
+      .replace('services', 'proxies');
+    const proxy = (size: number): string =>
+      `apiVersion: example.com/v1\nkind: Proxy\nmetadata: { name: a }\nspec: { size: ${size} }\n---\n`;
+    expect((await pasted(rule, proxy(1) + proxy(2))).text).toMatch(
+      /Proxy a allowed.*Proxy a \(update\) denied/,
+    );
+  });
+
+  test('has the Pods of every Deployment, although the controllers fall behind', async () => {
+    const deployments = Array.from(
+      { length: 40 },
+      (_, index) => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: d${index >> 1} }
+spec:
+  replicas: 3
+  selector: { matchLabels: { app: d${index >> 1} } }
+  template:
+    metadata: { labels: { app: d${index >> 1} } }
+    spec: { containers: [{ name: c, image: v${index % 2} }] }`,
+    );
+    const rule = policy("object.spec.containers[0].image == 'v0'").replace('services', 'pods');
+    const { run } = await pasted(rule, deployments.join('\n---\n'));
+    expect(
+      admissionsOf(run)
+        .slice(1)
+        .map(({ dependent }) => dependent?.isAccepted),
+    ).toEqual(deployments.map((_, index) => index % 2 === 0));
+  });
+
+  test('can mutate', async () => {
+    const mutation = `reinvocationPolicy: Never
+  mutations:
+  - patchType: ApplyConfiguration
+    applyConfiguration: { expression: "Object{metadata: Object.metadata{labels: {'a': 'b'}}}" }`;
+    const { open } = await pasted(
+      policy('')
+        .replace('Validating', 'Mutating')
+        .replace(/validations.*/s, mutation),
+    );
+    expect(open('Service web')).toMatch(/changed by p: added the label a=b.* a: b added/);
+  });
+
+  test.each(['v1, kind: ConfigMap', 'example.com/v1, kind: Limit'])(
+    'has its params (%s), also in the download',
+    async (kind) => {
+      const rule = policy(
+        'object.spec.ports[0].port > int(params.data.least)',
+        `paramKind: { apiVersion: ${kind} }`,
+      );
+      const { text, run } = await pasted(
+        `${rule}{ apiVersion: ${kind}, metadata: { name: c }, data: { least: '99' } }`,
+      );
+      expect(text).toContain('Service web denied');
+      expect(text).not.toContain('Type check');
+      const file = policyFileOf(run);
+      if (kind.includes('Limit'))
+        return expect(file?.warning).toContain('CustomResourceDefinition limits.example.com');
+      const { stderr } = await new Cluster().kubectl('create -f -', {
+        stdin: `${file?.text}---\n${service()}`,
+      });
+      expect(stderr).toContain('denied request: No.');
+    },
+  );
+
+  test('gets no warning for a quantity, which Kubernetes’ own check can’t type', async () => {
+    const rule = policy('object.spec.containers.all(c, has(c.resources.limits))').replace('services', 'pods');
+    expect((await pasted(rule)).text).not.toContain('Type check');
+  });
+
+  test('gets a warning on the line of a misspelled field', async () => {
+    const { text } = await pasted(policy('true &&\n      !object.spec.?tpye.hasValue()'));
+    expect(text).toContain("policy.yaml, line 11: Type check: undefined field 'tpye'");
+  });
+
+  test.each([
+    [/compile/, 11, policy("true &&\n      object.kind === 'a'")],
+    [/unknown field/, 11, policy('true', 'failurePolice: Fail')],
+    [/Kyverno/, 13, `${policy('true')}apiVersion: kyverno.io/v1\nkind: ClusterPolicy`],
+    [/Gatekeeper/, 1, 'apiVersion: templates.gatekeeper.sh/v1\nkind: ConstraintTemplate'],
+    [/read this YAML/, 14, `${policy('true')}a: 1\nb: c: d`],
+    [/has no ValidatingAdmissionPolicy/, 1, '# Empty'],
+    [/more than 500 objects/, 1, service().repeat(501)],
+  ])('is refused with %s on line %i', async (words, line, yaml) => {
+    const { error } = (await pasted(yaml)).run;
+    expect(error).toMatchObject({ file: 'policy.yaml', line, message: expect.stringMatching(words) });
+  });
+
+  test.each(startersOf(validating.program))(
+    'the starter “$title” denies some, without a warning',
+    async (starter) => {
+      const { caption, text } = await busyDay(validating, (card) =>
+        withStarter(card, card, starter, validating.settings),
+      );
+      expect(caption).toMatch(/^\d denied/);
+      expect(text).not.toMatch(/failed|Type check/);
+    },
+  );
+});
+
+describe('a webhook', { tags: ['slow'] }, () => {
+  const adding = (path: string): string =>
+    `{ allowed: true, patch: [{ op: 'add', path: '${path}', value: 'x' }] }`;
+  test.each([
+    [
+      adding('/metadata/annotations/a'),
+      /no \/metadata\/annotations, and add doesn’t create a missing parent/,
+    ],
+    [adding('/metadata/labels/a.io/b'), /written as ~1: \/metadata\/labels\/a.io~1b\./],
+    [adding('/spec/containers/0/args/-'), /with the value \[\]/],
+    [adding('/metadata/labels/app'), /exempt.*app: cni removed ?app: x added/],
+    ['{ allowed: false }', /gave no reason.*lock out/],
+    ["{ allowed: true, warnings: ['Hm.'] }", /warned by yours.example.com: Hm\./],
+  ])('that answers %s is explained', async (response, words) => {
+    expect((await answering(response)).open('Pod kube-system/cni')).toMatch(words);
+  });
+
+  test('that adds its sidecar twice is explained', async () => {
+    const { open } = await hook("spec.containers.push({ name: 'log', image: 'busybox' });", {
+      reinvokes: true,
+    });
+    expect(open('Pod plain')).toMatch(/Duplicate.*container log, twice.*both times/);
+  });
+
+  test('that uses the cluster gets a warning, and no hint', async () => {
+    expect(await hook("cluster.pod('a');")).toMatchObject({
+      text: expect.stringContaining('only works in the book'),
+      hint: undefined,
+    });
+  });
+
+  test.each([
+    ['spec.containers', /container setup/],
+    ['[...spec.containers, ...(spec.initContainers ?? [])]', /digest had its own/],
+  ])('that overwrites the limits of %s misses the goal', async (list, hint) => {
+    const drawn = await hook(`for (const c of ${list}) c.resources = { limits: { memory: '128Mi' } };`);
+    expect(drawn).toMatchObject({ isGoalMet: false, hint: expect.stringMatching(hint) });
+  });
+
+  test.each(startersOf(mutating.program))(
+    'from the starter “$title” is safe to call twice',
+    async (starter) => {
+      const { text } = await busyDay(mutating, (card) => withStarter(card, card, starter, mutating.settings));
+      expect(text).toContain('changed by');
+      expect(text).not.toMatch(/twice|Called again|rejected/);
+    },
+  );
+});
+
+test('a handwritten patch fits a hook’s type without `as const`', () => {
+  const review = () => ({ allowed: true, patch: [{ op: 'add', path: '/metadata/labels/a', value: 'b' }] });
+  expectTypeOf(review).toExtend<MutatingHook['review']>();
+});

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/authentication.tsx';
+import { runCell } from '../../../content/run-cell.ts';
+import { draw, play } from './play.ts';
+
+const account = 'system:serviceaccount:default:default';
+
+test.each([
+  [{}, 'valid', 'none', 'kubernetes-admin'],
+  [{ name: 'jane', user: 'both' }, 'valid', 'not checked', 'jane'],
+  [{ issuer: 'me' }, 'unknown authority', 'none', '401 Unauthorized'],
+  [{ issuer: 'me', user: 'both' }, 'unknown authority', 'valid', account],
+  [{ user: 'guest' }, undefined, 'none', 'system:anonymous'],
+])(
+  'with %j, the certificate is %s, the token is %s, and the picture says %s',
+  async (settings, verdict, token, name) => {
+    const { facts, text, at } = await play(closeUp, settings);
+    expect([facts.certificate?.verdict, facts.token]).toEqual([verdict, token]);
+    const answer = facts.user ? ` user ${name} ` : name;
+    expect(text).toContain(answer);
+    expect(at('Signature').text).not.toContain(answer);
+  },
+);
+
+test('a token next to a valid certificate is a near miss', async () => {
+  const { at, hint } = await play(closeUp, { user: 'both' }, 1);
+  expect(at('Token').caption).toBe('The certificate passed, so the token isn’t checked.');
+  expect(hint).toBe('When would the token get a turn?');
+});
+
+test('each client of a run is a subject, and the trace doesn’t have the text of a token', async () => {
+  const run = await runCell('gate/callers.ts');
+  expect(draw(closeUp, run).scene.subjects).toEqual([
+    'yours: certificate → jane',
+    'yours: certificate (unknown authority) → 401',
+    'yours: certificate (expired) → 401',
+    `yours: token → ${account}`,
+    'yours: token → 401',
+    `yours: certificate (unknown authority) and token → ${account}`,
+    'yours: no credentials → system:anonymous',
+  ]);
+  expect(draw(closeUp, run).scene.subject, 'the reader has to pick').toBeUndefined();
+  expect(draw(closeUp, run, { subject: 'yours: token → 401' }).facts.token).toBe('invalid');
+  expect(JSON.stringify(run.events)).not.toContain('let-me-in');
+});

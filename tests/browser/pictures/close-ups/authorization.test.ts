@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import type { Question } from '../../../../src/browser/pictures/close-ups/steps/authorization/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/authorization.tsx';
+import { draw, play, programOf, runText } from './play.ts';
+
+const janesPod = { creator: 'jane', usesSecret: true, question: 'get secret db --as jane' };
+const decisionsOf = (question: Question | undefined): string[] =>
+  question?.answers.map(({ authorizer, decision }) => `${authorizer} ${decision}`) ?? [];
+
+test('jane can’t read the Secret, but she can create a Pod whose kubelet can', async () => {
+  const { facts, stops, at, text } = await play(closeUp, janesPod);
+  expect([facts.create, facts.kubelet, facts.asked].map(decisionsOf)).toEqual([
+    ['SystemMasters NoOpinion', 'Node NoOpinion', 'Yours NoOpinion', 'RBAC Allow'],
+    ['SystemMasters NoOpinion', 'Node Allow', 'Yours NotAsked', 'RBAC NotAsked'],
+    ['SystemMasters NoOpinion', 'Node NoOpinion', 'Yours NoOpinion', 'RBAC NoOpinion'],
+  ]);
+  expect(stops.slice(1).map((stop) => at(stop).caption)).toEqual([
+    'A role lets jane create pods.',
+    'node-1 runs the Pod, so it may read the Secret.',
+    'The kubelet hands the Secret to the Pod.',
+    'jane asks to get secrets.',
+    'jane is refused. node-1’s kubelet read the Secret with its own permissions.',
+  ]);
+  expect([at('Ask').text.includes('403'), text.includes('403')]).toEqual([false, true]);
+});
+
+test('without the Pod, a kubelet can’t read the Secret', async () => {
+  const question = 'get secret db --as system:node:node-1 --as-group system:nodes';
+  expect((await play(closeUp, { question })).caption).toBe('No Pod on node-1 uses this Secret.');
+});
+
+test('the Pod in the picture is the one that uses the Secret', async () => {
+  const other = "await cluster.kubectl('run other --image nginx');\n";
+  const run = await runText(
+    withSettings(programOf(closeUp), janesPod, closeUp.settings).replace('await cluster.until', `${other}$&`),
+  );
+  const { facts } = draw(closeUp, run, { subject: '✕ jane: get secrets db, after create pods' });
+  expect([facts.create?.user, facts.kubelet?.node]).toEqual(['jane', 'node-1']);
+});
+
+test.each([
+  ['get pods --as jane', 'A role lets jane list pods.'],
+  ['delete pod nginx --as jane', 'Yours says no, so no other authorizer is asked.'],
+  ['delete pod nginx --as on-call', 'Yours lets on-call delete pods.'],
+])('your nginx passes at the first door, and then: %s', async (question, answer) => {
+  const { at, caption } = await play(closeUp, { question });
+  expect([at('Pod').caption, caption]).toEqual(['Members of system:masters may do anything.', answer]);
+});
+
+test.each([
+  ['--role missing --user jane', 'The role missing doesn’t exist.'],
+  ['--role reader --user joe', 'The binding is for someone else: joe.'],
+  ['--role reader --user jane', 'The role only allows “get pods.”'],
+])('says what’s wrong with a binding: %s', async (flags, caption) => {
+  const run = await runText(`import { Cluster } from '#engine';
+    const cluster = new Cluster();
+    await cluster.kubectl('create role reader --verb get --resource pods');
+    await cluster.kubectl('create rolebinding readers ${flags}');
+    await cluster.kubectl('get pods --as jane');`);
+  expect(draw(closeUp, run, { subject: '✕ jane: list pods' }).caption).toBe(caption);
+});
+
+test.each([
+  ["({ decision: 'Allow', reason: '' })", 'Allow', 'NotAsked', 'Mine lets jane list pods.'],
+  [
+    "({ decision: 'Deny', reason: 'no' })",
+    'Deny',
+    'NotAsked',
+    'Mine says no, so no other authorizer is asked.',
+  ],
+  [
+    "({ decision: 'NoOpinion', reason: '' })",
+    'NoOpinion',
+    'NoOpinion',
+    'No binding gives this user a role here.',
+  ],
+  ["{ throw new Error('oops'); }", 'Error', 'NotAsked', 'Mine fails, so the request ends with an error.'],
+])('draws a reader’s authorizer: %s', async (body, decision, rbac, caption) => {
+  const drawn = draw(
+    closeUp,
+    await runText(`import { Cluster } from '#engine';
+      const cluster = new Cluster({ authorizers: [{ name: 'Mine', authorize: () => ${body} }] });
+      const certificate = { commonName: 'jane', organizations: [] };
+      await cluster.request({ method: 'GET', path: '/api/v1/pods' }, { certificate });`),
+  );
+  expect(drawn.facts.asked.answers.slice(2)).toMatchObject([
+    { authorizer: 'Mine', decision },
+    { authorizer: 'RBAC', decision: rbac },
+  ]);
+  expect(drawn.text).toContain('Node Mine RBAC');
+  expect(drawn.caption).toBe(caption);
+});

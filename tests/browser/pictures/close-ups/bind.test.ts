@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/bind.tsx';
+import { type Drawn, draw, play, runWith } from './play.ts';
+
+/** The blocks in the wide drawing's two bins. etcd's have the server's tone. */
+const blocksIn = ({ html }: Drawn<unknown>): string[] =>
+  [...(html.split('</svg><svg')[0] ?? '').matchAll(/data-tone="(\w+)" data-pod="(\w+)"/g)].map(
+    ([, tone, pod]) => `${tone} ${pod}`,
+  );
+
+const race = { cpu: '1200m', redisAfter: '0ms' };
+
+test('redis is turned away while etcd still has room', async () => {
+  const { facts, stops, caption, at } = await play(closeUp, race);
+  expect(facts).toMatchObject({
+    node: 'node-1',
+    cpuMillis: 2000,
+    takenMillis: 0,
+    attempts: [
+      { pod: 'nginx', cpuMillis: 1200, started: 0, decided: 2, stored: expect.closeTo(6, 0) },
+      { pod: 'redis', cpuMillis: 1200, started: 2, decided: 4, refusal: 'Insufficient cpu' },
+    ],
+  });
+  expect(stops).toEqual(['Pods', 'Assume', 'Refuse', 'Store']);
+  expect(stops.map((stop) => blocksIn(at(stop)))).toEqual([
+    [],
+    ['scheduler nginx'],
+    ['scheduler nginx', 'bad redis'],
+    ['scheduler nginx', 'server nginx', 'bad redis'],
+  ]);
+  expect(at('Refuse').caption).toBe('redis doesn’t fit, although etcd still shows room.');
+  expect(caption).toBe('The scheduler’s list counted nginx 4\u00a0ms before etcd.');
+});
+
+test('coming later doesn’t help redis', async () => {
+  const { stops, caption, hint } = await play(closeUp, { ...race, redisAfter: '10ms' });
+  expect(stops).toEqual(['Pods', 'Assume', 'Store', 'Refuse']);
+  expect(caption).toBe('redis doesn’t fit, because the list has too little CPU left.');
+  expect(hint).toBe('Waiting isn’t enough: nginx keeps its reservation.');
+});
+
+test('a failed binding frees the spot, but only for the next try', async () => {
+  const { at, hint, isGoalMet } = await play(closeUp, { ...race, fails: true }, 1);
+  expect(at('Undo').caption).toBe('The binding fails, so nginx comes off the list.');
+  expect(blocksIn(at('Undo'))).toEqual([]);
+  expect(at('Assume 2').caption).toBe('redis gets the node on its next try.');
+  expect(hint).toBe('The list still had nginx when redis came.');
+  expect(isGoalMet).toBe(false);
+});
+
+test('making room for both Pods doesn’t reach the goal', async () => {
+  const drawn = await play(closeUp, { ...race, cpu: '800m' });
+  expect(blocksIn(drawn)).toEqual(['scheduler nginx', 'server nginx', 'scheduler redis', 'server redis']);
+  expect(drawn.isGoalMet).toBe(false);
+});
+
+test('the book’s run binds nginx as the headline run does', async () => {
+  const { facts, caption } = await play(closeUp);
+  expect(facts).toEqual(draw(closeUp, await runWith('')).facts);
+  expect(caption).toBe('The binding puts nodeName: node-1 into the Pod in etcd, 4\u00a0ms later.');
+});
+
+test('a Pod that waits in Permit keeps its spot', async () => {
+  const plugin = "{ name: 'Mine', permit: () => ({ status: Status.wait(), timeout: '1m' }) }";
+  const { caption } = draw(closeUp, await runWith(`{ scheduler: { plugins: [{ plugin: ${plugin} }] } }`));
+  expect(caption).toBe('nginx isn’t bound yet, but stays on the list.');
+});

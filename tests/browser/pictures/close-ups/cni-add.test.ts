@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/cni-add.tsx';
+import { draw, play, runText } from './play.ts';
+
+test('the book’s run', async () => {
+  expect((await play(closeUp)).facts).toMatchObject({
+    cable: { podEnd: 'eth0', address: '10.244.1.2' },
+    packet: { port: 80, outcome: 'answered', isPluggedIn: true },
+    container: 'nginx',
+  });
+});
+
+test('the address is there before any process is', async () => {
+  const { at } = await play(closeUp);
+  expect(at('Cable').text).not.toContain('10.244.1.2');
+  expect(at('Address').text).toContain('10.244.1.2');
+  expect(at('Address').text).not.toContain('pause');
+});
+
+test('curl to a Pod without a container is a near miss', async () => {
+  expect((await play(closeUp, { image: 'nginx:typo' }, 1)).hint).toBe(
+    'It got there, but curl needs a server.',
+  );
+});
+
+test.each([
+  [{ image: 'nginx:typo' }, { port: 80, outcome: 'refused', isPluggedIn: true }],
+  [{ link: 'down' }, { port: 80, outcome: 'lost', isPluggedIn: false }],
+  [
+    { link: 'down', tool: 'ping -c 1' },
+    { outcome: 'lost', isPluggedIn: false },
+  ],
+  [{ tool: 'ping -c 1' }, { outcome: 'answered', isPluggedIn: true }],
+])('%j changes what becomes of the packet', async (settings, packet) => {
+  const { facts, isGoalMet } = await play(closeUp, settings, 1);
+  expect(facts.packet).toEqual(packet);
+  expect(isGoalMet).toBe(false);
+});
+
+test('a Pod with hostNetwork has no cable', async () => {
+  const run = await runText(`import { Cluster } from '#engine';
+    const cluster = new Cluster();
+    await cluster.kubectl('run nginx --image nginx --overrides \\'{"spec":{"hostNetwork":true}}\\'');
+    await cluster.sleep('2s');`);
+  expect(draw(closeUp, run).caption).toBe('This Pod uses the node’s network, so it needs no veth pair.');
+});

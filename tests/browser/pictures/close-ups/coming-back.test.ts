@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest';
+import { type Facts, shortName } from '../../../../src/browser/pictures/close-ups/steps/coming-back/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/coming-back.tsx';
+import { runCell } from '../../../content/run-cell.ts';
+import { draw, play, programOf, runText } from './play.ts';
+
+const itemsOf = ({ items }: Facts): string[] =>
+  items.map(({ name, earlier, change, write }) =>
+    [shortName(name), earlier && `was ${earlier}`, change, write].filter(Boolean).join(' '),
+  );
+
+test.each([true, false])(
+  'a terminating Pod doesn’t count, and the text names the Pods (yours: %s)',
+  async (isYours) => {
+    const { facts } = await play(closeUp, { isYours });
+    expect(facts).toMatchObject({ isOwn: isYours, count: { wanted: 2, found: ['web-7887448d46-rpshk'] } });
+    expect(itemsOf(facts)).toEqual(['9bbr2 terminating', 'rpshk', 'n87hz created']);
+  },
+);
+
+test('the new Pod is stored after the count, and counted the next time around', async () => {
+  const { at, caption } = await play(closeUp, { isYours: false });
+  expect(at('Count').text).toContain('wants 2, finds 1');
+  expect(at('Count').text).not.toContain('n87hz');
+  expect(at('Write').text).toMatch(/n87hz created.*wants 2, finds 1/);
+  expect(at('Again').text).toContain('wants 2, finds 2');
+  expect(caption).toBe('The ReplicaSet controller wanted 2 Pods, counted 1, and created another.');
+});
+
+test('the calls of the reader’s reconcile play in the picture', async () => {
+  const { at } = await play(closeUp);
+  expect(at('Write').text).toContain('web-7887448d46 → create');
+  expect(at('Again').text).toContain('web-7887448d46 → no writes');
+});
+
+test.each([
+  ['count < 1', 'Your controller creates nothing, so no Pod comes back.', 0],
+  ['count < 4', 'Your controller created another, which makes 4 Pods. The ReplicaSet asks for 2.', 1],
+])('with %s in reconcile, it draws what that does', async (condition, caption, created) => {
+  const drawn = draw(closeUp, await runText(programOf(closeUp).replace('count < wanted', condition)));
+  expect(drawn.caption).toBe(caption);
+  expect(drawn.facts.items.filter(({ write }) => write === 'created')).toHaveLength(created);
+});
+
+test.each([true, false])(
+  'changes that pile up during a pause lead to one turn (yours: %s)',
+  async (isYours) => {
+    const { facts } = await play(closeUp, { secondPod: 'relabel', isPaused: true, isYours });
+    expect(facts).toMatchObject({ wasStopped: true, count: { wanted: 2, found: [] } });
+    expect(facts.items.map(({ change, write }) => change ?? write)).toEqual([
+      'gone',
+      'relabeled',
+      'created',
+      'created',
+    ]);
+  },
+);
+
+test.each([true, false])(
+  'a Pod that was relabeled earlier stays in the picture (yours: %s)',
+  async (isYours) => {
+    const { at, facts } = await play(closeUp, { firstPod: 'relabel', secondPod: 'relabel', isYours });
+    expect(itemsOf(facts)[0]).toBe('9bbr2 was relabeled');
+    expect(facts.items).toHaveLength(4);
+    expect(at('Start').text.match(/debug/g)).toHaveLength(1);
+    expect(at('Change').text.match(/debug/g)).toHaveLength(2);
+    expect((await play(closeUp)).at('Start').caption).toBe('The ReplicaSet asks for 2 Pods labeled web.');
+  },
+);
+
+test.each([
+  [{ secondPod: 'relabel' }, 'It replaced Pod 1 too quickly.'],
+  [{ secondPod: 'delete', isPaused: true }, 'It finds 0, but no old Pod still runs.'],
+  [{ firstPod: 'relabel', isPaused: true }, 'One Pod still counts.'],
+])('%j misses the second goal', async (settings, hint) => {
+  expect(await play(closeUp, settings, 1)).toMatchObject({ isGoalMet: false, hint });
+});
+
+test('of a reader’s controller, it draws what it read and what it wrote', async () => {
+  const { facts, at, text } = draw(closeUp, await runCell('life/keeper/solution.ts'), {
+    subject: 'ConfigMap blog',
+  });
+  expect(facts).toMatchObject({
+    controller: 'keeper',
+    reads: [{ kind: 'Pod', name: 'blog', found: 0 }],
+    next: { reads: [{ kind: 'Pod', name: 'blog', found: 1 }] },
+  });
+  expect(itemsOf(facts)).toEqual(['blog gone', 'blog created']);
+  expect(at('Read').caption).toBe('Your controller looks for a Pod, and finds none.');
+  expect(text).not.toMatch(/wants|owns|owner/);
+});
+
+test('a controller that fails shows its error, and when it tries again', async () => {
+  expect(draw(closeUp, await runCell('life/back-off.ts')).text).toMatch(/no luck.*try again in 640 ms/);
+});

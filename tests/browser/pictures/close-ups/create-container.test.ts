@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import type { Settings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { halvesOf } from '../../../../src/browser/pictures/close-ups/steps/create-container/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/create-container.tsx';
+import { play } from './play.ts';
+
+test.each<[Settings, string]>([
+  [{}, 'image: /docker-entrypoint.sh | image: nginx -g daemon off;'],
+  [{ args: ['echo', 'hello'] }, 'image: /docker-entrypoint.sh | pod: echo hello'],
+  [{ command: ['echo'] }, 'pod: echo | neither: '],
+  [{ command: ['echo'], args: ['hello'] }, 'pod: echo | pod: hello'],
+  [{ image: 'busybox' }, 'neither:  | image: sh'],
+  [{ image: 'busybox', args: ['hello'] }, 'neither:  | pod: hello'],
+])('where the command line of %j comes from', async (settings, halves) => {
+  const { facts, isGoalMet } = await play(closeUp, { args: [], ...settings }, 1);
+  const described = halvesOf(facts).map(({ source, words }) => `${source}: ${words.join(' ')}`);
+  expect(described.join(' | ')).toBe(halves);
+  expect(isGoalMet).toBe(false);
+});
+
+test.each<[Settings, string]>([
+  [{ args: ['nginx', '-v'] }, 'with your args in place of its CMD'],
+  [{ args: [] }, 'ENTRYPOINT, followed by its CMD'],
+  [{ command: ['echo'], args: [] }, 'your command alone'],
+  [{ image: 'busybox', args: [] }, 'the first word of the image’s CMD'],
+])('the last caption for %j', async (settings, words) => {
+  expect((await play(closeUp, settings)).caption).toContain(words);
+});
+
+test('the image’s words are in the slots until the Pod’s arrive, and then the result is written', async () => {
+  const { at, text, hint } = await play(closeUp, { args: ['echo', 'hello'] });
+  const copiesOfCmd = (stop: string): number => at(stop).text.split('daemon off;').length - 1;
+  expect(['Image', 'Defaults', 'Pod'].map(copiesOfCmd)).toEqual([1, 2, 1]);
+  expect(at('Pod').text).not.toContain('config.json');
+  expect(text).toContain('config.json /docker-entrypoint.sh echo hello');
+  expect(hint).toBe('The image’s script still comes first.');
+});

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/created.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/created.tsx';
+import { draw, play, runWith } from './play.ts';
+
+test('kubectl is done long before nginx starts', async () => {
+  expect(draw(closeUp, await runWith('')).facts).toMatchObject({
+    done: { at: 96_600, words: 'pod/nginx created' },
+    stored: { at: 74_250, phase: 'Pending' },
+    bound: { at: 80_200, node: 'node-1' },
+    reported: { phase: 'Running' },
+    startedAt: 1_056_017,
+  });
+});
+
+test.each([
+  [
+    { image: 'ngnix' },
+    'Status',
+    'kubectl only created a record. Now the kubelet writes ErrImagePull into it.',
+  ],
+  [{ nodeName: 'node-9' }, 'Kubelet', 'There’s no node called node-9, so no kubelet gets a copy.'],
+  [{ nodeName: 'node-1' }, 'Scheduler', 'The scheduler has nothing to do.'],
+  [
+    { stopped: ['kube-scheduler'] },
+    'Kubelet',
+    'Without a node, no kubelet gets a copy. There’s only the record.',
+  ],
+  [{ stopped: ['kubelet/node-1'] }, 'Kubelet', 'The kubelet is stopped, so there’s only the record.'],
+])('%j', async (settings, stop, caption) => {
+  const { at, text, isGoalMet } = await play(closeUp, settings, 1);
+  expect(at(stop).caption).toBe(caption);
+  expect(text).toContain('pod/nginx created');
+  expect(isGoalMet).toBe(false);
+});
+
+test('version 1 has a dry run', async () => {
+  const { at } = await play(version1, { request: 'dryRun' });
+  expect(at('Record').caption).toBe('A dry run doesn’t store anything.');
+});
+
+test('each stop shows the record as it was then', async () => {
+  const { at } = await play(closeUp);
+  expect(at('Answer').text).toContain('nginx no node Pending');
+  expect(at('Kubelet').text).toContain('nginx node-1 Pending');
+  expect(at('Status').text).toContain('nginx node-1 Running');
+});
+
+test('stopping the scheduler is a near miss', async () => {
+  expect((await play(closeUp, { stopped: ['kube-scheduler'] }, 1)).hint).toBe(
+    'What would the scheduler have written?',
+  );
+});
+
+test('a deleted Pod ran first, and then leaves no record', async () => {
+  const { at } = await play(closeUp, (card) =>
+    card.replace(/.*wait pod.*/, "$& await cluster.kubectl('delete pod nginx');"),
+  );
+  expect(at('Status').text).toContain('nginx node-1 Running');
+  expect(at('Deleted').text).not.toContain('nginx node-1');
+});

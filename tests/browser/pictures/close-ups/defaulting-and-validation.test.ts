@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/defaulting-and-validation.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/defaulting-and-validation.tsx';
+import { draw, play, runText, runWith } from './play.ts';
+
+test('pod.yaml gets the same seven defaults as the Pod of kubectl run', async () => {
+  const { facts, stops, at } = await play(closeUp);
+  expect(stops).toEqual(['Sent', 'Defaults', 'Check']);
+  expect(facts.lines).toEqual(draw(closeUp, await runWith('{}')).facts.lines);
+  expect(at('Defaults').caption).toContain('7 defaults');
+  expect(stops.map((stop) => at(stop).text.includes('PeriodSeconds: 30'))).toEqual([false, true, true]);
+});
+
+test('a limit is copied into the request, and reserved', async () => {
+  const { caption, text, at } = await play(closeUp, { cpuLimit: '2' });
+  expect([at('Defaults'), at('Copy')].map(({ text }) => text.match(/cpu: "2"/g)?.length)).toEqual([1, 2]);
+  expect(caption).toBe('The scheduler reserves 2 CPUs, because the API server copied your CPU limit.');
+  expect(text).toContain('node-1 2 of 2 CPUs');
+});
+
+test('a request above its limit is refused', async () => {
+  const { text, stops } = await play(closeUp, { cpuLimit: '2', cpuRequest: '3' });
+  expect(text).toContain('must be less than or equal to cpu limit of 2');
+  expect(stops.at(-1)).toBe('Check');
+});
+
+test('a long Pod keeps the line with its mistake in view', async () => {
+  const more = ['a', 'b', 'c', 'd'].map((name) => `  - { name: ${name}, image: nginx }\n`).join('');
+  const last = '  - { name: e, image: nginx, ports: [{ containerPort: 70000 }] }\n';
+  const { text } = await play(closeUp, (card) => card.replace('  restartPolicy', `${more}${last}$&`));
+  expect(text).toMatch(/ports: - containerPort: 70000 .*more lines/);
+});
+
+test('a Pod that can’t be read gets no defaults, and the whole 400 is shown', async () => {
+  const { facts, stops, text } = await play(closeUp, { cpuLimit: 'two' });
+  expect([stops, facts.lines.filter(({ origin }) => origin !== 'sent')]).toEqual([['Sent', 'Read'], []]);
+  expect(facts.unreadable).toContain('quantities must match');
+  expect(text.replaceAll(' ', '')).toContain(`400:${facts.unreadable?.replaceAll(' ', '')}`);
+});
+
+test('validation reports all mistakes together', async () => {
+  const { facts, caption } = await play(version1, { name: 'NGINX', memory: ['request', 'limit'] });
+  expect(facts.mistakes?.map(({ field }) => field)).toEqual([
+    'metadata.name',
+    'spec.containers[0].name',
+    'spec.containers[0].resources.requests',
+  ]);
+  expect(caption).toBe('Validation finds 3 mistakes, so nothing is stored.');
+});
+
+test('a request from a LimitRange only appears at admission', async () => {
+  const run = await runText(`import { Cluster } from '#engine';
+    const cluster = new Cluster();
+    await cluster.create({ apiVersion: 'v1', kind: 'LimitRange', metadata: { name: 'usual' },
+      spec: { limits: [{ type: 'Container', defaultRequest: { cpu: '250m' } }] } });
+    await cluster.kubectl('run nginx --image nginx');`);
+  const { facts, at } = draw(closeUp, run);
+  expect(facts.requests.cpu).toEqual({ text: '250m', value: 0.25, origin: 'admission' });
+  expect(at('Defaults').text).not.toContain('250m');
+  expect(at('Node').caption).toContain('0.25 CPUs, as admission requested');
+});
+
+test('a Pod that step 7 rejects has its defaults, and isn’t validated', async () => {
+  const hook =
+    "{ name: 'a.io', rules: [{ operations: ['CREATE'], resources: ['pods'] }], review: () => ({ allowed: false }) }";
+  const { facts, caption } = draw(closeUp, await runWith(`{ admission: { mutating: [${hook}] } }`));
+  expect(facts.lines.filter(({ origin }) => origin === 'default')).toHaveLength(7);
+  expect(caption).toBe('Mutating admission rejects the Pod before validation.');
+});

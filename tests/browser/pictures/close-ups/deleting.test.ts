@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest';
+import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/deleting/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/deleting.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/deleting.tsx';
+import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { draw, play, runText } from './play.ts';
+
+const saves = 'sleep 10; exit 0';
+
+const secondsLeft = ({ stop, killedAt = 0 }: Facts): number =>
+  Math.round((killedAt - (stop?.at ?? 0)) / 1000);
+
+test('without a handler, Linux drops SIGTERM, and the kubelet removes the Pod after SIGKILL', async () => {
+  const { facts, at } = await play(closeUp);
+  expect(facts).toMatchObject({
+    stop: { signal: 'SIGTERM', effect: 'dropped' },
+    exit: { code: 137 },
+    isConfirmed: true,
+  });
+  expect(at('Wait').caption).toBe('For 30\u00a0s, nothing happens.');
+  expect(at('Wait').text).toMatch(/Terminating.*SIGTERM dropped/);
+  expect(at('Wait').text).not.toContain('exit code');
+  expect(at('Kill').text).toMatch(/Terminating.*exit code 137/);
+  expect(at('Remove').text).toMatch(/gone 31 s.*no handler/);
+  expect(at('Remove').caption).toBe(
+    'PID 1 has no SIGTERM handler, so containerd waited 30\u00a0s, then killed it.',
+  );
+});
+
+test('preStop takes its time from the handler', async () => {
+  const { facts, hint, isGoalMet } = await play(closeUp, { handler: saves, preStopSeconds: 25 }, 1);
+  expect(secondsLeft(facts)).toBe(5);
+  expect(hint).toBe('Saving takes 10\u00a0s, and only 5\u00a0s were left.');
+  expect(isGoalMet).toBe(false);
+});
+
+test('a hook that outlasts the grace period leaves two seconds', async () => {
+  expect(secondsLeft((await play(closeUp, { preStopSeconds: 35 })).facts)).toBe(2);
+});
+
+test('exiting without saving doesn’t reach the goal', async () => {
+  expect((await play(closeUp, { handler: 'exit 0', preStopSeconds: 25 }, 1)).isGoalMet).toBe(false);
+});
+
+test('a finalizer keeps the Pod after the kubelet is done', async () => {
+  const { facts, text } = await play(version1, { handler: 'exit 0', finalizer: true });
+  expect(facts.isConfirmed).toBe(true);
+  expect(facts.goneAt).toBeUndefined();
+  expect(text).toContain('held by a finalizer');
+});
+
+test('in a shared PID namespace, the first process isn’t protected', async () => {
+  const run = await runText(`import { Cluster } from '#engine';
+const cluster = new Cluster();
+await cluster.kubectl(\`run app --image busybox --overrides '{"spec":{"shareProcessNamespace":true}}' -- sleep 1h\`);
+await cluster.until({ pod: 'app', phase: 'Running' });
+await cluster.kubectl('delete pod app');`);
+  expect(draw(closeUp, run).facts).toMatchObject({ stop: { effect: 'fatal' }, exit: { code: 143 } });
+});
+
+test.each([
+  ['', 'containerd sends SIGTERM. Without a handler, Linux drops it.'],
+  ['exit 0', 'containerd sends SIGTERM to the first process.'],
+])('with the handler %j, the caption at the signal says where it goes', async (handler, caption) => {
+  expect((await play(closeUp, { handler })).at('Signal').caption).toBe(caption);
+});
+
+test('only a kubelet’s DELETE confirms that the Pod has stopped', async () => {
+  const run = await runText(`import { Cluster } from '#engine';
+const cluster = new Cluster();
+await cluster.kubectl('run app --image busybox -- sleep 1h');
+await cluster.until({ pod: 'app', phase: 'Running' });
+await cluster.kubectl('delete pod app --wait=false');
+await cluster.sleep('15s');
+await cluster.kubectl('delete pod app --force');`);
+  expect(draw(closeUp, run).facts).toMatchObject({ isConfirmed: false, goneAt: expect.any(Number) });
+});
+
+test('deleting a Pod that doesn’t exist shows kubectl’s error', async () => {
+  const { scene } = await play(closeUp, code({}, ['delete -f pod.yaml', 'delete pod shop']));
+  expect(scene.stopped).toContain('pods "shop" not found');
+});

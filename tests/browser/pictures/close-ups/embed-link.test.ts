@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import {
+  embedAddress,
+  iframeFor,
+  programOfFragment,
+  settingsOfFragment,
+} from '../../../../src/browser/pictures/close-ups/share/embed-link.ts';
+import { version2 } from '../../../../src/browser/pictures/close-ups/share/version-2.ts';
+import { play } from './play.ts';
+
+const page = 'https://example.org/embed/score/';
+const original = "const weight = 3;\nconst image = 'nginx';\nconst flags = ['-a'];\nconst probe = false;\n";
+const read = (settings: unknown) =>
+  settingsOfFragment(
+    `#v=1&settings=${encodeURIComponent(JSON.stringify(settings))}`,
+    settingsIn(original),
+    1,
+  );
+
+test('an address has the changed settings, and gives them back', () => {
+  expect(embedAddress(page, original, original)).toBe(page);
+  const changed = { weight: 0.5, image: "a'b\\&#ü", flags: [], probe: true };
+  const address = embedAddress(page, original, `${withSettings(original, changed)}const other = 1;`);
+  expect(settingsOfFragment(new URL(address).hash, settingsIn(original), 3)).toEqual(changed);
+});
+
+test('version 1 still opens', () => {
+  expect(settingsOfFragment('#v=1&settings=%7B%22weight%22%3A1%7D', settingsIn(original), 1)).toEqual({
+    weight: 1,
+  });
+});
+
+test('a fragment can only give values of the types that the book has', () => {
+  expect(read({ weight: '1; loop()', image: 1, flags: [1], probe: 'true', unknown: 1 })).toEqual({});
+  expect(read({ weight: 1e21, image: 'a\nb', flags: ['x'.repeat(500)] })).toEqual({});
+  for (const json of [null, 1, 'text', []]) expect(read(json)).toEqual({});
+  for (const fragment of ['', '#v=1&settings={', '#v=2&settings={"weight":1}', '#%'])
+    expect(settingsOfFragment(fragment, settingsIn(original), 1)).toEqual({});
+  const image = "'; loop(); '$&";
+  expect(settingsIn(withSettings(original, read({ image })))).toEqual({ ...settingsIn(original), image });
+});
+
+test.each([
+  ['mutating-admission', '{"unmount":true,"optOut":true}', 'Your webhook removed the token’s mount.'],
+  ['coming-back', '{"left":"label POD app=debug --overwrite"}', 'A relabeled Pod gets replaced.'],
+])('the retired settings of %s still work', async (step, json, finding) => {
+  const { closeUp } = await import(`../../../../src/browser/pictures/close-ups/steps/${step}.tsx`);
+  const open = (text: string): string =>
+    programOfFragment(`#v=2&settings=${json}`, text, 2, closeUp.settings, version2[step]);
+  expect((await play(closeUp, open)).finding).toBe(finding);
+});
+
+test('a title stays text in the iframe', () => {
+  expect(iframeFor(`${page}#a&b`, '"><b>')).not.toMatch(/<b>|a&b/);
+});

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/etcd-and-raft.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/etcd-and-raft.tsx';
+import { draw, play, runText, runWith } from './play.ts';
+
+const two = ['etcd-3', 'etcd-2'];
+
+test('two of three disks are enough', async () => {
+  const { facts, at, caption } = await play(closeUp, { stopped: ['etcd-3'] });
+  expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([2200, 2500, undefined]);
+  expect(at('Majority').caption).toBe('nginx is on 2 of 3 disks, so it’s stored.');
+  expect(caption).toBe('A majority has saved nginx, so the API server gets its answer after 3.2\u00a0ms.');
+});
+
+test('nothing is ticked until a majority has the Pod, even if the error comes first', async () => {
+  const { stops, at } = await play(closeUp, { stopped: two, backAfter: 10 });
+  expect(stops).toEqual(['Start', 'Leader', 'Copy', 'Answer', 'Back', 'Majority']);
+  expect(stops.filter((stop) => at(stop).html.includes('<g data-tone="good"'))).toEqual(['Majority']);
+});
+
+test('the headline run has one member', async () => {
+  expect(draw(closeUp, await runWith('')).facts).toMatchObject({
+    members: [{ name: 'etcd-1', savedAt: 3000 }],
+    majority: 1,
+  });
+});
+
+test('one disk is too few', async () => {
+  const { facts, caption, text, at } = await play(closeUp, { stopped: two });
+  expect(facts.members.map(({ savedAt }) => savedAt !== undefined)).toEqual([true, false, false]);
+  expect(caption).toBe('One disk isn’t a majority, so etcd waits 7\u00a0s for another, and then gives up.');
+  expect(at('Start').text).toContain('needs 2 disks, has 0');
+  expect(text).toContain('etcdserver: request timed out needs 2 disks, has 1 7 s');
+});
+
+test('a member that’s back in time saves the request', async () => {
+  const { facts, isGoalMet, hint } = await play(closeUp, { stopped: two, backAfter: 3 }, 1);
+  expect([facts.answer?.error, isGoalMet, hint]).toEqual([
+    undefined,
+    false,
+    'It was back before etcd gave up.',
+  ]);
+});
+
+test('it doesn’t matter which two members stop', async () => {
+  expect((await play(closeUp, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }, 1)).isGoalMet).toBe(true);
+});
+
+test('in a quiet namespace, the Pod reaches no log', async () => {
+  const { facts } = await play(version1, { stopped: two, hasRecentPod: false });
+  expect(facts.isStuckInRead).toBe(true);
+  expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([undefined, undefined, undefined]);
+});
+
+test('with every member stopped, there’s no leader', async () => {
+  const { caption, text, at } = await play(closeUp, { stopped: [...two, 'etcd-1'], backAfter: 3 });
+  expect(at('Stuck').caption).toBe('There’s no leader to take nginx.');
+  expect(caption).toContain('34\u00a0s');
+  expect(text).toContain('deadline exceeded');
+});
+
+test('a new leader overwrites what the old one couldn’t commit', async () => {
+  const run = await runText(`import { Cluster } from '#engine';
+    const cluster = new Cluster({ etcd: { members: 5 } });
+    await cluster.kubectl('run web --image nginx');
+    await cluster.sleep('2s');
+    await cluster.etcd.partition(['etcd-1', 'etcd-2']);
+    await cluster.kubectl('run nginx --image nginx');
+    await cluster.etcd.heal();
+    await cluster.sleep('3s');`);
+  const { members } = draw(closeUp, run).facts;
+  expect(members.map(({ hasLostIt }) => hasLostIt)).toEqual([true, true, false, false, false]);
+  expect(members.map(({ isCutOff }) => isCutOff)).toEqual([false, false, true, true, true]);
+});
+
+test('the picture follows a renamed Pod, and not the dry run before it', async () => {
+  const { facts } = await play(closeUp, (card) => card.replace("('run nginx", "('run web"));
+  expect(facts.pod).toBe('web');
+});

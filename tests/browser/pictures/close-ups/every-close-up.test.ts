@@ -1,0 +1,225 @@
+/** What holds for every close-up: its goal, its controls, its cues, and that it draws any run. */
+
+import { readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import {
+  type Setting,
+  settingsIn,
+  withSettings,
+} from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { solutions } from '../../../../src/build/book/goal-solutions.ts';
+import { cellsIn, withEdits } from '../../../../src/build/book/placed-cells.ts';
+import { partOneSteps } from '../../../../src/build/book/steps.ts';
+import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
+import type { Run } from '../../../../src/explain/questions/run.ts';
+import { splitFiles } from '../../../../src/runtime/card-text.ts';
+import { cells, runCell } from '../../../content/run-cell.ts';
+import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
+import released from './released-settings.json' with { type: 'json' };
+import { version1Solutions } from './version-1-solutions.ts';
+
+const start = "import { Cluster } from '#engine';\n";
+const otherRuns: Readonly<Record<string, () => Promise<Run>>> = {
+  'the headline run': () => runCell(`${cells}/prologue/headline.ts`),
+  'nothing happens': () => runText(`${start}new Cluster();`),
+  'kubectl fails': () => runText(`${start}await new Cluster().kubectl('run');`),
+  'the Pod is rejected': () => runText(`${start}await new Cluster().kubectl('run NGINX --image nginx');`),
+  'no node fits': () => runWith('{ nodes: 0 }'),
+  'several Pods on 50 nodes': () =>
+    runText(`${start}const cluster = new Cluster({ nodes: 50 });
+      await cluster.kubectl('create deployment web --image nginx --replicas 3');
+      await cluster.kubectl('run typo --image nginx:nope');
+      await cluster.kubectl('run crash --image busybox -- sh -c "echo <b>; exit 1"');
+      await cluster.kubectl('run nginx --image nginx');
+      await cluster.sleep('20s');
+      await cluster.kubectl('delete pod nginx');`),
+};
+const runs = new Map<string, Run>();
+beforeAll(async () => {
+  for (const [name, run] of Object.entries(otherRuns)) runs.set(name, await run());
+});
+
+const MOST_LINES = 14;
+
+const unfinished = /undefined|NaN|Infinity|\[object Object\]/;
+
+describe.each(Object.entries(solutions))('%s', async (step, solved) => {
+  const { closeUp } = (await import(`../../../../src/browser/pictures/close-ups/steps/${step}.tsx`)) as {
+    closeUp: CloseUp;
+  };
+
+  const text = readFileSync(`content/steps/${step}.mdx`, 'utf8');
+
+  test('its program is the only one in the main text, and each control has its place in it', async () => {
+    const main = text.split(/^## More/m)[0] ?? '';
+    const programs = cellsIn(main).filter(({ exercise }) => exercise === undefined);
+    expect(programs.map(({ file }) => file)).toEqual([`steps/${step}.ts`]);
+    expect(closeUp.program).toBe(`steps/${step}.ts`);
+    const [, first = 1, last = splitFiles(programOf(closeUp)).first.split('\n').length] =
+      /<Cell file="steps\/[^>]*? lines=\{\[(\d+), (\d+)\]\}/.exec(main)?.map(Number) ?? [];
+    expect(last - first + 1, 'lines in view').toBeLessThanOrEqual(MOST_LINES);
+    expect(Object.keys(settingsIn(programOf(closeUp), closeUp.settings ?? {}))).toEqual(
+      Object.keys(closeUp.settings ?? {}),
+    );
+  });
+
+  test('each value of each control is read back, and the book’s value restores the book’s files', async () => {
+    const [original, places] = [programOf(closeUp), closeUp.settings];
+    const settings = settingsIn(original, places);
+    for (const [name, value] of controlValues((await play(closeUp)).html, settings)) {
+      const changed = withSettings(original, { [name]: value }, places);
+      expect(settingsIn(changed, places)[name]).toEqual(value);
+      expect(withSettings(changed, settings, places)).toBe(original);
+    }
+  });
+
+  test('each button in its text sets controls that it has, changes the picture, and wins no goal', async () => {
+    for (const { button, set } of whatIfsIn(text)) {
+      expect(
+        settingsIn(withSettings(programOf(closeUp), set, closeUp.settings), closeUp.settings),
+      ).toMatchObject(set);
+      const { facts } = await play(closeUp, set);
+      expect(facts, button).toBeDefined();
+      expect(facts, button).not.toEqual((await play(closeUp)).facts);
+      expect(
+        closeUp.goals.filter((goal) => goal.isMet(facts)),
+        button,
+      ).toEqual([]);
+    }
+  });
+
+  test('the suggested change shows in the picture', async () => {
+    const { edits = [] } = cellsIn(text).find(({ file }) => file === closeUp.program) ?? {};
+    const changed = draw(closeUp, await runText(withEdits(step, programOf(closeUp), edits)));
+    expect(changed.facts).toBeDefined();
+    expect(changed.facts).not.toEqual((await play(closeUp)).facts);
+  });
+
+  test('it draws each program that names a subject', async () => {
+    for (const [, file, subject] of text.matchAll(/<(?:Cell|Exercise) file="([^"]+)" subject="([^"]+)"/g)) {
+      const { facts } = draw({ ...closeUp, subject: subject ?? '' }, await runCell(`${cells}/${file}`));
+      expect(facts, `${subject} in ${file}`).toBeDefined();
+    }
+  });
+
+  test('is in its step, and the cues name its stops in order', async () => {
+    expect(text).toContain(`<CloseUp of="${step}" />`);
+    const answers = /<WhatIf .*?<\/WhatIf>/gs;
+    const parts = [text.replace(answers, ''), ...(text.match(answers) ?? [])];
+    for (const [index, part] of parts.entries()) {
+      const cues = [...part.matchAll(/<Cue stop="([^"]+)"/g)].map(([, stop]) => stop);
+      const { stops } = await play(closeUp, whatIfsIn(text)[index - 1]?.set);
+      if (index === 0) expect(cues.length).toBeGreaterThan(1);
+      expect(cues).toEqual(stops.filter((stop) => cues.includes(stop)));
+    }
+  });
+
+  test.each([0, 1])('goal %i takes more than the book’s run, and can be reached', async (goal) => {
+    expect(await play(closeUp, {}, goal)).toMatchObject({ isGoalMet: false, hint: undefined });
+    expect((await play(closeUp, solved[goal], goal)).isGoalMet).toBe(true);
+  });
+
+  test('the first goal’s solution doesn’t reach the second', async () => {
+    expect((await play(closeUp, solved[0], 1)).isGoalMet).toBe(false);
+  });
+
+  test('it has three to eight stops with few words, and something moves between each two', async () => {
+    for (const settings of [{}, ...solved]) {
+      const drawn = await play(closeUp, settings);
+      expect(drawn.stops.length).toBeGreaterThanOrEqual(3);
+      expect(drawn.stops.length).toBeLessThanOrEqual(8);
+      expectFewWords(drawn);
+    }
+    const book = await play(closeUp);
+    const drawingAt = (time: number): string =>
+      /<svg viewBox="0 0 540 .*?<\/svg>/s.exec(book.at(time).html)?.[0] ?? '';
+    for (const [index, name] of [...book.stops.entries()].slice(1)) {
+      const frames = [1, 0.8, 0.6, 0.4, 0.2, 0].map((back) => drawingAt(index - back));
+      expect(new Set(frames).size, `different frames on the way to ${name}`).toBeGreaterThan(3);
+    }
+  });
+
+  test.runIf(step in released)('its version 1 embed has its program, its controls and its goal', async () => {
+    const { closeUp: version1 } = (await import(
+      `../../../../src/browser/pictures/close-ups/version-1/${step}.tsx`
+    )) as { closeUp: CloseUp };
+    const { program, types } = released[step as keyof typeof released];
+    const settings = Object.entries(settingsIn(programOf(version1)));
+    expect(version1.program).toBe(program);
+    expect(Object.fromEntries(settings.map(([name, value]) => [name, typeof value]))).toMatchObject(types);
+    expect(
+      cellsIn(text).map(({ file }) => file),
+      'links and saved work need its card',
+    ).toContain(program);
+    const [opening, reached] = [await play(version1), await play(version1, version1Solutions[step])];
+    expect([opening.facts !== undefined, opening.isGoalMet, reached.isGoalMet]).toEqual([true, false, true]);
+    for (const { text } of [opening, reached]) expect(text).not.toMatch(unfinished);
+  });
+
+  test('each value of each control runs with few words, and a near miss gets a hint', {
+    tags: ['slow'],
+  }, async () => {
+    const { html } = await play(closeUp);
+    const settings = settingsIn(programOf(closeUp), closeUp.settings);
+    const changes = controlValues(html, settings);
+    expect(changes.length).toBeGreaterThan(1);
+    const hints: (string | undefined)[] = [];
+    for (const [name, value] of changes) {
+      expect(settings, 'the program has the setting').toHaveProperty(name);
+      const drawn = await play(closeUp, { [name]: value });
+      expect(drawn.facts, `${name} = ${value} reaches the step`).toBeDefined();
+      expectFewWords(drawn);
+      hints.push(drawn.hint, (await play(closeUp, { [name]: value }, 1)).hint);
+    }
+    expect(hints.filter(Boolean)).not.toEqual([]);
+  });
+
+  test.each(Object.keys(otherRuns))('draws this run, or says where it stopped: %s', (name) => {
+    const run = runs.get(name) as Run;
+    const { scene } = draw(closeUp, run);
+    if (name === 'the headline run' && partOneSteps().some((each) => each.name === step))
+      expect(scene.facts).toBeDefined();
+    for (const subject of new Set([scene.subject, ...scene.subjects])) {
+      const drawn = draw(closeUp, run, { subject });
+      for (const time of [0, ...drawn.stops.map((_, stop) => stop + 0.6)]) {
+        const { text, html } = drawn.at(time);
+        expect(text).not.toMatch(unfinished);
+        expect(html).not.toMatch(/NaN|Infinity|echo <b>/);
+        expect(html.length, 'a big run is summed up').toBeLessThan(80_000);
+      }
+    }
+  });
+});
+
+function expectFewWords(drawn: Drawn<unknown>): void {
+  expect(new Set(drawn.stops).size, 'each stop has its own name').toBe(drawn.stops.length);
+  for (const stop of drawn.stops) {
+    const { text, caption } = drawn.at(stop);
+    expect(text).not.toMatch(unfinished);
+    expect(caption).toMatch(/^.{15,90}$/);
+  }
+}
+
+/** The values that the controls in this HTML can give their settings. Of a slider, the two ends. */
+function controlValues(html: string, settings: Readonly<Record<string, Setting>>): [string, Setting][] {
+  return html
+    .split('data-setting="')
+    .slice(1)
+    .flatMap((part): [string, Setting][] => {
+      const control = part.split(/<\/fieldset>|<\/div>/)[0]?.replaceAll('&quot;', '"') ?? '';
+      const name = control.slice(0, control.indexOf('"'));
+      const current = settings[name];
+      const item = /^[^>]*data-item="([^"]*)"/.exec(control)?.[1];
+      if (item !== undefined && Array.isArray(current))
+        return [
+          [name, current.includes(item) ? current.filter((each) => each !== item) : [...current, item]],
+        ];
+      if (typeof current === 'boolean') return [[name, !current]];
+      const slider = JSON.parse(/data-values="(\[.*?\])"/.exec(control)?.[1] ?? '[]') as Setting[];
+      const choices = [...control.matchAll(/data-value="(".*?"|\[.*?\]|[^"]+)"/g)].map(
+        ([, json = '']) => JSON.parse(json) as Setting,
+      );
+      return [...slider.slice(0, 1), ...slider.slice(-1), ...choices].map((value) => [name, value]);
+    });
+}

@@ -1,0 +1,170 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { failureWords } from '../../../../src/browser/base/words/refusal-words.ts';
+import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import {
+  type Facts,
+  read as readFilter,
+} from '../../../../src/browser/pictures/close-ups/steps/filter/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/filter.tsx';
+import { read as readScore } from '../../../../src/browser/pictures/close-ups/steps/score/facts.ts';
+import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
+import { ofKind } from '../../../../src/explain/questions/run.ts';
+import { draw, play, programOf, runText, runWith } from './play.ts';
+
+const fatesOf = ({ lanes }: Facts) => lanes.map(({ name, stoppedBy, result }) => [name, stoppedBy ?? result]);
+
+test('a plain Pod leaves the nodes that the next step scores', async () => {
+  const { facts, caption, stops } = await play(closeUp);
+  const scored = (await play(score)).facts.nodes;
+  expect(fatesOf(facts)).toEqual([
+    ['control-plane', 'TaintToleration'],
+    ...scored.map(({ name }) => [name, 'passes']),
+  ]);
+  expect(facts.lanes.slice(1).map(({ traits }) => [traits.taint, traits.labels, traits.cpuMillis])).toEqual([
+    ['none', '', 2000],
+    ['none', 'ssd', 1000],
+    ['soft', 'hdd', 2000],
+  ]);
+  expect(stops).toEqual(['Nodes', 'Cordon', 'Taint', 'Labels', 'Room', 'Yours', 'Result']);
+  expect(facts.plugins.filter(({ isSkipped }) => isSkipped).map(({ name }) => name)).toEqual([
+    'NodeAffinity',
+  ]);
+  expect(caption).toBe('3 of 4 nodes pass every filter, and could run nginx.');
+});
+
+test('the event in the step’s text', async () => {
+  const { facts, text, caption, at } = await play(closeUp, { isCordoned: true, disk: 'ssd', cpu: '1500m' });
+  expect(fatesOf(facts)).toEqual([
+    ['control-plane', 'TaintToleration'],
+    ['node-1', 'NodeUnschedulable'],
+    ['node-2', 'NodeResourcesFit'],
+    ['node-3', 'NodeAffinity'],
+  ]);
+  expect(text).toContain(
+    '0/4 nodes are available 1 Insufficient cpu 1 wrong affinity/selector 1 untolerated taint(s) 1 unschedulable',
+  );
+  expect(at('Room').caption).toBe('node-2 has less than 1.5\u00a0CPUs left.');
+  expect(caption).toBe('Each node failed a different filter for nginx. Only its first failure counts.');
+  expect(at('Taint').caption).toBe('control-plane has a taint, which keeps Pods away.');
+  expect(at('Taint').text).not.toMatch(/available/);
+  expect(at('Labels').text).toContain('node-3 open soft taint hdd');
+});
+
+test('uncordoning node-1 shows its next reason', async () => {
+  const { facts, caption } = await play(closeUp, { disk: 'ssd', cpu: '1500m' });
+  expect(fatesOf(facts)).toContainEqual(['node-1', 'NodeAffinity']);
+  expect(caption).toBe('No node is left for nginx. Only each one’s first failure counts.');
+});
+
+test('typing in the plugin changes a node’s reason, and each call plays', async () => {
+  const reason = 'node(s) had a disk that was much too slow for a web server with this many visitors';
+  const program = programOf(closeUp).replace("'broken'", "'hdd'").replace('node(s) had a bad disk', reason);
+  const { facts, at } = draw(closeUp, await runText(program), { program });
+  expect(fatesOf(facts)).toContainEqual(['node-3', 'Yours']);
+  expect([4.1, 4.5, 5].map((time) => /\S+ → \w+/.exec(at(time).text)?.[0])).toEqual([
+    'node-1 → passes',
+    'node-2 → passes',
+    'node-3 → no',
+  ]);
+  expect(at('Yours').caption).toBe('Your plugin stops node-3.');
+  const alone = withSettings(program, { disk: 'hdd' }, closeUp.settings);
+  expect(draw(closeUp, await runText(alone), { program: alone }).text).toContain(reason);
+});
+
+test('the CPU that’s left counts a Pod that’s only assumed', async () => {
+  const run = await runText(readFileSync('content/cells/handoff/last-spot.ts', 'utf8'));
+  const { facts, at } = draw(closeUp, run, { subject: 'default/redis' });
+  expect(facts.lanes.at(-1)?.traits).toMatchObject({ cpuMillis: 1000, takenMillis: 600 });
+  expect(at('Room').caption).toBe('node-1 has less than 0.6\u00a0CPU left.');
+});
+
+const withPlugin = async (plugin: string, more = '') =>
+  draw(
+    closeUp,
+    await runWith(`{ ${more} scheduler: { plugins: [{ plugin: { name: 'Mine', ${plugin} } }] } }`),
+  );
+
+test('a reader’s plugin comes last, and isn’t asked about a node that’s out', async () => {
+  const { facts, caption, html, at } = await withPlugin(
+    "filter: (pod, node) => (node.name === 'node-2' ? undefined : Status.unschedulable('<i>no</i>'))",
+  );
+  expect(facts.plugins.at(-1)).toEqual({ name: 'Mine', isSkipped: false, isReaders: true });
+  const answers = [...html.matchAll(/data-answer="(\w+)"/g)].map(([, answer]) => answer);
+  const lastRow = answers.filter((_, index) => (index + 1) % facts.plugins.length === 0);
+  expect(lastRow.slice(-4)).toEqual(['unasked', 'no', 'yes', 'no']);
+  expect(at('Mine').caption).toBe('Mine stops 2 nodes: “<i>no</i>”');
+  expect(caption).toBe('Your plugin ruled out node-1 and node-3. 1 node could run nginx.');
+});
+
+test('of 50 nodes, those that get equally far share a lane', async () => {
+  const { facts, caption, at } = await withPlugin(
+    "filter: async (pod, node) => (node.name.endsWith('7') ? undefined : Status.unschedulable('had no 7'))",
+    'nodes: 50,',
+  );
+  expect(fatesOf(facts)).toEqual([
+    ['control-plane', 'TaintToleration'],
+    ['45 nodes', 'Mine'],
+    ['5 nodes', 'passes'],
+  ]);
+  expect(at('Mine').caption).toBe('Mine stops 45 nodes: “had no 7”');
+  expect(caption).toBe('Your plugin ruled out 45 nodes. 5 nodes could run nginx.');
+});
+
+test('a plugin that names its nodes in PreFilter comes first', async () => {
+  const { facts } = await withPlugin("preFilter: () => ({ nodeNames: new Set(['node-3']) })");
+  expect(facts.plugins[0]?.name).toBe('Mine');
+  expect(fatesOf(facts).map(([, fate]) => fate)).toEqual(['Mine', 'Mine', 'Mine', 'passes']);
+});
+
+test('a plugin that rejects the Pod in PreFilter stops every node', async () => {
+  const { facts, text, stops } = await withPlugin("preFilter: () => Status.unresolvable('not today')");
+  expect(fatesOf(facts).map(([, fate]) => fate)).toEqual(['Mine', 'Mine', 'Mine', 'Mine']);
+  expect(stops).toEqual(['Nodes', 'Mine', 'Result']);
+  expect(text).toContain('0/4 nodes are available 4 not today');
+});
+
+test('a plugin that skips the Pod is switched off', async () => {
+  const { caption, at } = await withPlugin(
+    "preFilter: () => Status.skip(), filter: () => Status.unschedulable('no')",
+  );
+  expect(at('Mine').caption).toBe('Mine has nothing to check for this Pod.');
+  expect(caption).toBe('3 of 4 nodes pass every filter, and could run nginx.');
+});
+
+test.each([
+  ['throws', "filter: () => { throw new Error('oops'); }"],
+  ['throws in PreFilter', "preFilter: () => { throw new Error('oops'); }"],
+  ['returns something else', 'filter: () => true'],
+])('a plugin that %s ends the cycle', async (_what, plugin) => {
+  const { facts, text, at } = await withPlugin(plugin);
+  expect(at('Error').caption).toBe('Mine failed, so no node gets a result.');
+  expect(text).toMatch(/FailedScheduling .*(oops|true)/);
+  expect(facts.plugins, 'the other plugins stay').toHaveLength(5);
+  expect(facts.lanes.map(({ result }) => result)).toEqual(['none', 'none', 'none', 'none']);
+});
+
+test('the trace says which plugins are the reader’s, so a new built-in one isn’t', async () => {
+  const played = await runText(
+    `import { Cluster } from '#engine';
+const mine = { name: 'Mine', filter() {}, score: () => 1 };
+const edited = { name: 'NodePorts', filter() {} };
+const cluster = new Cluster({ scheduler: { plugins: [{ plugin: mine }, { plugin: edited }] } });
+await cluster.kubectl('run nginx --image nginx');
+await cluster.until({ pod: 'nginx', condition: 'PodScheduled' });`,
+  );
+  // The browser has no words for this name, as with a plugin that's new in the registry.
+  const events = JSON.parse(JSON.stringify(played.events).replaceAll('"NodeResourcesFit"', '"NewBuiltIn"'));
+  const run = { ...played, events };
+  const filters = readFilter(run, 'default/nginx')?.plugins ?? [];
+  expect(filters.filter(({ isReaders }) => isReaders).map(({ name }) => name)).toEqual(['Mine']);
+  const scorers = readScore(run, 'default/nginx')?.plugins ?? [];
+  expect(scorers.map(({ name }) => name)).toContain('NewBuiltIn');
+  expect(scorers.filter(({ isReaders }) => isReaders).map(({ name }) => name)).toEqual(['Mine']);
+});
+
+test('the output says that a Filter plugin that throws has failed', async () => {
+  const plugin = "{ name: 'Mine', filter() { throw new Error('oops'); } }";
+  const { events } = await runWith(`{ scheduler: { plugins: [{ plugin: ${plugin} }] } }`);
+  expect(ofKind(events, 'cycle.failed').map(({ data }) => failureWords(data))[0]).toBe('Mine failed');
+});

@@ -1,0 +1,165 @@
+/** "Done" states only what the run shows, even if the reader gets there in another way than the book's solution. */
+import { expect, test } from 'vitest';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { code, type Solution, solutions } from '../../../../src/build/book/goal-solutions.ts';
+import { play } from './play.ts';
+
+const kubectl = (line: string): string => `await cluster.kubectl('${line}');`;
+const moveToken =
+  "spec.automountServiceAccountToken = false; spec.containers[0].volumeMounts[0].mountPath = '/t';";
+const accountOptsOut = kubectl('patch sa default -p "automountServiceAccountToken: false"');
+const overwriteSecond = "spec.containers[1] = { name: 'log', image: 'busybox' };";
+const deleteNginx = ["await cluster.sleep('10ms');", kubectl('delete pod nginx')] as const;
+const taintNode2 = [/(?=await cluster.kubectl)/, kubectl('taint node node-2 a:PreferNoSchedule')] as const;
+const powerCycle = [
+  'setFaults([])',
+  "stop('node-1'); await cluster.sleep('20s'); await cluster.setFaults([])",
+] as const;
+
+/** A row without a finding only seems to reach its goal. */
+const rows: [step: string, goal: number, change: Solution, finding?: string][] = [
+  ['command-line', 0, { flags: [`--overrides '{"metadata":{"labels":null}}'`] }, 'doesn’t need that label'],
+  ['command-line', 1, { name: 'web', flags: ['-l app=nginx'] }, 'but the name doesn’t'],
+  ['kubeconfig', 0, code({}, ['--image nginx', '--image nginx -s https://10.0.9.5:6443']), 'No other entry'],
+  [
+    'kubeconfig',
+    1,
+    code({ context: 'test', KUBECONFIG: 'prod.yaml:~/.kube/config' }, ['--image', '-s 10.0.9.6 --image']),
+  ],
+  ['tcp-and-tls', 0, { impostor: 'apiserver.crt', flags: ['--tls-server-name kubernetes'] }, 'Stolen keys'],
+  ['tcp-and-tls', 1, { impostor: 'apiserver.crt', flags: ['-n nowhere'] }, 'a request that failed'],
+  ['post', 0, code({ second: 'version' }, ['run nginx --image nginx', 'get --raw /healthz']), 'Each command'],
+  ['post', 1, { emptyCache: false, second: 'api-resources' }, 'even with a full cache'],
+  ['authentication', 0, { issuer: 'me', user: 'both' }, 'A token'],
+  ['authentication', 0, { user: 'guest' }],
+  ['authentication', 1, code({ user: 'both' }, ['2027', '2020']), 'first check'],
+  ['authorization', 0, { usesSecret: true }],
+  [
+    'authorization',
+    0,
+    { usesSecret: true, creator: 'jane', question: 'get secret db --as jane' },
+    'kubelet read it',
+  ],
+  ['authorization', 1, code({ question: 'get secret db --as jane' }, ['[pods]', '[pods, secrets]'])],
+  ['mutating-admission', 0, code({}, [/metadata.labels = .*/, moveToken])],
+  ['mutating-admission', 0, code({}, [/(?=display\(await)/, accountOptsOut]), 'added no token'],
+  ['mutating-admission', 1, code({ busyDay: true }, [/metadata.labels = .*/, overwriteSecond])],
+  ['defaulting-and-validation', 0, { cpuLimit: '500m' }],
+  ['defaulting-and-validation', 0, { cpuLimit: '2', cpuRequest: '501m' }],
+  ['defaulting-and-validation', 0, { cpuLimit: '2000m', cpuRequest: '0.5' }, 'stays as it is'],
+  ['defaulting-and-validation', 1, { image: 'nginx:latest' }],
+  [
+    'defaulting-and-validation',
+    1,
+    code({}, ['image: nginx', 'image: nginx\n    imagePullPolicy: IfNotPresent']),
+  ],
+  [
+    'validating-admission',
+    0,
+    code({ sendsRisky: true }, [/!c\..*/, "object.metadata.name != 'risky')"]),
+    'rejects risky',
+  ],
+  ['validating-admission', 1, code({ busyDay: true }, [/privileged: true/g, ''])],
+  ['etcd-and-raft', 0, { stopped: ['etcd-3', 'etcd-1'], backAfter: 3 }, 'waits'],
+  ['etcd-and-raft', 1, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }, 'doesn’t undo'],
+  ['created', 0, code({}, ['spec:', 'spec:\n  nodeSelector: { disk: none }']), 'stored'],
+  ['created', 1, { stopped: ['kube-scheduler', 'kubelet/node-1'], nodeName: 'node-2' }, 'stored Pod'],
+  ['watch-fan-out', 0, code({}, deleteNginx)],
+  ['watch-fan-out', 1, code({ breaks: true, reconnects: 'resume' }, deleteNginx), 'catches up'],
+  ['filter', 0, code({}, ["=== 'broken'", "!== 'hdd'"]), 'Only node-3'],
+  ['filter', 1, code({ busyDay: true }, ['cpu: 6, memory: 12Gi', 'cpu: 1'])],
+  ['score', 0, code({ favorite: 'node-2', yourWeight: 4 }, taintNode2)],
+  [
+    'score',
+    1,
+    code({ busyDay: true }, ["=== 'none'", '.match(/[135]/)'], ['cpu: 6, memory: 12Gi', 'cpu: 1']),
+  ],
+  [
+    'bind',
+    0,
+    code({ cpu: '1200m', redisAfter: '0ms' }, ["labels?.['hold']", "name === 'nginx'"]),
+    'failed attempt',
+  ],
+  ['bind', 0, { cpu: '801m', redisAfter: '0ms', fails: true }, 'failed attempt'],
+  ['bind', 0, { cpu: '800m', redisAfter: '0ms', fails: true }],
+  ['bind', 1, { cpu: '1200m', redisAfter: '2ms', fails: true }],
+  [
+    'sync-pod',
+    0,
+    code({ automount: false }, ['spec:', 'spec:\n  volumes: [{ name: a }]']),
+    'no volume to mount',
+  ],
+  ['sync-pod', 0, { automount: false, cached: ['nginx'] }],
+  ['sync-pod', 1, code({ automount: false }, ['spec:', 'spec:\n  volumes: [{ name: a }]'])],
+  [
+    'run-pod-sandbox',
+    0,
+    code({ victim: 'nginx' }, ['pkill nginx', 'crictl stopp $(crictl pods -q)']),
+    'pause ends',
+  ],
+  ['run-pod-sandbox', 1, { victim: 'pause; rm -r /var/lib/cni/networks' }],
+  ['run-pod-sandbox', 1, { victim: 'nginx', hostNetwork: true }],
+  ['cni-add', 0, code({}, ['const script', `${kubectl('delete pod nginx')} const script`])],
+  ['cni-add', 0, { image: 'redis' }],
+  ['cni-add', 1, { image: 'ngnix', tool: 'ping -c 1' }, 'without any'],
+  ['image-pull', 0, { image: 'registry-1.docker.io/library/nginx' }],
+  ['image-pull', 1, code({ onNode: ['nginx'] }, ['--image', '--image-pull-policy Never --image']), 'Never'],
+  ['create-container', 0, { command: ['echo hello'], args: [] }],
+  ['create-container', 1, { image: 'busybox', args: ['echo hello'] }],
+  ['runc', 0, code({ command: ['ngnix'] }, ['command:', 'args:']), 'first word'],
+  ['runc', 0, { command: ['sh', '-c', 'exit 1'] }],
+  [
+    'runc',
+    1,
+    code({ command: ['nginx'] }, ['command:', 'env: [{ name: PATH, value: / }]\n      command:']),
+    '$PATH',
+  ],
+  ['runc', 1, { image: 'busybox', command: ['ngnix'] }],
+  ['pleg', 0, { script: 'nginx; sleep 63.9; exit 1' }],
+  ['pleg', 0, { script: 'nginx; sleep 5; exit 0', restartPolicy: 'Never' }],
+  ['pleg', 1, { script: 'sleep 1h', probe: true }, 'A failing probe'],
+  [
+    'status-patch',
+    0,
+    code({ startSeconds: 3, probeSeconds: 10 }, ['readinessProbe', 'startupProbe']),
+    'even without',
+  ],
+  ['status-patch', 0, { probeSeconds: 1 }],
+  ['status-patch', 1, { startSeconds: 4, probeSeconds: 1 }, 'soon'],
+  ['status-patch', 1, { startSeconds: 5, probeSeconds: 1 }],
+  ['first-request', 0, code({}, ['seq 12', 'seq 1']), 'went to one Pod'],
+  [
+    'first-request',
+    1,
+    code({ web1Sleeps: true }, [/tcpSocket:\s*port: 80/, "exec: { command: ['ls'] }"]),
+    'rule',
+  ],
+  ['deleting', 0, { handler: 'sleep 10; exit 0', preStopSeconds: 35 }, 'extra time'],
+  ['deleting', 1, { handler: 'sleep 10; exit 0', preStopSeconds: 25.9, graceSeconds: 35 }, 'just after'],
+  ['coming-back', 0, code({}, ['count < wanted', 'count < 5']), 'There are 5 Pods'],
+  ['coming-back', 0, { firstPod: 'relabel' }, 'gets replaced'],
+  ['coming-back', 1, { firstPod: 'label POD app-', secondPod: 'delete', isPaused: true }, 'doesn’t match'],
+  ['rollout', 0, code({ preStopSeconds: 30 }, ['seq 65', 'seq 30'])],
+  ['rollout', 1, code({ preStopSeconds: 3 }, [/rollout.*web/, 'set image deploy/web *=redis']), 'before it'],
+  ['node-dies', 0, { failure: 'kubelet', downSeconds: 340, isRepaired: true }, 'came back'],
+  [
+    'node-dies',
+    1,
+    code({ failure: 'network', downSeconds: 380, isRepaired: true }, powerCycle),
+    'its machine',
+  ],
+];
+
+test('every goal has a row', () => {
+  const goals = Object.keys(solutions).flatMap((step) => [`${step} 0`, `${step} 1`]);
+  expect(new Set(rows.map(([step, goal]) => `${step} ${goal}`))).toEqual(new Set(goals));
+});
+
+test.for(rows)('%s, goal %i (%#)', async ([step, goal, change, finding]) => {
+  const { closeUp }: { closeUp: CloseUp } = await import(
+    `../../../../src/browser/pictures/close-ups/steps/${step}.tsx`
+  );
+  const drawn = await play(closeUp, change, goal);
+  expect(drawn.facts, 'the run reaches the step').toBeDefined();
+  expect(drawn.finding).toEqual(finding && expect.stringContaining(finding));
+});

@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { failedIn } from '../../../../src/browser/pictures/close-ups/steps/first-request/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/first-request.tsx';
+import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { draw, play, runText } from './play.ts';
+
+test('the book’s run has the numbers in the text', async () => {
+  const { facts } = await play(closeUp);
+  expect(facts).toMatchObject({ clusterIP: '10.97.19.125', node: 'node-1', askedFor: 'web' });
+  const received = facts.backends.map(({ name, address, isInRules }) => [
+    name,
+    isInRules,
+    facts.requests.filter((request) => request.address === address && request.isAnswered).length,
+  ]);
+  expect(received).toEqual([
+    ['web-1', true, 3],
+    ['web-2', true, 3],
+    ['web-3', true, 6],
+  ]);
+});
+
+test('the rules come first, and the packet gets the Service’s address and then a Pod’s', async () => {
+  const { at, facts, stops } = await play(closeUp);
+  expect(stops).toEqual(['Service', 'List', 'Rules', 'DNS', 'Rewrite', 'Deliver', 'Repeat']);
+  const count = (stop: string, address = ''): number => at(stop).text.split(address).length - 1;
+  expect([count('Rules', facts.clusterIP), count('DNS', facts.clusterIP)]).toEqual([1, 2]);
+  expect(count('Rewrite', facts.requests[0]?.address)).toBe(count('Rules', facts.requests[0]?.address) + 1);
+});
+
+test('a Pod that isn’t ready gets no rule, and the reader gets a hint', async () => {
+  const { facts, hint, text } = await play(closeUp, { web2Sleeps: true }, 1);
+  expect(facts.backends.map(({ isInRules }) => isInRules)).toEqual([true, false, true]);
+  expect(text.match(/\d+%/g)).toEqual(['50%', '50%']);
+  expect(hint).toBe('That Pod got no rule. Who noticed it?');
+});
+
+test.each([
+  [{ web2Sleeps: true }, 12, 'A Pod answers.'],
+  [{ web1Sleeps: true, web2Sleeps: true, web3Sleeps: true }, 0, 'own node refuses'],
+  [{ web1Sleeps: true, web2Sleeps: true, web3Sleeps: true, hasProbe: false }, 0, '12 of 12 requests fail'],
+  [{ port: 8080 }, 0, 'No rule matches port 8080'],
+])('%j misses the goal', async (settings, answered, words) => {
+  const { facts, caption, isGoalMet } = await play(closeUp, settings, 1);
+  expect(facts.requests).toHaveLength(12);
+  expect(failedIn(facts)).toBe(12 - answered);
+  expect(caption).toContain(words);
+  expect(isGoalMet).toBe(false);
+});
+
+test('requests that followed older rules are left out', async () => {
+  const relabel = "await cluster.kubectl('label pod web-3 app-'); await cluster.sleep('2s');\n";
+  expect((await play(closeUp, code({}, [/(?=for \(const pod)/, relabel]))).facts).toMatchObject({
+    backends: [{ isInRules: true }, { isInRules: true }],
+    requests: [],
+  });
+});
+
+test('a Service with many Pods and no client is summed up', async () => {
+  const run = await runText(`import { Cluster } from '#engine';
+    const cluster = new Cluster();
+    await cluster.kubectl('create deployment shop --image nginx --replicas 5');
+    await cluster.kubectl('expose deployment shop --port 80');
+    await cluster.sleep('5s');`);
+  const { at, stops, text } = draw(closeUp, run);
+  expect(stops).toEqual(['Service', 'List', 'Rules']);
+  expect(at('Service').caption).toBe('No client has used shop yet.');
+  expect(at('List').caption).toContain('5 of 5 are ready');
+  expect(text).toContain('+2');
+});

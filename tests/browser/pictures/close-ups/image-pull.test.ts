@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/image-pull.tsx';
+import { draw, play, runWith } from './play.ts';
+
+test('the book’s run', async () => {
+  const { facts, at } = await play(closeUp);
+  expect(facts.layers.map(({ bytes }) => bytes)).toEqual([1_971_986, 4_467_236, 209, 183, 178, 179, 175]);
+  expect(facts.requests).toBe(11);
+  expect(at('Typed').text).not.toContain('docker.io');
+  expect(at('Download').caption).toBe('containerd downloads 7 layers from docker.io.');
+});
+
+test('the last caption says which server it was, and why', async () => {
+  expect((await play(closeUp)).caption).toContain('from Docker Hub, since the name has no server');
+  expect((await play(closeUp, { image: 'example.com/nginx' })).caption).toContain('from example.com, as');
+});
+
+test.each([
+  ['nginx', 'docker.io/ containerd, library/ containerd, nginx you, :latest kubelet'],
+  ['example/nginx:1', 'docker.io/ containerd, example/ you, nginx you, :1 you'],
+  ['registry.example.com/nginx', 'registry.example.com/ you, nginx you, :latest kubelet'],
+])('who fills in the name %s', async (image, parts) => {
+  const { name } = (await play(closeUp, { image })).facts;
+  expect(name.map(({ text, author }) => `${text} ${author}`).join(', ')).toBe(parts);
+});
+
+test('a node that has nginx:latest still asks', async () => {
+  const { facts, isGoalMet, hint } = await play(closeUp, { onNode: ['nginx:latest'] }, 1);
+  expect([facts.requests, isGoalMet]).toEqual([1, false]);
+  expect(hint).toBe('No download, but it still asked. Why?');
+  expect(facts.layers.map(({ fate }) => fate)).toEqual(Array(7).fill('already there'));
+});
+
+test('a base layer that came with another image isn’t downloaded', async () => {
+  const { layers } = (await play(closeUp, { image: 'redis', onNode: ['httpd'] })).facts;
+  expect(layers.map(({ fate }) => fate)).toEqual(['already there', ...Array(5).fill('downloaded')]);
+});
+
+test('a damaged layer fails the pull', async () => {
+  const { facts, caption } = draw(closeUp, await runWith("{ faults: [{ image: 'nginx' }] }"));
+  expect(caption).toBe('containerd asks docker.io, and the pull fails.');
+  expect(facts.error).toMatch(/^unexpected commit digest/);
+});

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/kubeconfig.tsx';
+import { draw, play, runText } from './play.ts';
+
+const prodFirst = { KUBECONFIG: 'prod.yaml:~/.kube/config', context: 'test' };
+const testFirst = { KUBECONFIG: '~/.kube/config:prod.yaml', context: 'prod' };
+
+test('the first file’s entries hide those of the second', async () => {
+  const { facts } = await play(closeUp, { ...testFirst, context: '' });
+  expect(
+    facts.files.map(({ path, current, context, cluster }) => [
+      path,
+      current?.use,
+      context?.use,
+      cluster?.use,
+    ]),
+  ).toEqual([
+    ['~/.kube/config', 'used', 'used', 'used'],
+    ['prod.yaml', 'ignored', 'unused', 'ignored'],
+  ]);
+  expect([facts.host, facts.hasConnected]).toEqual(['172.18.0.2', true]);
+});
+
+test('a context can lead to another file’s cluster, unless the names are unique', async () => {
+  const misled = await play(closeUp, prodFirst);
+  expect(misled.stops.slice(1).map((stop) => misled.at(stop).caption)).toEqual([
+    'Your flag picks test.',
+    'The first cluster called kubernetes wins.',
+    'You picked test, but called prod: the first file’s entry wins.',
+  ]);
+  expect((await play(closeUp, testFirst)).caption).toBe(
+    'You picked prod, but changed test: the first file’s entry wins.',
+  );
+  expect((await play(closeUp, { ...testFirst, uniqueNames: true })).hint).toBe(
+    'That’s prod, but you renamed it.',
+  );
+  expect((await play(closeUp, { ...prodFirst, uniqueNames: true })).facts).toMatchObject({
+    host: '172.18.0.2',
+    isMisled: false,
+    hasFailed: false,
+  });
+});
+
+test('without a kubeconfig, kubectl calls your own machine', async () => {
+  const run = await runText(`import { Cluster } from '#engine';
+    await new Cluster().kubectl('get pods', { env: { KUBECONFIG: 'missing' } });`);
+  const { caption, at } = draw(closeUp, run);
+  expect(at('Cluster').caption).toBe('No context leads to a cluster.');
+  expect(caption).toBe('kubectl calls localhost, but can’t connect, so nothing changes.');
+});
+
+test('a context that doesn’t exist keeps the files in the picture', async () => {
+  const { caption, text, stops } = await play(closeUp, { ...testFirst, context: 'staging' });
+  expect(caption).toBe('Neither file has a context called staging, so kubectl stops.');
+  expect(stops).toEqual(['Files', 'Context']);
+  expect(text).toContain('context prod');
+});

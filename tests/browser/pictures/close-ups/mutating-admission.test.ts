@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/facts.ts';
+import { closeUp as withTable } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/mutating-admission.tsx';
+import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { draw, play, runWith } from './play.ts';
+
+/** These runs are all drawn as one Pod. */
+const closeUp = withTable as CloseUp as CloseUp<Facts>;
+
+const stationsOf = ({ mutators }: Facts): string[] =>
+  mutators.map(({ name, outcome, written }) => `${name} ${outcome} ${written}`);
+
+test('a sidecar gets its token in the second round', async () => {
+  const { facts, at } = await play(version1, { hook: 'sidecar' });
+  expect(stationsOf(facts)).toEqual([
+    'ServiceAccount changed 25,4',
+    'Priority changed 2,0',
+    'DefaultTolerationSeconds changed 9,0',
+    'hook.example.com changed 3,0',
+  ]);
+  expect(facts.containers.map(({ hasToken }) => hasToken)).toEqual([true, true]);
+  expect(at('Round 2').caption).toBe(
+    'The Pod changed, so the plugins run again. ServiceAccount writes 4 lines.',
+  );
+  expect(at('Done').text).toMatch(/- name: nginx .*mountPath.* - name: log /);
+});
+
+test('each stop shows the Pod as it was then', async () => {
+  const { at, stops, hint } = await play(
+    closeUp,
+    code({}, ["'web' };", "'web' }; delete spec.containers[0].volumeMounts;"]),
+  );
+  expect(stops.map((stop) => /Pod nginx, (\d+) lines/.exec(at(stop).text)?.[1])).toEqual([
+    '14',
+    '22',
+    '47',
+    '49',
+    '58',
+    '55',
+    '59',
+    '59',
+  ]);
+  expect(at('Priority').text).toContain('priority: 0');
+  expect(at('Done').text).toContain('round 2: +4');
+  expect(hint).toMatch(/^It came back/);
+});
+
+test('a plugin that’s switched off writes nothing', async () => {
+  const { facts } = await play(closeUp, { disabled: ['Priority'] });
+  expect(stationsOf(facts)).toContain('Priority off 0,0');
+  expect(facts.lines.map(({ text }) => text.trim())).not.toContain('priority: 0');
+});
+
+const hook = (name: string, review: string, failurePolicy = 'Fail'): string =>
+  `{ name: '${name}', failurePolicy: '${failurePolicy}', rules: [{ operations: ['CREATE'], resources: ['pods'] }], review: ${review} }`;
+const patch = (change: string): string =>
+  `({ object }) => ({ allowed: true, patch: patched(object, (pod) => { ${change} }) })`;
+const throws = "() => { throw new Error('oops'); }";
+const plugin = (name: string, admit: string): string =>
+  `{ name: '${name}', handles: ({ resource }) => resource.resource === 'pods', admit: ${admit} }`;
+
+test.each([
+  [
+    'two hooks, in their order',
+    `mutating: [${hook('b.io', patch("pod.spec.hostname = 'x'"))}, ${hook('a.io', patch("pod.spec.containers[0].image = 'redis'"))}]`,
+    ['b.io changed 1,0', 'a.io changed 1,0'],
+    /b\.io writes 1 line\. a\.io writes 1 line\. ServiceAccount added/,
+  ],
+  [
+    'a hook that throws',
+    `mutating: [${hook('a.io', throws)}]`,
+    ['a.io failed 0,0'],
+    /Your webhook fails, so the Pod is never stored\.$/,
+  ],
+  [
+    'a hook that may fail',
+    `mutating: [${hook('a.io', throws, 'Ignore')}]`,
+    ['a.io ignored 0,0'],
+    /Your webhook fails, and is ignored\. ServiceAccount added/,
+  ],
+  [
+    'a hook that rejects',
+    `mutating: [${hook('a.io', '() => ({ allowed: false })')}]`,
+    ['a.io rejected 0,0'],
+    /Your webhook rejects the Pod, so it’s never stored\.$/,
+  ],
+  [
+    'two plugins, of which one changes nothing',
+    `plugins: [${plugin('Host', "({ object }) => { if (object.spec) object.spec.hostname = 'x'; }")}, ${plugin('Idle', '() => {}')}]`,
+    ['Host changed 1,0', 'Idle unchanged 0,0'],
+    /Host writes 1 line\. Idle changes nothing/,
+  ],
+])('draws %s', async (_what, admission, stations, caption) => {
+  const drawn = draw(closeUp, await runWith(`{ admission: { ${admission} } }`));
+  expect(stationsOf(drawn.facts).slice(3)).toEqual(stations);
+  expect(drawn.stops.map((stop) => drawn.at(stop).caption).join(' ')).toMatch(caption);
+});
+
+test('the plugins after one that throws are never reached', async () => {
+  const { facts } = draw(
+    closeUp,
+    await runWith(`{ admission: { plugins: [${plugin('Priority', throws)}] } }`),
+  );
+  expect(stationsOf(facts).slice(1)).toEqual([
+    'Priority failed 0,0',
+    'DefaultTolerationSeconds not reached 0,0',
+  ]);
+});

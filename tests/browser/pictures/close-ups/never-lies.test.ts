@@ -1,0 +1,175 @@
+/** The picture, its controls and its label always describe the same run. */
+
+import { expect, test } from 'vitest';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
+import { sceneOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
+import { closeUp as watches } from '../../../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
+import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
+import { solutions } from '../../../../src/build/book/goal-solutions.ts';
+import { programOfText, withFile } from '../../../../src/runtime/card-text.ts';
+import { nodeStore } from '../../state/run/node-sandbox.ts';
+import { programOf, runText } from './play.ts';
+
+async function stepWith(closeUp: CloseUp) {
+  const { store } = nodeStore();
+  const original = programOf(closeUp);
+  let text = original;
+  const request = (code: string): RunRequest => ({
+    program: programOfText(code, 'a.ts'),
+    trigger: 'button',
+    title: code === original ? 'a.ts' : 'your edited a.ts',
+    cell: { key: closeUp.program, code },
+  });
+  store.firstRun = () => request(original);
+  const bookScene = sceneOf(closeUp, await runText(original));
+  const state = new CloseUpState(closeUp, bookScene, store, {
+    original,
+    change: async (change) => void (text = change(text)),
+    run: () => store.start(request(text)),
+  });
+  return {
+    store,
+    state,
+    bookScene,
+    edit: (code: string, more: Partial<RunRequest> = {}) => store.start({ ...request(code), ...more }),
+  };
+}
+
+test('while the controls are ahead of the picture, it’s pending, and the goal isn’t judged', async () => {
+  const { state } = await stepWith(score as CloseUp);
+  await state.set(solutions['score']?.[0] ?? {});
+  expect([state.isPending.value, state.isGoalMet.value]).toEqual([false, true]);
+  const solved = state.scene.value;
+  const running = state.set({ taintWeight: 9 });
+  expect(settingsIn(state.program.value, score.settings)['taintWeight']).toBe(9);
+  expect([state.isPending.value, state.isGoalMet.value, state.scene.value]).toEqual([true, false, solved]);
+  await running;
+  expect(state.isPending.value).toBe(false);
+  expect(state.scene.value).not.toEqual(solved);
+});
+
+test.each([
+  ['mutating-admission', admission as CloseUp, ['delete pod nginx --now', 'run nginx --image redis']],
+  [
+    'watch-fan-out',
+    watches as CloseUp,
+    ['delete pod nginx --now', 'cordon node-1', 'run nginx --image nginx'],
+  ],
+])(
+  '%s: a command that reads leaves the picture alone, and one that writes is named',
+  async (name, closeUp, writes) => {
+    const { store, state, bookScene } = await stepWith(closeUp);
+    const kubectl = (line: string) => store.command({ kind: 'kubectl', line });
+    await kubectl('get pods -o wide');
+    expect([state.scene.value.facts, state.label.value]).toEqual([bookScene.facts, undefined]);
+
+    await state.set(solutions[name]?.[0] ?? {});
+    const { facts } = state.scene.value;
+    await kubectl('get pods');
+    expect([state.scene.value.facts, state.isGoalMet.value]).toEqual([facts, true]);
+
+    for (const line of writes) await kubectl(line);
+    expect(state.label.value).toEqual({
+      words: 'Showing the cluster after your commands.',
+      isElsewhere: true,
+    });
+    expect(state.isGoalMet.value).toBe(false);
+    await state.run();
+    expect([state.scene.value.facts, state.label.value]).toEqual([facts, undefined]);
+  },
+);
+
+const stillShown = 'Your program has an error. This is the last run that worked.';
+
+test('after a syntax error, the label says that the picture is from the run before', async () => {
+  const { state, bookScene, edit } = await stepWith(score as CloseUp);
+  const broken = `const = ;\n${withSettings(state.original, { taintWeight: 9 }, score.settings)}`;
+  await edit(broken);
+  expect(state.label.value?.words).toBe(stillShown);
+  expect([state.scene.value, state.program.value]).toEqual([bookScene, state.original]);
+
+  await edit(`// A note.\n${state.original}`);
+  expect(state.label.value).toBeUndefined();
+});
+
+test('a half-typed plugin keeps the last good picture and its cluster, until the reader presses Run', async () => {
+  const { store, state, edit } = await stepWith(score as CloseUp);
+  await state.set({ favorite: 'node-2' });
+  const good = state.scene.value;
+  const halfTyped = state.original.replace('return 0;', 'return nod;');
+  await edit(halfTyped, { trigger: 'typing' });
+  expect([state.scene.value, state.label.value?.words]).toEqual([good, stillShown]);
+  expect((await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout).toContain('node-2');
+  await edit(halfTyped);
+  expect(state.scene.value.facts).toMatchObject({ failure: { plugin: 'Yours' } });
+});
+
+test('a typed score of 2000 is drawn, as a Pod that stays Pending', async () => {
+  const { state, edit } = await stepWith(score as CloseUp);
+  await edit(state.original.replace('return 0;', 'return 2000;'), { trigger: 'typing' });
+  expect(JSON.stringify(state.scene.value.facts)).toContain('returns an invalid score 2000');
+});
+
+test.each([
+  ["metadata.labels.team = 'a';", undefined],
+  ["metadata.lab.team = 'a';", stillShown],
+])('a typed webhook is drawn if it only fails for some Pods: %s', async (line, label) => {
+  const { state, edit } = await stepWith(admission as CloseUp);
+  const day = withSettings(state.original, { busyDay: true }, admission.settings);
+  await edit(day.replace(/metadata.labels = .*/, line), { trigger: 'typing' });
+  expect(state.label.value?.words).toBe(label);
+});
+
+const twoPods = `import { Cluster } from '#engine';
+const cluster = new Cluster();
+for (const name of ['web-a', 'web-b']) await cluster.kubectl(\`run \${name} --image nginx\`);
+await cluster.sleep('1s');`;
+
+test('another program only takes the picture if it names a subject, and the controls keep their values', async () => {
+  const { state, edit } = await stepWith(score as CloseUp);
+  await state.set({ favorite: 'node-2' });
+  const [scene, program] = [state.scene.value, state.program.value];
+  await edit(twoPods, { cell: { key: 'other.ts', code: twoPods } });
+  expect([state.scene.value, state.label.value]).toEqual([scene, undefined]);
+
+  await edit(twoPods, { cell: { key: 'other.ts', code: twoPods, subject: 'web-a' } });
+  expect([state.scene.value.subject, state.label.value?.isElsewhere]).toEqual(['default/web-a', true]);
+  expect(state.program.value).toBe(program);
+});
+
+test('if several subjects match, or none does, the reader picks', async () => {
+  const { state, edit } = await stepWith(score as CloseUp);
+  for (const subject of ['web-*', 'nginx']) {
+    await edit(twoPods, { cell: { key: 'other.ts', code: twoPods, subject } });
+    expect(state.scene.value).toEqual({ subjects: ['default/web-a', 'default/web-b'], calls: [] });
+  }
+  state.pick('default/web-a');
+  expect(state.scene.value.facts).toMatchObject({ pod: 'web-a' });
+});
+
+test('one write among commands that only read changes the picture', async () => {
+  const { store, state } = await stepWith(score as CloseUp);
+  for (const line of ['delete pod nginx --now', 'cordon node-1', 'run nginx --image nginx', 'get pods'])
+    await store.command({ kind: 'kubectl', line });
+  expect(state.scene.value.facts).toMatchObject({ winner: 'node-2' });
+});
+
+test('the table has every row of a file whose trace is very long', { tags: ['slow'] }, async () => {
+  const { state, store, edit } = await stepWith(admission as CloseUp);
+  const deployment = state.original.split('---\n').find((text) => text.includes('kind: Deployment')) ?? '';
+  const objects = Array.from({ length: 150 }, (_, index) => deployment.replaceAll('shop', `shop-${index}`));
+  await edit(
+    withFile(
+      withSettings(state.original, { busyDay: true }, admission.settings),
+      'objects.yaml',
+      objects.join('---\n'),
+    ),
+    { timeoutMs: 60_000 },
+  );
+  expect(store.run.value?.events.length).toBeGreaterThan(20_000);
+  expect(JSON.stringify(state.scene.value.facts).match(/Its Pods/g)).toHaveLength(objects.length);
+});

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { clock, lastIn } from '../../../../src/browser/pictures/close-ups/steps/node-dies/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/node-dies.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/node-dies.tsx';
+import { play } from './play.ts';
+
+test('the Pod says Running until it’s evicted, and is then replaced', async () => {
+  const { facts, at } = await play(closeUp);
+  const story = facts.snapshots.map(({ name, at, nodes: [{ isReady, isTainted, pods, running }] }) => [
+    `${name} ${clock(at)}`,
+    isReady,
+    isTainted,
+    pods[0]?.status,
+    running.length,
+  ]);
+  expect(story).toEqual([
+    ['Before 0:00', true, false, 'Running', 1],
+    ['Failure 0:20', true, false, 'Running', 0],
+    ['Taint 0:55', false, true, 'Running', 0],
+    ['Wait 3:25', false, true, 'Running', 0],
+    ['Evict 5:55', false, true, 'Terminating', 0],
+    ['Replace 6:00', false, true, 'Terminating', 0],
+  ]);
+  expect(lastIn(facts).nodes[1]).toMatchObject({
+    pods: [{ status: 'Running' }, { status: 'Running' }],
+    running: [2, 3],
+  });
+  expect(at('Wait').text).toMatch(/unnoticed 0:55 tolerated 2:30 3:25 node-1 NotReady 1 Running taint/);
+});
+
+test('the wait is shown at the time when the program looks', async () => {
+  expect((await play(version1, { lookSeconds: 240 })).at('Wait').text).toContain('4:00');
+});
+
+test.each([
+  ['power', 2, undefined],
+  ['network', 3, 'Three run for good. Who could stop one?'],
+  ['kubelet', 3, 'Three run for good. Who could stop one?'],
+])('after the eviction from a node without its %s, %i copies run', async (failure, running, hint) => {
+  const drawn = await play(closeUp, { failure }, 1);
+  expect(lastIn(drawn.facts).running).toBe(running);
+  expect(drawn).toMatchObject({ hint, isGoalMet: false });
+});
+
+test.each(['power', 'network', 'kubelet'])(
+  'a node whose %s is back in time keeps its Pod',
+  async (failure) => {
+    const { facts, caption } = await play(closeUp, { failure, downSeconds: 240, isRepaired: true });
+    expect(caption).toBe('node-1 is back before the toleration ends, and keeps its Pod.');
+    expect(lastIn(facts).nodes[0]).toMatchObject({
+      isReady: true,
+      pods: [{ number: 1, status: 'Running' }],
+      running: [1],
+    });
+  },
+);

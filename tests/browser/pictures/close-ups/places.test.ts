@@ -1,0 +1,126 @@
+/** A control changes its own value where it's used, and leaves the rest of the reader's text alone. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { between, flag, flagSwitch } from '../../../../src/browser/pictures/close-ups/places/command.ts';
+import { block, field } from '../../../../src/browser/pictures/close-ups/places/field.ts';
+import { lines, oneOf } from '../../../../src/browser/pictures/close-ups/places/lines.ts';
+import { literal } from '../../../../src/browser/pictures/close-ups/places/literal.ts';
+import { CUSTOM, type Place, type Setting } from '../../../../src/browser/pictures/close-ups/places/place.ts';
+import {
+  differsOnlyInSettings,
+  spansIn,
+  withSettings,
+} from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { joinFiles, splitFiles } from '../../../../src/runtime/card-text.ts';
+
+const write = (place: Place, text: string, value: Setting): string =>
+  place.find(text)?.write(value) ?? 'no place';
+const awkward = fc
+  .array(fc.constantFrom(...'\'"`\\{}$[]:#,-& a1', 'yes'), { minLength: 1 })
+  .map((parts) => parts.join(''));
+
+describe('a field', () => {
+  const container = 'spec.containers.0';
+  const preStop = field('a.yaml', `${container}.lifecycle.preStop.sleep.seconds`, {
+    absent: 0,
+    within: 'preStop',
+  });
+  const command = field('a.yaml', `${container}.command`, { absent: [] });
+  const image = field('a.yaml', `${container}.image`);
+  const pod = (more = ''): string =>
+    `spec:\n  containers:\n  - name: web\n    image:  nginx # mine${more}\n  # Stays.\n  nodeName: a`;
+  const hook = '\n    lifecycle:\n      preStop:\n        sleep:\n          seconds: 5';
+
+  test('is written with its parents, shown in amber, and removed with them', () => {
+    expect(write(preStop, pod(), 5)).toBe(pod(hook));
+    expect(write(preStop, pod(hook), 0)).toBe(pod());
+    const card = joinFiles({ first: '', others: { 'a.yaml': pod(hook) } });
+    expect(spansIn(card, 'a.yaml', { preStop }).map(({ line }) => line)).toEqual([5, 6, 7, 8]);
+  });
+
+  test('keeps the comments in what it removes', () => {
+    expect(write(preStop, pod(`${hook} # why`), 0)).toBe(pod('\n    # why'));
+  });
+
+  test('another kind of hook doesn’t look like no hook', () => {
+    const own = pod('\n    lifecycle:\n      preStop:\n        exec: {command: [sleep, "3"]}');
+    expect(preStop.find(own)?.value).toBe(CUSTOM);
+    expect(write(preStop, own, 5)).toBe(pod(hook));
+  });
+
+  const styles = [
+    pod(),
+    pod('\n    lifecycle:'),
+    pod('\n    lifecycle: {}\n    command:\n    - sh\n    - |\n      a\n      b\n'),
+    pod('\n    lifecycle: {postStart: {sleep: {seconds: 1}}}\n    command: # none'),
+    '\ufeff---\n---\nspec:\n    containers:\n        - command: [a]\n          image: "x"\n          name: web\n',
+    '{"spec": {"containers": [{"name": "web", "image": "x"}]}}',
+  ];
+  test.each(styles)('gets any value in %j', (style) => {
+    const values = fc.tuple(fc.nat(2), fc.array(awkward, { maxLength: 2 }), awkward);
+    const property = fc.property(fc.array(values, { maxLength: 3 }), (moves) => {
+      let text = style;
+      for (const [seconds, words, name] of moves) {
+        text = write(image, write(command, write(preStop, text, seconds), words), name);
+        const [parsed] = parse(text.replace('---\n', ''), { version: '1.1' }).spec.containers;
+        expect([
+          parsed.lifecycle?.preStop?.sleep.seconds ?? 0,
+          parsed.command ?? [],
+          parsed.image,
+          parsed.name,
+        ]).toEqual([seconds, words, name, 'web']);
+      }
+    });
+    fc.assert(property, { seed: 1, numRuns: 30 });
+  });
+
+  test('the order in which controls added their fields isn’t an edit', () => {
+    const places = { preStop, probe: block('a.yaml', `${container}.readinessProbe`, 'httpGet: {port: 80}') };
+    const original = joinFiles({ first: '', others: { 'a.yaml': pod() } });
+    const text = withSettings(withSettings(original, { probe: true }, places), { preStop: 2 }, places);
+    expect(differsOnlyInSettings(text, original, places)).toBe(true);
+    expect(differsOnlyInSettings(text.replace('80', '81'), original, places)).toBe(false);
+  });
+});
+
+describe('in the program', () => {
+  const program = "// 'run nginx'\nrun('run nginx -- sh', { weight: 3 });\nend();";
+
+  test.each<[Place, Setting, string]>([
+    [flag('run nginx', '--image'), 'redis', 'run nginx --image redis -- sh'],
+    [flagSwitch('run nginx', '--port 80'), true, 'run nginx --port 80 -- sh'],
+    [between('-- '), 'bash', "-- bash'"],
+    [literal('weight: '), 5, 'weight: 5 }'],
+    [lines('stop();', { after: 'run(' }), true, '});\nstop();\nend'],
+    [lines('stop();', { before: 'end(' }), true, '});\nstop();\nend'],
+    [oneOf({ end: 'end();', late: 'wait(); end();' }), 'late', 'wait(); end();'],
+  ])('place %# is written, read back and undone', (place, value, expected) => {
+    const changed = write(place, program, value);
+    expect(changed).toContain(expected);
+    expect(place.find(changed)?.value).toEqual(value);
+    expect(write(place, changed, place.find(program)?.value ?? '?')).toBe(program);
+  });
+
+  test('the start of an expression isn’t a literal', () => {
+    expect(literal('weight: ').find('{ weight: 3 * 2 }')).toBeUndefined();
+  });
+
+  test.each(["'", '"', '`'])('a value stays text in a string with %s', (quote) => {
+    const property = fc.property(awkward, (value) => {
+      expect(new Function(`return ${write(flag('run', '-l'), `${quote}run${quote}`, value)}`)()).toBe(
+        `run -l ${value}`,
+      );
+    });
+    fc.assert(property, { seed: 1 });
+  });
+});
+
+test('a card’s text gives back any files, even if they have lines that look like its markers', () => {
+  const text = fc.array(fc.constantFrom('\n', '/', '//# file=a.yaml', 'x')).map((parts) => parts.join(''));
+  const property = fc.property(text, text, text, (first, a, b) => {
+    const files = { first, others: { 'a.yaml': a, 'b.yaml': b } };
+    expect(splitFiles(joinFiles(files))).toEqual(files);
+  });
+  fc.assert(property, { seed: 1 });
+});

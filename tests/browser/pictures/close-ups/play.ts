@@ -1,0 +1,138 @@
+/** Runs a program in Node.js and draws a close-up of it, as the page does. */
+
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { host } from '#engine';
+import { createClock } from '../../../../src/browser/pictures/clock/clock.ts';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { Frame } from '../../../../src/browser/pictures/close-ups/frame.tsx';
+import { type Scene, sceneOf, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { hasEditedCode, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readCardText } from '../../../../src/build/book/card-files.ts';
+import type { Solution } from '../../../../src/build/book/goal-solutions.ts';
+import type { Run } from '../../../../src/explain/questions/run.ts';
+import { runText as runProgram } from '../../../content/run-cell.ts';
+
+export const programOf = ({ program }: Pick<CloseUp, 'program'>): string => readCardText(program);
+
+interface KeptRun {
+  readonly json: string;
+  readonly error: Error | undefined;
+}
+
+/** The runs that this worker has made, by seed and program. Many tests draw the same run. */
+const runs = new Map<string, KeptRun>();
+
+export async function runText(text: string): Promise<Run & { readonly error: Error | undefined }> {
+  const key = `${host.seed} ${text}`;
+  const run = runs.get(key) ?? (await runOnce(text));
+  runs.set(key, run);
+  return { ...(JSON.parse(run.json) as Run), error: run.error };
+}
+
+async function runOnce(text: string): Promise<KeptRun> {
+  const { events, untraced, error } = await runProgram(text);
+  return { json: JSON.stringify({ events, untraced }), error };
+}
+
+export interface Drawn<Facts> {
+  readonly scene: Scene;
+  readonly facts: Facts;
+  /** The names of the stops that the run reaches. */
+  readonly stops: readonly string[];
+  readonly caption: string;
+  readonly hint: string | undefined;
+  /** As the build draws it, with the wide drawing and the narrow one. */
+  readonly html: string;
+  /** What a reader sees, apart from the hint. */
+  readonly text: string;
+  /** How many words that has, apart from the code in the drawing. */
+  readonly words: number;
+  readonly isGoalMet: boolean;
+  /** What follows "Done:", if the goal is met. */
+  readonly finding: string | undefined;
+  /** The same run at a time, or at the stop with this name. */
+  at(time: number | string): Drawn<Facts>;
+}
+
+const textOf = (html: string): string =>
+  html
+    .replace(/<[^>]*>/g, '')
+    .replaceAll('&quot;', '"')
+    .replaceAll('&lt;', '<')
+    .replaceAll('&amp;', '&');
+
+const unseen = /(?<=<\/svg>)<svg viewBox="0 0 360 .*?<\/svg>|<small>.*?<\/small>/gs;
+
+const seenText = (html: string): string =>
+  textOf(html.replace(unseen, '').replace(/<\/(?:div|p|span|button|text)>/g, ' ')).replace(/\s+/g, ' ');
+
+/** The close-up at the end of a run. */
+export function draw<Facts>(
+  closeUp: CloseUp<Facts>,
+  run: Run,
+  {
+    subject,
+    program = programOf(closeUp),
+    goal = 0,
+  }: { subject?: string | undefined; program?: string; goal?: number } = {},
+): Drawn<Facts> {
+  const any = closeUp as CloseUp;
+  // The build sends the scene to the page as JSON.
+  const scene = JSON.parse(
+    JSON.stringify(
+      sceneOf(any, run, subject, undefined, hasEditedCode(program, programOf(closeUp), closeUp.settings)),
+    ),
+  ) as Scene;
+  const stops = stopsOf(any, scene);
+  const at = (time: number | string): Drawn<Facts> => {
+    const index = typeof time === 'number' ? time : stops.findIndex(({ name }) => name === time);
+    if (index < 0) throw new Error(`There's no stop called ${time}.`);
+    const clock = createClock(stops);
+    clock.load(stops, index);
+    const html = renderToString(
+      h(Frame, { closeUp: any, scene, clock, original: programOf(closeUp), program, firstGoal: goal }),
+    );
+    const hint = /<small>(.*?)<\/small>/s.exec(html)?.[1];
+    return {
+      scene,
+      facts: scene.facts as Facts,
+      stops: stops.filter(({ isMissed }) => !isMissed).map(({ name }) => name),
+      caption: textOf(/class="close-up-caption"[^>]*>(.*?)<\/p>/s.exec(html)?.[1] ?? ''),
+      hint: hint && textOf(hint),
+      html,
+      text: seenText(html),
+      words: wordsIn(seenText(html.replace(/<text[^>]*var\(--mono\).*?<\/text>/g, ''))),
+      isGoalMet: html.includes('data-met'),
+      finding: /Done:<\/span> ([^<]*) </.exec(html)?.map(textOf)[1],
+      at,
+    };
+  };
+  return at(Number.POSITIVE_INFINITY);
+}
+
+/** The words in a text. A number by itself isn't one. */
+export const wordsIn = (text: string): number => text.split(' ').filter((word) => /\p{L}/u.test(word)).length;
+
+/** The close-up after a change to its program, with one of its goals, counted from 0. */
+export async function play<Facts>(
+  closeUp: CloseUp<Facts>,
+  change: Solution = {},
+  goal = 0,
+): Promise<Drawn<Facts>> {
+  const original = programOf(closeUp);
+  const program =
+    typeof change === 'function'
+      ? change(original, closeUp.settings)
+      : withSettings(original, change, closeUp.settings);
+  const run = await runText(program);
+  if (run.error) throw run.error;
+  return draw(closeUp, run, { program, goal });
+}
+
+/** Runs `kubectl run nginx` on a cluster with these options, given as source text, and waits for five seconds. */
+export const runWith = (options: string): Promise<Run> =>
+  runText(`import { Cluster, patched, Status } from '#engine';
+const cluster = new Cluster(${options});
+await cluster.kubectl('run nginx --image nginx');
+await cluster.sleep('5s');`);

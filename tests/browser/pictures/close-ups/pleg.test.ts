@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { wrongFor } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/pleg.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/pleg.tsx';
+import { draw, play, runWith } from './play.ts';
+
+const crashing = { script: 'nginx; sleep 5; exit 1' };
+
+test('in the book’s run, PLEG sees nginx before kubectl does', async () => {
+  const { stops, at, text } = await play(closeUp);
+  expect(stops).toEqual(['Running', 'Check', 'Later']);
+  expect(at('Check').text).toContain('STATUS ContainerCreating');
+  expect(text).toContain('READY 1/1 STATUS Running RESTARTS 0');
+});
+
+test('the first restart comes right away, and then the waits double', async () => {
+  const { facts, stops, at } = await play(closeUp, crashing);
+  expect(stops).toEqual(['Running', 'Check', 'Crash', 'Notice', 'Restart', 'Wait', 'Loop']);
+  expect(facts.lives[0]?.exit).toMatchObject({ code: 1, wasStopped: false });
+  expect(at('Loop').text).toContain('request refused');
+  expect(facts.lives.map(({ wait }) => wait?.seconds)).toEqual([undefined, 10, 20, 40]);
+  expect(at('Crash').text).toContain('READY 1/1 STATUS Running RESTARTS 0');
+  expect(at('Notice').text).toContain('READY 0/1 STATUS Error RESTARTS 0');
+  expect(at('Restart').text).toContain('READY 1/1 STATUS Running RESTARTS 1');
+  expect(at('Loop').text).toContain('READY 0/1 STATUS CrashLoopBackOff RESTARTS 3');
+});
+
+test('a container that succeeds gets no red cross', async () => {
+  const { html, caption } = await play(closeUp, { script: 'nginx; sleep 5; exit 0' });
+  expect(caption).toMatch(/^Each exit brings a new container/);
+  expect(html).not.toContain('<g data-tone="bad" transform');
+  expect((await play(closeUp, crashing)).html).toContain('<g data-tone="bad" transform');
+});
+
+test('PLEG notices a kill at its next check', async () => {
+  expect((await play(version1)).facts.lives[0]).toMatchObject({
+    startedAt: 1056,
+    exit: { at: 6200, code: 137, noticedAt: 6583, storedAt: 6593, wasStopped: false },
+  });
+});
+
+test('a kill just before a check is noticed quickly, and one just after it slowly', async () => {
+  const killedAt = async (killAtMs: number) => (await play(version1, { killAtMs, restart: false })).facts;
+  expect(wrongFor(await killedAt(2500))).toBe(85);
+  expect(wrongFor(await killedAt(1600))).toBe(985);
+  expect((await killedAt(1600)).lives).toHaveLength(1);
+});
+
+test('when nginx hangs, a readiness probe only keeps requests away', async () => {
+  const { text, caption, hint } = await play(version1, { trouble: 'hang', probe: 'readiness' });
+  expect(text).toContain('READY 0/1 STATUS Running RESTARTS 0');
+  expect(caption).toBe('A readiness probe never restarts anything.');
+  expect(hint).toBe('Nothing ended the container. What could?');
+});
+
+test('when nginx hangs, a liveness probe restarts it once', async () => {
+  const { facts, stops, hint } = await play(version1, { trouble: 'hang', probe: 'liveness' });
+  expect(stops).toEqual(['Running', 'Check', 'Hang', 'Probes', 'Stop', 'Restart', 'Later']);
+  expect(facts.lives.map(({ exit }) => exit?.failedProbe)).toEqual(['liveness', undefined]);
+  expect(hint).toBe('A restart cured that. What can’t it cure?');
+});
+
+test('nginx survives two failed liveness probes while it loads, but not three', async () => {
+  const survived = await play(version1, { trouble: 'slow', probe: 'liveness' });
+  expect(survived.at('Probes').caption).toBe('The liveness probe fails 2 times.');
+  expect(survived.hint).toBe('Close. It takes three failures in a row.');
+  const stopped = await play(version1, { trouble: 'slower', probe: 'liveness' });
+  expect(stopped.text).toContain('STATUS CrashLoopBackOff');
+  expect(stopped.isGoalMet).toBe(true);
+});
+
+test('without an exit, nginx keeps running', async () => {
+  expect(draw(closeUp, await runWith('')).caption).toBe(
+    'nginx keeps running, and PLEG keeps checking, once a second.',
+  );
+});

@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { gapsOf, lostIn } from '../../../../src/browser/pictures/close-ups/steps/rollout/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/rollout.tsx';
+import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { draw, play, programOf, runText } from './play.ts';
+
+test.each([{}, { hasProbe: true }])('with %j, only the old Pod loses requests', async (settings) => {
+  const { facts, caption } = await play(closeUp, settings);
+  expect(facts.backends.map(({ label }) => label)).toEqual(['old', 'new']);
+  expect(facts.lost.stopped).toBeGreaterThan(0);
+  expect(facts.lost.stopped).toBe(lostIn(facts));
+  expect(caption).toContain('still led to a stopped Pod');
+});
+
+test('the old Pod stops a second before its rule is removed', async () => {
+  const { at } = await play(closeUp);
+  const rules = (stop: string): number => at(stop).text.match(/rule (?:old|new)/g)?.length ?? 0;
+  expect(['Start', 'Delete', 'Wait', 'Sync'].map(rules)).toEqual([1, 2, 2, 1]);
+  expect(at('Ready').text).toMatch(/old listens.*new listens/);
+  expect(at('Delete').text).toMatch(/old stopped.*new listens/);
+  expect(at('Sync').caption).toBe('After 1.0\u00a0s, kube-proxy removes the old rule.');
+});
+
+test('with more replicas, the Pods are numbered, and the old ones still lose requests', async () => {
+  const { facts } = draw(closeUp, await runText(programOf(closeUp).replace('replicas: 1', 'replicas: 2')));
+  expect(facts.backends.map(({ label }) => label)).toEqual(['old 1', 'old 2', 'new 1', 'new 2']);
+  expect(facts.lost.stopped).toBeGreaterThan(0);
+});
+
+test('each lost request is drawn where its Pod has a rule and doesn’t listen', async () => {
+  const { facts } = await play(closeUp, { startSeconds: 2 });
+  const lost = facts.requests.filter(([, , isAnswered]) => !isAnswered);
+  expect(lost).toHaveLength(lostIn(facts));
+  expect(Math.min(facts.lost.early, facts.lost.stopped)).toBeGreaterThan(0);
+  for (const [at, index] of lost) {
+    const backend = facts.backends[index];
+    // A connection takes a millisecond, and times are rounded.
+    expect(backend && gapsOf(backend).some(({ from, to }) => from - 2 <= at && at <= to)).toBe(true);
+  }
+});
+
+test('with a probe and a preStop sleep, a slow nginx loses nothing', async () => {
+  const { facts, caption, isGoalMet } = await play(closeUp, {
+    startSeconds: 3,
+    hasProbe: true,
+    preStopSeconds: 5,
+  });
+  expect(facts.backends.flatMap(gapsOf)).toEqual([]);
+  expect(caption).toContain('No request is lost:');
+  expect(isGoalMet).toBe(false);
+});
+
+test.each([
+  [1, false, undefined],
+  [2, true, undefined],
+  [3, false, 'None is lost. Would a shorter sleep do?'],
+  [5, false, 'None is lost. Would a shorter sleep do?'],
+])('a sleep of %i s is the shortest that loses nothing: %s', async (preStopSeconds, isGoalMet, hint) => {
+  expect(await play(closeUp, { preStopSeconds })).toMatchObject({ isGoalMet, hint });
+});
+
+test.each([
+  [{ startSeconds: 2 }, 'The old Pod still stops too soon.'],
+  [{ preStopSeconds: 3 }, 'The old Pod is safe. What about the new?'],
+])('%j alone doesn’t reach the goal', async (settings, hint) => {
+  expect(await play(closeUp, settings, 1)).toMatchObject({ isGoalMet: false, hint });
+});
+
+test('the preStop control writes the block that a reader would type, and reads it', () => {
+  const typed = programOf(closeUp).replace(
+    'image: nginx',
+    `image: nginx
+        lifecycle:
+          preStop:
+            sleep:
+              seconds: 3`,
+  );
+  expect(withSettings(programOf(closeUp), { preStopSeconds: 3 }, closeUp.settings)).toBe(typed);
+  expect(settingsIn(typed, closeUp.settings)).toMatchObject({ preStopSeconds: 3 });
+});
+
+test.each([
+  ['delete pod -l app=web', 'New', 'Only now is a new Pod created.'],
+  ['rollout restart deployment shop', 'End', 'No Pod is replaced in this run, and no request is lost.'],
+])('%s isn’t described as a rollout', async (command, stop, caption) => {
+  const { at } = await play(closeUp, code({}, ['rollout restart deployment web', command]));
+  expect(at(stop).caption).toBe(caption);
+});

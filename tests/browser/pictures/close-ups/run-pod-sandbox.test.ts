@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/run-pod-sandbox/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/run-pod-sandbox.tsx';
+import { draw, play, runText } from './play.ts';
+
+const ownersOf = ({ sandbox }: Facts): string =>
+  sandbox.namespaces.map(({ type, owner }) => `${type}:${owner}`).join(' ');
+
+test('nginx shares three of pause’s namespaces, unless the Pod asks for something else', async () => {
+  expect(ownersOf((await play(closeUp)).facts)).toBe('network:pod uts:pod ipc:pod pid:process mount:process');
+  const { facts } = await play(closeUp, { hostNetwork: true, shareProcessNamespace: true });
+  expect(ownersOf(facts)).toBe('network:node uts:node ipc:pod pid:pod mount:process');
+  expect(facts.sandbox).toMatchObject({ address: '172.18.0.3' });
+});
+
+test('the sandbox outlives nginx, but not pause', async () => {
+  const restarted = await play(closeUp, { victim: 'nginx' });
+  expect(restarted.caption).toBe(
+    'A new nginx joins the same namespaces. containerd started pause to keep them open.',
+  );
+  expect(restarted.at('Exit').text).toContain('hostname shared memory');
+  const { facts, isGoalMet, at } = await play(closeUp, { victim: 'pause' }, 1);
+  expect(at('Exit').text).toContain('10.244.1.2');
+  expect(at('Exit').text).not.toContain('10.244.1.3');
+  expect(at('Again').text).toContain('new sandbox 10.244.1.3');
+  expect([facts.previous?.address, facts.sandbox.address]).toEqual(['10.244.1.2', '10.244.1.3']);
+  expect(isGoalMet).toBe(false);
+});
+
+test('the sandbox has its label with hostNetwork, too', async () => {
+  expect((await play(closeUp, { hostNetwork: true })).html).toContain('>sandbox</text>');
+});
+
+test('a new Pod with the same name doesn’t count as a replaced sandbox', async () => {
+  const again = `await cluster.kubectl('delete pod nginx --now');
+await cluster.run('nginx', { image: 'nginx' });
+await cluster.sleep('2s');`;
+  const { facts } = await play(closeUp, (text) => text.replace('// To crictl', `${again}\n$&`));
+  expect([facts.sandbox.address, facts.previous]).toEqual(['10.244.1.3', undefined]);
+});
+
+test('a container that keeps crashing doesn’t hide a healthy one', async () => {
+  const run = await runText(`import { Cluster } from '#engine';
+const cluster = new Cluster();
+const crash = { name: 'crash', image: 'busybox', command: ['sh', '-c', 'exit 1'] };
+await cluster.create({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'web' },
+  spec: { containers: [{ name: 'nginx', image: 'nginx' }, crash] },
+});
+await cluster.sleep('60s');`);
+  expect(draw(closeUp, run).facts.sandbox).toMatchObject({
+    containers: [
+      { name: 'nginx', isRunning: true },
+      { name: 'crash', isRunning: false, isReplacement: true },
+    ],
+    moreContainers: 0,
+  });
+});

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { stages } from '../../../../src/browser/pictures/close-ups/steps/runc/facts.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/runc.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/runc.tsx';
+import { play } from './play.ts';
+
+test('nginx’s own command, with a memory limit', async () => {
+  expect((await play(version1, { memory: '64Mi' })).facts).toMatchObject({
+    program: '/docker-entrypoint.sh',
+    joined: ['ipc', 'uts', 'network'],
+    created: ['pid', 'mount', 'cgroup'],
+    memoryLimitBytes: 67_108_864,
+    capabilities: 14,
+    done: stages,
+  });
+});
+
+test('a typo ends runc create at the search', async () => {
+  const { facts, at, stops, text, caption, isGoalMet } = await play(closeUp, { command: ['ngnix'] }, 1);
+  expect(facts.failure).toEqual({
+    stage: 'search',
+    message: 'exec: "ngnix": executable file not found in $PATH',
+  });
+  expect(stops.slice(-2)).toEqual(['Search', 'Error']);
+  expect(caption).toBe('runc create searches $PATH for your program, and finds no ngnix to run.');
+  expect([at('Files').text, at('Privileges').text]).toEqual([
+    expect.stringContaining('all 41 of root’s'),
+    expect.stringContaining('14 of root’s 41'),
+  ]);
+  expect(at('Error').text).not.toContain('PID 1');
+  expect(at('Search').text).toContain('ngnix in $PATH? /usr/local/sbin');
+  expect(text).toMatch(/the nginx image .* executable file not found in \$PATH/);
+  expect(isGoalMet).toBe(false);
+});
+
+test('without the typo, the search ends at the folder that has nginx', async () => {
+  expect((await play(closeUp, { command: ['nginx', '-v'] })).facts.foundIn).toBe('/usr/sbin');
+});
+
+test('a typo in a script gets past runc', async () => {
+  const { facts } = await play(closeUp, { command: ['sh', '-c', 'ngnix'] });
+  expect([facts.failure, facts.exitCode]).toEqual([undefined, 127]);
+});
+
+test('in the book’s run, the process becomes nginx at the last stop', async () => {
+  const { at, text } = await play(closeUp);
+  expect(at('Wait').text).toContain('runc waiting');
+  expect(text).toContain('nginx PID 1');
+});
+
+test('a file that can’t be run isn’t called missing', async () => {
+  expect((await play(closeUp, { command: ['/etc/passwd'] })).caption).toBe(
+    'runc create finds /etc/passwd, but it isn’t executable.',
+  );
+});

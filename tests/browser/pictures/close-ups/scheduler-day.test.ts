@@ -1,0 +1,241 @@
+/** Steps 13 and 14 say what a reader's own rule did, for one Pod and on 30 busy days. */
+
+import { describe, expect, test } from 'vitest';
+import { BUSY_DAY, type CloseUp, VIEW } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/steps/filter.tsx';
+import {
+  attemptsOf,
+  runOfDay,
+} from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/attempts.ts';
+import { shortened } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/columns.ts';
+import type { Day } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/facts.ts';
+import { BOOK_DIGEST } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/goal.ts';
+import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
+import { withStarter } from '../../../../src/browser/widgets/cell/with-starter.ts';
+import { withMovedPlugin } from '../../../../src/browser/widgets/close-up/move-plugin.ts';
+import { code } from '../../../../src/build/book/goal-solutions.ts';
+import {
+  filterAnswers,
+  PLUGIN_FUNCTION,
+  scoreAnswers,
+} from '../../../../src/build/book/scheduler-answers.ts';
+import { startersOf } from '../../../../src/build/book/starters.ts';
+import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
+import { cyclesOf } from '../../../../src/explain/questions/scheduling.ts';
+import { withFile } from '../../../../src/runtime/card-text.ts';
+import { cloudExport } from '../../../engine/comparison/clusters.ts';
+import { recordedProgram } from '../../../released/recordings.ts';
+import { draw, play, programOf, runText } from './play.ts';
+
+const steps = { filter, score } as unknown as Record<'filter' | 'score', CloseUp<{ day: Day }>>;
+const threeDays = ['    figures,', 'figures, days: 3,'] as const;
+const scoring = (points: string, busyDay = true) =>
+  code({ busyDay, yourWeight: 1 }, ['return 0;', `return ${points};`], threeDays);
+const textOf = (change: ReturnType<typeof code>): string => change(programOf(score), score.settings);
+const share = 'node.requested.milliCpu / node.allocatable.milliCpu';
+/** Source text for a number below `bound` that only depends on the Pod, the node, its Pods and the seed. */
+const lot = (seed: number, bound: number): string =>
+  `([...pod.metadata.name + node.name + node.pods.map((p) => p.metadata.name)].reduce((h, c) => Math.imul(h ^ c.charCodeAt(0), 2654435761) >>> 3, ${seed}) % ${bound})`;
+
+test.each([
+  [`100 * ${share}`, false, 'gave every node 0. These nodes are empty, so try the busy day.'],
+  ["node.name === 'node-3' ? 9 : 0", false, 'preferred node-3, but not by enough. node-1 still wins.'],
+  ["node.name === 'node-1' ? 9 : 0", false, 'backed node-1, which would have won anyway.'],
+  ["node.name === 'node-2' ? 3 : 0", false, 'wins a tie with'],
+  [`Math.round(100 * ${share})`, true, /^Every Pod fits on \d of 3 days, and on 0 without your plugin\.$/],
+  ['allNodes().length', true, 'Your plugin preferred no node.'],
+  ['2000', true, 'Your plugin failed on day 1'],
+])('a score of %s, with busyDay = %s', async (points, busyDay, words) => {
+  expect((await play(score, scoring(points, busyDay))).caption).toMatch(words);
+});
+
+test.each(Object.values(steps))('$program has the cluster that the goals count on', async (step) => {
+  const { facts, html } = await play(step, code({ busyDay: true }, threeDays));
+  expect(facts.day).toMatchObject({ digest: BOOK_DIGEST, hasMovedPods: false, arrivals: 20 });
+  expect(html).not.toMatch(/data-setting="(?:taintWeight|favorite|cpu)"/);
+});
+
+test('a picked day is drawn, and its Pods open with that day’s reasons', async () => {
+  const run = await runText(textOf(code({ busyDay: true }, threeDays)));
+  const [first, third] = ['1 cpu', '3 memory'].map(
+    (view) => draw(score, run, { subject: BUSY_DAY + VIEW + view }).facts.day,
+  );
+  expect(third).toMatchObject({ number: 3, resource: 'memory' });
+  expect(third?.blocks.with.map(({ title }) => title)).not.toEqual(
+    first?.blocks.with.map(({ title }) => title),
+  );
+  for (const { pod, title, column } of third?.blocks.with ?? []) {
+    const { facts, text } = draw(score, run, { subject: `${pod}${VIEW}3` });
+    if (column === 'pending') expect(text).toContain('6 Insufficient cpu');
+    else expect(title).toBe(`${facts.pod}: ${facts.winner}`);
+  }
+});
+
+test.each([
+  [12, 12],
+  [13, 6],
+])('%i nodes are %i columns, of the scarcest resource', async (nodes, columns) => {
+  const { facts } = await play(score, () =>
+    withFile(textOf(scoring('1')), 'cluster.yaml', cloudExport(nodes, 40)),
+  );
+  expect(facts.day?.columns).toHaveLength(columns);
+  expect(facts.day?.resources).toEqual(['memory', 'cpu']);
+});
+
+test.each([
+  ['ip-10-0-1-108.ec2.internal ip-10-0-2-15.ec2.internal', '108 15'],
+  ['ip-10-0-1-15.ec2.internal ip-10-0-2-15.ec2.internal', '1-15 2-15'],
+  ['gke-shop-pool-1a2b3c4d-x7k2 gke-shop-pool-1a2b3c4d-9fqz', 'x7k2 9fqz'],
+  ['aks-main-12345678-vmss000000 aks-main-12345678-vmss00000a', '0 a'],
+])('%s are called %s', (names, short) => {
+  expect(shortened(names.split(' ')).join(' ')).toBe(short);
+});
+
+describe('on all 30 days', { tags: ['slow'] }, () => {
+  test.each([
+    ...filterAnswers.map((answer) => ['filter', answer] as const),
+    ...scoreAnswers.map((answer) => ['score', answer] as const),
+  ])('answer %# meets the goal of %s', async (step, answer) => {
+    const { isGoalMet, hint } = await play(
+      steps[step],
+      code({ busyDay: true }, [PLUGIN_FUNCTION, answer]),
+      1,
+    );
+    expect(isGoalMet, hint).toBe(true);
+  });
+
+  test('a goal needs 27 of the book’s days, all of which have run', async () => {
+    const { day } = (await play(steps.score, code({ busyDay: true }, [PLUGIN_FUNCTION, scoreAnswers[1]])))
+      .facts;
+    const isMet = (change: Partial<Day>) => steps.score.goals[1]?.isMet({ day: { ...day, ...change } });
+    const spoiled = (count: number): Partial<Day> => ({
+      figures: {
+        ...day.figures,
+        with: day.figures.with.map((each, at) => ({ ...each, pending: Number(at < count) })),
+      },
+    });
+    expect(isMet(spoiled(3))).toBe(true);
+    for (const change of [
+      spoiled(4),
+      { digest: '0' },
+      { plannedDays: 60 },
+      { repeats: false },
+      { repeats: undefined },
+    ])
+      expect(isMet(change)).toBe(false);
+  });
+
+  test.each([1, 2, 3, 4])('random answers and a constant meet no goal, at weight %i', async (seed) => {
+    for (const points of [lot(seed, 101), '100']) {
+      const change = code({ busyDay: true, yourWeight: seed }, ['return 0;', `return ${points};`]);
+      expect((await play(score, change, 1)).isGoalMet).toBe(false);
+    }
+    const change = code({ busyDay: true }, [
+      "node.labels['disk'] === 'broken'",
+      `${lot(seed, 1 + seed)} === 0`,
+    ]);
+    expect((await play(filter, change, 1)).isGoalMet).toBe(false);
+  });
+
+  const improves: Readonly<Record<string, string>> = {
+    'Keep db on SSDs': 'db Pods on HDDs',
+    'Avoid the costliest node': 'cost',
+    'Pack tightly': 'nodes in use',
+    'Prefer cheap nodes': 'cost',
+    'Save SSDs for db': 'db Pods on HDDs',
+    MostAllocated: 'nodes in use',
+  };
+  test.each(
+    Object.values(steps).flatMap((step) => startersOf(step.program).map((starter) => ({ step, starter }))),
+  )('$starter.title improves its figure, and leaves the goal to the reader', async ({ step, starter }) => {
+    const { facts, isGoalMet, caption } = await play(
+      step,
+      (text) => withStarter(text, text, starter, step.settings),
+      1,
+    );
+    expect(facts.day.series.find(({ name }) => name === improves[starter.title])?.verdict).toBe('better');
+    expect(caption).toContain(starter.title === 'MostAllocated' ? 'your configuration' : 'your plugin');
+    expect(isGoalMet).toBe(false);
+  });
+});
+
+test('captions agree with the points, for random plugins', { tags: ['slow'] }, async () => {
+  const seen = new Set<number>();
+  for (let seed = 1; seed <= 24; seed++) {
+    const points = lot(seed, [1, 2, 3, 10, 101][seed % 5] ?? 1);
+    const program = textOf(
+      code(
+        { busyDay: true, yourWeight: 1 + (seed % 4) },
+        ['return 0;', `return ${points};`],
+        ['    figures,', `days: 1, seed: ${seed},`],
+      ),
+    );
+    const run = await runText(program);
+    const day = runOfDay(comparisonOf(run) ?? expect.unreachable(), attemptsOf(run, 1));
+    for (const { pod, scored, selected } of cyclesOf(day)) {
+      if (!scored || !selected) continue;
+      const { nodes, totals, plugins } = scored.data;
+      const { normalized = [], weight = 0 } = plugins.find(({ plugin }) => plugin === 'Yours') ?? {};
+      const total = (node: string): number => totals[nodes.indexOf(node)] ?? Number.NaN;
+      const own = (node: string): number => weight * (normalized[nodes.indexOf(node)] ?? Number.NaN);
+      const rest = (node: string): number => total(node) - own(node);
+      const best = (of: typeof total): string[] =>
+        nodes.filter((node) => of(node) === Math.max(...nodes.map(of)));
+      const won = selected.data.node;
+      const winsAnyway = best(rest).join() === won;
+      const claims: [string, (...words: string[]) => boolean][] = [
+        [
+          `^${won} wins a tie with (.*)\\.`,
+          (others) =>
+            best(total).every(
+              (node, _, all) =>
+                node === won || others.includes(node) || others === `${all.length - 1} other nodes`,
+            ),
+        ],
+        [
+          `^${won} beats (\\S+) by (\\d+) points?, thanks to your plugin`,
+          (rival, lead) =>
+            own(won) > own(rival) && rest(rival) > rest(won) && total(won) - total(rival) === Number(lead),
+        ],
+        [
+          `broke a tie between ${won} and (.*)\\.`,
+          (rival) => own(won) > own(rival) && [won, rival].every((node) => best(rest).includes(node)),
+        ],
+        [`backed ${won}, which would have won anyway`, () => winsAnyway && best(own).includes(won)],
+        [
+          `preferred (\\S+), but not by enough. ${won} still`,
+          (favorite) => winsAnyway && own(favorite) > own(won),
+        ],
+        [
+          `gave every node (\\d+). ${won} wins`,
+          (each) => normalized.every((given) => given === Number(each)),
+        ],
+      ];
+      const { caption } = draw(score, run, { subject: pod, program });
+      const index = claims.findIndex(([pattern, holds]) => {
+        const match = new RegExp(pattern).exec(caption);
+        return match && holds(...match.slice(1));
+      });
+      expect(index, `seed ${seed}, ${pod}: ${caption}`).not.toBe(-1);
+      expect(index === 0, caption).toBe(best(total).length > 1);
+      seen.add(index);
+    }
+  }
+  expect(seen.size).toBe(6);
+});
+
+test('an older plugin moves over with its imports, helpers, other functions and settings', async () => {
+  const older = recordedProgram('steps/score.ts')
+    .replace('display }', 'display, Status }')
+    .replace("'none'", "'node-3'")
+    .replace('yourWeight = 1', 'yourWeight = 4')
+    .replace(
+      'const yours',
+      "const filter = (_, node) => (node.name === 'node-1' ? Status.unschedulable('no') : undefined);\n$&",
+    )
+    .replace('score };', 'score, filter };');
+  const before = await play(score, () => older);
+  const after = await play(score, (book) => withMovedPlugin(older, book, score.settings) ?? '');
+  expect(after.facts.nodes.map(({ name }) => name)).toEqual(['node-2', 'node-3']);
+  expect(after.facts.nodes).toEqual(before.facts.nodes);
+});

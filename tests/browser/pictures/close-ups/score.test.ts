@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
+import { draw, play, runWith } from './play.ts';
+
+test('the book’s run', async () => {
+  const { facts, caption, at } = await play(closeUp);
+  expect(facts.nodes.map(({ name, total, cpu, isTainted }) => [name, total, cpu, isTainted])).toEqual([
+    ['node-1', 397, '2', false],
+    ['node-2', 394, '1', false],
+    ['node-3', 96, '2', true],
+  ]);
+  expect(at('Taint').text).toMatch(/node-2 1 CPU (No taint \+100 ){3}300 node-3 soft taint 0 /);
+  expect(at('Room').text).toMatch(/2 CPUs, 95% free .* 1 CPU, 90% free/);
+  expect(caption).toBe('node-1 wins by 3 points, because more of its CPU and memory stay free.');
+});
+
+test('a tie names each of its nodes', async () => {
+  expect(draw(closeUp, await runWith('{ nodes: 3 }')).caption).toBe(
+    'node-1 wins a tie with node-2 and node-3.',
+  );
+});
+
+test('the favorite’s weight alone doesn’t reach the goal', async () => {
+  expect((await play(closeUp, { favorite: 'node-3', yourWeight: 2 })).hint).toMatch(
+    /^It’s 101 points behind/,
+  );
+  expect((await play(closeUp, { favorite: 'node-3', yourWeight: 2, taintWeight: 2 })).facts.winner).toBe(
+    'node-1',
+  );
+});
+
+test('the plugin’s calls play one after the other, under a caption that starts with them', async () => {
+  const { at, stops } = await play(closeUp, { favorite: 'node-3', yourWeight: 4 });
+  const frames = [0.9, 0.5, 0].map((back) => at(stops.indexOf('Yours') - back));
+  expect(frames.map(({ text }) => /node-\d → \d+/.exec(text)?.[0])).toEqual([
+    'node-1 → 0',
+    'node-2 → 0',
+    'node-3 → 100',
+  ]);
+  expect(frames[0]?.caption).toBe('Your plugin gives node-3 100 points, which count 4 times.');
+});
+
+const withPlugin = async (plugin: string, weight = 1, more = '') =>
+  draw(
+    closeUp,
+    await runWith(
+      `{ ${more} scheduler: { score: [{ plugin: { name: 'Mine', ${plugin} }, weight: ${weight} }] } }`,
+    ),
+  );
+/** The page has each brick twice: in the wide drawing, and in the narrow one. */
+const bricksOf = (html: string): number => (html.split('data-plugin="Mine"').length - 1) / 2;
+
+test('a reader’s plugin becomes a brick for each unit of its weight', async () => {
+  const { caption, html } = await withPlugin("score: (pod, node) => (node.name === 'node-2' ? 40 : 0)", 3);
+  expect(caption).toBe('node-2 beats node-1 by 117 points, thanks to its Mine score.');
+  expect(bricksOf(html)).toBe(3);
+});
+
+test('a big weight is one brick, and of 50 nodes the best four are drawn', async () => {
+  const { facts, text } = await withPlugin(
+    'score: (pod, node) => Number(node.name.slice(5))',
+    100,
+    'nodes: 50,',
+  );
+  expect(facts.nodes.map(({ name }) => name)).toEqual(['node-47', 'node-48', 'node-49', 'node-50']);
+  expect(text).toContain('100 × 50');
+  expect(text).toContain('+46 nodes');
+});
+
+test('a plugin that gives no points has a station and no brick', async () => {
+  const { at, html } = await withPlugin('score: () => 0');
+  expect(at('Mine').caption).toBe('Mine gives each node 0 points.');
+  expect(bricksOf(html)).toBe(0);
+});
+
+test.each([
+  ['throws', "score: () => { throw new Error('oops'); }"],
+  ['throws before scoring', "preScore: () => { throw new Error('oops'); }, score: () => 1"],
+  ['gives too many points', 'score: () => 101'],
+])('a plugin that %s ends the cycle', async (_what, plugin) => {
+  expect((await withPlugin(plugin)).caption).toBe('Mine failed, so nginx stays Pending.');
+});
+
+test('a single node isn’t scored', async () => {
+  expect((await withPlugin('score: () => 1', 1, 'nodes: 1,')).caption).toMatch(/^Only node-1 can run nginx/);
+});

@@ -1,0 +1,71 @@
+/** What the picture shows while a long run is under way, and after one has timed out. The tests play the sandbox. */
+import { expect, test, vi } from 'vitest';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
+import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
+import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
+import type { Trigger } from '../../../../src/browser/state/run/run.ts';
+import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
+import { programOfText } from '../../../../src/runtime/card-text.ts';
+import { type CellRuntime, exitCodes } from '../../../../src/runtime/protocol.ts';
+import { createRunState, type RunState } from '../../../../src/runtime/run/run-state.ts';
+
+function openStep() {
+  const realms: RunState[] = [];
+  const run: CellRuntime['run'] = (program, options) => {
+    const realm = createRunState(program, options, { command() {}, stop() {}, end() {} });
+    realms.push(realm);
+    return realm.run;
+  };
+  const store = new PageStore(new Runtimes(async () => '', 'sandbox', { run } as CellRuntime));
+  const cell = { key: score.program, code: '' };
+  const start = (trigger: Trigger, timeoutMs?: number) =>
+    store.start({ program: programOfText(''), trigger, title: 'a.ts', cell, timeoutMs });
+  const closeUp = { ...score, read: ({ events }) => events.length, stops: () => [] } as CloseUp;
+  const state = new CloseUpState(closeUp, { subjects: [] }, store, {
+    original: '',
+    change: async () => {},
+    run: (timeoutMs) => start('control', timeoutMs),
+  });
+  const finishDay = (id: number): void => {
+    const event = { id, at: 0, step: 14, actor: '', kind: 'day', basis: '', source: '', data: {} };
+    realms.at(-1)?.message({ type: 'trace', events: [event], reset: id === 1 });
+    realms.at(-1)?.message({ type: 'checkpoint' });
+  };
+  return { store, state, realms, start, finishDay };
+}
+
+test('the picture draws the first day at once, and Stop keeps the days so far', async () => {
+  const { store, state, start, finishDay } = openStep();
+  const ended = start('typing');
+  finishDay(1);
+  expect([state.scene.value.facts, state.isPending.value]).toEqual([1, true]);
+  finishDay(2);
+  store.stop();
+  await ended;
+  expect([state.scene.value.facts, state.isPending.value]).toEqual([2, false]);
+});
+
+test.each(['key', 'control'])('a %s doesn’t wait for the remaining days', async (input) => {
+  const { state, realms, start, finishDay } = openStep();
+  void state.run();
+  await vi.waitUntil(() => realms[0], { interval: 1 });
+  finishDay(1);
+  void (input === 'key' ? start('typing') : state.run());
+  expect(await realms[0]?.run.exit).toBe(exitCodes.killed);
+  await vi.waitUntil(() => realms[1], { interval: 1 });
+});
+
+test.each([
+  ['typing', 'the last run that finished'],
+  ['button', 'how far it got'],
+] as const)('after %s, a time-out gets a button for more time', async (trigger, shown) => {
+  const { store, state, realms, start } = openStep();
+  const ended = start(trigger);
+  realms[0]?.message({ type: 'trace', events: [], reset: true });
+  realms[0]?.stopped('looping');
+  await ended;
+  expect(state.label.value?.words).toBe(`Your program took too long. This is ${shown}.`);
+  state.label.value?.longer?.run();
+  expect(store.latest.value).toMatchObject({ status: 'pending', timeoutMs: 30_000 });
+});

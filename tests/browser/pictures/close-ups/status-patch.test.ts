@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/status-patch.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/status-patch.tsx';
+import { draw, play, programOf, runText } from './play.ts';
+
+test('a plain nginx', async () => {
+  const { facts, caption, stops, at } = await play(version1);
+  expect(facts.versions.map(({ at, author, ready, status }) => `${at} ${author} ${ready} ${status}`)).toEqual(
+    [
+      '74 created 0/1 Pending',
+      '80 scheduler 0/1 Pending',
+      '93 kubelet 0/1 ContainerCreating',
+      '659 kubelet 0/1 ContainerCreating',
+      '1085 kubelet 1/1 Running',
+    ],
+  );
+  expect(facts.versions[3]?.changed).toEqual(['PodReadyToStartContainers']);
+  expect(stops).toEqual(['Start', 'Ready', 'kubectl', 'Requests']);
+  expect(at('Start').text).toMatch(/0\/1 ContainerCreating .* Ready: False/);
+  expect(at('Ready').text).toMatch(/0\/1 ContainerCreating .* Ready: True/);
+  expect(at('kubectl').text).toMatch(/1\/1 Running .* podIP: 10.244.1.2/);
+  expect(caption).toBe('The kubelet wrote the status, and kubectl read it. nginx is Ready, and it answers.');
+});
+
+test('without a probe, a slow start loses requests', async () => {
+  expect((await play(closeUp, { startSeconds: 3 })).caption).toBe(
+    'Without a probe, Ready only means running. 3 requests failed.',
+  );
+});
+
+test('a probe every ten seconds loses none, but is too late for the second goal', async () => {
+  const { facts, caption, isGoalMet, at } = await play(closeUp, { startSeconds: 3, probeSeconds: 10 }, 1);
+  expect(at('Fail').text).toMatch(/0\/1 Running .* Ready: False/);
+  expect(((facts.readyAt ?? 0) / 1000).toFixed(1)).toBe('11.6');
+  expect(caption).toBe('Ready comes late: nginx had already answered 6 requests.');
+  expect(isGoalMet).toBe(false);
+});
+
+test('a 404 from nginx is an answer', async () => {
+  const { facts } = draw(closeUp, await runText(programOf(closeUp).replace('/proxy/', '/proxy/menu')));
+  expect(facts.answers.map(({ works }) => works)).toEqual([true]);
+});

@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { millisOf } from '../../../../src/browser/pictures/close-ups/steps/sync-pod/phases.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/sync-pod.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/sync-pod.tsx';
+import { draw, play, runWith } from './play.ts';
+
+test('the book’s run has the times of the headline run', async () => {
+  const { facts, caption } = await play(closeUp);
+  expect(facts.phases.map(({ name, millis }) => [name, millis])).toEqual([
+    ['volumes', 341],
+    ['sandbox', 229],
+    ['image', 313],
+    ['container', 109],
+  ]);
+  expect(draw(closeUp, await runWith('')).facts.phases).toEqual(facts.phases);
+  expect(caption).toBe(
+    'nginx starts after 992 ms. The longest part, 341 ms, is the wait for the token’s volume.',
+  );
+});
+
+test('at the volumes’ stop, the stopwatch has only counted the wait', async () => {
+  const { text, caption } = (await play(closeUp)).at('Volumes');
+  expect(caption).toBe('The volume is ready at 247 ms, but the kubelet doesn’t check again until 341 ms.');
+  expect(text).not.toMatch(/229|313|992/);
+});
+
+test.each([
+  [{ cached: ['nginx'] }, 716, 'The cached image isn’t enough. Which part takes the longest?'],
+  [
+    { cached: ['nginx'], automount: false },
+    379,
+    'That’s fast enough. Does it work without the cached image?',
+  ],
+  [{ automount: false }, 655, undefined],
+])('%j takes %d ms', async (settings, millis, expected) => {
+  const { facts, hint } = await play(closeUp, settings);
+  expect([millisOf(facts.phases), hint]).toEqual([millis, expected]);
+});
+
+test.each([
+  ['100ms', 'The kubelet is still waiting for a volume.'],
+  ['450ms', 'The sandbox is still missing: ContainerCreating.'],
+  ['700ms', 'The image is still missing: ContainerCreating.'],
+])('after %s: %s', async (stopAfter, expected) => {
+  const { caption, isGoalMet } = await play(version1, { stopAfter, nodeName: 'node-2' });
+  expect([caption, isGoalMet]).toEqual([expected, false]);
+});
+
+test('a missing ConfigMap only matters if a container mounts it', async () => {
+  const listed = (await play(version1, { configMap: 'listed' })).facts;
+  expect([listed.status, listed.volumes[0]?.state]).toEqual(['Running', 'unused']);
+  expect((await play(version1, { configMap: 'mounted' })).facts).toMatchObject({
+    status: 'ContainerCreating',
+    hasSandbox: false,
+    mountError: 'configmap "pages" not found',
+  });
+});
+
+test('no kubelet hears of a Pod on a node that doesn’t exist', async () => {
+  const { facts, caption } = await play(version1, { nodeName: 'node-9' });
+  expect(facts).toMatchObject({ status: 'Pending', isHeard: false, phases: [] });
+  expect(caption).toBe('There’s no node-9, so no kubelet gets nginx.');
+});
+
+test('the program waits for a large image', async () => {
+  const { caption } = await play(closeUp, (text) => text.replace('image: nginx', 'image: redis'));
+  expect(caption).toMatch(/The longest part, .*, is the image/);
+});
+
+test('the control’s ConfigMap doesn’t exist, so the Pod is stuck', async () => {
+  expect((await play(closeUp, { volume: 'configMap' })).caption).toBe(
+    'The Pod is stuck: configmap "pages" not found.',
+  );
+});

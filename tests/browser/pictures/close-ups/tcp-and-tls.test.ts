@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/tcp-and-tls.tsx';
+import { play, programOf } from './play.ts';
+
+test.each([
+  [{}, 'server', undefined, 201],
+  [{ impostor: 'impostor.crt' }, 'forger', 'signature', undefined],
+  [{ impostor: 'impostor.crt', flags: ['--insecure-skip-tls-verify'] }, 'forger', undefined, 403],
+  [{ impostor: 'apiserver.crt' }, 'thief', undefined, 201],
+])('who answers, and how far the Pod gets: %j', async (settings, peer, failed, status) => {
+  const { facts } = await play(closeUp, settings);
+  expect([facts.peer, facts.failed, facts.status]).toEqual([peer, failed, status]);
+});
+
+test.each([
+  [{ impostor: 'expired.crt' }, 'Dates', 'It has expired', 'until 2021-01-01'],
+  [{ flags: ['--tls-server-name example.com'] }, 'Address', 'It’s for other addresses', 'lists 8 others'],
+  [{ impostor: 'impostor.crt' }, 'Signer', 'Your CA didn’t sign it', 'lists 172.18.0.2'],
+])('with %j, the run ends at %s, and only then shows the whole error', async (settings, stop, flaw, row) => {
+  const { facts, stops, text, caption, at } = await play(closeUp, settings);
+  expect([stops.at(-1), caption]).toEqual([stop, `${flaw}, so kubectl hangs up.`]);
+  expect(text).toContain(row);
+  expect(facts.error).toMatch(/^x509: /);
+  expect(text.replaceAll(' ', '')).toContain(facts.error?.replaceAll(' ', ''));
+  expect(at('Certificate').text).not.toContain('x509');
+});
+
+test('an impostor with stolen keys is a near miss', async () => {
+  expect((await play(closeUp, { impostor: 'apiserver.crt' }, 1)).hint).toBe(
+    'Created, too: this impostor has your key.',
+  );
+});
+
+test('removing an impostor keeps the reader’s changes to it, as comments', () => {
+  const set = (text: string, impostor: string): string => withSettings(text, { impostor }, closeUp.settings);
+  const edited = set(programOf(closeUp), 'expired.crt').replace('The impostor reads', 'Mine');
+  expect(set(edited, '')).toContain("//     display('Mine'");
+  expect(settingsIn(set(edited, ''), closeUp.settings)['impostor']).toBe('');
+});

@@ -1,0 +1,178 @@
+import { expect, test } from 'vitest';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import {
+  type Facts,
+  isClosed,
+} from '../../../../src/browser/pictures/close-ups/steps/validating-admission/facts.ts';
+import { closeUp as withTable } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
+import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/validating-admission.tsx';
+import { draw, play, programOf, runText } from './play.ts';
+
+/** These runs are all drawn as one Pod. */
+const closeUp = withTable as CloseUp as CloseUp<Facts>;
+
+const gatesOf = ({ gates }: Facts): string[] => gates.map(({ name, outcome }) => `${name} ${outcome}`);
+
+test('nginx passes, and the picture shows the field that the policy read', async () => {
+  const { caption, at } = await play(closeUp);
+  expect(caption).toBe('Every check passes, so nginx is stored.');
+  expect(at('Policy').text).toContain('containers no securityContext');
+});
+
+test('the policy only reads the main containers, so a privileged init container gets in', async () => {
+  const { facts, caption, text, isGoalMet } = await play(closeUp, { sendsRisky: true });
+  expect([facts.isStored, facts.earlier, isGoalMet]).toEqual([true, { pod: 'nginx' }, false]);
+  expect(caption).toBe('The policy never read “initContainers”, and risky is stored.');
+  expect(text).toContain('initContainers not read');
+});
+
+test('a rule for both lists stops only the risky Pod', async () => {
+  const { facts, caption, text } = await play(closeUp, { sendsRisky: true, readsInit: true });
+  expect(facts.earlier).toEqual({ pod: 'nginx' });
+  expect(caption).toBe('no-privileged reads “initContainers”, and rejects risky.');
+  expect(text).toContain('initContainers privileged: true');
+});
+
+test('a rule about labels points at the labels, and its error is shown in full', async () => {
+  const program = programOf(closeUp).replace(/object.spec.*\n.*/, "object.metadata.labels.team == 'a'");
+  const { text, hint } = draw(closeUp, await runText(program), { program });
+  expect(text).toMatch(/labels no team.*no such key: team/);
+  expect(hint).toBeUndefined();
+});
+
+test('the gates after a closed one are never reached, and the error only appears at that gate', async () => {
+  const { facts, text, at } = await play(closeUp, { level: 'baseline', sendsRisky: true });
+  expect(gatesOf(facts)).toEqual(['PodSecurity rejected', 'no-privileged not reached']);
+  expect(facts.isStored).toBe(false);
+  expect([at('First').text, text].map((each) => each.includes('violates'))).toEqual([false, true]);
+});
+
+test.each([
+  [{ level: 'restricted' }, 'PodSecurity', 'That level is too strict for plain nginx.'],
+  [
+    { lists: ['containers', 'initContainers'] },
+    'no-privileged',
+    'nginx has no initContainers, so the rule errors.',
+  ],
+])('in version 1, %j stops nginx, too', async (settings, stoppedBy, hint) => {
+  expect(await play(version1, settings)).toMatchObject({
+    facts: { earlier: { stoppedBy } },
+    hint,
+    isGoalMet: false,
+  });
+});
+
+test.each([
+  [{ image: 'nginx:latest' }, 'no-latest rejected'],
+  [{ bound: ['no-latest', 'with-colon'] }, 'with-colon rejected'],
+  [{ bound: ['no-latest', 'with-colon'], image: 'localhost:5000/nginx' }, 'with-colon allowed'],
+])('the released settings %j still work', async (settings, gate) => {
+  expect(gatesOf((await play(version1, settings)).facts)).toContain(gate);
+});
+
+const allows = '() => ({ allowed: true })';
+const throws = "() => { throw new Error('oops'); }";
+const hook = (name: string, review: string, failurePolicy = 'Fail', resource = 'pods'): string =>
+  `{ name: '${name}', failurePolicy: '${failurePolicy}', rules: [{ operations: ['CREATE'], resources: ['${resource}'] }], review: ${review} }`;
+const plugin = (name: string, validate = '() => {}'): string =>
+  `{ name: '${name}', handles: ({ resource }) => resource.resource === 'pods', validate: ${validate} }`;
+const policy = (name: string, expression: string, action = 'Deny'): string => `
+  await cluster.create({ apiVersion, kind: 'ValidatingAdmissionPolicy', metadata: { name: '${name}' }, spec: {
+    matchConstraints: { resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }] },
+    validations: [{ expression: '${expression}' }] } });
+  await cluster.create({ apiVersion, kind: 'ValidatingAdmissionPolicyBinding', metadata: { name: '${name}-on' },
+    spec: { policyName: '${name}', validationActions: ['${action}'] } });`;
+
+test.each([
+  {
+    what: 'a hook that throws',
+    policies: [policy('p', 'true')],
+    hooks: [hook('a.io', allows), hook('b.io', throws), hook('c.io', allows)],
+    plugins: [plugin('Last')],
+    gates: [
+      'p allowed',
+      'a.io allowed',
+      'b.io failed',
+      'c.io allowed',
+      'ResourceQuota not reached',
+      'Last not reached',
+    ],
+    caption: 'b.io fails, so nginx is never stored.',
+  },
+  {
+    what: 'a plugin that throws',
+    policies: [policy('p', 'false', 'Warn')],
+    hooks: [hook('a.io', allows)],
+    plugins: [plugin('First'), plugin('Broken', throws), plugin('Last')],
+    gates: [
+      'p warned',
+      'a.io allowed',
+      'ResourceQuota allowed',
+      'First allowed',
+      'Broken failed',
+      'Last not reached',
+    ],
+    caption: 'Broken fails, so nginx is never stored.',
+  },
+  {
+    what: 'a policy whose expression fails',
+    policies: [policy('p', 'object.spec.nope == 1'), policy('q', 'true')],
+    hooks: [hook('a.io', allows), hook('b.io', throws)],
+    plugins: [plugin('Last')],
+    gates: [
+      'p failed',
+      'q allowed',
+      'a.io not reached',
+      'b.io not reached',
+      'ResourceQuota not reached',
+      'Last not reached',
+    ],
+    caption: 'p fails, so nginx is never stored.',
+  },
+  {
+    what: 'a hook that may fail, and one for another resource',
+    policies: [policy('p', 'true')],
+    hooks: [hook('a.io', throws, 'Ignore'), hook('b.io', allows, 'Fail', 'secrets'), hook('c.io', allows)],
+    plugins: [plugin('Last')],
+    gates: [
+      'p allowed',
+      'a.io ignored',
+      'b.io not asked',
+      'c.io allowed',
+      'ResourceQuota allowed',
+      'Last allowed',
+    ],
+    caption: 'Every check passes, so nginx is stored.',
+  },
+  {
+    what: 'two hooks that reject',
+    policies: [],
+    hooks: [
+      hook('a.io', '() => ({ allowed: false })'),
+      hook('b.io', '() => ({ allowed: false })'),
+      hook('c.io', throws, 'Ignore'),
+    ],
+    plugins: [plugin('First'), plugin('Last')],
+    gates: [
+      'a.io rejected',
+      'b.io rejected',
+      'c.io ignored',
+      'ResourceQuota not reached',
+      'First not reached',
+      'Last not reached',
+    ],
+    caption: 'a.io rejects nginx, so it’s never stored.',
+  },
+])('draws five checks of a reader’s, with $what', async ({ policies, hooks, plugins, gates, caption }) => {
+  const run = await runText(`import { Cluster } from '#engine';
+    const cluster = new Cluster({ admission: { validating: [${hooks}], plugins: [${plugins}] } });
+    const apiVersion = 'admissionregistration.k8s.io/v1';
+    ${policies.join('')}
+    await cluster.kubectl('create quota room --hard pods=5');
+    await cluster.sleep('1s');
+    await cluster.kubectl('run nginx --image nginx');`);
+  const drawn = draw(closeUp, run);
+  expect(gatesOf(drawn.facts)).toEqual(['PodSecurity allowed', ...gates]);
+  for (const { name } of drawn.facts.gates.filter(isClosed)) expect(drawn.html).toContain(`>${name}</text>`);
+  expect(drawn.caption).toBe(caption);
+});

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import type { Settings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
+import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { play } from './play.ts';
+
+/** For each watcher, the first letter of each message. It's in brackets if the watch was closed at the time. */
+const heard = async (settings: Settings): Promise<string[]> =>
+  (await play(closeUp, settings)).facts.watchers.map(({ deliveries }) =>
+    deliveries.map(({ type = '-', wasAway }) => (wasAway ? `(${type[0]})` : type[0])).join(''),
+  );
+
+test('the scheduler, two kubelets and the reader each hear what matches', async () => {
+  expect(await heard({})).toEqual(['AMMMM', '-AMMM', '-----', 'AMMMM']);
+});
+
+test.each([
+  ['spec.nodeName=', {}, 'AD---'],
+  ['', { breaks: true, reconnects: 'restart' }, 'AMM(-)(A)'],
+  ['status.phase=Pending', { breaks: true, reconnects: 'restart' }, 'AMM(-)(-)'],
+  ['status.phase=Pending', { breaks: true, reconnects: 'resume' }, 'AMM(M)(D)'],
+])('a watch for %j with %j', async (fieldSelector, connection, messages) => {
+  expect((await heard({ fieldSelector, ...connection })).at(-1)).toBe(messages);
+});
+
+test('a kubelet first hears about the Pod when it’s bound', async () => {
+  const { stops, at } = await play(closeUp);
+  expect(stops).toEqual(['Open', 'Stored', 'Bound', 'Status', 'Running']);
+  expect(at('Stored').text).toContain('no node Pending');
+  expect(at('Bound').caption).toBe('With a node, nginx is ADDED for one kubelet.');
+});
+
+test.each([
+  ['spec.nodeName=', { breaks: true, reconnects: 'resume' }, 'nginx left that filter before the break.'],
+  ['status.phase=Pending', { breaks: true, reconnects: 'restart' }, 'A new watch skips what you missed.'],
+  ['', { breaks: true, reconnects: 'resume' }, 'Which filter will nginx stop matching?'],
+])('a watch for %j with %j is a near miss', async (fieldSelector, connection, hint) => {
+  expect((await play(closeUp, { fieldSelector, ...connection }, 1)).hint).toBe(hint);
+});
+
+test('the messages are spelled out as they arrive', async () => {
+  const { text, at } = await play(closeUp, { fieldSelector: 'spec.nodeName=' });
+  expect(at('Stored').text).not.toMatch(/MODIFIED/);
+  expect(text).toContain('not finished scheduler ADDED MODIFIED×4');
+  expect(text).toContain('no node you ADDED DELETED');
+});
+
+test.each(['delete pod nginx', 'delete pod nginx --force'])(
+  'after %s, the reader’s watch gets DELETED',
+  async (command) => {
+    const { facts, caption, isGoalMet } = await play(
+      closeUp,
+      code({}, ['display(watch);', `await cluster.kubectl('${command}');`]),
+    );
+    expect(caption).toBe('nginx is gone. Your watch gets DELETED.');
+    expect(facts.watchers.map(({ role }) => role)).toEqual(['scheduler', 'kubelet', 'kubelet', 'reader']);
+    expect(isGoalMet).toBe(false);
+  },
+);
+
+test('kubectl’s own watch isn’t drawn as the reader’s', async () => {
+  const wait = "await cluster.kubectl('wait pod/nginx --for condition=Ready');";
+  const { facts } = await play(closeUp, code({}, [/await cluster.until.*/, wait]));
+  expect(facts.watchers.flatMap(({ selector }) => selector ?? [])).toEqual(['']);
+});

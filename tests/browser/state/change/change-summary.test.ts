@@ -1,0 +1,186 @@
+/** "What did my change do?": the sentence for each kind of difference, computed from two runs. */
+import { expect, test } from 'vitest';
+import { filmOf } from '../../../../src/browser/pictures/world/run/film.ts';
+import { type Part, type Ran, summarizeChange } from '../../../../src/browser/state/change/change-summary.ts';
+import {
+  type Authorizer,
+  Cluster,
+  type ClusterOptions,
+  type MutatingHook,
+  type ScorePlugin,
+} from '../../../../src/engine/index.ts';
+import type { Output } from '../../../../src/runtime/protocol.ts';
+
+interface Program {
+  readonly options?: ClusterOptions;
+  readonly commands?: readonly string[];
+  readonly prints?: string;
+  readonly wait?: string;
+}
+
+async function ran({
+  options = {},
+  commands = ['run nginx --image nginx'],
+  prints,
+  wait = '2s',
+}: Program): Promise<Ran> {
+  const cluster = new Cluster(options);
+  for (const command of commands) await cluster.kubectl(command);
+  await cluster.sleep(wait);
+  const outputs: Output[] = prints === undefined ? [] : [{ kind: 'log', level: 'log', text: prints }];
+  return { events: cluster.trace.events, outputs };
+}
+
+const wordsOf = (parts: readonly Part[]): string =>
+  parts.map((part) => (typeof part === 'string' ? part : `[${part.mark}]`)).join('');
+
+const summary = async (before: Program, after: Program): Promise<string> =>
+  wordsOf(summarizeChange(await ran(before), await ran(after)).parts);
+
+const wants = (node: string): ScorePlugin => ({
+  name: 'Favorite',
+  score: (_pod, { name }) => (name === node ? 100 : 0),
+});
+const score = (plugin: ScorePlugin, weight = 5): ClusterOptions => ({
+  scheduler: { score: [{ plugin, weight }] },
+});
+
+const labels = (team: string): ClusterOptions => ({
+  admission: {
+    mutating: [
+      {
+        name: 'team.example.com',
+        rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+        review: () => ({ allowed: true, patch: [{ op: 'add', path: '/metadata/labels/team', value: team }] }),
+      } satisfies MutatingHook,
+    ],
+  },
+});
+
+test('another node', async () => {
+  expect(await summary({ options: score(wants('node-1')) }, { options: score(wants('node-3')) })).toBe(
+    'With your change, nginx goes to [node-3] instead of node-1.',
+  );
+});
+
+test('the sentence leads to the moment of the decision in both runs', async () => {
+  const [before, after] = [await ran({}), await ran({ options: score(wants('node-3')) })];
+  const { after: at = 0, before: was = 0 } = summarizeChange(before, after);
+  expect(after.events[at - 1]?.kind).toBe('node.selected');
+  expect(before.events[was - 1]?.kind).toBe('node.selected');
+});
+
+test('several Pods on other nodes', async () => {
+  const commands = ['one', 'two', 'three', 'four'].map((name) => `run ${name} --image nginx`);
+  expect(
+    await summary(
+      { options: { nodes: 3 }, commands },
+      { options: { nodes: 3, ...score(wants('node-2'), 50) }, commands },
+    ),
+  ).toBe('With your change, all four Pods go to [node-2].');
+});
+
+test('the same node, with other points', async () => {
+  expect(await summary({}, { options: score(wants('node-1')) })).toBe(
+    'With your change, node-1 gets [897 points] instead of 397, and nginx still goes to node-1.',
+  );
+});
+
+test('a request that is refused, and one that no longer is', async () => {
+  const frozen: Authorizer = {
+    name: 'Frozen',
+    authorize: ({ verb }) =>
+      verb === 'delete' ? { decision: 'Deny', reason: 'frozen' } : { decision: 'NoOpinion', reason: '' },
+  };
+  const commands = [
+    'create clusterrolebinding jane --clusterrole=cluster-admin --user=jane',
+    'run nginx --image nginx',
+    'delete pod nginx --as jane',
+  ];
+  const [free, refused] = [{ commands }, { commands, options: { authorizers: [frozen] } }];
+  expect(await summary(free, refused)).toBe("With your change, [jane isn't allowed to delete Pods: frozen].");
+  expect(await summary(refused, free)).toContain('the request is [accepted]');
+});
+
+test('another label, another image, another name', async () => {
+  expect(await summary({ options: labels('web') }, { options: labels('data') })).toBe(
+    'With your change, nginx has the label [team=data] instead of team=web.',
+  );
+  expect(await summary({}, { options: labels('data') })).toBe(
+    'With your change, nginx has the label [team=data].',
+  );
+  expect(await summary({}, { commands: ['run web --image nginx'] })).toBe(
+    'With your change, the Pod is [web] instead of nginx.',
+  );
+});
+
+test.each([
+  [['a'], ['a', 'b'], "there's another Pod: [b]"],
+  [['a'], ['a', 'b', 'c'], 'there are [two more Pods]'],
+  [['a', 'b'], ['a'], "there's [no Pod b]"],
+])('the Pods %j become %j', async (before, after, words) => {
+  const runs = (names: string[]): Program => ({ commands: names.map((name) => `run ${name} --image nginx`) });
+  expect(await summary(runs(before), runs(after))).toContain(`With your change, ${words}`);
+});
+
+test('a container that ends otherwise', async () => {
+  expect(
+    await summary(
+      { commands: ['run job --image busybox --restart Never -- true'] },
+      { commands: ['run job --image busybox --restart Never -- false'] },
+    ),
+  ).toBe('With your change, job [exits with code 1] instead of finishing.');
+});
+
+test('only the output differs', async () => {
+  expect(await summary({ prints: 'a\nb' }, { prints: 'a\nc' })).toBe(
+    'With your change, the program prints “[c]” instead of “b”.',
+  );
+});
+
+test('several different lines are left to the output', async () => {
+  expect(await summary({ prints: 'a\nb' }, { prints: 'c\nd' })).toBe('');
+});
+
+const pod = (container: object, ...others: object[]): Program => ({
+  commands: [
+    `run web --image busybox --overrides '${JSON.stringify({ spec: { containers: [{ name: 'web', image: 'busybox', command: ['sleep', '1h'], ...container }, ...others] } })}'`,
+  ],
+  wait: '20s',
+});
+
+test.each<[string, Program]>([
+  ['web is stuck in [CreateContainerConfigError]', pod({ envFrom: [{ configMapRef: { name: 'none' } }] })],
+  ['web is stuck in [InvalidImageName]', pod({ image: 'Busybox' })],
+  ['web is stuck in [ErrImageNeverPull]', pod({ imagePullPolicy: 'Never' })],
+  ['web also has the container [logger]', pod({}, { name: 'logger', image: 'nginx' })],
+  ['web is [restarted once]', pod({ command: ['sleep', '12'] })],
+  ["web is running, and it's [not ready]", pod({ readinessProbe: { exec: { command: ['false'] } } })],
+  [
+    'web runs out of memory and is [killed]',
+    pod({
+      command: ['sh', '-c', 'head -c 100m /dev/zero | tail'],
+      resources: { limits: { memory: '64Mi' } },
+    }),
+  ],
+])('an outcome: %s', async (words, changed) => {
+  expect(await summary(pod({}), changed)).toBe(`With your change, ${words}.`);
+});
+
+test('a new command that is rejected', async () => {
+  const commands = ['run nginx --image nginx', 'run nginx --image httpd'];
+  expect(await summary({}, { commands })).toMatch(/^With your change, \[.*already/);
+});
+
+test('the map says why a Pod is not starting', async () => {
+  const { events } = await ran(pod({ envFrom: [{ configMapRef: { name: 'none' } }] }));
+  expect(filmOf({ events, untraced: [] }).stops.at(-1)?.caption).toBe(
+    'The kubelet reports CreateContainerConfigError.',
+  );
+});
+
+test('nothing differs', async () => {
+  expect(await summary({ prints: 'a' }, { prints: 'a' })).toBe(
+    'Your change makes no difference: the same things happen, and the output is the same.',
+  );
+});

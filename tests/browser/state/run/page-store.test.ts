@@ -1,0 +1,135 @@
+import { effect } from '@preact/signals';
+import { afterEach, expect, test, vi } from 'vitest';
+import { type LeftCluster, sessionShelf } from '../../../../src/browser/state/run/left-cluster.ts';
+import type { PageStore } from '../../../../src/browser/state/run/page-store.ts';
+import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
+import { failureMessage, SandboxError } from '../../../../src/runtime/failure.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../../src/runtime/protocol.ts';
+import { createSandbox } from '../../../../src/runtime/sandbox/sandbox.ts';
+import { nodeStore } from './node-sandbox.ts';
+
+vi.mock('../../../../src/runtime/sandbox/policy-in-the-way.ts', () => ({ policyInTheWay: () => undefined }));
+
+const programOf = (text: string) => ({ files: { 'a.ts': text }, entry: 'a.ts' });
+const creating = (pod: string): string =>
+  `import { Cluster } from '#engine';\nconsole.log('${pod}');\nawait new Cluster().kubectl('run ${pod} --image nginx');`;
+const request = (text: string, title = 'a.ts'): RunRequest => ({
+  program: programOf(text),
+  trigger: 'button',
+  title,
+});
+const kubectl = (store: PageStore, line: string) => store.command({ kind: 'kubectl', line });
+const pods = async (store: PageStore): Promise<string> => (await kubectl(store, 'get pods -o name')).stdout;
+
+afterEach(() => void vi.unstubAllGlobals());
+
+test('a run is pending, and only goes on the screen when its program has ended', async () => {
+  const { store } = nodeStore();
+  const ended = store.start(request(creating('ann')));
+  expect([store.isPending.value, store.run.value]).toEqual([true, undefined]);
+  const run = await ended;
+  expect(run).toMatchObject({ status: 'done', trigger: 'button', outputs: [{ text: 'ann' }] });
+  expect([store.isPending.value, store.run.value]).toEqual([false, run]);
+  expect(run.programEvents).toBe(run.events.length);
+});
+
+test('a program that fails before it has a cluster leaves the last run on the screen, and in the terminal', async () => {
+  const { store } = nodeStore();
+  const good = await store.start(request(creating('ann')));
+  await store.start(request("throw new Error('no');"));
+  expect(store.latest.value?.status).toBe('failed');
+  expect(store.run.value).toBe(good);
+  expect(await pods(store)).toBe('pod/ann\n');
+});
+
+test('a run that the next one replaces never reaches the screen', async () => {
+  const { store } = nodeStore();
+  const shown: unknown[] = [];
+  effect(() => void shown.push(store.run.value?.title));
+  const first = store.start(request(creating('ann'), 'first'));
+  await store.start(request(creating('bea'), 'second'));
+  expect((await first).status).toBe('stopped');
+  expect(shown).toEqual([undefined, 'second']);
+});
+
+test('the first commands share the page’s first run, and add to its trace', async () => {
+  const { store, started } = nodeStore();
+  store.firstRun = () => request(creating('ann'));
+  expect(await Promise.all([pods(store), pods(store)])).toEqual(['pod/ann\n', 'pod/ann\n']);
+  expect(started).toHaveLength(1);
+  const { events = [], programEvents = 0, typed = [] } = store.run.value ?? {};
+  expect(events.length).toBeGreaterThan(programEvents);
+  expect(typed.filter(({ kind }) => kind === 'kubectl')).toHaveLength(2);
+});
+
+test('a command reads the moment on the screen, and a change there forks the run', async () => {
+  const { store, started } = nodeStore();
+  await store.start(request(creating('ann')));
+  store.moment.value = { position: 1, time: '0 ms', words: 'kubectl starts' };
+  expect(await pods(store)).toBe('');
+  expect(store.run.value?.typed).toEqual([]);
+  await kubectl(store, 'run bea --image nginx');
+  expect(started[1]?.rewound).toEqual({ cluster: 1, stretches: [{ commands: [], position: 1 }] });
+  expect(store.run.value).toMatchObject({ trigger: 'terminal', title: 'a.ts, changed at 0 ms' });
+  expect(store.moment.value).toBeUndefined();
+});
+
+test('without the reader’s change, commands read the book’s run and can’t change it', async () => {
+  const { store } = nodeStore();
+  const cell = { key: 'a.ts', code: creating('bea'), original: programOf(creating('ann')) };
+  await store.start({ ...request(cell.code), cell });
+  await store.compare();
+  store.side.value = 'without';
+  expect(await pods(store)).toBe('pod/ann\n');
+  expect((await kubectl(store, 'delete pod ann')).stderr).toContain('only for comparing');
+  await store.start(request(creating('cat')));
+  expect([store.side.value, store.without.value]).toEqual(['yours', undefined]);
+});
+
+test('a cluster comes back after a reload, but doesn’t follow the reader to another page', async () => {
+  const items = new Map<string, string>();
+  vi.stubGlobal('sessionStorage', {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: (key: string, value: string) => items.set(key, value),
+    removeItem: (key: string) => items.delete(key),
+  });
+  const step = nodeStore(sessionShelf('/7-life/coming-back/')).store;
+  await step.start(request(creating('ann')));
+  await pods(step);
+
+  const playground = nodeStore(sessionShelf('/playground/')).store;
+  expect(await pods(playground)).toBe('');
+  expect(playground.run.value?.title).toBe('a new cluster');
+  const reloaded = nodeStore(sessionShelf('/7-life/coming-back/'));
+  expect(await pods(reloaded.store)).toBe('pod/ann\n');
+  expect(reloaded.started[0]?.rewound?.stretches[0]?.commands).toMatchObject([{ line: 'get pods -o name' }]);
+});
+
+test('a cluster that can’t be brought back is replaced, and the store says so', async () => {
+  const program = programOf("throw new Error('an older book');");
+  const left: LeftCluster = { program, title: '', clusters: 1, programEvents: 0, stretches: [], leftAt: 0 };
+  const { store } = nodeStore({ read: () => left, write() {} });
+  expect(await pods(store)).toBe('');
+  expect(store.hasLostCluster.value).toBe(true);
+});
+
+test('a new cluster has the time limit of the book’s programs, also after a reload', async () => {
+  let left: LeftCluster | undefined;
+  const shelf = { read: () => left, write: (cluster?: LeftCluster) => void (left = cluster) };
+  const first = nodeStore(shelf);
+  await kubectl(first.store, 'run ann --image nginx');
+  expect(first.started[0]?.timeoutMs).toBe(BOOK_RUN_TIMEOUT_MS);
+
+  const reloaded = nodeStore(shelf);
+  await reloaded.store.open();
+  expect(reloaded.started[0]?.rewound).toBeDefined();
+  expect(reloaded.store.run.value?.timeoutMs).toBe(BOOK_RUN_TIMEOUT_MS);
+});
+
+test('if the sandbox can’t start, a command says why', async () => {
+  const { store } = nodeStore();
+  const failure = { reason: 'download', path: '/first-run.json', status: 503 } as const;
+  const runtime = createSandbox({ load: () => Promise.reject(new SandboxError(failure)) });
+  store.firstRun = () => ({ ...request(creating('ann')), runtime });
+  expect((await kubectl(store, 'get pods')).stderr).toBe(`${failureMessage(failure)}\n`);
+});

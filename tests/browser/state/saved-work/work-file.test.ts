@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import type { Revision } from '../../../../src/browser/state/saved-work/revision.ts';
+import {
+  openWorkFile,
+  readWorkFile,
+  writeWorkFile,
+} from '../../../../src/browser/state/saved-work/work-file.ts';
+
+const revision: Revision = { cell: 'a.ts', began: 1, at: 2, tab: 't', reason: 'typed', text: 'let a = 1;\n' };
+const contents = {
+  revisions: [revision],
+  solved: [{ cell: 'a.ts', at: 3, step: 14 }],
+  read: [{ step: 13, at: 4 }],
+};
+
+test('a file holds all of it', () => {
+  expect(readWorkFile(writeWorkFile(contents))).toEqual(contents);
+});
+
+test('a file that an editor saved as UTF-16 holds the same', async () => {
+  const work = { ...contents, revisions: [{ ...revision, text: '// café' }] };
+  const bytes = Buffer.from(`\ufeff${writeWorkFile(work)}`, 'utf16le');
+  expect(await openWorkFile(new Blob([bytes]))).toEqual(work);
+});
+
+test('a file of version 1 is read for ever', () => {
+  const file =
+    '{"format":"one-pod work","version":1,"revisions":[{"cell":"a.ts","began":1,"at":2,"tab":"t","reason":"typed","text":"let a = 1;\\n"}],"solved":[{"cell":"a.ts","at":3,"step":14}]}';
+  expect(readWorkFile(file)).toEqual({ ...contents, read: [] });
+});
+
+test.each([
+  ['a picture', '\u0089PNG', 'or part of it is missing'],
+  ['a file that is cut off', writeWorkFile(contents).slice(0, -9), 'or part of it is missing'],
+  ['somebody else’s JSON', '{"revisions":[]}', 'One Pod didn’t save this file'],
+  ['an array', '[]', 'One Pod didn’t save this file'],
+  ['a newer file', '{"format":"one-pod work","version":3}', 'A newer version of the book'],
+  [
+    'a step that is none',
+    writeWorkFile({ ...contents, read: [{ step: 1.5, at: 4 }] }),
+    'the list of steps you’ve read is incomplete',
+  ],
+  ['a file without its lists', '{"format":"one-pod work","version":1}', 'its lists are missing'],
+  [
+    'a text that is no text',
+    JSON.stringify({
+      format: 'one-pod work',
+      version: 1,
+      revisions: [revision, { ...revision, text: 7 }],
+      solved: [],
+    }),
+    'program 2 of 2 is incomplete',
+  ],
+  [
+    'a time beyond all times',
+    JSON.stringify({
+      format: 'one-pod work',
+      version: 1,
+      revisions: [{ ...revision, at: 1e300 }],
+      solved: [],
+    }),
+    'program 1 of 1 is incomplete',
+  ],
+])('%s gets words', (_what, text, words) => {
+  expect(() => readWorkFile(text)).toThrow(words);
+});

@@ -1,0 +1,179 @@
+/** The reader's work in a database, in the page alone, and on its way from one version of the database to the next. */
+import 'fake-indexeddb/auto';
+import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
+import { openDB } from 'idb';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import type { Revision } from '../../../../src/browser/state/saved-work/revision.ts';
+import { DATABASE, type KeptRun, VERSION } from '../../../../src/browser/state/saved-work/schema.ts';
+import { Work } from '../../../../src/browser/state/saved-work/work.ts';
+
+const revision = (text: string, at: number, cell = 'a.ts', tab = 'tab'): Revision => ({
+  cell,
+  began: at,
+  at,
+  tab,
+  reason: 'typed',
+  text,
+});
+
+beforeEach(() => {
+  vi.stubGlobal('indexedDB', new IDBFactory());
+});
+
+test('what is kept is there when the work is opened again, cell by cell, in the order of time', async () => {
+  const work = await Work.open();
+  await Promise.all([
+    work.keep(revision('two', 20)),
+    work.keep(revision('one', 10)),
+    work.keep(revision('else', 15, 'a.tsx')),
+    work.solve({ cell: 'a.ts', at: 30, step: 14 }),
+    work.read({ step: 13, at: 25 }),
+  ]);
+  work.close();
+  const again = await Work.open();
+  expect(again.trouble).toBeUndefined();
+  expect((await again.history('a.ts')).map(({ text }) => text)).toEqual(['one', 'two']);
+  expect((await again.contents()).solved).toEqual([{ cell: 'a.ts', at: 30, step: 14 }]);
+  expect((await again.contents()).read).toEqual([{ step: 13, at: 25 }]);
+});
+
+test('a revision that grows is one in the history', async () => {
+  const work = await Work.open();
+  await work.keep(revision('o', 10));
+  void work.keep({ ...revision('on', 10), at: 11 });
+  await work.keep({ ...revision('one', 10), at: 12 });
+  expect((await work.history('a.ts')).map(({ text }) => text)).toEqual(['one']);
+});
+
+test.each([
+  ['without IndexedDB', () => vi.stubGlobal('indexedDB', undefined)],
+  [
+    'where it is refused',
+    () =>
+      vi.stubGlobal('indexedDB', {
+        open: () => {
+          throw new DOMException('no', 'SecurityError');
+        },
+      }),
+  ],
+])('%s the page keeps what it can, and says so', async (_where, refuse) => {
+  refuse();
+  const work = await Work.open();
+  expect(work.trouble).toContain('doesn’t let this page save anything');
+  await work.keep(revision('one', 10));
+  expect((await work.history('a.ts')).map(({ text }) => text)).toEqual(['one']);
+  expect((await work.contents()).revisions).toHaveLength(1);
+});
+
+test('a full disk is told in words; when there is room again, what was refused is written too', async () => {
+  const work = await Work.open();
+  const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError');
+  });
+  await work.keep(revision('one', 10));
+  expect(work.trouble).toContain('has no more room');
+  expect(await work.history('a.ts')).toHaveLength(1);
+  put.mockRestore();
+  await work.keep(revision('two', 20));
+  expect(work.trouble).toBeUndefined();
+  work.close();
+  expect((await (await Work.open()).history('a.ts')).map(({ text }) => text)).toEqual(['one', 'two']);
+});
+
+test('merging adds what is not there, keeps what is, and deleting leaves nothing', async () => {
+  const work = await Work.open();
+  await work.keep(revision('mine', 10));
+  const more = {
+    revisions: [revision('theirs', 5, 'a.ts', 'elsewhere')],
+    solved: [{ cell: 'a.ts', at: 1, step: 14 }],
+    read: [{ step: 13, at: 1 }],
+  };
+  await work.merge(more);
+  await work.merge(more);
+  expect((await work.history('a.ts')).map(({ text }) => text)).toEqual(['theirs', 'mine']);
+  await work.deleteAll();
+  expect(await work.contents()).toEqual({ revisions: [], solved: [], read: [] });
+});
+
+test('the last run of a program is kept beside its text, until all is deleted', async () => {
+  const work = await Work.open();
+  const run = (text: string, at: number): KeptRun => ({
+    cell: 'a.ts',
+    at,
+    code: text,
+    exitCode: 0,
+    outputs: [{ kind: 'log', level: 'log', text }],
+  });
+  await work.keepRun(run('one', 10));
+  await work.keepRun(run('two', 20));
+  work.close();
+  const again = await Work.open();
+  expect(await again.lastRun('a.ts')).toEqual(run('two', 20));
+  expect(await again.lastRun('b.ts')).toBeUndefined();
+  await again.deleteAll();
+  expect(await again.lastRun('a.ts')).toBeUndefined();
+});
+
+describe('migrations', () => {
+  test('a database of version 3 gets a place for runs, and keeps everything else', async () => {
+    const old = await openDB(DATABASE, 3, {
+      upgrade: (database) => {
+        database.createObjectStore('revisions', { keyPath: ['cell', 'began', 'tab'] });
+        database.createObjectStore('solved', { keyPath: 'cell' });
+        database.createObjectStore('read', { keyPath: 'step' });
+      },
+    });
+    await old.put('revisions', revision('old', 10));
+    await old.put('solved', { cell: 'a.ts', at: 20, step: 14 });
+    await old.put('read', { step: 13, at: 20 });
+    old.close();
+    const work = await Work.open();
+    expect(work.trouble).toBeUndefined();
+    expect(await work.contents()).toEqual({
+      revisions: [revision('old', 10)],
+      solved: [{ cell: 'a.ts', at: 20, step: 14 }],
+      read: [{ step: 13, at: 20 }],
+    });
+    await work.keepRun({ cell: 'a.ts', at: 30, code: '', exitCode: 0, outputs: [] });
+    expect((await work.lastRun('a.ts'))?.at).toBe(30);
+  });
+
+  test('a database of version 1 is brought to the newest, and nothing in it is lost', async () => {
+    const old = await openDB(DATABASE, 1, {
+      upgrade: (database) => {
+        database.createObjectStore('revisions', { keyPath: ['cell', 'began', 'tab'] });
+      },
+    });
+    await old.put('revisions', revision('old', 10));
+    old.close();
+    const work = await Work.open();
+    expect(work.trouble).toBeUndefined();
+    expect((await work.history('a.ts')).map(({ text }) => text)).toEqual(['old']);
+    await work.solve({ cell: 'a.ts', at: 20, step: 14 });
+    await work.read({ step: 13, at: 20 });
+    const { solved, read } = await work.contents();
+    expect([solved, read].map(({ length }) => length)).toEqual([1, 1]);
+  });
+
+  test('the first release can still open the database', async () => {
+    const work = await Work.open();
+    await work.keep(revision('one', 10));
+    await work.keepRun({ cell: 'a.ts', at: 30, code: '', exitCode: 0, outputs: [] });
+    expect(await (await openDB(DATABASE, 3)).getAll('revisions')).toEqual([revision('one', 10)]);
+  });
+
+  test('pages keep saving after a newer book has upgraded the database', async () => {
+    const before = await Work.open();
+    await before.keep(revision('one', 10));
+    const newer = await openDB(DATABASE, VERSION + 1, {
+      upgrade: (database) => void database.createObjectStore('runs', { keyPath: 'cell' }),
+    });
+    await newer.put('runs', { cell: 'a.ts', at: 15 });
+    await before.keep(revision('two', 20));
+    const after = await Work.open();
+    await after.keep(revision('three', 30));
+    expect([before.trouble, after.trouble]).toEqual([undefined, undefined]);
+    expect((await newer.getAll('revisions')).map(({ text }) => text)).toEqual(['one', 'two', 'three']);
+    expect((await after.lastRun('a.ts'))?.at).toBe(15);
+  });
+});

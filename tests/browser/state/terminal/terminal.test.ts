@@ -1,0 +1,68 @@
+/** The terminal's state, on a real store. */
+import { expect, onTestFinished, test } from 'vitest';
+import { Terminal } from '../../../../src/browser/state/terminal/terminal.ts';
+import { nodeStore } from '../run/node-sandbox.ts';
+
+function newTerminal(): Terminal {
+  const terminal = new Terminal(nodeStore().store);
+  onTestFinished(() => terminal.close());
+  return terminal;
+}
+
+const screenOf = ({ log }: Terminal): string[] =>
+  log.entries.value.map((entry) =>
+    entry.kind === 'note' ? entry.text : `${entry.sign} ${entry.line}\n${entry.printed.value.text}`.trim(),
+  );
+
+test('pasted lines go to the node between ssh and exit', async () => {
+  const terminal = newTerminal();
+  await terminal.submit('ssh node-2\ncd /etc\nhostname\nexit\nget ns default -o name');
+  expect(screenOf(terminal)).toEqual([
+    '$ ssh node-2',
+    'root@node-2:~# cd /etc',
+    'root@node-2:/etc# hostname\nnode-2',
+    'root@node-2:/etc# exit\nlogout\nConnection to node-2 closed.',
+    '$ kubectl get ns default -o name\nnamespace/default',
+  ]);
+});
+
+test('outside a session, the lines after cd don’t run', async () => {
+  const terminal = newTerminal();
+  await terminal.submit('cd manifests\nrm pod.yaml');
+  expect(screenOf(terminal)).toEqual([expect.stringContaining("There's no cd on this page")]);
+});
+
+test('an incomplete command comes back to the line', async () => {
+  const terminal = newTerminal();
+  await terminal.submit('apply -f - <<EOF');
+  expect([terminal.line.text, screenOf(terminal)]).toEqual(['apply -f - <<EOF\n', []]);
+});
+
+test('Tab completes the word before the caret, and keeps the rest of the line', async () => {
+  const terminal = newTerminal();
+  terminal.line.write('kubectl get namesp -o name');
+  expect(await terminal.complete('kubectl get namesp'.length)).toBe(true);
+  expect(terminal.line.text).toMatch(/^kubectl get namespaces +-o name$/);
+});
+
+test('Tab says if there’s nothing to complete, so that the focus can move on', async () => {
+  const terminal = newTerminal();
+  terminal.line.write('kubectl zzz');
+  expect([await terminal.complete(11), terminal.line.text]).toEqual([false, 'kubectl zzz']);
+});
+
+test('Tab’s answer is dropped if the reader has typed on', async () => {
+  const terminal = newTerminal();
+  terminal.line.write('kubectl desc');
+  const completing = terminal.complete(12);
+  terminal.line.edited('kubectl get');
+  expect([await completing, terminal.line.text]).toEqual([true, 'kubectl get']);
+});
+
+test('on a node, Tab completes that node’s paths', async () => {
+  const terminal = newTerminal();
+  await terminal.submit('ssh node-2');
+  terminal.line.write('ls /et');
+  await terminal.complete(6);
+  expect(terminal.line.text).toBe('ls /etc/');
+});

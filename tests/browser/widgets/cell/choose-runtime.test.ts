@@ -1,0 +1,55 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { FakeClient, leavePage, pageWith } from '../../../runtime/webcontainer/fake-client.ts';
+
+let client: FakeClient;
+beforeEach(async () => {
+  client = new FakeClient();
+  await pageWith(client);
+  vi.stubGlobal('HTMLElement', class {});
+  vi.stubGlobal('fetch', async () => new Response('{ "engine": [] }'));
+});
+afterEach(leavePage);
+
+/** A card whose reader has chosen a WebContainer, and whose program waits for it. */
+async function waitingCard() {
+  const { chooseRuntime } = await import('../../../../src/browser/widgets/cell/node/choose-runtime.ts');
+  const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
+  const { Cell } = await import('../../../../src/browser/widgets/cell/cell.ts');
+  const { PageStore } = await import('../../../../src/browser/state/run/page-store.ts');
+  const { Runtimes } = await import('../../../../src/browser/state/run/runtimes.ts');
+  const store = new PageStore(new Runtimes(async () => '{ "engine": [] }'));
+  const cell = new Cell({ key: 'cell.ts', original: '' }, store, async () => {});
+  const start = async () => {
+    chooseRuntime(store, 'webcontainer');
+    await prepareNode(cell, new AbortController().signal, () => {});
+    return store.runtimes.current.kind;
+  };
+  const place = start();
+  await vi.advanceTimersByTimeAsync(1_000);
+  return { place, start, kind: store.runtimes.kind, notice: () => cell.notices.byName.value['runtime'] };
+}
+
+test('while a container boots, the card says so and offers the sandbox; the same boot serves the next choice', async () => {
+  const { place, start, notice } = await waitingCard();
+  expect(notice()).toMatchObject({
+    words: expect.stringContaining('Starting a WebContainer.'),
+    actions: [{ label: 'Use the sandbox' }],
+  });
+  notice()?.actions?.[0]?.press();
+  expect(await place).toBe('sandbox');
+  const again = start();
+  await client.answer();
+  expect(await again).toBe('webcontainer');
+  expect(notice()).toBeUndefined();
+  expect(client.booted).toHaveLength(1);
+});
+
+test('if the container doesn’t run programs, the card says so and goes back to the sandbox', async () => {
+  const { place, kind, notice } = await waitingCard();
+  await client.answer((container) => {
+    container.answers = 'none';
+  });
+  await vi.advanceTimersByTimeAsync(40_000);
+  expect([await place, kind.value]).toEqual(['sandbox', 'sandbox']);
+  expect(notice()?.words).toMatch(/doesn’t run programs\..* Your program runs in the sandbox instead\.$/);
+});

@@ -1,0 +1,73 @@
+/** What the card of a program that needs Node.js says while it waits, and how each wait ends. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
+import { FakeClient, leavePage, pageWith } from '../../../runtime/webcontainer/fake-client.ts';
+
+let client: FakeClient;
+let cell: Cell;
+let runs: number;
+let wanted: AbortController;
+let start: (imported: string) => Promise<boolean>;
+
+const notice = () => cell.notices.byName.value['node'];
+const wordsOf = (): string | undefined => notice()?.words;
+
+beforeEach(async () => {
+  client = new FakeClient();
+  await pageWith(client);
+  vi.stubGlobal('HTMLElement', class {});
+  const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
+  const { Cell } = await import('../../../../src/browser/widgets/cell/cell.ts');
+  const { PageStore } = await import('../../../../src/browser/state/run/page-store.ts');
+  const { Runtimes } = await import('../../../../src/browser/state/run/runtimes.ts');
+  runs = 0;
+  wanted = new AbortController();
+  start = async (imported) => {
+    const store = new PageStore(new Runtimes(async () => '{ "engine": [] }'));
+    cell = new Cell({ key: 'cell.ts', original: `import '${imported}';` }, store, async () => {});
+    cell.running.value = wanted;
+    return (await prepareNode(cell, wanted.signal, () => runs++)) !== undefined;
+  };
+});
+afterEach(leavePage);
+
+test('a container that starts too late is offered for another run', async () => {
+  const started = start('node:http');
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(await started).toBe(false);
+  expect(cell.status.value?.words).toBe('Couldn’t run');
+  expect(wordsOf()).toMatch(/so it needs Node\.js\. The WebContainer didn’t start within 60 s\./);
+  await client.answer();
+  expect(wordsOf()).toBe('The WebContainer has started after all.');
+  notice()?.actions?.[0]?.press();
+  expect(runs).toBe(1);
+});
+
+test('an installation ends when npm exits, although its output stays open', async () => {
+  const started = start('yaml');
+  await client.answer();
+  client.booted[0]?.spawned.find(({ command }) => command.startsWith('npm'))?.exit(0);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(await started).toBe(true);
+});
+
+test('Stop ends the installation of packages', async () => {
+  const started = start('yaml');
+  await client.answer();
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(wordsOf()).toContain('Installing yaml from npm.');
+  wanted.abort();
+  expect(await started).toBe(false);
+  expect(cell.status.value?.words).toBe('Stopped');
+  expect(client.booted[0]?.spawned.find(({ command }) => command.startsWith('npm'))?.isKilled).toBe(true);
+});
+
+test('an internal error ends the installation of packages, and is named', async () => {
+  const started = start('yaml');
+  await client.answer();
+  await vi.advanceTimersByTimeAsync(1_000);
+  client.booted[0]?.fail({ message: 'The kernel is gone' });
+  expect(await started).toBe(false);
+  expect(cell.status.value?.words).toBe('Couldn’t run');
+  expect(wordsOf()).toContain('StackBlitz says: “The kernel is gone.”');
+});

@@ -1,0 +1,39 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { FakeClient, leavePage, pageWith } from '../../../runtime/webcontainer/fake-client.ts';
+
+let client: FakeClient;
+beforeEach(async () => {
+  client = new FakeClient();
+  await pageWith(client);
+  vi.stubGlobal('HTMLElement', class {});
+});
+afterEach(leavePage);
+
+/** Starts a program that never creates a cluster. `failure` is what the terminal says in the end. */
+async function serve(): Promise<{ failure?: string }> {
+  const { serveProgram } = await import('../../../../src/browser/widgets/cell/node/serve-program.ts');
+  const outcome: { failure?: string } = {};
+  const program = { files: { 'cell.ts': '' }, entry: 'cell.ts' };
+  serveProgram(program, async () => '{ "engine": [] }', new AbortController().signal).catch(
+    (error: Error) => {
+      outcome.failure = error.message;
+    },
+  );
+  await client.answer();
+  await vi.advanceTimersByTimeAsync(1_000);
+  return outcome;
+}
+
+test('a terminal whose program creates no cluster says so', async () => {
+  const outcome = await serve();
+  expect(outcome.failure).toBeUndefined();
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(outcome.failure).toContain('It didn’t create a cluster within 30 s.');
+});
+
+test('a terminal whose container breaks says why', async () => {
+  const outcome = await serve();
+  client.booted[0]?.fail({ message: 'The kernel is gone' });
+  await vi.advanceTimersByTimeAsync(0);
+  expect(outcome.failure).toBe('The WebContainer has a problem. StackBlitz says: “The kernel is gone.”');
+});

@@ -1,0 +1,132 @@
+/** What the YAML editor marks and completes. */
+import { globSync, readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import { suggestionsAt } from '../../../../src/browser/widgets/editor/manifest/completions.ts';
+import { mistakesIn } from '../../../../src/browser/widgets/editor/manifest/mistakes.ts';
+
+const pod = `apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+spec:
+  containers:
+  - name: web
+    image: nginx
+`;
+
+const marks = async (text: string): Promise<string[]> =>
+  (await mistakesIn(text)).map(
+    ({ from, message }) => `${text.slice(0, from).split('\n').length}: ${message}`,
+  );
+
+describe.each([
+  ['a file', (text: string) => text, 0],
+  ['a file with a BOM and CRLF', (text: string) => `\ufeff${text.replaceAll('\n', '\r\n')}`, 0],
+  ['a later document', (text: string) => `---\n# Nothing\n---\n${pod}---\n${text}---\n`, 12],
+])('mistakes in %s', (_name, fileOf, linesBefore) => {
+  test('a right manifest has none', async () => expect(await marks(fileOf(pod))).toEqual([]));
+
+  test.each([
+    [
+      `${pod}    imagePullPolice: Never\n`,
+      9,
+      'Container has no field “imagePullPolice”. Did you mean “imagePullPolicy”?',
+    ],
+    [
+      `${pod}  readinessProbe: {}\n`,
+      9,
+      'PodSpec has no field “readinessProbe”. It belongs under “containers”.',
+    ],
+    [
+      `${pod}  restartPolicy: always\n`,
+      9,
+      '“restartPolicy” can’t be “always”. Use one of these: Always, Never, OnFailure.',
+    ],
+    [`${pod}    args: [sleep, 5]\n`, 9, '“args” needs text here. Put 5 in quotes.'],
+    [
+      `${pod}    env:\n    - { name: DEBUG, value: yes }\n`,
+      10,
+      '“value” needs text here. Put yes in quotes.',
+    ],
+    [
+      `${pod}    ports:\n      containerPort: 80\n`,
+      10,
+      '“ports” needs a list here. Start each item with “- ”.',
+    ],
+    [
+      `${pod}    ports:\n    - containerPort: "80"\n`,
+      10,
+      '“containerPort” needs a whole number here. Remove the quotes.',
+    ],
+    [`${pod}    image: redis\n`, 9, '“image” is here twice, and only the last one counts.'],
+    [`${pod}\ttty: true\n`, 9, 'This line is indented with a tab. YAML needs ordinary spaces.'],
+    [`${pod}      tty: true\n`, 9, 'This line is indented too far'],
+    [`${pod}   tty: true\n`, 9, 'indentation'],
+    [`${pod}    tty\n    stdin: true\n`, 9, 'colon'],
+    [`${pod}    workingDir: "/app\n    tty: true\n`, 9, 'This quote isn’t closed.'],
+    [pod.replace('Pod', 'pod'), 2, 'There’s no kind “pod”. Did you mean “Pod”?'],
+    [pod.replace('Pod', 'Deployment'), 1, 'Deployment needs “apiVersion: apps/v1”.'],
+  ])('%#: line $1, $2', async (text, line, words) => {
+    const found = await marks(fileOf(text));
+    expect(found).toEqual([expect.stringContaining(words)]);
+    expect(Number.parseInt(found[0] ?? '', 10)).toBe(line + linesBefore);
+  });
+});
+
+test.each([
+  '',
+  'just some text',
+  'spec:\n  replicas: 3\n',
+  'apiVersion: serving.knative.dev/v1\nkind: Service\nspec:\n  anything: 1\n',
+  'apiVersion: v1\nkind: List\nitems: []\n',
+  `${pod.replace('- name: web\n', '- &web\n    name: web\n')}  - <<: *web\n    name: other\n`,
+  `${pod}    args:\n    - |\n      all:\n      \tindented with a tab\n`,
+])('%j has no mistakes', async (text) => expect(await marks(text)).toEqual([]));
+
+test('the exercises’ answers have no mistakes, and neither has what kubectl edit opens', {
+  tags: ['slow'],
+}, async () => {
+  for (const file of globSync('content/cells/*/*/*.yaml'))
+    if (!file.endsWith('near-miss-first-only.yaml'))
+      expect(await marks(readFileSync(file, 'utf8')), file).toEqual([]);
+  const cluster = new Cluster();
+  await cluster.kubectl('create deployment web --image nginx --port 80');
+  await cluster.kubectl('expose deployment web');
+  await cluster.kubectl('run web --image nginx');
+  await cluster.sleep('5s');
+  for (const name of ['deployment/web', 'service/web', 'pod/web', 'node/node-1', 'clusterrole/view']) {
+    const { stdout } = await cluster.kubectl(`get ${name} -o yaml --show-managed-fields`);
+    expect(stdout).toContain('kind:');
+    expect(await marks(stdout), name).toEqual([]);
+  }
+});
+
+/** `|` is the cursor. */
+async function suggested(text: string): Promise<string[]> {
+  const to = text.indexOf('|');
+  const suggestions = await suggestionsAt(text.replace('|', ''), text.slice(0, to).search(/\w*$/), to);
+  return suggestions.map(({ label, apply }) => apply ?? label);
+}
+
+test.each([
+  [`${pod}    rea|`, 'readinessProbe:\n      ', 'image: '],
+  [`${pod}  tol|\n`, 'tolerations:\n  - ', 'readinessProbe:\n    '],
+  [`${pod}  tolerations:\n  - |`, 'tolerationSeconds: ', 'name: '],
+  [`${pod}    im|: Never`, 'imagePullPolicy', 'imagePullPolicy: '],
+  [`${pod}    securityContext: { runAsUser: 1, ca| }`, 'capabilities: ', 'runAsUser: '],
+  [`${pod}  restartPolicy: |\n---\n${pod}`, 'OnFailure', 'true'],
+  [`${pod}  hostNetwork: t|`, 'true', 'Always'],
+  [`${pod}---\napiVersion: apps/v1\nkind: D|`, 'Deployment', 'Pod'],
+  ['kind: Job\napiVersion: |', 'batch/v1', 'v1'],
+  ['a|', 'apiVersion: ', 'spec:\n  '],
+  ['apiVersion: v1\nkind: Config\nc|', 'contexts:\n- ', 'spec:\n  '],
+])('completion %#', async (text, offered, notOffered) => {
+  expect(await suggested(text)).toContain(offered);
+  expect(await suggested(text)).not.toContain(notOffered);
+});
+
+test.each([`${pod}    # rea|`, `${pod}    args:\n    - rea|`, `${pod}    workingDir: rea|`])(
+  'nothing is completed in comments and free text: %#',
+  async (text) => expect(await suggested(text)).toEqual([]),
+);

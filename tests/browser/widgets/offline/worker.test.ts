@@ -1,0 +1,215 @@
+/** The service worker on servers that change files, refuse them, or fail. tests/e2e/offline.spec.ts has it in a browser. */
+import { beforeEach, expect, test } from 'vitest';
+import { asBuilt, built, type Host, WorkerHost } from './worker-host.ts';
+
+const text = (title: string) =>
+  `<!doctype html><html><head><title>${title}</title></head><body>${title}</body></html>`;
+const book = await built({
+  'index.html': text('One Pod'),
+  '3-handoff/score/index.html': text('Why node-1?'),
+  '404.html': text('Not found'),
+  '_astro/page.DXh8P1B_.js': 'const pod = 1; // a comment',
+  'runtime/first-run.json': '{ "engine": 1 }',
+});
+const saved = { kind: 'saved', bytes: expect.any(Number), missing: [] };
+
+let browser: WorkerHost;
+beforeEach(() => {
+  browser = new WorkerHost();
+});
+
+/** Changes what the server sends for some files. */
+const changing =
+  (which: RegExp, change: (content: string) => string): Host =>
+  (file, content) =>
+    asBuilt(file, which.test(file) ? change(content) : content);
+
+const offline: Host = () => undefined;
+
+test('each file is asked for once, and then opens offline', async () => {
+  await browser.install(book);
+  expect(browser.asked.toSorted()).toEqual(
+    Object.keys(book)
+      .filter((file) => !/^404|^service/.test(file))
+      .toSorted(),
+  );
+  expect(await browser.message('save')).toEqual(saved);
+  expect(browser.asked).toHaveLength(4);
+  browser.host = offline;
+  expect(await (await browser.open('3-handoff/score/'))?.text()).toBe(book['3-handoff/score/index.html']);
+});
+
+test('an address with a stray % gets the server’s answer', async () => {
+  await browser.install(book);
+  expect((await browser.open('100%/'))?.status).toBe(404);
+});
+
+test.each<[string, Host]>([
+  [
+    'adds a script to each page',
+    changing(/html$/, (page) => page.replace('</body>', '<script src="/analytics.js"></script></body>')),
+  ],
+  [
+    'shrinks pages and scripts',
+    changing(/html$|js$/, (page) =>
+      page.replace(/<\/(?:head|body|html)>|\/\/.*/g, '').replace(/="([\w-]+)"/g, '=$1'),
+    ),
+  ],
+  ['changes some pages', changing(/score/, (page) => page.replace('node-1', '[email&#160;protected]'))],
+])('the whole book is saved from a host that %s', async (_what, host) => {
+  browser.host = host;
+  await browser.install(book);
+  expect(await browser.message('save')).toEqual(saved);
+  browser.host = offline;
+  expect(await (await browser.open('3-handoff/score/'))?.text()).toContain('Why');
+});
+
+test("what a host really changes isn't saved, and only asked for again after a while, a new version, or a click", async () => {
+  const missing = ['3-handoff/score/index.html', 'runtime/first-run.json'];
+  const host = changing(/score|json/, () => text('Please accept our cookies'));
+  browser.host = host;
+  await browser.install(book);
+  browser.asked.length = 0;
+
+  for (let visit = 0; visit < 3; visit++)
+    expect(await browser.message('save')).toEqual({ ...saved, missing });
+  expect(browser.asked).toEqual([]);
+
+  const minute = 60_000;
+  for (const [pause, times] of [
+    [15, 1],
+    [15, 1],
+    [24 * 60, 2],
+    [365 * 24 * 60, 2],
+  ] as const) {
+    browser.now += pause * minute;
+    expect(await browser.message('save')).toEqual({ ...saved, missing });
+    expect(browser.asked, `after ${pause} minutes`).toHaveLength(times * missing.length);
+  }
+
+  await browser.install(await built({ ...book, 'runtime/first-run.json': '{ "engine": 2 }' }));
+  expect(browser.asked.slice(4)).toEqual(['runtime/first-run.json']);
+
+  browser.host = asBuilt;
+  expect(await browser.message('try again')).toEqual(saved);
+});
+
+test("a saved book of the first release opens offline after an update, which only asks for what's new", async () => {
+  await browser.install(await built(book, { isReleased: true }));
+  const newer = await built({ ...book, '3-handoff/score/index.html': text('Why node-2?') });
+  browser.asked.length = 0;
+  await browser.install(newer);
+  expect(browser.asked.every((file) => file.endsWith('.html'))).toBe(true);
+  browser.host = offline;
+  expect(await (await browser.open('3-handoff/score/'))?.text()).toContain('Why node-2?');
+  expect(await (await browser.open('runtime/first-run.json'))?.json()).toEqual({ engine: 1 });
+});
+
+test('an interrupted download continues where it stopped', async () => {
+  browser.host = (file, content) => (file.endsWith('.json') ? undefined : asBuilt(file, content));
+  await expect(browser.install(book)).rejects.toThrow('Failed to fetch');
+  browser.host = asBuilt;
+  browser.asked.length = 0;
+  await browser.install(book);
+  expect(browser.asked).toEqual(['runtime/first-run.json']);
+});
+
+test("a server's error stops saving, and that file isn't asked for on the next page", async () => {
+  browser.host = (file, content) =>
+    file.endsWith('.json') ? new Response(null, { status: 503 }) : asBuilt(file, content);
+  await expect(browser.install(book)).rejects.toThrow('503');
+  browser.asked.length = 0;
+  await browser.install(book);
+  expect(browser.asked).toEqual([]);
+  expect(await browser.message('save')).toEqual({ ...saved, missing: ['runtime/first-run.json'] });
+});
+
+test('a saved file has the policies that the server sends today', async () => {
+  const sending =
+    (policies: HeadersInit): Host =>
+    (file, content) => {
+      const response = asBuilt(file, content);
+      for (const [name, value] of new Headers(policies)) response?.headers.set(name, value);
+      return response;
+    };
+  const policies = async (path: string) => {
+    const headers = [...((await browser.open(path))?.headers ?? [])];
+    return Object.fromEntries(headers.filter(([name]) => name !== 'content-type'));
+  };
+  const isolation = {
+    'cross-origin-embedder-policy': 'require-corp',
+    'cross-origin-opener-policy': 'same-origin',
+  };
+  await browser.install(book);
+
+  browser.host = sending(isolation);
+  await browser.open('');
+  expect(await policies('3-handoff/score/')).toEqual(isolation);
+  expect(await policies('_astro/page.DXh8P1B_.js')).toEqual(isolation);
+
+  browser.host = offline;
+  await browser.open('');
+  expect(await policies('')).toEqual(isolation);
+
+  browser.host = sending({ 'content-security-policy': "default-src 'self'" });
+  await browser.open('');
+  expect(await policies('')).toEqual({ 'content-security-policy': "default-src 'self'" });
+});
+
+const otherSite = { 'index.html': text('My project') };
+const titleAt = async (host: WorkerHost, path: string) =>
+  /<title>(.*?)</.exec((await (await host.open(path))?.text()) ?? '')?.[1];
+
+test.each([
+  ['has no such worker', otherSite, asBuilt],
+  [
+    'answers every address with its page',
+    { ...otherSite, 'service-worker.js': '' },
+    () => asBuilt('a.html', text('My project')),
+  ],
+])('on localhost, another project that %s opens on the first visit', async (_, files, host) => {
+  const local = new WorkerHost('http://localhost:4321/');
+  await local.install(book);
+  local.serve(files);
+  local.host = host;
+  expect(await titleAt(local, '')).toBe('My project');
+  expect([local.isRegistered, local.savedCount]).toEqual([false, 0]);
+});
+
+test('on localhost, the book still opens after its server has stopped', async () => {
+  const local = new WorkerHost('http://localhost:4321/');
+  await local.install(book);
+  local.host = offline;
+  expect(await titleAt(local, '')).toBe('One Pod');
+  expect(local.isRegistered).toBe(true);
+});
+
+test('on a host, the saved book gives way to another site, but not to a missing one', async () => {
+  await browser.install(book);
+  for (const files of [{}, { 'index.html': book['index.html'] ?? '' }]) {
+    browser.serve(files);
+    await browser.open('');
+    expect(await titleAt(browser, '')).toBe('One Pod');
+  }
+  browser.serve(otherSite);
+  await browser.open('');
+  expect(await titleAt(browser, '')).toBe('My project');
+});
+
+test.each(['https://example.org/book/', 'https://example.org/'])(
+  'only the book’s own tabs hold up an update at %s',
+  async (root) => {
+    const host = new WorkerHost(root);
+    await host.install(book);
+    host.otherTabs = [
+      'https://example.org/blog/',
+      `${root}3-handoff/score/#more`,
+      `${root}source/runc/runc.ts/`,
+    ];
+    expect(await host.message('open the new edition')).toEqual({ kind: 'others open', count: 2 });
+    expect(host.hasSkippedWaiting).toBe(false);
+    host.otherTabs = ['https://example.org/blog/'];
+    await host.message('open the new edition');
+    expect(host.hasSkippedWaiting).toBe(true);
+  },
+);

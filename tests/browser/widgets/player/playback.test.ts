@@ -1,0 +1,177 @@
+/** The player's state, on a real store: what plays when, and where commands go. */
+import { signal } from '@preact/signals';
+import { afterEach, expect, test } from 'vitest';
+import type { Display } from '../../../../src/browser/pictures/clock/clock.ts';
+import type { PageStore } from '../../../../src/browser/state/run/page-store.ts';
+import type { PageRun } from '../../../../src/browser/state/run/run.ts';
+import { positionsMatching } from '../../../../src/browser/widgets/player/event-list.tsx';
+import { Playback } from '../../../../src/browser/widgets/player/playback.ts';
+import { nodeStore } from '../../state/run/node-sandbox.ts';
+
+const programOf = (name: string) => ({
+  entry: 'a.ts',
+  files: {
+    'a.ts': `import { Cluster } from '#engine';
+const cluster = new Cluster();
+await cluster.kubectl('run ${name} --image nginx');
+await cluster.until({ pod: '${name}', phase: 'Running' });`,
+  },
+});
+const run = (store: PageStore) =>
+  store.start({
+    program: programOf('mine'),
+    trigger: 'button',
+    title: 'a.ts',
+    cell: { key: 'a.ts', code: '', original: programOf('theirs') },
+  });
+
+let frame: ((now: number) => void) | undefined;
+const display: Display = {
+  nextFrame(draw) {
+    frame = draw;
+    return () => (frame = undefined);
+  },
+  prefersReducedMotion: () => false,
+};
+
+/** Draws frames, one a second, until the clock stands still. */
+function playOut(): void {
+  for (let now = 0; frame; now += 1000) {
+    const draw = frame;
+    frame = undefined;
+    draw(now);
+  }
+}
+afterEach(playOut);
+
+async function playing(): Promise<{ store: PageStore; playback: Playback }> {
+  const { store } = nodeStore();
+  const playback = new Playback(store, undefined, display);
+  await run(store);
+  return { store, playback };
+}
+
+const captionsOf = ({ film }: Playback): string[] => film.value.stops.slice(1).map(({ caption }) => caption);
+const podsOf = ({ film }: Playback): string[] | undefined =>
+  film.value.stops.at(-1)?.census.pods.map(({ id }) => id);
+
+test('a new run plays from its start, and commands still go to its end', async () => {
+  const { store, playback } = await playing();
+  expect([playback.clock.time.value, playback.clock.isPlaying.value]).toEqual([0, true]);
+  expect(store.moment.value).toBeUndefined();
+  playOut();
+  expect(playback.words.value).toBe('The kubelet reports a Pod as ready');
+  expect(store.moment.value).toBeUndefined();
+});
+
+test('a run that was there first is shown at its end, or at the store’s moment', async () => {
+  const { store } = nodeStore();
+  const { events } = await run(store);
+  expect(new Playback(store, undefined, display).position.value).toBe(events.length);
+  const position = events.findIndex(({ kind }) => kind === 'pod.bound') + 1;
+  store.moment.value = { position, time: '77 ms', words: 'the link’s moment' };
+  const playback = new Playback(store, undefined, display);
+  expect([playback.position.value, playback.clock.isPlaying.value]).toEqual([position, false]);
+  expect(playback.words.value).toContain('node-1');
+});
+
+test('a clock that stops before the end sets the moment, and "Back to now" moves it to the end', async () => {
+  const { store, playback } = await playing();
+  playback.clock.seek(1);
+  const position = playback.film.value.stops[1]?.position;
+  expect(store.moment.value).toMatchObject({ position, words: 'kubectl creates a Pod' });
+  playback.clock.goTo(2);
+  playOut();
+  expect(store.moment.value?.words).toBe('The scheduler places a Pod');
+  store.moment.value = undefined;
+  expect(playback.clock.time.value).toBe(playback.clock.end.value);
+  playback.clock.seek(1);
+  playback.clock.play();
+  expect([store.moment.value, playback.clock.time.value]).toEqual([undefined, 1]);
+});
+
+test('each event is a moment, even where the picture is the same', async () => {
+  const { store, playback } = await playing();
+  const { length } = playback.run.value.events;
+  for (const position of [1, 2, 40, length - 1]) {
+    playback.goTo(position);
+    expect([store.moment.value?.position, playback.position.value]).toEqual([position, position]);
+  }
+  playback.goTo(length);
+  expect([store.moment.value, playback.position.value]).toEqual([undefined, length]);
+});
+
+test('a command that writes plays from where it began, and one that reads plays nothing', async () => {
+  const { store, playback } = await playing();
+  playOut();
+  const before = captionsOf(playback);
+  await store.command({ kind: 'kubectl', line: 'get pods' });
+  expect([captionsOf(playback), playback.clock.isPlaying.value]).toEqual([before, false]);
+
+  await store.command({ kind: 'kubectl', line: 'create deployment web --image nginx' });
+  expect(captionsOf(playback)[0]).toBe('kubectl creates a Deployment.');
+  expect([playback.clock.time.value, playback.clock.isPlaying.value]).toEqual([0, true]);
+  playOut();
+  const reached = playback.clock.time.value;
+  await store.command({ kind: 'sleep', span: '10s' });
+  expect([playback.clock.time.value, playback.clock.isPlaying.value]).toEqual([reached, true]);
+  expect(captionsOf(playback).at(-1)).toContain('as ready');
+
+  playback.playAll();
+  expect(captionsOf(playback)[0]).toBe('kubectl creates a Pod.');
+});
+
+test('an event before the last command brings back the whole run', async () => {
+  const { store, playback } = await playing();
+  await store.command({ kind: 'kubectl', line: 'delete pod mine' });
+  playback.goTo(1);
+  expect(captionsOf(playback)[0]).toBe('kubectl creates a Pod.');
+  expect(playback.clock.time.value).toBe(0);
+});
+
+test('the two sides of a comparison', async () => {
+  const { store, playback } = await playing();
+  playback.clock.seek(1);
+  await playback.showSide('without');
+  expect([podsOf(playback), store.moment.value]).toEqual([['default/theirs'], undefined]);
+  playback.goToPointOfInterest(1);
+  expect(playback.words.value).toContain('The scheduler picks node-1');
+  await playback.showSide('yours');
+  expect([podsOf(playback), playback.clock.isPlaying.value]).toEqual([['default/mine'], false]);
+});
+
+test('a closed player stops its clock, and leaves the store alone', async () => {
+  const { store, playback } = await playing();
+  playback.close();
+  const film = playback.film.value;
+  await store.command({ kind: 'kubectl', line: 'run other --image nginx' });
+  expect([frame, store.moment.value]).toEqual([undefined, undefined]);
+  expect(playback.film.value).toBe(film);
+});
+
+test('the list of events is filtered by component and kind', async () => {
+  const { events } = await run(nodeStore().store);
+  const found = positionsMatching(events, ' Scheduler  node.selected');
+  expect(found.map((position) => events[position - 1]?.kind)).toEqual(['node.selected']);
+  expect(positionsMatching(events, 'kubectl node.selected')).toEqual([]);
+});
+
+test('a line with several commands is one film, even if its events arrive while it runs', async () => {
+  const { store } = nodeStore();
+  await run(store);
+  const before = store.run.value as PageRun;
+  await store.command({ kind: 'kubectl', line: 'cordon node-1; kubectl cordon node-2' });
+  const { events } = store.run.value as PageRun;
+  const shown = signal(before);
+  const { moment, side, without } = store;
+  const playback = new Playback(
+    { run: shown, moment, side, without } as unknown as PageStore,
+    undefined,
+    display,
+  );
+  const second = events.findLastIndex(({ kind }) => kind === 'command.started');
+  shown.value = { ...before, events: events.slice(0, second) };
+  shown.value = { ...before, events };
+  const nodes = playback.film.value.stops.flatMap(({ changes }) => changes.map(({ node }) => node));
+  expect(nodes).toEqual(['node-1', 'node-2']);
+});

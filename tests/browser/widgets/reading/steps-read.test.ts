@@ -1,0 +1,28 @@
+/** How far a reader is, and where they go on. */
+import { expect, test } from 'vitest';
+import { nextStep, stepsRead, stepToContinue } from '../../../../src/browser/widgets/reading/steps-read.ts';
+
+test('a step with a solved exercise counts as read, once', () => {
+  expect(stepsRead({ read: [2], solved: { a: 1, b: 1, c: 2, d: 3 } })).toEqual([1, 3, 2]);
+});
+
+test.each([
+  [[], undefined],
+  [[1, 3, 2], 4],
+  [[3], 4],
+  [[2, 5], 1],
+  [[1, 2, 3, 4, 5], undefined],
+])('after %j of five steps comes %s', (read, next) => {
+  expect(nextStep(read, 5)).toBe(next);
+});
+
+test.each([
+  ['a new reader', [], undefined, [], undefined],
+  ['the step last worked on, even if it was read', [1, 2, 3], 2, [], 2],
+  ['a step that was only begun', [], 3, [], 3],
+  ['older work', [1, 2], undefined, [], 3],
+  ['a step that the class leaves out', [2], 3, [3], 4],
+  ['past the last step', [1, 5], 6, [], 2],
+])('Continue: %s', (_name, read, latest, leftOut, step) => {
+  expect(stepToContinue({ read, latest, solved: {} }, 5, leftOut)).toBe(step);
+});

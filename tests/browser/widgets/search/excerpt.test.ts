@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import {
+  CODE_BEGINS,
+  CODE_ENDS,
+  excerptOf,
+  TEXT_BEGINS,
+} from '../../../../src/browser/widgets/search/excerpt.ts';
+
+const text = `Step 13, Filter. why is my pod pending. ${TEXT_BEGINS}. The scheduler looks at four nodes. It can't use any, so the Pod stays Pending. Then it waits.`;
+
+test('an excerpt is the sentence that has the most of the words, with the words marked', () => {
+  expect(excerptOf(text, ['pod', 'pending'])).toEqual([
+    "It can't use any, so the ",
+    'Pod',
+    ' stays ',
+    'Pending',
+    '.',
+  ]);
+});
+
+test('other forms of a word count, and without any there is the first sentence', () => {
+  expect(excerptOf(text, ['node'])).toEqual(['The scheduler looks at four ', 'nodes', '.']);
+  expect(excerptOf(text, ['zebra'])).toEqual(['The scheduler looks at four nodes.']);
+});
+
+test('a long sentence is cut between words, around what was found', () => {
+  const long = `${TEXT_BEGINS} ${'one two three '.repeat(40)}pending ${'four five '.repeat(40)}.`;
+  const parts = excerptOf(long, ['pending']);
+  expect(parts[1]).toBe('pending');
+  expect(parts.join('').length).toBeLessThan(240);
+  expect(parts.join('')).toMatch(/^… (?:one|two|three) .* (?:four|five) …$/);
+});
+
+test('a program is never an excerpt', () => {
+  const code = `${TEXT_BEGINS} const cluster = new Cluster(); Here's the Pod. It has a node.`;
+  expect(excerptOf(code, ['cluster'])).toEqual(['It has a node.']);
+});
+
+test('nor is a command or what a program printed, and an entry with nothing else has no excerpt', () => {
+  const code = `${CODE_BEGINS}. kubectl config view --flatten > merged.conf. ${CODE_ENDS}.`;
+  expect(excerptOf(`${TEXT_BEGINS}. Name the clusters: ${code} Then merge the config.`, ['config'])).toEqual([
+    'Then merge the ',
+    'config',
+    '.',
+  ]);
+  expect(excerptOf(`${TEXT_BEGINS}. ${code}`, ['config'])).toEqual([]);
+});
+
+test('a definition is the first sentence, even if only a later one has the term', () => {
+  const entry = `namespace ${TEXT_BEGINS}. A group of objects. You choose a namespace with -n.`;
+  expect(excerptOf(entry, ['namespace'], true)).toEqual(['A group of objects.']);
+});

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { normalizedName } from '../../../../src/browser/widgets/search/ranking.ts';
+import { glossary } from '../../../../src/build/book/glossary.ts';
+import { bookSteps } from '../../../../src/build/book/steps.ts';
+
+test.each([
+  ['requests vs. limits', 'What’s the difference between a limit and a request?'],
+  ['Pods', 'what is a pod'],
+  ['x509: certificate', 'X509 certificate'],
+])('"%s" and "%s" ask for the same thing', (one, other) => {
+  expect(normalizedName(one)).toBe(normalizedName(other));
+});
+
+test('a word that matters makes another name', () => {
+  expect(normalizedName('node not ready')).not.toBe(normalizedName('node ready'));
+});
+
+test('every step, search phrase and term can be asked for by name', () => {
+  const phrases = [
+    ...bookSteps().flatMap(({ title, searches }) => [title, ...searches]),
+    ...glossary().flatMap(({ word, forms }) => [word, ...forms]),
+  ];
+  expect(phrases.filter((phrase) => normalizedName(phrase) === '')).toEqual([]);
+});

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { fittingLines } from '../../../../src/browser/widgets/terminal/fitting-lines.ts';
+
+const cellsOf = (text: string) => fittingLines(text).map(({ cells }) => cells);
+
+test('the tables of get are cut at their columns', () => {
+  const text = `LAST SEEN   TYPE     MESSAGE
+0s          Normal   Successfully assigned default/nginx to node-1
+
+NAME    ROLES
+node-1  <none>`;
+  expect(cellsOf(text)).toEqual([
+    ['LAST SEEN   ', 'TYPE     ', 'MESSAGE'],
+    ['0s          ', 'Normal   ', 'Successfully assigned default/nginx to node-1'],
+    [''],
+    ['NAME    ', 'ROLES'],
+    ['node-1  ', '<none>'],
+  ]);
+  expect(fittingLines(text)[0]?.columns).toEqual([
+    { start: 0, narrow: 10 },
+    { start: 12, narrow: 7 },
+    { start: 21, narrow: 46 },
+  ]);
+});
+
+test('of describe, only the underlined tables are', () => {
+  const text = `Name:   nginx
+IP:     10.244.1.2
+Events:
+  Type    Reason
+  ----    ------
+  Normal  Scheduled
+Labels: a=b`;
+  expect(cellsOf(text)).toEqual([
+    ['Name:   nginx'],
+    ['IP:     10.244.1.2'],
+    ['Events:'],
+    ['  Type    ', 'Reason'],
+    ['  ----    ', '------'],
+    ['  Normal  ', 'Scheduled'],
+    ['Labels: a=b'],
+  ]);
+});
+
+test("a line whose columns are elsewhere isn't cut within a word", () => {
+  expect(cellsOf('NAME   AGE\nnginx-with-a-long-name   3s')[1]).toEqual(['nginx-with-a-long-name   3s']);
+});

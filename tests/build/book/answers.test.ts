@@ -1,0 +1,15 @@
+/** The epilogue answers each step's question in one line, from the step's frontmatter. */
+import { expect, test } from 'vitest';
+import { bookSteps, stepFrontmatter } from '../../../src/build/book/steps.ts';
+
+test('each step has an answer of its own', () => {
+  expect(new Set(bookSteps().map(({ answer }) => answer)).size).toBe(bookSteps().length);
+});
+
+test('a step is rejected if its answer is missing, or longer than a line', () => {
+  const step = { number: 1, question: 'Why?', contents: 'Why?', next: 'more', moment: { kind: 'etcd.put' } };
+  const accepts = (answer?: string): boolean => stepFrontmatter.safeParse({ ...step, answer }).success;
+  expect(accepts('It scored highest.')).toBe(true);
+  expect(accepts()).toBe(false);
+  expect(accepts('It scored highest.'.repeat(5))).toBe(false);
+});

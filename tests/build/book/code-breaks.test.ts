@@ -1,0 +1,57 @@
+/** Long code wraps between its words, and its text doesn't change. */
+import { expect, test } from 'vitest';
+import {
+  withBlockBreaks,
+  withBreaks,
+  withBreaksInCode,
+  withWholeFlagsInCode,
+} from '../../../src/build/book/code-breaks.ts';
+
+test.each([
+  ['/^(execve|clone|setns|unshare)/;', '/·^(·execve|·clone|·setns|·unshare)/;'],
+  ['pod?.status.containerStatuses[0].state', 'pod·?.status·.containerStatuses[·0]·.state'],
+  ['<b>JSON.stringify</b>(&quot;body&quot;).length', '<b>JSON·.stringify</b>(·&quot;body&quot;)·.length'],
+  ['everythingElse.map((pod)=&gt;pod)', 'everythingElse·.map(·(·pod)=&gt;pod)'],
+  ['https://172.18.0.2:6443/api/v1', 'https://·172.18.0.2:·6443/·api/·v1'],
+  ['system:serviceaccount:ci:bot', 'system:·serviceaccount:·ci:·bot'],
+  ['invocationsOf&lt;AdmissionPolicy&gt;', 'invocationsOf&lt;·AdmissionPolicy&gt;'],
+  ['cluster.pod(name) is short', 'cluster.pod(name) is short'],
+])('%s', (code, expected) => {
+  expect(withBreaks(code).replaceAll('<wbr>', '·')).toBe(expected);
+});
+
+test('in a block, flags and the names of nodes stay whole', () => {
+  expect(withBlockBreaks('<span class="a-1">drain node-1 --force; i--</span>')).toBe(
+    '<span class="a-1">drain <span class="unbroken">node-1</span> <span class="unbroken">--force</span>; i--</span>',
+  );
+});
+
+test('in a text, only code is marked, and only once', () => {
+  const path = '/var/run/secrets/kubernetes';
+  const marked = '/<wbr>var/<wbr>run/<wbr>secrets/<wbr>kubernetes';
+  expect(withBreaksInCode(`<p>${path} <code>${path}</code></p><pre><code>${marked}</code></pre>`)).toBe(
+    `<p>${path} <code>${marked}</code></p><pre><code>${marked}</code></pre>`,
+  );
+});
+
+test.each([
+  ['--image nginx', '[--image] nginx'],
+  ['run --dry-run=client', 'run [--dry-run]=client'],
+  ['--default-not-ready-toleration-seconds', '[--default-not-ready]-toleration-seconds'],
+  ['<span class="unbroken">--image</span> --port', '[--image] [--port]'],
+])('on any page, the flags in %s stay whole', (code, expected) => {
+  const marked = withWholeFlagsInCode(`<one-pod-cell><code>${code}</code></one-pod-cell>`);
+  expect(marked.replace(/<span class="unbroken">(.*?)<\/span>/g, '[$1]')).toBe(
+    `<one-pod-cell><code>${expected}</code></one-pod-cell>`,
+  );
+});
+
+test.each([
+  '<p>--image</p>',
+  '<pre><code>--image</code></pre>',
+  '<one-pod-story><code>--image</code></one-pod-story>',
+  '<script>"<code>--image</code>"</script>',
+  '<p title="<code>--image</code>"></p>',
+])('%s stays as it is', (html) => {
+  expect(withWholeFlagsInCode(html)).toBe(html);
+});

@@ -1,0 +1,47 @@
+import { execFileSync } from 'node:child_process';
+import { globSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { steps } from '#engine';
+import { componentSizes, engineTour } from '../../../src/build/book/engine-tour.ts';
+
+const tour = engineTour();
+const sources = tour.map(({ file }) => readFileSync(`src/engine/${file}`, 'utf8'));
+
+test('the table has each step once, and each step has a file of its own', () => {
+  expect(tour.map(({ step }) => step)).toEqual(steps.map(({ number }) => number));
+  expect(new Set(tour.map(({ file }) => file)).size).toBe(steps.length);
+});
+
+test('each file starts by saying which step it is', () => {
+  const named = sources.map((text) => Number(/^\/\*\*\s+\* Step (\d+),/.exec(text)?.[1]));
+  expect(named).toEqual(tour.map(({ step }) => step));
+});
+
+test('the files have at most 4,000 lines in all', () => {
+  expect(sources.join('').split('\n').length).toBeLessThanOrEqual(4_000);
+});
+
+test('a row with a function that its file lacks is an error', () => {
+  const row = '| 14 Score | [scheduler/score.ts](scheduler/score.ts) | `syncPod` | Picks a node. |';
+  expect(() => engineTour(row)).toThrow('step 14: scheduler/score.ts has no function syncPod');
+});
+
+test('the headline run loads at most 33,000 lines, and the table of sizes is right within 500', () => {
+  const loaded = execFileSync(process.execPath, ['tests/build/book/headline-modules.ts'], {
+    encoding: 'utf8',
+  }).split('\n');
+  const linesIn = (patterns: string[], isLoaded: boolean): number =>
+    globSync(patterns, { cwd: 'src/engine' })
+      .filter(
+        (file) => !file.includes('generated') && loaded.includes(file.replaceAll('\\', '/')) === isLoaded,
+      )
+      .reduce((sum, file) => sum + readFileSync(`src/engine/${file}`, 'utf8').split('\n').length - 1, 0);
+  expect(linesIn(['**/*.ts'], true)).toBeLessThanOrEqual(33_000);
+  const sizes = componentSizes();
+  expect(sizes.flatMap(({ folders }) => folders)).toHaveLength(globSync('src/engine/*/').length);
+  for (const { name, folders, headlineLines, onDemandLines } of sizes) {
+    const patterns = folders.map((folder) => `${folder}/**/*.ts`);
+    expect(linesIn(patterns, true), name).toBeCloseTo(headlineLines, -3);
+    expect(linesIn(patterns, false), name).toBeCloseTo(onDemandLines, -3);
+  }
+});

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { CODE_BEGINS, CODE_ENDS } from '../../../src/browser/widgets/search/excerpt.ts';
+import { entriesIn } from '../../../src/build/book/search-entries.ts';
+
+test('a step is found by its number, name and question, and what it has under More by its own title', () => {
+  const html = `<header><h1>One Pod</h1></header>
+    <main id="text" data-step="14" data-title="Step 14, Score" data-searches="which node wins">
+      <p class="where">14 Score</p><h1>Why <code>node-1</code>?</h1><p>Filter left three nodes.</p>
+      <details class="more" id="more-programs"><summary><h3>More programs</h3></summary><p>A tie.</p></details>
+    </main>`;
+  const found = entriesIn(html);
+  expect(found.map(({ anchor, title, page, searches }) => [anchor, title, page, searches])).toEqual([
+    ['', 'Step 14, Score: Why node-1?', '', ['Score', 'Step 14', 'which node wins']],
+    ['#more-programs', 'More programs', 'Step 14, Score', []],
+  ]);
+  expect(found[0]?.html).toContain('Filter left three nodes.');
+  expect(found[0]?.html).not.toContain('A tie.');
+});
+
+test('any other page has the names that readers see', () => {
+  const html =
+    '<main><h1>Glossary</h1><section id="taint"><h2>Taint</h2><p>A mark on a node.</p></section></main>';
+  expect(entriesIn(html).map(({ anchor, title, page }) => [anchor, title, page])).toEqual([
+    ['', 'Glossary', ''],
+    ['#taint', 'Taint', 'Glossary'],
+  ]);
+});
+
+test('a page without a heading has nothing to be found', () => {
+  expect(entriesIn('<main><p>Moved.</p></main>')).toEqual([]);
+});
+
+test('code is marked as code', () => {
+  const [entry] = entriesIn('<main><h1>Bind</h1><p>Look:</p><pre tabindex="0">get pods</pre></main>');
+  expect(entry?.html).toContain(`<p>${CODE_BEGINS}</p><pre tabindex="0">get pods</pre><p>${CODE_ENDS}</p>`);
+});

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { glossary, type Word, withGlossary, wordsIn } from '../../../src/build/book/glossary.ts';
+
+const word = (id: string, ...forms: string[]): Word => ({ id, word: id, forms, unmarked: false, text: '' });
+const marked = (html: string) =>
+  withGlossary(html, [word('taint', 'taints'), word('etcd'), word('shim')], (id) => `#${id}`);
+
+test('the first use of a word in a paragraph or list leads to its meaning, the next ones do not', () => {
+  expect(marked('<p>Two taints, one taint.</p><li>In etcd<br>, in etcd</li>')).toBe(
+    '<p>Two <a href="#taint">taints</a>, one taint.</p><li>In <a href="#etcd">etcd</a><br>, in etcd</li>',
+  );
+});
+
+test.each([
+  '<h2>etcd</h2>',
+  '<p><code>etcd</code> <a href="/">the <b>shim</b></a></p>',
+  '<p title="etcd"><!-- shim --></p>',
+  '<p>an etcd-member of etcdctl</p>',
+  '<one-pod-cell><p>etcd</p></one-pod-cell>',
+  '<div>etcd</div>',
+])('nothing is changed in %s', (html) => {
+  expect(marked(html)).toBe(html);
+});
+
+test('no two words of the glossary share an id or a form', () => {
+  const words = glossary();
+  const names = words.flatMap(({ word, forms }) => [word, ...forms]);
+  expect(names.filter((name, at) => names.indexOf(name) !== at)).toEqual([]);
+  const ids = words.map(({ id }) => id);
+  expect(ids.filter((id, at) => ids.indexOf(id) !== at)).toEqual([]);
+});
+
+test.each([
+  ['- id: etcd\n  word: etcd\n  text: A store: for keys\n', /^content\/glossary\.yaml: .* at line 3/],
+  ['- id: etcd\n  word: etcd\n', /^content\/glossary\.yaml: .*\[0\]\.text/s],
+])('a mistake in the glossary is an error that says where it is', (yaml, message) => {
+  expect(() => wordsIn(yaml)).toThrow(message);
+});

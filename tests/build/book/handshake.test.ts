@@ -1,0 +1,35 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { flightsOf, type WireRecording } from '../../../src/build/book/handshake.ts';
+
+const recording = JSON.parse(
+  readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8'),
+) as WireRecording;
+
+test('a warm run: five flights, and the request is in the last one', () => {
+  const flights = flightsOf(recording).map(
+    ({ from, messages }) =>
+      `${from}: ${messages.map(({ name, of }) => name + (of ? ` ${of}` : '')).join(', ')}`,
+  );
+  expect(flights).toEqual([
+    'client: SYN',
+    'server: SYN, ACK',
+    'client: ACK, ClientHello',
+    'server: ServerHello, EncryptedExtensions, CertificateRequest, Certificate kube-apiserver, CertificateVerify, Finished',
+    'client: Certificate kubernetes-admin, CertificateVerify, Finished, POST',
+  ]);
+});
+
+test('only the two greetings can be read by others', () => {
+  const tls = flightsOf(recording)
+    .flatMap(({ messages }) => messages)
+    .filter(({ bytes }) => bytes !== undefined);
+  expect(tls.filter(({ encrypted }) => !encrypted)).toEqual([
+    { name: 'ClientHello', bytes: 286, encrypted: false },
+    { name: 'ServerHello', bytes: 122, encrypted: false },
+  ]);
+});
+
+test('a connection without a request is refused in words', () => {
+  expect(() => flightsOf({ tcp: [], connections: [] })).toThrow('no request follows the handshake');
+});

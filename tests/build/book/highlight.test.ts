@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { highlightWithLezer as highlight } from '../../../src/build/book/highlight-with-lezer.ts';
+import { highlightWithShiki } from '../../../src/build/book/highlight-with-shiki.ts';
+
+test('colors words and leaves the text as it is', () => {
+  const template = '`a < $' + '{pods.length}`';
+  const code = `const pods: Pod[] = [];\nrun(${template}); // two\n\nlimit(MAX, undefined);`;
+  const lines = highlight(code).split('\n');
+  expect(lines).toHaveLength(4);
+  expect(lines[0]).toBe(
+    '<span class="line"><span class="hl-keyword">const</span> <span class="hl-constant">pods</span><span class="hl-keyword">:</span> <span class="hl-variable">Pod</span>[] <span class="hl-keyword">=</span> [];</span>',
+  );
+  expect(lines[1]).toContain('{</span>pods.length<span class="hl-string">}</span>');
+  expect(lines[1]).toContain('<span class="hl-comment">// two</span>');
+  expect(lines[2]).toBe('<span class="line"></span>');
+  expect(lines[3]).toContain(
+    '(<span class="hl-constant">MAX</span>, <span class="hl-constant">undefined</span>)',
+  );
+});
+
+test('Shiki colors a program with the same classes, and keeps its text', () => {
+  const lines = highlightWithShiki('const pod = run("<b>"); // two\n\n  stop(1);').split('\n');
+  expect(lines).toHaveLength(3);
+  for (const [kind, text] of [
+    ['keyword', 'const'],
+    ['constant', 'pod'],
+    ['function', 'run'],
+    ['comment', '// two'],
+  ])
+    expect(lines[0]).toContain(`<span class="hl-${kind}">${text}</span>`);
+  expect(lines[0]).not.toContain('<b>');
+  expect(lines[1]).toBe('<span class="line"></span>');
+  expect(lines[2]?.replace(/<[^>]*>/g, '')).toBe('  stop(1);');
+});

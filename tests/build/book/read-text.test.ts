@@ -1,0 +1,36 @@
+/** A checkout with Windows line endings gives the same book. */
+
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { placedThings } from '../../../src/build/book/placed-things.ts';
+import { plainText } from '../../../src/build/book/read-text.ts';
+import { bookSteps } from '../../../src/build/book/steps.ts';
+
+test('a byte order mark and Windows line endings are dropped', () => {
+  expect(plainText('\uFEFFone\r\n\r\ntwo\r\n')).toBe('one\n\ntwo\n');
+});
+
+test('the steps and their programs are the same with Windows line endings', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'one-pod-crlf-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const part of ['content/steps', 'content/chapters', 'content/searches.yaml'])
+    cpSync(part, join(folder, part), { recursive: true });
+  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
+    const file = join(entry.parentPath, entry.name);
+    if (entry.isFile()) writeFileSync(file, readFileSync(file, 'utf8').replace(/\r?\n/g, '\r\n'));
+  }
+  const from = (name: string) => JSON.stringify(new URL(`../../../src/build/book/${name}`, import.meta.url));
+  const script = `
+    import { placedThings } from ${from('placed-things.ts')};
+    import { bookSteps } from ${from('steps.ts')};
+    console.log(JSON.stringify([bookSteps(), [...placedThings().cells]]));`;
+  const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
+    cwd: folder,
+    encoding: 'utf8',
+    maxBuffer: 20_000_000,
+  });
+  expect(stdout.trim(), stderr).toBe(JSON.stringify([bookSteps(), [...placedThings().cells]]));
+});

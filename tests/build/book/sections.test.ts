@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { exercisesOf } from '../../../src/build/book/exercises.ts';
+import { cellsIn, withEdits } from '../../../src/build/book/placed-cells.ts';
+import { sectionsOf } from '../../../src/build/book/sections.ts';
+import { bookSteps } from '../../../src/build/book/steps.ts';
+
+const handoff = {
+  slug: '3-handoff',
+  title: 'The control loop hands off',
+  steps: bookSteps().filter(({ phase }) => phase === 'handoff'),
+};
+
+test('a chapter is its own text and that of each step, in order, with their places', () => {
+  expect(sectionsOf(handoff).map(({ name, path }) => [name, path])).toEqual([
+    ['handoff', '3-handoff/'],
+    ['watch-fan-out', '3-handoff/watch-fan-out/'],
+    ['filter', '3-handoff/filter/'],
+    ['score', '3-handoff/score/'],
+    ['bind', '3-handoff/bind/'],
+  ]);
+});
+
+test('an exercise has its title and the step that it belongs to', () => {
+  const exercises = exercisesOf(handoff);
+  expect(exercises).toContainEqual({
+    cell: 'handoff/gather.ts',
+    title: 'Keep them together',
+    step: 14,
+  });
+  expect(exercises.filter(({ title, cell }) => title === cell)).toEqual([]);
+});
+
+test('a program is found with its suggested change, an exercise with its title', () => {
+  const text = `## Try it
+
+<Cell file="a/b.ts" edits={[["one", "two"]]}
+  outcome="it prints **two**."
+  evidence={["+ two"]}>
+Replace \`one\` with \`two\`.
+</Cell>
+
+## Your turn: Keep them together
+
+<Exercise file="a/c.ts" />
+`;
+  expect(cellsIn(text)).toEqual([
+    {
+      file: 'a/b.ts',
+      opens: undefined,
+      edits: [['one', 'two']],
+      change: 'Replace <code>one</code> with <code>two</code>.',
+      outcome: 'it prints **two**.',
+      evidence: ['+ two'],
+      exercise: undefined,
+      heading: 'Try it',
+    },
+    {
+      file: 'a/c.ts',
+      opens: undefined,
+      edits: [],
+      change: '',
+      evidence: [],
+      exercise: 'Keep them together',
+      heading: 'Your turn: Keep them together',
+    },
+  ]);
+});
+
+test('a suggested change is made, or its missing text is named', () => {
+  expect(withEdits('a.ts', 'one and one', [['one', 'two']])).toBe('two and one');
+  expect(() => withEdits('a.ts', 'one', [['three', 'two']])).toThrow(
+    'a.ts: the suggested change replaces "three"',
+  );
+});

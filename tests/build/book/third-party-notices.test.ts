@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { noticeOf, packagesOf } from '../../../src/build/book/third-party-notices.ts';
+
+test('packages are found from the modules that are bundled, each once, one within another as its own', () => {
+  const modules = [
+    '/a/node_modules/idb/build/index.js',
+    '\0/a/node_modules/idb/build/index.js?commonjs-proxy',
+    '/a/node_modules/@codemirror/view/dist/index.js',
+    '/a/node_modules/monaco-editor/node_modules/marked/lib/marked.esm.js',
+    '/a/src/book/card.ts',
+  ];
+  expect(packagesOf(modules)).toEqual([
+    '/a/node_modules/@codemirror/view',
+    '/a/node_modules/idb',
+    '/a/node_modules/monaco-editor/node_modules/marked',
+  ]);
+});
+
+test('a notice has name, version and the text of the license', () => {
+  expect(noticeOf('node_modules/idb')).toMatch(
+    /^idb \d+\.\d+\.\d+ \(ISC\)\n\nISC License[\s\S]+Permission to use/,
+  );
+});

@@ -1,0 +1,27 @@
+/** Names with a hyphen stay on one line, and nothing else in the text changes. */
+import { expect, test } from 'vitest';
+import { withUnbrokenNames } from '../../../src/build/book/unbroken.ts';
+
+test('flags and the names of nodes', () => {
+  expect(withUnbrokenNames('<p>On node-1, use <code>run web --image nginx</code>.</p>')).toBe(
+    '<p>On <span class="unbroken">node-1</span>, use <code>run web <span class="unbroken">--image</span> nginx</code>.</p>',
+  );
+});
+
+test('a number stays with its unit', () => {
+  expect(withUnbrokenNames('<p>It took 1,085.5 ms for 3 messages.</p>')).toBe(
+    '<p>It took 1,085.5\u00a0ms for 3 messages.</p>',
+  );
+});
+
+test('long names can break, and programs and pictures stay as they are', () => {
+  for (const html of [
+    '<code>--authorization-mode=Node,RBAC</code>',
+    '<pre><code>--image</code></pre>',
+    '<svg><text>node-1</text></svg>',
+    '<section><p>nginx: node-1</p></section>',
+    '<p title="node-1">five-minute steps</p>',
+    '<p title="(pod, node) => node-1 is full">five-minute steps</p>',
+  ])
+    expect(withUnbrokenNames(html)).toBe(html);
+});

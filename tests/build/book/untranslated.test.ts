@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { withUntranslatedNames } from '../../../src/build/book/untranslated.ts';
+
+const marked = (html: string): string =>
+  withUntranslatedNames(`<main>${html}</main>`)
+    .replace(/<span translate="no">(.*?)<\/span>/g, '[$1]')
+    .slice('<main>'.length, -'</main>'.length);
+
+test('code is marked as a whole, and names in sentences one by one', () => {
+  expect(
+    marked('<p>The kubelet runs <code>nginx</code>,<br>the Pod’s <a href="/">etcd</a> on node-1.</p>'),
+  ).toBe(
+    '<p>The [kubelet] runs <code translate="no">nginx</code>,<br>the [Pod]’s <a href="/">[etcd]</a> on [node-1].</p>',
+  );
+  expect(marked('<pre class="a > b">Pods</pre>')).toBe('<pre class="a > b" translate="no">Pods</pre>');
+});
+
+test.each([
+  '<p>A service for Podman, a job, and pod/nginx.</p>',
+  '<p class="row" title="Pod">A Pod</p>',
+  '<one-pod-cell><p>A Pod</p></one-pod-cell>',
+  '<svg><path d=""/><text>Pod</text></svg>',
+  '<script>const html = "<p>Pod <code>a</code></p>";</script>',
+])('%s stays as it is', (html) => {
+  expect(marked(html)).toBe(html);
+});

@@ -1,0 +1,19 @@
+/** The command that builds the engine without the book. */
+// @module-tag slow
+import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { runToEnd } from '../../interop/real-programs.ts';
+
+test('node scripts/build-engine.ts FOLDER builds the bundles there, and prints their sizes', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'one-pod-engine-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const { stdout, exitCode } = await runToEnd(process.execPath, ['scripts/build-engine.ts', folder]);
+  expect(exitCode).toBe(0);
+  const line = (name: string, loaded: string): RegExp =>
+    new RegExp(`^${name}: ${statSync(join(folder, name)).size} bytes, \\d+ brotli, ${loaded}$`, 'm');
+  expect(stdout).toMatch(line('first-run.json', 'at first'));
+  for (const name of ['runner.js', 'one-pod.js', 'kubectl.js'])
+    expect(stdout).toMatch(line(name, 'on demand'));
+});

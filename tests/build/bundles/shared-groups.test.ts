@@ -1,0 +1,35 @@
+/** How the engine's modules become files. */
+import { expect, test } from 'vitest';
+import { type Module, sharedGroups } from '../../../src/build/bundles/shared-groups.ts';
+
+const module = (id: string, kB: number, programs: string[], imports: string[] = []): Module => ({
+  id,
+  bytes: kB * 1000,
+  programs,
+  imports,
+});
+
+test('modules that the same programs need share a file, and the others stay by themselves', () => {
+  const modules = [
+    module('shell', 90, ['a']),
+    module('get', 50, ['a', 'b']),
+    module('curl', 9, ['a']),
+    module('cel', 9, []),
+  ];
+  expect(sharedGroups(modules)).toEqual([['get'], ['shell', 'curl']]);
+});
+
+test('a small group joins a wider one, unless that’s a lot for one of its programs', () => {
+  const small = module('label', 5, ['a']);
+  expect(sharedGroups([module('get', 50, ['a', 'b']), small])).toEqual([['get', 'label']]);
+  expect(sharedGroups([module('get', 10, ['a', 'b']), small])).toEqual([['get'], ['label']]);
+});
+
+test('a small group doesn’t bring its imports to programs that don’t need them', () => {
+  const modules = [
+    module('shell', 90, ['a', 'c']),
+    module('get', 50, ['a', 'b']),
+    module('exec', 5, ['a'], ['shell']),
+  ];
+  expect(sharedGroups(modules)).toEqual([['shell', 'exec'], ['get']]);
+});

@@ -1,0 +1,16 @@
+import { posix, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { packedDocs } from '../../../src/build/workshop-pack/packed-docs.ts';
+
+test('every link in the zip’s docs leads to a file in the zip', () => {
+  const docs = packedDocs(resolve(import.meta.dirname, '../../..'));
+  const linked = Object.entries(docs)
+    .filter(([path]) => path.endsWith('.md'))
+    .flatMap(([, text]) => [...text.matchAll(/\]\((?![a-z]+:)([^)#\s]+)/g)])
+    .map(([, target = '']) => posix.join('docs', target));
+  expect(linked).toContain('content/mysteries/refused.yaml');
+  expect(
+    linked.filter((path) => !Object.keys(docs).some((file) => `${file}/`.startsWith(`${path}/`))),
+  ).toEqual([]);
+  expect(docs['docs/mysteries.md']).toContain('Faults begin at the start');
+});

@@ -1,0 +1,170 @@
+/** Who may use the server, and whom the server trusts. */
+import 'reflect-metadata';
+import { KeyObject } from 'node:crypto';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { json, text } from 'node:stream/consumers';
+import { Pkcs10CertificateRequestGenerator } from '@peculiar/x509';
+import { expect, onTestFinished, test } from 'vitest';
+import { writeKubeconfig } from '../../../src/cli/serve/kubeconfig.ts';
+import { parseOptions } from '../../../src/cli/serve/options.ts';
+import {
+  clientCertificate,
+  createAuthority,
+  LOOPBACK_NAMES,
+  serverCertificate,
+} from '../../../src/cli/server/certificates.ts';
+import { listen } from '../../../src/cli/server/listen.ts';
+import type { CertificateSigningRequest } from '../../../src/engine/api/generated/certificates-v1.ts';
+import { Client } from './client.ts';
+import { BARE, CONFIG_MAPS, PODS, patiently, served, temporaryFolder } from './served.ts';
+
+const refusalOf = async (client: Client, token?: string): Promise<string> =>
+  (
+    await client.send<{ message: string }>(
+      'GET',
+      PODS,
+      undefined,
+      token ? { authorization: `Bearer ${token}` } : {},
+    )
+  ).object.message;
+
+test('listens on loopback with TLS, at system time, and keeps its secrets in private files', async () => {
+  const { url, folder, admin } = await served([BARE]);
+  expect(url).toMatch(/^https:\/\/127\.0\.0\.1:/);
+  const before = Date.now();
+  const { object } = await admin.send('POST', CONFIG_MAPS, { metadata: { name: 'a' } });
+  const created = Date.parse(object.metadata.creationTimestamp ?? '');
+  expect(created).toBeGreaterThan(before - 1_100);
+  expect(created).toBeLessThan(Date.now() + 100);
+  for (const file of ['one-pod.kubeconfig', 'cluster.journal'])
+    expect(statSync(join(folder, file)).mode & 0o077).toBe(0);
+});
+
+test('only its own certificates and tokens count', async () => {
+  const tokens = join(temporaryFolder(), 'tokens.csv');
+  writeFileSync(tokens, '\ufeffsecret,joe,1,"dev,ops"\r\n', 'utf16le');
+  const server = await served([BARE, `--token-auth-file=${tokens}`]);
+  const anonymous = await Client.of(server, '');
+  expect(await refusalOf(anonymous)).toContain('User "system:anonymous" cannot list');
+  expect(await refusalOf(anonymous, 'secret')).toContain('User "joe" cannot list');
+  expect(await refusalOf(anonymous, 'wrong')).toBe('Unauthorized');
+  expect(await refusalOf(await Client.of(server, 'jane'))).toContain('User "jane" cannot list');
+  const foreign = await clientCertificate(await createAuthority('kubernetes'), 'admin', ['system:masters']);
+  expect(await refusalOf(new Client(server.url, { ...anonymous.tls, ...foreign }))).toBe('Unauthorized');
+});
+
+test('exec needs an upgrade, and permission to create', async () => {
+  const server = await served([BARE]);
+  const { admin } = server;
+  const [rbac, metadata] = ['/apis/rbac.authorization.k8s.io/v1', { name: 'a' }];
+  await admin.send('POST', PODS, {
+    metadata,
+    spec: { nodeName: 'node-1', containers: [{ name: 'a', image: 'nginx' }] },
+  });
+  await admin.send('POST', `${rbac}/clusterroles`, {
+    metadata,
+    rules: [{ apiGroups: [''], resources: ['*'], verbs: ['get'] }],
+  });
+  await admin.send('POST', `${rbac}/clusterrolebindings`, {
+    metadata,
+    roleRef: { kind: 'ClusterRole', name: 'a' },
+    subjects: [{ kind: 'User', name: 'jane' }],
+  });
+  const exec = `${PODS}/a/exec?command=ls&stdout=true`;
+  expect(await admin.get(exec)).toMatchObject({ code: 400, message: 'Upgrade request required' });
+  const jane = await Client.of(server, 'jane');
+  expect(await jane.get(`${PODS}/a`)).toMatchObject({ kind: 'Pod' });
+  const headers = { upgrade: 'websocket', 'sec-websocket-protocol': 'v5.channel.k8s.io' };
+  expect(await text(jane.upgrade('GET', exec, headers))).toMatch(/^HTTP\/1.1 403 /);
+});
+
+test('an approved CertificateSigningRequest gives a certificate that logs in', async () => {
+  const { admin, url } = await served(['--without=scheduler,nodes']);
+  const signingAlgorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
+  const keys = await crypto.subtle.generateKey(signingAlgorithm, true, ['sign', 'verify']);
+  const request = await Pkcs10CertificateRequestGenerator.create({
+    name: 'O=dev, CN=jane',
+    keys,
+    signingAlgorithm,
+  });
+  const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
+  const spec = {
+    request: btoa(request.toString('pem')),
+    signerName: 'kubernetes.io/kube-apiserver-client',
+    usages: ['client auth'],
+  };
+  const asJoe = {
+    'impersonate-user': 'joe',
+    'impersonate-group': 'system:masters',
+    'impersonate-uid': '7',
+    'impersonate-extra-team': 'web',
+  };
+  const { object } = await admin.send('POST', path, { metadata: { name: 'jane' }, spec }, asJoe);
+  expect(object).toMatchObject({ spec: { username: 'joe', uid: '7', extra: { team: ['web'] } } });
+  await admin.send('PATCH', `${path}/jane/approval`, {
+    status: { conditions: [{ type: 'Approved', status: 'True' }] },
+  });
+  const issued = async () =>
+    atob((await admin.get<CertificateSigningRequest>(`${path}/jane`)).status?.certificate ?? '');
+  await expect.poll(issued, patiently).toContain('BEGIN CERTIFICATE');
+  const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' });
+  expect(await refusalOf(new Client(url, { ...admin.tls, cert: await issued(), key }))).toContain(
+    'User "jane"',
+  );
+});
+
+test('calls a webhook on this machine, if its caBundle is right', async () => {
+  const { admin } = await served([BARE]);
+  const authority = await createAuthority();
+  const webhook = await listen(
+    { port: 0, tls: await serverCertificate(authority, LOOPBACK_NAMES) },
+    async (incoming, outgoing) => {
+      const { request, ...review } = (await json(incoming)) as { request: { uid: string } };
+      outgoing.end(
+        JSON.stringify({
+          ...review,
+          response: { uid: request.uid, allowed: false, status: { message: 'not today' } },
+        }),
+      );
+    },
+  );
+  onTestFinished(webhook.close);
+  const path = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';
+  await admin.send('POST', path, { metadata: { name: 'a' } });
+  const answerWith = async (ca: string): Promise<string> => {
+    const rules = [
+      { operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] },
+    ];
+    const clientConfig = { url: webhook.url, caBundle: btoa(ca) };
+    await admin.send('PATCH', `${path}/a`, {
+      webhooks: [
+        { name: 'a.example.com', clientConfig, rules, sideEffects: 'None', admissionReviewVersions: ['v1'] },
+      ],
+    });
+    return String((await admin.send('POST', CONFIG_MAPS, { metadata: { name: 'a' } })).bytes);
+  };
+  expect(await answerWith(authority.cert)).toContain('denied the request: not today');
+  expect(await answerWith(String(admin.tls.ca))).toContain('certificate signed by unknown authority');
+});
+
+test("doesn't overwrite a kubeconfig that has another cluster", () => {
+  const path = join(temporaryFolder(), 'config');
+  for (const content of [
+    'clusters: [{name: work}]',
+    'clusters: [{name: one-pod}, {name: work}]',
+    'my notes',
+  ]) {
+    writeFileSync(path, content);
+    expect(() => writeKubeconfig(path, 'new')).toThrow('Choose another file');
+    expect(readFileSync(path, 'utf8')).toBe(content);
+  }
+});
+
+test.each([
+  ['--host=', '--host needs a value'],
+  ['--nodes=251', 'from 0 to 250'],
+  ['--without=etcd', 'Choose from scheduler, controllers, nodes'],
+])('rejects %s', (flag, message) => {
+  expect(() => parseOptions([flag])).toThrow(message);
+});

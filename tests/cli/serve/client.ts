@@ -1,0 +1,118 @@
+/** A plain HTTP/2 client of an API server. It makes its own certificates, with the CA in the server's folder. */
+
+import { once } from 'node:events';
+import {
+  type ClientHttp2Session,
+  type ClientHttp2Stream,
+  connect,
+  type IncomingHttpHeaders,
+  type OutgoingHttpHeaders,
+} from 'node:http2';
+import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'node:tls';
+import { authorityIn, clientCertificate } from '../../../src/cli/server/certificates.ts';
+import type { KubeObject } from '../../../src/engine/api/object.ts';
+import { readObject } from '../../../src/engine/api/protobuf/envelope.ts';
+
+export interface Address {
+  readonly url: string;
+  readonly folder: string;
+}
+
+export const ADMINISTRATOR = 'kubernetes-admin';
+export const PROTOBUF = 'application/vnd.kubernetes.protobuf';
+
+export interface Opened {
+  readonly status: number;
+  readonly headers: IncomingHttpHeaders;
+  readonly stream: ClientHttp2Stream;
+}
+
+/** The object in a body, or an empty one if it's neither JSON nor protobuf. */
+export function objectIn<T = KubeObject>(bytes: Buffer, type = ''): T {
+  if (bytes.length === 0) return {} as T;
+  if (type === PROTOBUF) return readObject(bytes).object as T;
+  return type.startsWith('application/json') ? JSON.parse(String(bytes)) : ({} as T);
+}
+
+/** Node's `buffer` rejects if an HTTP/2 stream has closed before it's read. */
+export async function contentOf(stream: ClientHttp2Stream): Promise<Buffer> {
+  const parts: Buffer[] = [];
+  stream.on('data', (part: Buffer) => parts.push(part));
+  if (!stream.destroyed) await once(stream, 'close');
+  return Buffer.concat(parts);
+}
+
+export class Client {
+  readonly url: string;
+  readonly tls: ConnectionOptions;
+  #session: ClientHttp2Session | undefined;
+
+  /** An empty name means no certificate. */
+  static async of({ url, folder }: Address, user = ADMINISTRATOR): Promise<Client> {
+    const authority = await authorityIn(folder);
+    const groups = user === ADMINISTRATOR ? ['system:masters'] : [];
+    return new Client(url, {
+      ca: authority.cert,
+      ...(user && (await clientCertificate(authority, user, groups))),
+    });
+  }
+
+  constructor(url: string, tls: ConnectionOptions) {
+    this.url = url;
+    this.tls = tls;
+  }
+
+  /** Resolves when the response's headers are there. */
+  open(method: string, path: string, body?: unknown, headers: OutgoingHttpHeaders = {}): Promise<Opened> {
+    // The session's errors reach its requests, too.
+    if (this.#session?.destroyed !== false)
+      this.#session = connect(this.url, { ...this.tls, maxSessionMemory: 256 }).on('error', () => {});
+    const content = typeof body === 'string' || body instanceof Uint8Array ? body : JSON.stringify(body);
+    const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
+    const stream = this.#session.request(
+      { ':method': method, ':path': path, 'content-type': type, ...headers },
+      { endStream: false },
+    );
+    return new Promise((resolve, reject) => {
+      const closed = (): void => reject(new Error(`${method} ${path} got no response.`));
+      stream.on('error', reject).once('close', closed).end(content);
+      stream.once('response', (received) =>
+        resolve({
+          status: Number(received[':status']),
+          headers: received,
+          stream: stream.off('close', closed),
+        }),
+      );
+    });
+  }
+
+  async send<T = KubeObject>(...request: Parameters<Client['open']>) {
+    const { status, headers, stream } = await this.open(...request);
+    const bytes = await contentOf(stream);
+    return { status, headers, bytes, object: objectIn<T>(bytes, headers['content-type']) };
+  }
+
+  async get<T = KubeObject>(path: string): Promise<T> {
+    return (await this.send<T>('GET', path)).object;
+  }
+
+  /** A new connection for HTTP/1.1. An error closes it. */
+  socket(): TLSSocket {
+    const port = Number(new URL(this.url).port);
+    return connectTls({ host: '127.0.0.1', port, ...this.tls }).on('error', () => {});
+  }
+
+  /** Sends the head of a request on a new connection. */
+  upgrade(method: string, path: string, headers: IncomingHttpHeaders): TLSSocket {
+    const lines = Object.entries({ host: 'localhost', connection: 'Upgrade', ...headers }).map((pair) =>
+      pair.join(': '),
+    );
+    const socket = this.socket();
+    socket.write([`${method} ${path} HTTP/1.1`, ...lines, '', ''].join('\r\n'));
+    return socket;
+  }
+
+  close(): void {
+    this.#session?.destroy();
+  }
+}

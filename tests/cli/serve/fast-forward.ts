@@ -1,0 +1,42 @@
+/** The cluster of `one-pod serve` with a clock that can jump ahead, for runs that last hours. */
+import { type ApiRequest, type ApiResponse, type Duration, parseDuration } from '#engine';
+import { nodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
+import { firstState } from '../../../src/engine/cluster/standalone/saved-state.ts';
+import { startStandalone } from '../../../src/engine/cluster/standalone/standalone.ts';
+import { micros } from '../../../src/engine/sim/time.ts';
+import { clockThatReads } from '../../../src/runtime/bridge/wall-clock.ts';
+
+const certificate = { commonName: 'admin', organizations: ['system:masters'] };
+
+export async function fastForwardCluster() {
+  let skipped = 0;
+  const time = () => micros(performance.now() * 1_000 + skipped);
+  const errors: unknown[] = [];
+  const clients = await startStandalone({
+    seed: 1,
+    now: time(),
+    wallClock: () => clockThatReads(time),
+    state: await firstState(nodeOptions([{ name: 'node-1' }]), 2, time()),
+    tokenKey: [1],
+    kubelets: ['node-1'],
+    scheduler: true,
+    controllers: true,
+    disabledAdmissionPlugins: [],
+    sign: async (same) => same,
+    written() {},
+    log() {},
+    failed: (error) => errors.push(error),
+  });
+  const send = (request: ApiRequest): Promise<ApiResponse> =>
+    new Promise((resolve) => {
+      clients.send(
+        { request, client: 'program', certificate },
+        (part) => part.type === 'response' && resolve(part.response),
+      );
+    });
+  async function skip(span: Duration): Promise<void> {
+    skipped += parseDuration(span);
+    await send({ method: 'GET', path: '/healthz' });
+  }
+  return { clients, errors, send, skip };
+}

@@ -1,0 +1,48 @@
+/** `one-pod serve` in the test's own process. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+import type { Pod } from '#engine';
+import { parseOptions } from '../../../src/cli/serve/options.ts';
+import { startServer } from '../../../src/cli/serve/server.ts';
+import type { Limits } from '../../../src/cli/server/listen.ts';
+import { Client } from './client.ts';
+
+export const PODS = '/api/v1/namespaces/default/pods';
+export const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
+export const BARE = '--without=scheduler,controllers,nodes';
+export const patiently = { timeout: 60_000 };
+
+export function temporaryFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'one-pod-serve-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+/** The server stops when the test ends. The test fails if the server has reported an error. */
+export async function served(
+  flags: readonly string[] = [],
+  limits: Partial<Limits> = {},
+  folder = temporaryFolder(),
+) {
+  const errors: unknown[] = [];
+  const report = (error: unknown): void => void errors.push(error);
+  const options = parseOptions(['--port=0', `--data=${folder}`, ...flags]);
+  const { url, close } = await startServer(options, {
+    report,
+    cannotSave: report,
+    limits: { shutdownMs: 0, ...limits },
+  });
+  onTestFinished(async () => {
+    await close();
+    expect(errors).toEqual([]);
+  });
+  return { url, folder, kubeconfig: options.kubeconfig, admin: await Client.of({ url, folder }) };
+}
+
+export async function untilPhase(client: Client, pod: string, phase: string): Promise<void> {
+  await expect
+    .poll(async () => (await client.get<Pod>(`${PODS}/${pod}`)).status.phase, patiently)
+    .toBe(phase);
+}

@@ -1,0 +1,14 @@
+/** Runs `one-pod why` with a shell script in place of kubectl. */
+import { writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { type Outcome, runToEnd } from '../../interop/real-programs.ts';
+
+/** The script and the command both run in `folder`. */
+export function whyWithKubectl(folder: string, script: string, args: readonly string[]): Promise<Outcome> {
+  writeFileSync(join(folder, 'kubectl'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  const env = { PATH: [folder, process.env['PATH']].join(delimiter) };
+  return runToEnd(process.execPath, [join(import.meta.dirname, '../../../src/cli/main.ts'), 'why', ...args], {
+    env,
+    cwd: folder,
+  });
+}

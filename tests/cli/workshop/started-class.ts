@@ -1,0 +1,34 @@
+/** A class with the small book, opened as the server opens it. It stops when the test ends. */
+import { onTestFinished } from 'vitest';
+import { filesIn } from '../../../src/cli/workshop/book-files.ts';
+import { openClassOf } from '../../../src/cli/workshop/class/open-class.ts';
+import { serve } from '../../../src/cli/workshop/site-server.ts';
+import { type Files, folderWith, removeFolder } from '../running-service.ts';
+import { smallBook } from './small-book.ts';
+
+export function newFolder(files: Files = {}): string {
+  const folder = folderWith(files);
+  onTestFinished(() => removeFolder(folder));
+  return folder;
+}
+
+export async function startClass(folder: string) {
+  const book = filesIn(newFolder(smallBook));
+  const opened = await openClassOf(folder, book);
+  if ('trouble' in opened) throw new Error(opened.trouble);
+  const options = { port: 0, host: '127.0.0.1', base: '/', isolation: false, strictPort: true };
+  const server = await serve({ ...options, folder: book, beside: opened.requests });
+  let stopped: Promise<void> | undefined;
+  const stop = () => (stopped ??= server.close().then(opened.close));
+  onTestFinished(stop);
+  const ask = (method: string, path: string, token = opened.key, body?: object) =>
+    fetch(`${server.url}class/api/${path}`, {
+      method,
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
+      body: body ? JSON.stringify(body) : null,
+    });
+  const get = async (path: string, token?: string) => (await ask('GET', path, token)).json();
+  const enter = async (name: string): Promise<string> =>
+    (await (await ask('POST', 'join', '', { name })).json()).token;
+  return { ...opened, ask, get, enter, stop };
+}

@@ -1,0 +1,124 @@
+/** Where programs run: the menu on a card, and what the card says if a WebContainer has problems. */
+import { resolve } from 'node:path';
+import type { Locator, Page } from '@playwright/test';
+import { freePort } from '../../scripts/free-port.ts';
+import { serve } from '../../src/cli/workshop/site-server.ts';
+import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
+import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
+import { expect, overflow, smallest, test, violations } from './fixtures.ts';
+import { choose, containersAt, menuOf } from './runtime-menu.ts';
+
+test.use({ bypassCSP: true });
+
+const file = 'prologue/first.ts';
+const noticeOf = (card: Locator): Locator => card.locator('.notice');
+
+/** With a program that says where it runs. */
+async function open(page: Page, site = ''): Promise<Locator> {
+  await page.goto(site + pageOf(file));
+  const card = cell(page, file);
+  await rewrite(card, () => "console.log(typeof process === 'undefined' ? 'the browser' : 'Node.js');");
+  return card;
+}
+
+test('the menu works by keyboard, and fits a phone', async ({ page }) => {
+  await page.setViewportSize(smallest);
+  const card = await open(page);
+  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+  await menuOf(card).press('Enter');
+  const choices = card.getByRole('group', { name: 'Where programs run' });
+  await expect(choices).toContainText('real Node.js, with npm and HTTP servers');
+  await expect(choices).toBeInViewport({ ratio: 1 });
+  expect(await overflow(page)).toBe(0);
+  expect(await violations(page, { part: '.go' })).toEqual([]);
+  await page.keyboard.press('Tab');
+  await expect(choices.getByRole('button', { pressed: true })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(choices).toBeHidden();
+  await expect(menuOf(card)).toBeFocused();
+});
+
+test('the choice holds on the next page, and an internal error offers a restart', async ({ page }) => {
+  const standIn = await serveStandIn();
+  await containersAt(page, standIn.origin);
+  let card = await open(page);
+  await choose(card, 'WebContainer');
+  await expect(outputOf(card)).toHaveText('Node.js');
+
+  card = await open(page);
+  await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+  await run(card);
+  standIn.fail('The kernel is gone');
+  await expect(noticeOf(card)).toContainText('StackBlitz says: “The kernel is gone.”');
+  await card.getByRole('button', { name: 'Restart the WebContainer' }).click();
+  await run(card);
+  await expect(outputOf(card)).toHaveText('Node.js');
+
+  await choose(card, 'Sandbox');
+  await expect(outputOf(card)).toHaveText('the browser');
+  await standIn.close();
+});
+
+test('while a WebContainer boots, the card says so and offers the sandbox', async ({ page }) => {
+  const silent = await serveSilence();
+  await containersAt(page, silent.origin);
+  const card = await open(page);
+  await choose(card, 'WebContainer');
+  await expect(noticeOf(card)).toContainText('Starting a WebContainer');
+  await expect(card.locator('.go')).toContainText('Use the sandbox');
+  await card.getByRole('button', { name: 'Use the sandbox' }).click();
+  await expect(outputOf(card)).toHaveText('the browser');
+  await expect(noticeOf(card)).toBeHidden();
+  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+  await silent.close();
+});
+
+test('if StackBlitz can’t be reached, the card says so, and the program still runs', async ({ page }) => {
+  await containersAt(page, `http://localhost:${await freePort()}`);
+  const card = await open(page);
+  await runBy(card, () => choose(card, 'WebContainer'));
+  await expect(noticeOf(card)).toContainText(
+    'StackBlitz didn’t answer, so the WebContainer hasn’t started. Your browser or your network may be blocking StackBlitz.',
+  );
+  await expect(noticeOf(card)).toContainText('Your program runs in the sandbox instead.');
+  await expect(outputOf(card)).toHaveText('the browser');
+  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+  await expect(menuOf(await open(page))).toHaveText('Runs in: Sandbox');
+});
+
+test.describe('on a host that can’t send the headers', () => {
+  test.use({ serviceWorkers: 'allow' });
+  test('the menu adds them while the book is being saved, and removes them again', async ({
+    page,
+    context,
+  }) => {
+    const folder = resolve(import.meta.dirname, '../../dist');
+    const host = await serve({
+      folder,
+      port: 0,
+      host: 'localhost',
+      base: '/book/',
+      isolation: false,
+      strictPort: false,
+    });
+    const standIn = await serveStandIn();
+    await containersAt(page, standIn.origin);
+    // As on a slow network, the book is never saved completely.
+    await context.route(`${host.url}1-client/`, () => {});
+    const stalled = context.waitForEvent('request', (request) => request.url() === `${host.url}1-client/`);
+    const card = await open(page, host.url);
+    await menuOf(card).click();
+    await stalled;
+    await expect(card.getByRole('button', { name: /^WebContainer/ })).toBeDisabled();
+    await card.getByRole('button', { name: 'Add the headers with a service worker' }).click();
+    await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+    await expect(card).toContainText('typeof process');
+    await run(card);
+    await expect(outputOf(card)).toHaveText('Node.js');
+    await menuOf(card).click();
+    await card.getByRole('button', { name: 'Remove the service worker' }).click();
+    await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+    expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
+    await Promise.all([host.close(), standIn.close()]);
+  });
+});

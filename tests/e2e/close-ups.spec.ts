@@ -1,0 +1,178 @@
+/** The close-ups in a page. What each one draws is tested in tests/browser/pictures/close-ups. */
+import type { Locator } from '@playwright/test';
+import { solutions } from '../../src/build/book/goal-solutions.ts';
+import { bookSteps } from '../../src/build/book/steps.ts';
+import { soakUnless } from '../soak.ts';
+import { cell, codeOf, rewrite, run } from './cell-card.ts';
+import { clockOf, closeUpOf, setControl, useMenu } from './close-up-controls.ts';
+import { expect, overflow, test, violations } from './fixtures.ts';
+import { kubectl, terminalOf } from './terminal.ts';
+
+const score = '3-handoff/score/';
+
+// A picture then waits at its start, and cuts to the end of each new run.
+test.use({ reducedMotion: 'reduce' });
+
+/** Between them, these steps have every kind of control. Node.js tests reach the goal of every step. */
+const everyKindOfControl = ['command-line', 'filter', 'score'];
+
+for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)) {
+  const solution = Object.entries(solutions[name]?.[0] ?? {});
+
+  test(`${name}: a control changes the picture, which fits a desktop and a phone`, async ({ page }) => {
+    await page.goto(path);
+    const closeUp = await closeUpOf(page);
+    const stage = closeUp.locator('.close-up-stage');
+    const before = await stage.innerHTML();
+    for (const [setting, value] of solution.slice(0, 1)) await setControl(closeUp, setting, value, 'mouse');
+    await expect.poll(() => stage.innerHTML()).not.toBe(before);
+    expect(await overflow(page)).toBe(0);
+    await page.setViewportSize({ width: 390, height: 660 });
+    await expect.poll(() => overflow(page)).toBe(0);
+    const heightOf = async (part: Locator) => (await part.boundingBox())?.height ?? Number.NaN;
+    const [header, terminal] = [await heightOf(page.getByRole('banner')), await heightOf(terminalOf(page))];
+    expect(header + (await heightOf(closeUp)) + terminal).toBeLessThanOrEqual(660);
+    await expect(closeUp.locator('.close-up-clock')).toBeVisible();
+  });
+
+  test(
+    `${name}: the goal is reached by mouse, and by keyboard on a phone`,
+    soakUnless(everyKindOfControl.includes(name)),
+    async ({ page }) => {
+      // It runs the step's program up to ten times.
+      test.slow();
+      await page.goto(path);
+      const closeUp = await closeUpOf(page);
+      const goal = closeUp.locator('.close-up-goal');
+      for (const hand of ['mouse', 'keyboard'] as const) {
+        await expect(goal).toContainText(hand === 'mouse' ? 'the run that the text describes' : 'Goal');
+        for (const [setting, value] of solution) await setControl(closeUp, setting, value, hand);
+        await expect(goal).toContainText('Done');
+        expect(await overflow(page)).toBe(0);
+        await useMenu(closeUp, 'Reset');
+        await page.setViewportSize({ width: 390, height: 800 });
+      }
+    },
+  );
+
+  const edit = solutions[name]?.[1];
+  if (typeof edit === 'function')
+    test(`${name}: the second goal is reached by writing code`, async ({ page }) => {
+      test.slow();
+      await page.goto(path);
+      const closeUp = await closeUpOf(page);
+      const goal = closeUp.locator('.close-up-goal');
+      for (const [setting, value] of solution) await setControl(closeUp, setting, value, 'mouse');
+      await goal.getByRole('button', { name: 'Next goal' }).click();
+      await expect(goal).toContainText('Goal');
+      const card = cell(page, `steps/${name}.ts`);
+      const { settings } = await import(`../../src/browser/pictures/close-ups/steps/${name}/settings.ts`);
+      await rewrite(card, (text) => edit(text, settings));
+      await run(card);
+      await expect(goal).toContainText('Done');
+    });
+}
+
+test('a control changes a line of the program, which is saved, and shown as code', async ({ page }) => {
+  await page.goto(score);
+  const closeUp = await closeUpOf(page);
+  const slider = closeUp.getByRole('slider', { name: 'Taint' });
+  const place = await slider.boundingBox();
+  await setControl(closeUp, 'taintWeight', 1, 'keyboard');
+  await expect(closeUp.locator('[data-node="node-1"]')).toContainText('197');
+  await expect(slider).toBeFocused();
+  expect(await slider.boundingBox()).toEqual(place);
+  await useMenu(closeUp, 'Show as code');
+  const line = cell(page, 'steps/score.ts').locator('.line.own');
+  await expect(line).toContainText("'TaintToleration', weight: 1");
+  await expect(line).toBeInViewport();
+  expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
+  await page.reload();
+  await expect.poll(() => codeOf(cell(page, 'steps/score.ts'))).toContain("'TaintToleration', weight: 1");
+  await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
+});
+
+test('the picture follows the text', async ({ page }) => {
+  await page.goto(score);
+  const caption = (await closeUpOf(page)).locator('.close-up-caption');
+  const read = (stop: string) =>
+    page
+      .locator(`[data-cue="${stop}"] + *`)
+      .evaluate((text) => scrollBy(0, text.getBoundingClientRect().top - innerHeight * 0.38));
+  await expect(caption).toContainText('3 nodes could run nginx');
+  await read('Taint');
+  await expect(caption).toContainText('Taint rewards');
+  await read('Room');
+  await expect(caption).toContainText('Room rewards');
+});
+
+test.describe('with motion', () => {
+  test.use({ reducedMotion: 'no-preference' });
+
+  test('it waits for Play, and its bar works by keyboard and by dragging', async ({ page }) => {
+    await page.goto(score);
+    const closeUp = await closeUpOf(page);
+    const clock = clockOf(closeUp);
+    await closeUp.getByRole('button', { name: 'Play', exact: true }).click();
+    await expect(closeUp.getByRole('button', { name: 'Pause' })).toBeVisible();
+    await expect(closeUp.getByRole('button', { name: 'Replay' })).toBeVisible({ timeout: 30_000 });
+    await clock.press('Home');
+    await expect(clock).toHaveAttribute('aria-valuetext', 'Nodes');
+    await expect(closeUp.locator('[data-plugin]')).toHaveCount(0);
+    await clock.press('ArrowRight');
+    await expect(closeUp.locator('[data-node="node-1"]')).toContainText('300');
+
+    const { x = 0, y = 0, width = 0 } = (await clock.boundingBox()) ?? {};
+    await page.mouse.move(x + width / 3, y + 16);
+    await page.mouse.down();
+    await page.mouse.move(x + width - 4, y + 16, { steps: 3 });
+    await expect(clock).toHaveAttribute('aria-valuetext', 'Winner');
+  });
+});
+
+test('another program only prints, and one that names a subject takes the picture', async ({ page }) => {
+  await page.goto(score);
+  const closeUp = await closeUpOf(page);
+  await setControl(closeUp, 'favorite', 'node-2', 'mouse');
+  await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
+  await expect(closeUp.locator('.close-up-caption')).toContainText('node-2 beats node-1');
+
+  const card = cell(page, 'handoff/scores.ts');
+  await rewrite(card, (text) =>
+    text.replace('run nginx', 'run NGINX').replace(/await cluster\.until[\s\S]*/, ''),
+  );
+  await run(card);
+  await expect(closeUp).toContainText('The API server rejected NGINX');
+  await expect(closeUp).toContainText('Goal: Make node-3 win');
+  await closeUp.getByRole('button', { name: 'Back to the step' }).click();
+  await expect(closeUp).toContainText('node-2 beats node-1');
+});
+
+test('a page loads only its own close-up, and prints it in the text', async ({ page }) => {
+  await page.goto(score);
+  await setControl(await closeUpOf(page), 'taintWeight', 1, 'mouse');
+  const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  expect(
+    Object.keys(solutions).filter((step) => loaded.some((url) => url.includes(`_astro/${step}.`))),
+  ).toEqual(['score']);
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('.close-up:visible [data-node="node-1"]')).toContainText('197');
+  await expect(page.locator('one-pod-close-up')).toHaveCSS('position', 'static');
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+  test('it’s a still picture in the text', async ({ page }) => {
+    await page.goto(score);
+    await expect(page.locator('main .close-up [data-node="node-1"]:visible')).toContainText('397');
+  });
+});
+
+test('a command at the prompt leaves a close-up of part two its picture and controls', async ({ page }) => {
+  await page.goto('7-life/rollout/');
+  const closeUp = await closeUpOf(page);
+  await kubectl(page, 'get pods');
+  await expect(page.locator('.answer[data-exit-code]')).toContainText('Running');
+  await expect(closeUp.locator('.close-up-goal')).toContainText('the run that the text describes');
+  await expect(closeUp.locator('.close-up-controls :is(button, input)').first()).toBeEnabled();
+});

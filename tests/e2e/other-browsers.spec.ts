@@ -1,0 +1,104 @@
+/**
+ * The sandbox in Firefox and WebKitGTK, as Debian has them: it boots, runs, runs again with a change, is killed, gives
+ * the trace that Node gives, byte for byte, and stops the same attacks as in Chromium.
+ */
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, test } from '@playwright/test';
+import { programAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
+import { CHUNK_LOADER } from '../../src/runtime/sandbox/messages.ts';
+import { serveListener, type TestServer } from '../runtime/webcontainer/standin/servers.ts';
+import { soakUnless } from '../soak.ts';
+import type { DrivenPage } from './browsers/driven-page.ts';
+import { useBrowser } from './browsers/use-browser.ts';
+import { expectHarmless, prepare } from './hostile/attack.ts';
+import { attacks } from './hostile/attacks.ts';
+import { contract, logs, outputs } from './runtime-contract.ts';
+import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
+import { expectSameBytes, lastTrace } from './traces.ts';
+
+const root = resolve(import.meta.dirname, '../..');
+/** WebKit loads code in another format if the page is isolated. */
+const browsers = [
+  { name: 'Firefox', origin: 'plain' },
+  { name: 'Firefox', origin: 'isolated' },
+  { name: 'WebKitGTK', origin: 'plain' },
+  { name: 'WebKitGTK', origin: 'isolated' },
+] as const;
+
+for (const { name, origin } of browsers) {
+  test.describe(`${name}, ${origin}`, soakUnless(name === 'WebKitGTK' && origin === 'isolated'), () => {
+    const browser = useBrowser(name);
+
+    test.describe('on the small engine', { tag: '@soak' }, () => {
+      let site: RuntimeSite;
+      let listener: TestServer & { hits: string[] };
+      let page: DrivenPage;
+      test.beforeAll(async () => {
+        site = await startRuntimeSite('small');
+        listener = await serveListener();
+        page = await browser().newPage();
+        await page.goto(site[origin]);
+        await prepare(page);
+      });
+      test.afterAll(async () => {
+        await site?.close();
+        await listener?.close();
+      });
+
+      for (const { name: sentence, request, check } of contract) {
+        test(sentence, async () => {
+          check(await run(page, request), 'lines');
+        });
+      }
+
+      for (const { name: attacked } of attacks('http://evil', 'http://site')) {
+        test(`stops ${attacked}`, async () => {
+          const attack = attacks(listener.origin, site[origin]).find((one) => one.name === attacked);
+          if (attack) await expectHarmless(page, attack, listener.hits);
+        });
+      }
+    });
+
+    test.describe('on the engine', () => {
+      let site: RuntimeSite;
+      let page: DrivenPage;
+      test.beforeAll(async () => {
+        site = await startRuntimeSite('book');
+        page = await browser().newPage();
+        await page.goto(site[origin]);
+        await page.evaluate((kind) => runtimePage.boot(kind), 'sandbox' as const);
+      });
+      test.afterAll(() => site?.close());
+
+      for (const file of ['prologue/headline.ts', 'steps/score.ts', 'gate/add-team.ts']) {
+        test(`${file} shows and traces what Node did, byte for byte`, async () => {
+          const entry = join(root, 'content/cells', file);
+          const built = await runAtBuild(entry, { root });
+          const result = await run(page, {
+            ...(await programAt(root, entry)),
+            timeoutMs: BOOK_RUN_TIMEOUT_MS,
+          });
+          expect(outputs(result)).toEqual(built.outputs);
+          expectSameBytes(lastTrace(result), built.trace);
+        });
+      }
+
+      test('every part of the engine loads', async () => {
+        const { engine } = JSON.parse(readFileSync(join(root, 'dist/runtime/assets.json'), 'utf8'));
+        const source = `await Promise.all(${JSON.stringify([...engine, 'past.js'])}.map(${CHUNK_LOADER}));\nconsole.log('loaded');`;
+        const result = await run(page, { files: { 'cell.ts': source }, timeoutMs: BOOK_RUN_TIMEOUT_MS });
+        expect(outputs(result)).toMatchObject([{ text: 'loaded' }]);
+      });
+
+      test('a change is seen in the next run', { tag: '@soak' }, async () => {
+        const source = readFileSync(join(root, 'content/cells/prologue/headline.ts'), 'utf8');
+        const changed = source.replaceAll('nginx', 'redis');
+        const result = await run(page, { files: { 'cell.ts': `${changed}\nconsole.log('changed');` } });
+        expect(logs(result).at(-1)).toBe('changed');
+        expect(JSON.stringify(lastTrace(result))).toContain('"redis"');
+      });
+    });
+  });
+}

@@ -1,0 +1,133 @@
+/** A new instructor follows docs/class.md with the packed file, in a room without internet. The package gets the book in `dist`. */
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator, Page } from '@playwright/test';
+import { unzipSync } from 'fflate';
+import manifest from '../../package.json' with { type: 'json' };
+import { builtPack, PACK_FILE } from '../../src/build/workshop-pack/pack.ts';
+import { installPackage } from '../cli/book-commands.ts';
+import { removeFolder } from '../cli/running-service.ts';
+import { exampleIn } from '../cli/workshop/small-book.ts';
+import { cell, pageOf, rewrite, use } from './cell-card.ts';
+import { errorsOf, expect, test, violations } from './fixtures.ts';
+import { ROOM_HOST, Room } from './room.ts';
+import { kubectl } from './run-column.ts';
+
+const PACKAGE_BYTES_MAX = 9_500_000;
+
+test.describe.configure({ mode: 'default', timeout: 300_000 });
+
+let folder: string;
+let room: Room;
+test.beforeAll(async () => {
+  test.setTimeout(300_000);
+  folder = await installPackage(undefined, builtPack().file);
+  room = await Room.open();
+});
+test.afterAll(async () => {
+  await room?.close();
+  removeFolder(folder);
+});
+
+const book = (until: RegExp, ...flags: string[]): Promise<string> =>
+  room.start([process.execPath, 'node_modules/.bin/one-pod', 'book', '--port', '0', ...flags], until, {
+    cwd: folder,
+  });
+
+test('the package is small, and serves the book to this computer only, without the workshop pack', async () => {
+  expect(statSync(join(folder, `one-pod-${manifest.version}.tgz`)).size).toBeLessThan(PACKAGE_BYTES_MAX);
+  expect(readFileSync(builtPack().file, 'latin1')).not.toMatch(/one-pod\/[\w/.-]*book\.br/);
+  const before = readdirSync(folder);
+  const said = await book(/can’t open it/);
+  expect(said).toContain('It listens on 127.0.0.1 only');
+  const url = /http:\S+/.exec(said)?.[0] ?? '';
+  const page = await (await room.browser()).newPage({ baseURL: url });
+  await page.goto('workshop/');
+  await expect(page.getByText('you already have it')).toBeVisible();
+  await page.goto('search/');
+  await page.getByRole('searchbox').fill('coin toss');
+  await expect(page.getByRole('main').locator('a[href*="3-handoff/score/"]').first()).toBeVisible();
+  const tarballBytes = await page.evaluate(async () => (await (await fetch('../one-pod.tgz')).blob()).size);
+  expect(tarballBytes).toBe(statSync('dist/one-pod.tgz').size);
+  expect((await page.goto(PACK_FILE))?.status()).toBe(404);
+  expect(readdirSync(folder)).toEqual(before);
+});
+
+test('a downloaded program runs with the installed package, and finds its YAML', async ({ page }) => {
+  await page.goto(pageOf('steps/runc.ts'));
+  const card = cell(page, 'steps/runc.ts');
+  await rewrite(card, (text) => text.replace('image: nginx', 'image: nginx:nope'));
+  const saved = page.waitForEvent('download');
+  await use(card, 'Download');
+  for (const [name, content] of Object.entries(unzipSync(readFileSync(await (await saved).path()))))
+    writeFileSync(join(folder, name), content);
+  expect(execFileSync(process.execPath, ['runc.mts'], { cwd: folder, encoding: 'utf8' })).toContain(
+    'ErrImagePull',
+  );
+});
+
+test('the instructor adds a mystery and chooses steps, and sees who solved what, and how', async () => {
+  const said = await book(/#key=[\w-]+\n/, '--class');
+  const classView = new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
+  const browser = await room.browser();
+  const instructor = await (await browser.newContext()).newPage();
+  await instructor.goto(classView.href);
+  const baseURL = `http://${ROOM_HOST}:${classView.port}/`;
+  const ada: Page = await (await browser.newContext({ baseURL })).newPage();
+  const errors = [errorsOf(instructor), errorsOf(ada)];
+  await ada.goto('mysteries/');
+  await ada.getByLabel('Name').fill('Ada');
+  await ada.getByRole('button', { name: 'Join' }).click();
+
+  const title = 'The <b>shop</b> never starts';
+  const shop = exampleIn('docs/class.md').replace('The shop never starts', title);
+  mkdirSync(join(folder, 'mysteries'));
+  writeFileSync(join(folder, 'mysteries/shop.yaml'), shop.replace('ready: 1', 'ready: soon'));
+  await expect(instructor.getByRole('alert')).toContainText('mysteries/shop.yaml:9:');
+  writeFileSync(join(folder, 'mysteries/shop.yaml'), shop);
+  await expect(instructor.getByRole('checkbox', { name: title })).toBeChecked();
+  const checkboxesOf = (group: RegExp): Locator =>
+    instructor.getByRole('group', { name: group }).getByRole('checkbox');
+  await expect(checkboxesOf(/^Steps/)).toHaveCount(readdirSync('content/steps').length);
+  await expect(checkboxesOf(/^Your mysteries/)).toHaveCount(1);
+  await expect(checkboxesOf(/^The book’s mysteries/)).toHaveCount(readdirSync('content/mysteries').length);
+
+  const hiddenCard = ada.locator('#never-up');
+  await expect(hiddenCard).toBeVisible();
+  await instructor
+    .locator('[data-part="choice"] li:has(a[href$="#never-up"])')
+    .getByRole('checkbox')
+    .uncheck();
+  await instructor.getByRole('checkbox', { name: /^15\. / }).uncheck();
+  await expect(hiddenCard).toBeHidden();
+
+  await ada.getByRole('link', { name: title }).click();
+  await ada.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect(ada.getByRole('button', { name: 'Start over' })).toBeVisible({ timeout: 60_000 });
+  await kubectl(ada, /kubectl set image.*/.exec(shop)?.[0] ?? '');
+  await expect(instructor.getByTitle(`Ada: ${title}`)).toHaveText('✓', { timeout: 60_000 });
+
+  await ada.goto('mysteries/play/#not-ready');
+  await ada.getByRole('button', { name: 'Start', exact: true }).click();
+  await ada.getByRole('button', { name: 'Give up' }).click();
+  await ada.getByRole('button', { name: 'Show the solution' }).click();
+  await expect(instructor.getByTitle(/opened the solution$/)).toHaveText(['S']);
+
+  await ada.goto(pageOf('handoff/gather.ts'));
+  await expect(ada.locator('.pager [rel="next"]')).toHaveText(/^Next: Three questions/);
+  await ada.locator('.contents-menu > summary').click();
+  await expect(ada.locator('.bar [data-to-step="14"]')).toBeVisible();
+  await expect(ada.locator('.bar [data-to-step="15"]')).toBeHidden();
+  await expect(ada.locator('.bar [rel="next"]')).not.toHaveAttribute('href', /\/bind\/$/);
+  await ada.keyboard.press('Escape');
+  await cell(ada, 'handoff/gather.ts').locator('.solution > summary').click();
+  await expect(instructor.getByTitle('Ada: Keep them together, opened the solution')).toHaveText('S');
+  expect(await violations(instructor)).toEqual([]);
+
+  await instructor.getByRole('checkbox', { name: /^15\. / }).check();
+  await expect(ada.locator('.pager [rel="next"]')).toHaveText(/\(step 15\)/);
+  await ada.locator('.contents-menu > summary').click();
+  await expect(ada.locator('.bar [data-to-step="15"]')).toBeVisible();
+  expect(errors).toEqual([[], []]);
+});

@@ -1,0 +1,77 @@
+/** The Playground's tabs and saved work. tests/browser/pages/playground.test.ts has what its buttons do. */
+import type { Locator, Page } from '@playwright/test';
+import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { cell, codeOf, run, write } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { desktop, expect, phone, test, violations } from './fixtures.ts';
+import { kubectl, playerOf, podsOf, scrubberOf } from './run-column.ts';
+import { replaceText } from './terminal.ts';
+
+const own = 'playground/own.ts';
+const editorOf = (page: Page): Locator => page.getByRole('textbox', { name: 'playground.yaml' });
+const pod =
+  'apiVersion: v1\nkind: Pod\nmetadata: { name: mine }\nspec: { containers: [{ name: a, image: nginx }] }\n';
+
+test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
+
+test('the YAML is saved as it’s typed, and the cluster is on the map after a reload', async ({ page }) => {
+  await page.goto('playground/');
+  await replaceText(editorOf(page), pod);
+  await editorOf(page).press('Control+Enter');
+  await expect(podsOf(page)).toHaveCount(4);
+  await page.reload();
+  await expect(editorOf(page)).toContainText('name: mine');
+  await expect(podsOf(page)).toHaveCount(4);
+});
+
+for (const size of [desktop, phone])
+  test(`${size.width} px: an error is next to Apply, and the map is in view`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await page.goto('playground/');
+    await expect(playerOf(page).getByRole('img').first()).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: 'Apply' })).toBeInViewport({ ratio: 1 });
+    await replaceText(editorOf(page), pod.replace('image', 'imag'));
+    await page.getByRole('button', { name: 'Apply' }).click();
+    await expect(page.getByRole('alert').filter({ hasText: 'unknown field' })).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+  });
+
+test('a saved program and a link open the TypeScript tab', async ({ page }) => {
+  await page.goto('playground/');
+  await expect(cell(page, own)).toBeHidden();
+  await page.getByRole('tab', { name: 'YAML' }).press('ArrowRight');
+  await write(cell(page, own), "console.log('mine');\n");
+  await run(cell(page, own));
+  await page.goto('about:blank');
+  await page.goto('playground/');
+  await expect(cell(page, own)).toBeVisible();
+  await expect.poll(() => codeOf(cell(page, own))).toContain('mine');
+
+  await page.getByRole('tab', { name: 'YAML' }).click();
+  await page.reload();
+  await expect(editorOf(page)).toBeVisible();
+  await page.goto(`playground/${await encodeLink({ cell: own, code: "console.log('theirs');\n" })}`);
+  await expect(cell(page, own).locator('[data-notice="link"]')).toBeInViewport();
+});
+
+test('200 Pods on 50 nodes play, although the page only gets the first events by itself', async ({
+  page,
+}) => {
+  test.slow();
+  await page.goto('playground/');
+  await editorOf(page).waitFor();
+  // On a busy machine, one second of this cluster can take longer than the 5 s that an edited program has.
+  await page.evaluate(async () => {
+    const files = { 'a.ts': "import { Cluster } from '#engine';\nnew Cluster({ nodes: 50 });\n" };
+    const program = { entry: 'a.ts', files };
+    await document.store?.start({ program, trigger: 'page', title: 'a.ts', timeoutMs: 60_000 });
+  });
+  await kubectl(page, 'create deployment web --image nginx --replicas 200');
+  await expect(await kubectl(page, 'rollout status deployment web')).toContainText('successfully', {
+    timeout: 120_000,
+  });
+  await expect(async () => {
+    await scrubberOf(page).press('End');
+    await expect(playerOf(page)).toContainText('200 ready, wants 200', { timeout: 4_000 });
+  }).toPass();
+});

@@ -1,0 +1,166 @@
+import { expect, type Page, test } from '@playwright/test';
+import { freePort } from '../../scripts/free-port.ts';
+import { typesInText } from '../../src/runtime/link/types-in-text.ts';
+import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
+import { contract, errors, logs } from './runtime-contract.ts';
+import type { RunRequest } from './runtime-page.ts';
+import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
+
+// The cases of one runtime share a page, and so one thread.
+test.describe.configure({ mode: 'default' });
+
+let site: RuntimeSite;
+test.beforeAll(async () => {
+  site = await startRuntimeSite('small');
+});
+test.afterAll(() => site?.close());
+
+const alive: RunRequest = { files: { 'cell.ts': "console.log('alive');" } };
+
+for (const [place, kind, lacks] of [
+  ['the sandbox', 'sandbox'],
+  ['a WebContainer', 'webcontainer'],
+  ['a WebContainer without threads', 'webcontainer', 'threads'],
+] as const) {
+  test.describe(place, () => {
+    let page: Page;
+    let standIn: StandIn;
+
+    test.beforeAll(async ({ browser }) => {
+      page = await browser.newPage();
+      standIn = await serveStandIn({ lacks });
+      await site.open(page, kind === 'sandbox' ? site.plain : site.isolated, standIn.origin);
+      await page.evaluate((asked) => runtimePage.boot(asked), kind);
+      expect(await page.evaluate(() => runtimePage.whyPlain())).toEqual(
+        lacks && expect.stringContaining('Worker is not implemented'),
+      );
+    });
+    test.afterAll(async () => {
+      await page.close();
+      await standIn.close();
+    });
+
+    for (const { name, request, check, isSandboxOnly } of contract) {
+      if (isSandboxOnly && kind !== 'sandbox') continue;
+      test(name, async () => {
+        check(await run(page, request));
+        expect(logs(await run(page, alive))).toEqual(['alive']);
+      });
+    }
+
+    if (kind === 'webcontainer')
+      test('has real timers, and the next run gets the ports of the last one', async () => {
+        const port = await freePort();
+        const source = `import { createServer } from 'node:http';
+await new Promise((resolve) => createServer((_, response) => response.end('42')).listen(${port}, resolve));
+await new Promise((resolve) => setTimeout(resolve, 1));
+console.log(await (await fetch('http://localhost:${port}')).text());`;
+        const request = { files: { 'cell.ts': source }, keep: true };
+        expect(logs(await run(page, request))).toEqual(['42']);
+        expect(logs(await run(page, request))).toEqual(['42']);
+      });
+  });
+}
+
+test.describe('sandbox', () => {
+  test('a flood that gets around the host is stopped, and the next run works', async ({ page }) => {
+    await site.open(page, site.plain);
+    await page.evaluate(() => runtimePage.boot('sandbox'));
+    const flood =
+      "import { host } from '#engine';\nfor (let i = 0; ; i++) host.clusterCreated({ trace: { events: [i], subscribe: () => () => {} }, outstanding: () => [] });";
+    const loop = "import { host } from '#engine';\nfor (let i = 0; ; i++) { host.entering('a' + i); }";
+    for (const source of [flood, loop]) {
+      const result = await run(page, { files: { 'cell.ts': source }, timeoutMs: 2_000 });
+      expect(errors(result)).toHaveLength(1);
+      expect(logs(await run(page, alive))).toEqual(['alive']);
+    }
+  });
+
+  test('a program whose reading takes so long that the one before cannot be ended still runs', async ({
+    page,
+  }) => {
+    await site.open(page, site.plain);
+    await page.evaluate(() => runtimePage.boot('sandbox'));
+    await run(page, { ...alive, keep: true });
+    const long = 'var list: number[] = [1, 2, 3];\n'.repeat(60_000);
+    const result = await run(page, { files: { 'cell.ts': `${long}console.log('at last');` } });
+    expect(errors(result)).toEqual([]);
+    expect(logs(result)).toEqual(['at last']);
+  });
+
+  test('a program that is ended before it has begun never begins', async ({ page }) => {
+    await site.open(page, site.plain);
+    await page.evaluate(() => runtimePage.boot('sandbox'));
+    // Right after another one, so that it has to wait for its thread.
+    await page.evaluate(async (first) => {
+      await runtimePage.run(first);
+      await runtimePage.run({ files: { 'cell.ts': 'for (;;);' }, killAtOnce: true });
+    }, alive);
+    expect(logs(await run(page, { ...alive, keep: true }))).toEqual(['alive']);
+    // A thread that loops would never answer.
+    await Promise.all(page.workers().map((worker) => worker.evaluate(() => 'free')));
+  });
+
+  test('a program of the book runs without a parser, even if the network is gone; an edited one loads it', async ({
+    page,
+    context,
+  }) => {
+    const parsers: string[] = [];
+    page.on('request', (request) => {
+      if (request.url().endsWith('/parser.js')) parsers.push(request.url());
+    });
+    await site.open(page, site.plain);
+    await page.evaluate(() => runtimePage.boot('sandbox'));
+    const source = `import { b } from './b.ts';\nconst a: number = b;\nconsole.log('a is', a);\nthrow new Error('at ' + a);`;
+    const files = { 'cell.ts': source, 'b.ts': 'export const b: number = 2;' };
+    const types = Object.fromEntries(
+      Object.entries(files).map(([file, text]) => [file, typesInText(text) ?? '']),
+    );
+    await context.setOffline(true);
+    const result = await run(page, { files, types });
+    expect(logs(result)).toEqual(['a is 2']);
+    expect(errors(result)).toEqual([
+      {
+        name: 'Error',
+        message: 'at 2',
+        file: 'cell.ts',
+        line: 4,
+        column: 7,
+      },
+    ]);
+    expect(parsers).toEqual([]);
+
+    const edited = { files: { ...files, 'b.ts': 'export const b: number = 3;' } };
+    expect(errors(await run(page, edited))[0]?.message).toMatch(/^Couldn’t load .*parser\.js/);
+    await context.setOffline(false);
+    expect(logs(await run(page, edited))).toEqual(['a is 3']);
+    expect(parsers).toHaveLength(2);
+  });
+
+  test('what a slow network takes to bring a chunk is not the time of the cell', async ({ page }) => {
+    await site.open(page, site.plain);
+    await page.evaluate(() => runtimePage.boot('sandbox'));
+    await page.route('**/engine-*.js', async (route) => {
+      await new Promise((resolve) => setTimeout(resolve, 3_000));
+      await route.continue();
+    });
+    const slow = "import { Cluster } from '#engine';\nconsole.log(await new Cluster().policy());";
+    const result = await run(page, { files: { 'cell.ts': slow }, timeoutMs: 1_500 });
+    expect(errors(result)).toEqual([]);
+    expect(logs(result)).toEqual(['loaded on demand, shared by engine and chunk']);
+  });
+
+  test('says what could not be loaded, and works when it can be', async ({ page }) => {
+    await site.open(page, site.plain);
+    await page.route('**/first-run.json', (route) => route.abort());
+    const failed = await page.evaluate(() =>
+      runtimePage.boot('sandbox').catch((error: Error) => error.message),
+    );
+    expect(failed).toBe(
+      'Couldn’t load /first-run.json: the network isn’t available. Check your connection and try again.',
+    );
+    await page.unroute('**/first-run.json');
+    await page.evaluate(() => runtimePage.boot('sandbox'));
+    expect(logs(await run(page, alive))).toEqual(['alive']);
+  });
+});

@@ -1,0 +1,57 @@
+/** The page that checks StackBlitz's service, driven as `npm run smoke:webcontainer` does it, on the stand-in. */
+import { resolve } from 'node:path';
+import { smokeTest } from '../../scripts/smoke-webcontainer.ts';
+import { serve } from '../../src/cli/workshop/site-server.ts';
+import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
+import { expect, test, violations } from './fixtures.ts';
+import { containersAt } from './runtime-menu.ts';
+
+test.use({ bypassCSP: true, permissions: ['clipboard-read', 'clipboard-write'] });
+
+test('every check passes on the plain path, and the result says why it was taken', async ({
+  page,
+  baseURL,
+}) => {
+  const standIn = await serveStandIn({ lacks: 'threads' });
+  await containersAt(page, standIn.origin);
+  const { report, hasPassed } = await smokeTest(page, baseURL ?? '');
+  expect(report.match(/^- works: /gm), report).toHaveLength(10);
+  expect(report).toMatch(/on the plain path\. The fast path failed: Node\.js exited with code 1/);
+  expect(hasPassed).toBe(true);
+  await standIn.close();
+});
+
+test('a failure says what to do, the other checks go on, and the result can be copied', async ({
+  page,
+  baseURL,
+}) => {
+  const standIn = await serveStandIn({ lacks: 'npm' });
+  await containersAt(page, standIn.origin);
+  const { report, hasPassed } = await smokeTest(page, baseURL ?? '');
+  expect(report).toMatch(
+    /fails\*\*: A program imports an npm package.*404 Not Found\.\n {2}What to do: Check that/,
+  );
+  expect(report.match(/^- works: /gm), report).toHaveLength(9);
+  expect(report).toContain('on the fast path');
+  expect(hasPassed).toBe(false);
+  await page.getByRole('button', { name: 'Copy the result' }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(report);
+  expect(await violations(page)).toEqual([]);
+  await standIn.close();
+});
+
+test('without the headers, the rest is skipped', async ({ page }) => {
+  const folder = resolve(import.meta.dirname, '../../dist');
+  const bare = await serve({
+    folder,
+    port: 0,
+    host: 'localhost',
+    base: '/',
+    isolation: false,
+    strictPort: false,
+  });
+  const { report } = await smokeTest(page, bare.url);
+  expect(report).toMatch(/two headers that this server doesn’t send.*\n.*docs\/deploy\.md/);
+  expect(report.match(/^- skipped: /gm)).toHaveLength(9);
+  await bare.close();
+});

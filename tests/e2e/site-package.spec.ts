@@ -1,0 +1,32 @@
+import { exec } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { app } from '../explain/rehearsal/manifests.ts';
+import { expect, test } from './fixtures.ts';
+
+test('the page’s npx line runs the command from this site', async ({ page, baseURL }) => {
+  test.slow();
+  await page.goto('rehearsal/');
+  const line = page.locator('#terminal pre');
+  await expect(line).toContainText(`${new URL('one-pod.tgz', baseURL)} rehearse`);
+  const cwd = mkdtempSync(join(tmpdir(), 'npx-'));
+  mkdirSync(join(cwd, 'k8s'));
+  writeFileSync(join(cwd, 'k8s/app.yaml'), app({ spec: { replicas: 1 } }));
+  const env = {
+    ...process.env,
+    npm_config_local_prefix: undefined,
+    npm_config_cache: join(cwd, 'cache'),
+    npm_config_offline: 'false',
+    npm_config_audit: 'false',
+    npm_config_update_notifier: 'false',
+    npm_config_noproxy: new URL(page.url()).hostname,
+  };
+  try {
+    const { stdout } = await promisify(exec)(`${await line.textContent()} --quick`, { cwd, env });
+    expect(stdout).toContain('First start (ok)');
+  } finally {
+    rmSync(cwd, { recursive: true });
+  }
+});

@@ -1,0 +1,282 @@
+/** The story on the title page. tests/explain/story checks what it says, and these tests check the page around it. */
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import { cell } from './cell-card.ts';
+import { expect, overflow, phone, test, violations } from './fixtures.ts';
+
+test.use({ reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
+
+const scene = (page: Page, id: string): Locator => page.locator(`#scene-${id}`);
+const button = (within: Page | Locator, name: string): Locator =>
+  within.getByRole('button', { name, exact: true });
+const at = (page: Page, id: string): Promise<void> =>
+  expect(page.locator('one-pod-story')).toHaveAttribute('data-at', id);
+
+/** Whether neither the picture nor the ruler covers an element's first or last line. */
+const isUncovered = (part: Locator): Promise<boolean> =>
+  part.evaluate((element) => {
+    const { left, top, bottom } = element.getBoundingClientRect();
+    return [top + 8, bottom - 8].every((y) => element.contains(document.elementFromPoint(left + 4, y)));
+  });
+
+const manifest = `apiVersion: v1
+kind: Secret
+metadata: {name: keys}
+stringData: {key: hunter2}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: shop}
+spec:
+  serviceAccountName: shop
+  containers: [{name: shop, image: nginx}]
+`;
+
+test('the examples and both switches play without the engine, by keyboard and by scrolling', async ({
+  page,
+}) => {
+  // The page asks for the engine in advance, and here it never arrives.
+  await page.route('**/runtime/**', () => {});
+  await page.goto('');
+  await page.keyboard.press('Enter');
+  await at(page, 'send');
+  await expect(button(page, 'Next')).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await at(page, 'check');
+  await scene(page, 'check').getByRole('switch').check();
+  await expect(scene(page, 'process')).toContainText('Your webhook’s log followed');
+  await scene(page, 'schedule').getByRole('switch').check();
+  await expect(scene(page, 'bind')).toContainText('The stored Pod names node-3');
+  await scene(page, 'sandbox').evaluate((section) => section.scrollIntoView());
+  await at(page, 'sandbox');
+  await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-3');
+  expect(await violations(page)).toEqual([]);
+
+  await button(page, 'A typo in the tag').click();
+  await expect(scene(page, 'image')).toContainText('nginx:latets: not found');
+  await expect(scene(page, 'process')).toBeHidden();
+  await expect(page.getByRole('listitem').filter({ hasText: /^The kubelet writes back$/ })).toBeVisible();
+  await button(page, 'Run it without the typo').click();
+  await expect(scene(page, 'process')).toBeVisible();
+});
+
+test('an edited webhook stops the Pod at the gate, and the edit survives a reload', async ({ page }) => {
+  await page.goto('');
+  const check = scene(page, 'check');
+  await check.evaluate((section) => section.scrollIntoView());
+  await button(check, 'Edit code').click();
+  await button(check, 'Run').click();
+  await expect(check.getByRole('region', { name: /^Calls/ })).toContainText('nginx → patch');
+  await expect(button(check, 'Run')).toBeInViewport({ ratio: 1 });
+  const source = readFileSync('content/story/webhook.ts', 'utf8');
+  const type = (text: string) => check.getByRole('textbox').fill(text, { force: true });
+  await type(source.replace('allowed: true', 'allowed: tru('));
+  await expect(check.getByRole('alert').first()).toContainText('Your webhook has an error in line');
+  await type(source.replace('allowed: true', 'allowed: false'));
+  await expect(check).toContainText('Your webhook said no');
+  await expect(scene(page, 'store')).toBeHidden();
+  await page.reload();
+  await expect(check.getByRole('switch', { name: 'Add the edited webhook' })).not.toBeChecked();
+});
+
+test('a file in UTF-16 gets stand-ins, and its link runs after a click, without the Secret', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('');
+  await button(page, 'Your own YAML').click();
+  await page.getByRole('dialog').getByRole('textbox').fill('name: {{ .Values.name }}\n{{- end }}');
+  await button(page, 'Run it').click();
+  await expect(page.getByRole('dialog')).toContainText('looks like a Helm template');
+  const buffer = Buffer.from(`\ufeff${manifest.replaceAll('\n', '\r\n')}`, 'utf16le');
+  await page.getByLabel('Choose files').setInputFiles({ name: 'shop.yaml', mimeType: 'text/yaml', buffer });
+  await at(page, 'send');
+  await expect(scene(page, 'report')).toContainText(/shop +1\/1 +Running/);
+  await scene(page, 'bind').evaluate((section) => section.scrollIntoView());
+  await at(page, 'bind');
+  await button(page, 'Copy link').click();
+  await expect(page.getByText('without the values of Secrets')).toBeVisible();
+
+  const friend = await context.newPage();
+  await friend.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await expect(friend.locator('.offer')).toContainText('kind: Secret');
+  await expect(friend.locator('.offer')).not.toContainText('hunter2');
+  await expect(scene(friend, 'store')).toContainText('pod/nginx created');
+  await button(friend, 'Run this story').click();
+  await at(friend, 'bind');
+  await expect(scene(friend, 'store')).toContainText('pod/shop created');
+});
+
+test('a summary leads to the YAML and the Playground, and a Pod gets stuck without an assumption', async ({
+  page,
+}) => {
+  await page.goto('');
+  await button(page, 'Your own YAML').click();
+  const spec = '{containers: [{name: app, image: nginx, resources: {requests: {cpu: 4}}}]}';
+  const field = page.getByRole('dialog').getByRole('textbox');
+  await field.fill(`\`\`\`yaml\napiVersion: v1\nkind: Pod\nmetadata: {name: app}\nspec: ${spec}\n\`\`\``);
+  await button(page, 'Run it').click();
+  const summary = page.locator('.summary');
+  await expect(summary).toContainText('Pod app: Ready.');
+  await button(summary, 'Line 3').click();
+  await expect
+    .poll(() =>
+      field.evaluate((each: HTMLTextAreaElement) => each.value.slice(each.selectionStart, each.selectionEnd)),
+    )
+    .toBe('kind: Pod');
+  await button(page, 'Close').click();
+  const size = summary.getByRole('checkbox', { name: /4 CPUs/ });
+  await size.uncheck();
+  await expect(summary).toContainText(/3 nodes don.t have enough CPU/);
+  await size.check();
+  await expect(summary).toContainText('Pod app: Ready.');
+  await page.getByRole('link', { name: /^Open the Playground/ }).click();
+  await expect(page.getByRole('textbox', { name: 'your.yaml' })).toContainText('cpu: 4');
+  await expect(page.locator('one-pod-terminal')).toContainText('pod/app created');
+});
+
+test('stopping the scheduler is a real run, in a link and as code, and Next undoes it', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('');
+  await scene(page, 'watch').evaluate((section) => section.scrollIntoView());
+  await button(page, 'Stop the scheduler').press('Enter');
+  await expect(scene(page, 'watch')).toContainText('Your new Pod just waits');
+  await expect(button(page, 'Start the scheduler')).toBeFocused();
+  expect(await violations(page)).toEqual([]);
+  await button(page, 'Copy link').click();
+  await expect(page.getByText('Link copied.')).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await button(page, 'Show as code').click();
+  await expect(page.getByRole('dialog')).toContainText("await cluster.stop('kube-scheduler');");
+  await button(page.getByRole('dialog'), 'Run').click();
+  await expect(page.getByRole('dialog')).toContainText(/nginx\s*0\/1\s*Pending/);
+  await button(page, 'Close').click();
+  await button(page, 'Next').click();
+  await button(page, 'Cordon node-1').click();
+  await expect(scene(page, 'schedule')).toContainText('The scheduler picks node-2');
+  await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-2');
+
+  const friend = await context.newPage();
+  await friend.goto(link);
+  await button(friend, 'Start the scheduler').click();
+  await expect(scene(friend, 'watch')).toContainText('lists the Pods, and finds yours');
+});
+
+test('on a phone, Next pages through a scene’s text before it leaves the scene', async ({ page }) => {
+  await page.setViewportSize({ ...phone, height: 660 });
+  await page.goto('');
+  await expect(button(page, 'Follow it')).toBeInViewport({ ratio: 1 });
+  await button(page, 'Follow it').click();
+  for (const id of ['send', 'check', 'store']) {
+    await at(page, id);
+    await scene(page, id).getByRole('heading').click({ trial: true });
+    expect(await overflow(page)).toBe(0);
+    await button(page, 'More').click();
+    await expect(button(page, 'Next')).toBeVisible();
+    await at(page, id);
+    const text = await scene(page, id).locator('[data-part="run"]').boundingBox();
+    const ruler = await page.getByRole('navigation', { name: 'Scenes' }).boundingBox();
+    expect((text?.y ?? 0) + (text?.height ?? Number.NaN)).toBeLessThanOrEqual(ruler?.y ?? 0);
+    await button(page, 'Next').click();
+  }
+});
+
+test('on a phone, Next undoes a change and still arrives at the next heading', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.setViewportSize({ width: 390, height: 760 });
+  await page.goto('');
+  await button(page, 'Follow it').click();
+  // While the camera glides, Playwright would scroll to it. The picture is sticky, so that only leaves the scene.
+  await button(page, 'Stop the API server').click({ scroll: 'none' });
+  await expect(scene(page, 'send')).toContainText('was refused');
+  await button(page, 'Next').click();
+  await expect(scene(page, 'send')).not.toContainText('was refused');
+  await at(page, 'check');
+  // On its way, the heading is uncovered even if the page then scrolls too far.
+  await page.waitForTimeout(1_500);
+  expect(await isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
+});
+
+test('on a phone, a result is in view with its heading, and the focus stays in the scene that’s shown', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 760 });
+  await page.goto('#scene-watch');
+  await at(page, 'watch');
+  const watch = scene(page, 'watch');
+  await button(watch, 'Stop the scheduler.').click();
+  await expect(watch).toContainText('The older Pod keeps serving');
+  for (const part of [watch.getByRole('heading'), watch.locator('.invitation').getByRole('status')])
+    await expect.poll(() => isUncovered(part)).toBe(true);
+  await button(watch, 'Undo').press('Enter');
+  await expect(button(watch, 'Stop the scheduler.')).toBeFocused();
+  await page.keyboard.press('ArrowLeft');
+  await at(page, 'store');
+  await expect(scene(page, 'store').getByRole('heading')).toBeFocused();
+});
+
+test('on a phone, scrolling on undoes a change, and the next heading stays where it is', async ({ page }) => {
+  await page.setViewportSize(phone);
+  await page.goto('#scene-send');
+  await button(page, 'Stop the API server').click({ scroll: 'none' });
+  await expect(scene(page, 'send')).toContainText('was refused');
+  await scene(page, 'check').evaluate((section) => section.scrollIntoView());
+  await expect(scene(page, 'send')).not.toContainText('was refused');
+  await expect.poll(() => isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
+});
+
+test('a result’s sentence only shows once the picture has got there', async ({ page }) => {
+  await page.goto('#scene-schedule');
+  await button(page, 'Cordon node-1').click();
+  const sentence = page.getByText('The scheduler picks node-2.');
+  const transparent = 'rgba(0, 0, 0, 0)';
+  await expect(sentence).not.toHaveCSS('color', transparent);
+  await page.getByRole('slider', { name: 'Time' }).press('Home');
+  await expect(sentence).toHaveCSS('color', transparent);
+});
+
+test('the first screen leads to code, the story ends with three offers, and a link shows the steps', async ({
+  page,
+}) => {
+  await page.goto('');
+  const toCode = page.getByRole('link', { name: 'write a scheduler plugin' });
+  await expect(toCode).toBeInViewport();
+  await expect(scene(page, 'onward').getByRole('link')).toHaveText([
+    /^Read the/,
+    /^Write your own plugin/,
+    /^Try your manifest/,
+  ]);
+  await expect(page.locator('#contents')).toBeHidden();
+  await page.goto('#contents');
+  await expect(page.locator('#phase-1')).toBeInViewport();
+  await toCode.click();
+  await expect(cell(page, 'steps/score.ts')).toBeInViewport();
+});
+
+test('the poster can be saved, and printed by itself', async ({ page }) => {
+  await page.goto('');
+  await page.evaluate(() => Object.assign(window, { print() {} }));
+  const download = page.waitForEvent('download');
+  await button(page, 'Save the poster').click();
+  expect((await download).suggestedFilename()).toMatch(/^one-pod-poster.*\.png$/);
+  await button(page, 'Print').click();
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('.printed-poster')).toBeVisible();
+  await expect(page.locator('.printed-poster')).toContainText('Saiyam Pathak');
+  await expect(page.locator('one-pod-story')).toBeHidden();
+});
+
+test.describe('without a script', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('it’s an article with a picture for each scene', async ({ page }) => {
+    await page.goto('');
+    await expect(page.locator('.scene:visible .world-still')).toHaveCount(10);
+    await expect(scene(page, 'schedule')).toContainText('node-1 beat node-2 by 3 points');
+    await expect(page.locator('one-pod-story').getByRole('button')).toHaveCount(0);
+  });
+});

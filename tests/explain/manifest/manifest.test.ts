@@ -1,0 +1,139 @@
+/** Reading pasted text, fitting a cluster to it, and finding its mismatches. None of this runs a cluster. */
+import { expect, test } from 'vitest';
+import { fitCluster } from '../../../src/explain/manifest/fit.ts';
+import { lineOf, pathOf } from '../../../src/explain/manifest/lines.ts';
+import { mismatchesOf } from '../../../src/explain/manifest/mismatches.ts';
+import { readManifest } from '../../../src/explain/manifest/read.ts';
+import { NGINX, pasted, pod, rightsOnPods, service } from '../story/manifests.ts';
+
+const POD =
+  'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: nginx';
+const objectsIn = (...documents: string[]) => readManifest(pasted(...documents).manifest ?? '').objects;
+const nginxWith = (fields: string, spec = ''): string =>
+  pod(`containers: [{name: web, image: nginx, ${fields}}], ${spec}`);
+const object = (kind: string, metadata: string, rest = ''): string =>
+  `{apiVersion: v1, kind: ${kind}, metadata: {${metadata}}, ${rest}}`;
+
+test.for<[string, string, number]>([
+  ['plain text', POD, 8],
+  [
+    'a fence',
+    `Try this:\n\n\`\`\`yaml\n${POD}\n\`\`\`\n\nThen:\n\`\`\`sh\nkubectl apply -f pod.yaml\n\`\`\``,
+    11,
+  ],
+  ['a fence in a list', `1. Save:\n${`~~~\n${POD}\n~~~`.replace(/^/gm, '   ')}`, 10],
+  ['a closing fence alone', `${POD}\n\`\`\`\n`, 8],
+  ['a here-document in a fence', `\`\`\`sh\nkubectl apply -f - <<'EOF'\n${POD}\nEOF\n\`\`\``, 10],
+])('a Pod is found in %s, with its lines', ([, text, line]) => {
+  const manifest = readManifest(text);
+  expect(manifest.objects).toEqual(readManifest(POD).objects);
+  expect(lineOf(manifest, { document: 0, path: pathOf('spec.containers[0].image') })).toBe(line);
+});
+
+test('a fence in a ConfigMap is data', () => {
+  const text = 'kind: ConfigMap\ndata:\n  a.md: |\n    ```yaml\n    kind: Pod\n    ```\n';
+  expect(readManifest(text).objects).toMatchObject([{ kind: 'ConfigMap' }]);
+});
+
+test.for<[string, RegExp]>([
+  [POD.replace('  name: web', '\tname: web'), /Line 4 is indented with a tab/],
+  [POD.replace('  name: web', '\u00a0\u00a0name: web'), /Line 4 has a no-break space \(U\+00A0\)/],
+  [POD.replaceAll(' ', '\u00a0'), /Line 1 has a no-break space/],
+  [`\`\`\`\n${POD.replace('image: ', 'image:\u00a0')}\n\`\`\``, /Line 9 has a no-break space/],
+])('the message names the character in text %#', ([text, message]) => {
+  expect(() => readManifest(text)).toThrow(message);
+});
+
+test.for<[string, string[], string]>([
+  [
+    'a Secret’s name',
+    [nginxWith('envFrom: [{secretRef: {name: keys}}]'), object('Secret', 'name: key')],
+    'Change `keys` to `key`',
+  ],
+  [
+    'a Secret’s kind',
+    [nginxWith('envFrom: [{secretRef: {name: keys}}]'), object('ConfigMap', 'name: keys')],
+    'as a ConfigMap',
+  ],
+  [
+    'a namespace',
+    [nginxWith('', 'serviceAccountName: app'), object('ServiceAccount', 'name: app, namespace: kube-system')],
+    'same `namespace`',
+  ],
+  [
+    'a key',
+    [
+      nginxWith('env: [{name: A, valueFrom: {secretKeyRef: {name: db, key: pasword}}}]'),
+      object('Secret', 'name: db', 'data: {password: ""}'),
+    ],
+    'Change `pasword` to `password`',
+  ],
+  ['a node’s label', [nginxWith('', 'nodeSelector: {kubernetes.io/os: Linux}')], 'Change `Linux` to `linux`'],
+  ['a unit', [nginxWith('resources: {requests: {cpu: 500}}')], '`500m`'],
+  ['a selector', [nginxWith(''), service('app: wbe', 'port: 80')], 'select `app=web`'],
+  [
+    'a port’s name',
+    [nginxWith('ports: [{name: http, containerPort: 80}]'), service('app: web', 'port: 80, targetPort: web')],
+    'to `http`',
+  ],
+  [
+    'a port’s number',
+    [nginxWith('ports: [{containerPort: 80}]'), service('app: web', 'port: 8080')],
+    'to `80`',
+  ],
+])('a mistake in %s is named, and nothing is assumed', ([, documents, fix]) => {
+  const objects = objectsIn(...documents);
+  expect(mismatchesOf(objects)).toMatchObject([{ fixes: [expect.stringContaining(fix)] }]);
+  expect(fitCluster(objects).assumptions).toEqual([]);
+});
+
+test.for<[string, string, string, RegExp]>([
+  ['adds a label', 'app: web, role: leader', 'patch', /^That's fine if your app adds `role=leader`/],
+  ['may only read Pods', 'app: web, role: leader', 'get', /select `app=web`/],
+  ['has no label of the selector', 'role: leader', 'patch', /select `app=web`/],
+  ['has nearly that label', 'app: web, apps: web', 'patch', /select `app=web`/],
+])('a Service that selects nothing, for an app that %s', ([, selector, verb, fix]) => {
+  const objects = objectsIn(nginxWith(''), service(selector, 'port: 80'), ...rightsOnPods(verb));
+  expect(mismatchesOf(objects)).toMatchObject([{ fixes: [expect.stringMatching(fix)] }]);
+});
+
+test('a headless Service can list a port that no container declares', () => {
+  const headless = object(
+    'Service',
+    'name: web',
+    'spec: {clusterIP: None, selector: {app: web}, ports: [{port: 7000}]}',
+  );
+  expect(mismatchesOf(objectsIn(nginxWith('ports: [{containerPort: 80}]'), headless))).toEqual([]);
+});
+
+test('a stand-in has the keys that are used, even next to a sibling', () => {
+  const reading = (name: string): string => `{name: A, valueFrom: {secretKeyRef: {name: ${name}, key: a}}}`;
+  const objects = objectsIn(
+    nginxWith(`env: [${reading('db-1')}, ${reading('db-2')}]`),
+    object('Secret', 'name: db-1', 'data: {a: ""}'),
+  );
+  expect(mismatchesOf(objects)).toEqual([]);
+  expect(fitCluster(objects).objects).toMatchObject([
+    { metadata: { name: 'db-2' }, stringData: { a: 'stand-in' } },
+  ]);
+});
+
+test('pools get different nodes, and the numbers of workers and zones are parameters', () => {
+  const pools = ['a', 'b'].map((pool) => pod(`nodeSelector: {pool: ${pool}}, containers: [${NGINX}]`));
+  const { nodes } = fitCluster(objectsIn(...pools), { workers: 4, zones: 2 }).options;
+  const workers = typeof nodes === 'object' ? nodes.slice(1) : [];
+  expect(
+    workers.map(({ labels }) => `${labels?.['pool']} ${labels?.['topology.kubernetes.io/zone']}`),
+  ).toEqual(['a zone-1', 'b zone-2', 'a zone-1', 'a zone-2']);
+});
+
+test('a field of the wrong type is left to the API server', () => {
+  const fields = [
+    'containers: x',
+    'containers: [null]',
+    `containers: [${NGINX}], volumes: {a: 1}, nodeSelector: 3`,
+    'containers: [{name: a, image: 3, env: [x]}]',
+  ];
+  for (const objects of fields.map((each) => objectsIn(pod(each), service('app: web', 'port: 80'))))
+    expect([mismatchesOf(objects), fitCluster(objects).assumptions]).toEqual([[], []]);
+});

@@ -1,0 +1,43 @@
+/** A verdict depends on clues, and on no sentence. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { StoryInput } from '../../../src/explain/story/input.ts';
+import { tellStory } from '../../../src/explain/story/tell.ts';
+import * as words from '../../../src/explain/why/causes/words.ts';
+import { NGINX, pasted, pod } from './manifests.ts';
+
+const box = (script: string): string => `{name: box, image: busybox, command: [sh, -c, "${script}"]}`;
+const printing = (text: string): StoryInput =>
+  pasted(pod(`restartPolicy: Never, containers: [${box(`echo ${text}; exit 1`)}]`));
+
+const verdictOf = async (input: StoryInput) => (await tellStory(input)).verdict;
+
+test.for([
+  printing('oops'),
+  pasted(pod(`initContainers: [${box('sleep 1d')}], containers: [${NGINX}]`)),
+  {
+    ...pasted(pod('containers: [{name: web, image: nginx, envFrom: [{secretRef: {name: tls}}]}]')),
+    without: ['Secret'],
+  },
+])('other sentences leave verdict %# as it is', async (input) => {
+  const sentence = 'It is still running, exited with code 1, and secret "tls" not found.';
+  const verdict = await verdictOf(input);
+  vi.spyOn(words, 'stageWords').mockReturnValue([sentence, sentence, sentence]);
+  vi.spyOn(words, 'clueWords').mockReturnValue([sentence, sentence]);
+  onTestFinished(() => void vi.restoreAllMocks());
+  const reworded = await verdictOf(input);
+  expect(reworded?.text).toContain(sentence);
+  expect({ ...reworded, title: verdict?.title, text: verdict?.text, fixes: verdict?.fixes }).toEqual(verdict);
+});
+
+test("a word in a container's log doesn't change the verdict", async () => {
+  const plain = await verdictOf(printing('oops'));
+  expect(plain).toMatchObject({ obstacle: 'crash', blame: 'mistake', quote: 'oops' });
+  for (const message of ['simulate a crash', 'refused'])
+    expect({ ...(await verdictOf(printing(message))), at: plain?.at }).toEqual({ ...plain, quote: message });
+});
+
+test("a tool's message in the log leads to a guess", async () => {
+  const verdict = await verdictOf(pasted(pod(`restartPolicy: Never, containers: [${box('wget db')}]`)));
+  expect(verdict?.clues).toMatchObject([{ kind: 'needs a server', isGuess: true }]);
+  expect(verdict?.text).toContain('It may need');
+});

@@ -1,0 +1,180 @@
+/** What a reader does in the picture is a real run, and the picture and the words follow it. */
+// @module-tag slow
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { describe, expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import { lengthOf, readingOf } from '../../../src/browser/pages/story/second-bar.tsx';
+import { resultIn } from '../../../src/browser/pages/story/words/interventions.ts';
+import { onScreen } from '../../../src/browser/pictures/world/camera.ts';
+import { frameOf, scriptOf } from '../../../src/browser/pictures/world/story/frame.ts';
+import { handlesOf } from '../../../src/browser/pictures/world/story/handles.ts';
+import { framingOf, labelsIn, World } from '../../../src/browser/pictures/world/story/world.tsx';
+import type { StoryInput } from '../../../src/explain/story/input.ts';
+import type { Intervention } from '../../../src/explain/story/interventions/intervention.ts';
+import type { Story, StoryScene } from '../../../src/explain/story/story.ts';
+import { tellStory } from '../../../src/explain/story/tell.ts';
+import { pasted, service, workload } from './manifests.ts';
+
+const nginx = { command: 'kubectl run nginx --image nginx' };
+const inputs: Readonly<Record<string, StoryInput>> = {
+  'a Pod': nginx,
+  'a typed Deployment': { command: 'kubectl create deployment nginx --image nginx --replicas 3' },
+  'a pasted manifest': pasted(
+    workload(
+      'Deployment',
+      '',
+      'containers: [{name: app, image: example.com/shop:1, envFrom: [{secretRef: {name: keys}}]}]',
+    ),
+    service('app: web', 'port: 80'),
+  ),
+};
+
+const sceneOf = ({ scenes }: Story, id: string): StoryScene =>
+  scenes.find((each) => each.id === id) as StoryScene;
+const wordsIn = (story: Story, id: string): string =>
+  Object.values(resultIn(story, sceneOf(story, id)))
+    .filter(Boolean)
+    .join(' ');
+const stuckIn = ({ scenes }: Story): string | undefined => scenes.find(({ state }) => state === 'stuck')?.id;
+
+/** Runs a story's program, and returns what it displays. */
+async function printedBy({ program = '' }: Story): Promise<string> {
+  const printed: string[] = [];
+  const display = (value: string | { stdout: string }) =>
+    printed.push(typeof value === 'string' ? value : value.stdout);
+  const body = program.replace(/^import .*/, '');
+  await new Function('Cluster', 'display', `return (async () => {${body}})()`)(Cluster, display);
+  return printed.join('');
+}
+
+test.for<[string, Intervention[], string | undefined, string, RegExp]>([
+  ['send', ['stop kube-apiserver'], 'send', 'stays on the laptop', /172.18.0.2:6443 was refused/],
+  ['check', ['as jane'], 'check', 'Nothing is stored', /User "jane" cannot create resource "pods"/],
+  ['store', ['stop etcd-3'], undefined, 'still a majority', /Running/],
+  ['store', ['stop etcd-3', 'stop etcd-2'], 'store', 'waits for 34 s,', /Timeout/],
+  ['watch', ['stop kube-scheduler'], 'watch', 'just waits, as `Pending`', /Pending/],
+  ['watch', ['pause kube-scheduler'], undefined, '`Running` on node-1', /Running/],
+  ['watch', ['stop kube-controller-manager'], undefined, '`Running` on node-1', /Running/],
+  ['schedule', ['cordon node-1'], undefined, 'picks node-2', /Running.*node-2/],
+  ['schedule', ['cordon node-1', 'cordon node-2', 'cordon node-3'], 'schedule', 'No node is left', /Pending/],
+  [
+    'bind',
+    ['assign node-2', 'stop kube-scheduler'],
+    undefined,
+    'on node-2 still gets its copy',
+    /Running.*node-2/,
+  ],
+  ['sandbox', ['stop containerd/node-1'], 'sandbox', 'is `ContainerCreating`', /ContainerCreating/],
+  ['image', ['stop registry'], 'image', 'keeps its sandbox', /Image.*10\.244\.1\.2/],
+  [
+    'process',
+    ['kill nginx'],
+    undefined,
+    "RESTARTS is 1. It's the same Pod, still at 10.244.1.2",
+    /Running +1 /,
+  ],
+  [
+    'report',
+    ['cut node-1'],
+    undefined,
+    '`Running` for 6 minutes, and only then `Terminating`',
+    /Terminating/,
+  ],
+])('in %s: %j', async ([scene, interventions, stuck, words, printed]) => {
+  const story = await tellStory(nginx, { interventions });
+  expect(stuckIn(story)).toBe(stuck);
+  expect(story.verdict?.isIntended).toBe(stuck && true);
+  expect(wordsIn(story, scene)).toContain(words);
+  expect(await printedBy(story)).toMatch(printed);
+  expect(story.program).toContain('new Cluster({\n  etcd: { members: 3 },\n});');
+
+  const frame = frameOf(scriptOf(story), scene);
+  const { at, status } = readingOf(story, frame.moment);
+  expect(at, 'the clock is within its bar').toBeLessThanOrEqual(lengthOf(story));
+  const named = wordsIn(story, scene).match(/Pending|ContainerCreating|Running|Terminating/g);
+  if (named) expect(status, 'the words end where the picture does').toBe(named.at(-1));
+});
+
+describe.each(Object.entries(inputs))('for %s', (_, input) => {
+  test('each scene’s first handle leads to a run that can be drawn, told and run as code', async () => {
+    const script = scriptOf(await tellStory(input));
+    const touchable = script.story.scenes.filter((scene) => handlesOf(script, scene).length > 0);
+    expect(touchable).toHaveLength(10);
+    for (const scene of touchable) {
+      const interventions = handlesOf(script, scene)[0]?.leadsTo;
+      const story = await tellStory(input, { interventions });
+      const changed = scriptOf(story);
+      expect(sceneOf(story, scene.id).state, scene.id).not.toBe('unreached');
+      expect(story.verdict?.isIntended ?? !story.verdict, scene.id).toBe(true);
+      expect(
+        handlesOf(changed, sceneOf(story, scene.id)).some(({ isOn }) => isOn),
+        scene.id,
+      ).toBe(true);
+      const words = wordsIn(story, scene.id);
+      const picture = renderToString(h(World, { script: changed, scene: scene.id, width: 900, height: 700 }));
+      expect(words + picture, scene.id).not.toMatch(/NaN|undefined|``/);
+      expect(await printedBy(story), scene.id).toContain(story.printed.text.split('\n').at(-1));
+    }
+  }, 120_000);
+});
+
+test.for(Object.entries(inputs))(
+  'without the scheduler, an older Pod serves while %s waits',
+  async ([, input]) => {
+    const story = await tellStory(input, { interventions: ['stop kube-scheduler'] });
+    const { state, labels } = frameOf(scriptOf(story), 'watch');
+    expect(state.movers.filter(({ on }) => on === 'scheduler')).toEqual([]);
+    expect(labels.map(({ text, note }) => [text, note])).toEqual([
+      ['API server', undefined],
+      ['scheduler', 'stopped'],
+      ['Pending', 'Your new Pod waits.'],
+      ['an older Pod', 'answers 3 of 3 requests'],
+    ]);
+    expect(wordsIn(story, 'watch')).toContain('keeps serving');
+    expect((await printedBy(story)).match(/200 OK/g)).toHaveLength(3);
+  },
+);
+
+test.for<[string, Intervention[]]>([
+  ['watch', []],
+  ['watch', ['stop kube-scheduler']],
+  ['watch', ['pause kube-scheduler']],
+  ['watch', ['cordon node-1', 'pause kube-scheduler']],
+  ['bind', []],
+  ['bind', ['assign node-2', 'stop kube-scheduler']],
+  ['report', ['cut node-1']],
+])(
+  'on a phone, %s with %j shows the stored Pod, the kubelets and the Pods',
+  async ([scene, interventions]) => {
+    const frame = frameOf(scriptOf(await tellStory(nginx, { interventions })), scene);
+    const framing = framingOf(frame, { width: 390, height: 354 });
+    const stored = frame.state.movers.filter(({ on }) => on === 'etcd');
+    expect(stored).toHaveLength(1);
+    for (const {
+      at: [u, v, z],
+    } of [...stored, ...frame.keepClear]) {
+      const [x, y] = onScreen(framing.camera, [u, v, z + 30]);
+      expect(Math.min(x, y, 390 - x, 354 - y)).toBeGreaterThan(24);
+      expect(
+        labelsIn(frame, framing).filter(
+          ({ box }) => box.left < x && x < box.right && box.top < y && y < box.bottom,
+        ),
+      ).toEqual([]);
+    }
+  },
+);
+
+test('the story ends with the page that nginx serves, but not with a stand-in’s', async () => {
+  expect((await tellStory(nginx)).page).toBe('Welcome to nginx!');
+  expect((await tellStory({ command: 'run shop --image example.com/shop' })).page).toBeUndefined();
+});
+
+test.for([
+  ['node-1', true],
+  ['node-2', false],
+] as const)('a Pod that names %s is said to bypass the cordon on node-1: %s', async ([node, bypasses]) => {
+  const story = await tellStory(nginx, { interventions: ['cordon node-1', `assign ${node}`] });
+  expect(wordsIn(story, 'bind').includes('bypasses your cordon')).toBe(bypasses);
+  expect(frameOf(scriptOf(story), 'image').labels.some(({ text }) => text === 'your cordon')).toBe(bypasses);
+});

@@ -1,0 +1,143 @@
+/** What the story says about runs that get all the way, and about input that has no story. */
+import { expect, test } from 'vitest';
+import { plugin } from '../../../content/story/plugin.ts';
+import { webhook } from '../../../content/story/webhook.ts';
+import { runWords } from '../../../src/browser/pages/story/words/run-words.ts';
+import { MANIFEST_CHARS_MAX } from '../../../src/explain/manifest/bad-input.ts';
+import { documentAt, type Story } from '../../../src/explain/story/story.ts';
+import { tellStory } from '../../../src/explain/story/tell.ts';
+import { NGINX, pasted, pod, service, workload } from './manifests.ts';
+
+const run = { command: 'kubectl run nginx --image nginx' };
+const ids = ({ scenes }: Story): string[] => scenes.map(({ id }) => id);
+const wordsOf = (story: Story): string => story.scenes.map((scene) => runWords(story, scene)).join('\n');
+
+test('the plain Pod: ten scenes, five writes, three etcd members, and each line’s author', async () => {
+  const story = await tellStory(run);
+  expect(ids(story).join(' ')).toBe('send check store watch schedule bind sandbox image process report');
+  expect(story.writes.map(({ by, says }) => `${by} ${says}`)).toEqual([
+    'kubectl kind: Pod',
+    'scheduler nodeName: node-1',
+    'kubelet/node-1 reason: ContainerCreating',
+    'kubelet/node-1 PodReadyToStartContainers',
+    'kubelet/node-1 phase: Running',
+  ]);
+  expect(story.pods[0]?.statuses.map(({ status }) => status)).toEqual([
+    'Pending',
+    'ContainerCreating',
+    'Running',
+  ]);
+  expect(
+    story.etcd.filter(({ savedAt = Infinity }) => savedAt <= (story.passage?.storedAt ?? 0)),
+  ).toHaveLength(3);
+  expect(story.nodes.map(({ total, taint }) => [total, taint])).toEqual([
+    [undefined, 'NoSchedule'],
+    [397, undefined],
+    [394, undefined],
+    [96, 'PreferNoSchedule'],
+  ]);
+  expect(story.watchers.filter(({ copies }) => copies.length > 0).map(({ name }) => name)).toEqual([
+    'scheduler',
+    'kubelet/node-1',
+  ]);
+  const authorOf = (text: string, at: number) =>
+    documentAt(story, at).lines.find((line) => line.text.includes(text))?.author;
+  expect(
+    ['image: nginx', 'imagePullPolicy', 'nodeName', 'phase: Running'].map((text) =>
+      authorOf(text, story.endsAt),
+    ),
+  ).toEqual(['kubectl', 'server', 'scheduler', 'kubelet']);
+  expect(authorOf('nodeName', story.passage?.storedAt ?? 0)).toBeUndefined();
+  expect(JSON.parse(JSON.stringify(story))).toEqual(story);
+});
+
+test('the two switches change the later scenes', async () => {
+  const words = wordsOf(await tellStory(run, { webhook, plugin }));
+  expect(words).toContain('Your webhook added the container `log`.');
+  expect(words).toContain(
+    "node-3 beat node-1 by 199 points, because your plugin's 100 points count five times.",
+  );
+  expect(words).toContain("Your webhook's `log` followed");
+});
+
+test('objects in a namespace that’s missing, with a Service and an unknown kind', async () => {
+  const story = await tellStory(
+    pasted(
+      '{apiVersion: example.com/v1, kind: Widget, metadata: {name: w}}',
+      service('app: web', 'port: 80', 'namespace: shop'),
+      workload('Deployment', 'replicas: 2', undefined, 'namespace: shop'),
+    ),
+  );
+  expect(story.documents.map(({ outcome }) => outcome)).toEqual(['unknown', 'created', 'created']);
+  expect(story.notes.join(' ')).toContain('no definition of `Widget`');
+  expect(story.summary?.assumptions).toMatchObject([{ text: 'The namespace `shop` exists.', line: 4 }]);
+  expect(ids(story)).toEqual(expect.arrayContaining(['owners-Deployment', 'owners-ReplicaSet', 'request']));
+  expect(story.pods.map(({ name }) => name)).toContain(story.request?.pod);
+  expect(story.verdict).toBeUndefined();
+});
+
+test('a StatefulSet’s Pods come one by one with the default class', { tags: ['slow'] }, async () => {
+  const claims =
+    'volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]';
+  const { pods, verdict } = await tellStory(pasted(workload('StatefulSet', `replicas: 2, ${claims}`)));
+  expect(verdict).toBeUndefined();
+  expect(pods[1]?.storedAt).toBeGreaterThan(pods[0]?.statuses.at(-1)?.at ?? Infinity);
+});
+
+test.for([
+  ['* * * * *', 'when it was due'],
+  ['0 0 1 1 *', 'we skipped ahead'],
+])('a CronJob for %s completes', { tags: ['slow'] }, async ([schedule, words]) => {
+  const story = await tellStory({
+    command: `create cronjob hi --image busybox --schedule '${schedule}' -- echo hi`,
+  });
+  expect(story.verdict).toBeUndefined();
+  expect(story.table).toContain('Completed');
+  expect(wordsOf(story)).toContain(words);
+});
+
+test('a private image is a stand-in without a size', async () => {
+  const words = wordsOf(await tellStory({ command: 'run shop --image registry.example.com/shop:2' }));
+  expect(words).toContain("doesn't show that your app works");
+  expect(words).not.toMatch(/MB|layers/);
+});
+
+test('a byte order mark, CRLF, empty documents and a List give the same story', async () => {
+  const plain = `apiVersion: v1\nkind: Pod\nmetadata: {name: web, labels: {app: web}}\nspec: {containers: [${NGINX}]}\n`;
+  const list = `\ufeff# A comment\r\n---\r\n---\r\napiVersion: v1\r\nkind: List\r\nitems:\r\n- ${pod(`containers: [${NGINX}]`)}\r\n---\r\n`;
+  // The summaries differ in their line numbers.
+  const storyOf = async (manifest: string) => ({
+    ...(await tellStory({ command: '', manifest })),
+    summary: undefined,
+  });
+  expect(await storyOf(list)).toEqual(await storyOf(plain));
+});
+
+test.for<[string, string, RegExp]>([
+  ['a template', 'kind: Pod\nmetadata:\n  name: {{ .Release.Name }}\n', /helm template/],
+  ['a template with a condition', '{{- if .Values.on }}\nkind: Pod\n{{- end }}\n', /helm template/],
+  ['bad YAML', 'kind: Pod\n---\na: b\n c: d\n', /isn't valid YAML/],
+  ['only comments', '# nothing\n---\n', /no object/],
+  ['values', 'replicaCount: 2\n', /no `kind`/],
+  ['too much', 'x'.repeat(MANIFEST_CHARS_MAX + 1), /more than 10 MB/],
+])('%s has no story', async ([, manifest, message]) => {
+  await expect(tellStory({ command: '', manifest })).rejects.toThrow(message);
+});
+
+test.for<[string, RegExp]>([
+  ['kubectl get pods', /starts with `kubectl run`/],
+  ['kubectl apply -f app.yaml', /Paste the YAML/],
+  ['kubectl create deployment a --image nginx --replicas 5000', /more than 200 Pods/],
+  ['kubectl run a --image nginx --dry-run=server', /Nothing was stored/],
+  ['kubectl run nginx', /didn't send anything/],
+])('%s has no story', async ([command, message]) => {
+  await expect(tellStory({ command })).rejects.toThrow(message);
+});
+
+test('a manifest may ask for 200 Pods, but not for 201', async () => {
+  // A paused Deployment creates no Pods, which keeps this test quick.
+  const storyOf = (replicas: number) =>
+    tellStory(pasted(workload('Deployment', `replicas: ${replicas}, paused: true`)));
+  expect((await storyOf(200)).documents).toMatchObject([{ outcome: 'created' }]);
+  await expect(storyOf(201)).rejects.toThrow('more than 200 Pods');
+});

@@ -1,0 +1,44 @@
+/** Where a stuck story stops, and whose problem it is. */
+// @module-tag slow
+import { expect, test } from 'vitest';
+import { webhook } from '../../../content/story/webhook.ts';
+import { tellStory } from '../../../src/explain/story/tell.ts';
+import { pasted, workload } from './manifests.ts';
+import { assumed, cases } from './stuck-manifests.ts';
+
+test.for(Object.entries(cases))('%s', async ([name, [input, scene, blame, words]]) => {
+  const { scenes, verdict } = await tellStory({ ...input, without: [assumed[name] ?? ''] });
+  const stuck = scenes.findIndex(({ state }) => state === 'stuck');
+  expect([scenes[stuck]?.id, verdict?.blame]).toEqual([scene, blame]);
+  expect(`${verdict?.quote} ${verdict?.text} ${verdict?.fixes[0]}`).toContain(words);
+  expect(scenes.slice(stuck + 1).every(({ state }) => state === 'unreached')).toBe(true);
+});
+
+test.for(Object.keys(assumed))('with its assumption, a story gets past %s', async (name) => {
+  const { verdict, table } = await tellStory(cases[name]?.[0] ?? { command: '' });
+  expect(verdict).toBeUndefined();
+  expect(table).toContain('Running');
+});
+
+test('a webhook that says no stops the Pod at the third gate, and nothing is stored', async () => {
+  const refusing = { ...webhook, review: () => ({ allowed: false }) };
+  const { passage, writes, verdict } = await tellStory(
+    { command: 'run nginx --image nginx' },
+    { webhook: refusing },
+  );
+  expect(passage?.gates.map(({ outcome }) => outcome).join()).toBe(
+    'passed,passed,rejected,unreached,unreached',
+  );
+  expect(writes).toEqual([]);
+  expect(verdict?.text).toContain('Your webhook said no');
+});
+
+test('if only some replicas fit, the story follows one that doesn’t', async () => {
+  const large = 'containers: [{name: web, image: nginx, resources: {requests: {cpu: 2}}}]';
+  const { pods, verdict } = await tellStory({
+    ...pasted(workload('Deployment', 'replicas: 3', large)),
+    without: ['size'],
+  });
+  expect(pods.map(({ node }) => node).sort()).toEqual(['node-1', 'node-3', undefined]);
+  expect([pods[0]?.node, verdict?.obstacle]).toEqual([undefined, 'no node']);
+});

@@ -1,0 +1,52 @@
+/** Small clusters for tests, and the way from objects or text to an answer. */
+
+import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
+import type { Node, NodeSpec, Pod, PodSpec } from '../../../src/engine/api/generated/core-v1.ts';
+import { Analysis } from '../../../src/explain/why/analysis.ts';
+import type { Answer } from '../../../src/explain/why/answer.ts';
+import { readFile } from '../../../src/explain/why/read/read-export.ts';
+
+export const node = (name: string, labels: Record<string, string> = {}, spec: NodeSpec = {}): Node => ({
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name, labels: { 'kubernetes.io/hostname': name, ...labels } },
+  spec,
+  status: { allocatable: { cpu: '4', memory: '16Gi', pods: '110' } },
+});
+
+export const pod = (
+  name: string,
+  spec: Partial<PodSpec> = {},
+  cpu = '1',
+  metadata: Pod['metadata'] = {},
+): Pod => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, namespace: 'default', ...metadata },
+  spec: { containers: [{ name: 'app', image: 'nginx', resources: { requests: { cpu } } }], ...spec },
+  status: { phase: spec.nodeName ? 'Running' : 'Pending' },
+});
+
+/** The Pod, after its scheduler has failed with this message. */
+export const reported = (pending: Pod, message: string): Pod => ({
+  ...pending,
+  status: {
+    phase: 'Pending',
+    conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message }],
+  },
+});
+
+export const listOf = (items: readonly object[]) => ({ apiVersion: 'v1', items, kind: 'List' });
+
+export const yamlOf = (items: readonly object[]): string => toYaml(listOf(items));
+
+export const read = (text: string | Uint8Array) => readFile('cluster.yaml', [Buffer.from(text)]);
+
+/** The answer for this Pod, or for the first one that's waiting. */
+export async function explain(input: string | readonly object[], which?: Pod): Promise<Answer> {
+  const analysis = new Analysis(
+    await read(typeof input === 'string' ? input : JSON.stringify(listOf(input))),
+  );
+  const { name = '', namespace = '' } = which?.metadata ?? analysis.waiting()[0] ?? {};
+  return analysis.explain({ name, namespace });
+}

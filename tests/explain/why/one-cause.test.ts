@@ -1,0 +1,73 @@
+// @module-tag slow
+/** The story, the rehearsal and `why` give the same cause for the same stuck Pod. */
+import { expect, test } from 'vitest';
+import { rehearsalExamples } from '../../../src/browser/pages/rehearsal/examples.ts';
+import { start } from '../../../src/explain/rehearsal/events.ts';
+import { faultOf } from '../../../src/explain/rehearsal/faults.ts';
+import { planOf } from '../../../src/explain/rehearsal/plan.ts';
+import { usualSetup } from '../../../src/explain/rehearsal/report.ts';
+import { Stage } from '../../../src/explain/rehearsal/stage.ts';
+import { tellStory } from '../../../src/explain/story/tell.ts';
+import type { Cause } from '../../../src/explain/why/causes/cause.ts';
+import { EXPORTED } from '../../../src/explain/why/words.ts';
+import { app, labels, object } from '../rehearsal/manifests.ts';
+import { cases } from '../story/stuck-manifests.ts';
+import { explain } from './objects.ts';
+
+const claim = object(
+  'v1',
+  'PersistentVolumeClaim',
+  { accessModes: ['ReadWriteOncePod'], resources: { requests: { storage: '1Gi' } } },
+  'data',
+);
+const withDisk = app({ pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } });
+const secret = '---\n{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {user: a}}\n';
+const reading = (name: string, key: string): string =>
+  app({ container: { env: [{ name: 'A', valueFrom: { secretKeyRef: { name, key } } }] } }) + secret;
+const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } };
+const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
+
+const byKind: Partial<Record<Cause['kind'], string>> = {
+  claim: withDisk + claim.replace('name: data', 'name: data\n  namespace: other'),
+  claimInUse: withDisk + claim,
+  'no object': reading('logn', 'user'),
+  'no key': reading('login', 'users'),
+  antiAffinity: app({ pod: { affinity }, spec: { replicas: 4 } }),
+  ports: app({ container: { ports: [{ containerPort: 8080, hostPort: 80 }] }, spec: { replicas: 4 } }),
+  labels: app({ pod: { nodeSelector: { 'kubernetes.io/os': 'Linux' } } }),
+  resources: app({ container: { resources: { requests: { cpu: 500 } } } }),
+  gated: app({ pod: { schedulingGates: [{ name: 'example.com/queue' }] } }),
+  'other scheduler': app({ pod: { schedulerName: 'batch' } }),
+};
+
+/** A rehearsal needs a stored workload that keeps running. */
+const hasWorkload = (text: string, scene: string): boolean =>
+  text !== '' &&
+  !['send', 'check'].includes(scene) &&
+  !/replicas: 0|restartPolicy: Never, containers: ..name: box/.test(text);
+
+const manifests: (readonly [name: string, text: string])[] = [
+  ...Object.entries(byKind),
+  ...rehearsalExamples.map(({ manifest }, index) => [`example ${index + 1}`, manifest] as const),
+  ...Object.entries(cases).flatMap(([name, [{ manifest = '' }, scene]]) =>
+    hasWorkload(manifest, scene) ? [[name, manifest] as const] : [],
+  ),
+];
+
+test.for(manifests)('%s', async ([name, manifest]) => {
+  const { verdict } = await tellStory({ command: '', manifest });
+  if (name in byKind) expect(verdict?.kind).toBe(name);
+  const stage = new Stage(planOf(manifest, usualSetup));
+  await start(stage, stage.plan.subjects.slice(0, 1), async (subject, ending) => {
+    const cause = await stage.causeOf(subject);
+    // A rehearsal replaces images and programs, so it can get further than the story from step 19 on.
+    if (!cause && !(name in byKind)) return expect(verdict?.step ?? 23).toBeGreaterThanOrEqual(19);
+    const { kind, step, title, places } = verdict ?? {};
+    expect(cause).toMatchObject({ kind, step, title, places });
+    const fault = faultOf({ stage, subject, ending, cause, event: 'start', takes: [] });
+    expect(fault).toMatchObject({ id: kind, step, title: `${title}.` });
+    if (stage.podsOf(subject).length === 0) return;
+    const { stdout } = await stage.cluster.kubectl(`get ${EXPORTED} -A -o json`);
+    expect(await explain(JSON.parse(stdout).items)).toMatchObject({ kind, step, title });
+  });
+});

@@ -1,0 +1,68 @@
+/** The scheduler's recordings in which a Pod doesn't fit, as the objects that a reader would export. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
+import type { KubeObject } from '../../../src/engine/api/object.ts';
+
+export interface UnfitCase {
+  readonly name: string;
+  readonly pod: Pod;
+  /** Everything else in the cluster. */
+  readonly objects: readonly KubeObject[];
+  readonly pluginConfig: readonly object[] | undefined;
+  /** The FailedScheduling message. */
+  readonly message: string;
+  /** The nodes that preemption could pick. */
+  readonly picks: readonly string[];
+  /** The reasons against each node that was checked. */
+  readonly filter: Readonly<Record<string, { readonly reasons: readonly string[] }>>;
+}
+
+interface Recorded {
+  name: string;
+  input: { pod: Pod; config?: { pluginConfig?: object[] } };
+  expect?: {
+    failedSchedulingMessage?: string;
+    filter?: UnfitCase['filter'];
+    preemption?: { picks?: string[] };
+  };
+}
+
+export function unfitCases(
+  folder = join(import.meta.dirname, '../../golden/recordings/scheduler'),
+): UnfitCase[] {
+  return readdirSync(folder)
+    .filter((file) => file.endsWith('.json'))
+    .flatMap((file) => {
+      const { cases = [] } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as { cases?: Recorded[] };
+      return cases.flatMap(
+        ({ name, input, expect: { failedSchedulingMessage: message, filter = {}, preemption } = {} }) => {
+          if (!message) return [];
+          const objects = Object.values<unknown>(input).filter(Array.isArray).flat();
+          return [
+            {
+              name: `${file.replace('.json', '')}/${name}`,
+              pod: input.pod,
+              objects,
+              pluginConfig: input.config?.pluginConfig,
+              picks: preemption?.picks ?? [],
+              message,
+              filter,
+            },
+          ];
+        },
+      );
+    });
+}
+
+export const configurationOf = (...profiles: object[]) => ({
+  apiVersion: 'kubescheduler.config.k8s.io/v1',
+  kind: 'KubeSchedulerConfiguration',
+  profiles,
+});
+
+export const exportOf = ({ objects, pod, pluginConfig }: UnfitCase): object[] => [
+  ...objects,
+  pod,
+  ...(pluginConfig ? [configurationOf({ pluginConfig })] : []),
+];

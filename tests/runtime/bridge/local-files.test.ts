@@ -1,0 +1,17 @@
+/** kubectl only reads a pipe when it's asked to, because the pipe may never end. */
+import { Readable } from 'node:stream';
+import { afterEach, expect, test, vi } from 'vitest';
+import { Flags } from '../../../src/engine/kubectl/command-line/flags.ts';
+import { inputOf } from '../../../src/runtime/bridge/local-files.ts';
+
+afterEach(() => vi.restoreAllMocks());
+
+test.each([
+  ['-', 'kind: Pod'],
+  ['missing.yaml', undefined],
+])('with -f %s, stdin is %j', async (name, stdin) => {
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from(['kind: Pod']) as typeof process.stdin);
+  const flags = new Flags({});
+  flags.set('filename', { kind: 'strings' }, name);
+  expect(await inputOf({ command: 'kubectl apply', flags })).toEqual({ stdin, files: {} });
+});

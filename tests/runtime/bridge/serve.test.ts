@@ -1,0 +1,170 @@
+/** The two commands of the Lab as they are mounted there: built, in a folder of their own, on real Node. */
+// @module-tag slow
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { buildRuntimeAssets } from '../../../src/build/bundles/build-engine.ts';
+import { REPORTS_STATUS, statusLine } from '../../../src/runtime/bridge/server-status.ts';
+import { projectFiles } from '../../../src/runtime/webcontainer/project.ts';
+import { SELF_TEST_PRINTS, SELF_TEST_PROGRAM } from '../../../src/runtime/webcontainer/self-test.ts';
+
+let folder: string;
+const running: ChildProcess[] = [];
+
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'one-pod-lab-'));
+  const runtime = join(folder, 'node_modules/runtime');
+  await buildRuntimeAssets(runtime);
+  const read = (name: string) => readFile(join(runtime, name), 'utf8');
+  const firstRun = JSON.parse(await read('first-run.json')) as Record<string, string>;
+  const load = async (name: string) => firstRun[name] ?? read(name);
+  const project = { ...(await projectFiles('engine', load)), ...(await projectFiles('commands', load)) };
+  for (const [path, contents] of Object.entries(project)) {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), contents);
+  }
+});
+
+afterEach(() => {
+  for (const child of running.splice(0)) child.kill();
+});
+afterAll(() => rm(folder, { recursive: true, force: true }));
+
+function onePod(...words: string[]) {
+  const child = spawn(process.execPath, ['bin/one-pod', ...words], { cwd: folder });
+  running.push(child);
+  return child;
+}
+
+/** Its address, once it listens. */
+async function address({ stdout }: ChildProcess): Promise<string> {
+  let said = '';
+  for await (const part of stdout ?? []) {
+    said += part;
+    const found = /listens on (\S+)/.exec(said);
+    if (found?.[1]) return found[1];
+  }
+  throw new Error(`one-pod ended without listening: ${said}`);
+}
+
+const kubectl = (server: string, ...words: string[]) =>
+  new Promise<string>((resolve) => {
+    const options = { cwd: folder, env: { ...process.env, KUBERNETES_MASTER: server } };
+    execFile(process.execPath, ['bin/kubectl', ...words], options, (_error, stdout, stderr) =>
+      resolve(stdout + stderr),
+    );
+  });
+
+describe('one-pod', () => {
+  test('the program, manifests and patches may be in UTF-16', async () => {
+    const inUtf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
+    const program = `import { Cluster } from '#engine';
+await new Cluster({ nodes: 1 }).kubectl('create configmap menu --from-literal a=café');`;
+    const manifest = 'apiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: menu}\r\ndata: {b: crème}\r\n';
+    await writeFile(join(folder, 'menu.ts'), inUtf16(program));
+    await writeFile(join(folder, 'menu.yaml'), inUtf16(manifest).swap16());
+    await writeFile(join(folder, 'patch.json'), inUtf16('{"data":{"c":"thé"}}'));
+    const server = await address(onePod('menu.ts', '--port', '0'));
+    await kubectl(server, 'apply', '-f', 'menu.yaml');
+    expect(
+      await kubectl(server, ...'patch cm menu --patch-file patch.json -o jsonpath={.data}'.split(' ')),
+    ).toBe('{"a":"café","b":"crème","c":"thé"}');
+  });
+
+  test('runs a program and then serves the cluster that it made, with the hooks that it has', async () => {
+    await writeFile(
+      join(folder, 'team.ts'),
+      `import { Cluster, type MutatingHook, patched } from '#engine';
+import { team } from './names.ts';
+const AddTeam: MutatingHook = {
+  name: 'add-team.example.com',
+  rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+  review: ({ object }) => ({ allowed: true, patch: patched(object, (pod) => { (pod.metadata.labels ??= {}).team = team; }) }),
+};
+const cluster = new Cluster({ nodes: 1, admission: { mutating: [AddTeam] } });
+await cluster.kubectl('run first --image nginx');
+`,
+    );
+    await writeFile(join(folder, 'names.ts'), "export const team: string = 'blue';\n");
+    const server = await address(onePod('team.ts', '--port', '0'));
+    expect(await kubectl(server, 'run', 'second', '--image', 'nginx')).toBe('pod/second created\n');
+    const shown = await kubectl(server, 'get', 'pods', '-L', 'team', '--no-headers');
+    expect(shown).toMatch(/^first .* blue\nsecond .* blue\n$/);
+  });
+
+  test('is interrupted with 0, and its watches end', async () => {
+    await writeFile(join(folder, 'cluster.ts'), "import { Cluster } from '#engine';\nnew Cluster();\n");
+    const child = onePod('--port', '0');
+    const server = await address(child);
+    const watch = await fetch(`${server}/api/v1/pods?watch=true`);
+    child.kill('SIGINT');
+    const exit = new Promise((resolve) => child.on('exit', resolve));
+    expect(await watch.text()).toBe('');
+    expect(await exit).toBe(0);
+  });
+
+  test.each([
+    [
+      'absent.ts',
+      undefined,
+      "There's no absent.ts in this folder. Name the program that creates your cluster.\n",
+    ],
+    [
+      'misspelled.ts',
+      "import { Clutser } from '#engine';\n",
+      "misspelled.ts:1:10: ImportError: '#engine' doesn't export `Clutser`.\nDid you mean `Cluster`?\n",
+    ],
+    ['throws.ts', "const why: string = 'no';\nthrow new Error(why);\n", 'throws.ts:2:7: Error: no\n'],
+    [
+      'empty.ts',
+      'export {};\n',
+      "empty.ts doesn't create a cluster. Add a line such as `const cluster = new Cluster();`.\n",
+    ],
+  ])('%s: says what is wrong, and ends with 1', async (file, program, words) => {
+    if (program !== undefined) await writeFile(join(folder, file), program);
+    const child = onePod(file, '--port', '0');
+    const exit = new Promise((resolve) => child.on('exit', resolve));
+    expect(await text(child.stderr)).toBe(words);
+    expect(await exit).toBe(1);
+  });
+});
+
+test('a page that starts one-pod is told that the port is taken', async () => {
+  await writeFile(join(folder, 'twice.ts'), "import { Cluster } from '#engine';\nnew Cluster();\n");
+  const { port } = new URL(await address(onePod('twice.ts', '--port', '0')));
+  const options = { cwd: folder, env: { ...process.env, [REPORTS_STATUS]: '1' } };
+  const { stdout } = spawn(process.execPath, ['bin/one-pod', 'twice.ts', '--port', port], options);
+  expect(await text(stdout)).toBe(`${statusLine({ type: 'port-taken' })}\n`);
+});
+
+test('a package can be imported where import.meta.resolve is missing', async () => {
+  const script = await readFile(join(folder, 'engine/one-pod.js'), 'utf8');
+  expect(script).toContain('import.meta.resolve');
+  await writeFile(
+    join(folder, 'engine/no-resolve.js'),
+    script.replaceAll('import.meta.resolve', '({}).resolve'),
+  );
+  await mkdir(join(folder, 'node_modules/greeting'));
+  await writeFile(join(folder, 'node_modules/greeting/index.js'), "console.log('hello');");
+  await writeFile(join(folder, 'greet.ts'), "import 'greeting';");
+  const { stdout } = spawn(process.execPath, ['engine/no-resolve.js', 'greet.ts'], { cwd: folder });
+  expect(await text(stdout)).toBe('hello\n');
+});
+
+test('a WebContainer’s self-test only passes if the engine can load its parts', async () => {
+  const printedIn = (cwd: string): Promise<string> =>
+    text(spawn(process.execPath, ['--input-type=module', '--eval', SELF_TEST_PROGRAM], { cwd }).stdout);
+  expect(await printedIn(folder)).toBe(`${SELF_TEST_PRINTS}\n`);
+
+  const bare = join(folder, '.without-parts');
+  await mkdir(bare);
+  const files: Record<string, string> = {
+    ...JSON.parse(await readFile(join(folder, 'node_modules/runtime/first-run.json'), 'utf8')),
+    'package.json': JSON.stringify({ type: 'module', imports: { '#engine': './engine.js' } }),
+  };
+  for (const [name, contents] of Object.entries(files)) await writeFile(join(bare, name), contents);
+  expect(await printedIn(bare)).toBe('');
+});

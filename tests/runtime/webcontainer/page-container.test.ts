@@ -1,0 +1,69 @@
+/** The page's one WebContainer, with a client that's told when to boot. tests/e2e/page-container.spec.ts has it in a browser. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { ContainerState } from '../../../src/runtime/webcontainer/page-container.ts';
+import { FakeClient, leavePage, pageWith } from './fake-client.ts';
+
+let client: FakeClient;
+let states: ContainerState[];
+let page: typeof import('../../../src/runtime/webcontainer/page-container.ts');
+
+beforeEach(async () => {
+  client = new FakeClient();
+  await pageWith(client);
+  page = await import('../../../src/runtime/webcontainer/page-container.ts');
+  states = [];
+  page.followContainer((state) => states.push(state));
+});
+afterEach(leavePage);
+
+/** What a reader is told if it doesn't start. */
+const wordsOf = (booting: Promise<unknown>): Promise<string> =>
+  booting.then(
+    () => '',
+    (error: Error) => error.message,
+  );
+
+test('everything that needs it shares one boot', async () => {
+  const both = Promise.all([page.pageContainer(), page.pageContainer()]);
+  await client.answer();
+  const [first, second] = await both;
+  expect(second).toBe(first);
+  expect(await page.pageContainer()).toBe(first);
+  expect(client.booted).toEqual([first]);
+});
+
+test('the page waits for 60 s and says what’s happening, and uses a container that boots later', async () => {
+  const words = wordsOf(page.pageContainer());
+  await vi.advanceTimersByTimeAsync(14_000);
+  expect(states.at(-1)).toMatchObject({
+    kind: 'starting',
+    words: expect.stringContaining('Starting a WebContainer.'),
+  });
+  await vi.advanceTimersByTimeAsync(45_000);
+  expect(states.at(-1)).toMatchObject({
+    kind: 'starting',
+    words: expect.stringMatching(/taking longer than usual.* third-party cookies/),
+  });
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(states.at(-1)?.kind).toBe('late');
+  expect(await words).toMatch(/didn’t start within 60 s\..* third-party cookies/);
+  await client.answer();
+  expect(states.at(-1)).toEqual({ kind: 'running' });
+  expect(await page.pageContainer()).toBe(client.booted[0]);
+  expect(client.booted).toHaveLength(1);
+});
+
+test('an internal error is told, and a restart brings a new container', async () => {
+  const booting = page.pageContainer();
+  await client.answer();
+  await booting;
+  client.booted[0]?.fail({ message: 'The kernel is gone' });
+  expect(states.at(-1)).toEqual({
+    kind: 'broken',
+    words: 'The WebContainer has a problem. StackBlitz says: “The kernel is gone.”',
+  });
+  const again = page.restartContainer();
+  await client.answer();
+  expect(await again).toBe(client.booted[1]);
+  expect(states.at(-1)).toEqual({ kind: 'running' });
+});

@@ -1,0 +1,219 @@
+/**
+ * The Node side of the stand-in (headless.ts): files in a temporary folder and real processes. For tests only: it
+ * runs what it is told to, so it listens on loopback and wants a token that the test made up.
+ */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { type AddressInfo, createServer } from 'node:net';
+import { constants, tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { pathToFileURL } from 'node:url';
+import { signalGroup } from '../../../process-group.ts';
+import { createTerminal, type Terminal } from './terminal.ts';
+
+/** Without `raw mode`, a process that asks for it gets no error. Without `node`, a program can't be spawned. */
+export type Lack = 'threads' | 'raw mode' | 'node' | 'npm';
+
+interface Session {
+  base: string;
+  root: string;
+  /** Where its servers listen: in the tab each would have the ports to itself, here all tests share them. */
+  port: number;
+  lacks: Lack | undefined;
+  processes: Map<number, RunningProcess>;
+}
+
+interface RunningProcess {
+  child: ChildProcess;
+  terminal: Terminal;
+}
+
+export interface Bridge {
+  /** Whether the request was for the bridge. */
+  handle(request: IncomingMessage, response: ServerResponse): Promise<boolean>;
+  /** Each process that was asked for: its command and first argument. */
+  readonly spawned: readonly string[];
+  /** Tells each container that it has an internal error. */
+  fail(message: string): void;
+  close(): Promise<void>;
+}
+
+export function createBridge(token: string, lacks?: Lack): Bridge {
+  const sessions = new Map<string, Session>();
+  /** Each stays open, for the internal errors of a container. */
+  const errors = new Set<ServerResponse>();
+  const path = `${dirname(process.execPath)}:${process.env.PATH}`;
+
+  const session = (id: string): Session => {
+    const found = sessions.get(id);
+    if (!found) throw new Error(`no session ${id}`);
+    return found;
+  };
+  const at = (id: string, file: string) => join(session(id).root, join('/', file));
+
+  const methods: Record<string, (...args: never[]) => Promise<unknown>> = {
+    async open(options: { workdirName?: string }) {
+      const base = await mkdtemp(join(tmpdir(), 'stand-in-'));
+      const root = join(base, options.workdirName ?? 'project');
+      await mkdir(root);
+      sessions.set(base, { base, root, port: await freePort(), lacks, processes: new Map() });
+      return { session: base, cwd: root, path };
+    },
+    read: async (id: string, file: string) => (await readFile(at(id, file))).toString('base64'),
+    async write(id: string, file: string, base64: string) {
+      await mkdir(dirname(at(id, file)), { recursive: true });
+      await writeFile(at(id, file), Buffer.from(base64, 'base64'));
+    },
+    async list(id: string, folder: string) {
+      const entries = await readdir(at(id, folder), { withFileTypes: true });
+      return entries.map((entry) => ({ name: entry.name, directory: entry.isDirectory() }));
+    },
+    mkdir: async (id: string, folder: string) => void (await mkdir(at(id, folder), { recursive: true })),
+    rm: (id: string, file: string) => rm(at(id, file), { recursive: true, force: true }),
+    kill: async (id: string, pid: number) => killGroup(session(id).processes.get(pid)?.child),
+    stdin: async (id: string, pid: number, data: string) =>
+      session(id).processes.get(pid)?.terminal.type(data),
+    close: (id: string) => closeSession(id),
+  };
+
+  const closeSession = async (id: string) => {
+    const closing = session(id);
+    sessions.delete(id);
+    for (const { child } of closing.processes.values()) killGroup(child);
+    await rm(closing.base, { recursive: true, force: true });
+  };
+
+  const spawned: string[] = [];
+  return {
+    spawned,
+    async handle(request, response) {
+      const url = new URL(request.url ?? '/', 'http://localhost');
+      if (!url.pathname.startsWith('/bridge')) return false;
+      if (url.searchParams.get('token') !== token) {
+        response.writeHead(403).end();
+        return true;
+      }
+      const body = JSON.parse(await text(request));
+      if (url.pathname === '/bridge/errors') {
+        errors.add(response);
+        response.on('close', () => errors.delete(response));
+        response.flushHeaders();
+      } else if (url.pathname === '/bridge/run') {
+        spawned.push(`${body.spec.command} ${body.spec.args[0]}`);
+        runProcess(session(body.session), body.spec, path, response);
+      } else response.end(JSON.stringify(await answer(methods, body)));
+      return true;
+    },
+    fail(message) {
+      for (const response of errors) response.write(`${JSON.stringify({ error: message })}\n`);
+    },
+    async close() {
+      for (const response of errors) response.end();
+      await Promise.all([...sessions.keys()].map(closeSession));
+    },
+  };
+}
+
+async function answer(
+  methods: Record<string, (...args: never[]) => Promise<unknown>>,
+  { method, args }: { method: string; args: never[] },
+): Promise<{ result: unknown } | { error: string }> {
+  try {
+    return { result: (await methods[method]?.(...args)) ?? null };
+  } catch (error) {
+    return { error: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+interface ProcessSpec {
+  command: string;
+  args: string[];
+  cwd?: string;
+  env?: Record<string, string>;
+}
+
+/** The terminal breaks longer lines. */
+const COLUMNS = 500;
+const ROW = new RegExp(`[^\\r\\n]{1,${COLUMNS}}`, 'g');
+const RAW_MODE = pathToFileURL(join(import.meta.dirname, 'raw-mode.ts')).href;
+
+/** Answers with lines of JSON: the process's number, its output as a terminal shows it, its exit code. */
+function runProcess(
+  { root, port, lacks, processes }: Session,
+  spec: ProcessSpec,
+  path: string,
+  response: ServerResponse,
+): void {
+  const say = (line: unknown) => response.write(`${JSON.stringify(line)}\n`);
+  const shell = spec.command === 'jsh';
+  const reportsState = shell && spec.args.includes('--osc');
+  const osc = (state: string): string => `\x1b]654;${state}\x07`;
+  const instead: Readonly<Record<string, readonly string[]>> = {
+    jsh: ['sh', '-i'],
+    npm: ['node', join(import.meta.dirname, 'npm.ts'), ...spec.args],
+    ...(lacks === 'node' && { node: ['no-node'] }),
+  };
+  const [command = '', ...args] = instead[spec.command] ?? [spec.command, ...spec.args];
+  const child = spawn(command, args, {
+    cwd: join(root, spec.cwd ?? ''),
+    env: {
+      PATH: path,
+      HOME: root,
+      PS1: reportsState ? `${osc('prompt')}❯ ` : '❯ ',
+      KUBERNETES_MASTER: `http://127.0.0.1:${port}`,
+      NODE_OPTIONS: `--import=${RAW_MODE} --import=${new URL('known-faults.ts', RAW_MODE)}`,
+      STAND_IN_TERMINAL: 'yes',
+      STAND_IN_LACKS: lacks,
+      ...spec.env,
+    },
+    detached: true,
+    // Through the last one, a process sets its terminal's mode.
+    stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
+  });
+  const showText = (text: string) => say({ bytes: Buffer.from(text).toString('base64') });
+  const show = (data: Buffer) => {
+    const text = data.toString('latin1').replace(/(?<!\r)\n/g, '\r\n');
+    const shown = shell ? text : text.replace(ROW, (row) => (row.length === COLUMNS ? `${row}\r\n` : row));
+    say({ bytes: Buffer.from(shown, 'latin1').toString('base64') });
+  };
+  const terminal = createTerminal(child, showText, { isShell: shell });
+  child.stdout?.on('data', show);
+  child.stderr?.on('data', show);
+  let lastHeard = Date.now();
+  child.stdio[3]?.on('data', (lines: Buffer) => {
+    lastHeard = Date.now();
+    for (const [mode] of lines.toString().matchAll(/raw|cooked/g))
+      terminal.setRaw(mode === 'raw' && lacks !== 'raw mode');
+  });
+  child.on('spawn', () => {
+    processes.set(child.pid ?? 0, { child, terminal });
+    say({ pid: child.pid });
+    if (reportsState) showText(osc('interactive'));
+  });
+  child.on('error', (error) => response.end(`${JSON.stringify({ error: error.message })}\n`));
+  child.on('close', (code, signal) => {
+    processes.delete(child.pid ?? 0);
+    // A process that's killed in an endless loop never exits (stackblitz/webcontainer-core#1121).
+    const isStuck = signal === 'SIGKILL' && spec.command === 'node' && Date.now() - lastHeard > 1_000;
+    if (!isStuck) say({ exit: code ?? 128 + (signal ? constants.signals[signal] : 0) });
+    // A browser only has six connections to this server.
+    response.end();
+  });
+}
+
+/** A process and what it has started. */
+function killGroup(child: ChildProcess | undefined): void {
+  if (child) signalGroup(child, 'SIGKILL');
+}
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  server.close();
+  await once(server, 'close');
+  return port;
+}

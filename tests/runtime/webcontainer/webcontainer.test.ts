@@ -1,0 +1,108 @@
+/** Programs in Node.js whose container stops answering: each of them ends, with words for the reader. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import {
+  type CellRuntime,
+  exitCodes,
+  type RunMessage,
+  type RunningProgram,
+} from '../../../src/runtime/protocol.ts';
+import { FakeClient, type FakeContainer, leavePage, pageWith } from './fake-client.ts';
+
+let client: FakeClient;
+let runtime: CellRuntime;
+beforeEach(async () => {
+  client = new FakeClient();
+  await pageWith(client);
+  const { createWebContainer } = await import('../../../src/runtime/webcontainer/webcontainer.ts');
+  runtime = createWebContainer({ load: async () => '{ "engine": [] }' });
+});
+afterEach(leavePage);
+
+/** Starts a program, and returns its container. */
+async function start(answers?: FakeContainer['answers']): Promise<FakeContainer> {
+  run = newRun();
+  if (client.booted.length === 0)
+    await client.answer((container) => {
+      container.answers = answers ?? 'all';
+    });
+  return client.booted.at(-1) as FakeContainer;
+}
+
+let run: RunningProgram;
+let messages: RunMessage[];
+function newRun(): RunningProgram {
+  messages = [];
+  return runtime.run(
+    { files: { 'cell.ts': '' }, entry: 'cell.ts' },
+    { timeoutMs: 5_000, onMessage: (message) => messages.push(message) },
+  );
+}
+const errors = () =>
+  messages.flatMap((message) =>
+    message.type === 'output' && message.output.kind === 'error' ? [message.output.error.message] : [],
+  );
+
+const commandsOf = ({ spawned }: FakeContainer): string[] =>
+  spawned.map(({ command, isKilled }) => `${command}${isKilled ? ' (killed)' : ''}`);
+
+test('Node.js never answers', async () => {
+  await start('none');
+  await vi.advanceTimersByTimeAsync(40_000);
+  expect(await run.exit).toBe(exitCodes.failed);
+  expect(errors()).toEqual([
+    'The WebContainer started, but it doesn’t run programs. Node.js didn’t answer within 30 s.',
+  ]);
+});
+
+test('the fast path doesn’t answer its self-test, so each program gets a process', async () => {
+  const container = await start('plain');
+  await vi.advanceTimersByTimeAsync(11_000);
+  expect(await run.exit).toBe(exitCodes.ok);
+  expect(commandsOf(container)).toEqual([
+    'node engine/runner.js (killed)',
+    'node engine/one-program.js 3 (killed)',
+    'node engine/one-program.js 1',
+  ]);
+});
+
+test('Node.js stops answering, and the next program gets another process', async () => {
+  const container = await start();
+  container.answers = 'none';
+  await start();
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(await run.exit).toBe(exitCodes.failed);
+  expect(errors()).toEqual(['Node.js didn’t start your program within 30 s. Run it again.']);
+  container.answers = 'all';
+  await start();
+  await vi.advanceTimersByTimeAsync(0);
+  expect(await run.exit).toBe(exitCodes.ok);
+  expect(commandsOf(container)).toEqual(['node engine/runner.js (killed)', 'node engine/runner.js']);
+});
+
+test('a crash is reported, although the output stays open', async () => {
+  const container = await start();
+  container.answers = 'none';
+  await start();
+  await vi.advanceTimersByTimeAsync(0);
+  container.spawned[0]?.exit(7);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(errors()).toEqual(['Node.js exited with code 7, and your program stopped.']);
+});
+
+test('the container has an internal error while Node.js starts', async () => {
+  const container = await start('none');
+  container.fail({ message: 'The kernel is gone' });
+  await vi.advanceTimersByTimeAsync(0);
+  expect(await run.exit).toBe(exitCodes.failed);
+  expect(errors()).toEqual(['The WebContainer has a problem. StackBlitz says: “The kernel is gone.”']);
+});
+
+test('a program that was stopped before it began leaves Node.js alone', async () => {
+  const container = await start();
+  container.answers = 'none';
+  await start();
+  await vi.advanceTimersByTimeAsync(0);
+  run.kill();
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(container.spawned).toMatchObject([{ isKilled: false }]);
+});
