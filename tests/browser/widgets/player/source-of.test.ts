@@ -6,6 +6,8 @@ import {
   type AdmissionPlugin,
   type AnyPlugin,
   Cluster,
+  compareSchedulers,
+  host,
   type MutatingHook,
   type PluginFactory,
   patched,
@@ -269,6 +271,33 @@ async function ownController(): Promise<void> {
   await expect(cluster.sleep('10s')).rejects.toThrow('Stopped the controller own');
 }
 
+/** What the busy days do, with a webhook whose patch doesn't apply and a policy that has no params. */
+async function ownRules(): Promise<void> {
+  const fileOf = (path: string): string => readFileSync(`content/cells/steps/${path}`, 'utf8');
+  const { files } = host;
+  host.files = {
+    'policy.yaml': `${fileOf('validating-admission/policy.yaml').replace('spec:', 'spec:\n  paramKind: {apiVersion: v1, kind: ConfigMap}')}  paramRef: {name: none, parameterNotFoundAction: Allow}`,
+    'objects.yaml': 'apiVersion: v1\nkind: Secret\nmetadata: {name: key, namespace: shop}',
+  };
+  const hook: MutatingHook = {
+    name: 'own.example.com',
+    rules: [{ operations: ['CREATE'], resources: ['secrets'] }],
+    review: () => ({
+      allowed: true,
+      warnings: ['a'],
+      auditAnnotations: { b: 'c' },
+      patch: [{ op: 'remove', path: '/d' }],
+    }),
+  };
+  const cluster = new Cluster({ admission: { mutating: [hook] } });
+  await cluster.applyPolicies('policy.yaml');
+  await cluster.sendEach('objects.yaml');
+  host.files = files;
+  await cluster.kubectl('run nginx --image nginx');
+  await cluster.kubectl('get pods --context none');
+  await compareSchedulers({ cluster: fileOf('score/cluster.yaml'), days: 1 });
+}
+
 async function etcdAlone(): Promise<void> {
   const sim = new Simulation();
   const etcd = new Etcd(sim, new Trace(sim));
@@ -301,6 +330,7 @@ test('every call that emits an event is found by the events that it emits', asyn
     running,
     network,
     ownController,
+    ownRules,
     etcdAlone,
     etcdMembers,
   ])
