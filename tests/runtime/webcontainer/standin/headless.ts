@@ -4,7 +4,7 @@
  * work on to a real Node on this machine (bridge.ts). What it cannot show: the real boot, its Node, its network.
  */
 // @ts-expect-error The client's own Comlink, which has no types.
-import { Comlink } from '../../node_modules/@webcontainer/api/dist/vendor/index.js';
+import { Comlink } from '../../../../node_modules/@webcontainer/api/dist/vendor/index.js';
 
 interface Entry {
   name: string;

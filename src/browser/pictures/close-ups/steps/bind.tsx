@@ -14,7 +14,7 @@ const requests: readonly Option[] = [
 const delays: readonly Option[] = [
   ['', 'never'],
   ['0ms', 'at once'],
-  ...[2, 4, 6, 8, 10].map((millis): Option => [`${millis}ms`, `+${millis} ms`]),
+  ...[4, 8, 12].map((millis): Option => [`${millis}ms`, `+${millis} ms`]),
 ];
 
 export const closeUp: CloseUp<Facts> = {
