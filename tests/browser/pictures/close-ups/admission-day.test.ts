@@ -262,3 +262,25 @@ test('a handwritten patch fits a hook’s type without `as const`', () => {
   const review = () => ({ allowed: true, patch: [{ op: 'add', path: '/metadata/labels/a', value: 'b' }] });
   expectTypeOf(review).toExtend<MutatingHook['review']>();
 });
+
+test('a row says that a server-side apply creates an object, and then updates it', async () => {
+  const program = `import { Cluster } from '#engine';
+const cluster = new Cluster();
+await cluster.kubectl('apply --server-side -f web.yaml');
+await cluster.kubectl('apply --server-side -f web.yaml');`;
+  const run = await runText(withFile(program, 'web.yaml', service()));
+  expect(admissionsOf(run).map(({ operation }) => operation)).toEqual(['create', 'update']);
+});
+
+test('a row says that a hook’s failure was ignored', async () => {
+  const { run } = await busyDay(
+    mutating,
+    (text) =>
+      text
+        .replace(/metadata.labels = .*/, "throw new Error('down');")
+        .replace('MutatingHook = {', "$& failurePolicy: 'Ignore',"),
+    { busyDay: false },
+  );
+  const [nginx] = admissionsOf(run);
+  expect([nginx?.isAccepted, nginx?.verdicts[0]?.result]).toEqual([true, 'ignored']);
+});

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { runFlags } from '../../../../src/browser/pictures/close-ups/places/lists.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/command-line.tsx';
 import { draw, play, runText } from './play.ts';
 
@@ -42,4 +43,9 @@ test('a command that builds another kind isn’t a subject', async () => {
   const run = await runText(`import { Cluster } from '#engine';
     await new Cluster().kubectl('create deployment web --image nginx');`);
   expect(draw(closeUp, run).scene.subjects).toEqual([]);
+});
+
+test('a new flag goes before the container’s arguments', () => {
+  const found = runFlags.find("kubectl('run a --image b -- sh')");
+  expect(found?.write(['-- sh', '--port 80'])).toBe("kubectl('run a --image b --port 80 -- sh')");
 });

@@ -1,0 +1,31 @@
+/** What a reader has solved adds up. */
+import { afterEach, expect, test, vi } from 'vitest';
+import { readMarker } from '../../../../src/browser/state/saved-work/marker.ts';
+import { noteSolved } from '../../../../src/browser/state/saved-work/note-progress.ts';
+import { goalKey, kindOfKey, questionKey } from '../../../../src/explain/progress-keys.ts';
+
+const PAGE_WORK = '../../../../src/browser/state/saved-work/page-work.ts';
+const [goal, question] = [goalKey('score', 1), questionKey('scheduler', 'ties')];
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.doUnmock(PAGE_WORK);
+});
+
+test('goals and questions don’t count as exercises', () => {
+  expect([goal, question].map(kindOfKey)).toEqual(['goal', 'question']);
+});
+
+test('a solved question joins the goals, and each is stored once', async () => {
+  const [items, store] = [new Map<string, string>(), vi.fn()];
+  vi.doMock(PAGE_WORK, () => ({ pageWork: async () => ({ store }) }));
+  vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
+  vi.stubGlobal('document', {});
+  vi.stubGlobal('addEventListener', () => {});
+  for (const key of [goal, question, goal]) {
+    noteSolved(key, key === goal ? 14 : 0);
+    await vi.dynamicImportSettled();
+  }
+  expect(readMarker().solved).toEqual({ [goal]: 14, [question]: 0 });
+  expect(store).toHaveBeenCalledTimes(2);
+});
