@@ -22,6 +22,10 @@ export const editorOf = (card: Locator): Locator => card.locator('.monaco-editor
 export const codeOf = (card: Locator): Promise<string> =>
   card.evaluate((element) => (element as CellElement).cell?.text.value);
 
+/** The same without the card's YAML files. */
+export const programOf = async (card: Locator): Promise<string> =>
+  splitFiles((await codeOf(card)) ?? '').first;
+
 /** Opens the item under More that a card is in. */
 export const show = (card: Locator): Promise<void> =>
   card.evaluate((element) => element.closest('details')?.setAttribute('open', ''));

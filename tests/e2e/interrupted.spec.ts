@@ -132,6 +132,7 @@ test('a trace is the same whether a part that loads on demand was there before o
       "await cluster.kubectl('run nginx --image nginx');",
       "await cluster.kubectl('get pods -o yaml');",
       "await cluster.kubectl('describe pod nginx');",
+      "await cluster.kubectl('drain node-2');",
       "await cluster.kubectl('delete pod nginx');",
       'console.log(String(cluster.trace));',
     ].join('\n'),
@@ -139,7 +140,7 @@ test('a trace is the same whether a part that loads on demand was there before o
   await run(card);
   const first = await outputOf(card).textContent();
   expect(
-    asked.some((path) => /runtime\/engine-describe-/.test(path)),
+    asked.some((path) => /runtime\/engine-drain-/.test(path)),
     'the part came over the network',
   ).toBe(true);
   const before = asked.length;

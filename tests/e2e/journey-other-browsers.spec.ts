@@ -32,6 +32,10 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
     test('a scene’s action changes the story', async () => {
       await open('');
       await reader.press('Follow it');
+      // A slow scroll passes through the title, which would undo the scene's action.
+      const hasArrived = (): boolean =>
+        (document.getElementById('scene-send')?.getBoundingClientRect().top ?? innerHeight) < innerHeight / 2;
+      await expect.poll(() => page.evaluate(hasArrived, undefined)).toBe(true);
       await reader.press('Stop the API server');
       await reader.sees('#scene-send', 'was refused');
     });
@@ -57,6 +61,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
     ] as const)
       test(`YAML that’s typed into ${path} runs`, async () => {
         await open(path);
+        await reader.press(path.includes('rollout') ? 'deployment.yaml' : 'pod.yaml');
         await reader.typeAfter('image: nginx', `\n${typed}`);
         await reader.sees('one-pod-cell[data-file^="steps/"] .result', seen);
       });

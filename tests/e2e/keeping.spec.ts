@@ -1,6 +1,6 @@
 /** Ways to lose work that aren't the reader's fault: a closed page, another port, a browser that cleans up. */
 import { serve } from '../../src/cli/workshop/site-server.ts';
-import { cell, codeOf, pageOf, solve, write } from './cell-card.ts';
+import { cell, pageOf, programOf, solve, write } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
 import { savedFile } from './hands.ts';
@@ -31,7 +31,7 @@ test('the last letters survive if the page is closed while the database is busy'
   await page.close();
   const again = await context.newPage();
   await again.goto(pageOf(file));
-  await expect.poll(() => codeOf(cell(again, file))).toBe('// first and last');
+  await expect.poll(() => programOf(cell(again, file))).toBe('// first and last');
 });
 
 test('the Lab’s programs are saved, deleted and opened with the other work', async ({ page }) => {

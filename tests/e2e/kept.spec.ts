@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { cell, codeOf, editorOf, outputOf, pageOf, run, statusOf, use, write } from './cell-card.ts';
+import { cell, editorOf, outputOf, pageOf, programOf, run, statusOf, use, write } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { expect, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
@@ -59,10 +59,10 @@ test('a page where nothing was written loads nothing that keeps', async ({ page 
 test('a reset is undone after a reload too', async ({ page }) => {
   await page.goto(handoff);
   const card = cell(page, file);
-  const original = await codeOf(card);
+  const original = await programOf(card);
   await write(card, mine);
   await card.getByRole('button', { name: 'Reset', exact: true }).click();
-  await expect.poll(() => codeOf(card)).toBe(original);
+  await expect.poll(() => programOf(card)).toBe(original);
   await saved(page, 2);
   await page.reload();
   // The program reruns after a short pause, which replaces the status. A poll could miss the first one.
@@ -74,7 +74,7 @@ test('a reset is undone after a reload too', async ({ page }) => {
     return statuses;
   });
   await card.getByRole('button', { name: 'Undo reset' }).click();
-  await expect.poll(() => codeOf(card)).toBe(mine);
+  await expect.poll(() => programOf(card)).toBe(mine);
   await expect(statusOf(card)).toHaveText('Ran with your change');
   await expect(outputOf(card)).toContainText('mine');
   expect(await said.jsonValue()).toContain('Your program is back');
@@ -83,10 +83,10 @@ test('a reset is undone after a reload too', async ({ page }) => {
 test('the history has every text with its time: compare, bring back', async ({ page }) => {
   await page.goto(handoff);
   const card = cell(page, file);
-  const original = await codeOf(card);
+  const original = await programOf(card);
   await write(card, mine);
   await card.getByRole('button', { name: 'Reset', exact: true }).click();
-  await expect.poll(() => codeOf(card)).toBe(original);
+  await expect.poll(() => programOf(card)).toBe(original);
   await use(card, 'History');
   const entries = card.locator('.history li');
   await expect(entries).toHaveCount(2);
@@ -102,7 +102,7 @@ test('the history has every text with its time: compare, bring back', async ({ p
     .nth(1)
     .getByRole('button', { name: /^Restore the version/ })
     .click();
-  await expect.poll(() => codeOf(card)).toBe(mine);
+  await expect.poll(() => programOf(card)).toBe(mine);
   await expect(entries).toHaveCount(3);
 });
 
@@ -119,14 +119,14 @@ test('two tabs on one cell: the later edit shows in both, the other is in the hi
   const second = cell(other, file);
   await expect(second.locator('[data-part="code"]')).toContainText('first tab');
   await write(second, "console.log('second tab');\n");
-  await expect.poll(() => codeOf(first)).toBe("console.log('second tab');\n");
+  await expect.poll(() => programOf(first)).toBe("console.log('second tab');\n");
   const notice = first.locator('.notice');
   await expect(notice).toContainText(/You changed this program in another tab at \d+:\d\d/);
   await use(first, 'History');
   await expect(first.locator('.history li')).toHaveCount(2);
   await notice.getByRole('button', { name: 'Back to my version' }).click();
-  await expect.poll(() => codeOf(first)).toBe("console.log('first tab');\n");
-  await expect.poll(() => codeOf(second)).toBe("console.log('first tab');\n");
+  await expect.poll(() => programOf(first)).toBe("console.log('first tab');\n");
+  await expect.poll(() => programOf(second)).toBe("console.log('first tab');\n");
 });
 
 test('both tabs type at the same time: each text stays whole', async ({ page, context }) => {
@@ -145,11 +145,11 @@ test('both tabs type at the same time: each text stays whole', async ({ page, co
       }, `tab ${index}`),
     ),
   );
-  const shown = (): Promise<string[]> => Promise.all(cards.map(codeOf));
+  const shown = (): Promise<string[]> => Promise.all(cards.map(programOf));
   await expect.poll(async () => new Set(await shown()).size).toBe(1);
   expect((await shown())[0]).toMatch(/^\/\/ tab \d x{29}\n$/);
   await page.reload();
-  await expect.poll(() => codeOf(cell(page, file))).toMatch(/^\/\/ tab \d x{29}\n$/);
+  await expect.poll(() => programOf(cell(page, file))).toMatch(/^\/\/ tab \d x{29}\n$/);
   const texts = await page.evaluate(
     () =>
       new Promise<string[]>((resolve) => {
@@ -192,13 +192,13 @@ test('where the browser keeps nothing, the reader is told, and everything else w
   });
   await page.goto(handoff);
   const card = cell(page, file);
-  const original = await codeOf(card);
+  const original = await programOf(card);
   await write(card, mine);
   await expect(card.locator('.notice')).toContainText('let this page save anything');
   await card.getByRole('button', { name: 'Reset', exact: true }).click();
-  await expect.poll(() => codeOf(card)).toBe(original);
+  await expect.poll(() => programOf(card)).toBe(original);
   await card.getByRole('button', { name: 'Undo reset' }).click();
-  await expect.poll(() => codeOf(card)).toBe(mine);
+  await expect.poll(() => programOf(card)).toBe(mine);
   await run(card);
   await expect(outputOf(card)).toContainText('mine');
 });

@@ -1,5 +1,7 @@
 /** Step 13's stops: one for each plugin that a node gets to, and one for the result. */
+
 import type { ComponentChildren } from 'preact';
+import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
@@ -116,7 +118,7 @@ function answerOf(plugin: Plugin, stopped: readonly Lane[], facts: Facts): Compo
 }
 
 export const lacksCpu = ({ reasons }: Lane): boolean =>
-  reasons.some(({ text }) => text === 'Insufficient cpu');
+  insufficientResources(reasons.map(({ text }) => text)).includes('cpu');
 
 function resultOf(facts: Facts): ComponentChildren {
   const left = countNodes(facts, 'passes');
