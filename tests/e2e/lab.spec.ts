@@ -259,7 +259,9 @@ test.describe('on a host that cannot set headers', () => {
 
   test('a link that asks for a WebContainer explains that at its program, which runs', async ({ page }) => {
     const file = 'steps/score.ts';
-    await page.goto(`${host.url}${pageOf(file)}${await encodeLink({ cell: file, runtime: 'webcontainer' })}`);
+    await page.goto(
+      `${host.url}${pageOf(file)}${await encodeLink({ cell: file, defaults: 3, runtime: 'webcontainer' })}`,
+    );
     const card = cell(page, file);
     await card.getByRole('button', { name: 'Use a WebContainer' }).click();
     await run(card);

@@ -140,7 +140,8 @@ test.describe('on a phone', () => {
     const { card } = await open(page);
     await card.getByText("'none'", { exact: true }).last().tap();
     await expect(editorOf(card).locator(':focus')).toBeAttached();
-    await page.keyboard.press('End');
+    // The line wraps, so it takes two presses to get to its end.
+    for (const key of ['End', 'End']) await page.keyboard.press(key);
     for (const _ of "none') return 100;") await page.keyboard.press('Backspace');
     await page.keyboard.insertText("node-2') return 100;");
     const small = card.locator('.small-picture');

@@ -205,6 +205,7 @@ test('a class sees the instructor’s mystery first, and only the chosen ones of
     .slice(1)
     .map(({ id }) => id);
   const lesson = {
+    handouts: [],
     hiddenSteps: [],
     hiddenMysteries,
     mysteries: [{ id: 'release', title: '', version: '1' }],

@@ -48,7 +48,7 @@ test('after a syntax error, the picture says which run it still shows', async ({
   await page.goto(score);
   const closeUp = await closeUpOf(page);
   const card = cell(page, 'steps/score.ts');
-  await rewrite(card, (source) => `${source}\nconst = ;`);
+  await rewrite(card, (source) => `const = ;\n${source}`);
   await run(card);
   await expect(outputOf(card)).toContainText('SyntaxError');
   await expect(closeUp).toContainText('This is the last run that worked.');

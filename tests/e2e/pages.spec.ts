@@ -116,7 +116,8 @@ test('a phase’s overview leads to its steps', async ({ page }) => {
   await (await openContents(page)).getByRole('link', { name: 'The scheduler', exact: true }).click();
   await expect(page).toHaveURL(/3-handoff\/$/);
   const steps = page.getByRole('main').getByRole('listitem');
-  await expect(steps).toHaveCount(4);
+  await expect(steps).toHaveCount(5);
+  await expect(steps.last()).toContainText('Three questions');
   await expect(steps.first()).toContainText(/\d+ ms/);
   await page.setViewportSize(phone);
   await steps.nth(2).getByRole('link').click();

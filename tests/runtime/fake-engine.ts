@@ -46,6 +46,7 @@ export class Cluster {
       return this.events.length;
     },
     untraced: [],
+    ofKind: (kind: string): unknown[] => this.trace.events.filter((event) => event.kind === kind),
     listeners: new Set<(event: FakeEvent) => void>(),
     subscribe(listener: (event: FakeEvent) => void): () => void {
       this.listeners.add(listener);

@@ -145,21 +145,13 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
 function Starters({ cell }: Pick<Props, 'cell'>): VNode | null {
   const { starters, original } = cell.source;
   const choose = async (starter: Starter): Promise<void> => {
-    const [module, closeUp] = await Promise.all([
+    const [module, places] = await Promise.all([
       cell.load('the starter', () => import('./with-starter.ts')),
-      // A starter can set the picture's controls, and the picture may not have loaded yet.
-      cell.load('the starter', async () =>
-        (await import('../../pictures/close-ups/load-close-up.ts')).loadCloseUp(
-          /^steps\/(.+)\.ts$/.exec(cell.source.key)?.[1],
-        ),
-      ),
+      cell.load('the starter', async () => (await import('./load-places.ts')).loadPlaces(cell.source)),
       cell.keep(),
     ]);
     if (module)
-      await cell.change(
-        module.withStarter(cell.text.peek(), original, starter, closeUp?.settings),
-        'solution',
-      );
+      await cell.change(module.withStarter(cell.text.peek(), original, starter, places), 'solution');
   };
   if (!starters?.length) return null;
   return (

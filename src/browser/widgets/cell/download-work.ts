@@ -7,6 +7,7 @@ import { downloadAs } from '../../base/dom/download.ts';
 import { settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
 import { longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
+import { loadPlaces } from './load-places.ts';
 
 /** `score.ts` gets the program, and `policy.yaml` the admission policy that it creates. Returns what to tell the reader. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
@@ -18,7 +19,7 @@ export async function downloadWork(cell: Cell, fileName: string): Promise<string
   const text = cell.text.peek().replace("busyDay ? 'IfNeeded' : 'Never'", shown);
   // A busy day needs the card's other files, which don't belong on a real cluster.
   save(
-    `${fileIn(withSettings(withSettings(text, { busyDay: false }), { busyDay: false }, cell.places.peek()))}\n`,
+    `${fileIn(withSettings(withSettings(text, { busyDay: false }), { busyDay: false }, await loadPlaces(cell.source)))}\n`,
     fileName,
   );
   const run = fileName === 'webhook.ts' ? await freshRun(cell) : undefined;
