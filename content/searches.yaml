@@ -61,7 +61,6 @@ create-container:
   - command vs args
   - ENTRYPOINT vs CMD
 runc:
-  - what is a container
   - executable file not found in $PATH
   - RunContainerError
   - OOMKilled

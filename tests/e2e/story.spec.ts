@@ -229,14 +229,13 @@ test('on a phone, scrolling on undoes a change, and the next heading stays where
   await expect.poll(() => isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
 });
 
-test('a result’s sentence only shows once the picture has got there', async ({ page }) => {
+test('a result’s sentence is pale until the picture has got there', async ({ page }) => {
   await page.goto('#scene-schedule');
   await button(page, 'Cordon node-1').click();
   const sentence = page.getByText('The scheduler picks node-2.');
-  const transparent = 'rgba(0, 0, 0, 0)';
-  await expect(sentence).not.toHaveCSS('color', transparent);
+  await expect(sentence).toHaveCSS('opacity', '1');
   await page.getByRole('slider', { name: 'Time' }).press('Home');
-  await expect(sentence).toHaveCSS('color', transparent);
+  await expect(sentence).toHaveCSS('opacity', '0.75');
 });
 
 test('the first screen leads to code, the story ends with three offers, and a link shows the steps', async ({
