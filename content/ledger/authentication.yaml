@@ -49,4 +49,5 @@ waived:
   guess:
     - You might guess your kubeconfig
   direction:
+    - It also creates a token
     - The first one that recognizes

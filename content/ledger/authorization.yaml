@@ -42,6 +42,8 @@ claims:
     - { ledger: c10 }
 waived:
   direction:
+    - From here on, many programs
+    - The line with settled
     - Use --as jane
     - The first is for your Pod
     - The second is for the scheduler

@@ -36,12 +36,13 @@ claims:
     - { claim: bind/in-its-own-memory }
 waived:
   said again:
+    - All that filtering
     - Once the scheduler has picked
     - So far, that choice
     - It writes its choice
     - First, for itself
     - Then, for the rest
-    - Storing the binding takes
     - That's why it writes
   direction:
+    - If a Pod has a hold label
     - Suppose that nginx

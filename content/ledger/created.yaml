@@ -1,4 +1,6 @@
 claims:
+  phase-pending:
+    - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.PrepareForCreate }
   exit-code:
     - { cell: gate/promise.ts, holds: exit code 0 }
   port-forward:

@@ -16,7 +16,7 @@ claims:
     - { cell: steps/filter.ts, whatIf: Cordon node-1, holds: were unschedulable }
     - { ledger: c18 }
   one-left:
-    - { cell: steps/filter.ts, whatIf: 'Require an SSD, too', holds: ['default/nginx: node-2', node affinity/selector] }
+    - { cell: steps/filter.ts, whatIf: 'Require an SSD, too', holds: ['node-2: passes', node affinity/selector] }
   none-left:
     - { cell: steps/filter.ts, whatIf: 'Request 1500m, too', holds: '0/4 nodes are available: 1 Insufficient cpu' }
   first-refusal:
@@ -72,4 +72,5 @@ waived:
     - The scheduler has its copy
     - To match them up
   direction:
+    - It uses another cluster
     - Then the scheduler doesn't

@@ -1,4 +1,6 @@
 claims:
+  reinvocation-field:
+    - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go, function: mutatingDispatcher.Dispatch }
   compiled-order:
     - { recording: story/nginx.json, at: setup.admissionOrder, holds: [NamespaceLifecycle, LimitRanger, ServiceAccount, MutatingAdmissionWebhook] }
     - { source: pkg/kubeapiserver/options/plugins.go, function: AllOrderedPlugins }

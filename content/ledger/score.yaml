@@ -77,6 +77,7 @@ waived:
   said again:
     - If only one node is left
   direction:
+    - To measure something
     - Open the program's tab
     - The page keeps the fields
     - To see what a day costs

@@ -1,4 +1,6 @@
 claims:
+  opening-delay:
+    - { cell: steps/watch-fan-out.ts, holds: 79.000ms }
   resumed:
     - { cell: steps/watch-fan-out.ts, whatIf: 'Break the watch, and resume it', holds: [resourceVersion=, 'nginx: Running'] }
     - { source: staging/src/k8s.io/client-go/tools/cache/reflector.go, function: Reflector.watch }

@@ -1,6 +1,7 @@
 import { Cluster, display } from '#engine';
 
 const cluster = new Cluster();
+// users.yaml can send this ServiceAccount's token instead.
 const token = await cluster.kubectl('create token default');
 const files = {
   'me.crt': `
@@ -12,5 +13,7 @@ notAfter=2027-12-31T00:00:00Z`,
 };
 const env = { KUBECONFIG: 'users.yaml:~/.kube/config' };
 
-for (const line of ['auth whoami', 'run nginx --image nginx'])
+const who = 'Username {..username}, groups {..groups}';
+const whoami = `auth whoami -o jsonpath='${who}'`;
+for (const line of [whoami, 'run nginx --image nginx'])
   display(await cluster.kubectl(line, { files, env }));

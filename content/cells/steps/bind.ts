@@ -3,9 +3,11 @@ import { Cluster, display, Status } from '#engine';
 
 const Yours: AnyPlugin = {
   name: 'Yours',
-  reserve({ metadata: { name, labels } }, node) {
+  reserve(pod, node) {
+    const { name, labels } = pod.metadata;
     display(`${name} has room reserved on ${node}.`);
-    return labels?.['hold'] ? Status.error('held') : undefined;
+    if (labels?.['hold']) return Status.error('held');
+    return undefined; // The binding can go ahead.
   },
   unreserve: (pod) => display(`${pod.metadata.name} loses it.`),
   postBind: (pod) => display(`${pod.metadata.name} is bound.`),

@@ -21,7 +21,11 @@ async function onePod() {
   await cluster.kubectl('label node node-3 disk=hdd');
   await cluster.kubectl('apply -f pod.yaml');
   await cluster.until({ pod: 'nginx', settled: true });
-  if (cluster.pod('nginx')) display(cluster.scores('nginx'));
+  if (!cluster.pod('nginx')) return;
+  const { nodes, winner, why } = cluster.scores('nginx');
+  for (const { node, refusal } of nodes)
+    display(`${node}: ${refusal ? refusal.reasons : 'passes'}`);
+  if (!winner) display(why);
 }
 
 // What else a busy day counts: { name: (nodes) => number }

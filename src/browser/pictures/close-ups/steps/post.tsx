@@ -27,7 +27,7 @@ export const closeUp: CloseUp<Facts> = {
           ['run web --image nginx', 'run'],
           ['run nginx --image nginx', 'repeat'],
           ['apply -f web.yaml', 'apply'],
-          ['get pdos', 'get pdos'],
+          ['get pdos', 'typo'],
         ]}
       />
     </>
