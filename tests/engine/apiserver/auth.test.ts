@@ -380,7 +380,12 @@ test('a TokenReview tells whose token it is, and for which audiences', async () 
       },
     });
     const elsewhere = await send('POST', path, { spec: { token } });
-    expect(elsewhere.body).toMatchObject({ status: { error: 'invalid bearer token' } });
+    expect(elsewhere.body).toMatchObject({
+      status: {
+        error:
+          '[invalid bearer token, token audiences ["vault" "other"] is invalid for the target audiences ["https://kubernetes.default.svc.cluster.local"]]',
+      },
+    });
     expect((await send('POST', path, { spec: {} })).body).toMatchObject({
       code: 400,
       message: 'token is required for TokenReview in authentication',
