@@ -67,7 +67,7 @@ waived:
   direction:
     - Give the container a preStop
   said again:
-    - In this run, they all fail
+    - In the picture, the requests all fail
   guess:
     - There's always a Pod running
     - You might suspect that the old Pods

@@ -2,6 +2,7 @@ claims:
   pause-c:
     - { source: build/pause/linux/pause.c, function: main }
   what-pause-keeps:
+    - { claim: run-pod-sandbox/network-without-process }
     - {
         recording: story/runc.json,
         at: containers.nginx.config.json.linux.namespaces,
@@ -28,14 +29,14 @@ claims:
     - { ledger: m17 }
     - { source: pkg/kubelet/images/image_gc_manager.go, function: realImageGCManager.imagesInEvictionOrder }
   pid-1:
-    - { cell: steps/run-pod-sandbox.ts, holds: 'net    6      616 65535 /pause' }
+    - { cell: steps/run-pod-sandbox.ts, holds: 'net namespace: 6 processes' }
   kill-pause:
     - { cell: node/kill-pause.ts, holds: 'after:  10.244.1.2' }
     - { source: pkg/kubelet/kuberuntime/util/util.go, function: PodSandboxChanged }
   hostname:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, function: kubeGenericRuntimeManager.generatePodSandboxConfig }
   survives:
-    - { cell: steps/run-pod-sandbox.ts, whatIf: Kill nginx, holds: [10.244.1.2, 'net    6      616 65535 /pause'] }
+    - { cell: steps/run-pod-sandbox.ts, whatIf: Kill nginx, holds: [10.244.1.2, 'net namespace: 6 processes'] }
   one-machine:
     - { claim: run-pod-sandbox/three-processes }
 waived:

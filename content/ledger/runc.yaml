@@ -24,7 +24,7 @@ claims:
     - { recording: story/runc.json, at: createAndStart, holds: [which blocks, writes one byte and calls execve] }
     - { source: libcontainer/standard_init_linux.go, function: linuxStandardInit.Init, project: runc }
   only-create:
-    - { cell: steps/runc.ts, holds: 'nginx: master process' }
+    - { cell: steps/runc.ts, holds: [nginx is PID 1, PID 625] }
   look-path:
     - { source: libcontainer/standard_init_linux.go, function: linuxStandardInit.Init, project: runc }
   four-processes:

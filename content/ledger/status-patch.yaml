@@ -55,4 +55,4 @@ waived:
     - They're still watching
     - In scripts, don't look
     - Suppose that your server
-    - Then it lists
+    - Then the program lists

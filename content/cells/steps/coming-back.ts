@@ -2,18 +2,30 @@ import type { ControllerApi, ReplicaSet } from '#engine';
 import { Cluster, type Controller, display } from '#engine';
 
 async function reconcile(set: ReplicaSet, api: ControllerApi) {
-  const pods = api.list('Pod').filter(({ metadata }) => {
-    const { labels, deletionTimestamp } = metadata;
-    return labels?.app === 'web' && !deletionTimestamp;
-  });
+  const wanted = set.spec?.replicas ?? 1;
 
-  const { template, replicas: wanted = 1 } = set.spec ?? {};
+  // Count the Pods with the label, unless they're terminating.
+  const pods = api
+    .list('Pod')
+    .filter((pod) => pod.metadata.labels?.app === 'web')
+    .filter((pod) => !pod.metadata.deletionTimestamp);
+
+  // Create the ones that are missing.
+  for (let count = pods.length; count < wanted; count++)
+    await api.create(newPod(set), { owner: set });
+}
+
+// Copy the template. The API server completes the name.
+function newPod(set: ReplicaSet) {
+  const template = set.spec?.template;
   const generateName = `${set.metadata.name}-`;
   const metadata = { ...template?.metadata, generateName };
-  const pod = { apiVersion: 'v1', kind: 'Pod', ...template };
-
-  for (let count = pods.length; count < wanted; count++)
-    await api.create({ ...pod, metadata }, { owner: set });
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    ...template,
+    metadata,
+  };
 }
 
 const controller: Controller<ReplicaSet> = {

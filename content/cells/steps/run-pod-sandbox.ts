@@ -7,7 +7,11 @@ await cluster.until({ pod: 'nginx', settled: true });
 // To crictl, a "pod" is a sandbox.
 display(await cluster.ssh('node-1', 'crictl pods'));
 
-// The Linux namespaces, apart from the node's own
-display(await cluster.ssh('node-1', 'lsns | grep -v init'));
-
+// Which Linux namespaces does pause share with others?
+const list = await cluster.ssh('node-1', 'lsns | grep /pause');
+for (const row of list.stdout.split('\n')) {
+  const [, type, count] = row.split(/ +/);
+  if (Number(count) > 1)
+    display(`${type} namespace: ${count} processes`);
+}
 display(await cluster.kubectl('describe pods | grep ^IP:'));

@@ -5,10 +5,17 @@ await cluster.kubectl('apply -f pod.yaml');
 await cluster.until({ pod: 'nginx', settled: true });
 display(await cluster.kubectl('get pods'));
 
-// In its container, nginx is process number 1.
-// Its cgroup has the memory limit, or "max" for none.
-const files = '/proc/1/comm /sys/fs/cgroup/memory.max';
-display(await cluster.kubectl(`exec nginx -- grep . ${files}`));
+// One process has two IDs. pgrep -o finds the oldest nginx.
+const name = await readInside('/proc/1/comm');
+const pid = await cluster.ssh('node-1', 'pgrep -o nginx');
+if (name) display(`In the container, ${name} is PID 1`);
+if (pid.stdout) display(`On the node, it's PID ${pid.stdout}`);
 
-// On the node, it's one process among others.
-display(await cluster.ssh('node-1', 'ps -ef | grep nginx'));
+// Its cgroup has the memory limit, or "max" for none.
+const limit = await readInside('/sys/fs/cgroup/memory.max');
+if (limit) display(`memory.max: ${limit}`);
+
+async function readInside(file: string): Promise<string> {
+  const command = `exec nginx -- cat ${file}`;
+  return (await cluster.kubectl(command)).stdout.trim();
+}

@@ -25,7 +25,7 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   ground: 'kubelet',
   description:
-    'The kubelet puts one container after another into the Pod. Each one that dies falls onto a time axis, where arches show the waits between them.',
+    'The kubelet puts one container after another into the Pod, and asks containerd about them. Each one that dies falls onto a time axis, where arches show the waits between them.',
   Controls: () => (
     <>
       <Choice setting="script" label="nginx" options={scripts} />

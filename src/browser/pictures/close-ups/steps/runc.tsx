@@ -30,7 +30,7 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   ground: 'runtime',
   description:
-    'A process is put into a glass, its cgroup. The glass stands on the image, in six trays: its Linux namespaces. A list ticks off its limits, view, files and privileges, and then the process becomes nginx.',
+    'A process is put into a glass, its cgroup. The glass stands on the image, in two trays: its own Linux namespaces, and the Pod’s. A list ticks off its limits, view, files and privileges, and then the process becomes nginx.',
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

@@ -10,6 +10,7 @@ import { Ball, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, PassOrFail, Tag, Tower } from '../../kit/things.tsx';
+import { Containerd } from '../node/scenery.tsx';
 import { only, type Played, playedAt } from '../pod-status/beats.ts';
 import { type Facts, type Report, STRIKES } from './facts.ts';
 import { Gate } from './gate.tsx';
@@ -30,7 +31,7 @@ type Beats = readonly Played<Happening>[];
 export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentChildren {
   const { now, played } = playedAt(stops(facts), time);
   const middle = width / 2;
-  const tower = width === WIDE ? 84 : 52;
+  const [tower, runtime, runtimeScale] = width === WIDE ? [64, 158, 0.8] : [42, 96, 0.45];
   const shareOf = (kind: Happening['kind'], life: number): number =>
     played.find((beat) => beat.kind === kind && 'life' in beat && beat.life === life)?.share ?? 0;
   const dropped = (life: number): number =>
@@ -69,7 +70,13 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
       <Text x={tower} y={FLOOR + 17} tone="kubelet" isBold>
         kubelet
       </Text>
-      <Beam from={[tower + 16, FLOOR - 64]} to={middle} share={looks} />
+      <Beam from={[tower + 16, FLOOR - 64]} to={runtime} radius={26 * runtimeScale} share={looks} />
+      <At spot={[runtime, FLOOR - 22 * runtimeScale]} scale={runtimeScale}>
+        <Containerd turns={looks} />
+      </At>
+      <Text x={Math.max(runtime, tower + 72)} y={FLOOR + 17} tone="runtime" isBold>
+        containerd
+      </Text>
       <At spot={[middle, FLOOR]}>
         <Tray name="Pod" width={122} height={58} isPale />
       </At>
@@ -180,18 +187,26 @@ function Columns({ x, report }: { x: number; report: Report | undefined }): Comp
   );
 }
 
-/** PLEG's check, as a beam from the kubelet's eye. */
-function Beam({ from: [x, y], to, share }: { from: Spot; to: number; share: number }): ComponentChildren {
-  const [right, spread] = [rounded(mix(x, to, share)), rounded(RADIUS * share)];
+interface BeamProps {
+  readonly from: Spot;
+  readonly to: number;
+  readonly radius: number;
+  readonly share: number;
+}
+
+/** PLEG's check, as a beam from the kubelet's eye to containerd. */
+function Beam({ from: [x, y], to, radius, share }: BeamProps): ComponentChildren {
+  const toward = (endX: number, endY: number): string =>
+    `${rounded(mix(x, endX, share))} ${rounded(mix(y, endY, share))}`;
   return (
     <At opacity={share}>
       <path
-        d={`M${x} ${y}L${right} ${y - spread}v${2 * spread}Z`}
+        d={`M${x} ${y}L${toward(to + radius, FLOOR - 2.4 * radius)}L${toward(to - radius, FLOOR - radius)}Z`}
         data-tone="kubelet"
         fill="var(--solid)"
         opacity=".3"
       />
-      <Text x={to - RADIUS - 6} y={y - 46} anchor="end" tone="kubelet" isBold>
+      <Text x={(x + to) / 2 + 24} y={y - 10} tone="kubelet" isBold>
         PLEG
       </Text>
     </At>
@@ -251,6 +266,9 @@ const Request = ({ x, open, works }: RequestProps): ComponentChildren => (
     <At spot={[x + 52, FLOOR]}>
       <Gate open={open} />
     </At>
+    <Text x={x + 52} y={FLOOR - 96}>
+      {open < 0.3 ? 'not ready' : 'ready'}
+    </Text>
     <Text x={x + 108} y={FLOOR + 17} anchor="end" tone={open < 0.3 ? 'quiet' : 'kubectl'}>
       {open < 0.3 ? 'request refused' : 'Service’s request'}
     </Text>

@@ -1,4 +1,5 @@
 /** Step 21's drawing: a process gets a glass, trays and an image to stand on, and then becomes the Pod's program. */
+
 import type { ComponentChildren } from 'preact';
 import { between, clamp, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -9,7 +10,6 @@ import { Ball, Glass, Slabs, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { PassOrFail, Reason, Station, Tag } from '../../kit/things.tsx';
-import { namespaceNames } from '../node/namespaces.ts';
 import { FLOOR, Floor } from '../node/scenery.tsx';
 import { Changes } from './changes.tsx';
 import type { Facts, Stage } from './facts.ts';
@@ -17,21 +17,21 @@ import { SEARCH_WIDTH, Search } from './search.tsx';
 import { ALL_CAPABILITIES, programNameOf, shortName, stopNames } from './stops.tsx';
 
 const IMAGE_HEIGHT = 34;
-const GLASS_HEIGHT = 144;
+const GLASS_HEIGHT = 164;
 const RADIUS = 42;
 const CALLS = 22;
 const LIST_TOP = 48;
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
-  const { joined, created, failure, program, exitCode, done } = facts;
+  const { created, failure, program, exitCode, done } = facts;
   /** How far a stage has come. One that fails builds nothing. */
   const built = (stage: Stage): number => (done.includes(stage) ? progress(stopNames[stage]) : 0);
   const [x, listWidth, margin] = width === WIDE ? [176, 180, 36] : [112, 146, 4];
   const listX = width - margin - listWidth / 2;
   const [shared, own] = [eased(built('namespaces'), 0, 0.5), eased(built('namespaces'), 0.5, 1)];
   const rooted = eased(built('root'), 0, 1);
-  const ownFloor = FLOOR - shared * joined.length * TRAY_FLOOR;
-  const imageFloor = ownFloor - own * created.length * TRAY_FLOOR - 2;
+  const ownFloor = FLOOR - shared * TRAY_FLOOR;
+  const imageFloor = ownFloor - own * TRAY_FLOOR - 2;
   const glassFloor = imageFloor - rooted * IMAGE_HEIGHT;
   const sharedWidth = mix(listWidth + 14, width - 2 * margin, shared);
   const [search, waits, starts] = [progress(stopNames.search), built('wait'), built('execve')];
@@ -52,34 +52,25 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         : pid;
   const callWay = (side: number): Spot[] => [
     [x + 40 * side, CALLS + 14],
-    [x + 40 * side, glassFloor - 108],
+    [x + 40 * side, glassFloor - 124],
   ];
 
   return (
     <>
       <Floor width={width} />
-      {joined.toReversed().map((type, index) => (
-        <At key={type} spot={[width - margin - sharedWidth / 2, FLOOR - index * TRAY_FLOOR]}>
-          <Tray
-            name={error > 0.5 ? undefined : namespaceNames[type]}
-            width={sharedWidth - 14 * index}
-            height={88 - TRAY_FLOOR * index}
-            isPale
-          />
-        </At>
-      ))}
-      <At spot={[listX - 7, FLOOR - joined.length * TRAY_FLOOR]}>
+      <At spot={[width - margin - sharedWidth / 2, FLOOR]}>
+        <Tray name={error > 0.5 ? undefined : 'Pod’s namespaces'} width={sharedWidth} height={64} isPale />
+      </At>
+      <At spot={[listX - 7, FLOOR - TRAY_FLOOR]}>
         <Ball tone="quiet" radius={23} name="pause" />
       </At>
-      {created.map((type, index) => (
-        <At key={type} spot={[x, ownFloor - own * index * TRAY_FLOOR]} opacity={own}>
-          <Tray
-            name={own === 1 ? namespaceNames[type] : undefined}
-            width={172 - 14 * index}
-            height={own * (88 - TRAY_FLOOR * index)}
-          />
-        </At>
-      ))}
+      <At spot={[x, ownFloor]} opacity={own}>
+        <Tray
+          name={own === 1 && error <= 0.5 ? 'its own namespaces' : undefined}
+          width={172}
+          height={own * 64}
+        />
+      </At>
       <At spot={[x - (1 - rooted) * 120, imageFloor]} opacity={rooted}>
         <Slabs layerBytes={facts.layerBytes} width={128} height={IMAGE_HEIGHT - 2} />
         <At spot={[0, 1 - IMAGE_HEIGHT / 2]}>
@@ -100,8 +91,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       </At>
       <Wire way={callWay(-1)} tone="runtime" drawn={1 - eased(waits, 0, 1) - failed} hasArrow />
       <Wire way={callWay(1)} tone="runtime" drawn={eased(starts, 0, 0.5) - eased(starts, 0.8, 1)} hasArrow />
-      <At spot={[x, glassFloor - 61]} scale={1 + 0.12 * pulse(eased(starts, 0.4, 0.9))}>
+      <At spot={[x, glassFloor - 77]} scale={1 + 0.12 * pulse(eased(starts, 0.4, 0.9))}>
         <Capabilities kept={facts.uid === 0 ? facts.capabilities : 0} dropped={built('privileges')} />
+        <Text y={RADIUS + 24} tone="runtime">
+          privileges
+        </Text>
         <At spot={[0, RADIUS]}>
           <Ball tone={tone} radius={RADIUS} name={hasBecome ? programNameOf(facts) : 'runc'} note={note} />
         </At>
