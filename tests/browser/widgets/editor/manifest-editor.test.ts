@@ -87,8 +87,9 @@ test.each([
 test('the exercises’ answers have no mistakes, and neither has what kubectl edit opens', {
   tags: ['slow'],
 }, async () => {
+  // These two have mistakes on purpose.
   for (const file of globSync('content/cells/*/*/*.yaml'))
-    if (!file.endsWith('near-miss-first-only.yaml'))
+    if (!/near-miss-first-only|mend-the-pod.pod\.yaml/.test(file))
       expect(await marks(readFileSync(file, 'utf8')), file).toEqual([]);
   const cluster = new Cluster();
   await cluster.kubectl('create deployment web --image nginx --port 80');
