@@ -55,8 +55,12 @@ export class Reader {
       const box = line?.getBoundingClientRect();
       return box ? { x: Math.floor(box.right - 4), y: Math.floor(box.bottom - 8) } : null;
     };
-    const caretLine = (): string =>
-      getSelection()?.focusNode?.parentElement?.closest('.cm-content:focus .cm-line')?.textContent ?? '';
+    const caretLine = (): string => {
+      const caret = getSelection()?.focusNode ?? null;
+      const lines = document.querySelectorAll('.cm-content:focus .cm-line');
+      // After a highlighted bracket, the caret's node may be the line itself, and not a text in it.
+      return [...lines].find((line) => line.contains(caret))?.textContent ?? '';
+    };
     // The first click loads the editor.
     await expect(async () => {
       const end = await this.#page.evaluate(endOfLine, anchor);
