@@ -1,5 +1,7 @@
 /** Saves that the reader has read this page's step, and that it's the one to continue with. */
 import { noteLatest, noteRead } from '../../state/saved-work/note-progress.ts';
+// The marks load now, because the reader may be offline by the time that the step is read.
+import './mark-steps.ts';
 import { ReadingTime, SKIMMED_MS } from './reading-time.ts';
 
 function watchReading(text: HTMLElement, step: number): void {
