@@ -3,6 +3,7 @@
  * because a worker has no DOM or WebRTC, and can be ended while it loops.
  */
 import { failureOf } from '../failure.ts';
+import { loadParser } from './frame/chunks.ts';
 import { connectToPage, tellPage } from './frame/page.ts';
 import { endRun, sendCommand, startRun, stopRun } from './frame/runs.ts';
 import { warmSpare } from './frame/workers.ts';
@@ -12,6 +13,8 @@ connectToPage((message) => {
   else if (message.type === 'command') sendCommand(message);
   else if (message.type === 'stop') stopRun(message.run, message.isTimedOut);
   else if (message.type === 'end') endRun(message.run);
+  // If this fails, the run that needs the parser tries again, and says so.
+  else if (message.type === 'load-parser') loadParser().catch(() => {});
 })
   .then(warmSpare)
   .then(

@@ -11,6 +11,8 @@ import type { Activity } from '../run/run-state.ts';
 export type PageToFrame =
   | { type: 'asset'; name: string; text: string }
   | { type: 'no-asset'; name: string; failure: SandboxFailure; message: string }
+  /** The reader is about to edit a program. */
+  | { type: 'load-parser' }
   | { type: 'run'; run: number; program: SentProgram; past: Past; reusesWorker: boolean }
   | { type: 'command'; run: number; id: number; request: CommandRequest }
   /** Ends the run and answers with `stopped`, so that the page can say what the run was doing. */

@@ -148,6 +148,7 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
         openedFrame().then((opened) => opened.ready),
         signal,
       ),
+    prepareEdits: () => void frame?.then((opened) => opened.send({ type: 'load-parser' }), ignore),
     run,
     dispose() {
       for (const state of states.values()) state.run.kill();

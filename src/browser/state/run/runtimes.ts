@@ -64,9 +64,10 @@ export class Runtimes {
     await prefetchParts(this.load, program).catch(() => {});
   }
 
-  /** Fetches the parser that an edited program needs. */
+  /** Fetches and starts the parser that an edited program needs. */
   async warmParser(): Promise<void> {
     await this.load('parser.js');
+    this.#sandbox?.prepareEdits?.();
   }
 
   /** Fetches the parts of the engine that load on demand, so that later runs work offline. */
