@@ -46,6 +46,12 @@ test('the documents are those of a real server', { timeout: 60_000 }, async () =
   );
 });
 
+test('clusters share a built-in document, and none can change it for the next', async () => {
+  const document = (await documents.version3('apis/apps/v1')) as unknown as Document;
+  expect(await new Documents(builtIn()).version3('apis/apps/v1')).toBe(document);
+  expect(() => Object.assign(document.components.schemas, { Mine: {} })).toThrow(TypeError);
+});
+
 test('each document that it lists has the hash that it says', { timeout: 60_000 }, async () => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {

@@ -4,7 +4,7 @@
  */
 
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1.ts';
-import type { DeepReadonly } from '../../api/object.ts';
+import { type DeepReadonly, deepFreeze } from '../../api/object.ts';
 import { builtIn, type Served } from '../discovery/discovery.ts';
 import { customOperations, customSchemas } from './custom-resources.ts';
 import type { Json } from './messages.ts';
@@ -22,6 +22,9 @@ import { wholeDocument } from './version-2.ts';
 import { documentOf } from './version-3.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
+
+/** A built-in group version's document is slow to build, and the same in every cluster that doesn't add to it. */
+const builtInDocuments = new Map<string, Json>();
 
 /** The documents that each server has: `api`, `api/v1`, `apis/apps`, `apis/apps/v1` … */
 export function documentNames(): readonly string[] {
@@ -52,8 +55,16 @@ export class Documents {
 
   /** The document of that name. */
   async version3(name: string): Promise<Json> {
-    const general = generalPaths[name];
     const groupVersion = name.replace(/^apis?\//, '');
+    const resources = builtIn().get(groupVersion);
+    if (!resources || resources !== this.#served.get(groupVersion)) return this.#version3(name, groupVersion);
+    const document = builtInDocuments.get(name) ?? deepFreeze(await this.#version3(name, groupVersion));
+    builtInDocuments.set(name, document);
+    return document;
+  }
+
+  async #version3(name: string, groupVersion: string): Promise<Json> {
+    const general = generalPaths[name];
     if (general || !this.#served.has(groupVersion)) {
       const paths = [general ?? groupPath(groupVersion)];
       return documentOf(paths, await withParts(typesOf(paths)));
