@@ -83,12 +83,14 @@ export function admissionsOf(run: Run): Admission[] {
     const isSetup = manifest
       ? manifest.purpose !== 'trial'
       : isForRules(write) || (index < firstRule && received.data.resource !== 'pods');
-    if (isOwn(write) ? isSetup : !owner || received.data.method !== 'POST') continue;
+    // A CronJob's Job that was started early stands in for the controller's.
+    const isReaders = isOwn(write) && !(owner && manifest?.purpose === 'assumed');
+    if (isReaders ? isSetup : !owner || received.data.method !== 'POST') continue;
     // The run may end in the middle of a controller's request.
     if (ofKind(events, 'response.sent').length === 0) continue;
     const admission = admissionOf(write);
     const { kind, namespace, name, isAccepted } = admission;
-    const origin = isOwn(write) ? admission : origins.get(`${owner?.kind} ${namespace}/${owner?.name}`);
+    const origin = isReaders ? admission : origins.get(`${owner?.kind} ${namespace}/${owner?.name}`);
     if (!origin) continue;
     const key = `${kind} ${namespace}/${name}`;
     if (origin === admission) own.push(admission);

@@ -7,7 +7,9 @@ import type { TraceEvent } from '../../trace/events.ts';
 /** A workload may never get a Pod, so the wait ends when no new owner has created anything for this long. */
 const PATIENCE_MICROS = seconds(5);
 
-type Workload = KubeObject & { readonly spec?: { readonly template?: unknown } };
+type Workload = KubeObject & {
+  readonly spec?: { readonly template?: unknown; readonly jobTemplate?: unknown };
+};
 
 const keyOf = ({ kind, metadata }: Pick<KubeObject, 'kind' | 'metadata'>): string =>
   `${kind} ${metadata.namespace || 'default'}/${metadata.name}`;
@@ -25,7 +27,7 @@ export class FirstPods {
   }
 
   expect(object: Workload): void {
-    if (!object.spec?.template) return;
+    if (!object.spec?.template && !object.spec?.jobTemplate) return;
     this.#expected.add(keyOf(object));
     this.#lastNews = this.#sim.now;
   }

@@ -1,6 +1,8 @@
 /** Tries admission rules on a file of objects. This is the code behind `cluster.applyPolicies` and `cluster.sendEach`. */
 import type { Transport } from '../../api/client/client.ts';
+import type { CronJob } from '../../api/generated/batch-v1.ts';
 import type { LabelSelector } from '../../api/generated/core-v1.ts';
+import { deepCopy } from '../../api/object.ts';
 import { labelSelector } from '../../api/selectors.ts';
 import { POLICY_GROUP } from '../../apiserver/admission/links.ts';
 import type { PolicyBinding, PolicySpec } from '../../apiserver/admission/policies/policy.ts';
@@ -46,13 +48,46 @@ async function sendEach(sender: Sender, manifests: readonly Manifest[]): Promise
       await pods.wait(manifest.object);
       const refusal = await sender.send(manifest, 'trial');
       if (refusal) sender.output.push(`Error from server: ${refusal}`);
-      else pods.expect(manifest.object);
+      else {
+        pods.expect(manifest.object);
+        await startIfCronJob(sender, manifest);
+      }
     }
     await pods.wait();
   } finally {
     sim.outages.set(outages);
     unsubscribe();
   }
+}
+
+/** A CronJob may not be due for days. This creates its Job now, like `kubectl create job --from`. */
+async function startIfCronJob(sender: Sender, manifest: Manifest): Promise<void> {
+  const { apiVersion, kind } = manifest.object;
+  const { name = '', namespace } = manifest.object.metadata;
+  const stored =
+    apiVersion === 'batch/v1' &&
+    kind === 'CronJob' &&
+    sender.parts.server.lookup<CronJob>('batch', 'cronjobs', namespace || 'default', name);
+  if (!stored) return;
+  const { uid = '', generation } = stored.metadata;
+  const { metadata, spec } = deepCopy<CronJob>(stored).spec?.jobTemplate ?? {};
+  const ownerReferences = [{ apiVersion, kind, name, uid, controller: true }];
+  const job = {
+    apiVersion,
+    kind: 'Job',
+    metadata: {
+      ...metadata,
+      name: `${name}-${generation}`,
+      namespace: namespace || 'default',
+      ownerReferences,
+    },
+    spec,
+  };
+  await sender.assume(
+    manifest,
+    job,
+    `We started the CronJob ${name} early, to see what happens to its Pods.`,
+  );
 }
 
 /** A published binding often selects namespaces by a label. If none has it, the policy would match nothing. */
