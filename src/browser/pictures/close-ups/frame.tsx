@@ -8,7 +8,7 @@ import type { Label } from './close-up-state.ts';
 import { GoalRow } from './goal.tsx';
 import { ControlsContext } from './kit/controls.tsx';
 import { Menu, type MenuItem } from './menu.tsx';
-import { type Setting, settingsIn } from './settings.ts';
+import { type Setting, settingsIn, withSettings } from './settings.ts';
 import { copyEmbed, type SharedStep, saveAsImage } from './share/share-step.ts';
 import { Caption, Stage, type StageProps, subjectWords } from './stage.tsx';
 import type { Whose } from './text-run.ts';
@@ -61,7 +61,10 @@ export function Frame(props: FrameProps): ComponentChildren {
     showGoal(next);
     setUntried(program);
   };
-  const isAttempt = program !== untried && program !== props.original && props.whose?.kind !== 'text';
+  // Switching to the busy day only picks what the program is tried on.
+  const onOnePod = (text: string): string => withSettings(text, { busyDay: false }, closeUp.settings);
+  const isAttempt =
+    props.whose?.kind !== 'text' && ![untried, props.original].map(onOnePod).includes(onOnePod(program));
   const [showsCode, setShowsCode] = useState(false);
   const controls = { settings, set: actions?.set };
   const isWaiting = useLasting(isPending === true && !props.stop);

@@ -62,6 +62,33 @@ test('a Deployment’s row has its rejected Pods, and opens on the field that de
   );
 });
 
+test.each([
+  [true, 'Its Pods denied by no-privileged'],
+  [false, 'Its Pods allowed'],
+])('a CronJob that isn’t due has its Pods in its row (privileged: %s)', async (privileged, words) => {
+  const cronJob = `apiVersion: batch/v1
+kind: CronJob
+metadata: { name: backup, namespace: ops }
+spec:
+  schedule: 0 3 * * 0
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          containers: [{ name: a, image: busybox, securityContext: { privileged: ${privileged} } }]
+`;
+  const { text } = await busyDay(validating, (card) => withFile(card, 'objects.yaml', cronJob));
+  expect(text).toContain('We started the CronJob backup early');
+  expect(text).toContain(`CronJob ops/backup not matched by no-privileged accepted ${words}`);
+  expect(text).not.toContain('Job ops/backup-1');
+});
+
+test('switching to the busy day isn’t an attempt, so the hint waits for a change to the rule', async () => {
+  expect((await busyDay(validating)).hint).toBeUndefined();
+  expect((await busyDay(validating, undefined, { readsInit: true })).hint).toContain('network plugin');
+});
+
 test('the goals know the book’s objects', async () => {
   const digests: string[] = [];
   for (const [closeUp, { titles }] of [

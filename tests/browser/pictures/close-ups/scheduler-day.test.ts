@@ -82,6 +82,21 @@ test.each([
   expect(facts.day?.resources).toEqual(['memory', 'cpu']);
 });
 
+test('GPUs are drawn if they’re the scarcest resource', async () => {
+  const node = (name: string, more = ''): string =>
+    `{ apiVersion: v1, kind: Node, metadata: { name: ${name} }, status: { allocatable: { cpu: 8, ${more} } } }`;
+  const pod = (name: string, gpus: number): string =>
+    `{ apiVersion: v1, kind: Pod, metadata: { name: ${name} }, spec: { containers: [{ name: a, image: a, resources: { limits: { cpu: 1, nvidia.com/gpu: ${gpus} } } }] } }`;
+  const objects = [node('plain'), node('gpu', 'nvidia.com/gpu: 4'), pod('train', 3), pod('serve', 1)];
+  const { facts, caption, text } = await play(score, () =>
+    withFile(textOf(scoring('1')), 'cluster.yaml', objects.join('\n---\n')),
+  );
+  expect(facts.day?.resources).toEqual(['nvidia.com/gpu', 'cpu']);
+  const drawn = facts.day?.blocks.with.map(({ title, amount }) => `${title}, ${amount}`);
+  expect(drawn?.toSorted()).toEqual(['serve: gpu, 1', 'train: gpu, 3']);
+  expect(`${caption} ${text}`).toContain('GPU');
+});
+
 test.each([
   ['ip-10-0-1-108.ec2.internal ip-10-0-2-15.ec2.internal', '108 15'],
   ['ip-10-0-1-15.ec2.internal ip-10-0-2-15.ec2.internal', '1-15 2-15'],
