@@ -11,6 +11,8 @@ const QUICK_STEP = 14;
 const STEP_WITH_MOST_PARTS = 27;
 /** The steps with a busy day, and the slowest ones. */
 const DEFAULT_STEPS = [7, 9, 13, 14, 22, 26, 27, 28];
+/** A median of fewer moves differs by a third from one run to the next. */
+const TURNS = 6;
 const CHANGES_PER_TURN = 5;
 /** Lets one book finish what it does after a change, before it's the other's turn. */
 const REST_MS = 600;
@@ -45,7 +47,7 @@ async function measureStep(
   const move: Change = (step) => step.move();
   const { steps, firstChanges } = await openInEachBook(surroundings, path);
   report('first change', firstChanges);
-  report('control', await takeTurns(steps, number === QUICK_STEP ? 5 : 1, move));
+  report('control', await takeTurns(steps, TURNS, move));
   if (number === QUICK_STEP) {
     for (const step of steps) await step.openEditor();
     report('typing', await takeTurns(steps, 2, (step, count) => step.type(9 - (count % 9))));

@@ -62,7 +62,7 @@ export class TimedStep {
     return step;
   }
 
-  /** Moves one control, so that the program is one that hasn't run yet. Undefined if there's no such move. */
+  /** Moves one control, to a program that hasn't run yet while there is one. Undefined if there are no controls. */
   async move(): Promise<Timing | undefined> {
     const controls = this.#figure.locator('[data-setting]:not([data-setting="busyDay"])');
     const ranges = await controls.evaluateAll(rangesOf);
@@ -75,7 +75,10 @@ export class TimedStep {
       .filter(({ control, position }) => !this.#visited.has(now.with(control, position).join()));
     const move =
       moves.find(({ control }) => control === (this.#visited.size - 1) % ranges.length) ?? moves[0];
-    return move && this.#time(() => controls.nth(move.control).evaluate(moveTo, move.position));
+    if (move) return this.#time(() => controls.nth(move.control).evaluate(moveTo, move.position));
+    if (this.#visited.size === 1) return undefined;
+    this.#visited.clear();
+    return this.move();
   }
 
   /** Undefined if the step has no busy day. */
