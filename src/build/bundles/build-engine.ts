@@ -92,7 +92,10 @@ export async function buildRuntimeAssets(
   const ENGINE_NAMES = JSON.stringify(names);
   const script = (input: string, options: BundleOptions) =>
     chunkOf(join(src, input), { minify: !readable, ...options });
-  const worker = await script('runtime/sandbox/worker.ts', { format: 'iife' });
+  const worker = await script('runtime/sandbox/worker.ts', {
+    format: 'iife',
+    define: { ENGINE_EXPORTS: JSON.stringify(exported) },
+  });
   const frame = await script('runtime/sandbox/frame.ts', {
     format: 'iife',
     define: { WORKER_SCRIPT: JSON.stringify(worker.code) },

@@ -9,6 +9,12 @@ import { CELL_SCHEME, CHUNK_LOADER, type FrameToWorker, type WorkerToFrame } fro
 import { type ImportModule, PROGRAM_PREFIX, type ScriptScope, scriptLoader } from './scripts/load-script.ts';
 import { snapshot } from './snapshot.ts';
 
+/**
+ * The names of the engine's public exports, which the build puts in. Its bundle also exports what its parts share.
+ * That's the engine's own state, which programs can't import, and which must outlive them.
+ */
+declare const ENGINE_EXPORTS: readonly string[];
+
 const post: (message: WorkerToFrame) => void = self.postMessage.bind(self);
 const loadsScripts = location.protocol === 'data:';
 const importModule: ImportModule = loadsScripts
@@ -45,8 +51,7 @@ function receive(message: FrameToWorker): void {
       wanted = true;
       return;
     case 'run':
-      if (message.reusesWorker)
-        restore ??= snapshot([globalThis, performance, crypto, navigator, ...Object.values(engine)]);
+      if (message.reusesWorker) restore ??= snapshot(sharedObjects());
       post({ type: 'started' });
       files = message.files;
       cellHost = connect();
@@ -89,6 +94,16 @@ async function loadEngine(url: string): Promise<void> {
   } catch (error) {
     post({ type: 'broken', message: String(error) });
   }
+}
+
+function sharedObjects(): unknown[] {
+  return [
+    globalThis,
+    performance,
+    crypto,
+    navigator,
+    ...ENGINE_EXPORTS.map((name) => Reflect.get(engine, name)),
+  ];
 }
 
 function connect(): CellHost {
