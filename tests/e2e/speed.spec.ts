@@ -51,6 +51,30 @@ for (const { name, number, path } of bookSteps())
     expect(needed.length).toBeLessThanOrEqual(32);
   });
 
+/** Runs in the sandbox's frame too, and logs when a worker starts a program, or can't be restored after one. */
+function logWorkers(): void {
+  window.Worker = class extends Worker {
+    constructor(...values: ConstructorParameters<typeof Worker>) {
+      super(...values);
+      this.addEventListener('message', ({ data }) => {
+        if (data?.type === 'started') console.info('worker started');
+        if (data?.type === 'reset' && !data.isClean) console.info('worker spoiled');
+      });
+    }
+  };
+}
+
+test('a program that loads parts of the engine leaves its worker fit for the first move', async ({
+  page,
+}) => {
+  const log: string[] = [];
+  page.on('console', (message) => message.text().startsWith('worker ') && log.push(message.text()));
+  await page.addInitScript(logWorkers);
+  await page.goto('7-life/rollout/');
+  await setControl(await closeUpOf(page), 'preStopSeconds', 5, 'mouse');
+  await expect.poll(() => log.slice(0, 2)).toEqual(['worker started', 'worker started']);
+});
+
 function tapSandboxPort(): void {
   if (window !== top) return;
   const tap: Window['sandboxPort'] = (window.sandboxPort = { programs: [], held: undefined });
