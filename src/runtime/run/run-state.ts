@@ -242,8 +242,8 @@ function timeoutError(
   if (activity === 'simulating') {
     return {
       name: 'StillRunning',
-      message: `${after}, when the cluster was at ${timeWords(clusterTime, { isPrecise: true })}. What your program waits for hasn't happened yet.`,
-      hint: 'Give it more time, or wait for something that happens sooner.',
+      message: `${after}, when the cluster was at ${timeWords(clusterTime, { isPrecise: true })}. It was still busy.`,
+      hint: 'Give it more time. If your program waits for something, check that it can happen.',
     };
   }
   if (entered !== undefined) {
