@@ -80,9 +80,9 @@ async function store(sender: Sender, manifest: Manifest): Promise<void> {
 }
 
 function inVersion1<T extends KubeObject>(sender: Sender, manifest: Manifest<T>): Manifest<T> {
-  const { apiVersion, kind } = manifest.object;
+  const { apiVersion } = manifest.object;
   if (![`${API_VERSION}alpha1`, `${API_VERSION}beta1`].includes(apiVersion)) return manifest;
-  const words = `This cluster doesn't serve ${apiVersion.split('/')[1]}, so we read the ${kind} as v1.`;
+  const words = `This cluster doesn't serve policies in ${apiVersion.split('/')[1]}, so we read that as v1.`;
   sender.note(manifest, manifest.lineOf('apiVersion'), words);
   return { ...manifest, object: { ...manifest.object, apiVersion: API_VERSION } };
 }

@@ -51,16 +51,22 @@ export class Sender {
     const path = resourcePath({ type, name }, namespace);
     const stored = this.parts.server.lookup(type.group, type.plural, namespace, name);
     const query = { fieldValidation: 'Strict' };
+    const patch =
+      stored && threeWayPatch(this.#accepted.get(path), object, stored, patchSchema(type.group, type.kind));
+    if (purpose === 'trial' && this.#accepted.has(path) && patch && Object.keys(patch).length === 0) {
+      const words = `This copy of the ${type.kind} ${name} changes nothing. We sent it as an update, but kubectl apply would skip it.`;
+      this.note(manifest, manifest.lineOf(), words);
+    }
     this.#emit('manifest.sent', 4, { object, purpose });
     const format = resourceTypes.includes(type) ? 'strategic-merge' : 'merge';
     const response: ApiResponse = await this.transport.roundTrip(
-      stored
+      patch
         ? {
             method: 'PATCH',
             path,
             query,
             headers: { 'content-type': `application/${format}-patch+json` },
-            body: threeWayPatch(this.#accepted.get(path), object, stored, patchSchema(type.group, type.kind)),
+            body: patch,
           }
         : { method: 'POST', path: resourcePath({ type }, namespace), query, body: object },
     );

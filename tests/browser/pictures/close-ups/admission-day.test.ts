@@ -84,6 +84,21 @@ spec:
   expect(text).not.toContain('Job ops/backup-1');
 });
 
+test.each([
+  [80, true],
+  [81, false],
+])('a second copy with port %d gets a note if kubectl would skip it', async (port, isSkipped) => {
+  const { text } = await pasted(policy('true'), service() + service(port));
+  expect(text).toContain('Service web (update)');
+  expect(text.includes('kubectl apply would skip it')).toBe(isSkipped);
+});
+
+test('a policy and its binding in an older version share one note', async () => {
+  const file = policy('true') + binding('validationActions: [Deny]');
+  const { text } = await pasted(file.replaceAll('k8s.io/v1', 'k8s.io/v1beta1'));
+  expect(text.match(/v1beta1/g)).toHaveLength(1);
+});
+
 test('switching to the busy day isn’t an attempt, so the hint waits for a change to the rule', async () => {
   expect((await busyDay(validating)).hint).toBeUndefined();
   expect((await busyDay(validating, undefined, { readsInit: true })).hint).toContain('network plugin');

@@ -55,7 +55,7 @@ export function byTitle(admissions: readonly Admission[]): Map<string, Admission
       const title = `${kind} ${place}${name}${operation === 'create' ? '' : ` (${operation})`}`;
       const count = (counts.get(title) ?? 0) + 1;
       counts.set(title, count);
-      return [count > 1 ? `${title}, try ${count}` : title, admission];
+      return [count > 1 ? `${title}, request ${count}` : title, admission];
     }),
   );
 }
@@ -78,7 +78,7 @@ export function tableOf(
     notes: [
       kept ? 'This run is too long for the table, so the last requests may be missing.' : [],
       clusterUseWarning(events) ?? [],
-      noted,
+      [...new Set(noted)],
     ].flat(),
     details,
   };
