@@ -9,6 +9,9 @@ claims:
   reserve-and-back:
     - { recording: scheduler/cycle-order.json, at: [cycle.8, cycle.9], holds: [Reserve, Unreserve runs in reverse order, Permit] }
     - { source: pkg/scheduler/framework/runtime/framework.go, function: 'frameworkImpl.RunReservePluginsUnreserve and RunPermitPlugins' }
+  three-calls:
+    - { recording: scheduler/cycle-order.json, at: [cycle.8, cycle.12], holds: [Reserve, Unreserve runs in reverse order, PostBind] }
+    - { source: pkg/scheduler/schedule_one.go, function: Scheduler.bindingCycle }
   events-of-this-step:
     - { ledger: c23 }
     - { cell: handoff/binding.ts, holds: [node-1, PodScheduled] }
@@ -44,5 +47,7 @@ waived:
     - Then, for the rest
     - That's why it writes
   direction:
-    - If a Pod has a hold label
+    - This plugin reports
+    - To create both Pods
+    - As in any shell
     - Suppose that nginx

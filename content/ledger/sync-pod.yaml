@@ -15,6 +15,9 @@ claims:
     - { recording: story/nginx.json, at: e0060, holds: [hostIP, startTime, ContainerCreating] }
     - { ledger: m11 }
     - { ledger: m12 }
+  two-loops:
+    - { source: pkg/kubelet/volumemanager/volume_manager.go, function: volumeManager.WaitForAttachAndMount }
+    - { ledger: m16 }
   loops:
     - { source: pkg/kubelet/volumemanager/volume_manager.go, function: volumeManager.WaitForAttachAndMount }
     - { ledger: m16 }

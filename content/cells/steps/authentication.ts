@@ -1,19 +1,21 @@
 import { Cluster, display } from '#engine';
 
-const cluster = new Cluster();
-// users.yaml can send this ServiceAccount's token instead.
-const token = await cluster.kubectl('create token default');
-const files = {
-  'me.crt': `
+const certificate = `
 subject=O=system:masters, CN=kubernetes-admin
 issuer=CN=kubernetes
-notAfter=2027-12-31T00:00:00Z`,
-  'me.key': 'your private key',
-  'robot.token': token.stdout,
-};
-const env = { KUBECONFIG: 'users.yaml:~/.kube/config' };
+notAfter=2027-12-31T00:00:00Z`;
 
-const who = 'Username {..username}, groups {..groups}';
-const whoami = `auth whoami -o jsonpath='${who}'`;
-for (const line of [whoami, 'run nginx --image nginx'])
-  display(await cluster.kubectl(line, { files, env }));
+const cluster = new Cluster();
+const token = await cluster.kubectl('create token default');
+const you = {
+  // users.yaml says which of the files kubectl uses.
+  env: { KUBECONFIG: 'users.yaml:~/.kube/config' },
+  files: {
+    'me.crt': certificate,
+    'me.key': 'your private key',
+    'robot.token': token.stdout,
+  },
+};
+
+display(await cluster.kubectl('auth whoami -o yaml', you));
+display(await cluster.kubectl('run nginx --image nginx', you));

@@ -41,7 +41,7 @@ test.each([
 test('the messages are spelled out as they arrive', async () => {
   const { text, at } = await play(closeUp, { fieldSelector: 'spec.nodeName=' });
   expect(at('Stored').text).not.toMatch(/MODIFIED/);
-  expect(text).toContain('not finished scheduler ADDED MODIFIED×4');
+  expect(text).toContain('unfinished Pods scheduler ADDED MODIFIED×4');
   expect(text).toContain('no node you ADDED DELETED');
 });
 
@@ -62,4 +62,11 @@ test('kubectl’s own watch isn’t drawn as the reader’s', async () => {
   const wait = "await cluster.kubectl('wait pod/nginx --for condition=Ready');";
   const { facts } = await play(closeUp, code({}, [/await cluster.until.*/, wait]));
   expect(facts.watchers.flatMap(({ selector }) => selector ?? [])).toEqual(['']);
+});
+
+test.each([
+  ['resume', 'Your watch is back, and gets all 2 changes that it missed.'],
+  ['restart', 'Your watch is back, and gets ADDED.'],
+])('the caption tells what a watch gets after %s', async (reconnects, caption) => {
+  expect((await play(closeUp, { breaks: true, reconnects })).caption).toBe(caption);
 });

@@ -82,7 +82,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         {dialMillis === DIAL_MILLIS[0] && (
           <At spot={onDial(GOAL_MILLIS / dialMillis, RADIUS + 30)}>
             <Text color="var(--ink)" isBold>
-              {String(GOAL_MILLIS)}
+              goal
             </Text>
           </At>
         )}

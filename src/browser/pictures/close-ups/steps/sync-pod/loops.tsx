@@ -29,7 +29,7 @@ export function Loops({ mounted, noticed, now, width }: LoopsProps): ComponentCh
   const xOf = (millis: number): number => mix(100 - width / 2, width / 2 - 22, millis / noticed);
   const shownAt = (millis: number): number => between(now, millis - 15, millis);
   const loops = [
-    ['mounting', MOUNT_PERIOD_MILLIS, -ROW, mounted],
+    ['any work?', MOUNT_PERIOD_MILLIS, -ROW, mounted],
     ['done yet?', CHECK_PERIOD_MILLIS, ROW, noticed],
   ] as const;
   return (

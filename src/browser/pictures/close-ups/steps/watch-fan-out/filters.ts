@@ -7,6 +7,6 @@ export function selectorWords(selector: string): string {
 }
 
 export function filterOf({ role, node = '', selector = '' }: Watcher): string {
-  if (role === 'scheduler') return 'not finished';
+  if (role === 'scheduler') return 'unfinished Pods';
   return role === 'kubelet' ? node : selectorWords(selector);
 }

@@ -35,7 +35,11 @@ export function stops(facts: Facts): Stop[] {
   const back: Stop = {
     name: 'Later',
     caption:
-      late.length > 0 ? (
+      late.length > 1 && late.length === missed.length ? (
+        <>
+          {yours} is back, and gets all {late.length} changes that it missed.
+        </>
+      ) : late.length > 0 ? (
         <>
           {yours} is back, and gets {[...new Set(late)].join(' and ')}.
         </>
