@@ -102,6 +102,12 @@ describe('in the program', () => {
     expect(write(place, changed, place.find(program)?.value ?? '?')).toBe(program);
   });
 
+  test('what follows a pipe belongs to another command', () => {
+    const piped = "run('get pods | grep -o web');";
+    expect(flag('get pods', '-o').find(piped)?.value).toBe('');
+    expect(write(flag('get pods', '-o'), piped, 'wide')).toBe("run('get pods -o wide | grep -o web');");
+  });
+
   test('the start of an expression isn’t a literal', () => {
     expect(literal('weight: ').find('{ weight: 3 * 2 }')).toBeUndefined();
   });
