@@ -18,6 +18,7 @@ test.each([
   'Array.prototype.n ??= 0; Array.prototype.n++',
   '{ const { max } = Math; Math.max = (n) => max(n) + 1; Math.max(0) }',
   '{ const had = "parse" in JSON; delete JSON.parse; had }',
+  '{ const shared = Object.getPrototypeOf(Uint8Array.prototype); shared.n ??= 0; shared.n++ }',
   'Status.prototype.n ??= 0; Status.prototype.n++',
   'allow.n ??= 0; allow.n++',
   'order.push(1)',
