@@ -268,6 +268,12 @@ describe('a webhook', { tags: ['slow'] }, () => {
     expect((await answering(response)).open('Pod kube-system/cni')).toMatch(words);
   });
 
+  test('that only forgets to escape a slash isn’t told to add a parent', async () => {
+    const text = (await answering(adding('/metadata/labels/a.io/b'))).open('Pod kube-system/cni');
+    expect(text).toContain('written as ~1');
+    expect(text).not.toContain('missing parent');
+  });
+
   test('that adds its sidecar twice is explained', async () => {
     const { open } = await hook("spec.containers.push({ name: 'log', image: 'busybox' });", {
       reinvokes: true,
@@ -312,6 +318,11 @@ await cluster.kubectl('apply --server-side -f web.yaml');
 await cluster.kubectl('apply --server-side -f web.yaml');`;
   const run = await runText(withFile(program, 'web.yaml', service()));
   expect(admissionsOf(run).map(({ operation }) => operation)).toEqual(['create', 'update']);
+});
+
+test('a repeated request gets a row of its own', async () => {
+  const { run } = await pasted(policy('false'), service(80) + service(81));
+  expect([...byTitle(admissionsOf(run)).keys()].slice(-2)).toEqual(['Service web', 'Service web, try 2']);
 });
 
 test('a row says that a hook’s failure was ignored', async () => {
