@@ -2,6 +2,7 @@
 /** The ranking of step 14's plugins, with real runs. tests/e2e/contest.spec.ts has the sandbox. */
 import { effect } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
+import type { Comparison } from '#engine';
 import { Ranking } from '../../../../src/browser/pages/class/ranking.ts';
 import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
@@ -46,6 +47,20 @@ test('the days count first and then the cost, and another cluster or seed doesnâ
     ['throws', expect.stringContaining('no idea')],
     ['seeded', changed],
     ['short', changed],
+  ]);
+});
+
+test('costs that round to the same cent share a place', async () => {
+  const { start, rows, run } = contest({ close: original, cheaper: original });
+  for (const cost of [2.004, 2.001, 1.99]) {
+    const outcome = { figures: { cost } };
+    run.mockResolvedValueOnce({ days: [{ without: outcome, with: outcome }] } as unknown as Comparison);
+  }
+  await start();
+  expect(rows()).toEqual([
+    ['cheaper', 1],
+    ['default', 2],
+    ['close', 2],
   ]);
 });
 
