@@ -14,6 +14,7 @@ const claiming = (claimName: string) => ({
   pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }] },
 });
 const onPort = (hostPort: number) => ({ container: { ports: [{ containerPort: 8080, hostPort }] } });
+const onHost = { pod: { hostNetwork: true } };
 const inShop = (text: string): string => text.replace(/^metadata:/gm, '$&\n  namespace: shop');
 const quota = object('v1', 'ResourceQuota', { hard: { pods: 9 } });
 const tiered = (app() + mail()).replaceAll('  labels:\n', '$&        tier: front\n');
@@ -26,6 +27,7 @@ test.for([
   ['a claim', app(claiming('a')) + mail(claiming('a')), app(claiming('a')) + inShop(mail(claiming('a')))],
   ['a quota', quota + app() + mail(), quota + app() + inShop(mail())],
   ['a host port', app(onPort(80)) + inShop(mail(onPort(80))), app(onPort(80)) + mail(onPort(81))],
+  ['a port of the host’s network', app(onHost) + mail(onHost), app(onHost) + mail()],
   ['an affinity', app() + mail({ pod: avoiding('web') }), app() + mail({ pod: avoiding('mail') })],
 ] as const)('workloads stay together if they share %s', ([, ...texts]) => {
   const names = texts.map((text) =>
@@ -84,6 +86,12 @@ test('two copies of an object are refused if they differ', () => {
   expect(() => planOf(app() + inShop(other), { ...usualSetup, namespace: 'shop' })).toThrow('two different');
   expect(planOf(app() + inShop(other), usualSetup).subjects).toHaveLength(2);
   expect(planOf(app() + app(), usualSetup).subjects).toHaveLength(1);
+});
+
+test('two Helm hooks can have the same name', () => {
+  const hook = (when: string): string =>
+    `---\n{ apiVersion: v1, kind: ConfigMap, metadata: { name: setup, annotations: { helm.sh/hook: ${when} } } }\n`;
+  expect(planOf(app() + hook('pre-install') + hook('pre-upgrade'), usualSetup).subjects).toHaveLength(1);
 });
 
 const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'busybox' }] } };
