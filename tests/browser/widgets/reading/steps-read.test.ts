@@ -22,6 +22,7 @@ test.each([
   ['a step that was only begun', [], 3, [], 3],
   ['older work', [1, 2], undefined, [], 3],
   ['a step that the class leaves out', [2], 3, [3], 4],
+  ['the last step', [1], 5, [], 5],
   ['past the last step', [1, 5], 6, [], 2],
 ])('Continue: %s', (_name, read, latest, leftOut, step) => {
   expect(stepToContinue({ read, latest, solved: {} }, 5, leftOut)).toBe(step);
