@@ -322,7 +322,7 @@ await cluster.kubectl('apply --server-side -f web.yaml');`;
 
 test('a repeated request gets a row of its own', async () => {
   const { run } = await pasted(policy('false'), service(80) + service(81));
-  expect([...byTitle(admissionsOf(run)).keys()].slice(-2)).toEqual(['Service web', 'Service web, try 2']);
+  expect([...byTitle(admissionsOf(run)).keys()].slice(-2)).toEqual(['Service web', 'Service web, request 2']);
 });
 
 test('a row says that a hook’s failure was ignored', async () => {
