@@ -17,5 +17,6 @@ const you = {
   },
 };
 
-display(await cluster.kubectl('auth whoami -o yaml', you));
+const myName = 'auth whoami -o jsonpath={..username}';
+display(await cluster.kubectl(myName, you));
 display(await cluster.kubectl('run nginx --image nginx', you));

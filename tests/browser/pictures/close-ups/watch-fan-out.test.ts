@@ -65,7 +65,7 @@ test('kubectl’s own watch isn’t drawn as the reader’s', async () => {
 });
 
 test.each([
-  ['resume', 'Your watch is back, and gets all 2 changes that it missed.'],
+  ['resume', 'Your watch is back, and gets the 2 changes that it missed.'],
   ['restart', 'Your watch is back, and gets ADDED.'],
 ])('the caption tells what a watch gets after %s', async (reconnects, caption) => {
   expect((await play(closeUp, { breaks: true, reconnects })).caption).toBe(caption);

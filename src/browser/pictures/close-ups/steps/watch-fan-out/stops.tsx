@@ -37,7 +37,7 @@ export function stops(facts: Facts): Stop[] {
     caption:
       late.length > 1 && late.length === missed.length ? (
         <>
-          {yours} is back, and gets all {late.length} changes that it missed.
+          {yours} is back, and gets the {late.length} changes that it missed.
         </>
       ) : late.length > 0 ? (
         <>
