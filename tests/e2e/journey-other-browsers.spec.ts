@@ -1,5 +1,6 @@
 /** One reader's journey in WebKit and Firefox, through the built book as `npm start` serves it: with the isolation headers. */
 import { expect, test } from '@playwright/test';
+import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts';
 import { bookMystery } from '../../src/build/book/mysteries.ts';
 import { variantOf } from '../../src/explain/mystery/variant.ts';
 import type { InteractivePage } from './browsers/driven-page.ts';
@@ -65,6 +66,20 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         await reader.typeAfter('image: nginx', `\n${typed}`);
         await reader.sees('one-pod-cell[data-file^="steps/"] .result', seen);
       });
+
+    test('a page that’s left while it saves doesn’t block the next page’s editor', async () => {
+      await open('3-handoff/bind/');
+      await reader.typeAfter("name: 'Yours'", ' // typed');
+      const saveOnLeaving = async (): Promise<void> => {
+        const { cell } = document.querySelector('one-pod-cell[data-file^="steps/"]') as CellElement;
+        await cell.keep();
+        addEventListener('pagehide', () => cell.type(`${cell.openText.peek()}// left`));
+      };
+      await page.evaluate(saveOnLeaving, undefined);
+      await open('2-gate/authentication/');
+      await reader.typeAfter('const myName', ' // arrived');
+      await reader.sees('.cm-line', '// arrived');
+    });
 
     test('the terminal creates a Pod', async () => {
       await open('playground/');

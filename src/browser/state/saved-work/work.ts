@@ -3,6 +3,7 @@
  * browser refuses (a private window, a full disk) lives as long as the page, and `trouble` says so in words.
  */
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
+import { committed } from './committed.ts';
 import { addToJournal, readJournal, removeFromJournal } from './journal.ts';
 import { deleteRuns, savedRun, saveRun } from './last-runs.ts';
 import { keyOf, mergeHistories, type Revision } from './revision.ts';
@@ -65,7 +66,9 @@ export class Work {
   /** The texts of one cell, the oldest first. */
   async history(cell: string): Promise<Revision[]> {
     const stored = await this.#load([], (database) =>
-      database.getAll('revisions', IDBKeyRange.bound([cell], [cell, []])),
+      committed(database.transaction('revisions'), ({ store }) =>
+        store.getAll(IDBKeyRange.bound([cell], [cell, []])),
+      ),
     );
     const unsaved = [...this.#unsaved.values()].filter((revision) => revision.cell === cell);
     return mergeHistories(stored, unsaved);
@@ -94,14 +97,14 @@ export class Work {
   }
 
   async lastRun(cell: string): Promise<KeptRun | undefined> {
-    return (await savedRun(cell)) ?? this.#database?.get('runs', cell).catch(() => undefined);
+    return (await savedRun(cell)) ?? this.#withOlderRuns((runs) => runs.get(cell));
   }
 
   async contents(): Promise<Contents> {
     const stored = await this.#load({ revisions: [], solved: [], read: [] }, async (database) => ({
-      revisions: await database.getAll('revisions'),
-      solved: await database.getAll('solved'),
-      read: await database.getAll('read'),
+      revisions: await committed(database.transaction('revisions'), ({ store }) => store.getAll()),
+      solved: await committed(database.transaction('solved'), ({ store }) => store.getAll()),
+      read: await committed(database.transaction('read'), ({ store }) => store.getAll()),
     }));
     return mergeContents(stored, {
       revisions: [...this.#unsaved.values()],
@@ -126,7 +129,19 @@ export class Work {
     this.#unsavedRead.clear();
     await this.#write((revisions, solved, read) => [revisions.clear(), solved.clear(), read.clear()]);
     removeFromJournal(readJournal());
-    await Promise.all([deleteRuns(), this.#database?.clear('runs').catch(() => {})]);
+    await Promise.all([deleteRuns(), this.#withOlderRuns((runs) => runs.clear())]);
+  }
+
+  /** Only version 4 of the database has a store for runs. Without it, this resolves to undefined. */
+  async #withOlderRuns<T>(
+    use: (runs: IDBPObjectStore<WorkSchema, ['runs'], 'runs', 'readwrite'>) => Promise<T>,
+  ): Promise<T | undefined> {
+    try {
+      const transaction = this.#database?.transaction('runs', 'readwrite');
+      return transaction && (await committed(transaction, ({ store }) => use(store)));
+    } catch {
+      return undefined;
+    }
   }
 
   close(): void {
@@ -190,12 +205,15 @@ export class Work {
     if (!this.#database) return false;
     try {
       const transaction = this.#database.transaction(['revisions', 'solved', 'read'], 'readwrite');
-      const writes = write(
-        transaction.objectStore('revisions'),
-        transaction.objectStore('solved'),
-        transaction.objectStore('read'),
+      await committed(transaction, () =>
+        Promise.all(
+          write(
+            transaction.objectStore('revisions'),
+            transaction.objectStore('solved'),
+            transaction.objectStore('read'),
+          ),
+        ),
       );
-      await Promise.all([...writes, transaction.done]);
       this.trouble = undefined;
       return true;
     } catch (error) {
