@@ -1,48 +1,62 @@
-/** What readers could keep from release 43a60b4a, as that release wrote and ran it. Never edit the recordings. */
+/** What readers could keep from a release, as that release wrote and ran it. Never edit the recordings. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import type { Settings } from '../../src/browser/pictures/close-ups/settings.ts';
-import type { PodProgress } from '../../src/explain/questions/pod-progress.ts';
+import type { EmbedVersion } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 
-export interface RecordedLink {
+interface RecordedLink {
   readonly cell: string;
   readonly hash: string;
-  readonly printed: readonly string[];
+  readonly defaults?: 3;
+  readonly printed?: readonly string[];
 }
 
-export interface RecordedEmbed {
+interface RecordedEmbed {
   readonly step: string;
   readonly fragment: string;
-  /** The controls that were moved. */
+  /** The controls that were moved, or since version 3 all of them. */
   readonly settings: Settings;
-  readonly subject?: string;
-  /** The stops that the picture reached, and its last caption. */
-  readonly stops: readonly string[];
-  readonly caption: string;
-  /** How each Pod ended, by `namespace/name`. */
-  readonly pods: Readonly<Record<string, Pick<PodProgress, 'node' | 'stage' | 'stuck'>>>;
-  readonly printed: readonly string[];
+  /** Since version 3, only the defaults and the first goal were run. */
+  readonly printed?: readonly string[];
 }
 
-const textOf = (file: string): string => readFileSync(join(import.meta.dirname, '43a60b4a', file), 'utf8');
+interface Release {
+  readonly name: string;
+  /**
+   * Each step's program with a comment added, with its last what-if's settings if the release had those, and with its
+   * last goal solved. The last text is an exercise in YAML.
+   */
+  readonly workFile: string;
+  /** A permalink for each of those texts, in the same order. Links to unchanged programs come after them. */
+  readonly links: readonly RecordedLink[];
+  readonly embedVersion: EmbedVersion;
+  /** Each step's defaults, each value of each control, and the settings of its goals and what-ifs. */
+  readonly embeds: readonly RecordedEmbed[];
+}
 
-const rowsOf = <Row>(file: string): Row[] =>
-  textOf(file)
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line) as Row);
+function readRelease(name: string, embedVersion: EmbedVersion): Release {
+  const textOf = (file: string): string => readFileSync(join(import.meta.dirname, name, file), 'utf8');
+  const rowsOf = <Row>(file: string): Row[] =>
+    textOf(file)
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line) as Row);
+  return {
+    name,
+    workFile: textOf('work.json'),
+    links: rowsOf('links.jsonl'),
+    embedVersion,
+    embeds: rowsOf('embeds.jsonl'),
+  };
+}
 
-/** Each step's program with a comment added, and with its last goal solved. The last text is an exercise in YAML. */
-export const recordedWorkFile = textOf('work.json');
-/** A permalink for each of those texts, in the same order. */
-export const recordedLinks = rowsOf<RecordedLink>('links.jsonl');
-/** Each step's defaults, each value of each control, and the settings that meet its goals. */
-export const recordedEmbeds = rowsOf<RecordedEmbed>('embeds.jsonl');
+const first = readRelease('43a60b4a', 2);
+export const releases: readonly Release[] = [first, readRelease('01fe6871', 3)];
 
 /** The first saved text of a program, which has that release's default settings. */
-export const recordedProgram = (cell: string): string =>
-  JSON.parse(recordedWorkFile).revisions.find((revision: { cell: string }) => revision.cell === cell).text;
+export const recordedProgram = (cell: string, { workFile }: Release = first): string =>
+  JSON.parse(workFile).revisions.find((revision: { cell: string }) => revision.cell === cell).text;
 
 export const closeUpOf = async (step: string): Promise<CloseUp> =>
   (await import(`../../src/browser/pictures/close-ups/steps/${step}.tsx`)).closeUp;
