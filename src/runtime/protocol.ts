@@ -85,8 +85,8 @@ export type RunMessage =
   | { type: 'answer'; id: number; answer: TraceAnswer }
   /** The built-in plugins that the program replaced in its last Cluster. */
   | { type: 'swapped'; names: readonly string[] }
-  /** The cluster's time, sent regularly during a long simulation. */
-  | { type: 'clock'; now: number }
+  /** The cluster's time and the length of its trace, sent regularly while a long simulation makes progress. */
+  | { type: 'clock'; now: number; events: number }
   /** The reader's hook or plugin that the engine is about to call. */
   | { type: 'entering'; name: string }
   /** The program has ended. Commands from the terminal may follow. */
@@ -109,6 +109,9 @@ export const RUN_TIMEOUT_MS = 5_000;
 export const BOOK_RUN_TIMEOUT_MS = 30_000;
 /** The same for programs that need Node.js: they wait for real servers. */
 export const NODE_RUN_TIMEOUT_MS = 30_000;
+
+/** How long a simulation that makes progress may go on, if the reader can stop it. */
+export const PATIENCE_MS = 120_000;
 
 /** Each checkpoint restarts a program's limits, up to this many times. */
 export const CHECKPOINTS_MAX = 100;
@@ -157,6 +160,10 @@ export interface RunOptions {
   onMessage(message: RunMessage): void;
   /** The time limit for the program, and for each command. Loading doesn't count. */
   timeoutMs: number;
+  /** Until the run has taken this long, `timeoutMs` starts over whenever the simulation makes progress. */
+  patienceMs?: number;
+  /** Gets the cluster's time, a few times a second, while a long simulation makes progress. */
+  onProgress?: ((now: number) => void) | undefined;
 }
 
 export interface RunningProgram {

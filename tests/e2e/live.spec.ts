@@ -86,9 +86,8 @@ test('a time-out says that the program took too long, and offers more time', asy
   const { card, closeUp } = await open(page);
   await clickBeforeZero(card);
   await expect(editorOf(card).locator(':focus')).toBeAttached();
-  // The plugin is called for three nodes.
   await page.keyboard.insertText(
-    '((end) => { while (performance.now() < end); })(performance.now() + 2500) ?? 7 + ',
+    '((end) => { while (performance.now() < end); })(performance.now() + (node.name === "node-2" ? 7000 : 0)) ?? 7 + ',
   );
   await expect(closeUp).toContainText('Your program took too long.');
   await expect(statusOf(card)).toHaveText('Took too long');

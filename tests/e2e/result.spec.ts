@@ -107,18 +107,16 @@ for (const [[name, size], details] of oneThenSoak(sizes, 1))
 
 for (const [[name, size], details] of oneThenSoak(widths))
   test(
-    `${name}: a program that needs more than 5 s says how far it got, and gets more time`,
+    `${name}: a long simulation says how far it has got, and can be stopped`,
     details,
     async ({ page }) => {
       await page.setViewportSize(size);
       await page.goto(score);
       const card = cell(page, quietNodes);
       await rewrite(card, () => "import { Cluster } from '#engine';\nawait new Cluster().sleep('9999h');\n");
-      await run(card);
-      await expect(resultOf(page)).toContainText(/Stopped after 5 s, when the cluster was at \d+ h/);
-      const longer = resultOf(page).getByRole('button', { name: 'Run it for up to 30 s' });
-      await expect(longer).toBeInViewport({ ratio: 1 });
-      await longer.click();
+      await card.getByRole('button', { name: 'Run', exact: true }).click();
+      await expect(card.locator('.simulated')).toHaveText(/^\d+ h simulated$/);
+      await expect(card.locator('.simulated')).toBeInViewport({ ratio: 1 });
       await expect(statusOf(card)).toHaveText('Running…');
       await card.getByRole('button', { name: 'Stop', exact: true }).click();
       await expect(statusOf(card)).toHaveText('Stopped');

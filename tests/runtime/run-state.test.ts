@@ -7,12 +7,12 @@ import { lineFromNode, lineToNode, readFromNode } from '../../src/runtime/webcon
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function newRun() {
+function newRun(patienceMs = 0) {
   const messages: RunMessage[] = [];
   const told: string[] = [];
   const state = createRunState(
     { files: { 'cell.ts': "const plugin = {\n  name: 'Quiet',\n};" }, entry: 'cell.ts' },
-    { timeoutMs: 5_000, onMessage: (message) => messages.push(message) },
+    { timeoutMs: 5_000, patienceMs, onMessage: (message) => messages.push(message) },
     {
       command: (id, request) =>
         told.push(
@@ -78,12 +78,47 @@ test('a busy thread that still tells the cluster’s time isn’t an endless loo
   const { state, messages } = newRun();
   state.started();
   await vi.advanceTimersByTimeAsync(4_800);
-  state.message({ type: 'clock', now: 7_200_000_000 });
+  state.message({ type: 'clock', now: 7_200_000_000, events: 1 });
   await vi.advanceTimersByTimeAsync(600);
   state.stopped('looping');
   expect(messages.at(-1)).toMatchObject({
     output: { error: { message: expect.stringContaining('when the cluster was at 2 h') } },
   });
+});
+
+/** Reports progress once a second, until the run is told to stop. Returns how many seconds that took. */
+async function progressUntilStopped(
+  { state, told }: ReturnType<typeof newRun>,
+  eventsAt: (second: number) => number | undefined,
+): Promise<number> {
+  state.started();
+  let second = 0;
+  while (told.length === 0) {
+    await vi.advanceTimersByTimeAsync(1_000);
+    const events = eventsAt(++second);
+    if (events !== undefined) state.message({ type: 'clock', now: second * 60_000_000, events });
+  }
+  state.stopped('looping');
+  return second;
+}
+
+test.each<[string, (second: number) => number | undefined, number, string]>([
+  ['makes progress', () => 100, 120, 'Stopped after 120 s, when the cluster was at 2 h. It was still busy.'],
+  ['then loops', (second) => (second <= 20 ? 100 : undefined), 25, "Stopped after 5 s: the program didn't"],
+  ['fills the memory', (second) => second * 50_000, 15, 'Stopped after 15 s, when the cluster was at 15 min'],
+])('a slow simulation that %s', async (_, eventsAt, seconds, words) => {
+  const run = newRun(120_000);
+  expect(await progressUntilStopped(run, eventsAt)).toBe(seconds);
+  expect(run.messages).toMatchObject([{ output: { error: { message: expect.stringContaining(words) } } }]);
+});
+
+test('progress after a program’s end starts no time limit', async () => {
+  const { state, told } = newRun(120_000);
+  state.started();
+  state.message({ type: 'ended', exitCode: 0 });
+  state.message({ type: 'clock', now: 1, events: 1 });
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(told).toEqual([]);
 });
 
 test('while the realm waits for a file of the engine, no time is counted', async () => {

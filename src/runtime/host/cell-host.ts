@@ -50,9 +50,11 @@ const PROGRESS_MS = 100;
 const SIMULATING_MS = 300;
 /** The page gets the cluster's time this often. The real clock is slow to read, so most moves skip that check. */
 const CLOCK_MS = 200;
-const MOVES_PER_LOOK = 64;
+const MOVES_PER_LOOK = 16;
 /** The first calls of hooks are all announced. After this many, at most one per millisecond is. */
 const ENTERINGS_AT_ONCE = 1_000;
+/** That gap doubles after this many more, so that a long run stays below the frame's limit on messages. */
+const ENTERINGS_PER_GAP = 200;
 
 export function startCellHost(options: CellHostOptions): CellHost {
   const { host, locate } = options;
@@ -69,10 +71,14 @@ export function startCellHost(options: CellHostOptions): CellHost {
   };
   host.traceCreated = (created) => trace.follow(created);
   host.readerError = readerErrors(output, locate);
-  const entering = announceEntering(post, options.now, () => trace.flushIfOld());
+  const progress = tellProgress(post, options.now, trace);
+  const entering = announceEntering(post, options.now, () => {
+    trace.flushIfOld();
+    progress.tellIfDue();
+  });
   host.entering = entering.enter;
   const simulation = watchSimulation(host, options.now);
-  host.clockMoved = tellTime(post, options.now);
+  host.clockMoved = progress.clockMoved;
   redirectConsole(output);
   useProgramDate(host);
 
@@ -115,9 +121,9 @@ export function startCellHost(options: CellHostOptions): CellHost {
       return simulation.waiting === 0;
     },
     activity() {
-      const activity = options.now() - simulation.steppedAt < SIMULATING_MS ? 'simulating' : 'waiting';
+      const isSimulating = simulation.waiting > 0 || options.now() - simulation.steppedAt < SIMULATING_MS;
       trace.flush(Number.POSITIVE_INFINITY);
-      return activity;
+      return isSimulating ? 'simulating' : 'waiting';
     },
     async run(load) {
       try {
@@ -224,15 +230,19 @@ function watchSimulation(host: Host, now: () => number): { steppedAt: number; wa
   return watched;
 }
 
-/** Tells the page the cluster's time while a program keeps the thread busy. */
-function tellTime(post: (message: RunMessage) => void, now: () => number): (time: number) => void {
-  let moves = 0;
-  let toldAt = now();
-  return (time) => {
-    if (++moves % MOVES_PER_LOOK > 0 || now() - toldAt < CLOCK_MS) return;
+/** Tells the page that a long simulation makes progress: its clock moves, or it calls the reader's next hook. */
+function tellProgress(post: (message: RunMessage) => void, now: () => number, trace: TraceSender) {
+  let [moves, time, toldAt] = [0, 0, now()];
+  const tellIfDue = (): void => {
+    if (now() - toldAt < CLOCK_MS) return;
     toldAt = now();
-    post({ type: 'clock', now: time });
+    post({ type: 'clock', now: time, events: trace.followed?.length ?? 0 });
   };
+  const clockMoved = (to: number): void => {
+    time = to;
+    if (++moves % MOVES_PER_LOOK === 0) tellIfDue();
+  };
+  return { tellIfDue, clockMoved };
 }
 
 /** The real `setTimeout`, saved before `forbidGlobals` replaces it. */
@@ -320,14 +330,15 @@ function redirectConsole(output: (output: Output) => void): void {
  * Announces a hook before it runs, so that the page can name it if it never returns. Repeated calls of the same hook
  * are announced once.
  */
-function announceEntering(post: (message: RunMessage) => void, now: () => number, flushIfOld: () => void) {
+function announceEntering(post: (message: RunMessage) => void, now: () => number, onEnter: () => void) {
   let last = '';
   let told = 0;
   let toldAt = 0;
   return {
     enter(name: string) {
-      flushIfOld();
-      if (name === last || (told >= ENTERINGS_AT_ONCE && now() - toldAt < 1)) return;
+      onEnter();
+      const gaps = Math.floor((told - ENTERINGS_AT_ONCE) / ENTERINGS_PER_GAP);
+      if (name === last || (gaps >= 0 && now() - toldAt < 2 ** gaps)) return;
       last = name;
       told += 1;
       toldAt = now();
@@ -335,7 +346,7 @@ function announceEntering(post: (message: RunMessage) => void, now: () => number
     },
     /** The page forgets the last hook when a command starts, so it has to be announced again. */
     forget() {
-      last = '';
+      [last, told] = ['', 0];
     },
   };
 }

@@ -1,5 +1,7 @@
 /** A timer that can be paused. */
 export interface Countdown {
+  /** It has been started, and has neither run out nor been stopped. */
+  readonly isCounting: boolean;
   /** Restarts the timer. If it's paused, it stays paused. */
   start(ms: number): void;
   stop(): void;
@@ -28,6 +30,9 @@ export function createCountdown(over: () => void): Countdown {
   };
 
   return {
+    get isCounting() {
+      return left !== undefined;
+    },
     start(ms) {
       stop();
       left = ms;

@@ -34,7 +34,7 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
     case 'entering':
       return has(value, 'string', 'name') ? (value as unknown as RunMessage) : undefined;
     case 'clock':
-      return has(value, 'number', 'now') ? (value as unknown as RunMessage) : undefined;
+      return has(value, 'number', 'now', 'events') ? (value as unknown as RunMessage) : undefined;
     case 'ended':
       return has(value, 'number', 'exitCode') ? (value as unknown as RunMessage) : undefined;
     case 'command-result': {

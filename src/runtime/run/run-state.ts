@@ -53,6 +53,9 @@ const STOP_MS = 1_000;
 /** Longer than the gap between two `clock` messages, plus the wait for a busy realm's answer. */
 const CLOCK_SILENT_MS = 1_500;
 
+/** A longer trace isn't the fault of a slow computer, and would soon fill the memory. It gets no extra time. */
+const PATIENT_EVENTS_MAX = 500_000;
+
 const noCompletions: Completions = { from: 0, candidates: [] };
 
 const killedResult: CommandResult = {
@@ -74,6 +77,8 @@ export function createRunState(program: Program, options: RunOptions, controls: 
   /** The cluster's last reported time, and when that report arrived. */
   let clusterTime = 0;
   let clusterTimeAt = Number.NEGATIVE_INFINITY;
+  /** When the program, its last checkpoint or the command began, and how much time its progress has added. */
+  let [beganAt, addedMs] = [0, 0];
   /** A thread that's busy can't say what it does, but a cluster whose clock moves isn't an endless loop. */
   const activityOf = (said: Activity): Activity =>
     said === 'looping' && performance.now() - clusterTimeAt < CLOCK_SILENT_MS ? 'simulating' : said;
@@ -107,8 +112,10 @@ export function createRunState(program: Program, options: RunOptions, controls: 
   };
 
   const timeOut = (activity: Activity): void => {
-    const error = timeoutError(options.timeoutMs, activityOf(activity), entered, clusterTime);
-    fail({ ...error, longerMs: options.timeoutMs * LONGER }, exitCodes.timedOut);
+    const doing = activityOf(activity);
+    const tookMs = options.timeoutMs + (doing === 'simulating' ? Math.round(addedMs / 1000) * 1000 : 0);
+    const longerMs = Math.max(options.timeoutMs * LONGER, tookMs * 2);
+    fail({ ...timeoutError(tookMs, doing, entered, clusterTime), longerMs }, exitCodes.timedOut);
   };
 
   const countdown = createCountdown(() => {
@@ -120,6 +127,21 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     }, STOP_MS);
   });
 
+  const startLimit = (): void => {
+    [beganAt, addedMs] = [performance.now(), 0];
+    countdown.start(options.timeoutMs);
+  };
+
+  const progressed = (now: number, events: number): void => {
+    [clusterTime, clusterTimeAt] = [now, performance.now()];
+    options.onProgress?.(now);
+    const tookMs = clusterTimeAt - beganAt;
+    const isPatient = tookMs + options.timeoutMs <= (options.patienceMs ?? 0) && events <= PATIENT_EVENTS_MAX;
+    if (!isPatient || !countdown.isCounting) return;
+    addedMs = tookMs;
+    countdown.start(options.timeoutMs);
+  };
+
   const sent = async (request: CommandRequest, paced: Pace | undefined): Promise<CommandResult> => {
     await exit;
     if (phase !== 'alive') return killedResult;
@@ -128,7 +150,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     pace = paced;
     return new Promise((resolve) => {
       waiting.set(id, resolve);
-      countdown.start(options.timeoutMs);
+      startLimit();
       controls.command(id, request);
     });
   };
@@ -143,7 +165,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     countdown.stop();
     const verdict = (await pace?.(progress)) ?? (progress.streams ? 'interrupt' : 'go on');
     if (phase !== 'alive') return;
-    countdown.start(options.timeoutMs);
+    startLimit();
     controls.command(id, { kind: 'pace', verdict });
   };
 
@@ -180,7 +202,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
       },
     },
     started: () => {
-      if (phase === 'alive') countdown.start(options.timeoutMs);
+      if (phase === 'alive') startLimit();
     },
     loading: countdown.pause,
     loaded: countdown.resume,
@@ -189,14 +211,10 @@ export function createRunState(program: Program, options: RunOptions, controls: 
       if (phase === 'gone' || !message) return;
       if (message.type === 'entering') entered = message.name;
       if (message.type === 'trace') clusterTime = message.events.at(-1)?.at ?? clusterTime;
-      if (message.type === 'clock') {
-        clusterTime = message.now;
-        clusterTimeAt = performance.now();
-        return;
-      }
+      if (message.type === 'clock') return progressed(message.now, message.events);
       if (message.type === 'checkpoint') {
         if (ended || phase !== 'alive' || ++checkpoints > CHECKPOINTS_MAX) return;
-        countdown.start(options.timeoutMs);
+        startLimit();
       }
       if (message.type === 'ended' || message.type === 'command-result') countdown.stop();
       options.onMessage(withReaderCodePlace(message, program));

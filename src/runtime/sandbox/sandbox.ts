@@ -109,11 +109,12 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
         if (unbegun.has(id)) return end(); // There is nothing to wait for.
         send({ type: 'stop', run: id, isTimedOut });
         // A frame that does not answer is flooded, or hangs.
-        setTimeout(() => {
+        const giveUp = (): void => {
           if (!states.has(id)) return;
           state.stopped('looping');
           replaceFrame();
-        }, ANSWER_MS);
+        };
+        setTimeout(giveUp, isTimedOut ? ANSWER_MS : BUSY_ANSWER_MS);
       },
       end,
     });
@@ -187,6 +188,8 @@ const BOOT_MS = 15_000;
 const SILENT_MS = 1_500;
 /** This has to be shorter than `STOP_MS` in run-state.ts. */
 const ANSWER_MS = 900;
+/** If no run has timed out, a late answer only means a busy computer. A new frame would end the run that has just begun. */
+const BUSY_ANSWER_MS = 15_000;
 
 async function openFrame(options: SandboxOptions, receive: (message: FrameToPage) => void): Promise<Frame> {
   const script = await options.load('frame.js').catch(async (error: Error) => {

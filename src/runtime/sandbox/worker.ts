@@ -5,6 +5,7 @@
 
 import { type CellHost, startCellHost } from '../host/cell-host.ts';
 import { forbidGlobals } from '../host/forbidden-globals.ts';
+import type { Activity } from '../run/run-state.ts';
 import { CELL_SCHEME, CHUNK_LOADER, type FrameToWorker, type WorkerToFrame } from './messages.ts';
 import { type ImportModule, PROGRAM_PREFIX, type ScriptScope, scriptLoader } from './scripts/load-script.ts';
 import { snapshot } from './snapshot.ts';
@@ -24,6 +25,7 @@ const importModule: ImportModule = loadsScripts
 const chunks = new Map<string, Promise<unknown>>();
 const waiting = new Map<string, Waiting>();
 let cellHost: CellHost | undefined;
+let chunksLoading = 0;
 let wanted = false;
 let engine: typeof import('#engine');
 /** Puts the globals and the engine's exports back as they were before the first program. */
@@ -76,8 +78,14 @@ function receive(message: FrameToWorker): void {
       waiting.get(message.name)?.reject(new Error(message.message));
       return;
     case 'ping':
-      post({ type: 'pong', activity: cellHost?.activity() ?? 'waiting' });
+      post({ type: 'pong', activity: activity() });
   }
+}
+
+/** A program that waits for a part of the engine isn't stuck. */
+function activity(): Activity {
+  const said = cellHost?.activity() ?? 'waiting';
+  return chunksLoading > 0 ? 'simulating' : said;
 }
 
 async function loadEngine(url: string): Promise<void> {
@@ -155,7 +163,8 @@ function loadChunk(name: string): Promise<unknown> {
   if (known) return known;
   const loading = askFrame('need', name).then(importModule);
   chunks.set(name, loading);
+  chunksLoading++;
   // A part that couldn't be loaded is asked for again.
-  loading.catch(() => chunks.delete(name));
+  loading.catch(() => chunks.delete(name)).then(() => chunksLoading--);
   return loading;
 }

@@ -4,6 +4,7 @@ import {
   BOOK_RUN_TIMEOUT_MS,
   type CellRuntime,
   type Output,
+  PATIENCE_MS,
   type Program,
   type RunningProgram,
 } from '../../../runtime/protocol.ts';
@@ -30,6 +31,7 @@ export class BookRuns {
     const outputs: Output[] = [];
     const realm = runtime.run(original, {
       timeoutMs: BOOK_RUN_TIMEOUT_MS,
+      patienceMs: PATIENCE_MS,
       isBeside: true,
       onMessage: (message) => message.type === 'output' && outputs.push(message.output),
     });

@@ -7,6 +7,7 @@ import {
   exitCodes,
   type Fork,
   type Output,
+  PATIENCE_MS,
   type Pace,
   RUN_TIMEOUT_MS,
   type RunMessage,
@@ -65,6 +66,9 @@ export class LiveRun {
     const commands = stretches.flatMap((stretch) => stretch.commands).length;
     this.realm = runtime.run(request.program, {
       timeoutMs: ((fork ? PROGRAMS_IN_FORK : 1) + commands) * (request.timeoutMs ?? RUN_TIMEOUT_MS),
+      // The page's own runs have no Stop button.
+      patienceMs: request.trigger === 'page' ? 0 : PATIENCE_MS,
+      onProgress: request.onProgress,
       reusesWorker: request.trigger === 'typing' || request.trigger === 'control',
       ...(fork && { fork }),
       ...(stretches.length > 0 && { rewound: { cluster: clusters, stretches } }),

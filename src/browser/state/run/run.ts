@@ -41,6 +41,8 @@ export interface RunRequest {
   /** The event of `cell.original`'s run after which this program takes over. */
   readonly from?: number | undefined;
   readonly timeoutMs?: number | undefined;
+  /** Gets the cluster's time while a long simulation makes progress. */
+  readonly onProgress?: ((now: number) => void) | undefined;
   /** For a program that can't run where the others do. Its cluster doesn't survive a reload. */
   readonly runtime?: CellRuntime | undefined;
 }

@@ -86,6 +86,7 @@ export function Card({ cell, colors }: Props): VNode {
         <span class="status" data-part="status" data-tone={status?.tone} role="status">
           {(isSlow || status?.tone !== 'running') && status?.words}
         </span>
+        {cell.running.value && isSlow && <span class="simulated">{cell.progress}</span>}
         {check && cell.isSolved.value && <span class="solved">✓ solved</span>}
         {!cell.isSubmission.value && <RuntimeMenu cell={cell} />}
         {cell.classButtons.value && <div class="class-buttons">{cell.classButtons.value}</div>}

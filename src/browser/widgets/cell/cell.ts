@@ -97,6 +97,8 @@ export class Cell {
   readonly notices = new Notices();
   /** Stops the run that's under way. */
   readonly running = signal<AbortController | undefined>(undefined);
+  /** How far a long run has got. */
+  readonly progress = signal('');
   readonly result = signal<Result | undefined>(undefined);
   /** The program can't run here, so the card shows what it printed during the build. */
   readonly showsBookOutput = signal(false);

@@ -4,6 +4,7 @@ import { splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import { longerMsOf, type PageRun, type RunRequest } from '../../state/run/run.ts';
 import type { Cell, RunOptions } from './cell.ts';
@@ -18,6 +19,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
   cell.lastRun?.abort();
   const running = (cell.lastRun = cell.running.value = new AbortController());
   cell.say('Running…', 'running');
+  cell.progress.value = '';
   const explaining = cell.load('the output', explanations);
   const run = await start(cell, options, running.signal);
   const explain = await explaining;
@@ -59,7 +61,7 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   if (options.trigger === 'control' && inSandbox && hasOnlyOtherSettings(cell)) store.end();
   store.cardFiles.value = yamlFilesOf(request.program.files);
   void store.runtimes.warmParts(cell.source.key);
-  const ended = store.start({ ...request, ...place });
+  const ended = store.start({ ...request, ...place, onProgress: showProgress(cell) });
   const { id } = store.latest.peek() ?? {};
   wanted.addEventListener(
     'abort',
@@ -68,6 +70,16 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   const run = await ended;
   if (run.runtime) node?.offerShell(cell);
   return run;
+}
+
+/** In a shorter run, the cluster's time would only flicker. */
+const LONG_RUN_MS = 1_500;
+
+function showProgress(cell: Cell): (now: number) => void {
+  const startedAt = performance.now();
+  return (now) => {
+    if (performance.now() - startedAt > LONG_RUN_MS) cell.progress.value = `${timeWords(now)} simulated`;
+  };
 }
 
 /** A participant's code gets a new worker in the sandbox, whatever it imports, and whichever runtime the instructor chose. */
