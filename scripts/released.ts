@@ -7,8 +7,10 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { builtIns } from '../src/build/book/built-ins.ts';
+import { fileOfCell } from '../src/build/book/card-files.ts';
 import { movedSources } from '../src/build/book/moved-sources.ts';
 import { publicSurface } from '../src/build/book/public-surface.ts';
+import { retiredPrograms } from '../src/build/book/retired.ts';
 import { bookSteps } from '../src/build/book/steps.ts';
 import * as engine from '../src/engine/index.ts';
 import { formerPrograms } from '../src/explain/mystery/mystery-progress.ts';
@@ -58,9 +60,13 @@ function programs(): string[] {
     .flatMap((folder) => pathsIn(folder).map((path) => join(folder, path)))
     .filter((file) => /\.(?:mdx|astro)$/.test(file))
     .flatMap((file) => readFileSync(file, 'utf8').match(/[\w-]+\/[\w-]+\.ts(?=["'])/g) ?? []);
-  return [...named, ...builtIns().map(({ program }) => program), ...formerPrograms.values()].filter((file) =>
-    existsSync(join('content/cells', file)),
-  );
+  const retired = bookSteps().flatMap(({ name }) => retiredPrograms(name).map(({ file }) => file));
+  return [
+    ...named,
+    ...retired,
+    ...builtIns().map(({ program }) => program),
+    ...formerPrograms.values(),
+  ].filter((file) => existsSync(join('content/cells', fileOfCell(file))));
 }
 
 if (import.meta.main) {

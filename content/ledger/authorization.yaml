@@ -14,8 +14,6 @@ claims:
     - { source: plugin/pkg/auth/authorizer/node/node_authorizer.go, function: NodeAuthorizer.Authorize }
   who-read-it:
     - { cell: gate/who-may-read.ts, holds: [pod/nginx created, cannot get resource] }
-  jane-asks:
-    - { cell: gate/who-may-read.ts, holds: [pod/nginx created, cannot get resource] }
   asked-twice:
     - { cell: gate/kubelet-and-secret.ts, holds: ['403', '200'] }
   only-rbac-says-why:

@@ -22,8 +22,6 @@ claims:
     - { source: client/v3/retry_interceptor.go, function: Client.unaryClientInterceptor, project: etcd }
   read-first:
     - { source: plugin/pkg/admission/limitranger/admission.go, function: LimitRanger.GetLimitRanges }
-  one-stopped:
-    - { cell: gate/majority.ts, holds: pod/nginx created }
   two-of-three:
     - { cell: gate/three-members.ts, holds: pod/nginx created }
   stored-anyway:

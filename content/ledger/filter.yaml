@@ -28,8 +28,6 @@ claims:
     - { source: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go, function: NodeAffinity.EventsToRegister }
     - { recording: scheduler/cycle-order.json, holds: 'unschedulableFlushSeconds: 300' }
     - { source: pkg/scheduler/backend/queue/scheduling_queue.go, function: PriorityQueue.flushUnschedulablePodsLeftover }
-  gib:
-    - { cell: handoff/big-nodes.ts, holds: node }
   two-nodes-named:
     - { cell: handoff/team-nodes.ts, holds: blue-1 }
   four-reasons:

@@ -45,8 +45,6 @@ claims:
     - { recording: kubectl/config.json, at: cfg-view-minify, holds: server }
   picks-prod:
     - { cell: steps/kubeconfig.ts, whatIf: Run with --context prod, holds: [prod, pod/nginx created] }
-  test-and-prod:
-    - { cell: client/which-cluster.ts, holds: pod/nginx created }
   whole-entries:
     - {
         cell: client/two-files.ts,

@@ -13,9 +13,6 @@ claims:
     - { source: pkg/kubelet/pleg/generic.go, function: GenericPLEG.RequestRelist }
   where-it-went:
     - { cell: first-breath/noticed.ts, holds: ['887 ms', '907 ms'] }
-  killed:
-    - { source: pkg/kubelet/kubelet.go, function: Kubelet.SyncPod }
-    - { cell: first-breath/who-knows.ts, holds: ['6200 ms, containerd: exited', '6583 ms, PLEG: ContainerDied'] }
   exit-noticed:
     - { source: pkg/kubelet/kubelet.go, function: Kubelet.SyncPod }
     - { cell: first-breath/noticed.ts, holds: ['887 ms', '907 ms', '2887 ms', '3577 ms', ContainerDied] }

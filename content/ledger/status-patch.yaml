@@ -1,6 +1,4 @@
 claims:
-  slow-start:
-    - { cell: first-breath/slow-start.ts, holds: ['1.8 s: ready, and the page works'] }
   loads:
     - { cell: steps/status-patch.ts, whatIf: Slow nginx down, holds: [1/1, connection refused] }
   probed:

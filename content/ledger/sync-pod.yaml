@@ -69,8 +69,6 @@ claims:
   evicted:
     - { source: pkg/kubelet/eviction/eviction_manager.go, function: managerImpl.synchronize }
     - { cell: errors/evicted.ts, holds: Evicted }
-  any-node-name:
-    - { source: pkg/kubelet/config/apiserver.go, function: NewSourceApiserver }
   cri:
     - { source: staging/src/k8s.io/cri-client/pkg/remote_runtime.go, function: remoteRuntimeService.RunPodSandbox }
     - { source: pkg/kubelet/kuberuntime/kuberuntime_manager.go, function: kubeGenericRuntimeManager.SyncPod }

@@ -3,9 +3,6 @@ claims:
     - { source: pkg/controller/controller_utils.go, function: RealPodControl.createPods }
   nginx-passes:
     - { cell: steps/validating-admission.ts, holds: [no-privileged created, pod/nginx created] }
-  kubelet-adds-the-tag:
-    - { recording: story/nginx.json, holds: ['nginx:latest'] }
-    - { cell: prologue/headline.ts, holds: nginx }
   comes-after:
     - { source: staging/src/k8s.io/apiserver/pkg/registry/rest/create.go, function: BeforeCreate }
     - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.Create }
@@ -22,8 +19,6 @@ claims:
     - { cell: steps/validating-admission.ts, whatIf: Send the risky Pod, holds: pod/risky created }
   debug-list:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/matching/matching.go, function: Matcher.Matches }
-  naive-policy:
-    - { cell: gate/no-latest.ts, holds: ['Choose a version.', pod/nginx created] }
   podsecurity:
     - { recording: api/pod-security.json, holds: [enforce, warn, restricted, baseline] }
     - { source: staging/src/k8s.io/pod-security-admission/admission/admission.go, function: Admission.ValidatePodController }

@@ -110,6 +110,8 @@ const entries = [
   /\.mdx$/,
   // Each stands on the source page of the built-in that it swaps in.
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,
+  // retired.test.ts checks that the table names each of these.
+  /^content\/cells\/retired\//,
   // A step's close-up and its styles are found by the step's name.
   /^src\/browser\/pictures\/close-ups\/(?:steps|version-1)\/[\w-]+(?:\.tsx|\/style\.css)$/,
   /\.d\.ts$/,

@@ -32,7 +32,7 @@ const write = (file: string, content: string | Uint8Array): void =>
 const node = (...args: string[]) =>
   runToEnd(process.execPath, args, { cwd: folder, env: { KUBECONFIG: 'none' } });
 
-function onePod(line: string, program: string | Uint8Array = cell('handoff/scores.ts')) {
+function onePod(line: string, program: string | Uint8Array = cell('retired/scores.ts')) {
   write('a.ts', program);
   return node('node_modules/.bin/one-pod', ...line.split(' '));
 }

@@ -24,9 +24,10 @@ function signOf(evidence: string, before: string, after: string): string {
   return isPrinted(evidence, after) ? '+' : '(in neither output)';
 }
 
-test('every program that is not an exercise suggests a change, and says what the change does', () => {
+test('every program in a text that is not an exercise suggests a change, and says what the change does', () => {
   const without = placed.filter(
-    ({ exercise, edits, outcome }) => exercise === undefined && (edits.length === 0 || !outcome),
+    ({ exercise, isRetired, edits, outcome }) =>
+      exercise === undefined && !isRetired && (edits.length === 0 || !outcome),
   );
   expect(without.map(({ file }) => file)).toEqual([]);
 });

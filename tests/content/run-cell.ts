@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { dirname, join, resolve } from 'node:path';
 import { type Cluster, host, type TraceEvent, type UntracedWrite } from '#engine';
 import { programWith } from '../../src/browser/widgets/cell/source.ts';
-import { readCard, readCardText } from '../../src/build/book/card-files.ts';
+import { fileOfCell, readCard, readCardText } from '../../src/build/book/card-files.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { type Files, isYaml, joinFiles, splitFiles, yamlFilesOf } from '../../src/runtime/card-text.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
@@ -51,7 +51,7 @@ export async function runCell(
   yaml: Files = splitFiles(readCardText(file)).others,
 ): Promise<CellRun> {
   if (file.endsWith('.yaml')) return runText(programOf(file));
-  const path = resolve(cells, file);
+  const path = resolve(cells, fileOfCell(file));
   if (needsNode({ [file]: readFileSync(path, 'utf8') })) return runServer(path);
   const shown: string[] = [];
   let cluster: Cluster | undefined;

@@ -101,7 +101,7 @@ test('every released link to a part of a page still arrives', () => {
     const [path = '', anchor] = link.split('#');
     return !textOf(path).includes(`id="${anchor}"`);
   });
-  expect(lost, 'put a <Formerly> where each of these is now').toEqual([]);
+  expect(lost, 'add each of these to content/cells/retired.yaml').toEqual([]);
 });
 
 test('each step has its question, its title, a program with its output, and a map', () => {

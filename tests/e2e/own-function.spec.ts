@@ -110,7 +110,8 @@ test('one press undoes several starters', async ({ page }) => {
 
 test('a retired program only appears when a link names it', async ({ page }) => {
   await page.goto(score);
-  await expect(page.getByRole('heading', { name: /older links/ })).toHaveCount(0);
+  await expect(page.getByRole('heading', { name: /older program/ })).toHaveCount(0);
   await page.goto(`${score}#handoff/scores.ts`);
   await expect(cell(page, 'handoff/scores.ts')).toBeInViewport();
+  await expect(page.getByRole('heading', { name: /older program/ })).toBeVisible();
 });

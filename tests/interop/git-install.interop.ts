@@ -24,7 +24,7 @@ test('the package installs from a Git URL, without a compiler on the PATH', asyn
   expect(readdirSync(join(cwd, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['one-pod']);
   const book = filesInArchive(readFileSync(join(cwd, 'node_modules/one-pod/lib', ARCHIVE)));
   expect(String(await book.read('index.html'))).toContain('One Pod');
-  writeFileSync(join(cwd, 'scores.ts'), cell('handoff/scores.ts'));
+  writeFileSync(join(cwd, 'scores.ts'), cell('retired/scores.ts'));
   const { stdout } = await runToEnd(process.execPath, ['node_modules/.bin/one-pod', 'trace', 'scores.ts'], {
     cwd,
   });

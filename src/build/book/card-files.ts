@@ -1,13 +1,20 @@
 /** Reads a card's files. The YAML files of `NAME.ts` are in the folder `NAME`, next to its starters and answers. */
 import { existsSync, readdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, isAbsolute, join, resolve } from 'node:path';
 import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
 import { readText } from './read-text.ts';
 
 const STARTER_OR_ANSWER = /^(?:starter-|solution\.|other-solution\.|near-miss-)/;
 
-const folderOf = (file: string): string => resolve('content/cells', file.replace(/\.ts$/, ''));
+/** Where a program's file is, below content/cells. A retired program keeps the name that it was released under. */
+export function fileOfCell(key: string): string {
+  if (isAbsolute(key)) return key;
+  const found = [key, `retired/${basename(key)}`].find((file) => existsSync(resolve('content/cells', file)));
+  return found ?? key;
+}
+
+const folderOf = (file: string): string => resolve('content/cells', fileOfCell(file).replace(/\.ts$/, ''));
 
 /** A program and its YAML files as one text. `file` is below content/cells, or absolute. */
 export function readCardText(file: string): string {
@@ -17,7 +24,7 @@ export function readCardText(file: string): string {
     .filter((name) => isYaml(name) && !STARTER_OR_ANSWER.test(name))
     .map((name) => [name, readText(join(folder, name)).trimEnd()]);
   return joinFiles({
-    first: readText(resolve('content/cells', file)).trimEnd(),
+    first: readText(resolve('content/cells', fileOfCell(file))).trimEnd(),
     others: Object.fromEntries(others),
   });
 }

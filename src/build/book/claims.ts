@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
 import { runAtBuild } from '../prerender/prerender.ts';
+import { fileOfCell } from './card-files.ts';
 import { claimOf, factOf } from './ledger.ts';
 import { type Project, releases, upstream } from './links.ts';
 import { readText } from './read-text.ts';
@@ -114,7 +115,7 @@ async function found(piece: Exclude<Evidence, { claim: string }>): Promise<Found
     const text = piece.busyDay
       ? programWithSettings(piece.cell, { busyDay: true })
       : piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);
-    const { outputs } = await runAtBuild(join('content/cells', piece.cell), { text });
+    const { outputs } = await runAtBuild(join('content/cells', fileOfCell(piece.cell)), { text });
     refuseMissing(textsOf(outputs), piece.holds, `what ${piece.cell} shows`);
     return { words: 'shown by', name: piece.whatIf ? `${piece.cell}, after “${piece.whatIf}”` : piece.cell };
   }

@@ -9,7 +9,6 @@ import DownloadWork from '../../../components/DownloadWork.astro';
 import Ending from '../../../components/Ending.astro';
 import EngineSource from '../../../components/EngineSource.astro';
 import Exercise from '../../../components/Exercise.astro';
-import Formerly from '../../../components/Formerly.astro';
 import IfWebContainers from '../../../components/IfWebContainers.astro';
 import Managed from '../../../components/Managed.astro';
 import Moment from '../../../components/Moment.astro';
@@ -36,7 +35,6 @@ export const components = {
   Ending,
   EngineSource,
   Exercise,
-  Formerly,
   OnePodCommand,
   IfWebContainers,
   Managed,

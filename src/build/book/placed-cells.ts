@@ -1,6 +1,7 @@
 /** The programs that an MDX places, in order, with what it says of them. */
 import { type MdastNode, mdxToMdast } from 'satteri';
 import { attribute, childrenOf, componentNameOf, htmlOf, textOf } from './mdx.ts';
+import { retiredPrograms } from './retired.ts';
 
 /** A text of a program, and what takes its place. */
 export type Edit = readonly [text: string, replacement: string];
@@ -20,6 +21,7 @@ export interface PlacedCell {
   readonly exercise: string | undefined;
   /** The heading above it, or the title of the item under More that it's in. */
   readonly heading: string;
+  readonly isRetired?: true;
 }
 
 const titled = /^(?:Your turn|Exercise): (.+)$/;
@@ -32,6 +34,22 @@ export function cellsIn(text: string): readonly PlacedCell[] {
   known.set(text, cells);
   return cells;
 }
+
+/** The programs on a page: those in its text, and those that its step has retired. */
+export const cellsOnPage = ({ name, text }: { name: string; text: string }): readonly PlacedCell[] => [
+  ...cellsIn(text),
+  ...retiredPrograms(name).map(({ file, title }) => ({ ...retired, file, heading: title })),
+];
+
+const retired = {
+  opens: undefined,
+  edits: [],
+  change: '',
+  outcome: undefined,
+  evidence: [],
+  exercise: undefined,
+  isRetired: true,
+} as const;
 
 function readCells(text: string): PlacedCell[] {
   const cells: PlacedCell[] = [];

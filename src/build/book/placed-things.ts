@@ -1,7 +1,7 @@
 /** Where cells, exercises, claims and beliefs stand in the book: what the instructor's pages name and link to. */
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
-import { type PlacedCell as CellInText, cellsIn } from './placed-cells.ts';
+import { type PlacedCell as CellInText, cellsOnPage } from './placed-cells.ts';
 import { sectionsOf } from './sections.ts';
 import { allowsDrafts, bookSteps } from './steps.ts';
 import { untilFilesChange } from './until-files-change.ts';
@@ -31,7 +31,7 @@ export const placedThings = untilFilesChange((): PlacedThings => {
     const slug = basename(name, '.mdx');
     const steps = all.filter(({ path }) => path.startsWith(`${slug}/`));
     for (const { name: section, title, path, text } of sectionsOf({ slug, title: slug, steps })) {
-      for (const cell of cellsInDraft(text)) cells.set(cell.file, { ...cell, section: title, path });
+      for (const cell of cellsInDraft(section, text)) cells.set(cell.file, { ...cell, section: title, path });
       for (const [, id] of text.matchAll(/<Claim id="([^"]+)"/g)) claims.add(`${section}/${id}`);
       for (const [, id = ''] of text.matchAll(/<(?:Belief|TrueOrFalse) id="([^"]+)"/g))
         if (!beliefs.has(id)) beliefs.set(id, `${path}#${id}`);
@@ -40,9 +40,9 @@ export const placedThings = untilFilesChange((): PlacedThings => {
   return { cells, claims, beliefs };
 });
 
-function cellsInDraft(text: string): readonly CellInText[] {
+function cellsInDraft(name: string, text: string): readonly CellInText[] {
   try {
-    return cellsIn(text);
+    return cellsOnPage({ name, text });
   } catch (error) {
     // A draft's own page shows its syntax error.
     if (allowsDrafts) return [];

@@ -11,7 +11,7 @@ import { type EmbedVersion, programOfFragment } from '../../browser/pictures/clo
 import { version2 } from '../../browser/pictures/close-ups/share/version-2.ts';
 import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
 import { runAtBuild } from '../prerender/prerender.ts';
-import { readCardText } from './card-files.ts';
+import { fileOfCell, readCardText } from './card-files.ts';
 
 const FOLDER = '../../browser/pictures/close-ups';
 const closeUps = import.meta.glob<CloseUp>('../../browser/pictures/close-ups/{steps,version-1}/*.tsx', {
@@ -35,7 +35,7 @@ export const embedVersionsOf = (step: string): EmbedVersion[] => (step in versio
 export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
   const closeUp = await closeUps[`${FOLDER}/${embed === 1 ? 'version-1' : 'steps'}/${step}.tsx`]?.();
   if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/steps/${step}.tsx`);
-  const file = join('content/cells', closeUp.program);
+  const file = join('content/cells', fileOfCell(closeUp.program));
   const program = readCardText(closeUp.program);
   const text = embed === 2 ? programOfFragment('', program, 2, closeUp.settings, version2[step]) : program;
   const { trace, untraced } = await runAtBuild(file, { text });

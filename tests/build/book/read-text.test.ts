@@ -16,7 +16,12 @@ test('a byte order mark and Windows line endings are dropped', () => {
 test('the steps and their programs are the same with Windows line endings', () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-crlf-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const part of ['content/steps', 'content/chapters', 'content/searches.yaml'])
+  for (const part of [
+    'content/steps',
+    'content/chapters',
+    'content/searches.yaml',
+    'content/cells/retired.yaml',
+  ])
     cpSync(part, join(folder, part), { recursive: true });
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const file = join(entry.parentPath, entry.name);

@@ -4,7 +4,7 @@ import type { Contents } from '../../../cli/workshop/class/contents.ts';
 import { exercisesOf } from '../../book/exercises.ts';
 import { bookMysteries } from '../../book/mysteries.ts';
 import { outline } from '../../book/outline.ts';
-import { cellsIn } from '../../book/placed-cells.ts';
+import { cellsOnPage } from '../../book/placed-cells.ts';
 import { goalsOf } from '../../book/step-goals.ts';
 
 export async function GET(): Promise<Response> {
@@ -30,8 +30,8 @@ export async function GET(): Promise<Response> {
         step: steps.at(-1)?.number ?? 0,
       })),
     ),
-    cards: steps.flatMap(({ number, text, path }) =>
-      cellsIn(text).map(({ file, exercise }) => ({
+    cards: steps.flatMap(({ name, number, text, path }) =>
+      cellsOnPage({ name, text }).map(({ file, exercise }) => ({
         cell: file,
         title: `Step ${number}: ${exercise ?? basename(file)}`,
         path,

@@ -10,6 +10,7 @@ import {
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { solutions } from '../../../../src/build/book/goal-solutions.ts';
 import { cellsIn, withEdits } from '../../../../src/build/book/placed-cells.ts';
+import { retiredPrograms } from '../../../../src/build/book/retired.ts';
 import { partOneSteps } from '../../../../src/build/book/steps.ts';
 import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
@@ -97,8 +98,12 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
   });
 
   test('it draws each program that names a subject', async () => {
-    for (const [, file, subject] of text.matchAll(/<(?:Cell|Exercise) file="([^"]+)" subject="([^"]+)"/g)) {
-      const { facts } = draw({ ...closeUp, subject: subject ?? '' }, await runCell(`${cells}/${file}`));
+    const placed = [...text.matchAll(/<(?:Cell|Exercise) file="([^"]+)" subject="([^"]+)"/g)].map(
+      ([, file = '', subject]) => ({ file, subject }),
+    );
+    for (const { file, subject } of [...placed, ...retiredPrograms(step)]) {
+      if (subject === undefined) continue;
+      const { facts } = draw({ ...closeUp, subject }, await runCell(file));
       expect(facts, `${subject} in ${file}`).toBeDefined();
     }
   });
@@ -149,7 +154,7 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
     expect(version1.program).toBe(program);
     expect(Object.fromEntries(settings.map(([name, value]) => [name, typeof value]))).toMatchObject(types);
     expect(
-      cellsIn(text).map(({ file }) => file),
+      retiredPrograms(step).map(({ file }) => file),
       'links and saved work need its card',
     ).toContain(program);
     const [opening, reached] = [await play(version1), await play(version1, version1Solutions[step])];

@@ -73,7 +73,7 @@ test('typing in the plugin changes a node’s reason, and each call plays', asyn
 });
 
 test('the CPU that’s left counts a Pod that’s only assumed', async () => {
-  const run = await runText(readFileSync('content/cells/handoff/last-spot.ts', 'utf8'));
+  const run = await runText(readFileSync('content/cells/retired/last-spot.ts', 'utf8'));
   const { facts, at } = draw(closeUp, run, { subject: 'default/redis' });
   expect(facts.lanes.at(-1)?.traits).toMatchObject({ cpuMillis: 1000, takenMillis: 600 });
   expect(at('Room').caption).toBe('node-1 has less than 0.6\u00a0CPU left.');

@@ -1,0 +1,33 @@
+import { globSync } from 'node:fs';
+import { basename } from 'node:path';
+import { expect, test } from 'vitest';
+import { retiredPrograms, retiredTable, withOldAnchors } from '../../../src/build/book/retired.ts';
+import { bookSteps } from '../../../src/build/book/steps.ts';
+
+const html = '<h2 id="more">More</h2><details id="fold"><summary>Fold</summary>Text</details>';
+const span = (id: string): string => `<span class="old-anchor" id="${id}"></span>`;
+
+test('the table names steps, and each file in the folder once', () => {
+  const steps = Object.keys(retiredTable());
+  expect(bookSteps().map(({ name }) => name)).toEqual(expect.arrayContaining(steps));
+  const files = steps.flatMap(retiredPrograms).map(({ file }) => basename(file));
+  expect(files.sort()).toEqual(globSync('*.ts', { cwd: 'content/cells/retired' }).sort());
+});
+
+test('an old anchor goes before a heading, into a fold, or to the top', () => {
+  expect(withOldAnchors(html, [['a', 'more']])).toBe(span('a') + html);
+  expect(withOldAnchors(html, [['a', 'fold']])).toContain(`</summary>${span('a')}Text`);
+  expect(withOldAnchors('<p>', [['a', 'text']])).toBe(`${span('a')}<p>`);
+});
+
+test('an old anchor follows its target through a second renaming', () => {
+  expect(withOldAnchors(html, Object.entries({ a: 'b', b: 'fold' }))).toContain(`${span('a')}Text`);
+});
+
+test.each([
+  [{ a: 'gone' }, "a leads to gone, which its step doesn't have"],
+  [{ a: 'b', b: 'a' }, "which its step doesn't have"],
+  [{ fold: 'more' }, 'the step still has fold'],
+])('%j stops the build', (anchors, message) => {
+  expect(() => withOldAnchors(html, Object.entries(anchors))).toThrow(message);
+});
