@@ -44,8 +44,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   runc: [...ground, 'linux'],
   containerd: [...ground, 'linux', 'userland', 'cni', 'runc'],
   history: ground,
-  // Reads what `kubectl get -o yaml` printed on a real cluster.
-  export: ['api', 'plugin-api'],
+  // Reads what a reader pasted, such as the output of `kubectl get -o yaml` on a real cluster.
+  export: ['api', 'plugin-api', 'kubectl'],
   // Runs the scheduler without the other components.
   comparison: [...ground, 'plugin-api', 'export', 'scheduler'],
   // Puts the components together.
@@ -69,6 +69,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
       'runc',
     ],
     'history',
+    'export',
     'comparison',
   ],
   'index.ts': [

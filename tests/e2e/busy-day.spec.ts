@@ -59,7 +59,7 @@ test('a pasted export is cut down before it’s saved, and Copy link says that i
   expect(history).toContain('checkout');
   expect(history).not.toContain('private');
   await use(card, 'Copy link');
-  await expect(card).toContainText('That includes cluster.yaml');
+  await expect(card).toContainText('That includes all of cluster.yaml (12 Nodes');
 });
 
 test('a large cluster can be stopped after its first days, and a larger one is refused', async ({ page }) => {

@@ -2,6 +2,7 @@
 
 import { isJsonObject, type KubeObject } from '../api/object.ts';
 import { type Kinds, labelSelector, readKinds, requirements, texts } from '../export/fields.ts';
+import { PasteError, parseYamlOrJson, readPasted } from '../export/pasted-yaml.ts';
 import { FieldError, type Fields, InputError, pick, type Shape } from '../export/shape.ts';
 import { type ObjectSink, YamlObjects } from '../export/yaml-objects.ts';
 
@@ -149,15 +150,27 @@ const LARGE_FROM = 30_000;
 
 /** Throws a ClusterFileError if the text has a mistake, or is beyond the limits. */
 export function readClusterFile(text: string): ClusterFile {
-  if (text.includes('\0')) throw new ClusterFileError(1, "This file isn't UTF-8 text. Save it as UTF-8.");
   const file = new ClusterFile();
-  const objects = new YamlObjects(file, text.length > LARGE_FROM);
   try {
-    for (const line of text.replace(/^\ufeff/, '').split(/\r*\n|\r/)) objects.line(line);
-    objects.end();
+    const parse = text.length > LARGE_FROM ? parseQuickly : parseYamlOrJson;
+    for (const { value, text: own, firstLine } of readPasted(text, parse))
+      file.add(
+        value,
+        undefined,
+        firstLine - 1 + own.slice(0, own.search(/^ *[^\s#]/m) + 1).split('\n').length,
+      );
   } catch (error) {
-    if (error instanceof ClusterFileError || !(error instanceof InputError)) throw error;
-    throw new ClusterFileError(Number(/line (\d+)/.exec(error.message)?.[1] ?? 1), error.message);
+    throw error instanceof PasteError ? new ClusterFileError(error.line, error.message) : error;
   }
   return file;
+}
+
+/** Reads a List one item at a time, and skips the fields that aren't needed. */
+function parseQuickly(text: string): unknown {
+  if (/^\s*[{[]/.test(text)) return parseYamlOrJson(text);
+  const values: unknown[] = [];
+  const objects = new YamlObjects({ kinds, add: (value) => values.push(value) }, true);
+  for (const line of text.split('\n')) objects.line(line);
+  objects.end();
+  return values.length > 1 ? values : values[0];
 }

@@ -10,7 +10,7 @@ import { code, named } from '../words.ts';
 import { type Assume, type Assumption, assuming } from './assumption.ts';
 import { valueAt } from './lines.ts';
 import { type Guess, guessesIn, withoutPlaceholders } from './placeholders.ts';
-import type { Manifest } from './read.ts';
+import { type Manifest, unseparated } from './read.ts';
 import { isLocalImage, isMistyped } from './stand-in-programs.ts';
 import { templatesOf, wellFormed } from './templates.ts';
 
@@ -42,6 +42,7 @@ export function adapted(manifest: Manifest, options: AdaptOptions = {}): Adapted
     isFilled,
     replaceImages(objects, guesses, options, assume),
     dropAddresses(objects, assume),
+    unseparated(manifest).length > 0,
   ];
   const applied = changes.includes(true) ? objects.map((each) => toYaml(each)).join('---\n') : manifest.text;
   return { ...manifest, objects, applied, guesses, assumptions };

@@ -40,15 +40,3 @@ export const withoutInvalidPlaceholders = (text: string): string =>
     const isList = each.startsWith('[') && !/[\w/:-]/.test(text[offset + each.length] ?? '');
     return each.startsWith('{{') || isList ? each : readable(each);
   });
-
-const HELM = /\{\{[^}\n]{0,200}(?:\.(?:Values|Release|Chart|Capabilities|Files)\b|\binclude "|\bnindent\b)/;
-
-/** What to do with a text that needs rendering. */
-export const templateAdvice = (text: string): string =>
-  HELM.test(text)
-    ? 'This looks like a Helm template. Run `helm template` on the chart, and use its output.'
-    : 'This looks like a template. Render it as you do before you deploy, and use the result.';
-
-/** Whether a line has a template's expression outside quotes, a statement such as `{% if %}`, or only a variable. */
-export const isTemplateLine = (line: string): boolean =>
-  /^[^"'#]*(?:\{\?? ?\{|\{%|\{#|<%|%\{)|"\{\{[^}]*"|^\s*\$\{?\w[^:]*$/.test(line);

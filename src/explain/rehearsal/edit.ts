@@ -21,7 +21,7 @@ export function edited(
     const part = origin && editedPart(origin.part.text, [...origin.path, ...path], value);
     if (!origin || part === undefined) return undefined;
     diff.push(...diffOf(origin.part.text, part));
-    text = manifest.parts.map((each) => (each === origin.part ? part : each.text)).join('---');
+    text = manifest.parts.map((each) => each.separator + (each === origin.part ? part : each.text)).join('');
   }
   return { manifest: text, diff };
 }

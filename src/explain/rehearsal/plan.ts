@@ -10,7 +10,7 @@ import { lateLabels } from '../manifest/late-labels.ts';
 import type { Mismatch } from '../manifest/mismatch.ts';
 import { mismatchesOf } from '../manifest/mismatches.ts';
 import { isWorker } from '../manifest/node-labels.ts';
-import { readManifest } from '../manifest/read.ts';
+import { readManifest, unseparated } from '../manifest/read.ts';
 import { type Budget, labelText, meantWorkload, selectedBy } from '../manifest/service-mismatches.ts';
 import { namespaceOf, type Template, templatesOf, wellFormed } from '../manifest/templates.ts';
 import { portsByContainer, undeclaredPorts } from '../manifest/undeclared-ports.ts';
@@ -73,6 +73,14 @@ const keepsRunning = ({ workload, spec, containers, replicas }: Template): boole
 /** Throws BadInput if the text can't be read, has two different copies of an object, or asks for too many Pods. */
 export function planOf(text: string, setup: Setup): Plan {
   const written = readManifest(text);
+  // This file is going to kubectl, which only reads JSON objects in a row.
+  const line = unseparated(written).find((part) => !part.text.startsWith('{'))?.firstLine;
+  if (line)
+    throw new BadInput(
+      `Line ${line} starts another object, so kubectl would lose the one above it. Add a line with \`---\` between them.`,
+      undefined,
+      line,
+    );
   checkCopies(written, setup.namespace || 'default');
   const manifest = inNamespace(adapted(written, { namespace: setup.namespace }), setup.namespace);
   const { objects } = manifest;

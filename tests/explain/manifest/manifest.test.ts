@@ -14,34 +14,9 @@ const nginxWith = (fields: string, spec = ''): string =>
 const object = (kind: string, metadata: string, rest = ''): string =>
   `{apiVersion: v1, kind: ${kind}, metadata: {${metadata}}, ${rest}}`;
 
-test.for<[string, string, number]>([
-  ['plain text', POD, 8],
-  [
-    'a fence',
-    `Try this:\n\n\`\`\`yaml\n${POD}\n\`\`\`\n\nThen:\n\`\`\`sh\nkubectl apply -f pod.yaml\n\`\`\``,
-    11,
-  ],
-  ['a fence in a list', `1. Save:\n${`~~~\n${POD}\n~~~`.replace(/^/gm, '   ')}`, 10],
-  ['a closing fence alone', `${POD}\n\`\`\`\n`, 8],
-  ['a here-document in a fence', `\`\`\`sh\nkubectl apply -f - <<'EOF'\n${POD}\nEOF\n\`\`\``, 10],
-])('a Pod is found in %s, with its lines', ([, text, line]) => {
-  const manifest = readManifest(text);
-  expect(manifest.objects).toEqual(readManifest(POD).objects);
-  expect(lineOf(manifest, { document: 0, path: pathOf('spec.containers[0].image') })).toBe(line);
-});
-
-test('a fence in a ConfigMap is data', () => {
-  const text = 'kind: ConfigMap\ndata:\n  a.md: |\n    ```yaml\n    kind: Pod\n    ```\n';
-  expect(readManifest(text).objects).toMatchObject([{ kind: 'ConfigMap' }]);
-});
-
-test.for<[string, RegExp]>([
-  [POD.replace('  name: web', '\tname: web'), /Line 4 is indented with a tab/],
-  [POD.replace('  name: web', '\u00a0\u00a0name: web'), /Line 4 has a no-break space \(U\+00A0\)/],
-  [POD.replaceAll(' ', '\u00a0'), /Line 1 has a no-break space/],
-  [`\`\`\`\n${POD.replace('image: ', 'image:\u00a0')}\n\`\`\``, /Line 9 has a no-break space/],
-])('the message names the character in text %#', ([text, message]) => {
-  expect(() => readManifest(text)).toThrow(message);
+test('a field has its line in the pasted text', () => {
+  const manifest = readManifest(`Try this:\n\n\`\`\`yaml\n${POD}\n\`\`\``);
+  expect(lineOf(manifest, { document: 0, path: pathOf('spec.containers[0].image') })).toBe(11);
 });
 
 test.for<[string, string[], string]>([

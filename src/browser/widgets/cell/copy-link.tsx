@@ -2,19 +2,23 @@
 
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { fileIn } from '../../../runtime/card-text.ts';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { encodeLink, type Link, LinkError } from '../permalink/link.ts';
 import { placeAt } from '../permalink/place.ts';
 import type { Cell } from './cell.ts';
-import { CLUSTER_FILE } from './own-cluster.ts';
 import { isStepProgram } from './source.ts';
+
+interface Copied {
+  readonly words: string;
+  readonly warning?: string | undefined;
+  readonly address?: string;
+}
 
 export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   const field = useRef<HTMLInputElement>(null);
-  const [{ words, address }, setState] = useState<{ words?: string; address?: string }>({});
+  const [{ words, warning, address }, setState] = useState<Partial<Copied>>({});
   // A layout effect still runs during the click.
-  useLayoutEffect(() => void copy(linkOf(cell), hasOwnCluster(cell)).then(setState), []);
+  useLayoutEffect(() => void copy(cell).then(setState), []);
   useEffect(() => {
     field.current?.focus();
     field.current?.select();
@@ -22,7 +26,9 @@ export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   }, [address]);
   return (
     <>
-      <p role="status">{words}</p>
+      <p role="status">
+        {words} {warning && <b>{warning}</b>}
+      </p>
       {address && (
         <input
           ref={field}
@@ -49,24 +55,22 @@ function linkOf({ source, store, text, seed }: Cell): Link {
   };
 }
 
-const hasOwnCluster = ({ text, source }: Cell): boolean =>
-  ![undefined, fileIn(source.original, CLUSTER_FILE)].includes(fileIn(text.value, CLUSTER_FILE));
-
-async function copy(link: Link, hasCluster: boolean): Promise<{ words: string; address?: string }> {
+async function copy(cell: Cell): Promise<Copied> {
+  const [link, text] = [linkOf(cell), cell.text.peek()];
   try {
     const encoding = encodeLink(link).then((hash) => location.origin + location.pathname + hash);
     const [address, isCopied] = await Promise.all([encoding, copyText(encoding)]);
+    const module = await cell.load('the list of your files', () => import('./files-held.ts'));
+    const held = module?.whatFilesHold(cell.source, text);
     const words = [
       isCopied ? 'Copied the link.' : 'Copy the selected link.',
       link.place ? 'It contains your program and the moment on the map.' : 'It contains your program.',
-      hasCluster
-        ? `That includes ${CLUSTER_FILE}, with the names, labels and requests of your nodes and Pods.`
-        : '',
+      held?.words,
       address.startsWith('file:')
         ? 'It only works on this computer, because you opened the book from a file.'
         : '',
     ];
-    return { address, words: words.filter(Boolean).join(' ') };
+    return { address, words: words.filter(Boolean).join(' '), warning: held?.warning };
   } catch (error) {
     if (!(error instanceof LinkError)) throw error;
     return { words: error.message };

@@ -1,4 +1,4 @@
-/** A card with a cluster.yaml takes a pasted or dropped export before its editor can, so the raw text is never saved. */
+/** A card with a cluster.yaml takes what's pasted or dropped before its editor can, so passwords in it are never saved. */
 import type { HTMLAttributes } from 'preact';
 import { fileIn } from '../../../runtime/card-text.ts';
 import type { Cell } from './cell.ts';
@@ -6,23 +6,26 @@ import type { Cell } from './cell.ts';
 export const CLUSTER_FILE = 'cluster.yaml';
 
 /** kubectl prints a List, in YAML or JSON. One that was cut off still starts like one. */
-const EXPORT = /^(?:items:\s*\n\s*- |\s*"items": *\[)/m;
+const LIST = /^(?:items:\s*\n\s*- |\s*"items": *\[)/m;
+const MAY_HAVE_SECRETS = /\b(?:env|command|args)\W*:|last-applied/;
 
 export function clusterHandlers(cell: Cell): HTMLAttributes<HTMLDivElement> {
   if (fileIn(cell.text.value, CLUSTER_FILE) === undefined) return {};
   const take = (event: Event, data: DataTransfer | null): void => {
     const text = data?.getData('text/plain') ?? '';
-    const file = EXPORT.test(text)
-      ? new Blob([text])
-      : text === '' || event.type === 'drop'
-        ? data?.files[0]
-        : undefined;
-    if (!file) return;
+    const file = text === '' || event.type === 'drop' ? data?.files[0] : undefined;
+    const isOpen = cell.tab.peek() === CLUSTER_FILE;
+    const isExport = LIST.test(text) && (!isOpen || /kind\W+Node\b/.test(text));
+    if (!file && !isExport && !(isOpen && MAY_HAVE_SECRETS.test(text))) return;
     event.preventDefault();
     event.stopPropagation();
     void cell
       .load('the reader of exports', () => import('./read-cluster.ts'))
-      .then((module) => module?.readCluster(cell, CLUSTER_FILE, file));
+      .then((module) =>
+        file || isExport
+          ? module?.readCluster(cell, CLUSTER_FILE, file ?? new Blob([text]))
+          : module?.pasteCleaned(cell, text),
+      );
   };
   return {
     onPasteCapture: (event) => take(event, event.clipboardData),

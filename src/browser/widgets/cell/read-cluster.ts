@@ -1,6 +1,9 @@
-/** Reads an export of the reader's cluster into one of a card's files, and switches to the busy day. */
+/** Puts what the reader brings from their own cluster into a card's file, without the fields that hold passwords. */
+
+import { listed } from '../../../engine/display/listed.ts';
 import { InputError } from '../../../engine/export/shape.ts';
 import { clusterYamlOf } from '../../../explain/why/read/cluster-yaml.ts';
+import { withoutEnv } from '../../../explain/why/read/without-env.ts';
 import { withFile } from '../../../runtime/card-text.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { withSettings } from '../../pictures/close-ups/settings.ts';
@@ -10,6 +13,7 @@ const MEGABYTES_MAX = 100;
 /** The page can answer keys and clicks between two chunks. */
 const CHUNK_BYTES = 500_000;
 
+/** An export replaces the file, and the picture switches to the busy day. */
 export async function readCluster(cell: Cell, name: string, file: Blob): Promise<void> {
   const reading = new AbortController();
   async function* chunks(): AsyncIterable<Uint8Array> {
@@ -42,5 +46,21 @@ export async function readCluster(cell: Cell, name: string, file: Blob): Promise
       tone: 'warning',
       words: `Couldn’t read your cluster. ${(error as Error).message.replaceAll('`', '')}`,
     });
+  }
+}
+
+/** Any other text goes where the cursor is. */
+export async function pasteCleaned(cell: Cell, pasted: string): Promise<void> {
+  try {
+    const { text, removed } = withoutEnv(pasted);
+    (await cell.edit())?.insert(text);
+    if (removed.length === 0) return;
+    cell.notices.show('cluster', {
+      tone: 'plain',
+      words: `Pasted without ${listed(removed)}, which can hold passwords. Everything else is saved, and goes into links.`,
+    });
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    cell.notices.show('cluster', { tone: 'warning', words: `Nothing was pasted. ${error.message}` });
   }
 }

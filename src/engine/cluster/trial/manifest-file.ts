@@ -1,8 +1,7 @@
 /** Reads the objects in a program's YAML file, and finds the lines of their fields. */
 import { isNode, isScalar, parseDocument } from 'yaml';
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
-import { valuesOf } from '../../kubectl/resource/documents.ts';
-import { decoded } from '../../kubectl/resource/file-text.ts';
+import { itemsOf, PasteError, readPasted } from '../../export/pasted-yaml.ts';
 import { FileError } from '../program-files.ts';
 
 export const OBJECTS_MAX = 500;
@@ -33,52 +32,27 @@ export function manifestsIn(file: string, text: string): Manifest[] {
     throw new FileError(file, 1, `${file} has more than ${what}, which is the limit. Try a part of it.`);
   };
   if (text.length > CHARACTERS_MAX) refuse('2 million characters');
-  const whole = readOrThrow({ file, text, firstLine: 1 }, decoded);
   // Counting is much quicker than parsing.
-  if ((whole.match(/^(?:- )?apiVersion:/gm)?.length ?? 0) > OBJECTS_MAX + 1) refuse(`${OBJECTS_MAX} objects`);
-  const manifests: Manifest[] = [];
-  let firstLine = 1;
-  for (const part of whole.split(/^---[ \t]*(?:#.*)?$/m)) {
-    const document = { file, text: part, firstLine };
-    for (const value of readOrThrow(document, (yaml) => [...valuesOf(file, yaml)]))
-      if (value !== null) manifests.push(...unpacked(value, document, ''));
-    if (manifests.length > OBJECTS_MAX) refuse(`${OBJECTS_MAX} objects`);
-    firstLine += part.split('\n').length - 1;
-  }
-  return manifests;
-}
-
-function readOrThrow<T>({ file, text, firstLine }: Document, read: (text: string) => T): T {
+  if ((text.match(/^(?:- )?apiVersion:/gm)?.length ?? 0) > OBJECTS_MAX + 1) refuse(`${OBJECTS_MAX} objects`);
   try {
-    return read(text);
+    const items = readPasted(text).flatMap((document) =>
+      itemsOf(document.value).map((item) => ({ ...item, document: { ...document, file } })),
+    );
+    if (items.length > OBJECTS_MAX) refuse(`${OBJECTS_MAX} objects`);
+    return items.map(({ value, document, path }) => manifestOf(value, document, path.join('.')));
   } catch (error) {
-    const { message } = error as Error;
-    const template = text.search(/\{\{-? *(?:\.|if |include |range |with )/);
-    if (template >= 0) {
-      const line = firstLine + text.slice(0, template).split('\n').length - 1;
-      throw new FileError(
-        file,
-        line,
-        'This is a Helm template. Paste the output of `helm template` instead.',
-      );
-    }
-    const [, line = '1', reason = message] = /yaml: line (\d+): (.*)/s.exec(message) ?? [];
-    const exact = parseDocument(text).errors[0]?.linePos?.[0].line ?? Number(line);
-    throw new FileError(file, firstLine + exact - 1, `Couldn't read this YAML: ${reason}`);
+    throw error instanceof PasteError ? new FileError(file, error.line, error.message) : error;
   }
 }
 
-/** A List, as `kubectl get -o yaml` prints it, stands for its items. */
-function unpacked(value: unknown, document: Document, prefix: string): Manifest[] {
+function manifestOf(value: unknown, document: Document, prefix: string): Manifest {
   const { status: _, ...fields } = isJsonObject(value) ? value : ({} as Record<string, unknown>);
-  const { apiVersion, kind, metadata, items } = fields;
-  if (String(kind).endsWith('List') && Array.isArray(items))
-    return items.flatMap((item, index) => unpacked(item, document, `${prefix}items[${index}].`));
+  const { apiVersion, kind, metadata } = fields;
   const own = Object.entries(metadata ?? {}).filter(([key]) => !SET_BY_SERVER.includes(key));
   const manifest: Manifest = {
     object: { ...fields, metadata: Object.fromEntries(own) } as KubeObject,
     file: document.file,
-    lineOf: (field = '', before) => lineIn(document, prefix + field, before),
+    lineOf: (field = '', before) => lineIn(document, `${prefix}.${field}`, before),
   };
   if (typeof apiVersion !== 'string' || typeof kind !== 'string')
     throw errorIn(manifest, '', 'A Kubernetes object needs an `apiVersion` and a `kind`.');
@@ -98,7 +72,7 @@ function unpacked(value: unknown, document: Document, prefix: string): Manifest[
       'metadata',
       `This ${kind} needs a \`metadata.name\`. Names and namespaces must be strings.`,
     );
-  return [manifest];
+  return manifest;
 }
 
 /** An exported object has these fields from the cluster that it came from. */

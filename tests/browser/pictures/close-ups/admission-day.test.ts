@@ -231,7 +231,7 @@ spec:
     [/unknown field/, 11, policy('true', 'failurePolice: Fail')],
     [/Kyverno/, 13, `${policy('true')}apiVersion: kyverno.io/v1\nkind: ClusterPolicy`],
     [/Gatekeeper/, 1, 'apiVersion: templates.gatekeeper.sh/v1\nkind: ConstraintTemplate'],
-    [/read this YAML/, 14, `${policy('true')}a: 1\nb: c: d`],
+    [/isn't valid YAML/, 14, `${policy('true')}a: 1\nb: c: d`],
     [/has no ValidatingAdmissionPolicy/, 1, '# Empty'],
     [/more than 500 objects/, 1, service().repeat(501)],
   ])('is refused with %s on line %i', async (words, line, yaml) => {

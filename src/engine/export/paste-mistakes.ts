@@ -1,0 +1,94 @@
+/** Says why pasted text can't be read: it's a template, it has a character that looks like a space, or it isn't YAML. */
+import { InputError } from './shape.ts';
+
+/** The message has `code` in backticks, and never quotes the text. */
+export class PasteError extends InputError {
+  /** Counted from 1. */
+  readonly line: number;
+  /** What the parser said, which may quote the text. */
+  readonly quote: string | undefined;
+
+  constructor(message: string, line: number, quote?: string) {
+    super(message);
+    this.line = line;
+    this.quote = quote;
+  }
+}
+
+interface Document {
+  readonly text: string;
+  readonly firstLine: number;
+}
+
+/** @param whole the text of all documents */
+export function syntaxError({ text, firstLine }: Document, said: string, whole: string): PasteError {
+  const inner = Number(/line (\d+)/.exec(said)?.[1] ?? 1);
+  const line = firstLine - 1 + inner;
+  const quote = said.replace(/line \d+/, `line ${line}`);
+  const space = wrongSpace(text, firstLine, inner);
+  if (space) return new PasteError(space.message, space.line, quote);
+  const isTemplate = withoutBlockStrings(text).split('\n').some(isTemplateLine);
+  return new PasteError(
+    isTemplate ? templateAdvice(whole) : "That isn't valid YAML. Check the indentation near this line.",
+    line,
+    quote,
+  );
+}
+
+/** Throws a PasteError for a document that's valid YAML, but doesn't mean what it seems to. */
+export function checkValue({ text, firstLine }: Document, value: unknown, whole: string): void {
+  // ytt's templates have their values in comments.
+  if (/^#@ load\(/m.test(text)) throw new PasteError(templateAdvice(whole), firstLine);
+  // YAML takes a no-break space for a letter, so it can end up in a key without an error.
+  const isOdd = ODD_SPACE.test(text) && (typeof value === 'string' || hasOddKey(value));
+  const space = isOdd && wrongSpace(text, firstLine);
+  if (space) throw new PasteError(space.message, space.line);
+}
+
+const HELM = /\{\{[^}\n]{0,200}(?:\.(?:Values|Release|Chart|Capabilities|Files)\b|\binclude "|\bnindent\b)/;
+
+/** What to do with a text that needs rendering. */
+const templateAdvice = (text: string): string =>
+  HELM.test(text)
+    ? 'This looks like a Helm template. Run `helm template` on the chart, and use its output.'
+    : 'This looks like a template. Render it as you do before you deploy, and use the result.';
+
+/** Whether a line has a template's expression outside quotes, a statement such as `{% if %}`, or only a variable. */
+const isTemplateLine = (line: string): boolean =>
+  /^[^"'#]*(?:\{\?? ?\{|\{%|\{#|<%|%\{)|"\{\{[^}]*"|^\s*\$\{?\w[^:]*$/.test(line);
+
+/** A template in a block string is ordinary text, as in Prometheus's rules. */
+const withoutBlockStrings = (part: string): string =>
+  part.replace(/^( *)\S.* [|>][+-]? *\n(?:\1 .*\n|\n)*/gm, '');
+
+const ODD_SPACE = /[\u00a0\u2000-\u200b\u202f\u3000]/;
+
+const hasOddKey = (value: unknown): boolean =>
+  typeof value === 'object' &&
+  Object.entries(value ?? {}).some(([key, inner]) => ODD_SPACE.test(key) || hasOddKey(inner));
+
+/** Names a character that looks like a space. A tab is fine in a script, so it only counts next to the error. */
+function wrongSpace(
+  part: string,
+  firstLine: number,
+  errorLine = Number.NaN,
+): { message: string; line: number } | undefined {
+  for (const [index, line] of part.split('\n').entries()) {
+    const found = (what: string) => ({
+      message: `Line ${firstLine + index} ${what}`,
+      line: firstLine + index,
+    });
+    if (Math.abs(index + 1 - errorLine) <= 1 && /^[ -]*\t/.test(line))
+      return found(`is indented with a tab, which YAML doesn't allow. Replace each tab with spaces.`);
+    const start = /^[ -]*(?:[\w./-]+:)?./.exec(line)?.[0] ?? '';
+    const code = ODD_SPACE.exec(start)?.[0].charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
+    if (!code) continue;
+    const name = { '00A0': 'a no-break space', '202F': 'a no-break space', '200B': 'a zero-width space' }[
+      code
+    ];
+    return found(
+      `has ${name ?? 'a special space'} (U+${code}), which often comes from a web page or a chat. YAML doesn't count it as a space. Replace each one with an ordinary space.`,
+    );
+  }
+  return undefined;
+}

@@ -1,0 +1,89 @@
+/** The story, objects.yaml and cluster.yaml find the same objects in a text, or refuse it with the same words. */
+import { describe, expect, test } from 'vitest';
+import { manifestsIn } from '../../../src/engine/cluster/trial/manifest-file.ts';
+import { readClusterFile } from '../../../src/engine/comparison/cluster-file.ts';
+import { adapted } from '../../../src/explain/manifest/adapt.ts';
+import { lineOf } from '../../../src/explain/manifest/lines.ts';
+import { readManifest } from '../../../src/explain/manifest/read.ts';
+import { planOf } from '../../../src/explain/rehearsal/plan.ts';
+import { usualSetup } from '../../../src/explain/rehearsal/report.ts';
+
+const pod = (name: string): string =>
+  `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers:\n  - name: web\n    image: nginx`;
+const [a, b] = [pod('a'), pod('b')];
+const json = (name: string): string => JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name } });
+const list = (item: string): string =>
+  `apiVersion: v1\nitems:\n- ${item.replaceAll('\n', '\n  ')}\nkind: List\nmetadata: {}`;
+const fenced = (text: string, language = 'yaml'): string => `\`\`\`${language}\n${text}\n\`\`\``;
+
+const inClusterFile = (text: string): [unknown, number][] =>
+  [...readClusterFile(text).objects].map(([{ metadata }, line]) => [metadata.name, line]);
+
+/** Each returns the objects' names and first lines. */
+const readers: Record<string, (text: string) => [unknown, number | undefined][]> = {
+  'the story': (text) => {
+    const manifest = readManifest(text);
+    return manifest.objects.map(({ metadata }, document) => [
+      metadata.name,
+      lineOf(manifest, { document, path: [] }),
+    ]);
+  },
+  'objects.yaml': (text) =>
+    manifestsIn('objects.yaml', text).map((each) => [each.object.metadata.name, each.lineOf()]),
+  'cluster.yaml': inClusterFile,
+  'a large cluster.yaml': (text) =>
+    inClusterFile(text + (text.startsWith('\ufffd') ? '\n\0' : '\n').repeat(30_000)),
+};
+
+describe.each(Object.entries(readers))('%s', (_, read) => {
+  test.for<[string, string, Record<string, number>]>([
+    ['two documents', `${a}\n---\n${b}`, { a: 1, b: 10 }],
+    ['empty documents and comments', `---\n# Mine\n--- # Next\n\n${a}\n---\n`, { a: 5 }],
+    ['a byte order mark and CRLF', `\ufeff${a}\n---\n${b}`.replaceAll('\n', '\r\n'), { a: 1, b: 10 }],
+    ['UTF-16', Buffer.from(`\ufeff${a}\n---\n${b}\n`, 'utf16le').toString(), { a: 1, b: 10 }],
+    ['a directive and an end mark', `%YAML 1.1\n---\n${a}\n...\n`, { a: 3 }],
+    ['a missing ---', `${a}\n${b}`, { a: 1, b: 9 }],
+    ['a missing --- before kind', `${a}\n${b.replace(/(.*)\n(.*)/, '$2\n$1')}`, { a: 1, b: 9 }],
+    ['two JSON objects', `${json('a')}\n${json('b')}`, { a: 1, b: 2 }],
+    ['two JSON objects in a fence', fenced(`${json('a')}\n${json('b')}`, 'json'), { a: 2, b: 3 }],
+    [
+      'fences in a chat',
+      `Try this:\n\n${fenced(a)}\n\nThen:\n${fenced('kubectl apply -f a.yaml', 'sh')}`,
+      { a: 4 },
+    ],
+    ['two fences', `${fenced(a)}\n${fenced(b)}`, { a: 2, b: 12 }],
+    ['a fence in a list', `1. Save:\n${`~~~\n${a}\n~~~`.replace(/^/gm, '   ')}`, { a: 3 }],
+    ['a closing fence alone', `${a}\n\`\`\`\n`, { a: 1 }],
+    ['a here-document in a fence', fenced(`kubectl apply -f - <<'EOF'\n${a}\nEOF`, 'sh'), { a: 3 }],
+    [
+      'a fence in a value',
+      a.replace('spec:', '  annotations:\n    a: |\n      ```yaml\n      kind: Pod\n      ```\nspec:'),
+      { a: 1 },
+    ],
+  ])('reads %s', ([, text, lines]) => {
+    expect(read(text)).toEqual(Object.entries(lines));
+  });
+
+  test('reads two Lists in a row', () => {
+    expect(read(`${list(a)}\n${list(b)}`).map(([name]) => name)).toEqual(['a', 'b']);
+  });
+
+  test.for<[string, string, number]>([
+    ['Line 4 is indented with a tab', a.replace('  name: a', '\tname: a'), 4],
+    ['Line 4 has a no-break space (U+00A0)', a.replace('  name: a', '\u00a0\u00a0name: a'), 4],
+    ['Line 1 has a no-break space', a.replaceAll(' ', '\u00a0'), 1],
+    ['Line 9 has a no-break space', fenced(a.replace('image: ', 'image:\u00a0')), 9],
+    ['Helm template', a.replace('spec:', '{{- include "labels" . }}\nspec:'), expect.any(Number)],
+    ["isn't valid YAML", `${a}\n---\n${b.replace('name: b', 'name: b: c')}`, 13],
+    ['UTF-8', 'a\0b', 1],
+  ])('says “%s”', ([words, text, line]) => {
+    expect(() => read(text)).toThrow(
+      expect.objectContaining({ message: expect.stringContaining(words), line }),
+    );
+  });
+});
+
+test('the story applies both objects without a ---, and the rehearsal says that kubectl wouldn’t', () => {
+  expect(adapted(readManifest(`${a}\n${b}`)).applied).toMatch(/name: a\n.*\n---\n.*name: b\n/s);
+  expect(() => planOf(`${a}\n${b}`, usualSetup)).toThrow('Line 9 starts another object');
+});

@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { readPasted } from '../../../src/engine/export/pasted-yaml.ts';
+import { withoutEnv } from '../../../src/explain/why/read/without-env.ts';
+
+/** The output of `kubectl get deploy mail -o yaml`. */
+const exported = readFileSync('tests/explain/why/deployment-with-env.yaml', 'utf8');
+
+test.for([
+  ['YAML', exported],
+  ['CRLF', exported.replaceAll('\n', '\r\n')],
+  ['no-break spaces', exported.replaceAll('  ', '\u00a0\u00a0')],
+  ['a fence', `Here:\n\`\`\`yaml\n${exported}\`\`\``],
+  ['JSON', JSON.stringify(parse(exported), null, 4)],
+  ['JSON on one line', JSON.stringify(parse(exported))],
+])('a Deployment as %s loses its passwords, and nothing else', ([, pasted = '']) => {
+  const expected = parse(exported);
+  delete expected.metadata.annotations['kubectl.kubernetes.io/last-applied-configuration'];
+  delete expected.spec.template.spec.containers[0].env;
+  delete expected.spec.template.spec.containers[0].args;
+  const { text, removed } = withoutEnv(pasted);
+  expect(readPasted(text).flatMap(({ value }) => value ?? [])).toEqual([expected]);
+  expect(removed).toEqual(['args', 'env', 'the last-applied annotation']);
+});
+
+test.for([
+  ['    - name: a\n      command:\n      - |\n        pw\n      env: [{ value: pw }]\n', '    - name: a\n'],
+  ['{ args: [pw], name: a, env: [{ value: pw }] }', '{ name: a }'],
+  ['probe:\n  exec:\n    command: [pw]\n  periodSeconds: 1', 'probe:\n  exec:\n    {}\n  periodSeconds: 1'],
+  ['labels: { env: prod, command: a }\nargs: [pw]', 'labels: { env: prod, command: a }'],
+  ['env: prod', 'env: prod'],
+])('%j becomes %j', ([pasted = '', text]) => {
+  expect(withoutEnv(pasted).text).toBe(text);
+});
+
+test.for([
+  `$ kubectl get deploy mail -o yaml\n${exported}`,
+  exported.slice(exported.indexOf('containers:\n')),
+  exported.replace('      containers:', '\tcontainers:'),
+  exported.replace('name: mail', 'name: "mail'),
+])('broken text %# is cleaned or refused', (pasted) => {
+  let said: string;
+  try {
+    said = withoutEnv(pasted).text;
+  } catch (error) {
+    said = (error as Error).message;
+  }
+  expect(said).toMatch(/cpu: 100m|Copy the whole object/);
+  expect(said).not.toMatch(/CANARY_(?:ENV|ARG)/);
+});
