@@ -12,7 +12,7 @@ claims:
     - { cell: gate/admission-chain.ts, holds: ServiceAccount }
   token-volume:
     - { source: plugin/pkg/admission/serviceaccount/admission.go, function: Plugin.mountServiceAccountToken }
-    - { cell: steps/mutating-admission.ts, holds: nginx mounts /var/run/secrets/kubernetes.io/serviceaccount }
+    - { cell: steps/mutating-admission.ts, holds: /var/run/secrets/kubernetes.io/serviceaccount }
   the-other-two:
     - { recording: story/nginx.json, at: e0005, holds: ['serviceAccountName: default', 'priority: 0', 'preemptionPolicy: PreemptLowerPriority', 'tolerationSeconds: 300', kube-root-ca.crt] }
     - { ledger: m04 }
@@ -53,7 +53,7 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/generic/webhook.go, function: Webhook.ShouldCallHook }
   opt-out:
     - { ledger: c05 }
-    - { cell: steps/mutating-admission.ts, whatIf: Turn down the token, holds: nginx mounts nothing }
+    - { cell: steps/mutating-admission.ts, whatIf: Turn down the token, holds: No mounts. }
 waived:
   said again:
     - kubectl run doesn't mention any of

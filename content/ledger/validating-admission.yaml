@@ -45,7 +45,7 @@ waived:
     - This command checks all namespaces against
     - Before you label namespaces that are
   direction:
-    - Read containers.all
+    - Read !containers.exists
     - Switch to “Busy day”
     - The namespace kube-system is exempt
     - Run kubectl apply -f policy.yaml

@@ -21,11 +21,5 @@ const cluster = new Cluster({
 display(await cluster.kubectl('run nginx --image nginx'));
 
 const pod = cluster.pod('nginx');
-const labels = Object.entries(pod?.metadata.labels ?? {});
-for (const [key, value] of labels)
-  display(`nginx has the label ${key}=${value}`);
-const stored = pod?.spec.containers ?? [];
-for (const { name, volumeMounts = [] } of stored) {
-  const paths = volumeMounts.map((mount) => mount.mountPath);
-  display(`${name} mounts ${paths.join(', ') || 'nothing'}`);
-}
+display(pod?.metadata.labels ?? 'No labels.');
+display(pod?.spec.containers[0]?.volumeMounts ?? 'No mounts.');

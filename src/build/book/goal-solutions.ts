@@ -61,8 +61,12 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   'validating-admission': [
     { sendsRisky: true, readsInit: true },
     code({ busyDay: true, readsInit: true }, [
-      'object.spec',
-      "request.namespace == 'kube-system' || object.spec",
+      '  validations:',
+      `  # This exempts kube-system from both rules.
+  matchConditions:
+  - name: not-kube-system
+    expression: request.namespace != 'kube-system'
+  validations:`,
     ]),
   ],
 

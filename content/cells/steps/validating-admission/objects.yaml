@@ -100,6 +100,10 @@ metadata:
   { name: cni, namespace: kube-system, labels: { app: cni } }
 spec:
   hostNetwork: true
+  initContainers:
+  - name: install
+    image: busybox:1.37
+    securityContext: { privileged: true }
   containers:
   - name: cni
     image: example.com/cni:2

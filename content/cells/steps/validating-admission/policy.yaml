@@ -3,10 +3,12 @@ kind: ValidatingAdmissionPolicy
 metadata: { name: no-privileged }
 spec:
   validations:
-  # ? and orValue allow for a field that's missing.
+  # Reading a missing field is an error, so has() asks first.
   - expression: |
-      object.spec.containers.all(c,
-        !c.?securityContext.?privileged.orValue(false))
+      !object.spec.containers.exists(c,
+        has(c.securityContext) &&
+        has(c.securityContext.privileged) &&
+        c.securityContext.privileged)
     message: No privileged containers.
   matchConstraints:
     resourceRules:

@@ -114,7 +114,15 @@ test('the goals know the book’s objects', async () => {
     const { run } = await busyDay(closeUp as CloseUp, undefined, { sendsRisky: true });
     digests.push(digestOf(byTitle(admissionsOf(run)), titles));
   }
-  expect(digests).toEqual([hookDay.digest, day.digest, twoPods.digest]);
+  expect(digests).toEqual([hookDay, day, twoPods].map(({ digests }) => digests[0]));
+});
+
+test('exempting kube-system from only one of the two rules misses the goal', async () => {
+  const exempt = (text: string) => text.replace('!object.spec', "request.namespace == 'kube-system' || $&");
+  expect(await busyDay(validating, exempt, { readsInit: true })).toMatchObject({
+    isGoalMet: false,
+    hint: expect.stringContaining('network plugin'),
+  });
 });
 
 describe('a pasted policy', { tags: ['slow'] }, () => {

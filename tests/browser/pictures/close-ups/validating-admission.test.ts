@@ -34,7 +34,10 @@ test('a rule for both lists stops only the risky Pod', async () => {
 });
 
 test('a rule about labels points at the labels, and its error is shown in full', async () => {
-  const program = programOf(closeUp).replace(/object.spec.*\n.*/, "object.metadata.labels.team == 'a'");
+  const program = programOf(closeUp).replace(
+    /!object.spec[\s\S]*?\)$/m,
+    "object.metadata.labels.team == 'a'",
+  );
   const { text, hint } = draw(closeUp, await runText(program), { program });
   expect(text).toMatch(/labels no team.*no such key: team/);
   expect(hint).toBeUndefined();

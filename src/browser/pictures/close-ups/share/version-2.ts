@@ -114,7 +114,7 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
       readsInit: lists.includes('initContainers'),
     }),
     edit: (text, { lists }) =>
-      lists.includes('containers') ? text : text.replace(/object\.spec\.containers\.all.*\n.*/, 'true'),
+      lists.includes('containers') ? text : text.replace(/!object\.spec\.containers[\s\S]*?\)$/m, 'true'),
   }),
 
   'etcd-and-raft': step({

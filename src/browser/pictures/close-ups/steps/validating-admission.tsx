@@ -33,7 +33,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
     <>
       <BusyDaySwitch off={useSettings()['sendsRisky'] ? 'Two Pods' : 'One Pod'} />
       {!useSettings()['busyDay'] && <Switch setting="sendsRisky" label="send risky" />}
-      <Switch setting="readsInit" label="read initContainers" />
+      <Switch setting="readsInit" label="second rule" />
       <Choice setting="level" label="PodSecurity" options={levels} />
     </>
   ),

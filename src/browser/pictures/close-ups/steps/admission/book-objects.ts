@@ -7,8 +7,8 @@ export type Requests = ReadonlyMap<string, Admission>;
 
 export interface BookObjects {
   readonly titles: readonly string[];
-  /** If you change these objects in the step's files, admission-day.test.ts prints the new digest. */
-  readonly digest: string;
+  /** Today's first, and then those in saved work. If you change the objects, admission-day.test.ts prints the new one. */
+  readonly digests: readonly string[];
 }
 
 export interface Judgment {
@@ -34,15 +34,14 @@ export const digestOf = (requests: Requests, titles: readonly string[]): string 
 /** @param isTrying the reader's rule is about the goal, so a hint is welcome */
 export function judged(
   requests: Requests,
-  { titles, digest }: BookObjects,
+  { titles, digests }: BookObjects,
   isTrying: boolean,
   mistakeIn: (admission: Admission, title: string) => string | undefined,
 ): Judgment {
   const own = [...requests].filter(([title]) => titles.includes(title));
   if (own.length <= 1) return { isMet: false };
-  const mistake =
-    digestOf(requests, titles) === digest
-      ? own.map(([title, admission]) => mistakeIn(admission, title)).find(Boolean)
-      : 'The goal needs the book’s objects as they were. You can add your own.';
+  const mistake = digests.includes(digestOf(requests, titles))
+    ? own.map(([title, admission]) => mistakeIn(admission, title)).find(Boolean)
+    : 'The goal needs the book’s objects as they were. You can add your own.';
   return { isMet: !mistake, hint: isTrying ? mistake : undefined };
 }

@@ -1,21 +1,29 @@
 /** Where step 7's controls are in its program. */
 import { flagSwitch } from '../../places/command.ts';
-import { lines } from '../../places/lines.ts';
+import { oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
 import { mapped, type Places } from '../../places/place.ts';
+import { sendLine } from '../admission/send-line.ts';
 
-const optOut = flagSwitch('run nginx', `--overrides '{"spec":{"automountServiceAccountToken":false}}'`);
+const command = mapped(
+  oneOf({
+    on: "cluster.kubectl('run nginx --image nginx')",
+    off: "cluster.run('nginx', { image: 'nginx' }, {\n  automountServiceAccountToken: false,\n})",
+  }),
+  (name) => name === 'on',
+  (isOn) => (isOn ? 'on' : 'off'),
+);
+
+/** For a command that has other flags, too. */
+const overrides = mapped(
+  flagSwitch('run nginx', `--overrides '{"spec":{"automountServiceAccountToken":false}}'`),
+  (isThere) => !isThere,
+  (isOn) => !isOn,
+);
 
 export const settings: Places = {
-  busyDay: {
-    ...lines("display(await cluster.sendEach('objects.yaml'));", { after: "kubectl('run " }),
-    keepsTab: true,
-  },
-  automount: mapped(
-    optOut,
-    (isThere) => !isThere,
-    (isOn) => !isOn,
-  ),
+  ...sendLine,
+  automount: { find: (text) => command.find(text) ?? overrides.find(text) },
   disabled: literal('disabled: '),
   reinvokes: mapped(
     literal('reinvocationPolicy: '),

@@ -9,10 +9,10 @@ import {
   type Requests,
 } from '../admission/book-objects.ts';
 
-export const twoPods: BookObjects = { titles: ['Pod nginx', 'Pod risky'], digest: 'e9894b4d' };
+export const twoPods: BookObjects = { titles: ['Pod nginx', 'Pod risky'], digests: ['e9894b4d'] };
 export const day: BookObjects = {
   titles: [...DAY_PODS, 'Deployment agent', 'Deployment shop'],
-  digest: '71a32279',
+  digests: ['ae049dbc', '71a32279'],
 };
 
 const UNWANTED = ['Pod risky', 'Pod two-containers', 'Pod init-container', 'Deployment agent'];
