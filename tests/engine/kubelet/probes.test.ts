@@ -1,6 +1,7 @@
 /** Probes, with the times and words of golden/story/scenarios/readiness.json and Kubernetes' own liveness example. */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
+import { formatUrl, probeUrl, requestPath } from '../../../src/engine/kubelet/prober/probe-url.ts';
 import { createPod, nginx, output, shell } from './pods.ts';
 
 const pod = (container: object, spec: object = {}): string =>
@@ -96,6 +97,14 @@ test('the other probes wait until the startup probe has succeeded', async () => 
 
 test.each([
   [{ tcpSocket: { port: 80 } }, true, undefined],
+  [{ httpGet: { port: 80, path: 'index.html' } }, true, undefined],
+  [{ httpGet: { port: 80, path: '/#/health' } }, true, undefined],
+  [{ httpGet: { port: 80, path: 'http://example.com/./%69ndex.html?a' } }, true, undefined],
+  [
+    { exec: { command: ['sh', '-c', 'echo $0; exit 1', '$(A),$(B),$(C),$(D),$$(A)'] } },
+    false,
+    /failed: a,,\$\(A\),\$\(D\),\$\(A\)\n$/,
+  ],
   [
     { tcpSocket: { port: 81 } },
     false,
@@ -118,11 +127,48 @@ test.each([
     /probe failed: timeout: failed to connect service "10[.\d]+:9" within 1s: context deadline exceeded/,
   ],
 ])('%j', async (readinessProbe, ready, why) => {
-  const cluster = await created(pod({ readinessProbe }));
+  const env = [
+    { name: 'A', value: 'a' },
+    { name: 'B', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+    { name: 'C', value: '$(A)' },
+  ];
+  const cluster = await created(pod({ readinessProbe, env }));
   await cluster.sleep('8s');
   expect(status(cluster)?.ready).toBe(ready);
   const unhealthy = (await events(cluster)).filter((event) => event.includes('Unhealthy'));
   expect(unhealthy).toEqual(why ? [expect.stringMatching(why)] : []);
+});
+
+// Go's net/url gave these.
+test.each([
+  ['?a=b', 'http://h:80?a=b', '/?a=b'],
+  ['/#/health', 'http://h:80/#/health', '/'],
+  ['a b/é', 'http://h:80/a%20b/%C3%A9', '/a%20b/%C3%A9'],
+  ['/a%20b', 'http://h:80/a%20b', '/a%20b'],
+  ['/50%?x#y', 'http://h:80/50%25%3Fx%23y', '/50%25%3Fx%23y'],
+  ['http://example.com', 'http://h:80', '/'],
+  ['//x/y', 'http://h:80/y', '/y'],
+])('the path %s is the URL %s', (path, shown, sent) => {
+  const url = probeUrl('HTTP', 'h', 80, path);
+  expect([formatUrl(url), requestPath(url)]).toEqual([shown, sent]);
+});
+
+test.each([
+  ['/index.html', true, undefined],
+  ['50x.html', true, undefined],
+  ['/gone', false, /Unhealthy: .*statuscode: 404$/],
+  ['/', false, /Unhealthy: .*stopped after 10 redirects$/],
+  ['https://$host/', false, /Unhealthy: .*:443: connect: connection refused$/],
+  ['https://example.com/', true, /ProbeWarning: Readiness probe warning: Probe terminated redirects/],
+])('a probe that is redirected to %s', async (location, ready, warning) => {
+  const site = `server { root /usr/share/nginx/html; location = / { return 302 ${location}; } }`;
+  const script = `echo '${site}' > /etc/nginx/conf.d/default.conf; exec nginx -g 'daemon off;'`;
+  const readinessProbe = { httpGet: { port: 80 }, periodSeconds: 2 };
+  const cluster = await created(pod({ command: ['sh', '-c', script], readinessProbe }));
+  await cluster.sleep('8s');
+  expect(status(cluster)?.ready).toBe(ready);
+  const warnings = (await events(cluster)).filter((event) => event.includes('Readiness probe'));
+  expect(warnings).toEqual(warning ? [expect.stringMatching(warning)] : []);
 });
 
 test('a Pod that runs longer than it may fails', async () => {

@@ -11,6 +11,7 @@ import { ConnectionError } from '../../linux/network.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { seconds } from '../../sim/time.ts';
 import { connectToPort, dialError, orConnectionError, portNumber } from '../prober/probe.ts';
+import { formatUrl, probeUrl, requestPath } from '../prober/probe-url.ts';
 import { readySandbox } from '../status/status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
@@ -59,17 +60,18 @@ async function request(
   const ip = sandbox?.network.ip ?? context.hostIP;
   const number = portNumber(port, container) ?? 0;
   const host = `${ip}:${number}`;
+  const url = probeUrl('http', ip, number, path);
   const listener = await connectToPort(context, sandbox?.id ?? '', number);
   if (listener instanceof ConnectionError || !listener.http)
-    return `Get "http://${host}${path}": ${dialError(host, listener)}`;
+    return `Get "${formatUrl(url)}": ${dialError(host, listener)}`;
   const { http } = listener;
   const sent = {
     method: 'GET',
-    path,
+    path: requestPath(url),
     headers: { host, 'user-agent': 'kube-lifecycle/1.36' },
     body: '',
     client: ip.replace(/\d+$/, '1'),
   };
   const response = await orConnectionError(() => http(sent));
-  return response instanceof ConnectionError ? `Get "http://${host}${path}": EOF` : undefined;
+  return response instanceof ConnectionError ? `Get "${formatUrl(url)}": EOF` : undefined;
 }

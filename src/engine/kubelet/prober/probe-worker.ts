@@ -136,9 +136,13 @@ export class ProbeWorker {
     const target: ProbeTarget = { container: this.container, containerId, podSandboxId, podIP };
     const isCanceled = (): boolean => this.#probe.exec !== undefined && this.#probed.isCanceled();
     const found = isCanceled() ? CANCELED : await runProbe(this.#context, this.#probe, target);
-    const { result, output } = isCanceled() ? CANCELED : found;
+    const { result, output, warns } = isCanceled() ? CANCELED : found;
     const about = { pod: objectKey(pod), container: this.container.name, probe: this.kind };
     if (result !== 'success' || this.#last !== result) emit('probe.finished', { ...about, result, output });
+    if (warns) {
+      const message = `${titles[this.kind]} probe warning: ${output}`;
+      events.record(pod, 'Warning', 'ProbeWarning', message, this.container.name);
+    }
     if (result !== 'success') {
       const words = result === 'failure' ? 'failed' : 'errored and resulted in unknown state';
       const message = `${titles[this.kind]} probe ${words}: ${output}`;

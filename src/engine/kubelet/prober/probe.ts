@@ -8,12 +8,14 @@ import { goQuote } from '../../api/encoding/go-quote.ts';
 import type { HTTPGetAction, Probe } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
-import { ConnectionError, type Listener, portForwardUrls } from '../../linux/network.ts';
+import { ConnectionError, type HttpResponse, type Listener, portForwardUrls } from '../../linux/network.ts';
 import { waitUntil } from '../../linux/open-requests.ts';
 import type { ReadonlyContainer } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { formatDuration, type Micros, seconds } from '../../sim/time.ts';
 import { within } from '../../sim/with-timeout.ts';
+import { expanded } from '../containers/expansion.ts';
 import type { WorkerContext } from '../worker-context.ts';
+import { formatUrl, type ProbeUrl, probeUrl, redirectedUrl, requestPath } from './probe-url.ts';
 
 export interface ProbeTarget {
   readonly container: ReadonlyContainer;
@@ -30,6 +32,8 @@ export interface ProbeResult {
   /** `unknown` means that the probe itself failed, so its result doesn't count. */
   readonly result: 'success' | 'failure' | 'unknown';
   readonly output: string;
+  /** The probe succeeds, but its output becomes a warning. */
+  readonly warns?: true;
 }
 
 const success: ProbeResult = { result: 'success', output: '' };
@@ -48,10 +52,13 @@ export function runProbe(
 }
 
 async function execProbe(
-  { context, containerId, limit }: Attempt,
-  command: readonly string[],
+  { context, container, containerId, limit }: Attempt,
+  written: readonly string[],
 ): Promise<ProbeResult> {
-  const request = { containerId, cmd: [...command], timeout: String(limit / 1_000_000) };
+  // The prober only reads the spec, so a variable with `valueFrom` is empty.
+  const variables = new Map(container.env?.map(({ name, value = '' }) => [name, value]));
+  const command = written.map((word) => expanded(word, variables));
+  const request = { containerId, cmd: command, timeout: String(limit / 1_000_000) };
   try {
     const { exitCode, stdout = '', stderr = '' } = await context.cri.call('ExecSync', request);
     return exitCode ? failure(stdout + stderr) : { ...success, output: stdout + stderr };
@@ -65,26 +72,46 @@ async function execProbe(
   }
 }
 
+const REQUESTS_MAX = 10;
+
+/** Follows redirects, unless they lead to another host. */
 async function httpProbe(target: Attempt, action: DeepReadonly<HTTPGetAction>): Promise<ProbeResult> {
-  const { scheme = 'HTTP', port, path = '/', host, httpHeaders = [] } = action;
+  const { scheme = 'HTTP', port, path = '/', host = target.podIP, httpHeaders = [] } = action;
   const number = portNumber(port, target.container);
   if (number === undefined) return noPort(port);
-  const address = `${host ?? target.podIP}:${number}`;
-  const url = `${scheme.toLowerCase()}://${address}${path.startsWith('/') ? path : `/${path}`}`;
-  const tooLate = failure(
-    `Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`,
-  );
-  const listener = await dial(target, number);
-  if (isTimeout(listener)) return tooLate;
-  if (listener instanceof ConnectionError || !listener.http)
-    return failure(`Get "${url}": ${dialError(address, listener)}`);
-  if (scheme === 'HTTPS' && !listener.tls)
-    return failure(`Get "${url}": http: server gave HTTP response to HTTPS client`);
-  if (scheme === 'HTTP' && listener.tls === true) return failure('HTTP probe failed with statuscode: 400');
   const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name.toLowerCase(), value]));
+  let url = probeUrl(scheme, host, number, path);
+  for (let count = 1; ; count++) {
+    const response = await get(target, url, headers);
+    if (typeof response === 'string') return failure(`Get "${formatUrl(url)}": ${response}`);
+    const { status, body } = response;
+    if (status < 200 || status >= 400) return failure(`HTTP probe failed with statuscode: ${status}`);
+    if (status < 300) return { ...success, output: body };
+    const location = /30[12378]/.test(`${status}`) && response.headers['Location'];
+    const next = location && redirectedUrl(url, location);
+    if (!next || next.host !== host)
+      return { ...success, output: `Probe terminated redirects, Response body: ${body}`, warns: true };
+    if (count === REQUESTS_MAX) return failure(`Get "${location}": stopped after ${REQUESTS_MAX} redirects`);
+    url = next;
+  }
+}
+
+/** Returns the response, or the error of Go's client. */
+async function get(
+  target: Attempt,
+  url: ProbeUrl,
+  headers: Readonly<Record<string, string>>,
+): Promise<HttpResponse | string> {
+  const address = `${url.host}:${url.port}`;
+  const tooLate = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
+  const listener = await dial(target, url.port);
+  if (isTimeout(listener)) return tooLate;
+  if (listener instanceof ConnectionError || !listener.http) return dialError(address, listener);
+  if (url.scheme === 'https' && !listener.tls) return 'http: server gave HTTP response to HTTPS client';
+  if (url.scheme === 'http' && listener.tls === true) return { status: 400, headers: {}, body: '' };
   const request = {
     method: 'GET',
-    path,
+    path: requestPath(url),
     headers: { host: address, 'user-agent': 'kube-probe/1.36', accept: '*/*', ...headers },
     body: '',
     client: target.podIP.replace(/\d+$/, '1'),
@@ -94,11 +121,7 @@ async function httpProbe(target: Attempt, action: DeepReadonly<HTTPGetAction>): 
   const wait = waitUntil({ sim }, target.limit / 1_000_000);
   const response = await within(sim, target.limit, () => orConnectionError(() => http(request, wait)));
   if (!response || isTimeout(response)) return tooLate;
-  if (response instanceof ConnectionError) return failure(`Get "${url}": EOF`);
-  const { status, body } = response;
-  return status >= 200 && status < 400
-    ? { ...success, output: body }
-    : failure(`HTTP probe failed with statuscode: ${status}`);
+  return response instanceof ConnectionError ? 'EOF' : response;
 }
 
 async function tcpProbe(target: Attempt, port: number | string): Promise<ProbeResult> {

@@ -3,6 +3,7 @@
  * reads a file. Source: nginx 1.30, ngx_http_core_module.
  */
 import { errnoOf } from '../../linux/errno.ts';
+import { absolutePath } from '../../linux/files.ts';
 import type { HttpRequest, HttpResponse } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import type { Wait } from '../../linux/streams.ts';
@@ -47,7 +48,7 @@ const REDIRECTS_MAX = 10;
 
 export async function respond(exchange: Exchange): Promise<ServedRequest> {
   const { process, request } = exchange;
-  const [scope, outcome] = await handle(exchange, request.path.replace(/\?.*$/, ''));
+  const [scope, outcome] = await handle(exchange, uriOf(request.path));
   const { status, error } = outcome;
   const page = scope
     .inherited('error_page')
@@ -73,6 +74,19 @@ export async function respond(exchange: Exchange): Promise<ServedRequest> {
     error,
     isLogged: scope.inherited('access_log')[0]?.[0] !== 'off',
   };
+}
+
+/** nginx decodes a request's path, merges its slashes, and resolves its dots. */
+function uriOf(target: string): string {
+  const path = target.replace(/\?.*/s, '').replace(/(?:%[\da-f]{2})+/gi, (escapes) => {
+    try {
+      return decodeURIComponent(escapes);
+    } catch {
+      // Our files' names are UTF-8, so these bytes match none.
+      return escapes;
+    }
+  });
+  return absolutePath(path).replace(/\/?$/, /(?:^|\/)\.{0,2}$/.test(path) ? '/' : '');
 }
 
 /** `index` and `try_files` can start over with another URI, or with a location's name such as `@app`. */

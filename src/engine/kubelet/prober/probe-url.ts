@@ -1,0 +1,40 @@
+/** The URL that a probe or a hook requests. Source: pkg/probe/http/request.go, 1.36.4, and Go's net/url. */
+
+export interface ProbeUrl {
+  readonly scheme: string;
+  readonly host: string;
+  readonly port: number;
+  /** With its query and fragment. */
+  readonly path: string;
+}
+
+const REFERENCE = /^(?:(\w+):(?=\/))?(?:\/\/([^/?#:]+)(?::(\d+))?)?([^?#]*)(.*)$/s;
+
+/** The kubelet parses `httpGet.path` as a URL, and then replaces that URL's scheme and host. */
+export function probeUrl(scheme: string, host: string, port: number, written: string): ProbeUrl {
+  const [, , , , path = '', rest = ''] = REFERENCE.exec(written) ?? [];
+  const isMalformed = /%(?![\da-f]{2})/i.test(path);
+  const target = isMalformed ? escaped(written, /[%?#]/) : escaped(path) + rest;
+  return { scheme: scheme.toLowerCase(), host, port, path: target.replace(/^(?=[^/?#])/, '/') };
+}
+
+const escaped = (path: string, also?: RegExp): string =>
+  path.replace(/./gsu, (each) =>
+    /[^!-~]|["<>\\^`{|}]/.test(each) || also?.test(each)
+      ? encodeURIComponent(each.replace(/\p{Cs}/u, '\ufffd'))
+      : each,
+  );
+
+/** Where a response's `Location` leads. */
+export function redirectedUrl(from: ProbeUrl, location: string): ProbeUrl {
+  const [, scheme = from.scheme, host, port, path = '', rest = ''] = REFERENCE.exec(location) ?? [];
+  if (host) return { scheme, host, port: Number(port ?? (scheme === 'https' ? 443 : 80)), path: path + rest };
+  const folder = path.startsWith('/') ? '' : requestPath(from).replace(/[^/?]*(?:\?.*)?$/, '');
+  return { ...from, path: folder + path + rest };
+}
+
+export const formatUrl = ({ scheme, host, port, path }: ProbeUrl): string =>
+  `${scheme}://${host}:${port}${path}`;
+
+/** The fragment isn't sent. */
+export const requestPath = ({ path }: ProbeUrl): string => path.replace(/#.*/s, '').replace(/^\/?/, '/');
