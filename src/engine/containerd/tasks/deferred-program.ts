@@ -25,12 +25,16 @@ export function canDefer(node: Node, task: Task): boolean {
     !(config.command ?? config.args ?? config.stdin ?? config.devices ?? config.workingDir) &&
     // Only defer a container that has default mounts and security settings, a plain environment and enough memory.
     // Any other container might crash at startup.
-    config.mounts.every(({ hostPath }) =>
-      /~projected.kube-api-access-|\/etc-hosts$|\/pods\/[^/]+\/containers\//.test(hostPath),
+    config.mounts.every(({ containerPath, hostPath }) =>
+      /^\/var\/run\/secrets.*~projected.kube-api-access-|^\/etc\/hosts.*\/etc-hosts$|^\/dev\/t.*\/pods\/[^/]+\/containers\//.test(
+        containerPath + hostPath,
+      ),
     ) &&
     deepEqual(security, { namespaceOptions: ownNamespaces, seccomp: { profileType: 'Unconfined' } }) &&
     deepEqual(sandbox.config.linux.securityContext, { namespaceOptions: ownNamespaces, seccomp: {} }) &&
     environment.length < SMALL_ENVIRONMENT &&
+    // The entrypoint reads these variables.
+    !config.envs.some(({ key }) => /^PATH$|^NGINX_/.test(key)) &&
     !environment.includes('\0') &&
     !sandbox.config.linux.sysctls &&
     (spec.linux.resources.memory?.limit ?? Number.POSITIVE_INFINITY) > 2 * IDLE_BYTES &&

@@ -11,7 +11,7 @@ import { seconds } from '../../sim/time.ts';
 import { containersOf } from '../containers/restart-rules.ts';
 import { isCritical } from '../pods/admission.ts';
 import type { Worker, WorkerContext } from '../worker-context.ts';
-import { exceededStorage } from './storage-limits.ts';
+import { exceededStorage, hasTinyStorageLimit } from './storage-limits.ts';
 
 const THRESHOLD = '100Mi';
 /** The node keeps its condition for this long after the shortage (`evictionPressureTransitionPeriod`). */
@@ -30,6 +30,10 @@ export function evictionManager(context: WorkerContext): () => Promise<void> {
       ({ pod, terminating }) => !terminating && !isCritical(pod),
     );
     for (const worker of candidates) {
+      // Even an idle nginx writes a few kilobytes. This call starts a program that the simulator has put off.
+      if (hasTinyStorageLimit(worker.pod))
+        for (const { attributes } of statsOf(worker, stats))
+          if (!cri.refusal) await cri.poll('ReopenContainerLog', { containerId: attributes.id });
       const excess = exceededStorage(disk, worker.pod, statsOf(worker, stats));
       if (excess) evict(context, worker, excess, false);
     }

@@ -10,6 +10,9 @@ import { volumePath } from '../pods/pod-paths.ts';
 
 const STORAGE = 'ephemeral-storage';
 
+export const hasTinyStorageLimit = ({ spec }: ReadonlyPod): boolean =>
+  spec.containers.some(({ resources }) => quantityValue(resources?.limits?.[STORAGE] ?? '1Mi') < 65_536);
+
 /** The message for the pod's eviction, or undefined if it's within its limits. */
 export function exceededStorage(
   disk: Directory,
