@@ -65,6 +65,11 @@ test.each([
     'server { root /a\n index a; }',
     'invalid number of arguments in "root" directive in /etc/nginx/conf.d/site.conf:2',
   ],
+  ['events {}\nhttp {}', '"events" directive is not allowed here in /etc/nginx/conf.d/site.conf:1'],
+  ['user nginx;', '"user" directive is not allowed here'],
+  ['location / {}', '"location" directive is not allowed here'],
+  ['server { proxy_pass http://api; }', '"proxy_pass" directive is not allowed here'],
+  ['server { root /a;\n root /b; }', '"root" directive is duplicate in /etc/nginx/conf.d/site.conf:2'],
   ['server { listen 10.9.9.9:80; }', 'bind() to 10.9.9.9:80 failed (99: Cannot assign requested address)'],
 ])("nginx doesn't start with %s", async (configuration, message) => {
   const { cluster } = await withNginx(configuration);

@@ -1,12 +1,13 @@
 /** Finds the fields of an object that this cluster doesn't simulate. */
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
+import { quantityValue } from '../../api/quantities.ts';
 import { notSimulated } from '../../sim/notes.ts';
 import { type FieldGroup, specFields } from './fields.ts';
 
 export function fieldNotes(object: KubeObject): string[] {
   const group = specFields[`${object.kind}.${object.apiVersion.replace(/\/?[^/]*$/, '')}`];
   const notes = group ? valuesAt(object, 'spec').flatMap((spec) => notesIn(spec, group)) : [];
-  return object.kind === 'Pod' ? [...notes, ...bandwidthNotes(object)] : notes;
+  return object.kind === 'Pod' ? [...notes, ...bandwidthNotes(object), ...cpuNotes(object)] : notes;
 }
 
 const bandwidthNotes = ({ metadata }: KubeObject): string[] =>
@@ -16,6 +17,20 @@ const bandwidthNotes = ({ metadata }: KubeObject): string[] =>
       notSimulated(
         `the annotation ${key}`,
         "On a real node, the Pod doesn't start unless the value is a quantity from 1k to 1P, such as 10M.",
+      ),
+    );
+
+/** Linux's largest quota is 2^44 microseconds, and a core is 100,000 of them. Source: `max_cfs_runtime`. */
+const CORES_MAX = 175_921_860;
+
+const cpuNotes = (pod: KubeObject): string[] =>
+  ['spec', 'spec.initContainers', 'spec.containers']
+    .flatMap((path) => valuesAt(pod, `${path}.resources.limits.cpu`) as string[])
+    .filter((limit) => quantityValue(limit) > CORES_MAX)
+    .map((limit) =>
+      notSimulated(
+        `a CPU limit of ${limit}`,
+        `That's ${quantityValue(limit)} cores. Linux refuses so many, so a real container doesn't start.`,
       ),
     );
 

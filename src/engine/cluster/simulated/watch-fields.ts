@@ -9,7 +9,7 @@ const WITH_SPECS =
 
 /** Only an object with one of these can need a note. The first download is too small for the whole table. */
 export const RARE_FIELDS: RegExp =
-  /"(host|hostIP|service|httpHeaders|scheme|claims|resourceClaims|mountPropagation|mountOptions|dnsConfig|supplementalGroupsPolicy|fsGroupChangePolicy|nfs|iscsi|fc|flexVolume|dataSource\w*|volumeAttributesClassName|loadBalancerSourceRanges|healthCheckNodePort|kubernetes.io\/\w+-bandwidth)":/;
+  /"(host|hostIP|service|httpHeaders|scheme|claims|resourceClaims|mountPropagation|mountOptions|dnsConfig|supplementalGroupsPolicy|fsGroupChangePolicy|nfs|iscsi|fc|flexVolume|dataSource\w*|volumeAttributesClassName|loadBalancerSourceRanges|healthCheckNodePort|kubernetes.io\/\w+-bandwidth)":|"cpu":"\d+[A-Z]/;
 
 export function watchFields(sim: Simulation, trace: Trace): void {
   trace.subscribe(({ kind, data }) => {

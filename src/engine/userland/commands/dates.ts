@@ -1,4 +1,5 @@
-/** Times as programs print them. Containers have the time zone UTC. Pure. */
+/** Times as programs print them. Containers have the time zone UTC. */
+import type { LinuxProcess } from '../../linux/process.ts';
 import { civilDate } from '../../sim/civil-date.ts';
 import { EPOCH_SECONDS, type Micros } from '../../sim/time.ts';
 
@@ -57,6 +58,18 @@ export function formatDate(now: Micros, format: string): string {
     '%': () => '%',
   };
   return format.replaceAll(/%(.)/g, (whole, letter: string) => parts[letter]?.() ?? whole);
+}
+
+/** For a program that prints local times. */
+export function noteTimeZone(process: LinuxProcess): void {
+  const zone = process.environment.get('TZ');
+  const isSet =
+    zone === undefined ? process.files.exists('/etc/localtime') : !/^(?:(?:Etc\/)?UTC0?)?$/.test(zone);
+  if (isSet)
+    process.notSimulated(
+      'time zones in a container',
+      'Its times are in UTC, whatever TZ or /etc/localtime says.',
+    );
 }
 
 const unitSeconds: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 };

@@ -17,7 +17,7 @@ import {
   reportErrno,
   userName,
 } from '../program.ts';
-import { formatDate, parseSeconds } from './dates.ts';
+import { formatDate, noteTimeZone, parseSeconds } from './dates.ts';
 
 export const date: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'uRId:r:s:');
@@ -28,6 +28,10 @@ export const date: Program = async (process, args) => {
   }
   const usual = args.includes('-R') ? '%a, %d %b %Y %T %z' : '%a %b %e %H:%M:%S UTC %Y';
   const format = operands[0]?.startsWith('+') ? operands[0].slice(1) : usual;
+  if (!flags.has('u')) noteTimeZone(process);
+  const unknown = format.match(/%./g)?.find((each) => formatDate(process.group.now, each) === each);
+  const other = unknown ?? operands.find((each) => each !== `+${format}`);
+  if (other) process.notSimulated(`${other} in the arguments of date`);
   return process.finish(`${formatDate(process.group.now, format)}\n`);
 };
 

@@ -3,7 +3,15 @@
 import { Errno } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { hostAndPort } from '../../linux/sockets.ts';
-import { ConfigurationError, checkDirectives, type Directive, named, valuesOf } from './nginx-directives.ts';
+import { optionOf } from '../options.ts';
+import {
+  COMMAND_LINE,
+  ConfigurationError,
+  checkDirectives,
+  type Directive,
+  named,
+  valuesOf,
+} from './nginx-directives.ts';
 import { findUpstreams, type Upstream } from './nginx-proxy.ts';
 
 /** A `server` block, as one of its `listen` directives sees it. */
@@ -30,7 +38,7 @@ export async function readConfiguration(
   path: string,
 ): Promise<NginxConfiguration | string> {
   try {
-    const main = readFile(process, path);
+    const main = [...readCommandLine(process), ...readFile(process, path)];
     checkDirectives(process, main);
     if (!valuesOf(main, 'events')) throw new ConfigurationError('no "events" section in configuration');
     const http = named(main, 'http')[0]?.block ?? [];
@@ -54,6 +62,15 @@ function serversOf({ block = [] }: Directive): NginxServer[] {
     const isIpv6 = host.startsWith('[') && !parameters.includes('ipv6only=off');
     return { port, host: isIpv6 ? '::1' : host, parameters, block };
   });
+}
+
+/** The directives in the option `-g`. */
+function readCommandLine(process: LinuxProcess): Directive[] {
+  const text = optionOf(process.argv, '-g') ?? '';
+  if (!/^(?:.*;)?\s*$/s.test(text))
+    throw new ConfigurationError(`unexpected end of parameter, expecting ";" in ${COMMAND_LINE}`);
+  const directives = readBlock(tokensOf(text), COMMAND_LINE, false);
+  return directives.flatMap((directive) => included(process, { ...directive, place: COMMAND_LINE }));
 }
 
 /** Throws a ConfigurationError. */

@@ -9,6 +9,8 @@ export interface Directive {
   readonly place: string;
 }
 
+export const COMMAND_LINE = 'command line';
+
 /** Its message is in nginx's words. */
 export class ConfigurationError extends Error {
   override readonly name = 'ConfigurationError';
@@ -31,6 +33,19 @@ export const simulatedDirectives: readonly string[] = [
 const HARMLESS =
   /^(user|error_log|types|use|multi_accept|charset|sendfile|gzip.*|tcp_no.*|keepalive.*|worker_.*|.*_temp_path|.*_hash_.*|.*_buffer.*|proxy_(http_version|send_timeout|redirect))$/;
 
+/** The blocks in which a directive may appear. The first match counts. */
+const contexts: readonly (readonly [RegExp, string])[] = [
+  [/^(worker_connections|use|multi_accept)$/, 'events'],
+  [/^(daemon|pid|user|events|http|worker_.*)$/, 'main'],
+  [/^(upstream|log_format)$/, 'http'],
+  [/^server$/, 'http upstream'],
+  [/^(listen|server_name)$/, 'server'],
+  [/^(location|return|try_files)$/, 'server location'],
+  [/^(alias|proxy_pass)$/, 'location'],
+  [/^error_log$/, 'main http server location'],
+  [/./, 'http server location upstream'],
+];
+
 const VARIABLE = /\$\{?(\w+)\}?/g;
 const KNOWN_VARIABLE =
   /^(args|host|hostname|http_\w+|proxy_add_x_forwarded_for|proxy_host|remote_addr|request_method|request_uri|scheme|server_addr|server_port|uri)$/;
@@ -42,9 +57,10 @@ export const valuesOf = (block: readonly Directive[], wanted: string): readonly 
   named(block, wanted)[0]?.values;
 
 /** The files that these directives come from. */
-export const filesOf = (block: readonly Directive[]): string[] => [
-  ...new Set(block.flatMap(({ place, block = [] }) => [place.replace(/:\d+$/, ''), ...filesOf(block)])),
-];
+export const filesOf = (block: readonly Directive[]): string[] =>
+  [
+    ...new Set(block.flatMap(({ place, block = [] }) => [place.replace(/:\d+$/, ''), ...filesOf(block)])),
+  ].filter((file) => file !== COMMAND_LINE);
 
 export const withVariables = (text: string, variables: Readonly<Record<string, string>>): string =>
   text.replace(VARIABLE, (whole, name: string) =>
@@ -52,24 +68,39 @@ export const withVariables = (text: string, variables: Readonly<Record<string, s
   );
 
 /** Notes what isn't simulated. Throws a ConfigurationError if nginx wouldn't start. */
-export function checkDirectives(process: LinuxProcess, block: readonly Directive[]): void {
-  for (const { name, values, place, block: inner } of block) {
+export function checkDirectives(process: LinuxProcess, block: readonly Directive[], context = 'main'): void {
+  for (const directive of block) {
+    const { name, values, place, block: inner } = directive;
     // The image's own format is called `main`.
-    if (HARMLESS.test(name) || (name === 'log_format' && values[0] === 'main')) continue;
-    if (!simulatedDirectives.includes(name)) {
+    const isHarmless = HARMLESS.test(name) || (name === 'log_format' && values[0] === 'main');
+    if (!isHarmless && !simulatedDirectives.includes(name)) {
       process.notSimulated(`the directive ${name} in nginx's configuration`);
       continue;
     }
-    if (single.includes(name) && values.length !== 1)
-      throw new ConfigurationError(`invalid number of arguments in "${name}" directive in ${place}`);
+    const mistake = mistakeIn(directive, block, context);
+    if (mistake) throw new ConfigurationError(`${mistake} in ${place}`);
+    if (isHarmless) continue;
     const [pattern = ''] = name === 'location' && values[0]?.startsWith('~') ? values.slice(1) : [];
     if (!isPattern(pattern))
       throw new ConfigurationError(`pcre2_compile() failed in "${pattern}" in ${place}`);
     const detail = unsimulatedPart(name, values, inner !== undefined);
     if (detail)
       process.notSimulated(`${detail} in nginx's ${name} directive`, 'A real nginx may answer differently.');
-    if (inner) checkDirectives(process, inner);
+    if (inner) checkDirectives(process, inner, name);
   }
+}
+
+function mistakeIn(directive: Directive, block: readonly Directive[], context: string): string | undefined {
+  const { name, values } = directive;
+  const allowed = contexts.find(([names]) => names.test(name))?.[1].split(' ');
+  if (!allowed?.includes(context)) return `"${name}" directive is not allowed here`;
+  if (single.includes(name) && values.length !== 1)
+    return `invalid number of arguments in "${name}" directive`;
+  if ([...single, 'events', 'http', 'user'].includes(name) && named(block, name)[0] !== directive)
+    return `"${name}" directive is duplicate`;
+  if (name === 'daemon' && !/^(on|off)$/i.test(`${values}`))
+    return `invalid value "${values}" in "daemon" directive, it must be "on" or "off"`;
+  return undefined;
 }
 
 function unsimulatedPart(name: string, values: readonly string[], hasBlock: boolean): string | undefined {

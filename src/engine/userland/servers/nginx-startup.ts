@@ -13,6 +13,18 @@ function attempt(call: string, body: () => void): string | undefined {
   return error && `${call} failed (${error.number}: ${error.message})`;
 }
 
+/** nginx takes only options. Source: src/core/nginx.c, `ngx_get_options`. */
+export function commandLineMistake([first, ...rest]: readonly string[]): string | undefined {
+  if (first === undefined) return undefined;
+  if (!first.startsWith('-')) return `invalid option: "${first}"`;
+  const [, other] = /^-[?hvVtTq]*([^?hvVtTqpecgs])/s.exec(first) ?? [];
+  if (other) return `invalid option: "${other}"`;
+  const [, option] = /^-[?hvVtTq]*([pecgs])$/.exec(first) ?? [];
+  if (!option || rest.shift() !== undefined) return commandLineMistake(rest);
+  const value = { p: 'directory name', e: 'file name', c: 'file name' }[option] ?? 'parameter';
+  return `option "-${option}" requires ${value}`;
+}
+
 export const mainFile = ({ argv }: LinuxProcess): string => optionOf(argv, '-c') ?? '/etc/nginx/nginx.conf';
 
 /** The value of a directive in the main configuration file. */

@@ -9,14 +9,16 @@ import type { LinuxProcess } from '../../linux/process.ts';
 import { signalNames, signalNumber } from '../../linux/signals.ts';
 import { addressesOf } from '../../linux/sockets.ts';
 import { seconds } from '../../sim/time.ts';
-import { formatDate, parseSeconds } from '../commands/dates.ts';
+import { formatDate, noteTimeZone, parseSeconds } from '../commands/dates.ts';
 import { daemonize, type Program } from '../program.ts';
+import { execArguments } from './docker-entrypoint.ts';
 import { noteMemoryNeeds } from './memory-needs.ts';
 import { type NginxConfiguration, readConfiguration } from './nginx-configuration.ts';
 import { filesOf, valuesOf } from './nginx-directives.ts';
 import { type Exchange, respond, versionOf } from './nginx-requests.ts';
 import {
   bindPorts,
+  commandLineMistake,
   mainFile,
   makeFolders,
   pidFile,
@@ -26,16 +28,6 @@ import {
   writePidFile,
 } from './nginx-startup.ts';
 import { fillInTemplates } from './nginx-templates.ts';
-
-/** The entrypoints of these images put their server before arguments that start with a flag. */
-const servers: Readonly<Record<string, string>> = {
-  'library/memcached': 'memcached',
-  'library/mongo': 'mongod',
-  'library/mysql': 'mysqld',
-  'library/node': 'node',
-  'library/postgres': 'postgres',
-  'library/redis': 'redis-server',
-};
 
 /** `/docker-entrypoint.sh`: prepares the configuration if the command is nginx, and becomes the command. */
 export const dockerEntrypoint: Program = async (process, args) => {
@@ -54,10 +46,7 @@ export const dockerEntrypoint: Program = async (process, args) => {
     await log(`${script} Launching /docker-entrypoint.d/30-tune-worker-processes.sh`);
     await log(`${script} Configuration complete; ready for start up`);
   }
-  if (args.length === 0) return 0;
-  const server = /^-|\.conf$/.test(args[0] ?? '') && servers[process.group.image.repository];
-  process.argv = server ? [server, ...args] : args;
-  return process.group.execute(process);
+  return execArguments(process, args);
 };
 
 function ipv6Result({ files, user }: LinuxProcess, path: string): string {
@@ -76,12 +65,15 @@ function ipv6Result({ files, user }: LinuxProcess, path: string): string {
 }
 
 export const nginx: Program = async (process, args) => {
+  const mistake = commandLineMistake(args);
+  if (mistake) return process.fail(`nginx: ${mistake}`);
   if (args.includes('-v') || args.includes('-V')) {
     await process.complain(`nginx version: ${versionOf(process)}`);
     return 0;
   }
   const log = logOf(process);
   const file = mainFile(process);
+  noteTimeZone(process);
   const isTest = args.includes('-t') || args.includes('-T');
   const fail = async (text: string): Promise<number> => {
     await log('emerg', text);
@@ -95,9 +87,6 @@ export const nginx: Program = async (process, args) => {
       'warn',
       'the "user" directive makes sense only if the master process runs with super-user privileges, ignored in /etc/nginx/nginx.conf:2',
     );
-  const directives = directivesIn(args);
-  if (!/^(?:.*;)?\s*$/s.test(directives))
-    return fail('unexpected end of parameter, expecting ";" in command line');
   const configuration = await readConfiguration(process, file);
   if (typeof configuration === 'string') return fail(configuration);
   const objection = makeFolders(process) ?? (isTest ? writePidFile(process, true) : undefined);
@@ -116,7 +105,7 @@ export const nginx: Program = async (process, args) => {
   await log('notice', 'built by gcc 14.2.0 (Debian 14.2.0-19) ');
   await log('notice', 'OS: Linux 6.18.44');
   await log('notice', 'getrlimit(RLIMIT_NOFILE): 1048576:1048576');
-  if (valuesOf(configuration.main, 'daemon')?.[0] === 'off' || /\bdaemon\s+off\s*;/.test(directives))
+  if (valuesOf(configuration.main, 'daemon')?.[0]?.toLowerCase() === 'off')
     return serve(process, configuration);
   daemonize(process, (master) => {
     writePidFile(master);
@@ -124,12 +113,6 @@ export const nginx: Program = async (process, args) => {
   });
   return 0;
 };
-
-/** The configuration in the option `-g`, which can be one argument or two. */
-const directivesIn = (args: readonly string[]): string =>
-  args
-    .map((each, index) => (each === '-g' ? (args[index + 1] ?? '') : (/^-g(.+)/s.exec(each)?.[1] ?? '')))
-    .join('');
 
 type Log = (level: string, text: string, pid?: number) => Promise<void>;
 

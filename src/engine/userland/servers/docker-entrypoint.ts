@@ -1,0 +1,36 @@
+/** The last line of the official images' `docker-entrypoint.sh`, which is `exec "$@"`. Source: their repositories. */
+import type { LinuxProcess } from '../../linux/process.ts';
+import { isBusybox, NotExecutable } from '../program.ts';
+
+/** The entrypoints of these images put their server before arguments that start with a flag. */
+const servers: Readonly<Record<string, string>> = {
+  'library/memcached': 'memcached',
+  'library/mongo': 'mongod',
+  'library/mysql': 'mysqld',
+  'library/node': 'node',
+  'library/postgres': 'postgres',
+  'library/redis': 'redis-server',
+};
+
+/** In nginx's script. The others change with each version, so our messages leave their line out. */
+const LINE = 47;
+
+export async function execArguments(process: LinuxProcess, args: readonly string[]): Promise<number> {
+  const [first] = args;
+  if (first === undefined) return 0;
+  const server = servers[process.group.image.repository];
+  const [script, line] = server
+    ? ['/usr/local/bin/docker-entrypoint.sh', 'exec']
+    : ['/docker-entrypoint.sh', isBusybox(process) ? `exec: line ${LINE}` : `${LINE}: exec`];
+  // Unlike dash, busybox's shell reads flags after `exec`.
+  if (!server && isBusybox(process) && /^-[^-a]/.test(first))
+    return process.fail(`${script}: ${line}: illegal option ${first.slice(0, 2)}`, 2);
+  process.argv = server && /^-|\.conf$/.test(first) ? [server, ...args] : args;
+  try {
+    return await process.group.execute(process);
+  } catch (error) {
+    if (!(error instanceof NotExecutable)) throw error;
+    const [why, exitCode] = error.code === 'ENOENT' ? ['not found', 127] : [error.message, 126];
+    return process.fail(`${script}: ${line}: ${process.name}: ${why}`, exitCode);
+  }
+}

@@ -1,0 +1,43 @@
+/** Mistakes in a container's arguments, variables and limits get the real message, or a note. */
+import { expect, test } from 'vitest';
+import { type Container, host } from '#engine';
+import { Pods } from '../containerd/pods.ts';
+
+const started = (container: Partial<Container>): Promise<Pods> =>
+  new Pods({ nodes: 1 }).run('web', { image: 'nginx', ...container }, { restartPolicy: 'Never' });
+
+test.each([
+  ['nginx', ['-v'], 127, '/docker-entrypoint.sh: 47: exec: -v: not found'],
+  ['nginx', ['/etc/passwd'], 126, '/docker-entrypoint.sh: 47: exec: /etc/passwd: Permission denied'],
+  ['nginx:alpine', ['npm'], 127, '/docker-entrypoint.sh: exec: line 47: npm: not found'],
+  ['nginx:alpine', ['-d'], 2, '/docker-entrypoint.sh: exec: line 47: illegal option -d'],
+  ['redis', ['nope'], 127, '/usr/local/bin/docker-entrypoint.sh: exec: nope: not found'],
+  ['nginx', ['nginx', '-g', 'daemon', 'off;'], 1, 'nginx: invalid option: "off;"'],
+  ['nginx', ['nginx', '--port', '81'], 1, 'nginx: invalid option: "-"'],
+  ['nginx', ['nginx', '-g'], 1, 'nginx: option "-g" requires parameter'],
+  ['nginx', ['nginx', '-g', 'daemon of;'], 1, 'it must be "on" or "off" in command line'],
+  ['nginx', ['nginx', '-g', 'listen 81;'], 1, '"listen" directive is not allowed here in command line'],
+  ['nginx', ['nginx', '-g', 'pid /tmp/a;'], 1, '"pid" directive is duplicate in /etc/nginx/nginx.conf:6'],
+])('%s with the arguments %j', async (image, args, exitCode, message) => {
+  const pods = await started({ image, args });
+  expect((await pods.kubectl('logs web')).slice(-message.length)).toBe(message);
+  expect(pods.status('web')?.state?.terminated?.exitCode).toBe(exitCode);
+});
+
+const limited = (cpu: string) => ({ resources: { requests: { cpu: '1' }, limits: { cpu } } });
+
+test.each([
+  [{ args: ['nginx', '-g', 'deamon off;'] }, 'the directive deamon'],
+  [{ args: ['date'], env: [{ name: 'TZ', value: 'Asia/Tokyo' }] }, 'time zones'],
+  [{ args: ['nginx', '-t'], env: [{ name: 'TZ', value: 'EST5' }] }, 'time zones'],
+  [{ args: ['date'], env: [{ name: 'TZ', value: 'UTC' }] }, undefined],
+  [{ args: ['date', '-u', '+%T %%'], env: [{ name: 'TZ', value: 'EST5' }] }, undefined],
+  [{ args: ['date', '+%V'] }, '%V in the arguments of date'],
+  [limited('200Mi'), 'a CPU limit of 200Mi'],
+  [limited('100Mi'), undefined],
+])('%j gets a note about %s', async (container, topic) => {
+  const notes: string[] = [];
+  host.note = (text) => void notes.push(text);
+  await started(container);
+  expect(notes).toEqual(topic ? [expect.stringContaining(topic)] : []);
+});
