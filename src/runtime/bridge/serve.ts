@@ -4,8 +4,10 @@
  * interrupted. Without `--port`, it takes the port of KUBERNETES_MASTER, which is where kubectl looks.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Cluster, host } from '#engine';
+import { filesNextTo } from '../../engine/cluster/program-files.ts';
 import { cellErrorFrom } from '../errors/errors.ts';
 import { useProgramDate } from '../host/program-date.ts';
 import type { EngineNames } from '../link/link.ts';
@@ -62,6 +64,7 @@ async function run(): Promise<Cluster | undefined> {
   host.clusterCreated = (made) => {
     last = made;
   };
+  host.files = filesNextTo(resolve(entry));
   useProgramDate(host);
   host.readerError = (name, error) => console.error(`${name} threw: ${words(error)}`);
   let linked: LinkedProgram | undefined;

@@ -74,6 +74,15 @@ await new Cluster({ nodes: 1 }).kubectl('create configmap menu --from-literal a=
     ).toBe('{"a":"café","b":"crème","c":"thé"}');
   });
 
+  test('a program finds the YAML files next to it', async () => {
+    const program = `import { Cluster } from '#engine';
+await new Cluster({ nodes: 1 }).kubectl('apply -f soup.yaml');`;
+    await writeFile(join(folder, 'soup.ts'), program);
+    await writeFile(join(folder, 'soup.yaml'), 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: soup}\n');
+    const server = await address(onePod('soup.ts', '--port', '0'));
+    expect(await kubectl(server, 'get', 'cm', 'soup', '-o', 'name')).toBe('configmap/soup\n');
+  });
+
   test('runs a program and then serves the cluster that it made, with the hooks that it has', async () => {
     await writeFile(
       join(folder, 'team.ts'),

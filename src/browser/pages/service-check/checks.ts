@@ -1,6 +1,7 @@
 /** What the book needs from StackBlitz's service, as checks that run one after another. Each says what to do if it fails. */
 import headline from '../../../../content/cells/prologue/headline.ts?raw';
 import type { LoadAsset } from '../../../runtime/assets.ts';
+import { programOfText, withFile } from '../../../runtime/card-text.ts';
 import { type CellRuntime, NODE_RUN_TIMEOUT_MS, type Output } from '../../../runtime/protocol.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
 import { whyImpossible } from '../../../runtime/webcontainer/boot-words.ts';
@@ -23,11 +24,29 @@ const server = createServer((_request, response) => response.end('42'));
 await new Promise((resolve) => server.listen(8099, resolve));
 console.log(await (await fetch('http://localhost:8099')).text());`;
 const PACKAGE = "import { parse } from 'yaml';\nconsole.log(parse('kind: Pod').kind);";
+const cellFiles = import.meta.glob<string>(
+  [
+    '../../../../content/cells/steps/{validating-admission,score}.ts',
+    '../../../../content/cells/steps/{validating-admission,score}/*.yaml',
+    '!**/starter-*',
+  ],
+  { query: '?raw', import: 'default', eager: true },
+);
 const REPORT = 'Copy this result into a bug report.';
 
 export function serviceChecks(load: LoadAsset): readonly Check[] {
   const node = createWebContainer({ load });
   const lab = new LabTerminal(load);
+  const sameAsInSandbox = async (card: string, printed: RegExp): Promise<string> => {
+    const sandbox = createSandbox({ load });
+    const [ours, theirs] = [await ran(sandbox, card), await ran(node, card)];
+    sandbox.dispose();
+    for (const run of [ours, theirs]) expected(run, printed);
+    const longer = ours.events.length > theirs.events.length ? ours : theirs;
+    const at = longer.events.findIndex((_event, index) => ours.events[index] !== theirs.events[index]);
+    if (at >= 0) throw new Error(`Event ${at + 1} is ${theirs.events[at]} instead of ${ours.events[at]}.`);
+    return `${ours.events.length} events`;
+  };
   return [
     {
       name: 'The server sends the headers',
@@ -61,18 +80,17 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
     },
     {
       name: 'Its trace is the same as in the sandbox',
-      async run() {
-        const sandbox = createSandbox({ load });
-        const [ours, theirs] = [await ran(sandbox, headline), await ran(node, headline)];
-        sandbox.dispose();
-        for (const run of [ours, theirs]) expected(run, /Running/);
-        const longer = ours.events.length > theirs.events.length ? ours : theirs;
-        const at = longer.events.findIndex((_event, index) => ours.events[index] !== theirs.events[index]);
-        if (at >= 0)
-          throw new Error(`Event ${at + 1} is ${theirs.events[at]} instead of ${ours.events[at]}.`);
-        return `${ours.events.length} events`;
-      },
+      run: () => sameAsInSandbox(headline, /Running/),
       advice: `Keep the sandbox as your site’s default, because pictures may differ. ${REPORT}`,
+    },
+    {
+      name: 'Steps 9 and 14 run with their YAML files',
+      async run() {
+        const busyDay = cardOf('score').replace('await onePod();', 'await busyDay();');
+        const policy = await sameAsInSandbox(cardOf('validating-admission'), /pod\/nginx created/);
+        return `${policy} and ${await sameAsInSandbox(busyDay, /nodes in use/)}`;
+      },
+      advice: `Keep the sandbox as your site’s default, because files or long messages get lost. ${REPORT}`,
     },
     {
       name: 'An error names its line',
@@ -121,18 +139,25 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
   ];
 }
 
+/** A step's program and its YAML files as one text. */
+const cardOf = (step: string): string =>
+  Object.entries(cellFiles).reduce((card, [path, text]) => {
+    const [, owner, yaml] = /steps\/([\w-]+)(?:\.ts|\/(.+))$/.exec(path) ?? [];
+    return owner === step ? withFile(card, yaml, text) : card;
+  }, '');
+
 interface Ran {
   readonly printed: string;
   /** Each as JSON. */
   readonly events: readonly string[];
 }
 
-async function ran(runtime: CellRuntime, source: string, timeoutMs = NODE_RUN_TIMEOUT_MS): Promise<Ran> {
+async function ran(runtime: CellRuntime, card: string, timeoutMs = NODE_RUN_TIMEOUT_MS): Promise<Ran> {
   const lines: string[] = [];
-  const run = runtime.run(
-    { files: { 'check.ts': source }, entry: 'check.ts' },
-    { timeoutMs, onMessage: (message) => message.type === 'output' && lines.push(textOf(message.output)) },
-  );
+  const run = runtime.run(programOfText(card, 'check.ts'), {
+    timeoutMs,
+    onMessage: (message) => message.type === 'output' && lines.push(textOf(message.output)),
+  });
   const trace = await run.ask({ from: 0, to: Number.MAX_SAFE_INTEGER });
   run.kill();
   return { printed: lines.join('\n'), events: (trace?.events ?? []).map((event) => JSON.stringify(event)) };
