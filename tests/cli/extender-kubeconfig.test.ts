@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { json, text } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { parse } from 'yaml';
 import { type Connection, connect } from '../../src/cli/extender/connection.ts';
 import { currentContext, singleKubeconfig } from '../../src/cli/extender/kubeconfig.ts';
 import { proxyFor } from '../../src/cli/extender/proxy.ts';
@@ -139,6 +140,14 @@ test.each([
   expect(proxyFor(address, { HTTPS_PROXY: 'http://proxy', NO_PROXY })).toBe(
     isProxied ? 'http://proxy' : undefined,
   );
+});
+
+test("kube-scheduler's file keeps a value that YAML 1.1 would read as a boolean", () => {
+  const user = { exec: { command: 'login', env: [{ name: 'COLOR', value: 'off' }] } };
+  const merged =
+    singleKubeconfig([file('context', context()), file('users', { users: [{ name: 'a', user }] })]) ?? '';
+  onTestFinished(() => rmSync(join(merged, '..'), { recursive: true }));
+  expect(parse(readFileSync(merged, 'utf8'), { version: '1.1' }).users[0].user).toEqual(user);
 });
 
 test('kube-scheduler gets one file with the whole context', () => {

@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { parse, stringify } from 'yaml';
+import { parse } from 'yaml';
 import { decodedText } from '../../runtime/bridge/decoded-text.ts';
 import { UserError } from '../user-error.ts';
 
@@ -127,6 +127,7 @@ export function singleKubeconfig(paths: readonly string[]): string | undefined {
     users: [{ name, user }],
   };
   const path = join(folder, 'kubeconfig');
-  writeFileSync(path, stringify({ apiVersion: 'v1', kind: 'Config', ...merged }), { mode: 0o600 });
+  // Go reads YAML 1.1, in which `off` without quotes is a boolean. JSON means the same in every version.
+  writeFileSync(path, JSON.stringify({ apiVersion: 'v1', kind: 'Config', ...merged }), { mode: 0o600 });
   return path;
 }

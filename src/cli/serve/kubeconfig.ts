@@ -9,19 +9,22 @@ import { UserError } from '../user-error.ts';
 const NAME = 'one-pod';
 
 export const kubeconfigText = (server: string, authority: KeyPair, client: KeyPair): string =>
-  stringify({
-    apiVersion: 'v1',
-    kind: 'Config',
-    clusters: [{ name: NAME, cluster: { server, 'certificate-authority-data': base64(authority.cert) } }],
-    users: [
-      {
-        name: NAME,
-        user: { 'client-certificate-data': base64(client.cert), 'client-key-data': base64(client.key) },
-      },
-    ],
-    contexts: [{ name: NAME, context: { cluster: NAME, user: NAME } }],
-    'current-context': NAME,
-  });
+  stringify(
+    {
+      apiVersion: 'v1',
+      kind: 'Config',
+      clusters: [{ name: NAME, cluster: { server, 'certificate-authority-data': base64(authority.cert) } }],
+      users: [
+        {
+          name: NAME,
+          user: { 'client-certificate-data': base64(client.cert), 'client-key-data': base64(client.key) },
+        },
+      ],
+      contexts: [{ name: NAME, context: { cluster: NAME, user: NAME } }],
+      'current-context': NAME,
+    },
+    { version: '1.1' },
+  );
 
 /** Only its owner can read the file. Throws a UserError rather than replace a file that one-pod didn't write. */
 export function writeKubeconfig(path: string, text: string): void {
