@@ -25,6 +25,8 @@ jobs:
           - npm run test:slow -- --shard=2/3
           - npm run test:slow -- --shard=3/3
     runs-on: ${{ matrix.os }}
+    # Only Linux decides whether the book is published.
+    continue-on-error: ${{ !startsWith(matrix.os, 'ubuntu') }}
     timeout-minutes: 40
     defaults:
       run:
