@@ -46,7 +46,8 @@ export class SiteFiles {
     const { status, file, version } = found;
     const extension = posix.extname(file);
     const etag = `"${version}"`;
-    const isPage = extension === '.html';
+    // A page from the offline copy has none of the server's headers, but the browser asks for this script with each one.
+    const isPage = extension === '.html' || file === 'service-worker.js';
     const headers = {
       'content-type': contentTypes[extension] ?? 'application/octet-stream',
       'cache-control': file.startsWith(HASHED) ? 'public, max-age=31536000, immutable' : 'no-cache',

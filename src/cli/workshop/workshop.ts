@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../user-error.ts';
 import type { BookFiles } from './book-files.ts';
+import { asClassEdition } from './class/class-edition.ts';
 import type { OpenedClass } from './class/open-class.ts';
 import { greeting, otherPortWarning } from './greeting.ts';
 import { reachOf } from './lan-addresses.ts';
@@ -46,7 +47,7 @@ async function listen({ book, port, host }: Workshop, opened?: OpenedClass): Pro
   try {
     const beside = opened && { beside: opened.requests };
     return await serve({
-      folder: book,
+      folder: opened ? asClassEdition(book) : book,
       port,
       host,
       base: '/',

@@ -14,6 +14,8 @@ const bytes = __BYTES__;
 const root = new URL('./', self.location.href).href;
 const cacheName = `one-pod ${root}`;
 const isolates = new URL(self.location.href).searchParams.has('isolated');
+/** The server of a class puts a line before this script (src/cli/workshop/class/class-edition.ts). */
+const hasClass = self.hasClass === true;
 const isLocal = /^(?:(?:.*\.)?localhost|127(?:\.\d+){3}|\[::1\])$/.test(new URL(root).hostname);
 const LOCAL_CHECK_MS = 500;
 const AT_ONCE = 4;
@@ -24,9 +26,12 @@ const TRIES = 4;
  */
 const PAUSES = [15 * 60_000, 24 * 3_600_000];
 
-// The Lab is waiting for its headers, so its worker starts at once, without saving anything.
-self.addEventListener('install', (event) => event.waitUntil(isolates ? self.skipWaiting() : save()));
-self.addEventListener('activate', (event) => event.waitUntil(tidy().then(() => self.clients.claim())));
+self.addEventListener('install', (event) => {
+  // The Lab is waiting for its headers, and a class for the pages that fit its server. Saving can come later.
+  const isUrgent = isolates || (hasClass && self.registration.active);
+  event.waitUntil(isUrgent ? self.skipWaiting() : save());
+});
+self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('message', (event) => {
   const { data, source, ports } = event;
   if (data === 'save') event.waitUntil(saveFor(source));
@@ -261,6 +266,22 @@ function isolated(response) {
 }
 
 // New versions
+
+async function activate() {
+  // Until this worker claims the others, these are the pages that came from the worker before it.
+  const outdated = hasClass ? await self.clients.matchAll({ type: 'window' }) : [];
+  await tidy();
+  await self.clients.claim();
+  // A page only loads once this worker is active, so waiting for it here would never end.
+  for (const page of outdated) reload(page).catch(() => {});
+}
+
+/** It works on pages of any version. Going to the same address only scrolls if that has a `#`, so the query changes. */
+async function reload(page) {
+  const address = new URL(page.url);
+  if (address.hash) address.searchParams.set('reloaded', Date.now());
+  await page.navigate(address.href);
+}
 
 /** Switches to this version, unless the book is open in another tab: a page never changes while someone reads it. */
 async function takeOver(source) {

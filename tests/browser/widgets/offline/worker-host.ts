@@ -53,6 +53,9 @@ export class WorkerHost {
   otherTabs: string[] = [];
   isRegistered = true;
   hasSkippedWaiting = false;
+  /** Where the worker has sent the tabs. */
+  readonly navigated: string[] = [];
+  #hasWorker = false;
   readonly #root: string;
   readonly #saved = new Map<string, Response>();
   #files: Readonly<Record<string, string>> = {};
@@ -78,6 +81,7 @@ export class WorkerHost {
     runInNewContext(files['service-worker.js'] ?? '', this.#surroundings());
     await this.#send('install', {});
     await this.#send('activate', {});
+    this.#hasWorker = true;
   }
 
   /** What a page hears after it has sent this message. */
@@ -126,16 +130,17 @@ export class WorkerHost {
     const self = {
       location: new URL('service-worker.js', this.#root),
       clients: {
-        matchAll: async () =>
-          [{ id: 'this tab', url: this.#root }, ...this.otherTabs.map((url) => ({ id: url, url }))].map(
-            (tab) => ({
+        matchAll: async ({ includeUncontrolled = false }) =>
+          [{ id: 'this tab', url: this.#root }, ...this.otherTabs.map((url) => ({ id: url, url }))]
+            .filter(() => includeUncontrolled || this.#hasWorker)
+            .map((tab) => ({
               ...tab,
               postMessage: () => {},
-            }),
-          ),
+              navigate: async (url: string) => void this.navigated.push(url),
+            })),
         claim: async () => {},
       },
-      registration: { unregister: async () => void (this.isRegistered = false) },
+      registration: { active: this.#hasWorker, unregister: async () => void (this.isRegistered = false) },
       skipWaiting: async () => void (this.hasSkippedWaiting = true),
       addEventListener: (type: string, listener: (event: WorkerEvent) => void) =>
         this.#listeners.set(type, listener),

@@ -1,5 +1,6 @@
 /** The service worker on servers that change files, refuse them, or fail. tests/e2e/offline.spec.ts has it in a browser. */
 import { beforeEach, expect, test } from 'vitest';
+import { asClassEdition } from '../../../../src/cli/workshop/class/class-edition.ts';
 import { asBuilt, built, type Host, WorkerHost } from './worker-host.ts';
 
 const text = (title: string) =>
@@ -213,3 +214,30 @@ test.each(['https://example.org/book/', 'https://example.org/'])(
     expect(host.hasSkippedWaiting).toBe(true);
   },
 );
+
+async function fromClass(files: Readonly<Record<string, string>>): Promise<Record<string, string>> {
+  const served = asClassEdition({
+    about: async () => undefined,
+    read: async (file) => Buffer.from(files[file] ?? ''),
+  });
+  return { ...files, 'service-worker.js': String(await served.read('service-worker.js')) };
+}
+
+test('a class’s edition replaces the saved one at once, and reloads the open pages', async () => {
+  await browser.install(book);
+  browser.otherTabs = ['https://example.org/book/class/#key=a'];
+  const newer = await built({ 'index.html': text('Newer') });
+  await browser.install(await fromClass(newer));
+  expect(browser.hasSkippedWaiting).toBe(true);
+  expect(browser.navigated).toEqual([
+    'https://example.org/book/',
+    `https://example.org/book/class/?reloaded=${browser.now}#key=a`,
+  ]);
+  expect(await titleAt(browser, '')).toBe('Newer');
+});
+
+test('a first visit to a class reloads nothing, and neither does a newer book without a class', async () => {
+  await browser.install(await fromClass(book));
+  await browser.install(book);
+  expect([browser.hasSkippedWaiting, browser.navigated]).toEqual([false, []]);
+});
