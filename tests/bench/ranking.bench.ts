@@ -1,17 +1,18 @@
-/** The class view ranks 30 plugins for step 14, one of which loops. The goal is about 30 s. */
+/** The class view ranks 30 plugins on the finale's three clusters. One of them loops. The goal is about a minute. */
 import { DatabaseSync } from 'node:sqlite';
 import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
 import { ClassRequests } from '../../src/cli/workshop/class/class-requests.ts';
 import { ClassStore } from '../../src/cli/workshop/class/class-store.ts';
 import { serve } from '../../src/cli/workshop/site-server.ts';
-import { cheap, good, scoring } from '../browser/pages/class/plugins.ts';
+import { booksAnswer, namesNodes, readsPrices, scoring } from '../browser/pages/class/plugins.ts';
 import type { Bench } from './bench.ts';
 
 const plugins = [
-  good,
-  cheap,
+  booksAnswer,
+  namesNodes,
+  readsPrices,
   scoring('while (true) {}'),
-  ...Array.from({ length: 27 }, (_, at) =>
+  ...Array.from({ length: 26 }, (_, at) =>
     scoring(`return Math.round(${100 - 3 * at} * node.requested.milliCpu / node.allocatable.milliCpu);`),
   ),
 ];
@@ -21,7 +22,8 @@ export const bench: Bench = {
   async run({ site, browser }) {
     const contents = await (await fetch(`${(await site()).url}class/contents.json`)).json();
     const store = new ClassStore(new DatabaseSync(':memory:'));
-    for (const text of plugins) store.code.submit(store.join('', 0).number, CONTEST_CELL, text, 0);
+    for (const text of plugins)
+      store.code.submit(store.join('', 0).number, CONTEST_CELL, text, 0, { task: '', verdict: '' });
     const beside = new ClassRequests({ store, key: 'key', contents, mysteries: { all: [], problems: [] } });
     const server = await serve({
       folder: 'dist',
@@ -35,7 +37,7 @@ export const bench: Bench = {
     const page = await (await browser()).newPage({ serviceWorkers: 'block' });
     try {
       await page.goto(`${server.url}class/#key=key`);
-      await page.getByRole('button', { name: 'Run' }).click();
+      await page.getByRole('button', { name: 'Run the finale' }).click();
       const start = performance.now();
       const secondsUntil = async (words: RegExp): Promise<number> => {
         await page.getByText(words).waitFor({ timeout: 600_000 });

@@ -1,7 +1,7 @@
 /** From the zip, in a room without the internet: the room writes a scheduler, and the best one is on the projector. */
 import type { Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
-import { cheap, scoring } from '../browser/pages/class/plugins.ts';
+import { namesNodes, scoring } from '../browser/pages/class/plugins.ts';
 import { cell, codeOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
 import { desktop, expect, overflow, phone, test, violations } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
@@ -52,7 +52,7 @@ test('a starter goes out, three plugins come back, and the best is projected', a
     return page;
   };
   const [ada, kim, sam] = [await join('<b>Ada</b>'), await join('Kim', phone), await join('Sam')];
-  await rewrite(cardOf(ada), () => cheap.replace('await onePod()', 'await busyDay()'));
+  await rewrite(cardOf(ada), () => namesNodes.replace('await onePod()', 'await busyDay()'));
   const adasOwn = await codeOf(cardOf(ada));
 
   const step = await laptop.newPage();
@@ -80,6 +80,7 @@ test('a starter goes out, three plugins come back, and the best is projected', a
   await press(ada, 'Show my own program');
   await expect.poll(() => codeOf(cardOf(ada))).toBe(adasOwn);
   await run(cardOf(ada));
+  await expect(cardOf(ada)).toContainText('Your bill is 14.00 a day');
   await expect(view.locator('one-pod-class [data-part="status"]')).toHaveText(
     /^3 participants, \d goals? solved/,
   );
@@ -87,32 +88,37 @@ test('a starter goes out, three plugins come back, and the best is projected', a
   expect(sentCode).toEqual([]);
   await submit(sam, scoring('while (true) {}'));
   await submit(kim, starter);
-  await submit(ada, cheap);
+  await submit(ada, namesNodes);
   expect(sentCode).toHaveLength(3);
 
   const rows = view.getByRole('table', { name: 'Ranking' }).locator('tbody tr');
   await expect(rows).toHaveText(Array(4).fill(/Not run yet/));
   expect(view.frames()).toHaveLength(1);
-  await press(view, 'Run');
-  await expect(view.getByText('Ran 3 of 3')).toBeVisible();
-  await expect(rows).toHaveText([
-    /^1<b>Ada<\/b>\d+ of 30/,
-    /Kim\d+ of 30/,
-    /default scheduler\d+ of 30/,
-    /^SamIt took too long/,
-  ]);
+  await expect(view.locator('.verdict', { hasText: 'Sam' })).toContainText('1 participant: Error:');
+  await press(view, 'Read: Kim');
+  await expect(view.getByRole('dialog', { name: 'Kim' })).toContainText('const share = used');
+  await view.keyboard.press('Escape');
+
+  const opening = laptop.waitForEvent('page');
+  await view.getByRole('link', { name: 'Project the ranking' }).click();
+  const projector = await opening;
+  await press(view, 'Run the finale');
+  await expect(view.getByText('Ran 3 of 3')).toBeVisible({ timeout: 60_000 });
+  const ranked = [/^1<b>Ada<\/b>80\.70/, /^2Kim\d+\.\d\d/, /^The default scheduler124\.80/];
+  await expect(rows).toHaveText([...ranked, /^SamIt took too long/]);
+  await expect(projector.getByRole('row')).toHaveText(ranked);
+  await expect(projector.getByRole('main')).not.toContainText('Sam');
+  expect(await violations(projector)).toEqual([]);
   expect(await violations(view)).toEqual([]);
   await view.setViewportSize(phone);
   expect(await overflow(view)).toBe(0);
 
-  const opening = laptop.waitForEvent('page');
   await view.getByRole('link', { name: 'Project: <b>Ada' }).click();
-  const projector = await opening;
   const [bar, projected] = [projector.locator('.projector-bar'), cardOf(projector)];
   await expect(bar).toContainText('Code by <b>Ada</b>');
   await expect(statusOf(projected)).toHaveText('Not run yet');
   await run(projected);
-  await expect(projector.locator('one-pod-close-up:not([inert])')).toContainText('of 30 days');
+  await expect(projector.locator('one-pod-close-up:not([inert]) [data-days="30"]').first()).toBeAttached();
   for (const hasText of ['function score', 'return isKept &&'])
     await expect(projected.locator('.line', { hasText })).toBeInViewport({ ratio: 0.9 });
 
@@ -120,7 +126,7 @@ test('a starter goes out, three plugins come back, and the best is projected', a
   await submit(kim, "throw new Error([origin, typeof localStorage].join(' and '));");
   await submit(sam, "import { tmpdir } from 'node:os';\nconsole.log(tmpdir());");
   await expect(view.getByText('Ran 1 of 3')).toBeVisible();
-  await press(view, 'Run');
+  await press(view, 'Run the finale');
   await expect(rows).toHaveText([/Ada/, /default/, /null and undefined/, /node:os/]);
   await view.getByRole('link', { name: 'Project unnamed: Sam' }).click();
   await expect(bar).toContainText('Code from the room');

@@ -16,10 +16,13 @@ test('the instructor’s pages are reached from the foot of a page, and lead to 
     await expect(others.getByRole('link', { name })).toHaveAttribute('aria-current', 'page');
     expect(await overflow(page), name).toBe(0);
   }
-  const solution = page.locator('.solution').first();
+  const solution = page.locator('[data-task] pre').first();
   await expect(solution).toBeHidden();
-  await page.getByLabel('Show the solutions').check();
+  await page.getByText('Show the solution').first().click();
   await expect(solution).toBeVisible();
+  await expect
+    .poll(() => page.evaluate(() => document.progress?.usedSolutions.value))
+    .toEqual([expect.stringMatching(/^goals\/.*\/1$/)]);
 });
 
 test('the projector: next, previous, run, edit and leave by keys, at an address that can be kept', async ({

@@ -43,5 +43,33 @@ function score(pod: ReadonlyPod, node: NodeInfo) {
 }`,
 ] as const;
 
+/** An answer for the workshop's finale, where the book's cluster is one of three. */
+export const finaleAnswer = `// Read each node's price, zone and size, and never its name.
+function score(pod: ReadonlyPod, node: NodeInfo) {
+  const price = (each: NodeInfo) =>
+    Number(each.labels['price'] ?? 1);
+  const zone = (each: NodeInfo) =>
+    each.labels['topology.kubernetes.io/zone'];
+  const app = (each: ReadonlyPod) =>
+    each.metadata.labels?.['app'];
+  const hasApp = (each: NodeInfo) =>
+    each.pods.some((other) => app(other) === app(pod));
+  const zones = new Set(allNodes().filter(hasApp).map(zone));
+  const highest = Math.max(...allNodes().map(price));
+  const { milliCpu, memory } = node.allocatable;
+  const wanted = podRequests(pod).get('memory') ?? 0;
+  const left = memory - node.requested.memory - wanted;
+
+  // Prefer cheap CPUs, and avoid paying for one more node.
+  let points = 170 - (90 * price(node)) / (milliCpu / 1000);
+  if (node.pods.length === 0)
+    points -= (120 * price(node)) / highest;
+  // Give each app a second zone.
+  if (zones.size === 1 && !zones.has(zone(node))) points += 80;
+  // Fill small gaps first, so that big Pods find big ones.
+  points -= (2 * left) / 2 ** 30;
+  return Math.max(0, Math.min(100, Math.round(points)));
+}`;
+
 /** The function in the book's program, with its comment. */
 export const PLUGIN_FUNCTION = /^(?:\/\/.*\n)*function (?:score|filter)\([\s\S]*?^\}/m;

@@ -1,6 +1,5 @@
 /** The comparison of two schedulers in a run, and how often each met the goals of steps 13 and 14. */
 import type { Comparison, DayFigures } from '#engine';
-import { meanOf, type Side } from '../../engine/comparison/figures.ts';
 import { ofKind, type Run } from './run.ts';
 
 /** The days so far. Undefined if the run isn't a comparison, or its first day isn't over. */
@@ -17,18 +16,3 @@ export const isSafeDay = ({ pending, waiting, appsAtRisk }: DayFigures): boolean
 
 /** Step 14's goal for a day: the same, with two nodes left empty. */
 export const isLeanDay = (figures: DayFigures): boolean => isSafeDay(figures) && figures.emptyNodes >= 2;
-
-export interface Standing {
-  /** How many days meet step 14's goal. */
-  readonly goalDays: number;
-  /** The mean cost of a day. If the nodes have no price, each one in use costs 1. */
-  readonly cost: number;
-}
-
-export function standingOf({ days }: Comparison, side: Side): Standing {
-  const figures = days.map((day) => day[side].figures);
-  return {
-    goalDays: figures.filter(isLeanDay).length,
-    cost: meanOf(figures.map(({ cost, nodesInUse }) => cost ?? nodesInUse)),
-  };
-}

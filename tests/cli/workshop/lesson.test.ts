@@ -179,7 +179,7 @@ test('a class.sqlite of version 1 keeps its participants, their tokens and their
     await stop();
   }
   const database = new DatabaseSync(file);
-  expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 3 });
+  expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 4 });
   database.close();
 });
 
@@ -210,6 +210,32 @@ test('a class.sqlite of version 2 keeps its results, tokens and choice, and take
   expect(await get('lesson')).toMatchObject({ hiddenSteps: [1], hiddenMysteries: ['forbidden'] });
   await ask('POST', 'submissions', 'Nq8RVMUF9hVA09GtorYvnWlF', { cell: 'card-0.ts', text: 'code' });
   expect(await get('submissions')).toMatchObject([{ name: 'Ada' }]);
+});
+
+test('a class.sqlite of version 3 keeps its code, too, and takes verdicts', async () => {
+  const folder = newFolder();
+  copyFileSync(new URL('class-3.sqlite', import.meta.url), join(folder, 'class.sqlite'));
+  const { ask, get } = await startClass(folder);
+  expect((await (await ask('GET', 'participants.csv')).text()).split('\r\n')).toEqual([
+    'number,name,joined,exercise,solved,used_solution,title,kind',
+    '1,Ada,1970-01-01T00:00:01.000Z,goals/kubeconfig/1,1970-01-01T00:00:02.000Z,no,Reach prod.,goal',
+    '1,Ada,1970-01-01T00:00:01.000Z,client/robot.ts,,yes,A robot,exercise',
+    '',
+  ]);
+  expect(await get('lesson')).toMatchObject({ hiddenSteps: [1], handouts: [{ cell: 'card-1.ts' }] });
+  expect(await get('handouts/1')).toMatchObject({ text: 'a starter', at: 4_000 });
+  expect(await get('submissions/1')).toMatchObject({
+    name: 'Ada',
+    text: 'Ada’s code',
+    at: 3_000,
+    verdict: '',
+  });
+  await ask('POST', 'submissions', '5IOdylAzPKd_Py_U5dFVfqdy', {
+    cell: 'card-0.ts',
+    text: 'code',
+    verdict: 'Close.',
+  });
+  expect(await get('submissions')).toMatchObject([{ id: 2, verdict: 'Close.' }]);
 });
 
 test('the CSV has goals and questions', async () => {

@@ -23,10 +23,21 @@ test('a submission arrives unchanged, and a newer one replaces it under a new ID
   await submit('first');
   await submit(text);
   expect(await get('submissions')).toEqual([
-    { id: 2, cell, at: expect.any(Number), participant: 1, name: 'Ada' },
+    { id: 2, cell, at: expect.any(Number), participant: 1, name: 'Ada', task: '', verdict: '' },
   ]);
   expect((await get('submissions/2')).text).toBe(text);
   expect((await ask('GET', 'submissions/1')).status).toBe(404);
+});
+
+test.for<[object, string, string]>([
+  [{ task: 'goals/kubeconfig/1', verdict: '<b>No</b> limit' }, 'goals/kubeconfig/1', '<b>No</b> limit'],
+  [{ task: 'unknown', verdict: ' two\r\n\0lines ' }, 'client/robot.ts', 'two lines'],
+  [{ verdict: '😀'.repeat(301) }, 'client/robot.ts', '😀'.repeat(300)],
+  [{ task: 7, verdict: {} }, 'client/robot.ts', ''],
+])('verdict %# is one short line, about a task that the class knows', async ([sent, task, verdict]) => {
+  const { ask, get, ada } = await classWithAda();
+  await ask('POST', 'submissions', ada, { cell: 'card-1.ts', text: 'code', ...sent });
+  expect(await get('submissions')).toMatchObject([{ task, verdict }]);
 });
 
 test('only participants submit, and only the instructor reads submissions or changes handouts', async () => {

@@ -14,6 +14,7 @@ export const contents: Contents = {
     cell: `card-${at}.ts`,
     title: `Card ${at}`,
     path: 'step/',
+    ...(at === 1 && { task: 'client/robot.ts' }),
   })),
   mysteries: [
     { id: 'forbidden', title: 'Forbidden', difficulty: 'medium' },

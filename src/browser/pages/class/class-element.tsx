@@ -1,4 +1,4 @@
-/** `<one-pod-class>`: the instructor's view of the class. Without a key, it stays as the build drew it. */
+/** `<one-pod-class>`: the instructor's view of the class, or its ranking for the projector. Without a key, it stays as the build drew it. */
 import { render } from 'preact';
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
 import { fetchAssets } from '../../../runtime/assets.ts';
@@ -8,6 +8,8 @@ import { takeKey } from '../../state/class/instructor-key.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import { CONTEST_CELL } from '../../widgets/class/contest.ts';
+import { BOARD_HASH, type Board, boardOf, receiveBoard, sendBoard } from './board.ts';
+import { BoardView } from './board-view.tsx';
 import { ClassView } from './class-view.tsx';
 import { Instructor } from './instructor.ts';
 import { Ranking } from './ranking.ts';
@@ -18,27 +20,49 @@ const PARALLELISM_MAX = 4;
 
 export class ClassElement extends HTMLElement {
   connectedCallback(): void {
+    if (location.hash === BOARD_HASH) this.#showBoard();
+    else this.#showClass();
+  }
+
+  #showClass(): void {
     const key = takeKey();
     // After a restart of the server, the new address differs only in its key.
-    addEventListener('hashchange', () => takeKey() !== key && location.reload());
+    addEventListener(
+      'hashchange',
+      () => (takeKey() !== key || location.hash === BOARD_HASH) && location.reload(),
+    );
     if (!key) return;
-    const instructor = new Instructor(key, rankingOf(this.dataset['contest'] ?? '', key));
+    const ranking = rankingOf(this.dataset, key);
+    const instructor = new Instructor(key, ranking);
+    sendBoard(() => {
+      const submissions = instructor.state.value?.submissions ?? [];
+      return boardOf(ranking.rows(submissions.filter(({ cell }) => cell === CONTEST_CELL)));
+    });
     this.replaceChildren();
     render(<ClassView instructor={instructor} />, this);
     void instructor.poll();
   }
+
+  #showBoard(): void {
+    addEventListener('hashchange', () => location.reload());
+    const show = (board?: Board): void => render(<BoardView board={board} />, this);
+    this.replaceChildren();
+    show();
+    receiveBoard(show);
+  }
 }
 
-function rankingOf(original: string, key: string): Ranking {
+function rankingOf({ contest = '', unseen = '[]' }: DOMStringMap, key: string): Ranking {
   const load = fetchAssets(runtimeFolder);
   return new Ranking({
-    original,
+    original: contest,
+    unseen: JSON.parse(unseen),
     async ownText() {
       const newest = (await (await pageWork()).history(CONTEST_CELL)).at(-1);
       return newest?.reason === 'reset' ? undefined : newest?.text;
     },
     fetchText: (id) => getJson<WithText<Submission>>(`submissions/${id}`, key),
-    run: (text, timeoutMs, stop) => runEntry(createSandbox({ load }), text, timeoutMs, stop),
+    run: (texts, timeoutMs, stop) => runEntry(createSandbox({ load }), texts, timeoutMs, stop),
     parallelism: Math.min(PARALLELISM_MAX, navigator.hardwareConcurrency || 1),
   });
 }

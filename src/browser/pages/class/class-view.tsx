@@ -1,6 +1,7 @@
 /** The class view: who has solved what, the room's code, and what the class sees. The build draws it without an instructor. */
 import type { VNode } from 'preact';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
+import { pageLesson } from '../../state/class/lesson.ts';
 import { ChoiceForm } from './choice-form.tsx';
 import type { ClassState, Instructor } from './instructor.ts';
 import { columnGroups } from './results.ts';
@@ -48,7 +49,8 @@ const HowToStart = (): VNode => (
 );
 
 function RunningClass({ instructor, ...state }: ClassState & { readonly instructor: Instructor }): VNode {
-  const { plan, participants } = state;
+  const { plan, participants, submissions } = state;
+  const assigned = [...(pageLesson().value?.handouts ?? []), ...submissions].map(({ task }) => task);
   return (
     <div data-part="view">
       {plan.problems.length > 0 && (
@@ -64,11 +66,12 @@ function RunningClass({ instructor, ...state }: ClassState & { readonly instruct
         </div>
       )}
       <section data-part="results" tabIndex={0} aria-label="Solved exercises and mysteries">
-        <ResultsTable groups={columnGroups(plan, participants)} participants={participants} />
+        <ResultsTable groups={columnGroups(plan, participants, assigned)} {...state} />
       </section>
       <p class="label">
-        <span class="solved">✓</span> solved. <span class="helped">S</span> opened the solution before solving
-        it, or first gave a wrong answer. The book’s steps and mysteries get a column with their first result.
+        <span class="solved">✓</span> solved. <span class="trying">?</span> sent code that doesn’t solve it
+        yet. <span class="helped">S</span> opened the solution before solving it, or first gave a wrong
+        answer. A task gets a column when you hand it out, or with its first result.
       </p>
       <ButtonsWithDeleteAll
         warning="This deletes all names, results, submitted code and handouts on this computer. Participants keep their own work, and your choice below stays."

@@ -3,11 +3,13 @@ import { type Signal, signal } from '@preact/signals';
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
 import type { Plan } from '../../../cli/workshop/class/contents.ts';
 import type { Choice } from '../../../cli/workshop/class/lesson.ts';
-import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
+import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
+import { programOfText } from '../../../runtime/card-text.ts';
 import { download } from '../../base/dom/download.ts';
-import { askServer } from '../../state/class/ask-server.ts';
+import { askServer, getJson } from '../../state/class/ask-server.ts';
 import type { Ranking } from './ranking.ts';
-import { summaryOf } from './results.ts';
+import type { Reading } from './read-code.tsx';
+import { labelOf, summaryOf } from './results.ts';
 
 const TROUBLE_HEADER = 'one-pod-trouble';
 const ADDRESS_HEADER = 'one-pod-address';
@@ -16,6 +18,7 @@ const POLL_MS = 1_000;
 export interface ClassState {
   readonly plan: Plan;
   readonly participants: readonly Participant[];
+  /** Their names tell the participants apart. */
   readonly submissions: readonly Submission[];
 }
 
@@ -28,6 +31,8 @@ export class Instructor {
   readonly address: Signal<string> = signal('');
   readonly status: Signal<string> = signal('');
   readonly savingStatus: Signal<string> = signal('');
+  /** The files that the instructor has opened. */
+  readonly reading: Signal<Reading | undefined> = signal(undefined);
   readonly ranking: Ranking;
   readonly #key: string;
   #lastAnswer = '';
@@ -74,6 +79,14 @@ export class Instructor {
     this.#saving = saving;
   }
 
+  async read({ id, cell, name, verdict }: Submission): Promise<void> {
+    const sent = await getJson<WithText<Submission>>(`submissions/${id}`, this.#key);
+    this.reading.value =
+      'error' in sent
+        ? { title: name, note: sent.error, files: {} }
+        : { title: name, note: verdict, files: programOfText(sent.text, cell.split('/').at(-1)).files };
+  }
+
   async takeBack(handout: number): Promise<void> {
     const response = await this.#ask('DELETE', `handouts/${handout}`);
     if (!response?.ok) this.status.value = `${troubleOf(response)} The room still has the handout.`;
@@ -95,10 +108,13 @@ export class Instructor {
     this.unsavedChoice.value = undefined;
     if (answer === this.#lastAnswer) return;
     this.#lastAnswer = answer;
-    const [participants, plan, submissions] = JSON.parse(answer);
-    const state: ClassState = { participants, plan, submissions };
-    this.state.value = state;
-    this.status.value = summaryOf(state.plan, state.participants);
+    const [participants, plan, sent] = JSON.parse(answer) as [Participant[], Plan, Submission[]];
+    const submissions = sent.map((each) => ({
+      ...each,
+      name: labelOf({ name: each.name, number: each.participant }, participants),
+    }));
+    this.state.value = { participants, plan, submissions };
+    this.status.value = summaryOf(plan, participants);
   }
 
   #stop(status: number): void {

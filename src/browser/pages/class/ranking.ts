@@ -1,32 +1,41 @@
-/** Ranks the room's plugins for step 14. Nothing runs until the instructor asks, and each result appears when it's ready. */
+/** Ranks the room's plugins for step 14 by their bills. Nothing runs until the instructor asks, and each result appears when it's ready. */
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
-import { type Standing, standingOf } from '../../../explain/questions/comparison.ts';
+import { type Bill, meanBillOf, sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
 import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
-import { contestCluster, contestEntry } from '../../widgets/class/contest.ts';
+import { CONTEST_CLUSTER, contestCluster, contestEntry } from '../../widgets/class/contest.ts';
 import type { Failure } from './run-entry.ts';
+
+export interface ContestCluster {
+  /** Such as `cluster.yaml`. */
+  readonly file: string;
+  readonly text: string;
+}
 
 export interface RankingOptions {
   /** The book's card for step 14, and the instructor's own version of it. */
   readonly original: string;
   ownText(): Promise<string | undefined>;
+  /** The clusters that the finale adds. */
+  readonly unseen: readonly ContestCluster[];
   fetchText(id: number): Promise<{ readonly text: string } | Failure>;
-  run(text: string, timeoutMs: number, stop: AbortSignal): Promise<Comparison | Failure>;
-  /** How many entries run at the same time. */
+  /** Runs one plugin's texts in order, and stops after the first that fails. */
+  run(texts: readonly string[], timeoutMs: number, stop: AbortSignal): Promise<(Comparison | Failure)[]>;
+  /** How many plugins run at the same time. */
   readonly parallelism: number;
 }
 
-/** The book's own program on the instructor's cluster. */
+/** The book's own program on each of the ranking's clusters. The instructor's comes first. */
 export interface Baseline {
-  readonly cluster: string;
+  readonly clusters: readonly (ContestCluster & { readonly comparison: Comparison })[];
   readonly isBooksCluster: boolean;
-  readonly comparison: Comparison;
   readonly tookMs: number;
 }
 
-export interface EntryResult {
-  readonly standing?: Standing;
+interface EntryResult {
+  /** One for each cluster. */
+  readonly bills?: readonly Bill[];
   readonly error?: string;
   readonly isRunning?: boolean;
 }
@@ -34,7 +43,9 @@ export interface EntryResult {
 export interface Row extends EntryResult {
   /** Undefined for the default scheduler. */
   readonly submission?: Submission;
-  /** Equal results share a place. */
+  /** The sum of its bills. */
+  readonly bill?: Bill;
+  /** Equal bills share a place. The default scheduler has none. */
   readonly place?: number;
 }
 
@@ -46,46 +57,51 @@ export class Ranking {
   readonly running: Signal<AbortController | undefined> = signal(undefined);
   /** Why nothing could be ranked, or `''`. */
   readonly trouble: Signal<string> = signal('');
-  readonly #outcomes = signal<Readonly<Record<number, EntryResult>>>({});
+  readonly unseen: readonly ContestCluster[];
+  readonly #results = signal<Readonly<Record<number, EntryResult>>>({});
   readonly #options: RankingOptions;
 
   constructor(options: RankingOptions) {
     this.#options = options;
+    this.unseen = options.unseen;
   }
 
-  /** The best first, and then those without a result. */
+  /** The lowest bill first, and then the rows without one. */
   rows(submissions: readonly Submission[]): Row[] {
-    const baseline = this.baseline.value;
-    const rows: Row[] = [
-      baseline ? { standing: standingOf(baseline.comparison, 'without') } : {},
-      ...submissions.map((submission) => ({ submission, ...this.#outcomes.value[submission.id] })),
+    const bills = this.baseline.value?.clusters.map(({ comparison }) => meanBillOf(comparison, 'without'));
+    const entries: Row[] = [
+      bills ? { bills } : {},
+      ...submissions.map((submission) => ({ submission, ...this.#results.value[submission.id] })),
     ];
-    const standings = rows.flatMap(({ standing }) => standing ?? []);
-    const placeOf = (standing: Standing): number =>
-      1 + standings.filter((other) => beats(other, standing)).length;
-    const last = rows.length + 1;
-    return rows
-      .map((row) => (row.standing ? { ...row, place: placeOf(row.standing) } : row))
-      .sort((a, b) => (a.place ?? last) - (b.place ?? last));
+    const billed = entries
+      .flatMap((row) => (row.bills ? { ...row, bill: sumOfBills(row.bills) } : []))
+      .sort((a, b) => totalOf(a.bill) - totalOf(b.bill));
+    const totals = billed.filter(({ submission }) => submission).map(({ bill }) => totalOf(bill));
+    return [
+      ...billed.map((row) =>
+        row.submission ? { ...row, place: 1 + totals.indexOf(totalOf(row.bill)) } : row,
+      ),
+      ...entries.filter((row) => !row.bills),
+    ];
   }
 
-  /** Runs the submissions that have no place yet, or all of them if the instructor's cluster has changed. */
-  async run(submissions: readonly Submission[]): Promise<void> {
+  /** Runs the submissions that have no bill yet, or all of them if the clusters have changed. */
+  async run(submissions: readonly Submission[], isFinale: boolean): Promise<void> {
     if (this.running.peek()) return;
     const { signal: stop } = (this.running.value = new AbortController());
     this.trouble.value = '';
     try {
-      const baseline = await this.#currentBaseline(stop);
+      const baseline = await this.#currentBaseline(isFinale, stop);
       if (!baseline) return;
-      const queue = submissions.filter(({ id }) => !this.#outcomes.peek()[id]?.standing);
+      const queue = submissions.filter(({ id }) => !this.#results.peek()[id]?.bills);
       const work = async (): Promise<void> => {
         for (let next = queue.shift(); next && !stop.aborted; next = queue.shift()) {
           this.#set(next.id, { isRunning: true });
           // A program can send anything as its trace.
-          const outcome = await this.#outcomeOf(next, baseline, stop).catch(() => ({
+          const result = await this.#resultOf(next, baseline, stop).catch(() => ({
             error: 'Its result can’t be read.',
           }));
-          this.#set(next.id, stop.aborted ? {} : outcome);
+          this.#set(next.id, stop.aborted ? {} : result);
         }
       };
       await Promise.all(Array.from({ length: this.#options.parallelism }, work));
@@ -94,47 +110,62 @@ export class Ranking {
     }
   }
 
-  async #currentBaseline(stop: AbortSignal): Promise<Baseline | undefined> {
+  async #currentBaseline(isFinale: boolean, stop: AbortSignal): Promise<Baseline | undefined> {
     const { original, ownText, run } = this.#options;
-    const cluster = contestCluster(await ownText(), original);
-    if (cluster === this.baseline.peek()?.cluster) return this.baseline.peek();
+    const own = contestCluster(await ownText(), original);
+    const wanted = [{ file: CONTEST_CLUSTER, text: own }, ...(isFinale ? this.unseen : [])];
+    const known = this.baseline.peek();
+    if (known?.clusters.length === wanted.length && known.clusters[0]?.text === own) return known;
     this.baseline.value = undefined;
-    this.#outcomes.value = {};
+    this.#results.value = {};
     const startedAt = performance.now();
-    const comparison = await run(contestEntry(original, cluster), BOOK_RUN_TIMEOUT_MS, stop);
-    if ('error' in comparison) {
-      if (!stop.aborted)
-        this.trouble.value = `Couldn’t run the default scheduler on your cluster. ${comparison.error}`;
+    const texts = wanted.map(({ text }) => contestEntry(original, text));
+    const results = await run(texts, BOOK_RUN_TIMEOUT_MS, stop);
+    if (stop.aborted) return undefined;
+    const failure = results.find((result) => 'error' in result);
+    if (failure) {
+      this.trouble.value = `Couldn’t run the default scheduler on your cluster. ${failure.error}`;
       return undefined;
     }
-    const isBooksCluster = cluster === contestCluster(undefined, original);
-    this.baseline.value = { cluster, isBooksCluster, comparison, tookMs: performance.now() - startedAt };
+    this.baseline.value = {
+      clusters: wanted.map((cluster, at) => ({ ...cluster, comparison: results[at] as Comparison })),
+      isBooksCluster: own === contestCluster(undefined, original),
+      tookMs: performance.now() - startedAt,
+    };
     return this.baseline.peek();
   }
 
-  async #outcomeOf({ id }: Submission, baseline: Baseline, stop: AbortSignal): Promise<EntryResult> {
+  async #resultOf(
+    { id }: Submission,
+    { clusters, tookMs }: Baseline,
+    stop: AbortSignal,
+  ): Promise<EntryResult> {
     const sent = await this.#options.fetchText(id);
     if ('error' in sent) return sent;
-    if (stop.aborted) return {};
-    const timeoutMs = Math.max(RUN_TIMEOUT_MS, baseline.tookMs);
-    const result = await this.#options.run(contestEntry(sent.text, baseline.cluster), timeoutMs, stop);
-    if ('error' in result) return { error: result.error.slice(0, ERROR_CHARS_MAX) };
-    const failure = result.days.at(-1)?.with.error;
-    if (failure) return { error: `Day ${result.days.length}: ${failure}`.slice(0, ERROR_CHARS_MAX) };
-    const { digest, days } = baseline.comparison;
-    if (result.digest !== digest || result.days.length !== days.length)
-      return { error: 'It changes the cluster or the days, so it can’t be compared.' };
-    const { goalDays, cost } = standingOf(result, 'with');
-    return Number.isFinite(cost) ? { standing: { goalDays, cost } } : { error: 'Its cost isn’t a number.' };
+    const texts = clusters.map(({ text }) => contestEntry(sent.text, text));
+    const results = await this.#options.run(texts, Math.max(RUN_TIMEOUT_MS, tookMs), stop);
+    const bills: Bill[] = [];
+    for (const [at, { file, comparison }] of clusters.entries()) {
+      const bill = billIn(results[at] as Comparison | Failure, comparison);
+      if ('error' in bill)
+        return { error: `${at > 0 ? `On ${file}: ` : ''}${bill.error}`.slice(0, ERROR_CHARS_MAX) };
+      bills.push(bill);
+    }
+    return { bills };
   }
 
-  #set(id: number, outcome: EntryResult): void {
-    this.#outcomes.value = { ...this.#outcomes.peek(), [id]: outcome };
+  #set(id: number, result: EntryResult): void {
+    this.#results.value = { ...this.#results.peek(), [id]: result };
   }
 }
 
-/** Costs that look the same in the table are a tie. */
-const cents = ({ cost }: Standing): number => Number(cost.toFixed(2));
-
-const beats = (one: Standing, other: Standing): boolean =>
-  (one.goalDays - other.goalDays || cents(other) - cents(one)) > 0;
+/** The plugin's run only says where the Pods went. The nodes and their prices are the baseline's. */
+function billIn(result: Comparison | Failure, baseline: Comparison): Bill | Failure {
+  if ('error' in result) return result;
+  const { days, digest } = result;
+  const failure = days.at(-1)?.with.error;
+  if (failure) return { error: `Day ${days.length}: ${failure}` };
+  if (digest !== baseline.digest || days.length !== baseline.days.length)
+    return { error: 'It changes the cluster or the days, so it can’t be compared.' };
+  return meanBillOf({ ...baseline, days }, 'with');
+}

@@ -1,17 +1,19 @@
-/** Draws who has solved what, and who used the solution. */
+/** Draws who has solved what, who is still trying, and who used the solution. */
 import type { VNode } from 'preact';
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
+import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { type Column, type ColumnGroup, hasSolved, labelOf } from './results.ts';
 
 interface ResultsProps {
   readonly groups: readonly ColumnGroup[];
   readonly participants: readonly Participant[];
+  readonly submissions: readonly Submission[];
 }
 
 const fixedTitles = ['Name', 'Solved', 'Used the solution'];
 
-export function ResultsTable({ groups, participants }: ResultsProps): VNode {
+export function ResultsTable({ groups, participants, submissions }: ResultsProps): VNode {
   const columns = groups.flatMap((group) => group.columns);
   return (
     <table>
@@ -23,7 +25,7 @@ export function ResultsTable({ groups, participants }: ResultsProps): VNode {
             </th>
           ))}
           {groups.map((group) => (
-            <th key={group.title} scope="colgroup" colSpan={group.columns.length}>
+            <th key={group.columns[0]?.cell} scope="colgroup" colSpan={group.columns.length}>
               {group.title}
             </th>
           ))}
@@ -31,11 +33,13 @@ export function ResultsTable({ groups, participants }: ResultsProps): VNode {
         {columns.length > 0 && (
           <>
             <tr>
-              {columns.map(({ cell, title, heading = title }) => (
-                <th key={cell} scope="col" class="task" title={title}>
-                  <span>{heading}</span>
-                </th>
-              ))}
+              {groups.flatMap((group) =>
+                group.columns.map(({ cell, title }) => (
+                  <th key={cell} scope="col" class={group.isAssigned ? 'assigned' : 'task'} title={title}>
+                    <span>{title}</span>
+                  </th>
+                )),
+              )}
             </tr>
             <tr class="totals">
               <th scope="row" colSpan={fixedTitles.length}>
@@ -51,12 +55,13 @@ export function ResultsTable({ groups, participants }: ResultsProps): VNode {
       <tbody>
         {participants.map((participant) => {
           const name = labelOf(participant, participants);
+          const sent = submissions.filter((each) => each.participant === participant.number);
           return (
             <tr key={participant.number}>
               <th scope="row">{name}</th>
               <td>{participant.solved.length}</td>
               <td>{participant.usedSolutions.length}</td>
-              {columns.map((column) => markOf(participant, name, column))}
+              {columns.map((column) => markOf(participant, name, column, sent))}
             </tr>
           );
         })}
@@ -65,7 +70,12 @@ export function ResultsTable({ groups, participants }: ResultsProps): VNode {
   );
 }
 
-function markOf(participant: Participant, name: string, { cell, title }: Column): VNode {
+function markOf(
+  participant: Participant,
+  name: string,
+  { cell, title }: Column,
+  sent: readonly Submission[],
+): VNode {
   const isSolved = hasSolved(participant, cell);
   if (participant.usedSolutions.includes(cell)) {
     const help = isSolved ? 'solved with the solution' : 'opened the solution';
@@ -76,6 +86,18 @@ function markOf(participant: Participant, name: string, { cell, title }: Column)
       </td>
     );
   }
+  const attempt = !isSolved && sent.find(({ task }) => task === cell);
+  if (attempt)
+    return (
+      <td
+        key={cell}
+        class="trying"
+        title={`${name}: ${attempt.verdict}`}
+        aria-label="sent code, not solved yet"
+      >
+        ?
+      </td>
+    );
   if (!isSolved) return <td key={cell} />;
   return (
     <td key={cell} class="solved" title={`${name}: ${title}`}>

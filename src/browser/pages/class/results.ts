@@ -1,6 +1,7 @@
-/** The columns of the class view's table, and its summary. */
+/** The columns of the class view's table, its summary, and who's stuck on the same thing. */
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
-import type { ClassMystery, Plan } from '../../../cli/workshop/class/contents.ts';
+import type { ClassExercise, ClassMystery, Plan } from '../../../cli/workshop/class/contents.ts';
+import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { tasksOf } from '../../../cli/workshop/class/tasks.ts';
 import { progressKey } from '../../../explain/mystery/mystery-progress.ts';
 import { counted } from '../../base/words/count-words.ts';
@@ -9,13 +10,13 @@ export interface Column {
   /** The name under which results are saved. */
   readonly cell: string;
   readonly title: string;
-  /** Takes the place of a title that's a whole sentence. */
-  readonly heading?: string;
 }
 
 export interface ColumnGroup {
   readonly title: string;
   readonly columns: readonly Column[];
+  /** The room is working on these tasks. */
+  readonly isAssigned?: boolean;
 }
 
 export const hasSolved = ({ solved }: Participant, cell: string): boolean =>
@@ -23,11 +24,15 @@ export const hasSolved = ({ solved }: Participant, cell: string): boolean =>
 
 const columnOf = ({ id, title }: ClassMystery): Column => ({ cell: progressKey(id), title });
 
-const numbered = (word: string, columns: readonly Column[]): Column[] =>
-  columns.map((column, index) => ({ ...column, heading: `${word} ${index + 1}` }));
-
-/** All of the book is wider than a projector, so only the parts with a result get columns. */
-export function columnGroups(plan: Plan, participants: readonly Participant[]): ColumnGroup[] {
+/**
+ * All of the book is wider than a projector, so a task only gets a column once it's assigned or has a result.
+ * @param assigned the tasks of the handouts and submissions, which come first
+ */
+export function columnGroups(
+  plan: Plan,
+  participants: readonly Participant[],
+  assigned: readonly (string | undefined)[],
+): ColumnGroup[] {
   const cells = new Set(
     participants.flatMap(({ solved, usedSolutions }) => [
       ...solved.map(({ cell }) => cell),
@@ -35,28 +40,49 @@ export function columnGroups(plan: Plan, participants: readonly Participant[]): 
     ]),
   );
   const hasResult = ({ cell }: Column): boolean => cells.has(cell);
+  const isAssigned = ({ cell }: Column): boolean => assigned.includes(cell);
   const own = plan.own.filter(
     (mystery) => !plan.choice.hiddenMysteries.includes(mystery.id) || hasResult(columnOf(mystery)),
   );
+  const ofSteps = (isWanted: (column: Column) => boolean): ColumnGroup[] =>
+    plan.steps.flatMap(({ number, chapter }) => {
+      const isHere = (task: ClassExercise): boolean => task.step === number && isWanted(task);
+      return [
+        { title: `Step ${number}`, columns: [...plan.goals, ...plan.exercises].filter(isHere) },
+        { title: chapter, columns: plan.questions.filter(isHere) },
+      ];
+    });
   const groups = [
-    ...plan.steps
-      .flatMap(({ number, chapter }) => {
-        const isHere = ({ step }: { step: number }): boolean => step === number;
-        return [
-          {
-            title: `Step ${number}`,
-            columns: [...numbered('Goal', plan.goals.filter(isHere)), ...plan.exercises.filter(isHere)],
-          },
-          { title: chapter, columns: numbered('Question', plan.questions.filter(isHere)) },
-        ];
-      })
-      .filter(({ columns }) => columns.some(hasResult)),
+    ...ofSteps(isAssigned).map((group) => ({ ...group, isAssigned: true })),
+    ...ofSteps((column) => hasResult(column) && !isAssigned(column)),
     { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(hasResult) },
     { title: 'Your mysteries', columns: own.map(columnOf) },
   ];
   for (const { cell } of groups.flatMap(({ columns }) => columns)) cells.delete(cell);
   const removed = [...cells].sort().map((cell) => ({ cell, title: cell.replace(/^mysteries\//, '') }));
   return [...groups, { title: 'Removed', columns: removed }].filter(({ columns }) => columns.length > 0);
+}
+
+export interface VerdictGroup {
+  readonly verdict: string;
+  /** All of them have solved the task, with this code or before. */
+  readonly isSolved: boolean;
+  readonly submissions: readonly Submission[];
+}
+
+/** The largest group that's stuck comes first. */
+export function verdictGroups(
+  submissions: readonly Submission[],
+  participants: readonly Participant[],
+): VerdictGroup[] {
+  const isSolved = ({ participant, task }: Submission): boolean =>
+    participants.some((each) => each.number === participant && hasSolved(each, task));
+  return [...new Set(submissions.map(({ verdict }) => verdict))]
+    .map((verdict) => {
+      const same = submissions.filter((each) => each.verdict === verdict);
+      return { verdict, isSolved: same.every(isSolved), submissions: same };
+    })
+    .sort((a, b) => Number(a.isSolved) - Number(b.isSolved) || b.submissions.length - a.submissions.length);
 }
 
 export function summaryOf(plan: Plan, participants: readonly Participant[]): string {

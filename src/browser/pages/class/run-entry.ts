@@ -1,4 +1,4 @@
-/** Runs one entry of the contest in a sandbox of its own, and reads the comparison from its trace. */
+/** Runs one entry of the contest in a sandbox of its own, and reads the comparisons from its traces. */
 import type { Comparison, TraceEvent } from '#engine';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import { programOfText } from '../../../runtime/card-text.ts';
@@ -11,8 +11,26 @@ export interface Failure {
 /** Each day restarts the sandbox's time limit, so a whole run may take this many times as long. */
 const WHOLE_RUN_FACTOR = 6;
 
-/** It disposes of the sandbox at the end, or when `stop` aborts. */
+/** Runs the texts in order, until one fails or `stop` aborts. It then disposes of the sandbox. */
 export async function runEntry(
+  sandbox: CellRuntime,
+  texts: readonly string[],
+  timeoutMs: number,
+  stop: AbortSignal,
+): Promise<(Comparison | Failure)[]> {
+  const results: (Comparison | Failure)[] = [];
+  try {
+    for (const text of texts) {
+      if (stop.aborted || results.some((result) => 'error' in result)) break;
+      results.push(await runText(sandbox, text, timeoutMs, stop));
+    }
+    return results;
+  } finally {
+    sandbox.dispose();
+  }
+}
+
+async function runText(
   sandbox: CellRuntime,
   text: string,
   timeoutMs: number,
@@ -22,6 +40,7 @@ export async function runEntry(
   let error: CellError | undefined;
   const run = sandbox.run(programOfText(text, 'score.ts'), {
     timeoutMs,
+    reusesWorker: true,
     onMessage(message) {
       if (message.type === 'trace') events = [...(message.reset ? [] : events), ...message.events];
       if (message.type === 'output' && message.output.kind === 'error') error ??= message.output.error;
@@ -33,7 +52,8 @@ export async function runEntry(
   const exitCode = await run.exit;
   clearTimeout(timer);
   stop.removeEventListener('abort', kill);
-  sandbox.dispose();
+  // That frees its worker for the next text.
+  run.kill();
   if (exitCode === exitCodes.timedOut || exitCode === exitCodes.killed)
     return { error: 'It took too long, so it may have an endless loop.' };
   if (error)

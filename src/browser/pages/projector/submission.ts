@@ -9,6 +9,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { isStepProgram, tabsOf } from '../../widgets/cell/source.ts';
 import { CONTEST_CELL, contestCluster, contestEntry } from '../../widgets/class/contest.ts';
+import { withOwnFiles } from '../../widgets/class/sent-files.ts';
 import { openProjector } from './projector.ts';
 
 /** Returns a function that leaves the projector, or a sentence that says why it didn't open. */
@@ -23,13 +24,12 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   // The instructor may have clicked on another one in the meantime.
   if (location.hash !== hash) return undefined;
   const { key, original, tab } = cell.source;
-  const text =
-    key === CONTEST_CELL
-      ? contestEntry(submission.text, contestCluster(saved?.text, original))
-      : submission.text;
+  const whole = withOwnFiles(submission.text, saved?.text ?? original);
+  const text = key === CONTEST_CELL ? contestEntry(whole, contestCluster(saved?.text, original)) : whole;
   showText(cell, text, true);
-  const [sent, book] = [tabsOf(cell.source, text), tabsOf(cell.source, original)];
-  cell.pickedTab.value = [tab, ...Object.keys(sent)].find((name) => name && sent[name] !== book[name]) ?? tab;
+  const [sent, book] = [tabsOf(cell.source, submission.text), tabsOf(cell.source, original)];
+  cell.pickedTab.value =
+    [tab, ...Object.keys(sent)].find((name) => name && name in sent && sent[name] !== book[name]) ?? tab;
   cell.say('Not run yet', 'done');
   // Until this code has run, the picture is about someone else's.
   const picture = document.querySelector('one-pod-close-up');

@@ -3,6 +3,7 @@
  * Each request has all the results, so a lost request loses nothing.
  */
 import { computed, type Signal, signal } from '@preact/signals';
+import type { TaskVerdict } from '../../../cli/workshop/class/shared-code.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import type { Progress } from '../saved-work/progress.ts';
 import { askServer, errorIn } from './ask-server.ts';
@@ -62,9 +63,9 @@ export class Membership {
     this.#become(undefined);
   }
 
-  /** Sends a card's files. It never tries again by itself, because code only leaves this computer on a click. */
-  async submit(cell: string, text: string): Promise<Response | undefined> {
-    const response = await this.#ask('POST', 'submissions', { cell, text });
+  /** Sends a card's files, and how they did. It never tries again by itself, because code only leaves this computer on a click. */
+  async submit(cell: string, text: string, verdict: TaskVerdict): Promise<Response | undefined> {
+    const response = await this.#ask('POST', 'submissions', { cell, text, ...verdict });
     if (response?.status === 401) this.#become(undefined);
     return response;
   }

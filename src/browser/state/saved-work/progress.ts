@@ -7,7 +7,7 @@ const USED_SOLUTIONS = 'one-pod.used-solutions';
 export interface Progress {
   /** `updateMarker` changes it. */
   readonly marker: Signal<Marker>;
-  /** The exercises and mysteries whose solution the reader opened before solving them. Only a class learns about them. */
+  /** The goals, exercises and mysteries whose solution the reader opened before solving them. Only a class learns about them. */
   readonly usedSolutions: Signal<readonly string[]>;
 }
 

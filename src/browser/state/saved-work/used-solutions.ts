@@ -1,4 +1,4 @@
-/** The exercises and mysteries whose solution the reader opened before solving them. */
+/** The goals, exercises and mysteries whose solution the reader opened before solving them. */
 import { pageProgress, saveUsedSolutions } from './progress.ts';
 
 export const usedSolutions = (): readonly string[] => pageProgress().usedSolutions.value;

@@ -1,56 +1,79 @@
 /** What a class adds to each card: "Show the instructor" for participants, and "Hand to the room" for the instructor. */
+import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { whyTooLong } from '../../../cli/workshop/class/shared-code.ts';
 import { askServer, errorIn } from '../../state/class/ask-server.ts';
 import { savedKey } from '../../state/class/instructor-key.ts';
 import { pageLesson } from '../../state/class/lesson.ts';
 import type { Membership } from '../../state/class/membership.ts';
+import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
+import { CONTEST_CELL } from './contest.ts';
 import { openHandout } from './handouts.tsx';
+import { OwnBill } from './own-bill.tsx';
+import { filesToSend } from './sent-files.ts';
+import { verdictOf } from './verdict.ts';
+
+interface CardProps {
+  readonly cell: Cell;
+  readonly ownRun: ReadonlySignal<PageRun | undefined>;
+}
+
+/** The files that would leave the computer, or a sentence that says why none can. */
+type Parcel = string | { readonly text: string; send(): Promise<string> };
 
 export function ParticipantButtons({
   cell,
+  ownRun,
   membership,
-}: {
-  readonly cell: Cell;
-  readonly membership: Membership;
-}): VNode {
-  const handout = pageLesson().value?.handouts.find((each) => each.cell === cell.source.key);
-  const send = async (text: string): Promise<string> => {
+}: CardProps & { readonly membership: Membership }): VNode {
+  const { key } = cell.source;
+  const handout = pageLesson().value?.handouts.find((each) => each.cell === key);
+  const pack = (whole: string): Parcel => {
     if (!membership.member.peek()) {
       membership.hasDeclined.value = false;
       return 'Join the class first, and then press this again.';
     }
-    return (
-      whyTooLong('submissions', text) ??
-      outcomeOf(await membership.submit(cell.source.key, text), 'Sent. Your instructor has this version.')
-    );
+    const { text, tooLarge } = filesToSend(key, whole);
+    const except = tooLarge.map((name) => ` ${name} was too large, so they’ll use their own.`).join('');
+    const send = async (): Promise<string> =>
+      outcomeOf(
+        await membership.submit(key, text, await verdictOf(cell, whole, ownRun)),
+        `Sent. Your instructor has this version.${except}`,
+      );
+    return whyTooLong('submissions', text) ?? { text, send };
   };
   return (
     <>
+      {key === CONTEST_CELL && <OwnBill run={ownRun} />}
       {handout && (
         <button type="button" onClick={() => void openHandout(handout.id, cell)}>
           Open the handout
         </button>
       )}
-      <SendButton cell={cell} label="Show the instructor" send={send} />
+      <SendButton cell={cell} label="Show the instructor" pack={pack} />
     </>
   );
 }
 
-export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
-  const send = async (text: string): Promise<string> => {
+export function InstructorButtons({ cell, ownRun }: CardProps): VNode {
+  const { key } = cell.source;
+  const pack = (text: string): Parcel => {
     if (cell.waitsForRun) return 'Someone else wrote this program. Read it, and press Run first.';
-    return (
-      whyTooLong('handouts', text) ??
+    const send = async (): Promise<string> =>
       outcomeOf(
-        await askServer('POST', 'handouts', savedKey(), { cell: cell.source.key, text }),
+        await askServer('POST', 'handouts', savedKey(), { cell: key, text }),
         'The room can open this version now.',
-      )
-    );
+      );
+    return whyTooLong('handouts', text) ?? { text, send };
   };
-  return <SendButton cell={cell} label="Hand to the room" send={send} />;
+  return (
+    <>
+      {key === CONTEST_CELL && <OwnBill run={ownRun} />}
+      <SendButton cell={cell} label="Hand to the room" pack={pack} />
+    </>
+  );
 }
 
 const outcomeOf = async (response: Response | undefined, success: string): Promise<string> =>
@@ -59,25 +82,54 @@ const outcomeOf = async (response: Response | undefined, success: string): Promi
 interface SendProps {
   readonly cell: Cell;
   readonly label: string;
-  /** Resolves to a sentence about what happened. */
-  send(text: string): Promise<string>;
+  pack(text: string): Parcel;
 }
 
-/** The sentence is about one text, so it goes away with the next edit. */
-function SendButton({ cell, label, send }: SendProps): VNode {
-  const [last, setLast] = useState({ text: '', words: '' });
+/** What the last press did. It's about one text, so it goes away with the next edit. */
+interface Press {
+  readonly text: string;
+  readonly words: string;
+  /** Nothing is sent until the reader has seen what their YAML holds, and calls this. */
+  readonly confirm?: () => Promise<void>;
+}
+
+function SendButton({ cell, label, pack }: SendProps): VNode {
+  const [last, setLast] = useState<Press>({ text: '', words: '' });
+  const button = useRef<HTMLButtonElement>(null);
   const press = async (): Promise<void> => {
-    await cell.keep();
+    const [module] = await Promise.all([
+      cell.load('a check of your files', () => import('../cell/files-held.ts')),
+      cell.keep(),
+    ]);
+    if (!module) return;
     const text = cell.text.peek();
-    setLast({ text, words: 'Sending…' });
-    setLast({ text, words: await send(text) });
+    const parcel = pack(text);
+    if (typeof parcel === 'string') return setLast({ text, words: parcel });
+    const send = async (): Promise<void> => {
+      setLast({ text, words: 'Sending…' });
+      setLast({ text, words: await parcel.send() });
+    };
+    const { words, warning = '' } = module.whatFilesHold(cell.source, parcel.text);
+    if (!words) return send();
+    const confirm = (): Promise<void> => {
+      // Its button goes away, and would take the focus with it.
+      button.current?.focus();
+      return send();
+    };
+    setLast({ text, words: `Send this program? ${words} ${warning}`, confirm });
   };
+  const { words = '', confirm } = last.text === cell.text.value ? last : ({} as Partial<Press>);
   return (
     <>
-      <button type="button" title="Sends all of this card’s files" onClick={press}>
+      <button type="button" ref={button} onClick={press}>
         {label}
       </button>
-      <span role="status">{last.text === cell.text.value && last.words}</span>
+      <span role="status">{words}</span>
+      {confirm && (
+        <button type="button" onClick={confirm}>
+          Send
+        </button>
+      )}
     </>
   );
 }

@@ -4,12 +4,12 @@ import { withSettings } from '../../pictures/close-ups/settings.ts';
 import { busyDay } from '../../pictures/close-ups/steps/scheduling/day/setting.ts';
 
 export const CONTEST_CELL = 'steps/score.ts';
-const CLUSTER = 'cluster.yaml';
+export const CONTEST_CLUSTER = 'cluster.yaml';
 
 /** The cluster in the instructor's own card, or else the book's. */
 export const contestCluster = (own: string | undefined, original: string): string =>
-  fileIn(own ?? '', CLUSTER) ?? fileIn(original, CLUSTER) ?? '';
+  fileIn(own ?? '', CONTEST_CLUSTER) ?? fileIn(original, CONTEST_CLUSTER) ?? '';
 
 /** A card's text with the busy day switched on, and this cluster in place of its own. */
 export const contestEntry = (text: string, cluster: string): string =>
-  withFile(withSettings(text, { busyDay: true }, { busyDay }), CLUSTER, cluster);
+  withFile(withSettings(text, { busyDay: true }, { busyDay }), CONTEST_CLUSTER, cluster);

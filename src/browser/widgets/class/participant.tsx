@@ -11,6 +11,7 @@ import type { CellElement } from '../cell/cell-element.tsx';
 import { InstructorButtons, ParticipantButtons } from './card-buttons.tsx';
 import { choiceFollower } from './follow-choice.tsx';
 import { HandoutOffer, openLinkedHandout } from './handouts.tsx';
+import { followOwnRun } from './own-run.ts';
 
 const NAME_CHARS_MAX = 40;
 
@@ -18,7 +19,8 @@ export async function takePart(): Promise<void> {
   followLesson(choiceFollower());
   if (document.querySelector('one-pod-class')) return; // The instructor's own page.
   if (await isInstructor()) {
-    for (const { cell } of await liveCards()) cell.classButtons.value = <InstructorButtons cell={cell} />;
+    for (const { cell } of await liveCards())
+      cell.classButtons.value = <InstructorButtons cell={cell} ownRun={followOwnRun(cell)} />;
     return;
   }
   const membership = new Membership(pageProgress());
@@ -36,7 +38,9 @@ export async function takePart(): Promise<void> {
   membership.start();
   const cards = await liveCards();
   for (const { cell } of cards)
-    cell.classButtons.value = <ParticipantButtons cell={cell} membership={membership} />;
+    cell.classButtons.value = (
+      <ParticipantButtons cell={cell} ownRun={followOwnRun(cell)} membership={membership} />
+    );
   addEventListener('hashchange', () => void openLinkedHandout(cards));
   await openLinkedHandout(cards);
 }
@@ -62,8 +66,8 @@ function Invitation({ membership }: { readonly membership: Membership }): VNode 
     <form class="class-invitation" aria-label="Join the class" onSubmit={join}>
       <p>
         Join the class? Your instructor will see the name you enter, what you’ve solved, and where you opened
-        the solution or picked a wrong answer. If you press “Show the instructor”, they also get that program,
-        and may show it to the room. Nothing else leaves your computer.
+        the solution or picked a wrong answer. If you press “Show the instructor”, they also get that program
+        and how it did, and may show it to the room. Nothing else leaves your computer.
       </p>
       <label>
         Name{' '}

@@ -1,5 +1,6 @@
 /** The book's steps, tasks and cards, for the server of a class. */
 import { basename } from 'node:path';
+import { isStepProgram } from '../../../browser/widgets/cell/source.ts';
 import type { Contents } from '../../../cli/workshop/class/contents.ts';
 import { exercisesOf } from '../../book/exercises.ts';
 import { bookMysteries } from '../../book/mysteries.ts';
@@ -10,19 +11,20 @@ import { goalsOf } from '../../book/step-goals.ts';
 export async function GET(): Promise<Response> {
   const chapters = await outline();
   const steps = chapters.flatMap((chapter) => chapter.steps);
-  const goals = steps.map(async ({ name, number }) =>
+  const goalsOfSteps = steps.map(async ({ name, number }) =>
     (await goalsOf(name)).map(({ key, text }) => ({
       cell: key,
       title: text.replaceAll('`', ''),
       step: number,
     })),
   );
+  const goals = (await Promise.all(goalsOfSteps)).flat();
   return Response.json({
     steps: chapters.flatMap(({ title: chapter, steps }) =>
       steps.map(({ number, title }) => ({ number, title, chapter })),
     ),
     exercises: chapters.flatMap(exercisesOf),
-    goals: (await Promise.all(goals)).flat(),
+    goals,
     questions: chapters.flatMap(({ ending, steps }) =>
       (ending?.questions ?? []).map(({ key, title }) => ({
         cell: key,
@@ -31,11 +33,16 @@ export async function GET(): Promise<Response> {
       })),
     ),
     cards: steps.flatMap(({ name, number, text, path }) =>
-      cellsOnPage({ name, text }).map(({ file, exercise }) => ({
-        cell: file,
-        title: `Step ${number}: ${exercise ?? basename(file)}`,
-        path,
-      })),
+      cellsOnPage({ name, text }).map(({ file, exercise }) => {
+        const lastGoal = isStepProgram({ key: file }) && goals.findLast(({ step }) => step === number);
+        const task = lastGoal ? lastGoal.cell : exercise && file;
+        return {
+          cell: file,
+          title: `Step ${number}: ${exercise ?? basename(file)}`,
+          path,
+          ...(task && { task }),
+        };
+      }),
     ),
     mysteries: bookMysteries().map(({ id, mystery: { title, difficulty } }) => ({ id, title, difficulty })),
   } satisfies Contents);

@@ -8,7 +8,7 @@
  *     GET    handouts/ID                       anybody         Handout, with its text
  *     POST   join    { name }                  anybody         { token, number, name }
  *     PUT    solved  { cells, usedSolutions }  a participant   { missing }, if the folder lacks some of those mysteries
- *     POST   submissions { cell, text }        a participant
+ *     POST   submissions { cell, text }        a participant   may also have a TaskVerdict's fields
  *     DELETE me                                a participant   leaves, and deletes their name, results and code
  *     GET    submissions                       the instructor  Submission[]; submissions/ID is one, with its text
  *     POST   handouts { cell, text }           the instructor
@@ -194,9 +194,11 @@ export class ClassRequests implements Beside {
       case 'POST submissions': {
         const number = store.numberOf(shown);
         if (number === undefined) return refused(401, 'You’re no longer in the class. Join it again.');
-        const card = this.#cardIn(body, 'submissions');
+        if ('status' in body) return body;
+        const card = this.#cardIn(body.value, 'submissions');
         if ('status' in card) return card;
-        if (store.code.submit(number, card.cell, card.text, now())) return { status: 204 };
+        if (store.code.submit(number, card.cell, card.text, now(), course.verdictIn(body.value)))
+          return { status: 204 };
         return refused(
           409,
           `You’ve sent ${SUBMISSIONS_MAX} programs, which is the limit. You can still send new versions of those.`,
@@ -250,7 +252,8 @@ export class ClassRequests implements Beside {
       'GET submissions/ID': () =>
         found(store.code.submission(id), 'This code has been deleted, or replaced by a newer version.'),
       'POST handouts': () => {
-        const card = this.#cardIn(body, 'handouts');
+        if ('status' in body) return body;
+        const card = this.#cardIn(body.value, 'handouts');
         if ('status' in card) return card;
         store.code.handOut(card.cell, card.text, now());
         return { status: 204 };
@@ -262,9 +265,11 @@ export class ClassRequests implements Beside {
     };
   }
 
-  #cardIn(body: Body, kind: keyof typeof TEXT_BYTES_MAX): { cell: string; text: string } | ClassResponse {
-    if ('status' in body) return body;
-    const [card, text] = [this.#course.card(body.value['cell']), body.value['text']];
+  #cardIn(
+    sent: Readonly<Record<string, unknown>>,
+    kind: keyof typeof TEXT_BYTES_MAX,
+  ): { cell: string; text: string } | ClassResponse {
+    const [card, text] = [this.#course.card(sent['cell']), sent['text']];
     if (!card || typeof text !== 'string')
       return refused(400, 'Send { "cell": …, "text": … } for one of the book’s programs.');
     if (text.trim() === '') return refused(400, 'The program is empty.');

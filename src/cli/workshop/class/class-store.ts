@@ -16,7 +16,7 @@ export interface Participant {
   /** Milliseconds since 1970, by the instructor's clock, as `at` below. */
   readonly joined: number;
   readonly solved: readonly { readonly cell: string; readonly at: number }[];
-  /** The exercises and mysteries whose solution they opened before they had solved them. */
+  /** The goals, exercises and mysteries whose solution they opened before they had solved them. */
   readonly usedSolutions: readonly string[];
 }
 

@@ -1,9 +1,15 @@
 /** The submissions and handouts in class.sqlite. Each write is one statement, and is on the disk when it returns. */
 import type { DatabaseSync } from 'node:sqlite';
-import { type Handout, SUBMISSIONS_MAX, type Submission, type WithText } from './shared-code.ts';
+import {
+  type Handout,
+  SUBMISSIONS_MAX,
+  type Submission,
+  type TaskVerdict,
+  type WithText,
+} from './shared-code.ts';
 
 const SUBMISSIONS =
-  'id, cell, at, participant, name FROM submissions JOIN participants ON number = participant';
+  'id, cell, at, participant, name, task, verdict FROM submissions JOIN participants ON number = participant';
 
 export class CodeStore {
   readonly #database: DatabaseSync;
@@ -13,14 +19,22 @@ export class CodeStore {
   }
 
   /** False if the participant has sent too many other cards. */
-  submit(participant: number, cell: string, text: string, now: number): boolean {
+  submit(
+    participant: number,
+    cell: string,
+    text: string,
+    now: number,
+    { task, verdict }: TaskVerdict,
+  ): boolean {
     const others = this.#database
       .prepare('SELECT id FROM submissions WHERE participant = ? AND cell != ?')
       .all(participant, cell);
     if (others.length >= SUBMISSIONS_MAX) return false;
     this.#database
-      .prepare('REPLACE INTO submissions (participant, cell, at, text) VALUES (?, ?, ?, ?)')
-      .run(participant, cell, now, Buffer.from(text));
+      .prepare(
+        'REPLACE INTO submissions (participant, cell, at, text, task, verdict) VALUES (?, ?, ?, ?, ?, ?)',
+      )
+      .run(participant, cell, now, Buffer.from(text), task, verdict);
     return true;
   }
 

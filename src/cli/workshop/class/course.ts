@@ -3,10 +3,12 @@ import { progressKey } from '../../../explain/mystery/mystery-progress.ts';
 import type { Contents, Plan } from './contents.ts';
 import type { Choice, Lesson } from './lesson.ts';
 import { isMysteryId, type MysteryFolder, type OwnMystery } from './mystery-folder.ts';
-import type { ClassCard, Handout } from './shared-code.ts';
+import type { ClassCard, Handout, TaskVerdict } from './shared-code.ts';
 import { type Task, tasksOf } from './tasks.ts';
 
 export type Folder = Pick<MysteryFolder, 'all' | 'problems'> & Partial<Pick<MysteryFolder, 'brokenIds'>>;
+
+const VERDICT_CHARS_MAX = 300;
 
 export class Course {
   readonly #book: Contents;
@@ -44,6 +46,15 @@ export class Course {
 
   card(cell: unknown): ClassCard | undefined {
     return this.#book.cards.find((card) => card.cell === cell);
+  }
+
+  /** A submission is about its card's task, unless it names another. Its verdict becomes one short line. */
+  verdictIn({ cell, task, verdict }: Readonly<Record<string, unknown>>): TaskVerdict {
+    const line = typeof verdict === 'string' ? verdict.replace(/[\s\p{Cc}]+/gu, ' ').trim() : '';
+    return {
+      task: this.known([task])[0] ?? this.card(cell)?.task ?? '',
+      verdict: [...line].slice(0, VERDICT_CHARS_MAX).join(''),
+    };
   }
 
   /** The cells that name a task. A typo in a mystery's file doesn't cost anyone their result. */

@@ -24,6 +24,8 @@ const migrations: readonly string[] = [
   CREATE TABLE handouts (
     id INTEGER PRIMARY KEY AUTOINCREMENT, cell TEXT NOT NULL UNIQUE, at INTEGER NOT NULL, text BLOB NOT NULL
   ) STRICT;`,
+  `ALTER TABLE submissions ADD COLUMN task TEXT NOT NULL DEFAULT '';
+  ALTER TABLE submissions ADD COLUMN verdict TEXT NOT NULL DEFAULT '';`,
 ];
 
 export function migrate(database: DatabaseSync): void {

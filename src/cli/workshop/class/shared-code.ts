@@ -9,8 +9,16 @@ export interface Handout {
   readonly at: number;
 }
 
+/** How a program did, as the participant's page judged it. Either can be `''`. */
+export interface TaskVerdict {
+  /** The name under which the goal or exercise is saved. */
+  readonly task: string;
+  /** A sentence, such as the goal's hint. */
+  readonly verdict: string;
+}
+
 /** What a participant has shown the instructor. Their newer one for the same card replaces it. */
-export interface Submission extends Handout {
+export interface Submission extends Handout, TaskVerdict {
   readonly participant: number;
   readonly name: string;
 }
@@ -34,4 +42,6 @@ export interface ClassCard {
   readonly title: string;
   /** Its page, such as `3-handoff/score/`. */
   readonly path: string;
+  /** Its exercise, or the last goal of its picture. */
+  readonly task?: string;
 }

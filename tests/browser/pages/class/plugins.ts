@@ -1,13 +1,13 @@
 /** Step 14's card, as participants might send it. */
 import { CONTEST_CELL } from '../../../../src/browser/widgets/class/contest.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { PLUGIN_FUNCTION, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
+import { finaleAnswer, PLUGIN_FUNCTION, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
 
 export const original = readCardText(CONTEST_CELL);
 
-/** Both meet the goal on every day, with the same nodes. */
-export const [good = '', cheap = ''] = scoreAnswers.map((answer) =>
-  original.replace(PLUGIN_FUNCTION, answer),
+/** The first two meet step 14's goal on every day, with the same nodes. */
+export const [booksAnswer = '', namesNodes = '', readsPrices = ''] = [...scoreAnswers, finaleAnswer].map(
+  (answer) => original.replace(PLUGIN_FUNCTION, answer),
 );
 
 export const scoring = (body: string): string =>

@@ -1,83 +1,175 @@
-// @module-tag slow
-/** The ranking of step 14's plugins, with real runs. tests/e2e/contest.spec.ts has the sandbox. */
+/** The ranking of step 14's plugins, with runs that the test makes up. finale.test.ts has real ones. */
 import { effect } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
-import { Ranking } from '../../../../src/browser/pages/class/ranking.ts';
-import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
-import { withFile } from '../../../../src/runtime/card-text.ts';
-import { runText } from '../../../content/run-cell.ts';
-import { good, original, scoring } from './plugins.ts';
+import { boardOf } from '../../../../src/browser/pages/class/board.ts';
+import { Ranking, type RankingOptions } from '../../../../src/browser/pages/class/ranking.ts';
+import { totalOf } from '../../../../src/explain/questions/bill.ts';
+import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
+import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../../src/runtime/protocol.ts';
 
-function contest(texts: Readonly<Record<string, string>>) {
-  const submissions = Object.keys(texts).map((name, id) => ({ id, name, participant: id, cell: '', at: 0 }));
-  const ownText = vi.fn(async () => original);
-  const run = vi.fn(async (text: string) => {
-    const ran = await runText(text);
-    return comparisonOf(ran) ?? { error: String(ran.error?.message) };
-  });
-  const fetchText = async (id: number) => ({ text: Object.values(texts)[id] ?? '' });
-  const ranking = new Ranking({ original, ownText, fetchText, run, parallelism: 1 });
-  const rows = () =>
-    ranking
-      .rows(submissions)
-      .map(({ submission, place, error }) => [submission?.name ?? 'default', place ?? error]);
-  return { ranking, ownText, run, rows, start: () => ranking.run(submissions) };
+/** A cluster is its nodes' prices, and has one Pod. The default scheduler puts that on node 1. */
+const original = withFile('[1, 1, 1]', 'cluster.yaml', '2 5 9');
+const unseen = [
+  { file: 'second.yaml', text: '8 3 1' },
+  { file: 'third.yaml', text: '7 4 1' },
+];
+
+/** A plugin lists the Pod's place on each cluster, or what's wrong with that run. */
+function runOf(text: string, at: number): Comparison | { error: string } {
+  const [cluster = '', step] = [fileIn(text, 'cluster.yaml'), JSON.parse(fileIn(text) ?? '')[at]];
+  if (cluster === 'broken') return { error: 'Bad YAML.' };
+  if (step.error) return step;
+  const day = { without: { places: [1] }, with: { places: [step], error: step.fails } };
+  return {
+    nodes: cluster.split(' ').map((price) => ({ metadata: { labels: { price } } })),
+    pods: [{ app: 'web' }],
+    digest: cluster,
+    days: [day, day],
+    ...step.claims,
+  };
 }
 
-test('the days count first and then the cost, and another cluster or seed doesn’t help', async () => {
-  const { start, rows, run } = contest({
-    throws: scoring("throw new Error('no idea');"),
-    constant: withFile(scoring('return 50;'), 'cluster.yaml', 'my own'),
-    seeded: good.replace('compareSchedulers({', '$& seed: 9,'),
-    short: good.replace('compareSchedulers({', '$& days: 1,'),
-    good,
-    // Its cost is below the default's, but it only ever leaves one node empty.
-    thrifty: scoring("return node.name === 'node-1' ? 0 : 100;"),
+function contest(plugins: Readonly<Record<string, readonly unknown[] | undefined>>, parallelism = 1) {
+  const submissions = Object.keys(plugins).map((name, id) => {
+    return { id, name, participant: id, cell: '', at: 0, task: '', verdict: '' };
   });
-  expect(run).not.toHaveBeenCalled();
-  await start();
-  const changed = expect.stringContaining('changes the cluster or the days');
-  expect(rows()).toEqual([
-    ['good', 1],
-    ['thrifty', 2],
-    ['default', 3],
-    ['constant', 3],
+  const ownText = vi.fn(async (): Promise<string | undefined> => undefined);
+  const run = vi.fn<RankingOptions['run']>(async (texts) => texts.map(runOf));
+  const fetchText = async (id: number) => {
+    const plugin = Object.values(plugins)[id];
+    return plugin
+      ? { text: withFile(JSON.stringify(plugin), 'cluster.yaml', '0 0 0') }
+      : { error: 'Deleted.' };
+  };
+  const ranking = new Ranking({ original, unseen, ownText, fetchText, run, parallelism });
+  const rows = () =>
+    ranking.rows(submissions).map(({ submission, place = '', bill, error = '', isRunning }) => {
+      const result = bill ? totalOf(bill) : isRunning ? 'running' : error;
+      return `${place} ${submission?.name ?? 'default'} ${result}`.trim();
+    });
+  const start = (isFinale = false) => ranking.run(submissions, isFinale);
+  return { ranking, ownText, run, rows, start, board: () => boardOf(ranking.rows(submissions)) };
+}
 
-    ['throws', expect.stringContaining('no idea')],
-    ['seeded', changed],
-    ['short', changed],
+test('the lowest bill on the instructor’s cluster wins, and equal bills share a place', async () => {
+  const { ranking, start, rows, run } = contest({ drops: ['pending'], big: [2], same: [1], a: [0], b: [0] });
+  expect(rows()).toEqual(['default', 'drops', 'big', 'same', 'a', 'b']);
+  expect([run.mock.calls, ranking.trouble.value]).toEqual([[], '']);
+  await start();
+  expect(rows()).toEqual(['1 a 2', '1 b 2', 'default 5', '3 same 5', '4 big 9', '5 drops 18']);
+  expect(ranking.baseline.value?.isBooksCluster).toBe(true);
+  expect(run.mock.calls.slice(0, 2).map(([, timeoutMs]) => timeoutMs)).toEqual([
+    BOOK_RUN_TIMEOUT_MS,
+    RUN_TIMEOUT_MS,
   ]);
 });
 
-test('costs that round to the same cent share a place', async () => {
-  const { start, rows, run } = contest({ close: original, cheaper: original });
-  for (const cost of [2.004, 2.001, 1.99]) {
-    const outcome = { figures: { cost } };
-    run.mockResolvedValueOnce({ days: [{ without: outcome, with: outcome }] } as unknown as Comparison);
-  }
+test('the finale ranks by the sum of three clusters', async () => {
+  const { ranking, start, rows } = contest({
+    names: [0, 0, 0],
+    reads: [1, 2, 2],
+    late: [0, { error: 'No.' }, 0],
+  });
   await start();
+  expect(rows()).toEqual(['1 names 2', '1 late 2', 'default 5', '3 reads 5']);
+  await start(true);
+  expect(rows()).toEqual(['1 reads 7', 'default 12', '2 names 17', 'late On second.yaml: No.']);
+  expect(ranking.rows([])[0]?.bills?.map(totalOf)).toEqual([5, 3, 4]);
+});
+
+test('the instructor’s own cluster replaces the book’s, also in the finale', async () => {
+  const { ranking, start, rows, ownText } = contest({ first: [0, 0, 0], last: [2, 2, 2] });
+  await start();
+  ownText.mockResolvedValue(withFile('', 'cluster.yaml', '2.004 2.02 2.001'));
+  await start();
+  expect(rows()).toEqual(['1 first 2', '1 last 2', 'default 2.02']);
+  expect(ranking.baseline.value?.isBooksCluster).toBe(false);
+  await start(true);
+  expect(rows()).toEqual(['1 last 4', 'default 9.02', '2 first 17']);
+
+  ownText.mockResolvedValue(withFile('', 'cluster.yaml', 'broken'));
+  await start();
+  expect(ranking.trouble.value).toBe('Couldn’t run the default scheduler on your cluster. Bad YAML.');
+  expect(rows()).toEqual(['default', 'first', 'last']);
+  ownText.mockResolvedValue(undefined);
+  await start();
+  expect(ranking.trouble.value).toBe('');
+});
+
+test('a plugin that fails or changes the rules only loses its own row', async () => {
+  const day = { with: { places: [0] } };
+  const { start, rows } = contest({
+    long: [{ error: 'x'.repeat(300) }],
+    fails: [{ fails: 'no idea' }],
+    seeded: [{ claims: { digest: 'another' } }],
+    short: [{ claims: { days: [day] } }],
+    empty: [{ claims: { days: [] } }],
+    garbled: [{ claims: { days: 7 } }],
+    deleted: undefined,
+    free: [{ claims: { days: [day, day], nodes: [{ metadata: { labels: { price: '0' } } }] } }],
+  });
+  await start();
+  const changed = 'It changes the cluster or the days, so it can’t be compared.';
   expect(rows()).toEqual([
-    ['cheaper', 1],
-    ['default', 2],
-    ['close', 2],
+    '1 free 2',
+    'default 5',
+    `long ${'x'.repeat(200)}`,
+    'fails Day 2: no idea',
+    `seeded ${changed}`,
+    `short ${changed}`,
+    `empty ${changed}`,
+    'garbled Its result can’t be read.',
+    'deleted Deleted.',
   ]);
 });
 
-test('Stop keeps the finished rows, Run goes on, and a changed cluster starts over', async () => {
-  const { ranking, start, rows, run, ownText } = contest({ good, original });
-  const stop = effect(() => void (rows()[0]?.[0] === 'good' && ranking.running.peek()?.abort()));
+test('rows appear as they finish, Stop keeps them, and Run goes on', async () => {
+  const { ranking, start, rows, run } = contest({ a: [0], b: [2], c: [2] });
+  const stop = effect(() => void (rows().includes('b running') && ranking.running.peek()?.abort()));
   await start();
   stop();
-  expect(rows()).toEqual([
-    ['good', 1],
-    ['default', 2],
-    ['original', undefined],
-  ]);
-  await start();
+  expect(rows()).toEqual(['1 a 2', 'default 5', 'b', 'c']);
   expect(run).toHaveBeenCalledTimes(3);
-  ownText.mockResolvedValue(withFile(original, 'cluster.yaml', 'kind: ['));
+  await Promise.all([start(), start(true)]);
+  expect(rows()).toEqual(['1 a 2', 'default 5', '2 b 9', '2 c 9']);
+  expect(run).toHaveBeenCalledTimes(5);
+});
+
+test('Stop during the default scheduler’s run is no error', async () => {
+  const { ranking, start, run } = contest({ a: [0] });
+  run.mockImplementation(async () => ranking.running.peek()?.abort() ?? [{ error: 'Stopped.' }]);
   await start();
-  expect(ranking.trouble.value).toContain('on your cluster');
-  expect(rows().map(([, place]) => place)).toEqual([undefined, undefined, undefined]);
+  expect([ranking.trouble.value, ranking.baseline.value]).toEqual(['', undefined]);
+});
+
+test('several plugins run at once', async () => {
+  const { start, rows } = contest({ a: [0], b: [0], c: [0] }, 2);
+  let most = 0;
+  const stop = effect(
+    () => void (most = Math.max(most, rows().filter((row) => row.endsWith('running')).length)),
+  );
+  await start();
+  stop();
+  expect(most).toBe(2);
+});
+
+test('the board has the ten best and the default scheduler, and names no one whose plugin failed', async () => {
+  const good = Object.fromEntries(Array.from({ length: 11 }, (_, at) => [`pair ${at}`, [0, 2, 2]]));
+  const { start, board } = contest({ Sam: [{ error: 'Oops.' }], big: [2, 0, 0], ...good });
+  expect(board()).toBeUndefined();
+  await start(true);
+  expect(board()).toEqual({
+    clusters: 3,
+    rows: [
+      ...Object.keys(good)
+        .slice(0, 10)
+        .map((name) => ({ name, place: 1, bill: { nodes: 4, pods: 0, zones: 0 } })),
+      { name: 'The default scheduler', bill: { nodes: 12, pods: 0, zones: 0 } },
+    ],
+    rest: '2 more plugins, and 1 plugin without a bill yet',
+  });
+  const small = contest({ a: [0] });
+  await small.start();
+  expect(small.board()).toMatchObject({ clusters: 1, rest: '' });
 });

@@ -1,6 +1,6 @@
 /** The columns and the summary of the class view. */
 import { expect, test } from 'vitest';
-import { columnGroups, summaryOf } from '../../../../src/browser/pages/class/results.ts';
+import { columnGroups, summaryOf, verdictGroups } from '../../../../src/browser/pages/class/results.ts';
 import type { Plan } from '../../../../src/cli/workshop/class/contents.ts';
 import { contents } from '../../../cli/workshop/small-book.ts';
 
@@ -17,8 +17,11 @@ const ada = {
   solved: ['client/robot.ts', 'gate/forbidden.ts', 'mysteries/deleted'].map((cell) => ({ cell, at: 0 })),
   usedSolutions: ['mysteries/no-answer'],
 };
-const titles = (participants: (typeof ada)[]) =>
-  columnGroups(plan, participants).map(({ title, columns }) => [title, ...columns.map((each) => each.title)]);
+const titles = (participants: (typeof ada)[], assigned: string[] = []) =>
+  columnGroups(plan, participants, assigned).map(({ title, columns }) => [
+    title,
+    ...columns.map((each) => each.title),
+  ]);
 
 test('without results, only the mysteries that the instructor hands out have a column', () => {
   expect(titles([])).toEqual([['Your mysteries', 'shop']]);
@@ -26,7 +29,7 @@ test('without results, only the mysteries that the instructor hands out have a c
 
 test('every result has a column, also if its step is hidden or its file is gone', () => {
   expect(titles([ada])).toEqual([
-    ['Step 2', 'Reach prod.', 'A robot'],
+    ['Step 2', 'A robot'],
     ['Mysteries', 'Forbidden', 'No answer'],
     ['Your mysteries', 'shop'],
     ['Removed', 'deleted'],
@@ -34,11 +37,39 @@ test('every result has a column, also if its step is hidden or its file is gone'
   expect(summaryOf(plan, [ada])).toBe('1 participant, 1 exercise and 2 mysteries solved');
 });
 
+test('the tasks that the room works on come first, even without a result', () => {
+  const people = [{ ...ada, solved: [], usedSolutions: ['goals/kubeconfig/1'] }];
+  expect(titles(people, ['client/robot.ts', ''])).toEqual([
+    ['Step 2', 'A robot'],
+    ['Step 2', 'Reach prod.'],
+    ['Your mysteries', 'shop'],
+  ]);
+  expect(titles([ada], ['client/robot.ts'])).toEqual(titles([ada]));
+});
+
+test('equal verdicts are one group, and the largest one that’s stuck comes first', () => {
+  const sent = ['Solved.', 'Solved.', 'Solved.', 'Typo', 'No limit', 'No limit'].map((verdict, id) => {
+    return { id, participant: id, name: `${id}`, cell: '', at: 0, task: 'client/robot.ts', verdict };
+  });
+  const people = [0, 1, 2, 4].map((number) => ({ ...ada, number }));
+  expect(
+    verdictGroups(sent, people).map(({ verdict, isSolved, submissions }) => [
+      verdict,
+      isSolved,
+      submissions.length,
+    ]),
+  ).toEqual([
+    ['No limit', false, 2],
+    ['Typo', false, 1],
+    ['Solved.', true, 3],
+  ]);
+});
+
 test('goals and questions have columns, and are counted', () => {
   const solved = [...contents.goals, ...contents.questions].map(({ cell }) => ({ cell, at: 0 }));
   const people = [{ ...ada, solved, usedSolutions: [] }];
   expect(titles(people)).toEqual([
-    ['Step 2', 'Reach prod.', 'A robot'],
+    ['Step 2', 'Reach prod.'],
     ['The client', 'Who noticed?'],
     ['Your mysteries', 'shop'],
   ]);

@@ -1,0 +1,61 @@
+/** What the projector shows of a ranking, and the channel that takes it from the class view to the projector's window. */
+import { computed } from '@preact/signals';
+import type { Bill } from '../../../explain/questions/bill.ts';
+import { counted } from '../../base/words/count-words.ts';
+import type { Row } from './ranking.ts';
+
+/** It has no errors, because the whole room reads it. */
+export interface Board {
+  readonly clusters: number;
+  /** The best plugins, and the default scheduler, which has no place. */
+  readonly rows: readonly { readonly name: string; readonly place?: number; readonly bill: Bill }[];
+  /** How many plugins aren't shown, and why. */
+  readonly rest: string;
+}
+
+export const BOARD_HASH = '#board';
+export const DEFAULT_SCHEDULER = 'The default scheduler';
+const PLUGINS_MAX = 10;
+const CHANNEL = 'one-pod.board';
+const ASK = 'ask';
+
+/** Undefined until the default scheduler has run. */
+export function boardOf(rows: readonly Row[]): Board | undefined {
+  const clusters = rows[0]?.bills?.length;
+  if (!clusters) return undefined;
+  const lower = rows.filter(({ place }) => place).slice(PLUGINS_MAX);
+  const withoutBill = rows.filter(({ bill }) => !bill).length;
+  return {
+    clusters,
+    rows: rows.flatMap((row) => {
+      const { submission, place, bill } = row;
+      if (!bill || lower.includes(row)) return [];
+      return { name: submission?.name ?? DEFAULT_SCHEDULER, bill, ...(place && { place }) };
+    }),
+    rest: [
+      lower.length > 0 && counted(lower.length, 'more plugin'),
+      withoutBill > 0 && `${counted(withoutBill, 'plugin')} without a bill yet`,
+    ]
+      .filter(Boolean)
+      .join(', and '),
+  };
+}
+
+/** A class view that has ranked nothing stays silent, so a second tab doesn't clear the board. */
+export function sendBoard(read: () => Board | undefined): void {
+  const channel = new BroadcastChannel(CHANNEL);
+  const board = computed(() => JSON.stringify(read() ?? null));
+  let hasRanked = false;
+  const send = (): void => {
+    hasRanked ||= board.peek() !== 'null';
+    if (hasRanked) channel.postMessage(board.peek());
+  };
+  board.subscribe(send);
+  channel.onmessage = ({ data }) => data === ASK && send();
+}
+
+export function receiveBoard(show: (board: Board | undefined) => void): void {
+  const channel = new BroadcastChannel(CHANNEL);
+  channel.onmessage = ({ data }) => data !== ASK && show((JSON.parse(data) as Board | null) ?? undefined);
+  channel.postMessage(ASK);
+}

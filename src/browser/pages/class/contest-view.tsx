@@ -1,0 +1,109 @@
+/** Step 14's ranking in the class view, with the buttons that run it. */
+import type { VNode } from 'preact';
+import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
+import { totalOf } from '../../../explain/questions/bill.ts';
+import { BILL_RULES } from '../../widgets/class/bill-words.ts';
+import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
+import { BOARD_HASH, DEFAULT_SCHEDULER } from './board.ts';
+import { type CardProps, CodeLinks, PROJECTOR_WINDOW } from './code-links.tsx';
+import type { Baseline, Row } from './ranking.ts';
+
+type ContestProps = CardProps & { readonly submissions: readonly Submission[] };
+
+export function ContestView({ instructor, card, submissions }: ContestProps): VNode {
+  const { ranking } = instructor;
+  const [baseline, running, rows] = [
+    ranking.baseline.value,
+    ranking.running.value,
+    ranking.rows(submissions),
+  ];
+  const finished = rows.filter(({ submission, bill, error }) => submission && (bill || error !== undefined));
+  const files = Object.fromEntries(ranking.unseen.map(({ file, text }) => [file, text]));
+  return (
+    <>
+      <p class="explanation">
+        Each plugin gets the same 30 days on <a href={`../${card.path}#${card.cell}`}>your cluster.yaml</a>,
+        and the lowest mean bill wins. {BILL_RULES} The finale adds two clusters that the room hasn’t seen,
+        and ranks by the sum.
+      </p>
+      <p class="buttons">
+        <button
+          type="button"
+          class="run"
+          onClick={() => (running ? running.abort() : ranking.run(submissions, false))}
+        >
+          {running ? 'Stop' : 'Run'}
+        </button>
+        <button type="button" aria-disabled={Boolean(running)} onClick={() => ranking.run(submissions, true)}>
+          Run the finale
+        </button>
+        <button
+          type="button"
+          onClick={() => (instructor.reading.value = { title: 'The finale’s clusters', files })}
+        >
+          Read its clusters
+        </button>
+        <a href={BOARD_HASH} target={PROJECTOR_WINDOW}>
+          Project the ranking
+        </a>
+        <span role="status">
+          {ranking.trouble.value || `Ran ${finished.length} of ${submissions.length}${whereOf(baseline)}.`}
+        </span>
+      </p>
+      <RankingTable instructor={instructor} card={card} rows={rows} />
+      <BillLegend />
+    </>
+  );
+}
+
+function whereOf(baseline: Baseline | undefined): string {
+  if (!baseline) return '';
+  const own = `, on ${baseline.isBooksCluster ? 'the book’s' : 'your edited'} cluster`;
+  return baseline.clusters.length > 1 ? `${own} and the finale’s two` : own;
+}
+
+function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: readonly Row[] }): VNode {
+  const { baseline, running } = instructor.ranking;
+  const files = baseline.value?.clusters.map(({ file }) => file.replace('.yaml', '')) ?? [];
+  const parts = files.length > 1 ? files : [];
+  const standard = rows.find(({ submission }) => !submission)?.bill;
+  const bills = rows.flatMap(({ bill }) => bill ?? []);
+  const full = standard ? fullBarOf(bills, standard) : 1;
+  return (
+    <table aria-label="Ranking">
+      <thead>
+        <tr>
+          {['Place', 'Name', 'Bill', ...parts, 'Code'].map((title) => (
+            <th key={title} scope="col" class={parts.includes(title) ? 'part' : undefined}>
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ submission, place, bill, bills = [], error, isRunning }) => (
+          <tr key={submission?.id ?? 0} class={submission ? undefined : 'default'}>
+            <td>{place}</td>
+            <th scope="row">{submission?.name ?? DEFAULT_SCHEDULER}</th>
+            {bill ? (
+              <td class="bill">
+                <BillBar bill={bill} full={full} />
+                {totalOf(bill).toFixed(2)}
+              </td>
+            ) : (
+              <td class={error === undefined ? 'note' : 'failed'}>
+                {error ?? ((submission ? isRunning : running.value) ? 'Running…' : 'Not run yet')}
+              </td>
+            )}
+            {parts.map((name, at) => (
+              <td key={name} class="part">
+                {bills[at] && totalOf(bills[at]).toFixed(2)}
+              </td>
+            ))}
+            <td>{submission && <CodeLinks instructor={instructor} card={card} submission={submission} />}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

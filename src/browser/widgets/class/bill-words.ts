@@ -1,0 +1,19 @@
+/** A bill in words, the same for participants and the instructor. */
+import type { Bill } from '../../../explain/questions/bill.ts';
+
+export const billParts: readonly { readonly part: keyof Bill; readonly words: string }[] = [
+  { part: 'nodes', words: 'nodes in use' },
+  { part: 'pods', words: 'Pods without a node' },
+  { part: 'zones', words: 'apps in one zone' },
+];
+
+export const BILL_RULES =
+  'You pay for each node in use. A Pod without a node costs twice as much as the most expensive node, and an app in one zone costs half as much.';
+
+/** Such as "14.00 for nodes in use and 4.50 for apps in one zone". */
+export const partsInWords = (bill: Bill): string =>
+  new Intl.ListFormat('en').format(
+    billParts
+      .filter(({ part }) => part === 'nodes' || bill[part] > 0)
+      .map(({ part, words }) => `${bill[part].toFixed(2)} for ${words}`),
+  );

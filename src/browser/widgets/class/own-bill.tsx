@@ -1,0 +1,23 @@
+/** The bill of a participant's plugin, below step 14's code. It follows each edit. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { meanBillOf, totalOf } from '../../../explain/questions/bill.ts';
+import { comparisonOf } from '../../../explain/questions/comparison.ts';
+import type { PageRun } from '../../state/run/run.ts';
+import { BILL_RULES, partsInWords } from './bill-words.ts';
+
+export function OwnBill({ run }: { readonly run: ReadonlySignal<PageRun | undefined> }): VNode {
+  const comparison = run.value && comparisonOf(run.value);
+  if (comparison?.repeats === undefined) return <p class="class-bill">Run the busy day to see your bill.</p>;
+  const bill = meanBillOf(comparison, 'with');
+  const standard = totalOf(meanBillOf(comparison, 'without'));
+  return (
+    <details class="class-bill">
+      <summary>
+        <b>Your bill is {totalOf(bill).toFixed(2)} a day:</b> {partsInWords(bill)}. The default scheduler pays{' '}
+        {standard.toFixed(2)}.
+      </summary>
+      {BILL_RULES} In the ranking, the lowest bill wins.
+    </details>
+  );
+}

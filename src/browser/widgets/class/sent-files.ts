@@ -1,0 +1,30 @@
+/** Which of a card's files a participant sends. The instructor has their own copy of those that stay behind. */
+import { whyTooLong } from '../../../cli/workshop/class/shared-code.ts';
+import { joinFiles, splitFiles } from '../../../runtime/card-text.ts';
+import { CONTEST_CELL, CONTEST_CLUSTER } from './contest.ts';
+
+export interface SentFiles {
+  readonly text: string;
+  /** The YAML files that had to stay behind, such as the export of a cluster that was handed out. */
+  readonly tooLarge: readonly string[];
+}
+
+export function filesToSend(cell: string, text: string): SentFiles {
+  const { first, others } = splitFiles(text);
+  // The contest only ever uses the instructor's cluster.
+  let files = Object.entries(others).filter(([name]) => cell !== CONTEST_CELL || name !== CONTEST_CLUSTER);
+  const joined = (): string => joinFiles({ first, others: Object.fromEntries(files) });
+  const tooLarge: string[] = [];
+  for (const [largest] of files.toSorted(([, a], [, b]) => b.length - a.length)) {
+    if (!whyTooLong('submissions', joined())) break;
+    files = files.filter(([name]) => name !== largest);
+    tooLarge.push(largest);
+  }
+  return { text: joined(), tooLarge };
+}
+
+/** A submission with the instructor's copy of each file that it lacks. */
+export function withOwnFiles(sent: string, own: string): string {
+  const { first, others } = splitFiles(sent);
+  return joinFiles({ first, others: { ...splitFiles(own).others, ...others } });
+}

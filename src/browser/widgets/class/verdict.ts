@@ -1,0 +1,57 @@
+/** How a card's program did on its goal or exercise. A submission carries this, so the instructor sees who's stuck on what. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { TaskVerdict } from '../../../cli/workshop/class/shared-code.ts';
+import { goalKey } from '../../../explain/progress-keys.ts';
+import { needsNode } from '../../../runtime/needs-node.ts';
+import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
+import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
+import { meetsGoal, sceneOf } from '../../pictures/close-ups/scene.ts';
+import { firstError, type PageRun } from '../../state/run/run.ts';
+import type { Cell } from '../cell/cell.ts';
+import { isStepProgram } from '../cell/source.ts';
+
+/** The days of a large cluster take longer than anyone waits for a button. */
+const WAIT_MS_MAX = 10_000;
+
+/** It runs the card's `text` first, if that hasn't happened yet. The server adds the card's task where this names none. */
+export async function verdictOf(
+  cell: Cell,
+  text: string,
+  ownRun: ReadonlySignal<PageRun | undefined>,
+): Promise<TaskVerdict> {
+  const ofThisText = (): PageRun | undefined =>
+    ownRun.peek()?.cell?.code === text ? ownRun.peek() : undefined;
+  if (!ofThisText() && !cell.waitsForRun && !needsNode(cell.program.files))
+    await Promise.race([
+      cell.run({ trigger: 'typing' }),
+      new Promise((done) => setTimeout(done, WAIT_MS_MAX)),
+    ]);
+  const run = ofThisText();
+  if (!run) return { task: '', verdict: 'The program hasn’t run to its end.' };
+  if (isStepProgram(cell.source)) {
+    const step = document.getElementById('picture')?.dataset['closeUp'] ?? '';
+    const closeUp = await loadCloseUp(step);
+    if (closeUp) return goalVerdict(step, closeUp, run);
+  }
+  const failed = cell.checks.peek().find(({ passed }) => !passed);
+  if (cell.checks.peek().length > 0 && !failed) return { task: '', verdict: 'Solved.' };
+  return { task: '', verdict: errorIn(run) ?? failed?.words ?? 'The program runs without an error.' };
+}
+
+/** It's about the last goal that the run meets or nearly meets. */
+export function goalVerdict(step: string, closeUp: CloseUp, run: PageRun): TaskVerdict {
+  const scene = sceneOf(closeUp, run, undefined, undefined, true);
+  for (const [index, goal] of [...closeUp.goals.entries()].reverse()) {
+    const task = goalKey(step, index + 1);
+    if (meetsGoal(goal, scene)) return { task, verdict: `Reached goal ${index + 1}.` };
+    const hint = scene.facts === undefined ? undefined : goal.hint?.(scene.facts);
+    if (hint) return { task, verdict: errorIn(run) ?? hint };
+  }
+  return { task: '', verdict: errorIn(run) ?? 'Not close to a goal yet.' };
+}
+
+/** Without its line, so that the same mistake has the same words for everyone. */
+function errorIn(run: PageRun): string | undefined {
+  const error = firstError(run);
+  return error && `Error: ${error.message}`;
+}

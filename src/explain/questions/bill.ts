@@ -1,0 +1,65 @@
+/**
+ * What a busy day costs: the prices of the nodes in use, plus fines. A Pod without a node costs more than its node and its
+ * app's fine together, so refusing a Pod never pays.
+ */
+import type { Comparison, DayOutcome } from '#engine';
+import { meanOf, priceOf, type Side, zoneOf } from '../../engine/comparison/figures.ts';
+
+export interface Bill {
+  /** The prices of the nodes in use. */
+  readonly nodes: number;
+  /** The fines for Pods without a node, pending or held back. */
+  readonly pods: number;
+  /** The fines for apps with two or more placed Pods, all in one zone. */
+  readonly zones: number;
+}
+
+/** Both are multiples of the most expensive node's price. */
+const POD_FINE = 2;
+const ZONE_FINE = 0.5;
+
+type Cluster = Pick<Comparison, 'nodes' | 'pods'>;
+
+export function billOf({ nodes, pods }: Cluster, places: DayOutcome['places']): Bill {
+  const prices = nodes.map((node) => Math.max(0, priceOf(node) ?? 1));
+  // If every node is free, a fine still has to cost something.
+  const highestPrice = Math.max(...prices) || 1;
+  const zones = nodes.map(zoneOf);
+  const used = new Set<number>();
+  const zonesOfApps = new Map<string, (string | undefined)[]>();
+  let unplaced = 0;
+  for (const [index, { app, isFixed }] of pods.entries()) {
+    if (isFixed) continue;
+    const place = places[index];
+    if (typeof place === 'number' && nodes[place]) {
+      used.add(place);
+      if (!zonesOfApps.has(app)) zonesOfApps.set(app, []);
+      zonesOfApps.get(app)?.push(zones[place]);
+    } else unplaced++;
+  }
+  const inOneZone = [...zonesOfApps.values()].filter((each) => each.length > 1 && new Set(each).size === 1);
+  const hasTwoZones = new Set(zones.filter(Boolean)).size > 1;
+  return {
+    nodes: prices.reduce((sum, price, node) => sum + (used.has(node) ? price : 0), 0),
+    pods: POD_FINE * highestPrice * unplaced,
+    zones: hasTwoZones ? ZONE_FINE * highestPrice * inOneZone.length : 0,
+  };
+}
+
+const combined = (bills: readonly Bill[], combine: (amounts: number[]) => number): Bill => ({
+  nodes: combine(bills.map(({ nodes }) => nodes)),
+  pods: combine(bills.map(({ pods }) => pods)),
+  zones: combine(bills.map(({ zones }) => zones)),
+});
+
+/** A scheduler's score in the workshop's contest. */
+export function meanBillOf(comparison: Cluster & Pick<Comparison, 'days'>, side: Side): Bill {
+  const bills = comparison.days.map((day) => billOf(comparison, day[side].places));
+  return combined(bills, meanOf);
+}
+
+export const sumOfBills = (bills: readonly Bill[]): Bill =>
+  combined(bills, (amounts) => amounts.reduce((sum, amount) => sum + amount, 0));
+
+/** Rounded to cents, so that bills that look the same are a tie. */
+export const totalOf = ({ nodes, pods, zones }: Bill): number => Number((nodes + pods + zones).toFixed(2));

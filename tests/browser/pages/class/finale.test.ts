@@ -1,0 +1,72 @@
+// @module-tag slow
+/** The agenda's finale, with real runs of the starters and the answers. tests/e2e/contest.spec.ts has the sandbox. */
+import { expect, test } from 'vitest';
+import { Ranking } from '../../../../src/browser/pages/class/ranking.ts';
+import { withStarter } from '../../../../src/browser/widgets/cell/with-starter.ts';
+import { CONTEST_CELL } from '../../../../src/browser/widgets/class/contest.ts';
+import { finaleClusters } from '../../../../src/build/book/finale-clusters.ts';
+import { startersOf } from '../../../../src/build/book/starters.ts';
+import { totalOf } from '../../../../src/explain/questions/bill.ts';
+import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
+import { runText } from '../../../content/run-cell.ts';
+import { booksAnswer, namesNodes, original, readsPrices } from './plugins.ts';
+
+async function ranked(texts: Readonly<Record<string, string>>, isFinale: boolean) {
+  const submissions = Object.keys(texts).map((name, id) => {
+    return { id, name, participant: id, cell: '', at: 0, task: '', verdict: '' };
+  });
+  const ranking = new Ranking({
+    original,
+    unseen: finaleClusters(),
+    ownText: async () => undefined,
+    fetchText: async (id) => ({ text: Object.values(texts)[id] ?? '' }),
+    async run(entries) {
+      const runs = [];
+      for (const entry of entries) runs.push(await runText(entry));
+      return runs.map((run) => comparisonOf(run) ?? { error: String(run.error?.message) });
+    },
+    parallelism: 1,
+  });
+  await ranking.run(submissions, isFinale);
+  return ranking
+    .rows(submissions)
+    .map(({ submission, bills, error }) => [
+      submission?.name ?? 'default',
+      ...(bills?.map(totalOf) ?? [error]),
+    ]);
+}
+
+test('answers that only fit the book’s cluster win there, and lose the finale', async () => {
+  const starters = startersOf(CONTEST_CELL).map((each) => [
+    each.title,
+    withStarter(original, original, each),
+  ]);
+  // The agenda quotes 14, and the sums 45 and 81.
+  const texts = { ...Object.fromEntries(starters), booksAnswer, namesNodes, readsPrices };
+  expect(await ranked(texts, true)).toEqual([
+    ['readsPrices', 14.45, 15.13, 15.5],
+    ['MostAllocated', 30.15, 21.67, 19.6],
+    ['Pack tightly', 23.58, 26.03, 27.63],
+    ['namesNodes', 14, 39.03, 27.67],
+    ['booksAnswer', 14, 35, 32],
+    ['Prefer cheap nodes', 27, 43.2, 26.57],
+    ['Save SSDs for db', 34, 27, 38],
+    ['default', 42.4, 41.4, 41],
+  ]);
+});
+
+test('a plugin pays for the Pods that it refuses, and another seed doesn’t count', async () => {
+  const refusesMl = booksAnswer
+    .replace(
+      'name: yours.name, score',
+      "$&, filter: (pod: ReadonlyPod) => pod.metadata.labels?.['app'] === 'ml' ? Status.unschedulable('no') : undefined",
+    )
+    .replace('  Cluster,', '$& Status,');
+  const seeded = booksAnswer.replace('compareSchedulers({', '$& seed: 9,');
+  expect(await ranked({ refusesMl, seeded }, false)).toEqual([
+    ['default', 42.4],
+    // It needs one node fewer, but pays 18 for each of the two ml Pods.
+    ['refusesMl', 11 + 2 * 18],
+    ['seeded', 'It changes the cluster or the days, so it can’t be compared.'],
+  ]);
+});

@@ -1,0 +1,35 @@
+/** The verdict that a submission carries, for step 7's busy day. */
+import { expect, test } from 'vitest';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import type { PageRun } from '../../../../src/browser/state/run/run.ts';
+import { goalVerdict } from '../../../../src/browser/widgets/class/verdict.ts';
+import { readCardText } from '../../../../src/build/book/card-files.ts';
+import { solutions } from '../../../../src/build/book/goal-solutions.ts';
+import { runText } from '../../../content/run-cell.ts';
+
+const step = 'mutating-admission';
+const original = readCardText(closeUp.program);
+const solve = solutions[step]?.[1];
+const solved = typeof solve === 'function' ? solve(original, closeUp.settings) : '';
+const task = `goals/${step}/2`;
+
+async function verdictOn(text: string, outputs: PageRun['outputs'] = []) {
+  return goalVerdict(step, closeUp as CloseUp, { ...(await runText(text)), outputs } as unknown as PageRun);
+}
+
+test('a webhook that misses init containers differs from one that never started', {
+  tags: ['slow'],
+}, async () => {
+  expect(await verdictOn(solved)).toEqual({ task, verdict: 'Reached goal 2.' });
+  expect(await verdictOn(solved.replace('...(spec.initContainers ?? []), ', ''))).toEqual({
+    task,
+    verdict: expect.stringMatching(/init/i),
+  });
+  expect(await verdictOn(original)).toEqual({ task: '', verdict: 'Not close to a goal yet.' });
+  const error = {
+    kind: 'error',
+    error: { name: 'SyntaxError', message: 'Unexpected token', line: 3 },
+  } as const;
+  expect(await verdictOn('', [error])).toEqual({ task: '', verdict: 'Error: Unexpected token' });
+});
