@@ -8,7 +8,7 @@ import type { Label } from './close-up-state.ts';
 import { GoalRow } from './goal.tsx';
 import { ControlsContext } from './kit/controls.tsx';
 import { Menu, type MenuItem } from './menu.tsx';
-import { type Setting, settingsIn, withSettings } from './settings.ts';
+import { doubtsIn, type Setting, settingsIn, withSettings } from './settings.ts';
 import { copyEmbed, type SharedStep, saveAsImage } from './share/share-step.ts';
 import { Caption, Stage, type StageProps, subjectWords } from './stage.tsx';
 import type { Whose } from './text-run.ts';
@@ -66,7 +66,7 @@ export function Frame(props: FrameProps): ComponentChildren {
   const isAttempt =
     props.whose?.kind !== 'text' && ![untried, props.original].map(onOnePod).includes(onOnePod(program));
   const [showsCode, setShowsCode] = useState(false);
-  const controls = { settings, set: actions?.set };
+  const controls = { settings, doubts: doubtsIn(program, closeUp.settings), set: actions?.set };
   const isWaiting = useLasting(isPending === true && !props.stop);
   const canStop = useLasting(props.stop !== undefined);
   const hasNext = goal + 1 < closeUp.goals.length;

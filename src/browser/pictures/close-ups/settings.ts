@@ -1,15 +1,41 @@
 /** A setting is a value in a card's files that a control shows and changes. Its `Place` knows where that value is. */
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
-import { constantsIn } from './places/literal.ts';
-import type { Places, Setting, Settings } from './places/place.ts';
+import { constantsIn } from './places/constants.ts';
+import {
+  type Found,
+  orUnsure,
+  type Place,
+  type Places,
+  type Setting,
+  type Settings,
+  Unsure,
+} from './places/place.ts';
 
 export type { Places, Setting, Settings };
 
-/** The settings that a card's text has. One whose place the reader has edited away is left out. */
+const lookUp = (text: string, place: Place): Found | Unsure | undefined =>
+  orUnsure(() => place.find(fileIn(text, place.file) ?? ''));
+
+function foundIn(text: string, place: Place): Found | undefined {
+  const found = lookUp(text, place);
+  return found instanceof Unsure ? undefined : found;
+}
+
+/** For each setting that `settingsIn` leaves out, the reason. It follows the control's label. */
+export const doubtsIn = (text: string, places: Places = {}): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    Object.entries(places).flatMap(([name, place]) => {
+      const found = lookUp(text, place);
+      if (found instanceof Unsure) return [[name, found.message]];
+      return found || place.isSample ? [] : [[name, `isn’t in your ${place.file ?? 'code'}`]];
+    }),
+  );
+
+/** The settings that a card's text has. One that the reader has edited away, or made ambiguous, is left out. */
 export const settingsIn = (text: string, places: Places = constantsIn(text)): Settings =>
   Object.fromEntries(
     Object.entries(places).flatMap(([name, place]) => {
-      const found = place.find(fileIn(text, place.file) ?? '');
+      const found = foundIn(text, place);
       return found ? [[name, found.value]] : [];
     }),
   );
@@ -19,10 +45,10 @@ export const withSettings = (text: string, settings: Settings, places: Places = 
   Object.entries(places).reduce((changed, [name, place]) => {
     const value = settings[name];
     if (value === undefined) return changed;
-    const found = place.find(fileIn(changed, place.file) ?? '');
-    return !found || isSameSetting(found.value, value)
-      ? changed
-      : withFile(changed, place.file, found.write(value));
+    const found = foundIn(changed, place);
+    if (!found || isSameSetting(found.value, value)) return changed;
+    const written = orUnsure(() => found.write(value));
+    return written instanceof Unsure ? changed : withFile(changed, place.file, written);
   }, text);
 
 export function differsOnlyInSettings(
@@ -65,7 +91,7 @@ export function spansIn(
 ): { line: number; from: number; to: number }[] {
   const content = fileIn(text, file) ?? '';
   const spans = Object.values(places).flatMap((place) => {
-    const [start, end] = (place.file === file && place.find(content)?.range) || [0, 0];
+    const [start, end] = (place.file === file && foundIn(text, place)?.range) || [0, 0];
     return [...content.slice(start, end).matchAll(/\S.*/g)].map(({ 0: part, index }) => {
       const before = content.slice(0, start + index).split('\n');
       const from = before.at(-1)?.length ?? 0;

@@ -3,11 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import {
-  type Setting,
-  settingsIn,
-  withSettings,
-} from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { solutions } from '../../../../src/build/book/goal-solutions.ts';
 import { cellsIn, withEdits } from '../../../../src/build/book/placed-cells.ts';
 import { retiredPrograms } from '../../../../src/build/book/retired.ts';
@@ -16,6 +12,7 @@ import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
 import { splitFiles } from '../../../../src/runtime/card-text.ts';
 import { cells, runCell } from '../../../content/run-cell.ts';
+import { controlValues } from './control-values.ts';
 import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
 import released from './released-settings.json' with { type: 'json' };
 import { version1Solutions } from './version-1-solutions.ts';
@@ -204,27 +201,4 @@ function expectFewWords(drawn: Drawn<unknown>): void {
     expect(text).not.toMatch(unfinished);
     expect(caption).toMatch(/^.{15,90}$/);
   }
-}
-
-/** The values that the controls in this HTML can give their settings. Of a slider, the two ends. */
-function controlValues(html: string, settings: Readonly<Record<string, Setting>>): [string, Setting][] {
-  return html
-    .split('data-setting="')
-    .slice(1)
-    .flatMap((part): [string, Setting][] => {
-      const control = part.split(/<\/fieldset>|<\/div>/)[0]?.replaceAll('&quot;', '"') ?? '';
-      const name = control.slice(0, control.indexOf('"'));
-      const current = settings[name];
-      const item = /^[^>]*data-item="([^"]*)"/.exec(control)?.[1];
-      if (item !== undefined && Array.isArray(current))
-        return [
-          [name, current.includes(item) ? current.filter((each) => each !== item) : [...current, item]],
-        ];
-      if (typeof current === 'boolean') return [[name, !current]];
-      const slider = JSON.parse(/data-values="(\[.*?\])"/.exec(control)?.[1] ?? '[]') as Setting[];
-      const choices = [...control.matchAll(/data-value="(".*?"|\[.*?\]|[^"]+)"/g)].map(
-        ([, json = '']) => JSON.parse(json) as Setting,
-      );
-      return [...slider.slice(0, 1), ...slider.slice(-1), ...choices].map((value) => [name, value]);
-    });
 }

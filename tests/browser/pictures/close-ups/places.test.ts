@@ -5,10 +5,12 @@ import { parse } from 'yaml';
 import { between, flag, flagSwitch } from '../../../../src/browser/pictures/close-ups/places/command.ts';
 import { block, field } from '../../../../src/browser/pictures/close-ups/places/field.ts';
 import { lines, oneOf } from '../../../../src/browser/pictures/close-ups/places/lines.ts';
-import { literal } from '../../../../src/browser/pictures/close-ups/places/literal.ts';
+import { literal, property } from '../../../../src/browser/pictures/close-ups/places/literal.ts';
 import { CUSTOM, type Place, type Setting } from '../../../../src/browser/pictures/close-ups/places/place.ts';
+import { loadParser } from '../../../../src/browser/pictures/close-ups/places/tokens.ts';
 import {
   differsOnlyInSettings,
+  doubtsIn,
   spansIn,
   withSettings,
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
@@ -75,6 +77,22 @@ describe('a field', () => {
     fc.assert(property, { seed: 1, numRuns: 30 });
   });
 
+  test.each<[string, string, Setting, string]>([
+    ['keeps its anchor', 'a: &c 100m\nb: *c', '2', 'a: &c "2"\nb: *c'],
+    ['leaves its anchor to the next alias', 'a: &c 100m\nb: *c\nc: *c', '', '\nb: &c 100m\nc: *c'],
+    ['replaces its alias', 'b: &c 100m\na: *c', '2', 'b: &c 100m\na: "2"'],
+  ])('%s', (_, text, value, expected) => {
+    const cpu = field('a.yaml', 'a', { absent: '' });
+    expect([cpu.find(text)?.value, write(cpu, text, value)]).toEqual(['100m', expected]);
+  });
+
+  test('is found behind a sidecar, but not through an alias or in one of two Pods', () => {
+    const sidecar = `metadata: {name: web}\n${pod().replace('- name', '- image: envoy\n  - name')}`;
+    expect(image.find(sidecar)?.value).toBe('nginx');
+    expect(() => image.find(`${pod()}\n---\n${pod()}`)).toThrow('could be line 1 or 8');
+    expect(() => preStop.find(`x: &x {}\n${pod('\n    lifecycle: *x')}`)).toThrow('is shared in line 6');
+  });
+
   test('the order in which controls added their fields isn’t an edit', () => {
     const places = { preStop, probe: block('a.yaml', `${container}.readinessProbe`, 'httpGet: {port: 80}') };
     const original = joinFiles({ first: '', others: { 'a.yaml': pod() } });
@@ -106,6 +124,27 @@ describe('in the program', () => {
     const piped = "run('get pods | grep -o web');";
     expect(flag('get pods', '-o').find(piped)?.value).toBe('');
     expect(write(flag('get pods', '-o'), piped, 'wide')).toBe("run('get pods -o wide | grep -o web');");
+  });
+
+  test('a value that the reader has a second of is gray, and says why', () => {
+    const places = { favorite: literal('node.name === ') };
+    const text = "if (node.name === 'node-1') return 0;\nif (node.name === 'none') return 100;";
+    expect(doubtsIn(text, places)).toEqual({ favorite: 'could be line 1 or 2' });
+    expect(withSettings(text, { favorite: 'node-2' }, places)).toBe(text);
+    expect(doubtsIn('return 0;', places)).toEqual({ favorite: 'isn’t in your code' });
+  });
+
+  test('a property is found in its object, under any name and in any order', () => {
+    const weight = property('const yours = {', 'weight');
+    const text =
+      'const other = { weight: 1 }\nconst yours = { "weight": 3, args: { weight: 2 }, name: "Pack" }';
+    expect(write(weight, text, 5)).toBe(text.replace('3', '5'));
+  });
+
+  test('the parser tells a regular expression from a division', async () => {
+    const text = 'if (a) /weight: 1,/.test(b); f((a) / 2, { weight: 3 }, b / 2);';
+    await loadParser();
+    expect(literal('weight: ').find(text)?.value).toBe(3);
   });
 
   test('the start of an expression isn’t a literal', () => {

@@ -7,6 +7,8 @@ import { isSameSetting, type Setting, type Settings } from '../settings.ts';
 
 export interface Controls {
   readonly settings: Settings;
+  /** Why a setting is missing (`doubtsIn`). */
+  readonly doubts?: Readonly<Record<string, string>>;
   /** Undefined while the controls can't be used, such as without JavaScript. */
   readonly set?: ((name: string, value: Setting) => void) | undefined;
 }
@@ -27,6 +29,17 @@ function useControl(name: string) {
   };
 }
 
+/** Takes the place of a control that can't find its value in the reader's files. */
+function Gray({ setting, label }: { readonly setting: string; readonly label: string }): ComponentChildren {
+  const doubt = useContext(ControlsContext).doubts?.[setting];
+  if (!doubt) return null;
+  return (
+    <span class="gray-control" data-gray={setting} title="Change it in the code, or press Reset.">
+      <b>{label}</b> {doubt}
+    </span>
+  );
+}
+
 interface SwitchProps {
   readonly setting: string;
   readonly label: string;
@@ -38,7 +51,7 @@ interface SwitchProps {
 
 export function Switch({ setting, label, item, inverted = false }: SwitchProps): ComponentChildren {
   const { value, isGone, disabled, set } = useControl(setting);
-  if (isGone) return null;
+  if (isGone) return <Gray setting={setting} label={label} />;
   const isSet = (each: Setting | undefined): boolean =>
     Array.isArray(each) ? each.includes(item) : each === true;
   const toggle = (): void => {
@@ -66,7 +79,7 @@ export function Switch({ setting, label, item, inverted = false }: SwitchProps):
 /** Switches the setting `busyDay`. It shows both of its sides, and is one stop for the keyboard. */
 export function BusyDaySwitch({ off = 'One Pod' }: { readonly off?: string }): ComponentChildren {
   const { value, isGone, disabled, set } = useControl('busyDay');
-  if (isGone) return null;
+  if (isGone) return <Gray setting="busyDay" label="Busy day" />;
   return (
     <button
       type="button"
@@ -123,7 +136,7 @@ function withOwnValue(options: readonly Option[], value: Setting = ''): readonly
 
 export function Choice({ setting, label, options }: OptionsProps): ComponentChildren {
   const { value, isGone, disabled, set } = useControl(setting);
-  if (isGone) return null;
+  if (isGone) return <Gray setting={setting} label={label} />;
   return (
     <fieldset class="choice" aria-label={label} data-setting={setting}>
       <span aria-hidden="true">{label}</span>
@@ -145,7 +158,7 @@ export function Choice({ setting, label, options }: OptionsProps): ComponentChil
 
 export function Slider({ setting, label, options: usual }: OptionsProps): ComponentChildren {
   const { value, isGone, disabled, set } = useControl(setting);
-  if (isGone) return null;
+  if (isGone) return <Gray setting={setting} label={label} />;
   const options = withOwnValue(usual, value);
   const index = options.findIndex(([option]) => isSameSetting(option, value));
   const words = options[index]?.[1];

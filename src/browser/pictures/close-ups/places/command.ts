@@ -1,12 +1,21 @@
-/** Places inside a string of the program, which is usually a command. The first string that has `command` in it counts. */
-import { type Found, type Place, patternOf, type Range, spliced } from './place.ts';
+/** Places inside a string of the program, which is usually a command. Only one string may have `command` in it. */
+import { codeOf } from './code.ts';
+import { type Found, type Place, type Range, spliced } from './place.ts';
 
-const COMMENT_OR_STRING = /\/\/.*|\/\*[\s\S]*?\*\/|(['"])(?:\\.|[^\\\n])*?\1|`(?:\\[\s\S]|[^\\`])*`/g;
+/** A regular expression for some words, with any spaces between them. */
+const patternOf = (words: string): string =>
+  words.replace(/[$\\^*+?.()|[\]{}]/g, '\\$&').replace(/\s+/g, String.raw`\s+`);
+
+/** Finds a part of a string, but not in the middle of a word or a name. */
+const wordsLike = (part: string): RegExp =>
+  new RegExp(
+    patternOf(part).replace(/^(?=\w)/, String.raw`(?<![\w-])`) + (/\w$/.test(part) ? '(?![\\w-])' : ''),
+  );
 
 /** A flag's value: `flag('run nginx', '--image')`. The value '' leaves the flag out. */
 export const flag = (command: string, name: string): Place =>
   inString(command, (line, quote) => {
-    const pattern = String.raw`\s+${patternOf(name)}[ =]((?:"[^"]*"|\\?'[^']*'|\S)+)`;
+    const pattern = String.raw`\s+${patternOf(name)}[ =]((?:\\?"[^"]*"|\\?'[^']*'|\S)+)`;
     const [whole, range] = new RegExp(pattern, 'd').exec(ownPart(line))?.indices ?? [];
     if (!whole || !range)
       return {
@@ -23,7 +32,8 @@ export const flag = (command: string, name: string): Place =>
 /** A switch that adds or removes words: `flagSwitch('run nginx', '--port 80')`. It also recognizes `--port=80`. */
 export const flagSwitch = (command: string, words: string): Place =>
   inString(command, (line, quote) => {
-    const pattern = quote(words).split(/[ =]/).map(patternOf).join('[ =]');
+    // Either kind of quote may be escaped, depending on those around the string.
+    const pattern = words.split(/[ =]/).map(patternOf).join('[ =]').replace(/['"]/g, String.raw`\\?$&`);
     const range = new RegExp(String.raw`\s+${pattern}(?!\S)`, 'd').exec(ownPart(line))?.indices?.[0];
     const without = range ? spliced(line, range, '') : line;
     return {
@@ -36,7 +46,9 @@ export const flagSwitch = (command: string, words: string): Place =>
 /** The text between two parts of a string: `between('pkill ')`. Without `after`, it goes to the string's end. */
 export const between = (before: string, after?: string): Place =>
   inString(before, (line, quote) => {
-    const from = line.indexOf(before) + before.length;
+    const match = wordsLike(before).exec(line);
+    if (!match) return undefined;
+    const from = match.index + match[0].length;
     const range: Range = [from, after ? line.indexOf(after, from) : line.length];
     if (range[1] < 0) return undefined;
     return {
@@ -47,17 +59,23 @@ export const between = (before: string, after?: string): Place =>
   });
 
 /** @param find gets the string's source without its quotes, and a function that escapes text for it */
-const inString = (
+export const inString = (
   part: string,
   find: (line: string, quote: (text: string) => string) => Found | undefined,
 ): Place => ({
   find(text) {
-    const match = [...text.matchAll(COMMENT_OR_STRING)].find(
-      ([each]) => !each.startsWith('/') && each.slice(1, -1).includes(part),
-    );
+    const code = codeOf(text);
+    const stringsWith = (words: RegExp): { range: Range }[] =>
+      code.tokens
+        .filter((token) => token.kind === 'string' && words.test(token.text.slice(1, -1)))
+        .map(({ from, to }) => ({ range: [from + 1, to - 1] }));
+    // The reader may have given the Pod of `run nginx` another name.
+    const match =
+      code.only(stringsWith(wordsLike(part))) ??
+      code.only(part.startsWith('run ') ? stringsWith(/^run /) : []);
     if (!match) return undefined;
-    const [from, to] = [match.index + 1, match.index + match[0].length - 1];
-    const special = new RegExp(String.raw`[\\${match[1] ?? '`$'}]`, 'g');
+    const [from, to] = match.range;
+    const special = new RegExp(String.raw`[\\${text[from - 1] === '`' ? '`$' : text[from - 1]}]`, 'g');
     const found = find(text.slice(from, to), (value) => value.replace(special, '\\$&'));
     return (
       found && {

@@ -53,6 +53,27 @@ export const block = (file: string, path: Path, yaml: string, wanted: Wanted = {
   },
 });
 
+/**
+ * A switch that adds an item to a list, or removes it. `yaml` starts with the item's dash.
+ * @param key names the field by which the item is recognized
+ */
+export const item = (file: string, path: string, key: string, yaml: string): Place => ({
+  file,
+  find(text) {
+    const list = YamlField.find(text, keysOf(path), {});
+    if (!list) return undefined;
+    const [own] = parse(yaml);
+    const items = [list.value ?? []].flat() as (Record<string, unknown> | null)[];
+    const index = items.findIndex((each) => each?.[key] === own[key]);
+    const found = index < 0 ? undefined : YamlField.find(text, [...keysOf(path), `${index}`], {});
+    return {
+      value: found !== undefined,
+      range: found?.lines,
+      write: (isOn) => (isOn ? (found ? text : list.append(yaml, own)) : (found?.remove() ?? text)),
+    };
+  },
+});
+
 function settingOf(value: unknown, absent: Setting | undefined): Setting {
   if (Array.isArray(value))
     return value.some((item) => typeof item === 'object') ? CUSTOM : value.map(String);

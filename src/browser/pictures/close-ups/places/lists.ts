@@ -1,6 +1,8 @@
 /** Places that hold a list, so that several switches can share them. */
+import { codeOf } from './code.ts';
 import { between } from './command.ts';
 import { lines } from './lines.ts';
+import { literalAt } from './literal.ts';
 import type { Place, Setting } from './place.ts';
 
 const itemsOf = (value: Setting): string[] => [value].flat().map(String);
@@ -27,22 +29,28 @@ export const runFlags: Place = {
 /** The components that the program stops above the line with `before`. Each has a line of its own. */
 export const stoppedBefore = (before: string): Place => ({
   find(text) {
-    if (!text.includes(before)) return undefined;
-    const calls = [...text.slice(0, text.indexOf(before)).matchAll(/^await cluster\.stop\('([\w/-]+)'\);/gm)];
+    const code = codeOf(text);
+    if (code.matches(before).length === 0) return undefined;
+    const stop = (name: string): Place => lines(`await cluster.stop('${name}');`, { before, above: before });
+    const calls = code.matches('await cluster.stop(', { above: before }).flatMap(({ last }) => {
+      const name = `${literalAt(code, last + 1)?.value}`;
+      const range = isName(name) ? stop(name).find(text)?.range : undefined;
+      return range ? [{ name, range }] : [];
+    });
     const [first, last] = [calls[0], calls.at(-1)];
-    const stopped = calls.map(([, name = '']) => name);
+    const stopped = calls.map(({ name }) => name);
     return {
       value: stopped,
-      range: first && last && [first.index, last.index + last[0].length],
+      range: first && last && [first.range[0], last.range[1]],
       write(value) {
-        const wanted = itemsOf(value).filter((name) => /^[\w/-]+$/.test(name));
+        const wanted = itemsOf(value).filter(isName);
         return [...stopped, ...wanted].reduce(
-          (changed, name) =>
-            lines(`await cluster.stop('${name}');`, { before }).find(changed)?.write(wanted.includes(name)) ??
-            changed,
+          (changed, name) => stop(name).find(changed)?.write(wanted.includes(name)) ?? changed,
           text,
         );
       },
     };
   },
 });
+
+const isName = (text: string): boolean => /^[\w/-]+$/.test(text);

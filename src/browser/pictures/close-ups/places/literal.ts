@@ -1,43 +1,58 @@
-/** Places that are a literal in the program: a boolean, a number, a string, or a list of strings. */
-import { matchInCode, type Place, type Places, patternOf, type Setting, spliced } from './place.ts';
+/** Places that are a literal in the program. */
+import { type Code, codeOf, type Scope } from './code.ts';
+import { formatLiteral, LITERAL, parseLiteral } from './constants.ts';
+import type { Found, Place } from './place.ts';
 
-const STRING = String.raw`'(?:[^'\\\n]|\\['"\\])*'|"(?:[^"\\\n]|\\['"\\])*"`;
-const LITERAL = String.raw`(true|false|-?\d+(?:\.\d+)?|${STRING}|\[\s*(?:(?:${STRING})\s*(?:,\s*)?)*\])(?=\s*(?:[;,)}\]]|//|$))`;
+interface LiteralOptions extends Scope {
+  /** The code after the literal, such as `).then(`. */
+  readonly followedBy?: string;
+}
 
 /** The literal that follows a piece of code: `literal('weight: ')`. */
-export const literal = (before: string): Place => literalAfter(String.raw`${patternOf(before.trimEnd())}\s*`);
-
-/** The constants at the top level of a program, such as `const weight = 3;`. Version 1 embeds have these settings. */
-export const constantsIn = (program: string): Places =>
-  Object.fromEntries(
-    [...program.matchAll(/^const (\w+)/gm)].map(([, name]) => [
-      name,
-      literalAfter(String.raw`^const ${name}(?::[^=\n]+)? = `),
-    ]),
-  );
-
-const literalAfter = (pattern: string): Place => ({
+export const literal = (before: string, { followedBy, ...scope }: LiteralOptions = {}): Place => ({
   find(text) {
-    const range = matchInCode(text, pattern + LITERAL)?.indices?.[1];
-    return (
-      range && {
-        value: parse(text.slice(...range)),
-        range,
-        write: (value) => spliced(text, range, format(value)),
-      }
+    const code = codeOf(text);
+    const follows = followedBy && code.matches(followedBy).map(({ first }) => first);
+    const match = code.only(
+      code
+        .matches(before, scope)
+        .filter(({ isCode, last }) => isCode && (!follows || follows.includes(last + 2))),
     );
+    return match && literalAt(code, match.last + 1);
   },
 });
 
-function parse(source: string): Setting {
-  if (/^['"]/.test(source)) return unquote(source);
-  if (source.startsWith('[')) return (source.match(new RegExp(STRING, 'g')) ?? []).map(unquote);
-  return /\d/.test(source) ? Number(source) : source === 'true';
-}
+/** A property of the object in which a piece of code ends: `property('const yours = {', 'weight')`. */
+export const property = (piece: string, key: string): Place => ({
+  find(text) {
+    const code = codeOf(text);
+    const objects = code
+      .matches(piece)
+      .flatMap(({ isCode, last }) => (isCode ? [code.textAt(last) === '{' ? last : code.parents[last]] : []));
+    const match = code.only(
+      code.matches(`${key}:`).filter(({ isCode, first }) => isCode && objects.includes(code.parents[first])),
+    );
+    return match && literalAt(code, match.last + 1);
+  },
+});
 
-function format(value: Setting): string {
-  if (typeof value === 'object') return `[${value.map(format).join(', ')}]`;
-  return typeof value === 'string' ? `'${value.replace(/['\\]/g, '\\$&')}'` : String(value);
-}
+const WHOLE_LITERAL = new RegExp(`^(?:${LITERAL})$`);
 
-const unquote = (source: string): string => source.slice(1, -1).replace(/\\(.)/g, '$1');
+/** Undefined if this token starts a longer expression, such as `3 * 2`. */
+export function literalAt(code: Code, first: number): Found | undefined {
+  let last = code.textAt(first) === '-' ? first + 1 : first;
+  if (code.textAt(first) === '[') last = code.tokens.findIndex(({ text }, at) => at > first && text === ']');
+  const source = code.tokens
+    .slice(first, last + 1)
+    .map(({ text }) => text)
+    .join('');
+  const isWhole = /^[;,)}\]]$/.test(code.textAt(last + 1) ?? ';') || code.endsStatement(last);
+  if (!isWhole || !WHOLE_LITERAL.test(source)) return undefined;
+  const range = code.rangeOf(first, last);
+  const quote = /^\[?"/.test(source) ? '"' : "'";
+  return {
+    value: parseLiteral(source),
+    range,
+    write: (value) => code.replace(range, formatLiteral(value, quote)),
+  };
+}

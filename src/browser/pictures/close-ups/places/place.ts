@@ -11,7 +11,9 @@ export interface Place {
   readonly file?: string | undefined;
   /** The setting only picks what the open file is tried on, so changing it doesn't open another tab. */
   readonly keepsTab?: boolean;
-  /** Looks for the place in that file's text. Returns undefined if the reader has edited it away. */
+  /** It's in sample code that readers are meant to replace. Its control goes away with that code. */
+  readonly isSample?: boolean;
+  /** Looks for the place in that file's text. Returns undefined if the reader has edited it away, or throws `Unsure`. */
   find(text: string): Found | undefined;
 }
 
@@ -32,15 +34,29 @@ export const CUSTOM = 'custom';
 export const spliced = (text: string, [from, to]: Range, insert: string): string =>
   text.slice(0, from) + insert + text.slice(to);
 
-/** A regular expression for a piece of code, in which the reader may have changed the spaces and line breaks. */
-export const patternOf = (code: string): string =>
-  code.replace(/[$\\^*+?.()|[\]{}]/g, '\\$&').replace(/\s+/g, String.raw`\s*`);
+/** What a place throws if it can't tell which value is its own. The control is then gray, and shows the message. */
+export class Unsure extends Error {
+  static among(text: string, ...offsets: readonly number[]): Unsure {
+    const [first, second] = new Set(offsets.map((offset) => lineAt(text, offset)).sort((a, b) => a - b));
+    return new Unsure(second ? `could be line ${first} or ${second}` : `is in line ${first} twice`);
+  }
 
-/** The first match that doesn't start in a `//` comment. */
-export const matchInCode = (text: string, pattern: string): RegExpExecArray | undefined =>
-  [...text.matchAll(new RegExp(pattern, 'dgm'))].find(
-    ({ index }) => !/(?:^|\s)\/\//.test(text.slice(text.lastIndexOf('\n', index) + 1, index)),
-  );
+  static edited(text: string, offset: number): Unsure {
+    return new Unsure(`is edited near line ${lineAt(text, offset)}`);
+  }
+}
+
+const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
+
+/** Returns what `use` returns, or the reason why a place in it was unsure. */
+export function orUnsure<Result>(use: () => Result): Result | Unsure {
+  try {
+    return use();
+  } catch (error) {
+    if (error instanceof Unsure) return error;
+    throw error;
+  }
+}
 
 /**
  * A place whose control has other values than the file, such as 3 for `sleep 3; exec nginx`.

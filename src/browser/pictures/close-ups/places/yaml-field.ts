@@ -3,7 +3,9 @@
  * quotes, so this only replaces the characters of that field.
  */
 import {
+  type Alias,
   Document,
+  isAlias,
   isCollection,
   isMap,
   isNode,
@@ -18,9 +20,9 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml';
-import { type Range, spliced } from './place.ts';
+import { type Range, spliced, Unsure } from './place.ts';
 
-/** Picks one of a file's objects. By default, it's the first. */
+/** Picks one of a file's objects. By default, it's the one that the path fits. */
 export interface Wanted {
   readonly kind?: string;
   readonly name?: string;
@@ -42,13 +44,20 @@ export class YamlField {
 
   /** Undefined if the file neither has the field nor a parent that could take it. */
   static find(text: string, path: readonly string[], { kind, name }: Wanted): YamlField | undefined {
-    const document = documentsIn(text).find(
+    const all = documentsIn(text).filter(
       (each) =>
         isMap(each.contents) &&
         (!kind || each.get('kind') === kind) &&
         (!name || each.getIn(['metadata', 'name']) === name),
     );
+    const fitting = all.filter((each) => fits(each, path));
+    const [document, other] = fitting.length > 0 ? fitting : all;
+    if (other) throw Unsure.among(text, ...[document, other].map((each) => each?.contents?.range?.[0] ?? 0));
     const field = document && new YamlField(text, document, path);
+    const deepest = field && field.#missing.length > 0 && field.#deepest;
+    // The field is somewhere else, where it also belongs to something else.
+    if (isAlias(deepest) || (isMap(deepest) && deepest.items.some(({ key }) => isMerge(key))))
+      throw new Unsure(`is shared in line ${text.slice(0, deepest.range?.[0]).split('\n').length}`);
     return field && (field.#missing.length === 0 || isCollection(field.#deepest) || isEmpty(field.#deepest))
       ? field
       : undefined;
@@ -63,10 +72,19 @@ export class YamlField {
       if (!isCollection(parent)) break;
       const entry = isMap(parent)
         ? parent.items.findLast((pair) => String(pair.key) === key)
-        : parent.items[Number(key)];
+        : (key === '0' && this.#mainContainer(parent)) || parent.items[Number(key)];
       if (!isPair(entry) && !isNode(entry)) break;
       this.#levels.push({ parent, entry, node: isPair(entry) ? entry.value : entry });
     }
+  }
+
+  /** The reader may have put a sidecar first. The book's container has the name of its Pod, or is called nginx. */
+  #mainContainer({ items }: YAMLSeq): unknown {
+    if (this.#path[this.#levels.length - 1] !== 'containers' || items.length < 2) return undefined;
+    const names = [this.#document.getIn(['metadata', 'name']), 'nginx'];
+    const main = items.find((item) => isMap(item) && names.includes(item.get('name')));
+    if (!main) throw Unsure.among(this.#text, ...items.map((item) => this.#rangeOf(item)[0]));
+    return main;
   }
 
   get #deepest(): unknown {
@@ -85,9 +103,15 @@ export class YamlField {
 
   /** Undefined if the field is missing or empty. */
   get value(): unknown {
-    return this.#missing.length === 0 && isNode(this.#deepest)
-      ? (this.#deepest.toJSON() ?? undefined)
-      : undefined;
+    return this.#missing.length === 0 ? (this.#valueOf(this.#deepest) ?? undefined) : undefined;
+  }
+
+  #valueOf(node: unknown): unknown {
+    try {
+      return isNode(node) ? node.toJS(this.#document) : undefined;
+    } catch {
+      throw Unsure.edited(this.#text, this.#rangeOf(node)[0]); // An alias has no anchor.
+    }
   }
 
   /** Where the value is. */
@@ -113,14 +137,25 @@ export class YamlField {
       const at = last ? this.#rangeOf(last)[1] : this.range[0] + 1;
       return spliced(text, [at, at], (last ? ', ' : '') + print(added, true).slice(1, -1));
     }
-    if (!isPair(entry)) return this.#replace(this.range, print(added, true));
+    if (!isPair(entry)) return this.#replace(this.range, print(added, true), node);
     const isBlank = this.range[0] === this.range[1] && !this.#levels.at(-1)?.parent.flow;
     if (isBlank && typeof added === 'object') return this.#insertBelow(entry, added, 2);
     const isInFlow = typeof added === 'object' || this.#levels.at(-1)?.parent.flow;
+    const anchor = isNode(node) && node.anchor;
     return this.#replace(
       [this.#rangeOf(entry.key)[1], this.#rangeOf(entry)[1]],
-      `: ${print(added, isInFlow)}`,
+      `: ${anchor ? `&${anchor} ` : ''}${print(added, isInFlow)}`,
+      node,
     );
+  }
+
+  /** Returns the file with another item at the end of this list. `source` starts with its dash. */
+  append(source: string, value: unknown): string {
+    const list = this.#deepest;
+    if (!isSeq(list) || list.flow) return this.set([this.value ?? [], value].flat());
+    const [from, to] = this.range;
+    const end = this.#lineEnd(to);
+    return spliced(this.#text, [end, end], `\n${source.replace(/^/gm, ' '.repeat(this.#columnOf(from)))}`);
   }
 
   /** Returns the file without the field, and without the parents that held nothing else. */
@@ -147,14 +182,33 @@ export class YamlField {
     );
   }
 
-  /** Comments in the replaced text move to lines of their own below it. */
-  #replace([from, to]: Range, insert: string): string {
+  /** Comments in the replaced text move to lines of their own below it. `kept` is a node that keeps its anchor. */
+  #replace([from, to]: Range, insert: string, kept?: unknown): string {
+    const text = this.#withMovedAnchors([from, to], kept);
     const old = this.#text.slice(from, to);
     const indentation = /\n */.exec(old)?.[0] ?? '\n';
     const comments = [...new Lexer().lex(old)].filter((token) => token.startsWith('#'));
-    const end = this.#lineEnd(to);
-    const kept = comments.map((comment) => indentation + comment).join('');
-    return spliced(this.#text, [from, end], insert + this.#text.slice(to, end) + kept);
+    const end = `${text}\n`.indexOf('\n', to);
+    const below = comments.map((comment) => indentation + comment).join('');
+    return spliced(text, [from, end], insert + text.slice(to, end) + below);
+  }
+
+  /** If the range has an anchor that's used after it, the first such alias gets the anchor and its value. */
+  #withMovedAnchors([from, to]: Range, kept: unknown): string {
+    const heirs = new Map<Node, Alias>();
+    visit(this.#document, {
+      Alias: (_, alias) => {
+        const node = alias.resolve(this.#document);
+        const [start] = this.#rangeOf(node);
+        const isOrphan = start >= from && start <= to && this.#rangeOf(alias)[0] >= to;
+        if (node && node !== kept && isOrphan && !heirs.has(node)) heirs.set(node, alias);
+      },
+    });
+    return [...heirs].reduceRight(
+      (text, [node, alias]) =>
+        spliced(text, this.#rangeOf(alias), `&${alias.source} ${print(this.#valueOf(node), true)}`),
+      this.#text,
+    );
   }
 
   #lineEnd(offset: number): number {
@@ -176,6 +230,15 @@ export class YamlField {
     return [from, from + this.#text.slice(from, to).trimEnd().length];
   }
 }
+
+/** A path with a list in it fits an object that has that list. Any other path fits a Pod, or an object that has the field. */
+function fits(document: Document, path: readonly string[]): boolean {
+  const list = path.findIndex((key) => /^\d+$/.test(key));
+  const hasPod = document.hasIn(['spec', 'containers']) && path[0] === 'spec';
+  return document.hasIn(list < 0 ? path : path.slice(0, list)) || hasPod;
+}
+
+const isMerge = (key: unknown): boolean => isScalar(key) && key.source === '<<';
 
 const isEmpty = (node: unknown): boolean => node === null || (isScalar(node) && node.value === null);
 

@@ -1,58 +1,49 @@
 /** The busy day's line in the programs of steps 7 and 9, and the options in it. */
+import { codeOf } from '../../places/code.ts';
+import { formatLiteral } from '../../places/constants.ts';
+import { lines } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
-import {
-  matchInCode,
-  type Place,
-  type Places,
-  patternOf,
-  type Settings,
-  spliced,
-} from '../../places/place.ts';
+import { type Place, type Places, type Settings, Unsure } from '../../places/place.ts';
 
 const START = "display(await cluster.sendEach('objects.yaml'";
-const LINE = String.raw`\n[ \t]*(${patternOf(START)}(?:,\s*\{((?:'(?:\\.|[^'\\\n])*'|[^'{}])*)\})?\s*\)\);)`;
-/** The statement that creates nginx. */
-const NGINX = String.raw`(?:kubectl\('run |\.run\('nginx'[^;]*).*`;
 
 const defaults: Settings = { request: 'create', user: '', groups: [] };
 
 function lineWith(options: Settings): string {
-  const quoted = (text: unknown): string => `'${`${text}`.replace(/['\\]/g, '\\$&')}'`;
   const fields = Object.entries(options)
     .filter(([name, value]) => `${value}` !== `${defaults[name]}`)
-    .map(
-      ([name, value]) =>
-        `  ${name}: ${Array.isArray(value) ? `[${value.map(quoted).join(', ')}]` : quoted(value)},\n`,
-    );
-  return `\n${START}${fields.length > 0 ? `, {\n${fields.join('')}}` : ''}));`;
+    .map(([name, value]) => `  ${name}: ${formatLiteral(value)},\n`);
+  return `${START}${fields.length > 0 ? `, {\n${fields.join('')}}` : ''}));`;
 }
 
 /** @param name one of the options, or undefined for the line itself */
 const placeOf = (name?: string): Place => ({
   keepsTab: name === undefined,
   find(text) {
-    const line = matchInCode(text, LINE);
-    const end = matchInCode(text, NGINX)?.indices?.[0]?.[1];
-    const whole = line?.indices?.[0] ?? (end === undefined ? undefined : ([end, end] as const));
-    if (!whole) return undefined;
-    const options = Object.fromEntries(
-      Object.entries(defaults).map(([key, usual]) => [
-        key,
-        literal(`${key}: `).find(line?.[2] ?? '')?.value ?? usual,
-      ]),
-    );
-    if (name)
-      return {
-        value: options[name] ?? '',
-        range: line?.[2]?.includes(`${name}:`) ? line.indices?.[1] : undefined,
-        write: (value) => spliced(text, whole, lineWith({ ...options, [name]: value })),
-      };
-    // A comment after the code keeps its line.
-    const removed = /^[ \t]*\S/.test(text.slice(whole[1])) ? line?.indices?.[1] : undefined;
+    const code = codeOf(text);
+    const start = code.only(code.matches(START).filter(({ isCode }) => isCode));
+    const [first, last] = start ? code.statementAround(start.first) : [0, -1];
+    const tokens = code.tokens.slice(first, last + 1).map((token) => token.text);
+    const source = tokens.join(' ');
+    const after = code.matches(".run('nginx'").length > 0 ? ".run('nginx'" : "kubectl('run ";
+    const line = lines(source || lineWith(defaults), { after }).find(text);
+    if (!name || !line) return line;
+    const given = Object.keys(defaults).flatMap((key) => {
+      const value = literal(`${key}: `).find(source)?.value;
+      return value === undefined ? [] : [[key, value]];
+    });
+    // Writing the options again would lose any others.
+    if (start && tokens.filter((token) => token === ':').length > given.length)
+      throw Unsure.edited(text, start.range[0]);
+    const options: Settings = { ...defaults, ...Object.fromEntries(given) };
     return {
-      value: line !== undefined,
-      range: line?.indices?.[1],
-      write: (isOn) => (isOn ? spliced(text, whole, lineWith(options)) : spliced(text, removed ?? whole, '')),
+      value: options[name] ?? '',
+      range: given.some(([key]) => key === name) ? line.range : undefined,
+      write(value) {
+        const wanted = lineWith({ ...options, [name]: value });
+        if (line.range) return code.replace(line.range, wanted);
+        return lines(wanted, { after }).find(text)?.write(true) ?? text;
+      },
     };
   },
 });

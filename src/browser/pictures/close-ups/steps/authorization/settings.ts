@@ -7,5 +7,5 @@ import type { Places } from '../../places/place.ts';
 export const settings: Places = {
   creator: flag('-f pod.yaml', '--as'),
   usesSecret: block('pod.yaml', 'spec.containers.0.envFrom', '[{ secretRef: { name: db } }]'),
-  question: literal('true }); display(await cluster.kubectl('),
+  question: literal('display(await cluster.kubectl(', { below: 'cluster.until(' }),
 };

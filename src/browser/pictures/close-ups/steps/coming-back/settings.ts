@@ -1,6 +1,7 @@
 /** Step 26's controls write the command for each Pod, and the faults that stop the controllers. */
+import { inString } from '../../places/command.ts';
 import { lines, oneOf } from '../../places/lines.ts';
-import { mapped, matchInCode, type Place, type Places, patternOf, spliced } from '../../places/place.ts';
+import { mapped, type Place, type Places } from '../../places/place.ts';
 import { together } from '../../places/together.ts';
 
 const commands: ReadonlyMap<string, string> = new Map([
@@ -10,22 +11,17 @@ const commands: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The command for the Pod in this variable. Its value is a name from `commands`, or any command with `POD` in it. */
-const commandFor = (variable: string): Place => ({
-  find(text) {
-    const pod = `\${${variable}}`;
-    const range = matchInCode(text, `kubectl\\(\\s*\`([^\`\\n]*${patternOf(pod)}[^\`\\n]*)\``)?.indices?.[1];
-    if (!range) return undefined;
-    const command = text.slice(...range).replace(pod, 'POD');
+const commandFor = (variable: string): Place => {
+  const pod = `\${${variable}}`;
+  return inString(pod, (line, quote) => {
+    const command = line.replace(pod, 'POD');
     return {
       value: [...commands].find(([, each]) => each === command)?.[0] ?? command,
-      range,
-      write(value) {
-        const escaped = (commands.get(`${value}`) ?? `${value}`).replace(/[\\`$]/g, '\\$&');
-        return spliced(text, range, escaped.replace('POD', pod));
-      },
+      range: [0, line.length],
+      write: (value) => quote(commands.get(`${value}`) ?? `${value}`).replace('POD', pod),
     };
-  },
-});
+  });
+};
 
 export const settings: Places = {
   isYours: mapped(
@@ -35,7 +31,10 @@ export const settings: Places = {
   ),
   isPaused: together(
     lines('await cluster.setFaults([yours, builtIn]);', { after: 'const [first, second]' }),
-    lines('await cluster.setFaults(stopped); // Start it again.', { after: '{second}' }),
+    lines('await cluster.setFaults(stopped); // Start it again.', {
+      after: '{second}',
+      below: 'const [first',
+    }),
   ),
   firstPod: commandFor('first'),
   secondPod: commandFor('second'),

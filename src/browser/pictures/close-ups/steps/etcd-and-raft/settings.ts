@@ -1,17 +1,23 @@
 /** Where step 10's controls write their values. */
+import { formatLiteral } from '../../places/constants.ts';
 import { lines } from '../../places/lines.ts';
 import { stoppedBefore } from '../../places/lists.ts';
-import { matchInCode, type Place, type Places } from '../../places/place.ts';
+import { literal } from '../../places/literal.ts';
+import type { Place, Places } from '../../places/place.ts';
 
-const RESTART = String.raw`await cluster\.sleep\('([\d.]+)s'\);\s*await cluster\.start\('([\w-]+)'\);`;
+const scope = { below: 'const answer', above: 'display(await answer)' };
+const wait = literal('await cluster.sleep(', { ...scope, followedBy: '); await cluster.start(' });
+const started = literal('await cluster.start(', scope);
 
 /** After how many seconds the program restarts a member. With 0, it never does. */
 const backAfter: Place = {
   find(text) {
-    const [, seconds = 0, member = 'etcd-3'] = matchInCode(text, RESTART) ?? [];
+    const seconds = /^([\d.]+)s$/.exec(`${wait.find(text)?.value}`)?.[1] ?? 0;
+    const member = formatLiteral(started.find(text)?.value ?? 'etcd-3');
     const restart = (delay: unknown): Place =>
-      lines(`await cluster.sleep('${Number(delay)}s');\nawait cluster.start('${member}');`, {
-        before: 'display(await answer)',
+      lines(`await cluster.sleep('${Number(delay)}s');\nawait cluster.start(${member});`, {
+        ...scope,
+        before: scope.above,
       });
     const found = restart(seconds).find(text);
     return (

@@ -11,14 +11,21 @@ function secondsIn(duration: Setting): number | undefined {
 const durationOf = (seconds: Setting): string =>
   Number(seconds) % 60 ? `${seconds}s` : `${Number(seconds) / 60}m`;
 
+const FAULT = 'setFaults([{';
+
 export const settings: Places = {
   failure: oneOf({
     power: "{ component: 'node-1' }",
     network: "{ node: 'node-1' }",
     kubelet: "{ component: 'kubelet/node-1' }",
   }),
-  downSeconds: mapped(literal('}]); await cluster.sleep('), secondsIn, durationOf),
+  downSeconds: mapped(
+    literal('cluster.sleep(', { below: FAULT, above: 'setFaults([])' }),
+    secondsIn,
+    durationOf,
+  ),
   isRepaired: lines("await cluster.setFaults([]);\nawait cluster.sleep('40s');", {
-    after: '}]); await cluster.sleep(',
+    after: 'cluster.sleep(',
+    below: FAULT,
   }),
 };

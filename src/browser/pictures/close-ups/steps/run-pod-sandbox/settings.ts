@@ -5,26 +5,29 @@ import { lines } from '../../places/lines.ts';
 import type { Place, Places } from '../../places/place.ts';
 
 const name = between('pkill ');
-const killing = lines(
-  "await cluster.ssh('node-1', 'pkill nginx');\nawait cluster.sleep('3s'); // Time to recover",
-  {
-    after: 'settled: true })',
-  },
-);
+const position = { after: 'settled: true })' };
+const [KILL, WAIT] = [
+  "await cluster.ssh('node-1', 'pkill nginx');",
+  "await cluster.sleep('3s'); // Time to recover",
+];
+const kill = lines(KILL, position);
+const wait = lines(WAIT, { after: 'pkill ', below: 'cluster.until(' });
 const renamed = (text: string, to: string): string => name.find(text)?.write(to) ?? text;
+const switched = (text: string, place: Place, isOn: boolean): string => place.find(text)?.write(isOn) ?? text;
 
 /** The process that the program kills. With '', the lines that do that are left out. */
 const victim: Place = {
   find(text) {
-    const [named, found] = [name.find(text), killing.find(renamed(text, 'nginx'))];
-    if (!found) return undefined;
+    const [named, usual] = [name.find(text), renamed(text, 'nginx')];
+    const [found, waiting] = [kill.find(usual), wait.find(usual)];
+    if (!found || (named && !found.value)) return undefined;
     return {
       value: named?.value ?? '',
       range: named?.range,
       write(value) {
-        if (value !== '') return renamed(named ? text : found.write(true), `${value}`);
         // If the reader has changed the wait, only the line with pkill goes.
-        return found.value ? found.write(false) : text.replace(/^await cluster\.ssh\(.*pkill .*\);\n/m, '');
+        if (value === '') return switched(waiting?.write(false) ?? usual, kill, false);
+        return renamed(named ? text : switched(found.write(true), wait, true), `${value}`);
       },
     };
   },

@@ -1,6 +1,6 @@
 /** Where step 16's controls write their values. */
 import { block, field } from '../../places/field.ts';
-import { literal } from '../../places/literal.ts';
+import { property } from '../../places/literal.ts';
 import { CUSTOM, type Place, type Places } from '../../places/place.ts';
 import { together } from '../../places/together.ts';
 
@@ -36,7 +36,7 @@ const volume: Place = {
 };
 
 export const settings: Places = {
-  cached: literal("'node-1': "),
+  cached: property('images: {', 'node-1'),
   automount: field('pod.yaml', 'spec.automountServiceAccountToken', { absent: true }),
   volume,
 };

@@ -1,8 +1,9 @@
 /** Where step 3's controls write their values. */
+import { codeOf } from '../../places/code.ts';
 import { lines } from '../../places/lines.ts';
 import { runFlags } from '../../places/lists.ts';
-import { literal } from '../../places/literal.ts';
-import type { Place, Places } from '../../places/place.ts';
+import { property } from '../../places/literal.ts';
+import { type Place, type Places, spliced } from '../../places/place.ts';
 
 const proxy = lines(
   `// An impostor takes over the API server's address.
@@ -13,11 +14,17 @@ await cluster.proxy({
 });`,
   { after: 'new Cluster();' },
 );
-const certificate = literal('certificate: ');
+const certificate = property('cluster.proxy({', 'certificate');
 
 /** If the reader has edited the impostor, its lines become comments instead of being deleted. */
-const commentedOut = (text: string): string =>
-  text.replace(/^await cluster\.proxy\(\{(?:.*|[\s\S]*?\n)\}\);/m, (call) => call.replace(/^/gm, '// '));
+function commentedOut(text: string): string {
+  const code = codeOf(text);
+  const call = code.only(code.matches('cluster.proxy({'));
+  if (!call) return text;
+  const range = code.rangeOf(...code.statementAround(call.first));
+  const lineBreak = /^(?:\r?\n|$)/.test(text.slice(range[1])) ? '' : '\n';
+  return spliced(text, range, text.slice(...range).replace(/^/gm, '// ') + lineBreak);
+}
 
 /** The impostor's certificate. With '', the program has no impostor. */
 const impostor: Place = {

@@ -1,0 +1,154 @@
+/**
+ * Finds a piece of the book's code in the reader's program. Comments, spaces, line breaks, the kind of quotes,
+ * semicolons and trailing commas don't count, so a formatter changes nothing.
+ */
+import { type Range, spliced, Unsure } from './place.ts';
+import { hasParser, type Token, tokensOf } from './tokens.ts';
+
+/** Limits a search to the code after the start of `below`, and before `above`. */
+export interface Scope {
+  readonly below?: string;
+  readonly above?: string;
+}
+
+export interface Match {
+  readonly range: Range;
+  /** The indexes of its first and last token. */
+  readonly first: number;
+  readonly last: number;
+  /** It starts with a whole token, and not in the middle of a string. */
+  readonly isCode: boolean;
+}
+
+const IGNORED = /[\s'"`\\;]/;
+const isWordChar = (char = ''): boolean => /[\w$]/.test(char);
+const isCloser = (token?: Token): boolean => token?.kind === 'mark' && ')]}'.includes(token.text);
+
+export class Code {
+  readonly text: string;
+  /** Without the comments. */
+  readonly tokens: readonly Token[];
+  readonly comments: readonly Token[];
+  /** For each token, the index of the bracket that it's in, or -1. A bracket isn't in itself. */
+  readonly parents: number[] = [];
+  /** The characters that count, and for each of them its offset and the index of its token. */
+  readonly #letters: string = '';
+  readonly #offsets: number[] = [];
+  readonly #owners: number[] = [];
+
+  constructor(text: string) {
+    const all = tokensOf((this.text = text));
+    this.comments = all.filter(({ kind }) => kind === 'comment');
+    this.tokens = all.filter(({ kind }) => kind !== 'comment');
+    const open: number[] = [];
+    for (const [index, token] of this.tokens.entries()) {
+      if (isCloser(token)) open.pop();
+      this.parents.push(open.at(-1) ?? -1);
+      if (token.kind === 'mark' && '([{'.includes(token.text)) open.push(index);
+      const next = this.tokens[index + 1];
+      if (token.text === ',' && (!next || isCloser(next))) continue;
+      for (let at = token.from; at < token.to; at++) {
+        if (IGNORED.test(text.charAt(at))) continue;
+        this.#letters += text.charAt(at);
+        this.#offsets.push(at);
+        this.#owners.push(index);
+      }
+    }
+  }
+
+  /** Every place that has this piece. It may be a part of a string. */
+  matches(piece: string, { below, above }: Scope = {}): Match[] {
+    const start = below && this.outermost(this.matches(below));
+    const end = above && this.outermost(this.matches(above).reverse());
+    if (below && !start) return [];
+    const wanted = codeOf(piece).#letters;
+    const found: Match[] = [];
+    for (let at = this.#letters.indexOf(wanted); at >= 0; at = this.#letters.indexOf(wanted, at + 1)) {
+      const match = this.#matchAt(at, at + wanted.length - 1);
+      if (match && (!start || match.first > start.first) && (!end || match.first < end.first))
+        found.push(match);
+    }
+    return found;
+  }
+
+  /** Undefined if the letters are only a part of a word. */
+  #matchAt(start: number, end: number): Match | undefined {
+    const [from = 0, to = 0] = [this.#offsets[start], this.#offsets[end]];
+    const isInWord = (at: number): boolean => isWordChar(this.text[at - 1]) && isWordChar(this.text[at]);
+    if (isInWord(from) || isInWord(to + 1)) return undefined;
+    const [first = 0, last = 0] = [this.#owners[start], this.#owners[end]];
+    const isCode = this.#owners[start - 1] !== first;
+    const isWhole = isCode && this.#owners[end + 1] !== last;
+    return { first, last, isCode, range: isWhole ? this.rangeOf(first, last) : [from, to + 1] };
+  }
+
+  rangeOf(first: number, last: number): Range {
+    return [this.tokens[first]?.from ?? 0, this.tokens[last]?.to ?? 0];
+  }
+
+  textAt(index: number): string | undefined {
+    return this.tokens[index]?.text;
+  }
+
+  /** Whether a statement, or a member of an object, ends with this token. */
+  endsStatement(index: number): boolean {
+    const [token, next, parent = -1] = [this.tokens[index], this.tokens[index + 1], this.parents[index]];
+    if (!token || token.text === '{' || token.text === ';') return true;
+    if (parent >= 0 && this.textAt(parent) !== '{') return false;
+    if (!next || next.text === '}' || token.text === ',') return true;
+    const before = token.text === ')' ? this.textAt((this.parents[index - 1] ?? 0) - 1) : token.text;
+    if (/^(?:if|for|while|else|await|const|let|new)$/.test(before ?? '')) return false;
+    const isOnNextLine = this.text.slice(token.to, next.from).includes('\n');
+    const isInOneLine = token.text === '}' && !/^(?:else|catch|finally|as|satisfies|from)$/.test(next.text);
+    return (
+      (isOnNextLine || isInOneLine) && (token.kind !== 'mark' || isCloser(token)) && next.kind !== 'mark'
+    );
+  }
+
+  /** The first and last token of the innermost statement or member that has both of these tokens. */
+  statementAround(first: number, last = first): [first: number, last: number] {
+    const block = this.#blocksOf(first).find((each) => this.#blocksOf(last).includes(each)) ?? -1;
+    const isEnd = (index: number): boolean =>
+      this.parents[index] === block && this.textAt(index) !== '{' && this.endsStatement(index);
+    while (first - 1 > block && !isEnd(first - 1)) first--;
+    while (last < this.tokens.length - 1 && !isEnd(last)) last++;
+    return [first, last];
+  }
+
+  /** The first of the matches that are in the fewest braces. */
+  outermost(matches: readonly Match[]): Match | undefined {
+    return matches.toSorted((a, b) => this.#blocksOf(a.first).length - this.#blocksOf(b.first).length)[0];
+  }
+
+  /** The indexes of the braces around a token, from the inside out, and then -1. */
+  #blocksOf(index: number): number[] {
+    const parent = this.parents[index] ?? -1;
+    return parent < 0 ? [-1] : [...(this.textAt(parent) === '{' ? [parent] : []), ...this.#blocksOf(parent)];
+  }
+
+  /** The only one of these. If there are several, any of them could be the reader's own. */
+  only<Each extends { readonly range: Range }>(found: readonly Each[]): Each | undefined {
+    if (found.length > 1) throw Unsure.among(this.text, ...found.map(({ range }) => range[0]));
+    return found[0];
+  }
+
+  /** The text with other code in a range. Comments in it stay, unless `own` has them. */
+  replace(range: Range, insert: string, own = ''): string {
+    const kept = this.comments.filter(
+      ({ from, to, text }) => from >= range[0] && to <= range[1] && !own.includes(text.trim()),
+    );
+    return spliced(this.text, range, kept.map(({ text }) => `${text}\n`).join('') + insert);
+  }
+}
+
+/** Each control reads the program whenever the picture is drawn, so the last few texts and pieces stay scanned. */
+const scanned = new Map<string, Code>();
+const SCANNED_MAX = 128;
+
+export function codeOf(text: string): Code {
+  const key = `${hasParser()} ${text}`;
+  const code = scanned.get(key) ?? new Code(text);
+  if (scanned.size >= SCANNED_MAX) scanned.clear();
+  scanned.set(key, code);
+  return code;
+}

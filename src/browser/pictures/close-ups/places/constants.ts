@@ -1,0 +1,37 @@
+/** Reads and writes literals: a boolean, a number, a string, or a list of strings. */
+import { type Place, type Places, type Setting, spliced } from './place.ts';
+
+const STRING = String.raw`'(?:[^'\\\n]|\\['"\\])*'|"(?:[^"\\\n]|\\['"\\])*"|\x60[^\x60\\\n$]*\x60`;
+export const LITERAL = String.raw`true|false|-?\d+(?:\.\d+)?|${STRING}|\[\s*(?:(?:${STRING})\s*(?:,\s*)?)*\]`;
+
+/** The constants at the top level of a program, such as `const weight = 3;`. Version 1 embeds have these settings. */
+export const constantsIn = (program: string): Places =>
+  Object.fromEntries([...program.matchAll(/^const (\w+)/gm)].map(([, name]) => [name, constant(name)]));
+
+const constant = (name = ''): Place => ({
+  find(text) {
+    const pattern = String.raw`^const ${name}(?::[^=\n]+)? = (${LITERAL})(?=\s*(?:[;,]|//|$))`;
+    const range = new RegExp(pattern, 'dm').exec(text)?.indices?.[1];
+    return (
+      range && {
+        value: parseLiteral(text.slice(...range)),
+        range,
+        write: (value) => spliced(text, range, formatLiteral(value)),
+      }
+    );
+  },
+});
+
+export function parseLiteral(source: string): Setting {
+  if (/^['"`]/.test(source)) return unquote(source);
+  if (source.startsWith('[')) return (source.match(new RegExp(STRING, 'g')) ?? []).map(unquote);
+  return /\d/.test(source) ? Number(source) : source === 'true';
+}
+
+export function formatLiteral(value: Setting, quote = "'"): string {
+  if (typeof value === 'object') return `[${value.map((item) => formatLiteral(item, quote)).join(', ')}]`;
+  if (typeof value !== 'string') return String(value);
+  return quote + value.replaceAll('\\', '\\\\').replaceAll(quote, `\\${quote}`) + quote;
+}
+
+const unquote = (source: string): string => source.slice(1, -1).replace(/\\(.)/g, '$1');

@@ -1,0 +1,74 @@
+/**
+ * A program's tokens. This scanner also reads half-typed code, and a page needs no parser for the book's own text.
+ * Only a parser knows whether a slash after `)` or `}` starts a regular expression, so such a program loads it.
+ */
+import { signal } from '@preact/signals';
+
+export interface Token {
+  /** A template is one string, with everything in it. A mark is one character of punctuation. */
+  readonly kind: 'word' | 'string' | 'regexp' | 'mark' | 'comment';
+  readonly text: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+const TOKEN =
+  /(\/\/.*|\/\*[\s\S]*?(?:\*\/|$))|((['"])(?:\\[\s\S]|[^\\\n])*?(?:\3|(?=\n)|$))|(\d[\w.]*|[\p{L}\p{N}_$]+)|\S/gu;
+const REGEXP = /\/(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\\n[])+\/\w*/y;
+const BEFORE_VALUE = /^(?:[^\w$)\]}]|return|typeof|case|of|in|await|yield|else)?$/;
+
+const parser = signal<typeof import('./regexps.ts') | undefined>(undefined);
+
+/** Anything that has read a program's tokens in a signal's callback runs again when the parser is there. */
+export async function loadParser(): Promise<void> {
+  parser.value = await import('./regexps.ts');
+}
+
+/** Changes when the same text may get other tokens. */
+export const hasParser = (): boolean => parser.value !== undefined;
+
+export const tokensOf = (text: string): Token[] => [...scan(text, 0)];
+
+function* scan(text: string, start: number): Generator<Token> {
+  let previous = '';
+  for (let at = start; ; ) {
+    TOKEN.lastIndex = at;
+    const match = TOKEN.exec(text);
+    if (!match) return;
+    const { 0: found, 1: comment, 2: string, 4: word, index: from } = match;
+    const regexpEnd = found === '/' ? endOfRegexp(text, from, previous) : undefined;
+    at = found === '`' ? endOfTemplate(text, from + 1) : (regexpEnd ?? from + found.length);
+    const isString = string !== undefined || found === '`';
+    const kind = comment ? 'comment' : isString ? 'string' : word ? 'word' : regexpEnd ? 'regexp' : 'mark';
+    if (!comment) previous = text.slice(from, at);
+    yield { kind, text: text.slice(from, at), from, to: at };
+  }
+}
+
+function endOfRegexp(text: string, from: number, previous: string): number | undefined {
+  REGEXP.lastIndex = from;
+  if (!REGEXP.test(text)) return undefined;
+  const end = REGEXP.lastIndex;
+  if (previous !== ')' && previous !== '}') return BEFORE_VALUE.test(previous) ? end : undefined;
+  // Until the parser has loaded, this is a division, as it nearly always is.
+  if (!parser.value) loadParser().catch(console.warn);
+  return parser.value?.startsRegexp(text, from) ? end : undefined;
+}
+
+function endOfTemplate(text: string, from: number): number {
+  for (let at = from; at < text.length; at++) {
+    if (text[at] === '`') return at + 1;
+    if (text[at] === '\\') at++;
+    else if (text.startsWith('${', at)) at = closingBrace(text, at + 2);
+  }
+  return text.length;
+}
+
+function closingBrace(text: string, from: number): number {
+  let depth = 0;
+  for (const token of scan(text, from)) {
+    if (token.text === '{') depth++;
+    if (token.text === '}' && depth-- === 0) return token.from;
+  }
+  return text.length;
+}

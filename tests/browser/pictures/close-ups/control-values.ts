@@ -1,0 +1,27 @@
+import type { Setting } from '../../../../src/browser/pictures/close-ups/settings.ts';
+
+/** The values that the controls in this HTML can give their settings. Of a slider, the two ends. */
+export function controlValues(
+  html: string,
+  settings: Readonly<Record<string, Setting>>,
+): [string, Setting][] {
+  return html
+    .split('data-setting="')
+    .slice(1)
+    .flatMap((part): [string, Setting][] => {
+      const control = part.split(/<\/fieldset>|<\/div>/)[0]?.replaceAll('&quot;', '"') ?? '';
+      const name = control.slice(0, control.indexOf('"'));
+      const current = settings[name];
+      const item = /^[^>]*data-item="([^"]*)"/.exec(control)?.[1];
+      if (item !== undefined && Array.isArray(current))
+        return [
+          [name, current.includes(item) ? current.filter((each) => each !== item) : [...current, item]],
+        ];
+      if (typeof current === 'boolean') return [[name, !current]];
+      const slider = JSON.parse(/data-values="(\[.*?\])"/.exec(control)?.[1] ?? '[]') as Setting[];
+      const choices = [...control.matchAll(/data-value="(".*?"|\[.*?\]|[^"]+)"/g)].map(
+        ([, json = '']) => JSON.parse(json) as Setting,
+      );
+      return [...slider.slice(0, 1), ...slider.slice(-1), ...choices].map((value) => [name, value]);
+    });
+}

@@ -1,0 +1,143 @@
+/** Whatever the reader does to a step's files, a control changes only its own value, or is gray. */
+import { globSync } from 'node:fs';
+import { basename } from 'node:path';
+import fc from 'fast-check';
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { parse } from 'sucrase/dist/parser/index.js';
+import { describe, expect, test } from 'vitest';
+import { parseAllDocuments, visit } from 'yaml';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { ControlsContext } from '../../../../src/browser/pictures/close-ups/kit/controls.tsx';
+import {
+  doubtsIn,
+  type Setting,
+  type Settings,
+  settingsIn,
+  withSettings,
+} from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readCardText } from '../../../../src/build/book/card-files.ts';
+import { joinFiles, splitFiles } from '../../../../src/runtime/card-text.ts';
+import { cases } from '../../../soak.ts';
+import { controlValues } from './control-values.ts';
+
+const habits = fc.record({
+  hasDoubleQuotes: fc.boolean(),
+  hasNoSemicolons: fc.boolean(),
+  breaksCalls: fc.boolean(),
+  hasComments: fc.boolean(),
+  indent: fc.constantFrom(2, 4),
+  isFlow: fc.boolean(),
+  /** The reader's lines go above this statement. */
+  position: fc.nat(30),
+  /** The reader has copied this statement into a function of their own, so a control may have two candidates. */
+  copied: fc.option(fc.nat(30), { freq: 2 }),
+});
+type Habits = typeof habits extends fc.Arbitrary<infer Value> ? Value : never;
+
+const tokensIn = (program: string): { text: string; start: number; end: number }[] =>
+  parse(program, false, true, false).tokens.map(({ start, end }) => ({
+    text: program.slice(start, end),
+    start,
+    end,
+  }));
+
+const isString = (text: string): boolean => /^(['"]).*\1$/.test(text);
+const unquoted = (text: string): string => text.slice(1, -1).replace(/\\(['"])/g, '$1');
+
+function reformatted(program: string, habits: Habits): string {
+  const tokens = tokensIn(program);
+  const pieces = tokens.map(({ text, start, end }, index) => {
+    const gap = program.slice(tokens[index - 1]?.end ?? 0, start);
+    const isInTemplate = program.slice(0, start).split('`').length % 2 === 0;
+    if (isInTemplate) return gap + text;
+    if (isString(text) && habits.hasDoubleQuotes) return `${gap}"${unquoted(text).replaceAll('"', '\\"')}"`;
+    if (text === ';' && habits.hasNoSemicolons && /^(?:\n|$)/.test(program.slice(end))) return gap;
+    if (text === '(' && habits.breaksCalls) return `${gap}(${habits.hasComments ? ' /* mine */' : ''}\n  `;
+    return gap + text;
+  });
+  return pieces.join('');
+}
+
+function withOwnLines(program: string, habits: Habits): { program: string; own: string } {
+  const statements = program.split(/(?<=^(?:\S.*)?[;}]\n)(?=\n*[\w/])/m);
+  const copies = statements.filter((each) => !/^import /m.test(each));
+  const copy = habits.copied === null ? '' : copies[habits.copied % copies.length];
+  const comments = habits.hasComments ? `${program.replace(/^/gm, '// ')}\n/* it's "mine" */\n` : '';
+  const own = `${comments}async function mine() {\nconst pattern = /['\`]/, half = (1 + 2) / 2;\n${copy}\n}\n`;
+  const at = habits.position % statements.length;
+  const [above, below] = [statements.slice(0, at), statements.slice(at)].map((part) =>
+    reformatted(part.join(''), habits),
+  );
+  return { program: `${above}${own}${below}`, own };
+}
+
+const OWN_OBJECT = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: mine }\n---\n';
+
+function reformattedYaml(text: string, habits: Habits): string {
+  const documents = parseAllDocuments(text, { version: '1.1' }).map((document) => {
+    visit(document, {
+      Collection: (key, node) => void (node.flow = habits.isFlow && key === 'value'),
+      Scalar(key, node) {
+        if (key === 'key') return;
+        if (habits.hasDoubleQuotes && typeof node.value === 'string') node.type = 'QUOTE_DOUBLE';
+        if (habits.hasComments) node.comment = ' image: mine';
+      },
+    });
+    return document.toString({ indent: habits.indent, directives: false });
+  });
+  return OWN_OBJECT + documents.join('---\n');
+}
+
+/** What a program means, whatever its format. */
+const meaningOf = (program: string): string[] =>
+  tokensIn(program).flatMap(({ text }) =>
+    /^[;,]?$/.test(text) ? [] : isString(text) ? unquoted(text) : text,
+  );
+
+const objectsIn = (text = ''): unknown[] =>
+  parseAllDocuments(text, { version: '1.1' }).map((document) => [document.errors, document.toJS()]);
+
+const steps = globSync('content/steps/*.mdx').map((file) => basename(file, '.mdx'));
+
+describe.each(steps)('%s', async (step) => {
+  const { closeUp } = (await import(`../../../../src/browser/pictures/close-ups/steps/${step}.tsx`)) as {
+    closeUp: CloseUp;
+  };
+  const [book, places = {}] = [readCardText(closeUp.program), closeUp.settings];
+  const movesIn = (settings: Settings): [string, Setting][] =>
+    controlValues(
+      renderToString(h(ControlsContext.Provider, { value: { settings } }, h(closeUp.Controls, {}))),
+      settings,
+    );
+  const moves = [{}, { busyDay: true }].flatMap((more) => movesIn({ ...settingsIn(book, places), ...more }));
+  const move = fc.constantFrom(...moves);
+
+  test('each control changes only its own value, or is gray', { tags: ['slow'] }, () => {
+    const property = fc.property(habits, move, move, (habits, earlier, [name, value]) => {
+      const original = withSettings(book, Object.fromEntries([earlier]), places);
+      const { first, others } = splitFiles(original);
+      const { program, own } = withOwnLines(first, habits);
+      const files = [...new Set(Object.values(places).flatMap(({ file }) => file ?? []))];
+      const yaml = files.map((file) => [file, reformattedYaml(others[file] ?? '', habits)]);
+      const edited = joinFiles({ first: program, others: { ...others, ...Object.fromEntries(yaml) } });
+      const changed = withSettings(edited, { [name]: value }, places);
+      const withoutOwn = edited.replace(own, '');
+      expect(settingsIn(withoutOwn, places), 'no format grays a control').toEqual(
+        settingsIn(original, places),
+      );
+      if (name in doubtsIn(edited, places)) return void expect(changed).toBe(edited);
+
+      const [got, wanted] = [
+        splitFiles(changed),
+        splitFiles(withSettings(original, { [name]: value }, places)),
+      ];
+      expect(got.first).toContain(own);
+      expect(got.first.split('/* mine */').length).toBe(program.split('/* mine */').length);
+      expect(meaningOf(got.first.replace(own, ''))).toEqual(meaningOf(wanted.first));
+      for (const file of files)
+        expect(objectsIn(got.others[file])).toEqual(objectsIn(OWN_OBJECT + wanted.others[file]));
+    });
+    fc.assert(property, { seed: 1, numRuns: cases(25), endOnFailure: true });
+  });
+});
