@@ -7,133 +7,227 @@
 
 command-line:
   client/build-a-pod.ts: { subject: '*run *' }
+  client/two-dashes.ts: {}
   the-program-for-older-links-and-saved-work: client/build-a-pod.ts
-  how-we-know-what-kubectl-built-in-this-run: see-what-kubectl-sends
+  how-we-know-what-kubectl-built-in-this-run: how-we-know
+  the-templates-two-policies: c01
+  which-words-go-to-the-container: try-it
+  see-what-kubectl-sends: how-we-know
+  source-code-how-kubectl-reads-your-command: how-we-know
 
 kubeconfig:
   client/which-cluster.ts: { subject: '*run *' }
+  client/two-files.ts: {}
+  client/three-users.ts: {}
   the-program-for-older-links-and-saved-work: client/which-cluster.ts
   the-pictures-program: client/which-cluster.ts
-  run-a-command-as-another-user: other-users-and-logging-in-with-a-plugin
-  log-in-with-a-plugin: other-users-and-logging-in-with-a-plugin
-  how-we-know-what-kubectl-found-in-this-run: how-we-know-the-run-and-the-source-code
-  source-code-which-files-kubectl-reads: how-we-know-the-run-and-the-source-code
+  run-a-command-as-another-user: log-in-with-a-plugin
+  how-we-know-what-kubectl-found-in-this-run: how-we-know
+  source-code-which-files-kubectl-reads: how-we-know
+  two-contexts-with-the-same-name: what-if-you-have-two-files
+  other-users-and-logging-in-with-a-plugin: log-in-with-a-plugin
+  how-we-know-the-run-and-the-source-code: how-we-know
 
 tcp-and-tls:
   client/who-answers.ts: { subject: '*run *' }
+  client/believed.ts: {}
+  client/impostor.ts: {}
+  client/shown-papers.ts: {}
+  client/connections.ts: {}
   the-program-for-older-links-and-saved-work: client/who-answers.ts
   the-pictures-program: client/who-answers.ts
   c08: how-the-two-sides-agree-on-a-key
   true-or-false: how-the-two-sides-agree-on-a-key
   your-turn-wait-with-a-single-connection: exercise-wait-with-a-single-connection
+  what-can-you-do-without-a-certificate: how-the-two-sides-agree-on-a-key
+  one-certificate-four-addresses: what-do-the-x509-errors-mean
+  how-we-know-the-recorded-handshake: how-we-know
+  source-code-how-a-certificate-is-checked: how-we-know
 
 post:
   client/two-commands.ts: { subject: '*' }
+  client/post.ts: {}
+  client/apply-twice.ts: {}
+  client/sentences.ts: {}
+  client/negotiation.ts: {}
+  client/hpack.ts: {}
+  client/in-the-middle.ts: {}
   the-program-for-older-links-and-saved-work: client/two-commands.ts
   the-pictures-program: client/two-commands.ts
-  read-a-request-the-way-the-api-server-does: paths-formats-and-headers
-  formats-other-than-json: paths-formats-and-headers
-  why-the-second-request-is-so-small: paths-formats-and-headers
-  change-a-request-in-transit: lose-or-change-a-request-in-transit
+  read-a-request-the-way-the-api-server-does: send-a-request-with-curl
+  formats-other-than-json: send-a-request-with-curl
+  why-the-second-request-is-so-small: send-a-request-with-curl
+  change-a-request-in-transit: what-if-the-answer-gets-lost
   your-turn-what-does-kubectl-send: exercise-what-does-kubectl-send
-  how-we-know-the-request-in-this-run: how-we-know-the-run-and-the-source-code
-  source-code-how-a-request-is-sent-and-read: how-we-know-the-run-and-the-source-code
+  how-we-know-the-request-in-this-run: how-we-know
+  source-code-how-a-request-is-sent-and-read: how-we-know
+  what-run-and-apply-send: try-it
+  lose-or-change-a-request-in-transit: what-if-the-answer-gets-lost
+  paths-formats-and-headers: send-a-request-with-curl
+  how-we-know-the-run-and-the-source-code: how-we-know
 
 authentication:
   gate/who-am-i.ts: { subject: 'yours: *' }
+  gate/token.ts: {}
   the-program-for-older-links-and-saved-work: gate/who-am-i.ts
   the-pictures-program: gate/who-am-i.ts
   one-more-true-or-false: c08
-  what-if-you-use-as-jane: acting-as-someone-else-and-waiting-in-line
-  what-if-the-api-server-is-busy: acting-as-someone-else-and-waiting-in-line
-  how-we-know-your-request-in-the-run: how-we-know-the-run-and-the-source-code
-  source-code-how-the-api-server-identifies-you: how-we-know-the-run-and-the-source-code
+  what-if-you-use-as-jane: act-as-someone-else
+  what-if-the-api-server-is-busy: act-as-someone-else
+  how-we-know-your-request-in-the-run: how-we-know
+  source-code-how-the-api-server-identifies-you: how-we-know
+  one-token-a-403-and-then-a-401: your-turn-tie-the-token-to-the-pod
+  acting-as-someone-else-and-waiting-in-line: act-as-someone-else
+  how-we-know-the-run-and-the-source-code: how-we-know
 
 authorization:
   gate/who-may-read.ts: { subject: '*create pods' }
+  gate/reader-role.ts: {}
+  gate/who-decided.ts: {}
+  gate/kubelet-and-secret.ts: {}
+  gate/keep-database.ts: {}
   the-program-for-older-links-and-saved-work: gate/who-may-read.ts
   the-pictures-program: gate/who-may-read.ts
-  one-more-true-or-false: who-was-allowed-to-do-what-in-this-run
-  c10: who-was-allowed-to-do-what-in-this-run
+  one-more-true-or-false: how-we-know
+  c10: how-we-know
   mystery-forbidden: gate/forbidden.ts
+  a-role-for-pods-but-not-their-logs: your-turn-only-what-the-script-needs
+  write-your-own-authorizer: try-it
+  who-was-allowed-to-do-what-in-this-run: how-we-know
+  who-gave-your-pod-the-secret: can-jane-get-the-secret-anyway
+  roles-and-bindings: can-jane-give-herself-a-better-role
+  how-we-know-two-answers-in-this-run: how-we-know
+  source-code-how-the-api-server-decides: how-we-know
 
 mutating-admission:
   gate/plugins-and-hook.ts: { subject: nginx }
+  gate/team-by-policy.ts: {}
+  gate/admission-chain.ts: {}
+  gate/less-patience.ts: {}
   the-program-for-older-links-and-saved-work: gate/plugins-and-hook.ts
   the-pictures-program: gate/plugins-and-hook.ts
   c05: text
-  one-more-true-or-false: all-the-plugins-that-looked-at-your-pod
-  c04: all-the-plugins-that-looked-at-your-pod
-  how-we-know-what-serviceaccount-changed-in-this-run: how-we-know-the-run-and-the-source-code
-  source-code-how-the-api-server-runs-its-plugins: how-we-know-the-run-and-the-source-code
+  one-more-true-or-false: see-everything-that-admission-changed
+  c04: see-everything-that-admission-changed
+  how-we-know-what-serviceaccount-changed-in-this-run: how-we-know
+  source-code-how-the-api-server-runs-its-plugins: how-we-know
+  what-admission-doesnt-see: reads-skip
+  all-the-plugins-that-looked-at-your-pod: see-everything-that-admission-changed
+  how-we-know-the-run-and-the-source-code: how-we-know
 
 defaulting-and-validation:
   gate/fill-and-check.ts: { subject: nginx }
+  gate/only-a-limit.ts: {}
+  gate/who-wrote-it.ts: {}
+  gate/defaulted-again.ts: {}
   the-program-for-older-links-and-saved-work: gate/fill-and-check.ts
   the-pictures-program: gate/fill-and-check.ts
   two-more-true-or-false: c06
-  what-if-a-webhook-leaves-something-out: who-added-what-to-your-pod
+  what-if-a-webhook-leaves-something-out: c02
   c03: seven-mistakes-one-answer
   ask-a-real-api-server: seven-mistakes-one-answer
-  how-we-know-the-pod-with-its-defaults: how-we-know-the-run-and-the-source-code
-  source-code-defaults-and-checks: how-we-know-the-run-and-the-source-code
+  how-we-know-the-pod-with-its-defaults: how-we-know
+  source-code-defaults-and-checks: how-we-know
+  does-a-request-become-a-limit: what-if-you-set-a-limit
+  who-added-what-to-your-pod: c02
+  how-we-know-the-run-and-the-source-code: how-we-know
 
 validating-admission:
   gate/no-privileged.ts: { title: "What else does the policy miss?" }
   gate/no-latest.ts: { title: "One policy, three images" }
   gate/gates.ts: { subject: risky }
+  gate/counted-last.ts: {}
   the-program-for-older-links-and-saved-work: gate/gates.ts
   the-pictures-program: gate/gates.ts
-  a-rule-with-settings: write-a-policy
-  keep-risky-pods-out-of-a-namespace: built-in-checks-risky-pods-and-quotas
-  how-a-quota-counts-pods: built-in-checks-risky-pods-and-quotas
-  c07: built-in-checks-risky-pods-and-quotas
+  how-a-quota-counts-pods: keep-risky-pods-out-of-a-namespace
+  c07: keep-risky-pods-out-of-a-namespace
   mystery-every-pod-is-rejected: gate/webhook-outage.ts
   your-turn-name-a-version: exercise-name-a-version
+  built-in-checks-risky-pods-and-quotas: keep-risky-pods-out-of-a-namespace
+  why-was-the-deployment-accepted: what-else-does-a-policy-for-pods-miss
+  write-a-policy: a-rule-with-settings
+  how-we-know-a-check-in-this-run: how-we-know
+  source-code-how-the-checks-are-called: how-we-know
 
 etcd-and-raft:
   gate/majority.ts: { subject: nginx }
+  gate/three-members.ts: {}
+  gate/stored-anyway.ts: {}
+  gate/slow-disk.ts: {}
+  gate/revisions.ts: {}
+  gate/what-writes.ts: {}
+  gate/same-instant.ts: {}
   the-program-for-older-links-and-saved-work: gate/majority.ts
   the-pictures-program: gate/majority.ts
-  can-a-write-that-timed-out-still-be-stored: what-if-members-fail
-  what-if-the-leader-is-cut-off: what-if-members-fail
-  what-if-a-disk-is-slow: what-if-members-fail
+  can-a-write-that-timed-out-still-be-stored: what-if-the-leader-is-cut-off
+  what-if-a-disk-is-slow: what-if-the-leader-is-cut-off
   everything-your-command-stored: what-does-etcd-store
   who-gets-the-name: what-does-etcd-store
   mystery-the-lost-quorum: gate/lost-quorum.ts
-  c12: how-we-know-the-write-in-this-run
+  c12: how-we-know
+  stop-a-member-from-the-terminal: try-it
+  what-if-members-fail: what-if-the-leader-is-cut-off
+  how-we-know-the-write-in-this-run: how-we-know
+  source-code-how-an-object-is-stored: how-we-know
+  your-turn-count-every-visitor: exercise-count-every-visitor
 
 created:
   gate/only-a-record.ts: { subject: nginx }
+  gate/promise.ts: {}
+  gate/dry-run.ts: {}
+  gate/receipt.ts: {}
   the-program-for-older-links-and-saved-work: gate/only-a-record.ts
   the-pictures-program: gate/only-a-record.ts
-  try-it-without-creating-anything: dry-runs-and-generated-names
-  let-the-api-server-choose-a-name: dry-runs-and-generated-names
+  try-it-without-creating-anything: your-turn-create-only-one-pod
+  let-the-api-server-choose-a-name: your-turn-create-only-one-pod
+  does-the-exit-code-tell-you-more: what-if-the-image-doesnt-exist
+  dry-runs-and-generated-names: your-turn-create-only-one-pod
+  how-we-know-the-answer-in-this-run: how-we-know
+  source-code-what-kubectl-does-with-the-answer: how-we-know
 
 watch-fan-out:
   handoff/your-watch.ts: { subject: nginx }
+  handoff/one-watch.ts: {}
+  handoff/fan-out.ts: {}
   the-program-for-older-links-and-saved-work: handoff/your-watch.ts
   the-pictures-program: handoff/your-watch.ts
   watch-your-pod-yourself: when-does-a-watch-say-deleted
   c16: what-does-a-watch-cost
   two-more-true-or-false: one-more-true-or-false
+  open-a-kubelets-watch: try-it
+  how-we-know-the-first-message-that-the-kubelet-got-about-your-pod: how-we-know
+  source-code-who-gets-a-message: how-we-know
 
 filter:
   handoff/rule-out.ts: { subject: nginx }
+  handoff/big-nodes.ts: { title: Rule out small nodes }
+  handoff/no-node.ts: {}
+  handoff/say-sorry.ts: {}
+  handoff/team-nodes.ts: {}
+  handoff/approved.ts: {}
   the-program-for-older-links-and-saved-work: handoff/rule-out.ts
   the-pictures-program: handoff/rule-out.ts
-  handoff/big-nodes.ts: { title: Rule out small nodes }
   c18: text
-  the-event-with-four-reasons: what-if-no-node-has-room
+  the-event-with-four-reasons: can-your-pod-push-another-one-out
   mystery-stuck-in-pending: handoff/stuck-pending.ts
+  write-your-own-filter-plugin: which-node-does-each-reason-belong-to
+  what-if-no-node-has-room: can-your-pod-push-another-one-out
+  how-we-know-the-result-in-this-run: how-we-know
+  source-code-how-nodes-are-checked: how-we-know
 
 score:
   handoff/scores.ts: { subject: nginx }
-  the-program-for-older-links-and-saved-work: handoff/scores.ts
   handoff/most-allocated.ts: { title: Fill one node at a time }
+  handoff/most-memory.ts: {}
+  handoff/below-average.ts: {}
+  handoff/what-if.ts: {}
+  the-program-for-older-links-and-saved-work: handoff/scores.ts
   two-more-true-or-false: text
   c19: text
   c21: look-up-the-scores-on-a-real-cluster
+  more-programs-prefer-big-nodes-fill-one-node-at-a-time-ask-what-if: fill-one-node-at-a-time-or-write-a-whole-plugin
+  how-we-know-the-scores-in-the-run: how-we-know
+  source-code-how-the-scheduler-picks-a-node: how-we-know
 
 bind:
   handoff/last-spot.ts: { subject: nginx }

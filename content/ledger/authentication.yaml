@@ -30,16 +30,11 @@ claims:
   anonymous:
     - { source: staging/src/k8s.io/apiserver/pkg/authentication/request/anonymous/anonymous.go, function: Authenticator.AuthenticateRequest }
     - { recording: api/auth.json, at: [anonymous-pods, bearer-garbage], holds: ['system:anonymous', '403', '401'] }
-  end-of-a-token:
-    - { cell: gate/token.ts, holds: ['403', '401'] }
-    - { source: pkg/serviceaccount/claims.go, function: validator.Validate }
   audit:
     - { source: staging/src/k8s.io/apiserver/pkg/audit/policy/checker.go, function: policyRuleEvaluator.EvaluatePolicyRule }
     - { source: staging/src/k8s.io/apiserver/pkg/server/config.go, function: DefaultBuildHandlerChain }
   audit-id:
     - { ledger: m02 }
-  priority-and-fairness:
-    - { ledger: m01 }
   no-list:
     - { source: staging/src/k8s.io/apiserver/pkg/authentication/request/x509/x509.go, function: Authenticator.AuthenticateRequest }
   tokens:

@@ -14,34 +14,19 @@ claims:
     - { source: plugin/pkg/auth/authorizer/node/node_authorizer.go, function: NodeAuthorizer.Authorize }
   who-read-it:
     - { cell: gate/who-may-read.ts, holds: [pod/nginx created, cannot get resource] }
-  asked-twice:
-    - { cell: gate/kubelet-and-secret.ts, holds: ['403', '200'] }
-  only-rbac-says-why:
-    - { cell: gate/who-decided.ts, holds: RBAC }
   masters:
     - { source: pkg/kubeapiserver/authorizer/config.go, function: Config.New }
     - { recording: story/nginx.json, at: e0002, holds: 'system:masters' }
-  jane-reads:
-    - { cell: gate/reader-role.ts, holds: [cannot list resource, auth can-i delete pods] }
   only-what-they-hold:
     - { recording: api/auth.json, at: escalate-nodes, holds: is attempting to grant RBAC permissions not currently held }
     - { source: pkg/registry/rbac/validation/rule.go, function: ConfirmNoEscalation }
-  can-say-no:
-    - { cell: gate/keep-database.ts, holds: jane }
   in-the-audit-log:
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/filters/authorization.go, function: withAuthorization }
-  other-verbs:
-    - { source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, function: RequestInfoFactory.NewRequestInfo }
-    - { source: pkg/registry/core/pod/storage/eviction.go, function: EvictionREST.Create }
   roles:
     - { ledger: c11 }
     - { source: plugin/pkg/auth/authorizer/rbac/rbac.go, function: RBACAuthorizer.Authorize }
-  always-allow:
-    - { ledger: c10 }
 waived:
   direction:
-    - From here on, many programs
-    - The line with settled
     - Use --as jane
     - The first is for your Pod
     - The second is for the scheduler

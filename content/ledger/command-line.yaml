@@ -7,8 +7,6 @@ claims:
   document:
     - { recording: kubectl/run.json, at: run-headline-warm, holds: '"kind":"Pod","apiVersion":"v1"' }
     - { source: staging/src/k8s.io/kubectl/pkg/generate/versioned/run.go, function: BasicPod.Generate }
-  only-missing:
-    - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_PodSpec }
   verbose:
     - { source: staging/src/k8s.io/client-go/rest/request.go, function: logBody }
     - { recording: kubectl/run-help.json, at: run-v8, holds: [Request Body, Response Body, truncated] }
@@ -24,15 +22,8 @@ claims:
       }
   two-values:
     - { ledger: c01 }
-  single-pod:
-    - { ledger: m32 }
-    - { source: staging/src/k8s.io/kubectl/pkg/generate/versioned/run.go, function: BasicPod.Generate }
   after-the-dashes:
     - { cell: client/two-dashes.ts, holds: '"args":["ls","-l","a=b"]' }
-  two-dashes:
-    - { recording: kubectl/run.json, at: run-args, holds: ["--", "-g"] }
-    - { recording: kubectl/run.json, at: run-labels-short, holds: ["-l", '"labels":{"tier":"front"}'] }
-    - { cell: client/two-dashes.ts, holds: ['{"a":"b"}', '"args":["ls"]'] }
   exists-already:
     - { recording: kubectl/run-dryrun.json, at: dry-client-exists, holds: "pod/nginx created (dry run)" }
     - { cell: client/two-rehearsals.ts, holds: already exists }

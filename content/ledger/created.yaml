@@ -1,8 +1,6 @@
 claims:
   phase-pending:
     - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.PrepareForCreate }
-  exit-code:
-    - { cell: gate/promise.ts, holds: exit code 0 }
   port-forward:
     - { source: staging/src/k8s.io/client-go/tools/portforward/portforward.go, function: PortForwarder.ForwardPorts }
   two-words:
@@ -15,11 +13,6 @@ claims:
   two-managers:
     - { cell: gate/two-owners.ts, holds: conflict }
     - { recording: kubectl/apply.json, at: apply-ssa-conflict, holds: conflict }
-  dry-run:
-    - { recording: api/decoding.json, at: dry-run, holds: ['201', dryRun=All] }
-  two-pods:
-    - { cell: gate/receipt.ts, holds: nginx- }
-    - { recording: api/decoding.json, at: generate-name, holds: '201' }
   wide:
     - { source: pkg/printers/internalversion/printers.go, function: AddHandlers }
     - { cell: gate/table.ts, holds: Nominated Node }

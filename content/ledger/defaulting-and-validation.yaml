@@ -1,6 +1,7 @@
 claims:
   before-admission:
     - { ledger: c02 }
+    - { ledger: m05 }
   depends:
     - { cell: steps/defaulting-and-validation.ts, holds: Always }
     - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Container }
@@ -10,12 +11,12 @@ claims:
     - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Container }
     - { recording: api/pod-create-valid.json, at: image-00, holds: 'imagePullPolicy' }
   seven-defaults:
-    - { cell: gate/defaulted-again.ts, holds: terminationMessagePath }
+    - { cell: steps/defaulting-and-validation.ts, holds: 30 }
     - { source: pkg/apis/core/v1/defaults.go, function: 'SetDefaults_PodSpec and SetDefaults_Container' }
     - { ledger: m05 }
   limit-to-request:
     - { source: pkg/apis/core/v1/defaults.go, function: SetDefaults_Pod }
-    - { cell: gate/only-a-limit.ts, holds: 'Request: 2' }
+    - { cell: steps/defaulting-and-validation.ts, whatIf: Set a limit of 2 CPUs, holds: 2 }
   class:
     - { source: pkg/apis/core/v1/helper/qos/qos.go, function: ComputePodQOS }
     - { source: pkg/kubelet/qos/policy.go, function: GetContainerOOMScoreAdjust }
@@ -35,19 +36,16 @@ claims:
     - { cell: gate/seven-at-once.ts, holds: containerPort }
   alone:
     - { recording: api/decoding.json, at: unknown-strict-and-invalid, holds: ['400', BadRequest] }
-  twice-there:
-    - { cell: gate/defaulted-again.ts, holds: terminationMessagePath }
   who-set-it:
     - { ledger: m06 }
   schema:
     - { ledger: c03 }
-  always-pull:
-    - { source: plugin/pkg/admission/alwayspullimages/admission.go, function: AlwaysPullImages.Admit }
 waived:
   said again:
     - Defaulting only looks at the Pod
     - The API server only fills in fields
     - If you switch a running Pod
   direction:
-    - The defaults are in the first group
+    - Here's your Pod's spec
+    - Many other fields stay empty
     - With --dry-run=server

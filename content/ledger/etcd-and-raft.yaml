@@ -20,42 +20,22 @@ claims:
     - { source: server/config/config.go, function: ServerConfig.ReqTimeout, project: etcd }
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go, function: createHandler }
     - { source: client/v3/retry_interceptor.go, function: Client.unaryClientInterceptor, project: etcd }
-  read-first:
-    - { source: plugin/pkg/admission/limitranger/admission.go, function: LimitRanger.GetLimitRanges }
-  two-of-three:
-    - { cell: gate/three-members.ts, holds: pod/nginx created }
-  stored-anyway:
-    - { cell: gate/stored-anyway.ts, holds: ['etcdserver: request timed out', Running] }
-    - { source: server/etcdserver/v3_server.go, function: EtcdServer.processInternalRaftRequestOnce, project: etcd }
   new-leader:
     - { cell: gate/new-leader.ts, holds: [pod/nginx created, pre-candidate] }
     - { source: raft/raft.go, function: stepLeader, project: etcd }
-  slow-disk:
-    - { cell: gate/slow-disk.ts, holds: took 98 ms }
   raft:
     - { source: raft/raft.go, function: raft.maybeCommit and raft.tickElection, project: etcd }
     - { source: server/etcdserver/v3_server.go, function: EtcdServer.processInternalRaftRequestOnce, project: etcd }
     - { ledger: c12 }
-  one-winner:
-    - { cell: gate/same-instant.ts, holds: already exists }
-    - { source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go, function: store.Create and store.GuaranteedUpdate }
   the-bytes:
     - { recording: story/nginx.json, at: e0004, holds: ['bytes: 1096', /registry/pods/default/nginx] }
     - { ledger: m07 }
   revisions:
     - { recording: story/nginx.json, at: [e0004, e0005], holds: ['revision: 426', 'version: 1', 'resourceVersion: 426'] }
     - { source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/compact.go, function: compactor.runCompactLoop }
-  ten-writes:
-    - { cell: gate/revisions.ts, holds: '/registry/pods/default/nginx' }
-    - { ledger: m08 }
-    - { recording: story/nginx.json, at: [e0004, e0055], holds: ['bytes: 1096', 'lease'] }
   not-written:
     - { recording: api/etcd.json, at: w-noop-put, holds: '200' }
     - { cell: gate/what-writes.ts, holds: '200' }
-  how-many:
-    - { ledger: c13 }
-  error-isnt-no:
-    - { cell: gate/stored-anyway.ts, holds: ['etcdserver: request timed out', Running] }
   plain-text:
     - { source: staging/src/k8s.io/apiserver/pkg/server/options/etcd.go, function: EtcdOptions.maybeApplyResourceTransformers }
   timed-out:
@@ -64,7 +44,6 @@ claims:
     - { ledger: c12 }
 waived:
   direction:
-    - Run the program, and then stop
     - A new object is stored only
     - A change is stored only
     - A member confirms an entry only

@@ -28,8 +28,6 @@ claims:
     - { source: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go, function: NodeAffinity.EventsToRegister }
     - { recording: scheduler/cycle-order.json, holds: 'unschedulableFlushSeconds: 300' }
     - { source: pkg/scheduler/backend/queue/scheduling_queue.go, function: PriorityQueue.flushUnschedulablePodsLeftover }
-  two-nodes-named:
-    - { cell: handoff/team-nodes.ts, holds: blue-1 }
   four-reasons:
     - { cell: handoff/five-nodes.ts, holds: too-small }
   one-at-a-time:
@@ -39,8 +37,6 @@ claims:
   preempted:
     - { source: pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go, function: DefaultPreemption.SelectVictimsOnNode }
     - { cell: handoff/make-room.ts, holds: urgent }
-  last-word:
-    - { cell: handoff/say-sorry.ts, holds: nodes }
   batching:
     - { source: pkg/scheduler/framework/plugins/podtopologyspread/plugin.go, function: PodTopologySpread.SignPod }
     - { recording: story/nginx.json, at: [e0011, e0032], holds: [no node hint available, pod_not_batchable] }
@@ -71,4 +67,3 @@ waived:
     - To match them up
   direction:
     - It uses another cluster
-    - Then the scheduler doesn't

@@ -45,11 +45,6 @@ claims:
     - { recording: kubectl/config.json, at: cfg-view-minify, holds: server }
   picks-prod:
     - { cell: steps/kubeconfig.ts, whatIf: Run with --context prod, holds: [prod, pod/nginx created] }
-  whole-entries:
-    - {
-        cell: client/two-files.ts,
-        holds: ["*         dev    attic     ann        toys", "          dev    office    ann"],
-      }
   localhost:
     - {
         recording: kubectl/kubeconfig.json,
@@ -85,8 +80,6 @@ claims:
     - { source: staging/src/k8s.io/client-go/tools/clientcmd/api/helpers.go, function: RedactSecrets }
     - { source: staging/src/k8s.io/client-go/tools/clientcmd/api/types.go, function: "AuthInfo, AuthProviderConfig and ExecConfig" }
     - { cell: client/config-view.ts, holds: DATA+OMITTED }
-  several-users:
-    - { cell: client/three-users.ts, holds: "jane: jane" }
   no-cluster:
     - { recording: kubectl/kubeconfig.json, at: kc-none, holds: "localhost:8080 was refused" }
 waived:

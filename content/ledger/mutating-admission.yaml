@@ -1,6 +1,4 @@
 claims:
-  reinvocation-field:
-    - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go, function: mutatingDispatcher.Dispatch }
   compiled-order:
     - { recording: story/nginx.json, at: setup.admissionOrder, holds: [NamespaceLifecycle, LimitRanger, ServiceAccount, MutatingAdmissionWebhook] }
     - { source: pkg/kubeapiserver/options/plugins.go, function: AllOrderedPlugins }
@@ -9,7 +7,13 @@ claims:
     - { ledger: m04 }
   service-account:
     - { source: plugin/pkg/admission/serviceaccount/admission.go, function: Plugin.Admit }
-    - { cell: gate/admission-chain.ts, holds: ServiceAccount }
+    - { cell: gate/add-team.ts, holds: ServiceAccount }
+  defaults-first:
+    - { claim: defaulting-and-validation/before-admission }
+  priority:
+    - { claim: mutating-admission/the-other-two }
+  token-path:
+    - { claim: mutating-admission/token-volume }
   token-volume:
     - { source: plugin/pkg/admission/serviceaccount/admission.go, function: Plugin.mountServiceAccountToken }
     - { cell: steps/mutating-admission.ts, holds: /var/run/secrets/kubernetes.io/serviceaccount }
@@ -35,17 +39,6 @@ claims:
   third-way:
     - { source: pkg/features/kube_features.go, function: 'MutatingAdmissionPolicy in defaultVersionedKubernetesFeatureGates' }
     - { recording: story/nginx.json, at: setup.admissionOrder, holds: MutatingAdmissionPolicy }
-  seen-in-the-cell:
-    - { cell: gate/admission-chain.ts, holds: [Priority, DefaultTolerationSeconds] }
-  who-builds:
-    - { source: plugin/pkg/admission/defaulttolerationseconds/admission.go, function: RegisterFlags }
-    - { source: pkg/kubeapiserver/options/plugins.go, function: RegisterAllAdmissionPlugins }
-  limits-request:
-    - { ledger: c04 }
-    - { ledger: m03 }
-  no-reads:
-    - { source: staging/src/k8s.io/apiserver/pkg/admission/interfaces.go, function: Operation }
-    - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/get.go, function: 'GetResource and ListResource' }
   reads-skip:
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/get.go, function: 'GetResource and ListResource' }
   scope:

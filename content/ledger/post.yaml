@@ -21,8 +21,6 @@ claims:
     - { recording: kubectl/apply.json, at: apply-new, holds: [GET, POST, created] }
     - { recording: kubectl/apply.json, at: apply-change, holds: [GET, PATCH, configured] }
     - { recording: kubectl/apply.json, at: apply-unchanged, holds: [GET, unchanged] }
-  apply-twice:
-    - { cell: client/apply-twice.ts, holds: [GET /openapi/v3, POST, PATCH] }
   apply-reads:
     - { recording: kubectl/apply.json, at: apply-unchanged, holds: [/api/v1/namespaces/default/pods/nginx, unchanged] }
   last-applied:
@@ -34,11 +32,6 @@ claims:
     - { recording: wire/run-cold.json, at: connections.0.http2, holds: [HEADERS, DATA, 'stream: 1', 'stream: 3', 'stream: 5'] }
   dropped:
     - { cell: client/lost-answer.ts, holds: [EOF, No Pod] }
-  changed:
-    - { cell: client/in-the-middle.ts, holds: [pod/nginx created, redis] }
-  hpack:
-    - { recording: wire/run-cold.json, at: connections.0.http2, holds: ['/apis?timeout=32s', 'length: 25'] }
-    - { cell: client/hpack.ts, holds: ['/apis?timeout=32s', 'sent as 25'] }
   seventy-ms:
     - { cell: prologue/headline.ts, holds: nginx }
   field-validation:
@@ -46,14 +39,6 @@ claims:
     - { recording: api/decoding.json, at: [unknown-Ignore, unknown-Warn, unknown-Strict, unknown-default], holds: [Warning, unknown field] }
     - { recording: kubectl/apply.json, at: apply-unknown-field, holds: fieldValidation=Strict }
     - { cell: client/typos.ts, holds: unknown field }
-  path-to-verb:
-    - { source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, function: RequestInfoFactory.NewRequestInfo }
-    - { recording: api/auth.json, at: forbidden-deletecollection, holds: cannot deletecollection resource }
-    - { cell: client/sentences.ts, holds: deletecollection }
-  six-languages:
-    - { recording: kubectl/get.json, at: get-pods, holds: as=Table }
-    - { recording: kubectl/auth.json, at: cani-yes, holds: protobuf }
-    - { cell: client/negotiation.ts, holds: Table }
   asks-again:
     - { source: staging/src/k8s.io/client-go/restmapper/discovery.go, function: DeferredDiscoveryRESTMapper.KindFor }
   own-connection:

@@ -44,14 +44,9 @@ claims:
   highest-becomes-hundred:
     - { source: pkg/scheduler/framework/plugins/helper/normalize_score.go, function: DefaultNormalizeScore }
     - { cell: handoff/most-memory.ts, holds: MostMemory }
-  pre-score:
-    - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunPreScorePlugins }
-    - { cell: handoff/below-average.ts, holds: BelowAverage }
   most-allocated:
     - { source: pkg/scheduler/framework/plugins/podtopologyspread/plugin.go, function: systemDefaultConstraints }
     - { source: pkg/scheduler/framework/plugins/noderesources/most_allocated.go, function: mostResourceScorer }
-  what-if:
-    - { cell: handoff/what-if.ts, holds: node-2 }
   extender:
     - { source: pkg/scheduler/schedule_one.go, function: findNodesThatPassExtenders }
     - { source: pkg/scheduler/extender.go, function: HTTPExtender.Prioritize }
@@ -69,8 +64,6 @@ claims:
   first-megabytes:
     - { source: pkg/scheduler/framework/plugins/imagelocality/image_locality.go, function: calculatePriority }
     - { recording: scheduler/imagelocality.json, at: below-threshold, holds: ImageLocality }
-  no-coin:
-    - { ledger: c20 }
 waived:
   guess:
     - You might guess that the other two were busier

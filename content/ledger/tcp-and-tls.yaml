@@ -28,24 +28,13 @@ claims:
     - { cell: client/impostor.ts, holds: failed to verify certificate }
   router:
     - { recording: wire/real-run-warm.json, at: [connections.0.tlsRecords.0, connections.0.tlsRecords.1, connections.0.tlsRecords.3], holds: [ClientHello, ServerHello, 'encrypted: true'] }
-  expired:
-    - { recording: kubectl/run-server.json, at: tls-server-expired, holds: 'x509: certificate has expired or is not yet valid' }
   decrypt:
     - { cell: client/decrypt.ts, holds: '"image":"nginx"' }
-  impostor:
-    - { cell: client/impostor.ts, holds: 'x509: certificate signed by unknown authority' }
   post-quantum:
     - { recording: wire/goclient-go126.json, at: connections.0.serverHello, holds: X25519MLKEM768 }
     - { cell: client/records.ts, holds: [ClientHello, x25519] }
-  four-addresses:
-    - { cell: client/believed.ts, holds: [accepted, 'not api.example.com'] }
   certificate:
     - { cell: client/certificate.ts, holds: ['signatureValue: 256 bytes', 'subjectAltName: 8 names'] }
-  worse-than-none:
-    - { source: staging/src/k8s.io/apiserver/pkg/authentication/request/anonymous/anonymous.go, function: Authenticator.AuthenticateRequest }
-    - { recording: api/auth.json, at: anonymous-version, holds: 'status: 200' }
-    - { source: pkg/kubeapiserver/authenticator/config.go, function: Config.New }
-    - { cell: client/shown-papers.ts, holds: '/version 401' }
   long-calls:
     - { recording: story/nginx.json, at: [e0034, e0044], holds: '172.18.0.2:49314' }
     - { recording: story/nginx.json, at: [e0054, e0057, e0060, e0145, e0279], holds: ['172.18.0.2:49376', 'verb: watch'] }

@@ -8,6 +8,11 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.Create }
   never-stored:
     - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.Create }
+  allows-anything:
+    - { claim: validating-admission/levels }
+  simple-rule:
+    - { claim: validating-admission/nginx-passes }
+    - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/validator.go, function: validator.Validate }
   levels:
     - { recording: api/pod-security.json, holds: [enforce, restricted, baseline] }
     - { cell: steps/validating-admission.ts, holds: pod/nginx created }
@@ -31,9 +36,6 @@ claims:
   old-object:
     - { cell: gate/keep-this-one.ts, holds: denied the request }
     - { source: staging/src/k8s.io/apiserver/pkg/registry/rest/delete.go, function: AdmissionToValidateObjectDeleteFunc }
-  four-come:
-    - { ledger: c07 }
-    - { cell: gate/counted-last.ts, holds: pods }
   policy-scope:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/matching/matching.go, function: Matcher.Matches }
   not-evictions:
@@ -45,7 +47,6 @@ waived:
     - This command checks all namespaces against
     - Before you label namespaces that are
   direction:
-    - Read !containers.exists
     - Switch to “Busy day”
     - The namespace kube-system is exempt
     - Run kubectl apply -f policy.yaml

@@ -53,5 +53,4 @@ waived:
     - The message says ADDED
   direction:
     - This program opens your watch
-    - This program shows what the scheduler
     - On a real cluster, run the first

@@ -13,4 +13,7 @@ display(await answer);
 
 await cluster.sleep('4s');
 display(cluster.pod('nginx') ? 'Stored.' : 'Not stored.');
+// Term goes up with each election. Entries are the writes in
+// a member's log, and Committed are those that a majority has.
+// A pre-candidate has no leader, and is asking for votes.
 display(await cluster.etcd.status());

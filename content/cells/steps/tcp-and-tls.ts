@@ -8,4 +8,6 @@ display(await cluster.kubectl(command));
 // What has reached the real API server, and in whose name?
 display(await cluster.requests({ client: 'kubectl' }));
 
-await cluster.proxy(); // Removes any impostor.
+// If there's an impostor, this sends it away, so that your
+// commands in the terminal reach the real API server.
+await cluster.proxy();

@@ -27,18 +27,18 @@ async function compared(body: () => Promise<unknown>): Promise<number> {
 /** A cell that only serves waits for others to do something; and some stay with kubectl and its files. */
 const littleHappens = new Set([
   'lab/cluster.ts',
-  'client/believed.ts',
   'client/certificate.ts',
   'client/config-view.ts',
-  'client/impostor.ts',
   'client/lost-answer.ts',
   'client/overrides.ts',
-  'client/two-files.ts',
   'errors/connection-refused.ts',
   'errors/expired.ts',
   'errors/server-down.ts',
   'errors/unauthorized.ts',
   'errors/unknown-authority.ts',
+  'retired/believed.ts',
+  'retired/impostor.ts',
+  'retired/two-files.ts',
 ]);
 
 const recordings = resolve(import.meta.dirname, '../../golden/recordings/story');
