@@ -39,6 +39,8 @@ export interface CloseUp<Facts = unknown> {
   readonly ground: Tone;
   /** What the drawing looks like, for someone who can't see it. */
   readonly description: string;
+  /** Follows the description, with what this run's drawing shows and no caption says. */
+  details?(facts: Facts): string;
   Controls(): ComponentChildren;
   /** The content of an SVG element. It depends on nothing but its props. */
   Drawing(props: DrawingProps<Facts>): ComponentChildren;

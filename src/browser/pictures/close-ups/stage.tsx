@@ -110,7 +110,7 @@ export function Drawing({ closeUp, scene, clock, width }: StageProps & { width: 
     <svg
       viewBox={`0 0 ${width} ${HEIGHT}`}
       role={isDay ? 'group' : 'img'}
-      aria-label={isDay ? BUSY_DAY : closeUp.description}
+      aria-label={isDay ? BUSY_DAY : `${closeUp.description} ${closeUp.details?.(scene.facts) ?? ''}`.trim()}
     >
       <closeUp.Drawing
         facts={scene.facts}

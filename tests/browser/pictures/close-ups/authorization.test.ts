@@ -25,6 +25,12 @@ test('jane can’t read the Secret, but she can create a Pod whose kubelet can',
   expect([at('Ask').text.includes('403'), text.includes('403')]).toEqual([false, true]);
 });
 
+test('the role is drawn for a user who is bound to it', async () => {
+  const role = 'binding Role developer get, list, watch, create, delete pods';
+  expect((await play(closeUp)).text).toContain(role);
+  expect((await play(closeUp, { question: 'get pods --as sam' })).text).not.toContain('Role developer');
+});
+
 test('without the Pod, a kubelet can’t read the Secret', async () => {
   const question = 'get secret db --as system:node:node-1 --as-group system:nodes';
   expect((await play(closeUp, { question })).caption).toBe('No Pod on node-1 uses this Secret.');

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/defaulting-and-validation.tsx';
+import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/defaulting-and-validation.tsx';
 import { draw, play, runText, runWith } from './play.ts';
 
@@ -9,6 +10,15 @@ test('pod.yaml gets the same seven defaults as the Pod of kubectl run', async ()
   expect(facts.lines).toEqual(draw(closeUp, await runWith('{}')).facts.lines);
   expect(at('Defaults').caption).toContain('7 defaults');
   expect(stops.map((stop) => at(stop).text.includes('PeriodSeconds: 30'))).toEqual([false, true, true]);
+});
+
+test('step 7 counts the same defaults, and they aren’t only a color', async () => {
+  const { text, html } = await play(closeUp);
+  expect(text.match(/\+ /g)).toHaveLength(7);
+  expect(/The defaults are (.*?)\."/.exec(html)?.[1]?.split(', ')).toHaveLength(7);
+  const earlier = (await play(step7)).at('Defaults');
+  expect(earlier.text).toContain('+8 lines');
+  expect(earlier.caption).toBe('The API server fills in the namespace and 7 defaults.');
 });
 
 test('a limit is copied into the request, and reserved', async () => {

@@ -65,8 +65,14 @@ test('kubectl’s own watch isn’t drawn as the reader’s', async () => {
 });
 
 test.each([
-  ['resume', 'Your watch is back, and gets the 2 changes that it missed.'],
+  ['resume', 'Your watch is back, and gets the 2 changes that it missed since version 28.'],
   ['restart', 'Your watch is back, and gets ADDED.'],
 ])('the caption tells what a watch gets after %s', async (reconnects, caption) => {
   expect((await play(closeUp, { breaks: true, reconnects })).caption).toBe(caption);
+});
+
+test('the last drawing says which messages were late', async () => {
+  const { text } = await play(closeUp, { breaks: true, reconnects: 'resume' });
+  expect(text).toContain('ADDED MODIFIED×2 MODIFIED×2 late');
+  expect((await play(closeUp)).text).not.toContain('late');
 });

@@ -5,7 +5,7 @@ import { Choice, type Option } from '../kit/controls.tsx';
 import { Drawing } from './defaulting-and-validation/drawing.tsx';
 import { type Facts, read, subjects } from './defaulting-and-validation/facts.ts';
 import { settings } from './defaulting-and-validation/settings.ts';
-import { stops } from './defaulting-and-validation/stops.tsx';
+import { details, stops } from './defaulting-and-validation/stops.tsx';
 
 const NONE: Option = ['', 'none'];
 const optionsOf = (...values: string[]): Option[] => values.map((value) => [value, value]);
@@ -22,6 +22,7 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'server',
   description:
     'The API server writes its defaults between your lines of the Pod. Then the Pod comes to a gate that checks it for mistakes.',
+  details,
   Controls: () => (
     <>
       <Choice setting="cpuLimit" label="CPU limit" options={[NONE, ...optionsOf('2')]} />

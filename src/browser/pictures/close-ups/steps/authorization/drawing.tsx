@@ -10,7 +10,7 @@ import { Text, widthOf } from '../../kit/text.tsx';
 import { PassOrFail, Stamp, Tag } from '../../kit/things.tsx';
 import { NEW_POD } from '../client/machines.tsx';
 import { deciderOf, type Facts, isAboutPods } from './facts.ts';
-import { Asker, Door, Secret } from './figures.tsx';
+import { Asker, BoundRole, Door, Secret } from './figures.tsx';
 import { DEAD_END, FLOOR, planOf, SHELF, type Trip, WALL } from './plan.ts';
 import { toneOf } from './stops.tsx';
 
@@ -25,10 +25,10 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
 
   return (
     <>
-      <At spot={[48, 52]} scale={0.42}>
+      <At spot={[48, 60]} scale={0.42}>
         <ApiServer />
       </At>
-      <Text x={48} y={76} tone="server" isBold>
+      <Text x={48} y={10} tone="server" isBold>
         API server
       </Text>
       <At spot={secretSpot} opacity={create && isAboutPods(other) ? 0 : 1}>
@@ -81,6 +81,11 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
             <Asker question={question} width={width * (create ? 0.26 : 0.3)} />
           </At>
         ))}
+      {asked.bound && !kubelet && !asked.node && (
+        <At opacity={between(progress('Ask'), 0, 0.3)}>
+          <BoundRole {...asked.bound} user={[trips.at(-1)?.home ?? 0, FLOOR - 30]} width={width} />
+        </At>
+      )}
       {kubelet && progress('Kubelet') > 0 && (
         <At spot={thrown(podSpot, podCopy, eased(progress('Kubelet'), 0, 0.25))}>
           <Document bars={NEW_POD} isCopy />

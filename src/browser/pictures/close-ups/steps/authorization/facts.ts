@@ -25,6 +25,8 @@ export interface Question {
   readonly role: string | undefined;
   /** Only for a request that no authorizer had an opinion on. */
   readonly closest: ClosestRole | undefined;
+  /** The user's own role, if RBAC was asked and no other role allowed the request. */
+  readonly bound: { readonly role: string; readonly rule: string | undefined } | undefined;
 }
 
 export interface Facts {
@@ -132,6 +134,8 @@ function questionOf(run: Run, request: Request | undefined): Question | undefine
     decision,
   }));
   const isUndecided = answers.every(({ decision }) => decision === 'NoOpinion');
+  const role = /^RBAC: allowed by .* of \w+ "(.*?)"/.exec(event.data.reason)?.[1];
+  const closest = isUndecided || role ? closestRole(run, event.id, user, namespace) : undefined;
   return {
     user: user.name,
     node: nodeOf(user),
@@ -139,7 +143,8 @@ function questionOf(run: Run, request: Request | undefined): Question | undefine
     resource,
     answers,
     isAllowed: event.data.allowed,
-    role: /^RBAC: allowed by .* of \w+ "(.*?)"/.exec(event.data.reason)?.[1],
-    closest: isUndecided ? closestRole(run, event.id, user, namespace) : undefined,
+    role,
+    closest: isUndecided ? closest : undefined,
+    bound: closest?.flaw === 'other rules' && (isUndecided || closest.role === role) ? closest : undefined,
   };
 }

@@ -2,9 +2,10 @@
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
-import { At } from '../../kit/place.tsx';
+import { WIDE } from '../../close-up.ts';
+import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Tower } from '../../kit/things.tsx';
+import { Sheet, Tower } from '../../kit/things.tsx';
 import type { Question } from './facts.ts';
 import { shortName, toneOf } from './stops.tsx';
 
@@ -74,5 +75,41 @@ export function Asker({ question, width }: { question: Question; width: number }
         {question.user === 'kubernetes-admin' ? 'you (admin)' : shortName(question)}
       </Text>
     </g>
+  );
+}
+
+interface BoundRoleProps extends NonNullable<Question['bound']> {
+  readonly user: Spot;
+  /** The drawing's. */
+  readonly width: number;
+}
+
+/** A user's role at the drawing's right edge, and the binding that leads to it. */
+export function BoundRole({ role, rule, user: [x, y], width }: BoundRoleProps): ComponentChildren {
+  const sheet = width === WIDE ? 180 : 112;
+  const left = width - 6 - sheet;
+  return (
+    <>
+      <Wire
+        way={[
+          [x + 22, y],
+          [left - 2, y],
+        ]}
+        tone="server"
+        hasArrow
+      />
+      <Text x={(x + 18 + left) / 2} y={y - 14} tone="server">
+        binding
+      </Text>
+      <At spot={[left, y - 42]}>
+        <Sheet width={sheet} height={88} />
+        <Text x={6} y={18} anchor="start" tone="server" width={sheet - 8} isBold>
+          {`Role ${role}`}
+        </Text>
+        <Text x={6} y={55} anchor="start" color="var(--ink)" width={sheet - 10} lines={3}>
+          {rule ?? 'several rules'}
+        </Text>
+      </At>
+    </>
   );
 }

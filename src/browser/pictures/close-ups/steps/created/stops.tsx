@@ -11,7 +11,7 @@ export function stops(facts: Facts): Stop[] {
   const { client, done, stored, bound, reported, startedAt, isSchedulerStopped, isKubeletStopped } = facts;
   const who = <Name tone="kubectl">{client}</Name>;
   const all: Stop[] = [
-    { name: 'Start', caption: <>{who} has a Pod to send.</> },
+    { name: 'Start', caption: <>Back at the start, {who} has a Pod to send.</> },
     {
       name: 'Record',
       caption: stored

@@ -40,7 +40,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           facts={facts}
           lines={lines}
           progress={progress}
-          width={isWide ? 322 : width - 2 * MARGIN}
+          width={isWide ? 332 : width - 2 * MARGIN}
           pitch={pitch}
         />
       </At>

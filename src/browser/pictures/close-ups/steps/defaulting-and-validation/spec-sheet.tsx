@@ -58,7 +58,7 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
       <Sheet width={width} height={lines.length * pitch + 2 * SHEET_PADDING} />
       {lines.map((line, row) => {
         const text = line.text.trimStart();
-        const x = 8 + 4 * (line.text.length - text.length);
+        const x = 20 + 4 * (line.text.length - text.length);
         const [y, length, written] = [yOf(row), Math.min(widthOf(text), width - x - 8), writtenOf(line)];
         const isMarked = isWrong(line, facts) && progress('Check') > 0.3;
         const tone = isMarked ? 'bad' : line.origin === 'sent' ? 'kubectl' : 'server';
@@ -88,6 +88,11 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
                 radius={3}
                 fill={isMarked ? undefined : 'var(--wash)'}
               />
+            </At>
+            <At spot={[11, y]} opacity={line.origin === 'sent' ? 0 : written}>
+              <Text tone={tone} isBold>
+                +
+              </Text>
             </At>
             {limit >= 0 && (
               <Wire

@@ -10,6 +10,14 @@ const names: Readonly<Record<Resource, string>> = { cpu: 'CPU', memory: 'memory'
 const withOrigin = (amounts: Amounts, origin: Amount['origin']): Resource[] =>
   RESOURCES.filter((resource) => amounts[resource]?.origin === origin);
 
+const defaultsOf = ({ lines }: Facts): Facts['lines'] =>
+  lines.filter(({ origin, text }) => origin === 'default' && !text.endsWith(':'));
+
+export function details(facts: Facts): string {
+  const added = defaultsOf(facts).map(({ text }) => text.trim());
+  return added.length > 0 ? `The defaults are ${added.join(', ')}.` : '';
+}
+
 export function stops(facts: Facts): Stop[] {
   const { lines, limits, requests, mistakes, node } = facts;
   const copied = withOrigin(requests, 'copied');
@@ -35,7 +43,7 @@ export function stops(facts: Facts): Stop[] {
         shows: facts.unreadable,
       },
     ];
-  const defaults = lines.filter(({ origin, text }) => origin === 'default' && !text.endsWith(':'));
+  const defaults = defaultsOf(facts);
   const [first, second] = copied;
   const all: (Stop | false | undefined)[] = [
     sent,
@@ -44,7 +52,7 @@ export function stops(facts: Facts): Stop[] {
       caption: (
         <>
           As it reads the Pod, the API server fills in{' '}
-          <Name tone="server">{counted(defaults.length, 'default')}</Name>.
+          <Name tone="server">{counted(defaults.length, 'default')}</Name>, each marked with +.
         </>
       ),
       shows: defaults,

@@ -85,6 +85,7 @@ function Machine({ member, size, facts, progress }: MemberProps & { size: number
   const { name, isStopped, backAt } = member;
   const isBack = backAt !== undefined && progress(stopOf(member, facts)) > WAITED;
   const isOff = isStopped && !isBack;
+  const state = isOff ? 'down' : name === facts.leader && 'leader';
   return (
     <>
       <At scale={size}>
@@ -95,7 +96,7 @@ function Machine({ member, size, facts, progress }: MemberProps & { size: number
         {name === facts.leader && <path d="M-13 8-16-9-7-2 0-13 7-2 16-9 13 8Z" fill="#fff" />}
       </At>
       <Text y={22 * size + 12} tone={isOff ? undefined : 'server'} width={76 * size}>
-        {name === facts.leader && size > 1.1 ? `${name}, leader` : name}
+        {state && size > 1.1 ? `${name}, ${state}` : name}
       </Text>
     </>
   );

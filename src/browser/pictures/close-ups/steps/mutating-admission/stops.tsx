@@ -62,7 +62,7 @@ export function stops(facts: Facts): Stop[] {
       ),
       shows: changesAt(0),
     },
-    { name: 'Defaults', caption: 'The API server fills in defaults.', shows: changesAt(1), seconds: 1.4 },
+    { name: 'Defaults', caption: defaultsCaption(changesAt(1)), shows: changesAt(1), seconds: 1.4 },
     ...mutators.map(
       (mutator, index): Stop => ({
         name: isOnlyWebhook(mutator, facts) ? 'Webhook' : (shortNames[mutator.name] ?? mutator.name),
@@ -84,6 +84,14 @@ export function stops(facts: Facts): Stop[] {
       isMissed: rejection !== undefined,
     },
   ];
+}
+
+/** Step 8 counts the same defaults, and the namespace isn't one of them. */
+function defaultsCaption(lines: readonly string[]): string {
+  const values = lines.filter((line) => !line.endsWith(':'));
+  const defaults = values.filter((line) => !line.startsWith('  namespace:'));
+  const namespace = defaults.length < values.length ? 'the namespace and ' : '';
+  return `The API server fills in ${namespace}${counted(defaults.length, 'default')}.`;
 }
 
 /** With a longer sentence about the reader's webhook, there's no room for one about the token. */

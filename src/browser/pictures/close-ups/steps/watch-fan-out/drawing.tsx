@@ -78,6 +78,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           >
             <Document bars={barsOf(writes, row)} />
           </At>
+          <Text y={-99}>{`version ${write.resourceVersion}`}</Text>
           <Text y={-82} tone={write.node ? 'scheduler' : undefined} width={2 * x - 6}>
             {write.node ?? 'no node'}
           </Text>

@@ -6,6 +6,7 @@ import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
 export interface Write {
   readonly author: Author;
+  readonly resourceVersion: number;
   readonly node?: string;
   /** `Terminating` once the Pod has a deadline, and `Gone` for its removal. */
   readonly phase: string;
@@ -61,6 +62,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     const { metadata, spec, status } = (isRemoval ? last : change).data.value as Pod;
     return {
       author: authors.get(change.id) ?? { name: 'API server', role: 'server' },
+      resourceVersion: change.data.revision,
       phase: isRemoval ? 'Gone' : metadata.deletionTimestamp ? 'Terminating' : (status?.phase ?? 'Pending'),
       ...(spec.nodeName && { node: spec.nodeName }),
     };

@@ -29,6 +29,7 @@ export function stops(facts: Facts): Stop[] {
   const reader = readerOf(facts);
   const missed = reader?.endsOpen ? reader.deliveries.filter(({ wasAway }) => wasAway) : [];
   const late = missed.flatMap(({ type }) => type ?? []);
+  const seen = facts.writes[(reader?.deliveries.findIndex(({ wasAway }) => wasAway) ?? 0) - 1];
   const hasLateMessages = facts.watchers.some(({ deliveries }) =>
     deliveries.some(({ type, wasAway }) => type && wasAway),
   );
@@ -37,7 +38,8 @@ export function stops(facts: Facts): Stop[] {
     caption:
       late.length > 1 && late.length === missed.length ? (
         <>
-          {yours} is back, and gets the {late.length} changes that it missed.
+          {yours} is back, and gets the {late.length} changes that it missed
+          {seen && ` since version ${seen.resourceVersion}`}.
         </>
       ) : late.length > 0 ? (
         <>
