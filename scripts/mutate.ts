@@ -1,0 +1,72 @@
+/**
+ * `npm run mutate -- PATH [TEST...]` plants small bugs in a file or folder with StrykerJS, and lists those that its direct
+ * tests miss. Stryker has about 200 packages, so the first run installs it in .cache.
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync, globSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { posix, relative, resolve } from 'node:path';
+
+const VERSION = '10.1.1';
+const HOME = `.cache/stryker-${VERSION}`;
+const PACKAGES = resolve(HOME, 'node_modules/@stryker-mutator');
+
+const withSlashes = (path: string): string => relative('.', path).replaceAll('\\', '/');
+
+/** The tests that are named after the path, or else those of its folder. */
+function directTests(path: string): string[] {
+  const mirror = path.replace(/^(?:src\/)?/, 'tests/').replace(/\.tsx?$/, '');
+  const found = globSync([`${mirror}*.test.ts`, `${mirror}/**/*.test.ts`]).map(withSlashes);
+  return found.length > 0 || !path.includes('/') ? found : directTests(posix.dirname(path));
+}
+
+function node(args: readonly string[], variables: Readonly<Record<string, string>> = {}): void {
+  const { status } = spawnSync(process.execPath, args, {
+    stdio: 'inherit',
+    env: { ...process.env, ...variables },
+  });
+  if (status !== 0) process.exit(status ?? 1);
+}
+
+const [path, ...moreTests] = process.argv.slice(2).map(withSlashes);
+const npm = process.env['npm_execpath'];
+if (!path || !existsSync(path) || !npm) {
+  console.error('Name a file or folder: npm run mutate -- src/engine/comparison');
+  process.exit(2);
+}
+
+if (!existsSync(PACKAGES)) {
+  mkdirSync(HOME, { recursive: true });
+  const packages = ['core', 'vitest-runner'].map((name) => `@stryker-mutator/${name}@${VERSION}`);
+  // Without its peers, Stryker uses the project's Vitest.
+  node([npm, 'install', '--prefix', HOME, '--legacy-peer-deps', '--ignore-scripts', ...packages]);
+}
+
+const sources = statSync(path).isFile() ? [path] : globSync(`${path}/**/*.{ts,tsx}`).map(withSlashes);
+const name = `${HOME}/${path.replaceAll('/', '-')}`;
+const options = {
+  plugins: [resolve(PACKAGES, 'vitest-runner/dist/src/index.js')],
+  testRunner: 'vitest',
+  vitest: { configFile: 'vitest.mutate.config.ts', related: false },
+  mutate: sources,
+  coverageAnalysis: 'perTest',
+  // Strings are mostly wording, and a static mutant would need all modules loaded again.
+  mutator: { excludedMutations: ['StringLiteral'] },
+  ignoreStatic: true,
+  incremental: true,
+  incrementalFile: `${name}.results.json`,
+  concurrency: 1,
+  testRunnerNodeArgs: ['--min-semi-space-size=64'],
+  // A mutant that times out counts as caught, so a busy machine needs room.
+  timeoutMS: 30_000,
+  timeoutFactor: 4,
+  tempDirName: `${HOME}/sandboxes`,
+  ignorePatterns: ['/.cache', '/dist', '/lib', '/tests/golden/recordings'],
+  disableTypeChecks: false,
+  reporters: ['progress', 'clear-text'],
+  clearTextReporter: { reportTests: false, logTests: false },
+};
+writeFileSync(`${name}.options.json`, JSON.stringify(options));
+node([resolve(PACKAGES, 'core/bin/stryker.js'), 'run', `${name}.options.json`], {
+  MUTATED_SOURCES: JSON.stringify(sources),
+  DIRECT_TESTS: JSON.stringify([...directTests(path), ...moreTests]),
+});

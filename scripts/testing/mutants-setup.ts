@@ -1,0 +1,5 @@
+/** Runs before each test file under Stryker, so that no module is loaded while a mutant is active. */
+import { resolve } from 'node:path';
+
+Object.assign(Reflect.get(globalThis, '__stryker__'), { activeMutant: undefined });
+for (const source of JSON.parse(process.env['MUTATED_SOURCES'] ?? '[]')) await import(resolve(source));

@@ -1,0 +1,25 @@
+/** For `npm run mutate`. */
+import { defineConfig } from 'vitest/config';
+import { keptWorker } from './scripts/testing/kept-worker.ts';
+import usual from './vitest.config.ts';
+
+export default defineConfig({
+  plugins: [
+    {
+      name: 'kept-worker',
+      // Stryker overrides the option `pool`.
+      configureVitest: ({ project }) =>
+        void Object.assign(project.config, { pool: keptWorker.name, poolRunner: keptWorker }),
+    },
+  ],
+  test: {
+    ...usual.test,
+    include: JSON.parse(process.env['DIRECT_TESTS'] ?? '[]'),
+    tags: ['slow', 'soak'].map((name) => ({ name, skip: true })),
+    setupFiles: ['scripts/testing/mutants-setup.ts', ...(usual.test?.setupFiles ?? [])],
+    // The engine is faster if Node.js loads it without Vite.
+    server: { deps: { external: [/\/src\/engine\//] } },
+    // A thread can't have V8's flags.
+    execArgv: [],
+  },
+});
