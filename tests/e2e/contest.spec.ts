@@ -80,7 +80,7 @@ test('a starter goes out, three plugins come back, and the best is projected', a
   await press(ada, 'Show my own program');
   await expect.poll(() => codeOf(cardOf(ada))).toBe(adasOwn);
   await run(cardOf(ada));
-  await expect(cardOf(ada)).toContainText('Your bill is 14.00 a day');
+  await expect(cardOf(ada)).toContainText('Your bill is $14.00 a day');
   await expect(view.locator('one-pod-class [data-part="status"]')).toHaveText(
     /^3 participants, \d goals? solved/,
   );
@@ -104,7 +104,7 @@ test('a starter goes out, three plugins come back, and the best is projected', a
   const projector = await opening;
   await press(view, 'Run the finale');
   await expect(view.getByText('Ran 3 of 3')).toBeVisible({ timeout: 60_000 });
-  const ranked = [/^1<b>Ada<\/b>80\.70/, /^2Kim\d+\.\d\d/, /^The default scheduler124\.80/];
+  const ranked = [/^1<b>Ada<\/b>\$80\.70/, /^2Kim\$\d+\.\d\d/, /^The default scheduler\$124\.80/];
   await expect(rows).toHaveText([...ranked, /^SamIt took too long/]);
   await expect(projector.getByRole('row')).toHaveText(ranked);
   await expect(projector.getByRole('main')).not.toContainText('Sam');

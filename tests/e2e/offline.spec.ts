@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Page } from '@playwright/test';
 import { writeWorker } from '../../src/build/integrations/offline.ts';
+import { filesIn } from '../../src/cli/workshop/book-files.ts';
+import { asClassEdition } from '../../src/cli/workshop/class/class-edition.ts';
 import {
   type Beside,
   type RunningServer,
@@ -181,4 +183,19 @@ test('an update of the first release waits until the reader opens it, and leaves
   await page.goto(`${server.url}${post}`);
   await expect(page.getByRole('heading', { level: 1 })).toContainText(', second edition');
   await expect.poll(() => codeOf(cell(page, 'steps/post.ts'))).toContain(typed);
+});
+
+test('a class’s edition replaces the first release’s copy by itself', async ({ page }) => {
+  await leaveOnlyPages();
+  writeReleasedWorker(folder);
+  await saveBook(page, 'workshop/');
+  const file = join(folder, 'workshop/class/index.html');
+  writeFileSync(file, readFileSync(file, 'utf8').replace('</h1>', ', second edition</h1>'));
+  await writeWorker(folder);
+  await server.close();
+  server = await start({ port: server.port, folder: asClassEdition(filesIn(folder)) });
+
+  await page.goto(`${server.url}workshop/class/#ranking`);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('second edition', { timeout: 60_000 });
+  await expect(page).toHaveURL(/#ranking$/);
 });

@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { totalOf } from '../../../explain/questions/bill.ts';
 import { countOf } from '../../base/words/count-words.ts';
+import { inDollars } from '../../widgets/class/bill-words.ts';
 import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
 import type { Board } from './board.ts';
 
@@ -36,7 +37,7 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
               <td>
                 <BillBar bill={bill} full={full} />
               </td>
-              <td>{totalOf(bill).toFixed(2)}</td>
+              <td>{inDollars(totalOf(bill))}</td>
             </tr>
           ))}
         </tbody>

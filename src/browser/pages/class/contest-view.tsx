@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { totalOf } from '../../../explain/questions/bill.ts';
-import { BILL_RULES } from '../../widgets/class/bill-words.ts';
+import { BILL_RULES, inDollars } from '../../widgets/class/bill-words.ts';
 import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
 import { BOARD_HASH, DEFAULT_SCHEDULER } from './board.ts';
 import { type CardProps, CodeLinks, PROJECTOR_WINDOW } from './code-links.tsx';
@@ -88,7 +88,7 @@ function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: r
             {bill ? (
               <td class="bill">
                 <BillBar bill={bill} full={full} />
-                {totalOf(bill).toFixed(2)}
+                {inDollars(totalOf(bill))}
               </td>
             ) : (
               <td class={error === undefined ? 'note' : 'failed'}>
@@ -97,7 +97,7 @@ function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: r
             )}
             {parts.map((name, at) => (
               <td key={name} class="part">
-                {bills[at] && totalOf(bills[at]).toFixed(2)}
+                {bills[at] && inDollars(totalOf(bills[at]))}
               </td>
             ))}
             <td>{submission && <CodeLinks instructor={instructor} card={card} submission={submission} />}</td>

@@ -8,12 +8,15 @@ export const billParts: readonly { readonly part: keyof Bill; readonly words: st
 ];
 
 export const BILL_RULES =
-  'You pay for each node in use. A Pod without a node costs twice as much as the most expensive node, and an app in one zone costs half as much.';
+  'You pay for each node in use. A Pod without a node costs twice the highest node price, and an app in one zone costs half that price.';
 
-/** Such as "14.00 for nodes in use and 4.50 for apps in one zone". */
+/** Step 14's picture has the nodes' prices in dollars, too. */
+export const inDollars = (amount: number): string => `$${amount.toFixed(2)}`;
+
+/** Such as "$14.00 for nodes in use and $4.50 for apps in one zone". */
 export const partsInWords = (bill: Bill): string =>
   new Intl.ListFormat('en').format(
     billParts
       .filter(({ part }) => part === 'nodes' || bill[part] > 0)
-      .map(({ part, words }) => `${bill[part].toFixed(2)} for ${words}`),
+      .map(({ part, words }) => `${inDollars(bill[part])} for ${words}`),
   );

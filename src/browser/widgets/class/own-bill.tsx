@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { meanBillOf, totalOf } from '../../../explain/questions/bill.ts';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import type { PageRun } from '../../state/run/run.ts';
-import { BILL_RULES, partsInWords } from './bill-words.ts';
+import { BILL_RULES, inDollars, partsInWords } from './bill-words.ts';
 
 export function OwnBill({ run }: { readonly run: ReadonlySignal<PageRun | undefined> }): VNode {
   const comparison = run.value && comparisonOf(run.value);
@@ -14,8 +14,8 @@ export function OwnBill({ run }: { readonly run: ReadonlySignal<PageRun | undefi
   return (
     <details class="class-bill">
       <summary>
-        <b>Your bill is {totalOf(bill).toFixed(2)} a day:</b> {partsInWords(bill)}. The default scheduler pays{' '}
-        {standard.toFixed(2)}.
+        <b>Your bill is {inDollars(totalOf(bill))} a day:</b> {partsInWords(bill)}. The default scheduler pays{' '}
+        {inDollars(standard)}.
       </summary>
       {BILL_RULES} In the ranking, the lowest bill wins.
     </details>
