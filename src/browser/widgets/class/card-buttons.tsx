@@ -37,11 +37,14 @@ export function ParticipantButtons({
     }
     const { text, tooLarge } = filesToSend(key, whole);
     const except = tooLarge.map((name) => ` ${name} was too large, so they’ll use their own.`).join('');
-    const send = async (): Promise<string> =>
-      outcomeOf(
-        await membership.submit(key, text, await verdictOf(cell, whole, ownRun)),
+    const send = async (): Promise<string> => {
+      // The code is worth sending even if it can't be judged.
+      const verdict = await verdictOf(cell, whole, ownRun).catch(() => ({ task: '', verdict: '' }));
+      return outcomeOf(
+        await membership.submit(key, text, verdict),
         `Sent. Your instructor has this version.${except}`,
       );
+    };
     return whyTooLong('submissions', text) ?? { text, send };
   };
   return (

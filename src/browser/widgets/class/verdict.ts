@@ -33,8 +33,9 @@ export async function verdictOf(
     const closeUp = await loadCloseUp(step);
     if (closeUp) return goalVerdict(step, closeUp, run);
   }
-  const failed = cell.checks.peek().find(({ passed }) => !passed);
-  if (cell.checks.peek().length > 0 && !failed) return { task: '', verdict: 'Solved.' };
+  const checks = run.status === 'done' ? cell.checks.peek() : [];
+  const failed = checks.find(({ passed }) => !passed);
+  if (checks.length > 0 && !failed) return { task: '', verdict: 'Solved.' };
   return { task: '', verdict: errorIn(run) ?? failed?.words ?? 'The program runs without an error.' };
 }
 
