@@ -102,6 +102,7 @@ test('a plugin that fails or changes the rules only loses its own row', async ()
   const { start, rows } = contest({
     long: [{ error: 'x'.repeat(300) }],
     fails: [{ fails: 'no idea' }],
+    first: [{ claims: { days: [{ with: { error: 'at once' } }] } }],
     seeded: [{ claims: { digest: 'another' } }],
     short: [{ claims: { days: [day] } }],
     empty: [{ claims: { days: [] } }],
@@ -116,6 +117,7 @@ test('a plugin that fails or changes the rules only loses its own row', async ()
     'default 5',
     `long ${'x'.repeat(200)}`,
     'fails Day 2: no idea',
+    'first Day 1: at once',
     `seeded ${changed}`,
     `short ${changed}`,
     `empty ${changed}`,
