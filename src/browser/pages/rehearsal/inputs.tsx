@@ -50,8 +50,8 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
     leaveLink();
     store.open(manifest);
   };
+  const isExample = rehearsalExamples.some(({ manifest }) => manifest === store.manifest.value);
   const edit = (): void => {
-    const isExample = rehearsalExamples.some(({ manifest }) => manifest === store.manifest.value);
     // A draft outlasts a look at the examples.
     if (!isExample || !area.current?.value) write(store.manifest.value);
     dialog.current?.showModal();
@@ -63,7 +63,7 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
   };
   return (
     <div class="choice">
-      <button type="button" class="own" onClick={edit}>
+      <button type="button" aria-pressed={!isExample} onClick={edit}>
         Your own YAML
       </button>
       {rehearsalExamples.map(({ title, manifest }) => (
