@@ -51,6 +51,9 @@ run-pod-sandbox:
   - what is the pause container
 cni-add:
   - how does a pod get its IP address
+  - how do pods talk to each other
+  - how do pods communicate
+  - pod networking
   - pod has no IP address
   - network plugin is not ready
 image-pull:
@@ -81,6 +84,8 @@ status-patch:
   - Readiness probe failed
 first-request:
   - how does a Service work
+  - how do pods talk to each other
+  - how do pods find each other
   - expose a pod
   - DNS
   - service has no endpoints

@@ -50,6 +50,7 @@ function pages(): string[] {
     ...textsIn('content/chapters').map((name) => `${name}/`),
     ...bookSteps().map(({ path }) => path),
     ...textsIn('content/workshop').map((name) => (name === 'agenda' ? 'workshop/' : `workshop/${name}/`)),
+    'source/',
     ...sources.map((path) => `source/${path}/`),
   ].map((path) => path.replace(/(^|\/)index\/$/, '$1'));
 }

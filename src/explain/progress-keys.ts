@@ -4,6 +4,8 @@ import { isMysteryKey } from './mystery/mystery-progress.ts';
 /** Such as `goals/score/1`. A step's goals count from 1. */
 export const goalKey = (step: string, goal: number): string => `goals/${step}/${goal}`;
 
+export const QUESTIONS_PER_CHAPTER = 3;
+
 /** Such as `questions/4-node/no-container`. */
 export const questionKey = (chapter: string, id: string): string => `questions/${chapter}/${id}`;
 

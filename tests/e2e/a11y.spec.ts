@@ -21,7 +21,6 @@ const kinds = [
   ...onePageOfEachKind,
   ...lookups,
   'your-work/',
-  'errors/',
   'why/',
   'rehearsal/',
   'recorded/',
@@ -116,7 +115,7 @@ test('the header’s links are reached by Tab, in reading order, and show it', a
   await page.setViewportSize(desktop);
   await page.goto('3-handoff/score/');
   const reached: (string | null)[] = [];
-  for (const _ of 'skip skip skip title back contents next rehearsal search'.split(' ')) {
+  for (const _ of 'skip skip skip title back contents next search'.split(' ')) {
     await page.keyboard.press('Tab');
     const focused = page.locator(':focus');
     reached.push(await focused.evaluate((element) => element.ariaLabel ?? element.textContent.trim()));
@@ -132,7 +131,6 @@ test('the header’s links are reached by Tab, in reading order, and show it', a
     'Back',
     expect.stringMatching(new RegExp(`14 of ${stepPages.length}\\s*Score`)),
     'Next',
-    'Rehearsal',
     'Search',
   ]);
 });
@@ -142,6 +140,10 @@ test('the contents are one stop until they’re opened, and axe finds nothing in
   await page.goto('3-handoff/score/');
   await page.getByRole('banner').locator('summary').press('Enter');
   expect(await violations(page, { part: 'header.bar' })).toEqual([]);
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('banner').getByRole('link', { name: 'The story' })).toBeFocused();
+  // The steps come after the menu and the theme's button.
+  await page.getByRole('button', { name: 'Theme' }).focus();
   for (const key of ['Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
   await expect(page).toHaveURL(/1-client\/command-line\/$/);
 });

@@ -69,7 +69,7 @@ test('every link within the book arrives', () => {
   const others = [
     'book/',
     'mysteries/',
-    'errors/',
+    'fix/',
     'your-work/',
     'offline/',
     'workshop/',

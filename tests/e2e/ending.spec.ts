@@ -47,7 +47,7 @@ test('goals and answers stay, travel in a work file, and go with Delete all', as
 
   await page.goto('#contents');
   await expect(page.locator('a.continue')).toHaveText('Continue with step 14');
-  for (const name of [/Score.*✓ read, 1 goal reached/, /✓ 1 question answered/])
+  for (const name of [/Score.*✓ read, 1 goal reached/, /^Three questions[^✓]*1 question answered/])
     await expect(page.getByRole('main').getByRole('link', { name })).toBeVisible();
 
   await page.goto('your-work/');

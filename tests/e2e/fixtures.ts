@@ -44,7 +44,8 @@ export const onePageOfEachKind: readonly string[] = [
 /** Where things are looked up: entries one below the other, so one test looks at all of these pages. */
 export const lookups = [
   'search/',
-  'fix/',
+  'errors/',
+  'source/',
   'about/',
   'glossary/',
   'reference/',

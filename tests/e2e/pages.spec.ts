@@ -124,18 +124,37 @@ test('a phase’s overview leads to its steps', async ({ page }) => {
   await expect(page).toHaveURL(/3-handoff\/score\/$/);
 });
 
-test('the footer has five doors, and “Fix my Pod” leads to an error message', async ({ page }) => {
-  await page.goto('glossary/');
-  const doors = page.getByRole('contentinfo').getByRole('navigation').getByRole('link');
-  await expect(doors).toHaveText([/^Steps /, /^Mysteries /, /^Fix my Pod /, /^Playground /, /^Teach /]);
-  await doors.nth(2).click();
-  await page.getByRole('link', { name: 'ImagePullBackOff' }).click();
+test('a step, the other pages and the footer have the same menu', async ({ page }) => {
+  const menus: string[][] = [];
+  for (const path of ['3-handoff/score/', 'glossary/']) {
+    await page.goto(path);
+    for (const place of [page.getByRole('contentinfo'), await openContents(page)])
+      menus.push(await place.locator('.uses > div').allTextContents());
+  }
+  const uses = [/^\s*Read/, /^\s*Try your own code/, /^\s*Practice/, /^\s*Teach/];
+  expect(menus[0]).toEqual(uses.map((use) => expect.stringMatching(use)));
+  expect(menus).toEqual(Array(4).fill(menus[0]));
+});
+
+test('“Fix my Pod” leads from its old address to an error message, and the sidebar follows', async ({
+  page,
+}) => {
+  await page.setViewportSize(desktop);
+  await page.goto('fix/', { waitUntil: 'commit' });
+  await page.waitForURL('errors/');
+  const link = page.getByRole('link', { name: 'ImagePullBackOff' });
+  await link.click();
   await expect(page.getByRole('heading', { name: 'ImagePullBackOff' })).toBeInViewport();
+  await expect(link).toHaveAttribute('aria-current', 'location');
+  await expect(link).toBeInViewport();
 });
 
 test('the whole book is on one page', async ({ page }) => {
   await page.goto('book/');
   await expect(page.locator('section.step')).toHaveCount(stepPages.length);
+  await expect(page.getByRole('navigation', { name: 'Chapters and steps' }).locator('li')).toHaveCount(
+    stepPages.length,
+  );
   // What's closed on a step's page can be printed and searched here.
   await expect(page.getByText('Two nodes already have an image')).toBeVisible();
   await expect(page.getByRole('main').locator('details:not([open])')).toHaveCount(0);

@@ -40,7 +40,8 @@ const firsts: Readonly<Record<string, string>> = {
   'my container ran out of memory': '/errors/#oomkilled',
   'how do I give my app environment variables': '/glossary/#environment-variable',
   'how is this different from docker run': '/glossary/#docker-run',
-  'fix my pod': '/fix/',
+  'fix my pod': '/errors/',
+  print: '/book/',
 };
 
 /** One of the first three results. */
@@ -52,6 +53,8 @@ const earlies: Readonly<Record<string, string>> = {
   'memory limit': '/glossary/#limit',
   'unknown authority': '/errors/#x509-certificate-signed-by-unknown-authority',
   kubelet: '/glossary/#kubelet',
+  'how do pods talk to each other': '/4-node/cni-add/',
+  'How do Pods talk to each other?': '/7-life/first-request/',
 };
 
 async function searchAt(baseURL: string | undefined): Promise<(question: string) => Promise<string[]>> {

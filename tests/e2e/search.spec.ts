@@ -33,7 +33,7 @@ test('a question finds the step that answers it first, and more after it, each w
   for (const [question, step] of [
     ['why is my pod pending', 'Why is my Pod pending?'],
     ['FailedScheduling', 'Step 13, '],
-    ['ImagePullBackOff', 'ImagePullBackOff What does this error mean?'],
+    ['ImagePullBackOff', 'ImagePullBackOff Fix my Pod'],
     ['x509: certificate signed by unknown authority', 'x509: certificate signed by unknown authority'],
     ['liveness vs readiness', 'Step 22, '],
   ] as const) {

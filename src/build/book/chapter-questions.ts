@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
-import { questionKey } from '../../explain/progress-keys.ts';
+import { QUESTIONS_PER_CHAPTER, questionKey } from '../../explain/progress-keys.ts';
 import { stepTitles } from '../../explain/step-titles.ts';
 import { readText } from './read-text.ts';
 
@@ -38,7 +38,10 @@ const question = z.strictObject({
   proof: z.array(line).min(1),
 });
 
-const questionsFile = z.strictObject({ mystery: z.string(), questions: z.array(question).length(3) });
+const questionsFile = z.strictObject({
+  mystery: z.string(),
+  questions: z.array(question).length(QUESTIONS_PER_CHAPTER),
+});
 
 export type QuestionLine = z.infer<typeof line>;
 

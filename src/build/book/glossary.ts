@@ -1,6 +1,7 @@
 /** The glossary's words in the text: the first use of each in a section leads to what it means. */
 import { z } from 'astro/zod';
 import { parseDocument } from 'yaml';
+import { stepTitles } from '../../explain/step-titles.ts';
 import { readText } from './read-text.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
@@ -10,6 +11,7 @@ const file = 'content/glossary.yaml';
 const entry = z.strictObject({
   id: z.string().regex(/^[a-z][a-z0-9-]*$/),
   word: z.string().min(1),
+  step: z.int().min(1).max(stepTitles.length),
   forms: z.array(z.string().min(1)).default([]),
   /** Questions that this entry answers, for the search. */
   searches: z.array(z.string().min(1)).optional(),

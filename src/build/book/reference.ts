@@ -1,4 +1,4 @@
-/** The order of the reference page: what most programs use comes first. */
+/** The order of the reference page: what a plugin or a hook needs comes first. */
 import type { PublicName } from './public-surface.ts';
 
 interface Group {
@@ -21,6 +21,79 @@ export interface ReferenceGroup extends Omit<Group, 'files' | 'first'> {
 
 const groups: readonly Group[] = [
   {
+    title: 'Scheduler plugins',
+    about:
+      'A plugin is an object with a name and a function for each extension point it uses, such as `score`. The scheduler calls them in the same order as the real one. This plugin prefers nodes with few Pods:',
+    files: [
+      'plugin-api/scheduling/framework.ts',
+      'plugin-api/scheduling/readonly-pod.ts',
+      'plugin-api/scheduling/status.ts',
+      'plugin-api/scheduling/cluster-events.ts',
+      'scheduler/decision.ts',
+      'scheduler/what-if.ts',
+    ],
+    first: [
+      'Plugin',
+      'FilterPlugin',
+      'ScorePlugin',
+      'Status',
+      'PreEnqueuePlugin',
+      'QueueSortPlugin',
+      'PreFilterPlugin',
+      'PostFilterPlugin',
+      'PreScorePlugin',
+      'ReservePlugin',
+      'PermitPlugin',
+      'PreBindPlugin',
+      'BindPlugin',
+      'PostBindPlugin',
+      'CycleState',
+      'Handle',
+      'Decision',
+    ],
+    example: 'handoff/prefer-quiet-nodes.ts',
+  },
+  {
+    title: 'Nodes and Pods in plugins',
+    about:
+      'What your plugin learns about nodes and Pods, and functions from the built-in plugins that you can use, too.',
+    files: ['plugin-api/scheduling/', 'scheduler/'],
+    first: [
+      'NodeInfo',
+      'PodInfo',
+      'Resource',
+      'defaultNormalizeScore',
+      'podRequests',
+      'resourceUse',
+      'tolerates',
+    ],
+  },
+  {
+    title: 'Admission',
+    about:
+      'Write a hook to change or reject objects as a webhook would. Write an admission plugin to replace one that’s built into the API server. This hook adds a label to each new Pod:',
+    files: ['plugin-api/admission/', 'apiserver/admission/'],
+    first: [
+      'MutatingHook',
+      'ValidatingHook',
+      'HookRule',
+      'AdmissionRequest',
+      'ReviewResponse',
+      'patched',
+      'AdmissionPlugin',
+      'AdmissionAttributes',
+    ],
+    example: 'gate/add-team.ts',
+  },
+  {
+    title: 'Controllers',
+    about:
+      'A controller keeps the cluster the way that an object asks for. Say what to `watch`, and write `reconcile`. This one keeps a ConfigMap for each Greeting, a custom resource:',
+    files: ['plugin-api/controllers/'],
+    first: ['Controller', 'ControllerApi', 'ReconcileResult'],
+    example: 'life/greeter.ts',
+  },
+  {
     title: 'A cluster',
     about: 'Every program in the book creates a cluster, does something with it, and shows the result.',
     files: [
@@ -37,6 +110,12 @@ const groups: readonly Group[] = [
       'sim/stand-ins.ts',
     ],
     first: ['Cluster', 'ClusterOptions', 'NodeOptions', 'Fault', 'display'],
+  },
+  {
+    title: 'Compare schedulers',
+    about: 'Try a plugin or a configuration on 30 busy days, next to the default scheduler.',
+    files: ['cluster/compare-schedulers.ts', 'comparison/'],
+    first: ['compareSchedulers', 'ComparisonOptions', 'Comparison'],
   },
   {
     title: 'What happened',
@@ -64,83 +143,6 @@ const groups: readonly Group[] = [
       'wire/http2/',
     ],
     first: ['Wire', 'TlsRecord', 'TrafficKeys', 'Frame', 'ProxyOptions'],
-  },
-  {
-    title: 'Scheduler plugins',
-    about:
-      'A plugin is an object with a name and a function for each extension point it uses, such as `score`. The scheduler calls them in the same order as the real one.',
-    files: [
-      'plugin-api/scheduling/framework.ts',
-      'plugin-api/scheduling/readonly-pod.ts',
-      'plugin-api/scheduling/status.ts',
-      'plugin-api/scheduling/cluster-events.ts',
-      'scheduler/decision.ts',
-      'scheduler/what-if.ts',
-    ],
-    first: [
-      'Plugin',
-      'PreEnqueuePlugin',
-      'QueueSortPlugin',
-      'PreFilterPlugin',
-      'FilterPlugin',
-      'PostFilterPlugin',
-      'PreScorePlugin',
-      'ScorePlugin',
-      'ReservePlugin',
-      'PermitPlugin',
-      'PreBindPlugin',
-      'BindPlugin',
-      'PostBindPlugin',
-      'Status',
-      'CycleState',
-      'Handle',
-      'Decision',
-    ],
-  },
-  {
-    title: 'Compare schedulers',
-    about: 'Try a plugin or a configuration on 30 busy days, next to the default scheduler.',
-    files: ['cluster/compare-schedulers.ts', 'comparison/'],
-    first: ['compareSchedulers', 'ComparisonOptions', 'Comparison'],
-  },
-  {
-    title: 'Nodes and Pods in plugins',
-    about:
-      'What your plugin learns about nodes and Pods, and functions from the built-in plugins that you can use, too.',
-    files: ['plugin-api/scheduling/', 'scheduler/'],
-    first: [
-      'NodeInfo',
-      'PodInfo',
-      'Resource',
-      'defaultNormalizeScore',
-      'podRequests',
-      'resourceUse',
-      'tolerates',
-    ],
-  },
-  {
-    title: 'Admission',
-    about:
-      'Write a hook to change or reject objects as a webhook would. Write an admission plugin to replace one that’s built into the API server.',
-    files: ['plugin-api/admission/', 'apiserver/admission/'],
-    first: [
-      'MutatingHook',
-      'ValidatingHook',
-      'HookRule',
-      'AdmissionRequest',
-      'ReviewResponse',
-      'patched',
-      'AdmissionPlugin',
-      'AdmissionAttributes',
-    ],
-  },
-  {
-    title: 'Controllers',
-    about:
-      'A controller keeps the cluster the way that an object asks for. Say what to `watch`, and write `reconcile`. This one keeps a ConfigMap for each Greeting, a custom resource:',
-    files: ['plugin-api/controllers/'],
-    first: ['Controller', 'ControllerApi', 'ReconcileResult'],
-    example: 'life/greeter.ts',
   },
   {
     title: 'Users and permissions',

@@ -13,7 +13,7 @@ import { type Entry, entriesIn } from '../book/search-entries.ts';
 
 /** Pages that repeat others or have wrong answers, what instructors say about them, and the engine's source: the reference finds that by its names. */
 const notSearched =
-  /^(?:\d-[\w-]+\/questions|book|claims|embed|kubernetes-source|mysteries\/(?:play|programs)|search|source|workshop\/(?:steps|solutions))\/|^404\.html$/;
+  /^(?:\d-[\w-]+\/questions|claims|embed|kubernetes-source|mysteries\/(?:play|programs)|search|source|workshop\/(?:steps|solutions))\/|^404\.html$/;
 /** Drawings, buttons, marks and what a program printed; and the reference's declarations and lists of types. */
 const notText = [
   ...['svg', 'nav', '.where', '.effort', 'button', 'template', 'noscript', '.mend', '[data-part="output"]'],
@@ -44,7 +44,9 @@ export async function writeIndex(root: string): Promise<number> {
   const paths = readdirSync(root, { recursive: true, encoding: 'utf8' });
   for (const file of paths.map((path) => path.replaceAll('\\', '/')).sort()) {
     if (!file.endsWith('.html') || notSearched.test(file)) continue;
-    for (const entry of entriesIn(readFileSync(join(root, file), 'utf8'))) {
+    const entries = entriesIn(readFileSync(join(root, file), 'utf8'));
+    // The whole book repeats the steps, so only its introduction can be found.
+    for (const entry of file === 'book/index.html' ? entries.slice(0, 1) : entries) {
       const url = `/${file.replace(/index\.html$/, '')}${entry.anchor}`;
       const answer = await index.addHTMLFile({ url, content: documentOf(entry, kindOf(file, entry)) });
       if (answer.errors.length > 0) throw new Error(`${url}: ${answer.errors.join('; ')}`);

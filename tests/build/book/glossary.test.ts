@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest';
 import { glossary, type Word, withGlossary, wordsIn } from '../../../src/build/book/glossary.ts';
 
-const word = (id: string, ...forms: string[]): Word => ({ id, word: id, forms, unmarked: false, text: '' });
+const word = (id: string, ...forms: string[]): Word => ({
+  id,
+  word: id,
+  step: 1,
+  forms,
+  unmarked: false,
+  text: '',
+});
 const marked = (html: string) =>
   withGlossary(html, [word('taint', 'taints'), word('etcd'), word('shim')], (id) => `#${id}`);
 
@@ -32,7 +39,7 @@ test('no two words of the glossary share an id or a form', () => {
 
 test.each([
   ['- id: etcd\n  word: etcd\n  text: A store: for keys\n', /^content\/glossary\.yaml: .* at line 3/],
-  ['- id: etcd\n  word: etcd\n', /^content\/glossary\.yaml: .*\[0\]\.text/s],
+  ['- id: etcd\n  word: etcd\n  step: 10\n', /^content\/glossary\.yaml: .*\[0\]\.text/s],
 ])('a mistake in the glossary is an error that says where it is', (yaml, message) => {
   expect(() => wordsIn(yaml)).toThrow(message);
 });

@@ -1,10 +1,11 @@
 import { expect, test } from '../fixtures.ts';
 
-test('the search leads to a word in the glossary', async ({ page }) => {
+test('the search leads to a word in the glossary, and the word to its step', async ({ page }) => {
   await page.goto('search/');
   await page.getByRole('searchbox').fill('PLEG');
   await page.getByRole('main').locator('a[href$="/glossary/#pleg"]').click();
   await expect(page.locator('#pleg')).toBeInViewport();
+  await expect(page.locator('#pleg').getByRole('link')).toHaveAttribute('href', /\/5-first-breath\/pleg\/$/);
 });
 
 test('a link to a line of the engine’s source shows that line', async ({ page }) => {

@@ -4,6 +4,10 @@ export function closeWhenLeft(menu: HTMLDetailsElement): void {
     document.addEventListener(type, ({ target }) => {
       if (!menu.contains(target as Node)) menu.open = false;
     });
+  // A link to a part of this page doesn't load a new one.
+  menu.addEventListener('click', ({ target }) => {
+    if ((target as HTMLAnchorElement).hash) menu.open = false;
+  });
   document.addEventListener('keydown', ({ key }) => {
     if (key !== 'Escape' || !menu.open) return;
     menu.open = false;

@@ -25,17 +25,17 @@ export function ButtonsWithDeleteAll({ children, warning, onDelete }: DeleteAllP
     <>
       <p class="buttons">
         {children}
-        <button ref={opener} type="button" onClick={() => setAsking(true)}>
+        <button ref={opener} type="button" class="plain-button" onClick={() => setAsking(true)}>
           Delete all
         </button>
       </p>
       {isAsking && (
         <div class="confirm">
           <p>{warning}</p>
-          <button type="button" onClick={() => answer(true)}>
+          <button type="button" class="plain-button" onClick={() => answer(true)}>
             Delete all now
           </button>{' '}
-          <button ref={cancel} type="button" onClick={() => answer(false)}>
+          <button ref={cancel} type="button" class="plain-button" onClick={() => answer(false)}>
             Cancel
           </button>
         </div>

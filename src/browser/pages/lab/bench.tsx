@@ -1,4 +1,4 @@
-/** The running Lab: an editor for its programs, the control plane's output, and a terminal. */
+/** The parts of the running Lab: a card with its programs and their output, and a shell. */
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Editor } from '../../widgets/editor/editor.ts';
@@ -7,7 +7,7 @@ import type { Lab } from './container.ts';
 import type { LabSession } from './lab-session.ts';
 import { programs } from './programs.ts';
 
-export function Bench({ session, lab }: { readonly session: LabSession; readonly lab: Lab }): VNode {
+export function Shell({ session, lab }: { readonly session: LabSession; readonly lab: Lab }): VNode {
   const terminal = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const { containerSignal } = session;
@@ -15,30 +15,10 @@ export function Bench({ session, lab }: { readonly session: LabSession; readonly
       if (terminal.current) (await openShell(terminal.current, lab.container, containerSignal)).focus();
     });
   }, [session, lab]);
-  return (
-    <div data-part="bench" class="bench">
-      <section aria-labelledby="lab-programs">
-        <h2 id="lab-programs">Programs</h2>
-        <Programs session={session} />
-        <h3 id="lab-log">Output</h3>
-        <Log session={session} />
-      </section>
-      <section aria-labelledby="lab-terminal">
-        <h2 id="lab-terminal">Terminal</h2>
-        <p class="label">
-          Try <code>kubectl run nginx --image nginx</code>, then <code>kubectl get pods</code>. To leave the
-          terminal with the keyboard, press <kbd>Escape</kbd>, then <kbd>Tab</kbd>.
-        </p>
-        <div ref={terminal} data-part="terminal" class="terminal" />
-        <p class="label">
-          You can also run <code>npm install</code> here, and import the package in your programs.
-        </p>
-      </section>
-    </div>
-  );
+  return <div ref={terminal} data-part="terminal" class="terminal" />;
 }
 
-function Programs({ session }: { readonly session: LabSession }): VNode {
+export function Programs({ session }: { readonly session: LabSession }): VNode {
   const file = session.file.value;
   const parent = useRef<HTMLDivElement>(null);
   const runButton = useRef<HTMLButtonElement>(null);
@@ -81,7 +61,7 @@ function Programs({ session }: { readonly session: LabSession }): VNode {
   };
 
   return (
-    <>
+    <section class="lab-card" aria-label="Programs">
       <ul role="list">
         {Object.keys(programs).map((name) => (
           <li key={name}>
@@ -95,16 +75,17 @@ function Programs({ session }: { readonly session: LabSession }): VNode {
         {hasFailed && 'Couldn’t load the editor. Check your connection, and choose a program again.'}
       </div>
       <div class="actions">
-        <button ref={runButton} type="button" onClick={() => session.run()}>
+        <button ref={runButton} type="button" class="main-button" onClick={() => session.run()}>
           Run {file}
         </button>
         {session.texts.value[file] !== programs[file] && (
-          <button type="button" onClick={reset}>
+          <button type="button" class="plain-button" onClick={reset}>
             Reset
           </button>
         )}
       </div>
-    </>
+      <Log session={session} />
+    </section>
   );
 }
 
@@ -112,7 +93,7 @@ function Log({ session }: { readonly session: LabSession }): VNode {
   const log = useRef<HTMLPreElement>(null);
   useLayoutEffect(() => log.current?.scrollTo({ top: log.current.scrollHeight }));
   return (
-    <pre ref={log} data-part="log" role="log" aria-labelledby="lab-log" tabIndex={0}>
+    <pre ref={log} data-part="log" role="log" aria-label="Output" tabIndex={0}>
       {session.log.value}
     </pre>
   );

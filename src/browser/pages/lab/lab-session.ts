@@ -26,7 +26,7 @@ export class LabSession {
   readonly phase: Signal<'closed' | 'starting' | 'late' | 'failed' | 'open' | 'broken'> = signal('closed');
   /** It stays while the Lab restarts, and is then replaced. */
   readonly lab: Signal<Lab | undefined> = signal(undefined);
-  readonly status: Signal<string> = signal('');
+  readonly status: Signal<string> = signal('Start the Lab, and try these commands.');
   /** The program in the editor. */
   readonly file: Signal<string> = signal('cluster.ts');
   readonly texts: Signal<Readonly<Record<string, string>>> = signal(savedTexts());

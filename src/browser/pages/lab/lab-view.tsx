@@ -1,7 +1,7 @@
 /** The Lab: first what it needs to start, and then its programs and a terminal. */
 import { render, type VNode } from 'preact';
 import { isolateByWorker, stopIsolating } from '../../widgets/offline/isolation.ts';
-import { Bench } from './bench.tsx';
+import { Programs, Shell } from './bench.tsx';
 import { LabSession } from './lab-session.ts';
 
 export function showLab(element: HTMLElement): void {
@@ -21,13 +21,24 @@ function LabView({
   const isUnavailable =
     (isolation !== undefined && isolation.kind !== 'isolated') ||
     ['starting', 'late', 'failed', 'broken'].includes(phase);
+  const isClosed = !lab || phase === 'failed';
   return (
     <>
-      {(!lab || phase === 'failed') && (
-        <div class="gate">
-          {isolation?.kind === 'isolated' && (
+      {lab && <Programs session={session} />}
+      <section class="stage" aria-label="Shell">
+        <div class="top">
+          <p data-part="status" role="status">
+            {session.status}
+          </p>
+          {isClosed && isolation?.kind === 'isolated' && isolation.byWorker && (
+            <button type="button" class="plain-button" onClick={() => session.changeIsolation(stopIsolating)}>
+              Remove the service worker
+            </button>
+          )}
+          {isClosed && isolation?.kind === 'isolated' && (
             <button
               type="button"
+              class="main-button"
               disabled={phase !== 'closed' && phase !== 'failed'}
               onClick={() => session.start()}
             >
@@ -35,32 +46,54 @@ function LabView({
             </button>
           )}
           {isolation?.kind === 'possible' && (
-            <button type="button" onClick={() => session.changeIsolation(isolateByWorker)}>
+            <button
+              type="button"
+              class="main-button"
+              onClick={() => session.changeIsolation(isolateByWorker)}
+            >
               Add the headers with a service worker
             </button>
           )}
-          {isolation?.kind === 'isolated' && isolation.byWorker && (
-            <button type="button" onClick={() => session.changeIsolation(stopIsolating)}>
-              Remove the service worker
+          {phase === 'broken' && (
+            <button type="button" class="main-button" onClick={() => session.restart()}>
+              Restart the Lab
             </button>
           )}
         </div>
-      )}
-      <p data-part="status" role="status">
-        {session.status}
-      </p>
-      {isUnavailable && (
-        <p data-part="instead">
-          You can use <code>kubectl</code> and write programs in <a href={playground}>the Playground</a>{' '}
-          instead. It doesn’t need a WebContainer.
-        </p>
-      )}
-      {phase === 'broken' && (
-        <button type="button" onClick={() => session.restart()}>
-          Restart the Lab
-        </button>
-      )}
-      {lab && <Bench session={session} lab={lab} />}
+        {isUnavailable && (
+          <p data-part="instead">
+            You can use <code>kubectl</code> and write programs in <a href={playground}>the Playground</a>{' '}
+            instead. It doesn’t need a WebContainer.
+          </p>
+        )}
+        {lab ? <Shell session={session} lab={lab} /> : <Suggestions />}
+        {lab && (
+          <p class="label">
+            Try <code>kubectl run nginx --image nginx</code>, then <code>kubectl get pods</code>. To leave the
+            terminal with the keyboard, press Escape, then Tab.
+          </p>
+        )}
+      </section>
     </>
+  );
+}
+
+const suggestions = [
+  ['Create a Pod, and watch it start', 'kubectl run nginx --image nginx', 'kubectl get pods --watch'],
+  ['Save it as a file', 'kubectl get pod nginx -o yaml > pod.yaml'],
+  ['Install a package for your program', 'npm install lodash-es'],
+];
+
+/** What's in the terminal's place until the Lab has started. */
+function Suggestions(): VNode {
+  return (
+    <div class="terminal">
+      {suggestions.map(([purpose, ...commands]) => (
+        <pre key={purpose}>
+          <i># {purpose}</i>
+          {commands.map((command) => `\n$ ${command}`)}
+        </pre>
+      ))}
+    </div>
   );
 }

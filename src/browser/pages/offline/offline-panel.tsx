@@ -41,22 +41,22 @@ function OfflinePanel(): VNode {
       )}
       <p class="buttons">
         {(kind === 'off' || kind === 'broken off') && (
-          <button type="button" onClick={() => followOffline(setState, { asked: true })}>
+          <button type="button" class="main-button" onClick={() => followOffline(setState, { asked: true })}>
             Save the book
           </button>
         )}
         {missing.length > 0 && (
-          <button type="button" onClick={() => followOffline(setState, { again: true })}>
+          <button type="button" class="main-button" onClick={() => followOffline(setState, { again: true })}>
             Try again
           </button>
         )}
         {hasNewVersion && (
-          <button type="button" onClick={openNewEdition}>
+          <button type="button" class="main-button" onClick={openNewEdition}>
             Open the new version
           </button>
         )}
         {(hasNewVersion || kind === 'saved') && (
-          <button type="button" onClick={remove}>
+          <button type="button" class="plain-button" onClick={remove}>
             Remove the saved book
           </button>
         )}

@@ -36,7 +36,7 @@ export function WorkList({ contents: { revisions, solved }, places, onRestore }:
             {/* The Lab and the terminal have no history, so their older versions are restored here. */}
             {isLooseFile(cell) &&
               otherTexts(versions).map(([text, at]) => (
-                <button key={text} type="button" onClick={() => onRestore(cell, text)}>
+                <button key={text} type="button" class="plain-button" onClick={() => onRestore(cell, text)}>
                   Restore the version from {timeOf(at)}
                 </button>
               ))}

@@ -57,10 +57,10 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
         warning="This deletes all your programs and your progress in this browser. You can’t undo it, but you can open a saved file."
         onDelete={() => act(deleteAll)}
       >
-        <button type="button" onClick={() => act(saveFile)}>
+        <button type="button" class="main-button" onClick={() => act(saveFile)}>
           Save as a file
         </button>
-        <label class="file">
+        <label class="file plain-button">
           Open a file <input type="file" accept="application/json,.json" onChange={open} />
         </label>
       </ButtonsWithDeleteAll>

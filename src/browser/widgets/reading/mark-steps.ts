@@ -1,5 +1,6 @@
 /** Says in the contents what the reader has read, reached, solved and answered. */
 import { effect } from '@preact/signals';
+import { QUESTIONS_PER_CHAPTER } from '../../../explain/progress-keys.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { solvedWords, stepsRead } from './steps-read.ts';
 
@@ -13,11 +14,11 @@ effect(() => {
   for (const link of document.querySelectorAll<HTMLElement>('a[data-to-step], a[data-to-questions]')) {
     const step = Number(link.dataset['toStep']);
     const questions = link.dataset['toQuestions'];
-    const solved = solvedWords(
-      Object.keys(marker.solved).filter((key) =>
-        questions ? key.startsWith(questions) : marker.solved[key] === step,
-      ),
+    const keys = Object.keys(marker.solved).filter((key) =>
+      questions ? key.startsWith(questions) : marker.solved[key] === step,
     );
+    const solved = solvedWords(keys);
+    if (questions) link.toggleAttribute('data-unfinished', keys.length < QUESTIONS_PER_CHAPTER);
     link.toggleAttribute('data-read', read.includes(step));
     if (solved) link.dataset['solved'] = solved;
     else delete link.dataset['solved'];

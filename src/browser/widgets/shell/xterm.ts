@@ -54,7 +54,7 @@ export async function openTerminal({ parent, onInput, onResize }: TerminalOption
   await document.fonts.load(`${style.fontSize} ${style.fontFamily}`);
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const theme = (): ITheme => {
-    const chosen = getComputedStyle(document.documentElement).colorScheme;
+    const chosen = style.colorScheme;
     return themes[chosen === 'dark' || (chosen !== 'light' && dark.matches) ? 'dark' : 'light'];
   };
   const terminal = new Terminal({
