@@ -1,6 +1,6 @@
 claims:
   busy-day:
-    - { cell: steps/filter.ts, busyDay: true, holds: 'Every Pod fits on 14 of 30 days' }
+    - { cell: steps/filter.ts, busyDay: true, holds: 'ml lacks a node on 16 of 30 days' }
   yours-last:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.expandMultiPointPlugins }
   one-falls:

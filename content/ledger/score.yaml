@@ -36,7 +36,7 @@ claims:
   called-for-each-node:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunScorePlugins }
   busy-day:
-    - { cell: steps/score.ts, busyDay: true, holds: ['of 30 days', 'without your plugin'] }
+    - { cell: steps/score.ts, busyDay: true, holds: ['After 30 days', 'without', 'with'] }
   plugin-of-your-own:
     - { cell: handoff/prefer-quiet-nodes.ts, holds: [PreferQuietNodes, "500"] }
   single-node:
@@ -70,13 +70,12 @@ waived:
   said again:
     - If only one node is left
   direction:
-    - To measure something
     - Open the program's tab
     - The page keeps the fields
     - To see what a day costs
     - Put a KubeSchedulerConfiguration
     - To count something of your own
-    - A figure turns green
+    - A figure counts as better
     - Remove --v=10
     - The one-pod command runs
     - Replace MY_IP with

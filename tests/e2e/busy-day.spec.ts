@@ -1,5 +1,6 @@
 /** Step 14's thirty days in the page: picking one, a reader's own cluster, and an older program. */
 
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cloudExport } from '../engine/comparison/clusters.ts';
@@ -28,7 +29,13 @@ const drop = (card: Locator, yaml: string): Promise<void> =>
 test('a dot picks its day, and the keyboard leads into one of its Pods and back', async ({ page }) => {
   const { card, closeUp } = await open(page);
   await card.getByRole('button', { name: 'Pack tightly' }).click();
-  await expect(closeUp).toContainText('of 30 days, and on 14 without your plugin.');
+  await expect(closeUp.locator('[data-days="30"]').first()).toBeAttached();
+  await expect(closeUp).toContainText(/frees .* nodes?/i);
+  const figure = closeUp.getByRole('button', { name: 'Open Pods that don’t fit' });
+  await figure.press('Enter');
+  await expect(closeUp).toContainText('Insufficient cpu');
+  await page.keyboard.press('Escape');
+  await expect(figure).toBeFocused();
   await closeUp.locator('[data-day="6"]').last().click();
   await closeUp.getByRole('button', { name: 'Next day' }).press('Enter');
   await expect(closeUp).toContainText('Day 7 of 30');
@@ -62,15 +69,35 @@ test('a pasted export is cut down before it’s saved, and Copy link says that i
   await expect(card).toContainText('That includes all of cluster.yaml (12 Nodes');
 });
 
+test('a pasted Deployment loses its passwords, and the edit switches to the busy day', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const { card, closeUp } = await open(page);
+  await card.getByRole('tab', { name: 'cluster.yaml' }).click();
+  await card.locator('.line', { hasText: 'name: node-1' }).click();
+  await expect(card.locator('.cm-content')).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+Home');
+  const deployment = readFileSync('tests/explain/why/deployment-with-env.yaml', 'utf8');
+  await page.evaluate((text) => navigator.clipboard.writeText(text), `${deployment}---\n`);
+  await page.keyboard.press('ControlOrMeta+v');
+  await expect(card).toContainText('Pasted without args, env and the last-applied annotation');
+  await expect(closeUp.locator('[data-days="30"]').first()).toBeAttached();
+  const text = await card.evaluate(({ cell }: CellElement) => cell.text.value);
+  expect(text).toContain('cluster.yaml\napiVersion: apps/v1');
+  expect(text).not.toMatch(/CANARY_(?:ENV|ARG)/);
+});
+
 test('a large cluster can be stopped after its first days, and a larger one is refused', async ({ page }) => {
   const { card, closeUp } = await open(page);
   await drop(card, cloudExport(201, 0));
   await expect(card).toContainText('up to 200 nodes');
   await drop(card, cloudExport(60, 900));
-  await expect(closeUp).toContainText('×10');
+  await expect(closeUp.locator('[data-node]')).toHaveCount(120);
   await closeUp.getByRole('button', { name: 'Stop', exact: true }).click();
   await expect(closeUp).not.toHaveAttribute('aria-busy');
-  await expect(closeUp).toContainText('×10');
+  await expect(closeUp.locator('[data-node]')).toHaveCount(120);
   await expect(closeUp.locator('[data-days="30"]')).toHaveCount(0);
 });
 
@@ -83,8 +110,8 @@ test('an older program gets its day drawn, and can move its function over', asyn
       .replace('return 0;', 'return node.pods.length ? 77 : 0;'),
   );
   await run(card);
-  await expect(closeUp).toContainText('of 1 day,');
+  await expect(closeUp).toContainText('After 1 day,');
   await card.getByRole('button', { name: 'Move my function over' }).click();
-  await expect(closeUp).toContainText('of 30 days, and on 14');
+  await expect(closeUp.locator('[data-days="30"]').first()).toBeAttached();
   await expect(card).toContainText('? 77 : 0');
 });

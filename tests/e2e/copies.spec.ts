@@ -48,7 +48,7 @@ async function journey(page: Page, root: string): Promise<void> {
     .click();
   const score = cell(page, 'steps/score.ts');
   await score.getByRole('button', { name: 'Pack tightly' }).click();
-  await expect(page.locator('one-pod-close-up')).toContainText('of 30 days');
+  await expect(page.locator('one-pod-close-up').locator('[data-days="30"]').first()).toBeAttached();
   await solve(cell(page, 'handoff/gather.ts'));
   await page.reload();
   await expect.poll(() => codeOf(score)).toContain('await busyDay()');

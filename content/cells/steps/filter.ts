@@ -37,7 +37,7 @@ async function busyDay() {
     scheduler: { plugins, config: readFile('scheduler.yaml') },
     figures,
   });
-  display(comparison);
+  display(comparison.findings);
 }
 
 // The scheduler calls create once, or once for each day.

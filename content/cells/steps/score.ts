@@ -52,7 +52,7 @@ async function busyDay() {
     scheduler: { plugins, config: readFile('scheduler.yaml') },
     figures,
   });
-  display(comparison);
+  display(comparison.findings);
 }
 
 await onePod();

@@ -6,11 +6,14 @@ import { checkOptions } from './check-options.ts';
 
 /**
  * Tells you whether a scheduling rule is better than the default scheduler, or was only lucky:
- * `display(await compareSchedulers({ cluster: readFile('cluster.yaml'), scheduler: { plugins } }))`.
+ * `const { findings } = await compareSchedulers({ cluster: readFile('cluster.yaml'), scheduler: { plugins } })`.
+ * `display(findings)` shows what the rule gains, and what it costs.
  * On each of 30 days, both schedulers get the same Pods and nodes, in a new order. A plugin's factory is called again
  * for each day. If a plugin fails, the comparison ends with that day.
  */
-export async function compareSchedulers(options: ComparisonOptions): Promise<Comparison & Displayable> {
+export async function compareSchedulers(
+  options: ComparisonOptions,
+): Promise<Comparison & Displayable & { readonly findings: Displayable }> {
   checkOptions({ scheduler: options?.scheduler ?? {} });
   return (await import('../comparison/run-days.ts')).runDays(options);
 }

@@ -1,7 +1,8 @@
-/** Reads a comparison's cluster file, and keeps only the fields that scheduling needs. */
+/** Reads a comparison's cluster file, and checks the fields that scheduling needs. An export keeps only those. */
 
 import { isJsonObject, type KubeObject } from '../api/object.ts';
 import { type Kinds, labelSelector, readKinds, requirements, texts } from '../export/fields.ts';
+import { allFields } from '../export/kubectl-yaml.ts';
 import { PasteError, parseYamlOrJson, readPasted } from '../export/pasted-yaml.ts';
 import { FieldError, type Fields, InputError, pick, type Shape } from '../export/shape.ts';
 import { type ObjectSink, YamlObjects } from '../export/yaml-objects.ts';
@@ -28,15 +29,14 @@ const container: Shape = {
   ports: [{ ...texts('hostIP', 'protocol'), hostPort: 'number', containerPort: 'number' }],
 };
 const exported = (kind: string): Fields => readKinds.get(kind)?.fields ?? {};
-// An export of nodes and Pods has no volumes or devices, so a Pod that claimed one would never fit.
 const {
-  volumes: _volumes,
   resourceClaims: _claims,
   readinessGates: _gates,
   ...exportedSpec
 } = exported('Pod')['spec'] as Fields;
 const podSpec: Fields = {
   ...exportedSpec,
+  volumes: [{ name: 'text', persistentVolumeClaim: {} }],
   containers: [container],
   initContainers: [container],
   affinity: {
@@ -49,7 +49,7 @@ const podSpec: Fields = {
   },
 };
 const metadata: Fields = {
-  ...texts('name', 'namespace', 'deletionTimestamp'),
+  ...texts('name', 'namespace', 'creationTimestamp', 'deletionTimestamp'),
   labels,
   ownerReferences: [{ ...texts('apiVersion', 'kind', 'name'), controller: 'boolean' }],
 };
@@ -66,6 +66,7 @@ const kinds: Kinds = new Map(
     Deployment: owner,
     ReplicaSet: owner,
     StatefulSet: owner,
+    DaemonSet: { spec: { selector: labelSelector, template } },
     Job: { spec: { parallelism: 'number', template } },
     Namespace: {},
     Service: exported('Service'),
@@ -73,6 +74,13 @@ const kinds: Kinds = new Map(
     PodDisruptionBudget: exported('PodDisruptionBudget'),
   }).map(([kind, fields]) => [kind, { fields: { ...texts('apiVersion', 'kind'), ...fields, metadata } }]),
 );
+
+/** An export loses these, but the scheduler or the comparison reads them if they're typed in. */
+const typedFields: Fields = {
+  metadata: { annotations: labels },
+  spec: { containers: [texts('image')], template: { spec: { containers: [texts('image')] } } },
+  status: { images: [{ names: ['text'], sizeBytes: 'number' }] },
+};
 
 /** A mistake in the cluster file. */
 export class ClusterFileError extends InputError {
@@ -102,6 +110,12 @@ export class ClusterFile implements ObjectSink {
   readonly #names = new Set<string>();
   #nodes = 0;
   #pods = 0;
+  readonly #keepsAll: boolean;
+
+  /** @param keeps which fields of an object to keep */
+  constructor(keeps: 'all' | 'needed') {
+    this.#keepsAll = keeps === 'all';
+  }
 
   add(value: unknown, itemKind?: string, line = 1): void {
     if (Array.isArray(value)) for (const item of value) this.add(item, itemKind, line);
@@ -114,7 +128,9 @@ export class ClusterFile implements ObjectSink {
     const name = isJsonObject(value['metadata']) && value['metadata']['name'];
     if (!name) throw new ClusterFileError(line, `This ${kind} needs a \`metadata.name\`.`);
     try {
-      this.#keep({ ...(pick(value, fields) as KubeObject), kind }, line);
+      const needed = pick(value, fields);
+      const object = this.#keepsAll ? overlaid(overlaid(value, pick(value, typedFields)), needed) : needed;
+      this.#keep({ ...(object as KubeObject), kind }, line);
     } catch (error) {
       if (!(error instanceof FieldError)) throw error;
       throw new ClusterFileError(
@@ -145,12 +161,23 @@ export class ClusterFile implements ObjectSink {
   }
 }
 
+/** A value without its nulls, and with the checked fields of `picked` in place of its own. */
+function overlaid(value: unknown, picked: unknown): unknown {
+  if (Array.isArray(value)) return value.map((item, index) => overlaid(item, Object(picked)[index]));
+  if (!isJsonObject(value)) return picked ?? value;
+  const fields = Object.entries(value).map(([key, field]) => [
+    key,
+    overlaid(field, Object.hasOwn(picked ?? {}, key) ? Object(picked)[key] : undefined),
+  ]);
+  return Object.fromEntries(fields.filter(([, field]) => field !== null));
+}
+
 /** A shorter file goes through the full parser, which finds every mistake. */
 const LARGE_FROM = 30_000;
 
 /** Throws a ClusterFileError if the text has a mistake, or is beyond the limits. */
 export function readClusterFile(text: string): ClusterFile {
-  const file = new ClusterFile();
+  const file = new ClusterFile('all');
   try {
     const parse = text.length > LARGE_FROM ? parseQuickly : parseYamlOrJson;
     for (const { value, text: own, firstLine } of readPasted(text, parse))
@@ -165,11 +192,13 @@ export function readClusterFile(text: string): ClusterFile {
   return file;
 }
 
-/** Reads a List one item at a time, and skips the fields that aren't needed. */
+const wholeKinds: Kinds = new Map([...kinds.keys()].map((kind) => [kind, { fields: allFields }]));
+
+/** Reads a List one item at a time, with the shortcut for what kubectl prints. */
 function parseQuickly(text: string): unknown {
   if (/^\s*[{[]/.test(text)) return parseYamlOrJson(text);
   const values: unknown[] = [];
-  const objects = new YamlObjects({ kinds, add: (value) => values.push(value) }, true);
+  const objects = new YamlObjects({ kinds: wholeKinds, add: (value) => values.push(value) }, true);
   for (const line of text.split('\n')) objects.line(line);
   objects.end();
   return values.length > 1 ? values : values[0];

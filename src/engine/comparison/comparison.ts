@@ -15,6 +15,8 @@ export interface ComparisonOptions {
   readonly cluster: string;
   /** Your plugins and your KubeSchedulerConfiguration, as for `new Cluster`. */
   readonly scheduler?: ReaderPlugins & { readonly config?: string | SchedulerConfiguration };
+  /** Gives every Pod to the configuration's profile with this `schedulerName`, whichever one it asks for. */
+  readonly profile?: string;
   /** Your own figures, by name. Each function gets the nodes at the end of a day. Less counts as better. */
   readonly figures?: Readonly<Record<string, (nodes: NodeInfo[]) => number>>;
   /** From 1 to 100. The default is 30. */
@@ -34,8 +36,10 @@ export interface DayFigures {
   /** Nodes with a Pod other than those of DaemonSets and static Pods. */
   readonly nodesInUse: number;
   readonly emptyNodes: number;
-  /** Apps with several Pods that don't run in two zones. */
+  /** Apps with several Pods that don't run in two zones, even if that's because a Pod didn't fit. */
   readonly appsAtRisk: number;
+  /** Apps with several running Pods, all of them in the same zone. */
+  readonly appsInOneZone: number;
   /** The sum of the label `price` over the nodes in use, if any node has that label. */
   readonly cost?: number;
   /** What your own functions returned. */
@@ -46,6 +50,8 @@ export interface DayFigures {
 export interface DayOutcome {
   /** For each of the comparison's `pods`, its node's index in `nodes`, or the reason why it has none. */
   readonly places: readonly (number | 'pending' | 'waiting')[];
+  /** Why Pods have no node, with indexes into the comparison's `pods`. */
+  readonly unplaced?: readonly { readonly reason: string; readonly pods: readonly number[] }[];
   readonly figures: DayFigures;
   /** Whether a custom plugin did more than let every node through, with equal scores. */
   readonly hasPluginActed: boolean;
@@ -74,12 +80,18 @@ export interface Comparison {
     readonly nodeSelector?: Readonly<Record<string, string>>;
     /** A DaemonSet's Pod or a static Pod, which stays on its node. */
     readonly isFixed: boolean;
+    /** The default filters refuse the Pod on the node where it runs, for this reason. It stays there on both sides. */
+    readonly keptBecause?: string;
+    /** The Pod has a volume claim, so it stays in this zone. */
+    readonly diskZone?: string;
   }[];
   readonly seed: number;
   /** A checksum of the cluster, the seed and the interval. Comparisons with the same digest had the same days. */
   readonly digest: string;
   /** Whether the configuration changes more than the custom plugins' own settings. */
   readonly isConfigured: boolean;
+  /** The names of the configuration's profiles that get no Pod. */
+  readonly unusedProfiles?: readonly string[];
   readonly plannedDays: number;
   readonly days: readonly ComparedDay[];
   /** Whether the first day ended the same way when it ran once more. Undefined unless all days have run. */

@@ -5,26 +5,46 @@ export type Side = 'without' | 'with';
 type Cluster = Pick<Comparison, 'nodes' | 'pods'>;
 type ComparedNode = Comparison['nodes'][number];
 
-export const zoneOf = (node: ComparedNode | undefined): string =>
-  node?.metadata.labels?.['topology.kubernetes.io/zone'] ?? '';
+export const ZONE_LABEL = 'topology.kubernetes.io/zone';
+
+export const zoneOf = (node: ComparedNode | undefined): string => node?.metadata.labels?.[ZONE_LABEL] ?? '';
 
 export function priceOf(node: ComparedNode): number | undefined {
   const price = Number(node.metadata.labels?.['price'] || Number.NaN);
   return Number.isFinite(price) ? price : undefined;
 }
 
-export function figuresOf({ nodes, pods }: Cluster, places: DayOutcome['places']): DayFigures {
-  const used = new Set<number>();
-  const apps = new Map<string, { pods: number; zones: Set<string> }>();
+type Places = DayOutcome['places'];
+
+/** Their indexes. DaemonSets' Pods and static Pods don't count. */
+export const nodesInUse = ({ pods }: Cluster, places: Places): number[] => [
+  ...new Set(
+    places.filter((place, index): place is number => typeof place === 'number' && !pods[index]?.isFixed),
+  ),
+];
+
+/** For each app, how many Pods it has, and the zone of each one that runs. */
+function spreadOf({ nodes, pods }: Cluster, places: Places): Map<string, { pods: number; zones: string[] }> {
+  const apps = new Map<string, { pods: number; zones: string[] }>();
   for (const [index, { app: name, isFixed }] of pods.entries()) {
     if (isFixed) continue;
-    const [place, app] = [places[index], apps.get(name) ?? { pods: 0, zones: new Set<string>() }];
+    const [place, app] = [places[index], apps.get(name) ?? { pods: 0, zones: [] }];
     apps.set(name, app);
     app.pods++;
-    if (typeof place !== 'number') continue;
-    used.add(place);
-    app.zones.add(zoneOf(nodes[place]));
+    if (typeof place === 'number') app.zones.push(zoneOf(nodes[place]));
   }
+  return apps;
+}
+
+export const appsInOneZone = (cluster: Cluster, places: Places): string[] =>
+  [...spreadOf(cluster, places)].flatMap(([app, { zones }]) =>
+    zones.length > 1 && new Set(zones).size === 1 ? app : [],
+  );
+
+export function figuresOf(cluster: Cluster, places: Places): DayFigures {
+  const { nodes } = cluster;
+  const used = new Set(nodesInUse(cluster, places));
+  const apps = [...spreadOf(cluster, places).values()];
   const prices = nodes.map(priceOf);
   const cost = prices.reduce((sum: number, price = 0, index) => sum + (used.has(index) ? price : 0), 0);
   return {
@@ -32,38 +52,47 @@ export function figuresOf({ nodes, pods }: Cluster, places: DayOutcome['places']
     waiting: places.filter((place) => place === 'waiting').length,
     nodesInUse: used.size,
     emptyNodes: nodes.length - used.size,
-    appsAtRisk: [...apps.values()].filter((app) => app.pods > 1 && app.zones.size < 2).length,
+    appsAtRisk: apps.filter(({ pods, zones }) => pods > 1 && new Set(zones).size < 2).length,
+    appsInOneZone: appsInOneZone(cluster, places).length,
     ...(prices.some((price) => price !== undefined) && { cost: Math.round(cost * 1e6) / 1e6 }),
   };
 }
 
 /** One figure on every day. Less is better. */
 export interface Series extends Readonly<Record<Side, readonly number[]>> {
+  readonly figure: 'pending' | 'waiting' | 'nodes' | 'zones' | 'cost' | 'own';
   readonly name: string;
   /** `fewer Pods`: the figure is lower, but so is the number of Pods that got a node. */
   readonly verdict: 'better' | 'worse' | 'same' | 'could be chance' | 'fewer Pods';
 }
 
 /** The figures that say something about this cluster, with the reader's own last. */
-export function seriesOf({ nodes, days }: Pick<Comparison, 'nodes' | 'days'>): Series[] {
-  const series = (name: string, read: (figures: DayFigures) => number | undefined): Series => {
+export function seriesOf(
+  { nodes, days }: Pick<Comparison, 'nodes' | 'days'>,
+  zones: 'appsInOneZone' | 'appsAtRisk' = 'appsInOneZone',
+): Series[] {
+  const series = (
+    figure: Series['figure'],
+    name: string,
+    read: (figures: DayFigures) => number | undefined,
+  ): Series => {
     const [before = [], after = []] = (['without', 'with'] as const).map((side) =>
       days.map((day) => read(day[side].figures) ?? 0),
     );
-    return { name, without: before, with: after, verdict: verdictOf(before, after) };
+    return { figure, name, without: before, with: after, verdict: verdictOf(before, after) };
   };
-  const placesFewer = series('', ({ pending, waiting }) => pending + waiting).verdict === 'worse';
+  const placesFewer = series('pending', '', ({ pending, waiting }) => pending + waiting).verdict === 'worse';
   const { cost, own = {} } = days[0]?.with.figures ?? {};
-  const waiting = series('Pods that wait', (figures) => figures.waiting);
+  const waiting = series('waiting', 'Pods that wait', (figures) => figures.waiting);
   return [
-    series('Pods that don’t fit', ({ pending }) => pending),
+    series('pending', 'Pods that don’t fit', ({ pending }) => pending),
     ...([...waiting.with, ...waiting.without].some(Boolean) ? [waiting] : []),
-    series('nodes in use', ({ nodesInUse }) => nodesInUse),
+    series('nodes', 'nodes in use', (figures) => figures.nodesInUse),
     ...(new Set(nodes.map(zoneOf)).size > 1
-      ? [series('apps in one zone', ({ appsAtRisk }) => appsAtRisk)]
+      ? [series('zones', 'apps in one zone', (figures) => figures[zones])]
       : []),
-    ...(cost === undefined ? [] : [series('cost', (figures) => figures.cost)]),
-    ...Object.keys(own).map((name) => series(name, (figures) => figures.own?.[name])),
+    ...(cost === undefined ? [] : [series('cost', 'cost', (figures) => figures.cost)]),
+    ...Object.keys(own).map((name) => series('own', name, (figures) => figures.own?.[name])),
   ].map((each) => (placesFewer && each.verdict === 'better' ? { ...each, verdict: 'fewer Pods' } : each));
 }
 

@@ -1,4 +1,5 @@
 /** Puts an error about a text on its line, if the text is one of the program's files. */
+import { PasteError } from '../export/pasted-yaml.ts';
 import { FileError } from '../sim/file-error.ts';
 import { host } from '../sim/host.ts';
 import { ClusterFileError } from './cluster-file.ts';
@@ -19,6 +20,7 @@ function lineOf(error: Error, text: string): number {
   const nextWith = (from: number, key: string): number =>
     1 + lines.findIndex((each, at) => at + 1 >= from && each.includes(`${key}:`)) || from;
   if (error instanceof ClusterFileError) return error.path.reduce(nextWith, error.line);
+  if (error instanceof PasteError) return error.line;
   const line = /\bline (\d+)/.exec(error.message)?.[1];
   const word = /"[^"\s]*?(\w+)"/.exec(error.message)?.[1] ?? '';
   const hasWord = (each: string): boolean => each.replace(/#.*/, '').split(/\W+/).includes(word);

@@ -2,16 +2,17 @@
 import { ApiClient } from '../api/client/client.ts';
 import type { Node, Pod } from '../api/generated/core-v1.ts';
 import { objectKey } from '../api/object.ts';
+import { UNSCHEDULABLE_FLUSH_MICROS, UNSCHEDULABLE_MICROS_MAX } from '../scheduler/queue/queue.ts';
 import { Scheduler } from '../scheduler/scheduler.ts';
 import { RandomStream } from '../sim/random.ts';
 import { Simulation } from '../sim/simulation.ts';
-import type { Micros } from '../sim/time.ts';
+import { type Micros, micros } from '../sim/time.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { Trace } from '../trace/trace.ts';
 import type { DayOutcome } from './comparison.ts';
 import { PodStore } from './pod-store.ts';
 import type { Rule } from './rule.ts';
-import { isFixed, type Workload } from './workload.ts';
+import type { Workload } from './workload.ts';
 
 export interface DayPlan {
   readonly seed: number;
@@ -28,7 +29,7 @@ export function planDay({ nodes, pods }: Workload, seed: number, day: number): D
       .map((item) => ({ item, lot: random.bits() }))
       .sort((a, b) => a.lot - b.lot)
       .map(({ item }) => item);
-  const order = shuffled(pods.flatMap((pod, index) => (isFixed(pod) ? [] : index)));
+  const order = shuffled(pods.flatMap((pod, index) => (pod.spec.nodeName ? [] : index)));
   return { order, nodes: shuffled(nodes), seed: random.bits() };
 }
 
@@ -36,9 +37,12 @@ export interface ScheduledDay extends Omit<DayOutcome, 'figures'> {
   readonly events: readonly TraceEvent[];
 }
 
-/** A day ends when no Pod has changed for this long, or else after so many rounds. */
+/** The scheduler is done when no Pod has changed for this long, or else after so many rounds. */
 const QUIET = '2s';
 const ROUNDS_MAX = 30;
+/** By then, the scheduler has tried each pending Pod again, even if no event told it to. */
+const RETRY = micros(UNSCHEDULABLE_MICROS_MAX + UNSCHEDULABLE_FLUSH_MICROS);
+const RETRIES_MAX = 5;
 
 export async function scheduleDay(
   workload: Workload,
@@ -50,41 +54,69 @@ export async function scheduleDay(
   const trace = new Trace(sim);
   trace.omits = (_actor, kind) => kind.startsWith('queue.');
   const store = new PodStore(sim, [...plan.nodes, ...workload.others]);
-  for (const pod of workload.pods) if (isFixed(pod)) store.put(pod);
+  for (const pod of workload.pods) if (pod.spec.nodeName) store.put(pod);
   const scheduler = new Scheduler({
     ...rule.options,
     sim,
     trace,
     client: new ApiClient(store, 'kube-scheduler'),
   });
-  await sim.call('compareSchedulers(…)', async () => {
-    await scheduler.start();
-    for (const index of plan.order) {
-      store.put(forProfile(workload.pods[index] as Pod, rule.schedulerNames));
-      if (interval > 0) await sim.sleep(interval);
-    }
+  const errorOf = (): string | undefined =>
+    trace.ofKind('cycle.failed').find(({ data }) => data.reason === 'SchedulerError')?.data.message;
+  const settle = async (): Promise<number> => {
     for (let round = 0, seen = -1; seen !== store.revision && round < ROUNDS_MAX; round++) {
       seen = store.revision;
       await sim.sleep(QUIET);
     }
+    return [...store.pods.values()].filter(({ spec }) => !spec.nodeName).length;
+  };
+  await sim.call('compareSchedulers(…)', async () => {
+    await scheduler.start();
+    for (const index of plan.order) {
+      const pod = workload.pods[index] as Pod;
+      store.put({ ...pod, spec: { ...pod.spec, schedulerName: rule.profileOf(pod) } });
+      if (interval > 0) await sim.sleep(interval);
+    }
+    // A Pod that a retry places may be the one that another Pod needs.
+    let [before, left] = [Number.POSITIVE_INFINITY, await settle()];
+    for (let retry = 0; left > 0 && left < before && retry < RETRIES_MAX && !errorOf(); retry++) {
+      await sim.sleep(RETRY);
+      [before, left] = [left, await settle()];
+    }
   });
-  // A Pod didn't fit if its last attempt found no node. Any other Pod without a node is held back.
-  const unfit = new Set<string>();
-  for (const { kind, data } of trace.ofKind('cycle.started', 'pod.assumed'))
-    if (kind === 'cycle.started') unfit.add(data.pod);
-    else unfit.delete(data.pod);
-  const indexes = new Map(workload.nodes.map(({ metadata }, index) => [metadata.name, index]));
-  const places = workload.pods.map(objectKey).map((key) => {
-    const pod = store.pods.get(key);
-    return indexes.get(pod?.spec.nodeName) ?? (!pod || unfit.has(key) ? 'pending' : 'waiting');
-  });
-  const error = trace.ofKind('cycle.failed').find(({ data }) => data.reason === 'SchedulerError')
-    ?.data.message;
-  return { places, events: trace.events, hasPluginActed: rule.hasActed(trace), ...(error && { error }) };
+  const error = errorOf();
+  return {
+    ...placesOf(workload, store, trace),
+    events: trace.events,
+    hasPluginActed: rule.hasActed(trace),
+    ...(error && { error }),
+  };
 }
 
-/** A Pod that names a scheduler that isn't there goes to the first profile, so both sides place the same Pods. */
-const forProfile = (pod: Pod, names: readonly string[]): Pod =>
-  names.includes(pod.spec.schedulerName ?? '')
-    ? pod
-    : { ...pod, spec: { ...pod.spec, schedulerName: names[0] ?? '' } };
+/** A Pod didn't fit if its last attempt found no node. Any other Pod without a node is held back. */
+function placesOf(
+  { nodes, pods }: Workload,
+  store: PodStore,
+  trace: Trace,
+): Pick<DayOutcome, 'places' | 'unplaced'> {
+  const unfit = new Set<string>();
+  const messages = new Map<string, string>();
+  for (const { kind, data } of trace.ofKind('cycle.started', 'pod.assumed', 'cycle.failed'))
+    if (kind === 'cycle.failed') messages.set(data.pod, data.message);
+    else if (kind === 'cycle.started') unfit.add(data.pod);
+    else unfit.delete(data.pod);
+  const indexes = new Map(nodes.map(({ metadata }, index) => [metadata.name, index]));
+  const unplaced = new Map<string, number[]>();
+  const places = pods.map(objectKey).map((key, index) => {
+    const pod = store.pods.get(key);
+    const node = indexes.get(pod?.spec.nodeName);
+    if (node !== undefined) return node;
+    const reason = pod ? (messages.get(key) ?? HELD_BACK) : PREEMPTED;
+    unplaced.set(reason, [...(unplaced.get(reason) ?? []), index]);
+    return !pod || unfit.has(key) ? 'pending' : 'waiting';
+  });
+  return { places, unplaced: [...unplaced].map(([reason, list]) => ({ reason, pods: list })) };
+}
+
+const HELD_BACK = 'A scheduling gate or a plugin holds it back.';
+const PREEMPTED = "It was preempted, and didn't come back.";

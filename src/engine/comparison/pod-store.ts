@@ -5,7 +5,7 @@ import { deepFreeze, type KubeObject, objectKey, type WatchEvent } from '../api/
 import { notFound } from '../api/status.ts';
 import { Channel } from '../sim/channel.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { isFixed, ownerOf } from './workload.ts';
+import { isFixed, ownerOf } from './owners.ts';
 
 const ok = (body: unknown): ApiResponse => ({ status: 200, headers: {}, body });
 

@@ -1,5 +1,6 @@
 /** One side of a comparison: its plugins and its configuration, and which of the two can take credit for a change. */
 
+import type { Pod } from '../api/generated/core-v1.ts';
 import { readYaml } from '../api/go-yaml/read-yaml.ts';
 import { deepEqual } from '../api/object.ts';
 import type { AnyPlugin, Handle } from '../plugin-api/scheduling/framework.ts';
@@ -13,6 +14,7 @@ import { type OwnPlugin, ownPlugins } from '../scheduler/framework/profile.ts';
 import { defaultPlugins } from '../scheduler/plugins/registry.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { ComparisonOptions } from './comparison.ts';
+import { configurationIn, withoutPlugins } from './configuration.ts';
 
 type SchedulerOptions = NonNullable<ComparisonOptions['scheduler']>;
 
@@ -20,12 +22,14 @@ export class Rule {
   readonly options: SchedulerOptions;
   readonly schedulerNames: readonly string[];
   readonly isConfigured: boolean;
+  readonly #profile: string | undefined;
   readonly #names: readonly string[];
   /** A plugin replaces a built-in one, or has an extension point whose effect the trace doesn't show. */
   #actsUnseen: boolean;
 
   /** Throws an Error with kube-scheduler's message if the configuration is invalid. */
-  constructor({ config: given, ...readers }: SchedulerOptions = {}) {
+  constructor({ config: pasted, ...readers }: SchedulerOptions = {}, profile?: string) {
+    const given = typeof pasted === 'string' ? configurationIn(pasted) : pasted;
     const config =
       typeof given === 'string' ? (readYaml(given).value as SchedulerConfiguration | null) : given;
     const standard = loadConfiguration();
@@ -37,7 +41,14 @@ export class Rule {
     for (const { plugin } of plugins) if (!('create' in plugin)) this.#inspect(plugin);
     this.options = { plugins, ...(config && !deepEqual(complete, standard) && { config }) };
     this.schedulerNames = complete.profiles.map(({ schedulerName }) => schedulerName);
+    this.#profile = this.schedulerNames.find((name) => name === profile);
     this.isConfigured = this.#apartFromOwn(complete) !== this.#apartFromOwn(standard);
+  }
+
+  /** A Pod that names a scheduler that isn't there goes to the first profile, so both sides place the same Pods. */
+  profileOf({ spec: { schedulerName = '' } }: Pod): string {
+    const names = this.schedulerNames;
+    return this.#profile ?? (names.includes(schedulerName) ? schedulerName : (names[0] ?? ''));
   }
 
   hasActed(trace: Trace): boolean {
@@ -69,11 +80,7 @@ export class Rule {
 
   /** What a configuration says about placing Pods, without its entries for the custom plugins. */
   #apartFromOwn({ profiles, extenders = [], percentageOfNodesToScore }: CompleteConfiguration): string {
-    return JSON.stringify([profiles, extenders, percentageOfNodesToScore], (key, value: unknown) => {
-      if (key === 'schedulerName') return undefined;
-      if (!Array.isArray(value)) return value;
-      const others = value.filter((entry) => !this.#names.includes(entry?.name));
-      return others.length > 0 ? others : undefined;
-    });
+    const unnamed = profiles.map(({ schedulerName: _, ...profile }) => profile);
+    return JSON.stringify(withoutPlugins([unnamed, extenders, percentageOfNodesToScore], this.#names));
   }
 }

@@ -21,15 +21,20 @@ import { readClusterFile } from './cluster-file.ts';
 import type { ComparedDay, Comparison, ComparisonOptions, DayOutcome } from './comparison.ts';
 import { figuresOf } from './figures.ts';
 import { fromFile } from './from-file.ts';
+import { withKeptPods } from './kept-pods.ts';
+import { knownDays } from './known-days.ts';
+import { notesOn } from './notes.ts';
 import { planDay, type ScheduledDay, scheduleDay } from './one-day.ts';
+import { appOf, checksum, isFixed } from './owners.ts';
 import { Rule } from './rule.ts';
-import { tableOf } from './summary.ts';
-import { appOf, checksum, isFixed, type Workload, workloadOf } from './workload.ts';
+import { countsOf, findingsOf } from './summary.ts';
+import { type Workload, workloadOf } from './workload.ts';
 
 const checkComparison = options<ComparisonOptions>(
   {
     cluster: string,
     scheduler: anything,
+    profile: string,
     figures: recordOf(callback),
     days: shape(
       'a whole number from 1 to 100',
@@ -44,35 +49,47 @@ const checkComparison = options<ComparisonOptions>(
 /** The trace has the scheduler's attempts until it has covered this many pairs of a Pod and a node. */
 const TRACED_PAIRS_MAX = 30_000;
 
-export async function runDays(given: ComparisonOptions): Promise<Comparison & Displayable> {
+export async function runDays(
+  given: ComparisonOptions,
+): Promise<Comparison & Displayable & { readonly findings: Displayable }> {
   checkComparison(given, 'options');
   const { scheduler = {}, figures = {}, days: plannedDays = 30, seed = host.seed } = given;
   const interval = parseDuration(given.interval ?? '10ms');
-  const workload = fromFile(given.cluster, () => readWorkload(given.cluster));
-  const [standard, rule] = [new Rule(), fromFile(scheduler.config, () => new Rule(scheduler))];
+  const workload = await withKeptPods(fromFile(given.cluster, () => readWorkload(given.cluster)));
+  const [standard, rule] = [new Rule(), fromFile(scheduler.config, () => new Rule(scheduler, given.profile))];
   const digest = checksum(JSON.stringify([workload, seed, interval]));
   const { nodes } = workload;
+  const used = new Set(workload.pods.filter(({ spec }) => !spec.nodeName).map((pod) => rule.profileOf(pod)));
+  const isChosen = rule.schedulerNames.includes(given.profile ?? '');
   const start = deepFreeze({
     nodes,
     pods: podsOf(workload),
     seed,
     digest,
     isConfigured: rule.isConfigured,
+    unusedProfiles: isChosen ? [] : rule.schedulerNames.filter((name) => !used.has(name)),
     plannedDays,
   });
+  for (const note of notesOn(start)) host.note(note);
+  if (isChosen)
+    host.note(`Every Pod goes to the profile ${given.profile}, because of the option \`profile\`.`);
   const trace = new Trace(new Simulation());
   const emit = trace.emitter('kube-scheduler');
   host.traceCreated?.(trace);
   emit('comparison.started', 14, start);
 
-  const outcomeOf = ({ events: _, ...day }: ScheduledDay): DayOutcome => ({
+  const outcomeOf = ({
+    events: _,
+    ...day
+  }: Omit<ScheduledDay, 'events'> & { events?: unknown }): DayOutcome => ({
     ...day,
     figures: { ...figuresOf(start, day.places), own: measure(figures, workload, day) },
   });
+  const known = knownDays(digest);
   const days: ComparedDay[] = [];
   while (days.length < plannedDays && !days.at(-1)?.with.error) {
     const plan = planDay(workload, seed, days.length);
-    const without = outcomeOf(await scheduleDay(workload, plan, standard, interval));
+    const without = outcomeOf(known[days.length] ?? (await scheduleDay(workload, plan, standard, interval)));
     const scheduled = await scheduleDay(workload, plan, rule, interval);
     const day = deepFreeze({ order: plan.order, without, with: outcomeOf(scheduled) });
     days.push(day);
@@ -91,7 +108,11 @@ export async function runDays(given: ComparisonOptions): Promise<Comparison & Di
     );
   emit('comparison.ended', 14, end);
   const comparison: Comparison = { ...start, days, ...end };
-  return { ...comparison, view: () => tableOf(comparison) };
+  return {
+    ...comparison,
+    view: () => countsOf(comparison),
+    findings: { view: () => findingsOf(comparison) },
+  };
 }
 
 function readWorkload(text: string): Workload {
@@ -101,13 +122,15 @@ function readWorkload(text: string): Workload {
   return workloadOf(file);
 }
 
-const podsOf = ({ pods }: Workload): Comparison['pods'] =>
-  pods.map((pod) => ({
+const podsOf = ({ pods, kept, diskZones }: Workload): Comparison['pods'] =>
+  pods.map((pod, index) => ({
     key: objectKey(pod),
     app: appOf(pod),
     requests: Object.fromEntries(podInfoOf(pod).requests),
     ...(pod.spec.nodeSelector && { nodeSelector: pod.spec.nodeSelector }),
     isFixed: isFixed(pod),
+    ...(kept[index] && { keptBecause: kept[index] }),
+    ...(diskZones[index] && { diskZone: diskZones[index] }),
   }));
 
 /** One string is much quicker to send to a page than thousands of objects, of which it opens a few. */

@@ -1,7 +1,9 @@
-/** A comparison in one sentence, and as a table. */
+/** A comparison as a table. */
 import type { View } from '../display/display.ts';
 import type { Comparison } from './comparison.ts';
-import { meanOf, type Side, seriesOf, shortNumber } from './figures.ts';
+import { meanOf, type Series, type Side, seriesOf, shortNumber } from './figures.ts';
+import { findingOf, inDays } from './finding.ts';
+import { membersOf } from './members.ts';
 
 /** What makes the two sides differ. A plugin that treats all nodes alike gets no credit. */
 export function ruleNameOf({ isConfigured, days }: Comparison): string {
@@ -9,16 +11,30 @@ export function ruleNameOf({ isConfigured, days }: Comparison): string {
   return days.some((day) => day.with.hasPluginActed) ? 'your changes' : 'your configuration';
 }
 
-const inDays = (count: number): string => (count === 1 ? '1 day' : `${count} days`);
+/** What `display(comparison.findings)` shows. */
+export function findingsOf(comparison: Comparison): View {
+  const [unfit] = membersOf(comparison, 'pending').sort((a, b) => b.with - a.with);
+  const reason = unfit?.with
+    ? ` With ${ruleNameOf(comparison)}, ${unfit.name} lacks a node on ${unfit.with} of ${inDays(comparison.days.length)}: ${unfit.note.replace(/ (?:no new claims to deallocate, )?preemption: .*/, '')}`
+    : '';
+  return {
+    ...tableOf(seriesOf(comparison)),
+    title: 'Each day places the Pods from scratch. A real scheduler never moves a running Pod.',
+    caption: findingOf(comparison) + reason,
+  };
+}
 
-export function sentenceOf(comparison: Comparison): string {
+/** What `display(comparison)` shows. Saved programs print this, so it stays as it is. */
+export function countsOf(comparison: Comparison): View {
   const { days } = comparison;
-  const error = days.at(-1)?.with.error;
-  if (error) return `A plugin failed on day ${days.length}, so the comparison stopped there.`;
   const fits = (side: Side): number => days.filter((day) => day[side].figures.pending === 0).length;
   const waits = days.filter((day) => day.with.figures.waiting > 0).length;
   const count = `Every Pod fits on ${fits('with')} of ${inDays(days.length)}, and on ${fits('without')} without ${ruleNameOf(comparison)}.`;
-  return waits > 0 ? `${count} On ${inDays(waits)}, a Pod is still held back.` : count;
+  const caption = waits > 0 ? `${count} On ${inDays(waits)}, a Pod is still held back.` : count;
+  return {
+    ...tableOf(seriesOf(comparison, 'appsAtRisk')),
+    caption: days.at(-1)?.with.error ? findingOf(comparison) : caption,
+  };
 }
 
 function meanAndRange(values: readonly number[]): string {
@@ -26,14 +42,13 @@ function meanAndRange(values: readonly number[]): string {
   return least === most ? `${least}` : `${shortNumber(meanOf(values))} (${least}–${most})`;
 }
 
-export const tableOf = (comparison: Comparison): View => ({
+const tableOf = (series: readonly Series[]): View & { kind: 'table' } => ({
   kind: 'table',
   columns: ['mean (range)', 'without', 'with', 'verdict'].map((title) => ({ title })),
-  rows: seriesOf(comparison).map(({ name, verdict, ...sides }) => [
+  rows: series.map(({ name, verdict, ...sides }) => [
     { text: name },
     { text: meanAndRange(sides.without) },
     { text: meanAndRange(sides.with) },
     { text: verdict, tone: verdict === 'better' ? 'good' : verdict === 'worse' ? 'bad' : 'muted' },
   ]),
-  caption: sentenceOf(comparison),
 });

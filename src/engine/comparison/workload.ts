@@ -4,8 +4,19 @@ import type { Node, Pod } from '../api/generated/core-v1.ts';
 import { deepCopy, deepFreeze, type KubeObject, objectKey } from '../api/object.ts';
 import type { PriorityClass } from '../api/types/scheduling-v1.ts';
 import { setDefaults } from '../export/defaults.ts';
-import { RandomStream } from '../sim/random.ts';
-import { type ClusterFile, ClusterFileError, PODS_MAX, tooLarge } from './cluster-file.ts';
+import { type ClusterFile, ClusterFileError } from './cluster-file.ts';
+import { Disks } from './disks.ts';
+import { zoneOf } from './figures.ts';
+import {
+  appOf,
+  inNamespace,
+  isFixed,
+  LISTED_PODS,
+  OWNER_KINDS,
+  type Owner,
+  ownerOf,
+  podsOf,
+} from './owners.ts';
 
 export interface Workload {
   readonly nodes: readonly Node[];
@@ -13,50 +24,61 @@ export interface Workload {
   readonly pods: readonly Pod[];
   /** The other objects that plugins read, such as the ReplicaSets that the default spreading needs. */
   readonly others: readonly KubeObject[];
-}
-
-interface Owner extends KubeObject {
-  spec?: { replicas?: number; parallelism?: number; selector?: object; template?: Partial<Pod> };
-}
-
-export const ownerOf = ({ metadata }: KubeObject): { kind: string; name: string } | undefined =>
-  metadata.ownerReferences?.find(({ controller }) => controller) ?? metadata.ownerReferences?.[0];
-
-export const isFixed = (pod: Pod): boolean => ['DaemonSet', 'Node'].includes(ownerOf(pod)?.kind ?? '');
-
-const inNamespace = ({ metadata: { namespace = 'default' } }: KubeObject, name = ''): string =>
-  namespace === 'default' ? name : `${namespace}/${name}`;
-
-/** A Pod's app is its owner. A Deployment names its ReplicaSets after itself and a hash, which is left out. */
-export function appOf(pod: Pod): string {
-  const { name, labels = {} } = pod.metadata;
-  const owner = ownerOf(pod)?.name.replace(`-${labels['pod-template-hash']}`, '');
-  return inNamespace(pod, owner ?? labels['app'] ?? labels['app.kubernetes.io/name'] ?? name);
+  /** By a Pod's index: the node that it has in the file, the zone of its disks, and why it stays (kept-pods.ts). */
+  readonly runsOn: Readonly<Record<number, string>>;
+  readonly diskZones: Readonly<Record<number, string>>;
+  readonly kept: Readonly<Record<number, string>>;
 }
 
 /** Throws a ClusterFileError if there's nothing to compare, or too much. */
 export function workloadOf(file: ClusterFile): Workload {
   const nodes = file.ofKind<Node>('Node').map((node) => completeNode(deepCopy(node), file.objects.get(node)));
-  const names = new Set(nodes.map(({ metadata }) => metadata.name));
-  const pods = file
-    .ofKind<Pod>('Pod')
-    .filter((pod) => !isFixed(pod) || names.has(pod.spec?.nodeName))
-    .map((pod) => deepCopy(pod));
-  const appsWithPods = new Set(pods.filter(ownerOf).map(appOf));
-  const keys = new Set(pods.map((pod) => inNamespace(pod, pod.metadata.name)));
-  for (const owner of file.ofKind<Owner>('Deployment', 'ReplicaSet', 'StatefulSet', 'Job'))
-    if (ownerOf(owner)?.kind !== 'Deployment' && !appsWithPods.has(inNamespace(owner, owner.metadata.name)))
-      pods.push(...replicasOf(owner, keys, file.objects.get(owner)));
+  const byName = new Map(nodes.map((node) => [node.metadata.name, node]));
+  const pods = allPods(file, nodes).filter((pod) => !isFixed(pod) || byName.has(pod.spec?.nodeName));
   if (nodes.length === 0 || pods.every(isFixed))
     throw new ClusterFileError(
       1,
       `This cluster has no ${nodes.length === 0 ? 'nodes' : 'Pods to schedule'}. It needs Nodes and Deployments, or the output of \`kubectl get nodes,pods -A -o yaml\`.`,
     );
   const classes = file.ofKind<PriorityClass>('PriorityClass');
-  for (const pod of pods) completePod(pod, classes);
-  const others = deepCopy(file.ofKind<KubeObject>('Namespace', 'Service', 'PodDisruptionBudget'));
-  for (const object of others) setDefaults(object);
-  return deepFreeze({ nodes, pods, others: [...others, ...ownersOf(pods)] });
+  const runsOn: Record<number, string> = {};
+  const disks = new Disks();
+  for (const [index, pod] of pods.entries()) {
+    const node = byName.get(pod.spec?.nodeName);
+    if (node) runsOn[index] = node.metadata.name ?? '';
+    completePod(pod, classes);
+    if (!isFixed(pod)) disks.add(pod, index, zoneOf(node));
+  }
+  const given = deepCopy(file.ofKind<KubeObject>('Service', 'PodDisruptionBudget'));
+  for (const object of given) setDefaults(object);
+  const others = [...namespacesOf(file, pods), ...given, ...ownersOf(pods), ...disks.objects];
+  return deepFreeze({ nodes, pods, others, runsOn, diskZones: disks.zones, kept: {} });
+}
+
+/** An owner whose Pods are in the file makes no more, unless it lists others. */
+function allPods(file: ClusterFile, nodes: readonly Node[]): Pod[] {
+  const pods = deepCopy(file.ofKind<Pod>('Pod'));
+  const appsWithPods = new Set(pods.filter(ownerOf).map(appOf));
+  const keys = new Set(pods.map((pod) => inNamespace(pod, pod.metadata.name)));
+  for (const owner of file.ofKind<Owner>(...OWNER_KINDS)) {
+    const { name, annotations } = owner.metadata;
+    const isCovered = ownerOf(owner)?.kind === 'Deployment' || appsWithPods.has(inNamespace(owner, name));
+    if (annotations?.[LISTED_PODS] || !isCovered)
+      pods.push(...podsOf(owner, nodes, keys, file.objects.get(owner)));
+  }
+  return pods;
+}
+
+/** The API server gives each namespace a label with its name, which a `namespaceSelector` can use. */
+function namespacesOf(file: ClusterFile, pods: readonly Pod[]): KubeObject[] {
+  const given = new Map(
+    file.ofKind<KubeObject>('Namespace').map(({ metadata }) => [metadata.name, metadata]),
+  );
+  const names = new Set([...given.keys(), ...pods.map(({ metadata }) => metadata.namespace)]);
+  return [...names].map((name = '') => {
+    const labels = { ...given.get(name)?.labels, 'kubernetes.io/metadata.name': name };
+    return { apiVersion: 'v1', kind: 'Namespace', metadata: { ...given.get(name), name, labels } };
+  });
 }
 
 function completeNode(node: Node, line = 1): Node {
@@ -72,35 +94,6 @@ function completeNode(node: Node, line = 1): Node {
   return node;
 }
 
-/** @param keys the names that are taken. The new Pods' names are added. */
-function replicasOf(owner: Owner, keys: Set<string>, line = 1): Pod[] {
-  const { name, namespace = 'default' } = owner.metadata;
-  const { parallelism = 1, replicas = parallelism, template } = owner.spec ?? {};
-  if (!Number.isInteger(replicas) || replicas < 0)
-    throw new ClusterFileError(
-      line,
-      `In the ${owner.kind} ${name}, \`replicas\` should be 0 or a larger whole number.`,
-    );
-  if (!template?.spec?.containers?.length)
-    throw new ClusterFileError(line, `The ${owner.kind} ${name} needs \`spec.template.spec.containers\`.`);
-  if (keys.size + replicas > PODS_MAX) throw tooLarge(line);
-  const kind = owner.kind === 'Deployment' ? 'ReplicaSet' : owner.kind;
-  const ownerReferences = [
-    { apiVersion: kind === 'Job' ? 'batch/v1' : 'apps/v1', kind, name, controller: true },
-  ];
-  const labels = {
-    ...(owner.kind === 'Deployment' && { 'pod-template-hash': checksum(`${name}`) }),
-    ...template.metadata?.labels,
-  };
-  let number = kind === 'StatefulSet' ? 0 : 1;
-  return Array.from({ length: replicas }, () => {
-    while (keys.has(inNamespace(owner, `${name}-${number}`))) number++;
-    keys.add(inNamespace(owner, `${name}-${number}`));
-    const metadata = { name: `${name}-${number}`, namespace, labels, ownerReferences };
-    return { apiVersion: 'v1', kind: 'Pod', metadata, spec: deepCopy(template.spec) } as Pod;
-  });
-}
-
 function completePod(pod: Pod, classes: readonly PriorityClass[]): void {
   setDefaults(pod);
   const { spec } = pod;
@@ -110,6 +103,8 @@ function completePod(pod: Pod, classes: readonly PriorityClass[]): void {
   spec.priority ??= priorityClass?.value ?? 0;
   spec.preemptionPolicy ??= priorityClass?.preemptionPolicy ?? 'PreemptLowerPriority';
   spec.schedulerName ??= 'default-scheduler';
+  // The file has no devices, so a Pod that claimed one would never fit.
+  delete spec.resourceClaims;
   if (!isFixed(pod)) delete spec.nodeName;
   pod.status = { phase: 'Pending' };
 }
@@ -132,5 +127,3 @@ function ownersOf(pods: readonly Pod[]): KubeObject[] {
   }
   return [...owners.values()];
 }
-
-export const checksum = (text: string): string => new RandomStream(0, text).hex(8);

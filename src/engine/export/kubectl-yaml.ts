@@ -10,6 +10,13 @@ import { type Fields, isList, type Shape, shapeOfField } from './shape.ts';
 const SPACE = 32;
 const plainKey = /[A-Za-z][\w./-]*(?=:(?: |$))/y;
 
+/** The shape of an object whose fields are all needed, at every depth. */
+export const allFields: Fields = {
+  get '*'() {
+    return allFields;
+  },
+};
+
 export function indentOf(line: string): number {
   let indent = 0;
   while (line.charCodeAt(indent) === SPACE) indent++;
@@ -81,6 +88,8 @@ class Block {
     const first = this.#line(from).slice(column);
     if (first === '' && to > from + 1 && typeof shape !== 'string') {
       const inner = indentOf(this.#line(from + 1));
+      if (shape === allFields && isDash(this.#line(from + 1), inner))
+        return this.#list(from + 1, to, inner, shape);
       return isList(shape) ? this.#list(from + 1, to, inner, shape[0]) : this.map(from + 1, to, inner, shape);
     }
     const text = this.#unfolded(first, from, to);

@@ -78,7 +78,10 @@ function withWholeEmoji(part: string): string {
 
 function objectOf(value: unknown): KubeObject {
   const fields = isJsonObject(value) ? value : {};
-  return { ...fields, metadata: isJsonObject(fields['metadata']) ? fields['metadata'] : {} } as KubeObject;
+  return {
+    ...fields,
+    metadata: isJsonObject(fields['metadata']) ? fields['metadata'] : {},
+  } as unknown as KubeObject;
 }
 
 function readWithPlaceholders(part: string): Pick<Part, 'value' | 'isRespelled'> {

@@ -38,7 +38,7 @@ function pod(at: number, nodes: number, apps: number): object {
     spec: {
       nodeName: nodeName(at % nodes),
       containers: [{ name: app, image: 'private', args: ['private'], env, resources }],
-      volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'private' } }],
+      volumes: [{ name: 'data', secret: { secretName: 'private' } }],
     },
     status: { phase: 'Running' },
   };

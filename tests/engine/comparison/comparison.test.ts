@@ -12,7 +12,7 @@ import {
 import { readClusterFile } from '../../../src/engine/comparison/cluster-file.ts';
 import { seriesOf, verdictOf } from '../../../src/engine/comparison/figures.ts';
 import { planDay } from '../../../src/engine/comparison/one-day.ts';
-import { ruleNameOf, sentenceOf } from '../../../src/engine/comparison/summary.ts';
+import { ruleNameOf } from '../../../src/engine/comparison/summary.ts';
 import { workloadOf } from '../../../src/engine/comparison/workload.ts';
 import { clusterYamlOf } from '../../../src/explain/why/read/cluster-yaml.ts';
 import { cloudExport } from './clusters.ts';
@@ -75,7 +75,9 @@ test('state outside of create gets a warning', async () => {
 test('a Pod that waits in Permit isn’t one that didn’t fit', async () => {
   const comparison = await compare({ scheduler: bothOrNone, days: 1 });
   expect(comparison.days[0]?.with.figures).toMatchObject({ pending: 1, waiting: 1 });
-  expect(sentenceOf(comparison)).toContain('On 1 day, a Pod is still held back.');
+  expect(comparison.view()).toMatchObject({
+    caption: expect.stringContaining('On 1 day, a Pod is still held back.'),
+  });
 });
 
 test('an important Pod preempts others, which come back', async () => {

@@ -42,7 +42,7 @@ test.each([
   ["node.name === 'node-3' ? 9 : 0", false, 'preferred node-3, but not by enough. node-1 still wins.'],
   ["node.name === 'node-1' ? 9 : 0", false, 'backed node-1, which would have won anyway.'],
   ["node.name === 'node-2' ? 3 : 0", false, 'wins a tie with'],
-  [`Math.round(100 * ${share})`, true, /^Every Pod fits on \d of 3 days, and on 0 without your plugin\.$/],
+  [`Math.round(100 * ${share})`, true, 'After 3 days, every figure is the same on both sides.'],
   ['allNodes().length', true, 'Your plugin preferred no node.'],
   ['2000', true, 'Your plugin failed on day 1'],
 ])('a score of %s, with busyDay = %s', async (points, busyDay, words) => {
@@ -72,29 +72,44 @@ test('a picked day is drawn, and its Pods open with that day’s reasons', async
 });
 
 test.each([
-  [12, 12],
-  [13, 6],
-])('%i nodes are %i columns, of the scarcest resource', async (nodes, columns) => {
-  const { facts } = await play(score, () =>
-    withFile(textOf(scoring('1')), 'cluster.yaml', cloudExport(nodes, 40)),
+  [12, 0],
+  [13, 26],
+])('%i nodes are drawn as %i tiles, with the scarcest resource', async (nodes, tiles) => {
+  const { facts, html } = await play(score, () =>
+    withFile(
+      textOf(scoring('100 * Math.sign(node.pods.length - 1)')),
+      'cluster.yaml',
+      cloudExport(nodes, 22),
+    ),
   );
-  expect(facts.day?.columns).toHaveLength(columns);
+  const drawn = (state: string): number =>
+    html.split('viewBox="0 0 540')[1]?.split('</svg')[0]?.split(`data-node="${state}"`).length ?? 0;
+  const { without = [], with: yours = [] } = facts.day?.figures ?? {};
+  expect(drawn('used') + drawn('empty') - 2).toBe(tiles);
+  if (tiles) expect(drawn('empty') - 1).toBe(Number(without[0]?.emptyNodes) + Number(yours[0]?.emptyNodes));
   expect(facts.day?.resources).toEqual(['memory', 'cpu']);
 });
 
-test('GPUs are drawn if they’re the scarcest resource', async () => {
+test('a figure opens its Pods, with the scheduler’s reason', async () => {
+  const run = await runText(textOf(code({ busyDay: true }, threeDays)));
+  const { facts, text } = draw(score, run, { subject: `${BUSY_DAY}${VIEW}1 cpu 0` });
+  expect(facts.day?.open?.members).toMatchObject([{ name: 'ml', without: 3, with: 3 }]);
+  expect(text).toContain('6 Insufficient cpu');
+});
+
+test('GPUs come second if most nodes have none', async () => {
   const node = (name: string, more = ''): string =>
     `{ apiVersion: v1, kind: Node, metadata: { name: ${name} }, status: { allocatable: { cpu: 8, ${more} } } }`;
   const pod = (name: string, gpus: number): string =>
     `{ apiVersion: v1, kind: Pod, metadata: { name: ${name} }, spec: { containers: [{ name: a, image: a, resources: { limits: { cpu: 1, nvidia.com/gpu: ${gpus} } } }] } }`;
   const objects = [node('plain'), node('gpu', 'nvidia.com/gpu: 4'), pod('train', 3), pod('serve', 1)];
-  const { facts, caption, text } = await play(score, () =>
-    withFile(textOf(scoring('1')), 'cluster.yaml', objects.join('\n---\n')),
-  );
-  expect(facts.day?.resources).toEqual(['nvidia.com/gpu', 'cpu']);
-  const drawn = facts.day?.blocks.with.map(({ title, amount }) => `${title}, ${amount}`);
+  const run = await runText(withFile(textOf(scoring('1')), 'cluster.yaml', objects.join('\n---\n')));
+  const { facts } = draw(score, run);
+  expect(facts.day?.resources).toEqual(['cpu', 'nvidia.com/gpu']);
+  const { facts: gpus, text } = draw(score, run, { subject: `${BUSY_DAY}${VIEW}1 nvidia.com/gpu` });
+  const drawn = gpus.day?.blocks.with.map(({ title, amount }) => `${title}, ${amount}`);
   expect(drawn?.toSorted()).toEqual(['serve: gpu, 1', 'train: gpu, 3']);
-  expect(`${caption} ${text}`).toContain('GPU');
+  expect(text).toContain('GPU');
 });
 
 test.each([
@@ -169,7 +184,8 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
       1,
     );
     expect(facts.day.series.find(({ name }) => name === improves[starter.title])?.verdict).toBe('better');
-    expect(caption).toContain(starter.title === 'MostAllocated' ? 'your configuration' : 'your plugin');
+    expect(facts.day.ruleName).toBe(starter.title === 'MostAllocated' ? 'your configuration' : 'your plugin');
+    expect(caption).toMatch(/frees|lowers/i);
     expect(isGoalMet).toBe(false);
   });
 });

@@ -1,6 +1,7 @@
 /** Step 14: each plugin's points are bricks, and the node with the highest stack gets the Pod. */
 
 import { isLeanDay } from '../../../../explain/questions/comparison.ts';
+import { counted } from '../../../base/words/count-words.ts';
 import type { CloseUp } from '../close-up.ts';
 import { BusyDaySwitch, type Option, Slider, useSettings } from '../kit/controls.tsx';
 import { dayGoal } from './scheduling/day/goal.ts';
@@ -49,7 +50,8 @@ const onePod: CloseUp<Facts> = {
       text: 'Make node-3 win, despite its soft taint.',
       isMet: (facts) => facts.winner === 'node-3' && taintedWins(facts),
       finding: ({ winner }) => `${winner} wins despite its soft taint.`,
-      hint: (facts) => (gapOf(facts) ? `It’s ${gapOf(facts)} points behind. Try another weight.` : undefined),
+      hint: (facts) =>
+        gapOf(facts) ? `It’s ${counted(gapOf(facts) ?? 0, 'point')} behind. Try another weight.` : undefined,
     },
     dayGoal('fit every Pod on four nodes, with each app in two zones', isLeanDay),
   ],

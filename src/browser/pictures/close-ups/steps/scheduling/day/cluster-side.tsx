@@ -6,8 +6,9 @@ import { Openable } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';
 import { Text, widthOf } from '../../../kit/text.tsx';
 import { Box } from '../../../kit/things.tsx';
-import { shortened, sum } from './columns.ts';
+import { COLUMNS_MAX, shortened, sum } from './columns.ts';
 import { type Block, type Day, withoutNode } from './facts.ts';
+import { Tiles } from './tiles.tsx';
 
 const TOP = 28;
 const PADDING = 3;
@@ -69,7 +70,7 @@ function layoutOf({ day: { columns }, width, bottom }: Props): Layout {
 export function ClusterSide(props: Props): ComponentChildren {
   const { day, side, width, bottom } = props;
   const isYours = side === 'with';
-  const layout = layoutOf(props);
+  const layout = day.columns.length <= COLUMNS_MAX && layoutOf(props);
   return (
     <g data-side={side} data-tone="quiet">
       <At spot={[width / 2, (TOP + bottom) / 2]}>
@@ -84,25 +85,13 @@ export function ClusterSide(props: Props): ComponentChildren {
       <Text x={width / 2} y={TOP + 13} tone={isYours ? 'reader' : undefined} isBold>
         {isYours ? `With ${day.ruleName}` : 'Without'}
       </Text>
-      <Nodes {...props} {...layout} />
-      <Pods {...props} {...layout} />
-      {day.columns.map(
-        ({ name, isGroup }, at) =>
-          isGroup && (
-            <At key={at} spot={[layout.xOf(at), layout.floor - 6]} turn={-90}>
-              <g
-                stroke="var(--card)"
-                stroke-width={3}
-                stroke-linejoin="round"
-                paint-order="stroke"
-                pointer-events="none"
-              >
-                <Text anchor="start" color="var(--ink)" width={layout.floor - layout.ceiling}>
-                  {name}
-                </Text>
-              </g>
-            </At>
-          ),
+      {layout ? (
+        <>
+          <Nodes {...props} {...layout} />
+          <Pods {...props} {...layout} />
+        </>
+      ) : (
+        <Tiles {...props} top={TOP + 28} />
       )}
     </g>
   );

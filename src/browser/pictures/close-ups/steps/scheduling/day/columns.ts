@@ -1,25 +1,23 @@
-/** What a busy day's drawing has room for: one resource, and up to twelve columns with short names. */
+/** What a busy day's drawing has room for: one resource, and nodes with short names. */
 import type { Comparison } from '#engine';
 import { quantityMillis, quantityValue } from '../../../../../../engine/api/quantities.ts';
 import { priceOf, zoneOf } from '../../../../../../engine/comparison/figures.ts';
 
 type ComparedNode = Comparison['nodes'][number];
 
-/** A node, or a group of nodes in a large cluster. */
+/** A node. In a larger cluster, it's drawn as a tile. */
 export interface Column {
   readonly name: string;
   readonly shortName: string;
-  /** Then `name` is the nodes' type, and `shortName` is their number. */
-  readonly isGroup?: boolean;
   readonly zone: string;
-  /** Indexes into the comparison's nodes. */
-  readonly nodes: readonly number[];
+  /** An index into the comparison's nodes. */
+  readonly node: number;
   readonly capacity: number;
   /** Its disk and its price. */
   readonly notes: readonly string[];
 }
 
-const COLUMNS_MAX = 12;
+export const COLUMNS_MAX = 12;
 
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -30,16 +28,20 @@ const capacityOf = (nodes: readonly ComparedNode[], resource: string): number =>
     ),
   );
 
-/** The resources that Pods request, with the scarcest first. Without any requests, the Pods themselves are counted. */
+/**
+ * The resources that Pods request: first those that most nodes have, and of those the scarcest. Without any requests,
+ * the Pods themselves are counted.
+ */
 export function resourcesOf({ nodes, pods }: Comparison): string[] {
   const names = [...new Set(pods.flatMap(({ requests }) => Object.keys(requests)))];
   const shares = names
     .map((name) => ({
       name,
+      isCommon: 2 * nodes.filter((node) => capacityOf([node], name) > 0).length > nodes.length,
       share: sum(pods.map(({ requests }) => requests[name] ?? 0)) / capacityOf(nodes, name),
     }))
     .filter(({ share }) => share > 0 && Number.isFinite(share))
-    .sort((a, b) => b.share - a.share);
+    .sort((a, b) => Number(b.isCommon) - Number(a.isCommon) || b.share - a.share);
   return shares.length > 0 ? shares.map(({ name }) => name) : ['pods'];
 }
 
@@ -47,32 +49,16 @@ export const resourceWords = (resource: string): string =>
   resource.replace(/.*\/|ephemeral-/, '').replace(/^[cg]pu$/, (name) => name.toUpperCase());
 
 export function columnsOf({ nodes }: Comparison, resource: string): Column[] {
-  const typeOf = ({ metadata, status }: ComparedNode): string =>
-    metadata.labels?.['node.kubernetes.io/instance-type'] ?? `${status.allocatable?.['cpu']} CPUs`;
-  const groupings: ((node: ComparedNode) => readonly [zone: string, name: string])[] = [
-    (node) => [zoneOf(node), node.metadata.name ?? ''],
-    (node) => [zoneOf(node), typeOf(node)],
-    (node) => [zoneOf(node), 'nodes'],
-    () => ['', 'nodes'],
-  ];
-  const keys =
-    groupings
-      .map((keyOf) => nodes.map((node) => keyOf(node).join('\n')))
-      .find((each) => new Set(each).size <= COLUMNS_MAX) ?? [];
-  const groups = [...new Set(keys)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-  const shortNames = shortened(groups.map((key) => key.split('\n')[1] ?? ''));
-  return groups.map((key, at) => {
-    const [zone = '', name = ''] = key.split('\n');
-    const indexes = keys.flatMap((each, index) => (each === key ? index : []));
-    const members = indexes.flatMap((index) => nodes[index] ?? []);
-    const column = { zone, nodes: indexes, capacity: capacityOf(members, resource) };
-    const [node] = members;
-    if (!node || nodes.length > COLUMNS_MAX)
-      return { ...column, name, isGroup: true, shortName: `×${members.length}`, notes: [] };
-    const price = priceOf(node);
-    const notes = [node.metadata.labels?.['disk'] ?? [], price === undefined ? [] : `$${price}`].flat();
-    return { ...column, name, shortName: shortNames[at] ?? name, notes };
-  });
+  const shortNames = shortened(nodes.map(({ metadata }) => metadata.name ?? ''));
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  return nodes
+    .map((node, index): Column => {
+      const [{ name = '', labels }, price] = [node.metadata, priceOf(node)];
+      const notes = [labels?.['disk'] ?? [], price === undefined ? [] : `$${price}`].flat();
+      const capacity = capacityOf([node], resource);
+      return { name, shortName: shortNames[index] ?? name, zone: zoneOf(node), node: index, capacity, notes };
+    })
+    .sort((a, b) => compare(a.zone, b.zone) || compare(a.name, b.name));
 }
 
 /** The shortest ends that tell the names apart, without a domain: `ip-10-0-1-108.ec2.internal` becomes `108`. */

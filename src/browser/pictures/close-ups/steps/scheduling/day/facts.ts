@@ -1,12 +1,14 @@
 /** What a busy day's picture shows of a comparison: one day's Pods on both sides, and the figures of all days. */
 import type { ComparedDay, Comparison, DayFigures } from '#engine';
 import { type Series, type Side, seriesOf } from '../../../../../../engine/comparison/figures.ts';
-import { ruleNameOf, sentenceOf } from '../../../../../../engine/comparison/summary.ts';
+import { findingOf } from '../../../../../../engine/comparison/finding.ts';
+import { type Member, membersOf } from '../../../../../../engine/comparison/members.ts';
+import { ruleNameOf } from '../../../../../../engine/comparison/summary.ts';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
-import { type Column, columnsOf, resourcesOf } from './columns.ts';
+import { COLUMNS_MAX, type Column, columnsOf, resourcesOf } from './columns.ts';
 
-/** A Pod. In a large cluster, all the Pods of one color in a column. */
+/** A Pod. If there are many, all the Pods of one color in a column. */
 export interface Block {
   /** The Pod's key, if the block can be opened. */
   readonly pod?: string;
@@ -15,6 +17,12 @@ export interface Block {
   readonly app: number;
   readonly amount: number;
   readonly column: number | 'pending' | 'waiting';
+}
+
+export interface OpenFigure extends Pick<Series, 'figure' | 'name'> {
+  /** An index into the day's `series`. */
+  readonly index: number;
+  readonly members: readonly Member[];
 }
 
 export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConfigured'> {
@@ -26,8 +34,11 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
   /** The apps that have a color of their own. */
   readonly apps: readonly string[];
   readonly arrivals: number;
-  /** In the order of their arrival. */
+  /** In the order of their arrival. A cluster that's drawn as tiles has none. */
   readonly blocks: Readonly<Record<Side, readonly Block[]>>;
+  /** For each of the comparison's nodes, what its Pods request, and how many of them make it count as in use. */
+  readonly loads: Readonly<Record<Side, readonly { amount: number; pods: number }[]>>;
+  readonly open?: OpenFigure | undefined;
   /** For each day so far. */
   readonly figures: Readonly<Record<Side, readonly DayFigures[]>>;
   readonly series: readonly Series[];
@@ -42,8 +53,9 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
 export const APPS_MAX = 8;
 const BLOCKS_MAX = 150;
 
-/** A scene's view is the day and the resource that the reader picked, such as `7 memory`. */
-export const viewOf = (number: number, resource: string): string => `${number} ${resource}`;
+/** A scene's view is the day, the resource and maybe the figure that the reader picked, such as `7 memory 2`. */
+export const viewOf = (number: number, resource: string, figure?: number): string =>
+  `${number} ${resource} ${figure ?? ''}`.trim();
 
 /** A comparison that failed shows the day on which it did. */
 export const dayNumberOf = ({ days }: Comparison, view = ''): number =>
@@ -54,21 +66,37 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
   const number = dayNumberOf(comparison, view);
   const day = days[number - 1] as ComparedDay;
   const resources = resourcesOf(comparison);
-  const resource = resources.find((name) => view?.endsWith(` ${name}`)) ?? resources[0] ?? '';
+  const [, picked, figure] = view?.split(' ') ?? [];
+  const resource = resources.find((name) => name === picked) ?? resources[0] ?? '';
   const columns = columnsOf(comparison, resource);
-  const apps = largestApps(pods, resources[0] ?? '');
-  const arrived = [...pods.flatMap(({ isFixed }, index) => (isFixed ? index : [])), ...day.order];
-  const columnOf = new Map(columns.flatMap((column, at) => column.nodes.map((node) => [node, at])));
+  const hasTiles = nodes.length > COLUMNS_MAX;
+  const apps = hasTiles ? [] : largestApps(pods, resources[0] ?? '');
+  const stays = pods.flatMap(({ isFixed, keptBecause }, index) => (isFixed || keptBecause ? index : []));
+  const arrived = hasTiles ? [] : [...stays, ...day.order];
+  const columnOf = new Map(columns.map(({ node }, at) => [node, at]));
+  const amountOf = ({ requests }: Comparison['pods'][number]): number =>
+    resource === 'pods' ? 1 : (requests[resource] ?? 0);
+  const loadsOf = (side: Side): Day['loads'][Side] => {
+    const loads = nodes.map(() => ({ amount: 0, pods: 0 }));
+    for (const [index, pod] of pods.entries()) {
+      const load = loads[Number(day[side].places[index])];
+      if (!load) continue;
+      load.amount += amountOf(pod);
+      if (!pod.isFixed) load.pods++;
+    }
+    return loads;
+  };
+  const series = seriesOf(comparison);
   const blocksOf = (side: Side): Block[] => {
     const blocks = arrived.flatMap((index): Block | [] => {
       const [pod, place] = [pods[index], day[side].places[index] ?? 'pending'];
       if (!pod) return [];
       const where = typeof place === 'number' ? nodes[place]?.metadata.name : withoutNode[place];
       return {
-        ...(canOpen && side === 'with' && !pod.isFixed && { pod: pod.key }),
+        ...(canOpen && side === 'with' && !pod.isFixed && !pod.keptBecause && { pod: pod.key }),
         title: `${nameOf(pod.key)}: ${where}`,
         app: apps.indexOf(pod.app),
-        amount: resource === 'pods' ? 1 : (pod.requests[resource] ?? 0),
+        amount: amountOf(pod),
         column: typeof place === 'number' ? (columnOf.get(place) ?? 0) : place,
       };
     });
@@ -78,19 +106,38 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     ...{ number, resource, resources, columns, apps, digest, plannedDays, isConfigured, repeats },
     arrivals: day.order.length,
     blocks: { without: blocksOf('without'), with: blocksOf('with') },
+    loads: { without: loadsOf('without'), with: loadsOf('with') },
+    open: opened(comparison, series, Number(figure)),
     figures: {
       without: days.map((each) => each.without.figures),
       with: days.map((each) => each.with.figures),
     },
-    series: seriesOf(comparison),
+    series,
     ruleName: ruleNameOf(comparison),
-    sentence: sentenceOf(comparison),
+    sentence: findingOf(comparison),
     hasMovedPods: days.some((each) =>
       each.with.places.some((place, at) => place !== each.without.places[at]),
     ),
     hasPluginActed: days.some((each) => each.with.hasPluginActed),
     error: day.with.error,
   };
+}
+
+/** We can't tell what the reader's own figure counts, so it lists its days. */
+function opened(comparison: Comparison, series: readonly Series[], index: number): OpenFigure | undefined {
+  const row = series[index];
+  if (!row) return undefined;
+  const { figure, name } = row;
+  const members =
+    figure === 'own'
+      ? row.with.map((value, day) => ({
+          name: `Day ${day + 1}`,
+          note: '',
+          without: row.without[day] ?? 0,
+          with: value,
+        }))
+      : membersOf(comparison, figure);
+  return { index, figure, name, members };
 }
 
 export const withoutNode = { pending: 'Pending', waiting: 'Held back' } as const;

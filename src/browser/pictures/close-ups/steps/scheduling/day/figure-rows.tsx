@@ -5,7 +5,7 @@ import { meanOf, type Series, type Side, shortNumber } from '../../../../../../e
 import { rounded } from '../../../../shapes/projection.ts';
 import type { Tone } from '../../../../shapes/tone.ts';
 import { VIEW, WIDE } from '../../../close-up.ts';
-import { PickContext } from '../../../kit/openable.tsx';
+import { PickContext, ViewButton } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';
 import { Text } from '../../../kit/text.tsx';
 import { Box } from '../../../kit/things.tsx';
@@ -44,9 +44,6 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
     const dots = row[side].map((value, index) => `M${rounded(xOf(side, index))} ${rounded(yOf(value))}h0`);
     return (
       <g key={side} data-tone={tone} data-days={dots.length}>
-        <At spot={[leftOf(side) + strip / 2, 0]}>
-          <Box width={strip} height={ROW_HEIGHT - 3} radius={4} fill="var(--card)" />
-        </At>
         <path
           d={dots.join('')}
           stroke="var(--accent)"
@@ -75,9 +72,14 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
     <>
       {rows.map((row, at) => (
         <At key={at} spot={[0, (at + 0.5) * ROW_HEIGHT]}>
-          <Text x={width / 2} width={label + 4} color="var(--ink)">
-            {row.name}
-          </Text>
+          <At spot={[width / 2, 0]}>
+            <ViewButton view={viewOf(day.number, day.resource, at)} label={`Open ${row.name}`}>
+              <Box width={label} height={ROW_HEIGHT - 3} fill="var(--card)" />
+              <Text width={label + 4} color="var(--ink)">
+                {row.name}
+              </Text>
+            </ViewButton>
+          </At>
           {SIDES.map((side) => sideOf(row, side))}
         </At>
       ))}

@@ -8,6 +8,7 @@ import { BUSY_DAY, type CloseUp } from '../../../close-up.ts';
 import { attemptsOf, runOfDay } from './attempts.ts';
 import { DayDrawing } from './drawing.tsx';
 import { type Day, dayNumberOf, readDay } from './facts.ts';
+import { FigurePanel } from './figure-panel.tsx';
 import { olderDayOf } from './older-day.ts';
 import { dayStops, type ExtensionPoint } from './words.tsx';
 
@@ -33,7 +34,9 @@ export function withBusyDay<Facts extends { readonly pod: string; readonly day?:
     subjects(run, view) {
       const days = daysOf(run);
       if (!days) return podsOf(run);
-      const pods = canOpenPods(run, days, view) ? days.pods.filter(({ isFixed }) => !isFixed) : [];
+      const pods = canOpenPods(run, days, view)
+        ? days.pods.filter(({ isFixed, keptBecause }) => !isFixed && !keptBecause)
+        : [];
       return [BUSY_DAY, ...pods.map(({ key }) => key)];
     },
     calls: (run, view) => callsOf(inView(run, view)),
@@ -46,6 +49,10 @@ export function withBusyDay<Facts extends { readonly pod: string; readonly day?:
     stops(facts) {
       const stops = facts.day && !facts.pod ? dayStops(facts.day, point) : onePod.stops(facts);
       return facts.day ? stops.map((stop) => ({ ...stop, fillsIn: true })) : stops;
+    },
+    panel({ day, pod }) {
+      const open = pod ? undefined : day?.open;
+      return day && open && (() => <FigurePanel day={day} open={open} />);
     },
     Drawing({ facts, ...props }) {
       if (facts.day && !facts.pod) return <DayDrawing {...props} facts={facts.day} />;

@@ -2,7 +2,7 @@
 import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
 import type { Stop } from '../../../close-up.ts';
-import { resourceWords } from './columns.ts';
+import { COLUMNS_MAX, resourceWords } from './columns.ts';
 import type { Day } from './facts.ts';
 
 export type ExtensionPoint = 'filter' | 'score';
@@ -12,8 +12,11 @@ export const namedOrCounted = (names: readonly string[], thing: string): string 
   names.length > 2 ? counted(names.length, thing) : names.map(nameOf).join(' and ');
 
 export function dayStops(day: Day, point: ExtensionPoint): Stop[] {
+  const resource = resourceWords(day.resource);
   const heights =
-    day.resource === 'pods' ? '' : ` Taller blocks request more ${resourceWords(day.resource)}.`;
+    day.columns.length > COLUMNS_MAX
+      ? ` A tile is a node, and shows how much of its ${resource} is taken.`
+      : ` Taller blocks request more ${resource}.`;
   return [
     {
       name: 'Empty',
@@ -21,8 +24,8 @@ export function dayStops(day: Day, point: ExtensionPoint): Stop[] {
     },
     {
       name: 'Pods',
-      caption: `Each day has ${counted(day.arrivals, 'Pod')}, in a new order.${heights}`,
-      shows: day.blocks,
+      caption: `Each day has ${counted(day.arrivals, 'Pod')}, in a new order.${day.resource === 'pods' ? '' : heights}`,
+      shows: [day.blocks, day.loads],
       seconds: 1.4,
     },
     { name: 'Totals', caption: resultOf(day, point), seconds: 0.3 },

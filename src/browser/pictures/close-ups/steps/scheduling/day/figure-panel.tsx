@@ -1,0 +1,69 @@
+/** An open figure: its Pods, apps or nodes. It's HTML, so that long reasons wrap and many rows scroll. */
+import type { ComponentChildren } from 'preact';
+import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
+import { shortNumber } from '../../../../../../engine/comparison/figures.ts';
+import { VIEW } from '../../../close-up.ts';
+import { PickContext } from '../../../kit/openable.tsx';
+import { type Day, type OpenFigure, viewOf } from './facts.ts';
+
+const meanings: Readonly<
+  Record<Exclude<OpenFigure['figure'], 'own'>, readonly [rows: string, none: string]>
+> = {
+  pending: ['Days on which a Pod of each app had no node', 'Every Pod had a node on every day.'],
+  waiting: ['Days on which a Pod of each app was held back', 'No Pod was held back.'],
+  nodes: ['Days on which each node was in use', 'No node was in use.'],
+  zones: ['Days on which each app ran in only one zone', 'No app ran in only one zone.'],
+  cost: ['Days on which each node was paid for', 'No node was in use.'],
+};
+
+export function FigurePanel({
+  day,
+  open,
+}: {
+  readonly day: Day;
+  readonly open: OpenFigure;
+}): ComponentChildren {
+  const pick = useContext(PickContext);
+  const back = useRef<HTMLButtonElement>(null);
+  useLayoutEffect(() => back.current?.focus({ preventScroll: true }), []);
+  const close = (): void => {
+    const stage = back.current?.closest('.close-up-stage');
+    const view = viewOf(day.number, day.resource, open.index);
+    pick?.(VIEW + viewOf(day.number, day.resource));
+    const buttons = [...(stage?.querySelectorAll<SVGElement>('[data-view]') ?? [])];
+    requestAnimationFrame(() =>
+      buttons.find(({ dataset }) => dataset['view'] === view)?.focus({ preventScroll: true }),
+    );
+  };
+  const [rows, none] = open.figure === 'own' ? ['Your figure on each day', ''] : meanings[open.figure];
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: Escape comes from the button inside.
+    <div class="close-up-panel requests" onKeyDown={({ key }) => key === 'Escape' && close()}>
+      <p>
+        <button ref={back} type="button" class="tool" onClick={close}>
+          <span aria-hidden="true">←</span> All figures
+        </button>{' '}
+        <b>{open.name}</b>
+      </p>
+      <p class="request-label">
+        {open.members.length > 0 ? `${rows}, without → with ${day.ruleName}.` : none}
+      </p>
+      {open.members.map((member) => (
+        <div key={member.name} class="request">
+          <b class="request-title" translate={false}>
+            {member.name}
+          </b>
+          <span class="request-answers">{member.note}</span>
+          <span
+            class="request-end"
+            data-tone={
+              member.with === member.without ? 'quiet' : member.with < member.without ? 'good' : 'bad'
+            }
+          >
+            {shortNumber(member.without)} → {shortNumber(member.with)}
+          </span>
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+/** The nodes of a larger cluster, as a tile each, zone by zone. A tile fills up with what its Pods request. */
+import type { ComponentChildren } from 'preact';
+import type { Side } from '../../../../../../engine/comparison/figures.ts';
+import { counted } from '../../../../../base/words/count-words.ts';
+import { rounded } from '../../../../shapes/projection.ts';
+import { Text, widthOf } from '../../../kit/text.tsx';
+import { type Column, resourceWords, shortened } from './columns.ts';
+import { type Day, withoutNode } from './facts.ts';
+
+interface Props {
+  readonly day: Day;
+  readonly side: Side;
+  readonly width: number;
+  readonly top: number;
+  readonly bottom: number;
+  /** How much of the day has passed, from 0 to 1. */
+  readonly arrived: number;
+}
+
+const PADDING = 8;
+const FOOTER = 22;
+const ZONE_GAP = 5;
+const PITCH_MAX = 40;
+/** With more zones, their names would overlap. */
+const ZONES_MAX = 6;
+
+export function Tiles({ day, side, width, top, bottom, arrived }: Props): ComponentChildren {
+  const { columns, resource } = day;
+  const all = [...new Set(columns.map(({ zone }) => zone))];
+  const zones = all.length > ZONES_MAX ? [''] : all;
+  const groups = zones.map((zone) => columns.filter((column) => zones.length === 1 || column.zone === zone));
+  const names = zones.length > 1 ? shortened(zones) : [''];
+  const left = PADDING + Math.min(44, Math.max(...names.map((name) => (name ? widthOf(name) + 6 : 0))));
+  const [room, height] = [width - left - PADDING, bottom - top - FOOTER - ZONE_GAP * zones.length];
+  const rowsOf = (group: readonly Column[], pitch: number): number =>
+    Math.ceil(group.length / Math.floor(room / pitch));
+  let pitch = PITCH_MAX;
+  while (pitch > 4 && groups.reduce((rows, group) => rows + rowsOf(group, pitch), 0) * pitch > height)
+    pitch--;
+  const [perRow, size] = [Math.floor(room / pitch), pitch - Math.max(1.5, pitch / 8)];
+  const tile = (column: Column, x: number, y: number): ComponentChildren => {
+    const { amount = 0, pods = 0 } = day.loads[side][column.node] ?? {};
+    const share = Math.min(1, amount / (column.capacity || Number.POSITIVE_INFINITY));
+    const filled = arrived * Math.max(1.5, share * size);
+    const box = { x: rounded(x), width: rounded(size), rx: rounded(size / 10) };
+    const load =
+      pods > 0
+        ? `${counted(pods, 'Pod')}, ${Math.round(100 * share)}% of its ${resourceWords(resource)}`
+        : 'empty';
+    return (
+      <g key={column.name} data-node={pods > 0 ? 'used' : 'empty'}>
+        <title>{`${column.name}: ${load}`}</title>
+        {pods > 0 ? (
+          <>
+            <rect {...box} y={rounded(y)} height={rounded(size)} fill="var(--tint)" />
+            <rect {...box} y={rounded(y + size - filled)} height={rounded(filled)} fill="var(--solid)" />
+          </>
+        ) : (
+          <rect
+            {...box}
+            y={rounded(y)}
+            height={rounded(size)}
+            fill="transparent"
+            stroke="var(--ink-soft)"
+            stroke-dasharray="2 2"
+          />
+        )}
+      </g>
+    );
+  };
+  let next = top;
+  return (
+    <g data-tone="scheduler">
+      {groups.map((group, at) => {
+        const y = next;
+        next += rowsOf(group, pitch) * pitch + ZONE_GAP;
+        return (
+          <g key={at}>
+            <Text x={PADDING} y={y + size / 2} anchor="start" width={left - PADDING}>
+              {names[at] ?? ''}
+            </Text>
+            {group.map((column, index) =>
+              tile(column, left + pitch * (index % perRow), y + pitch * Math.floor(index / perRow)),
+            )}
+          </g>
+        );
+      })}
+      {arrived === 1 && <Footer day={day} side={side} width={width} y={bottom - FOOTER / 2 - 2} />}
+    </g>
+  );
+}
+
+function Footer({
+  day,
+  side,
+  width,
+  y,
+}: Pick<Props, 'day' | 'side' | 'width'> & { y: number }): ComponentChildren {
+  const { emptyNodes = 0, pending = 0, waiting = 0 } = day.figures[side][day.number - 1] ?? {};
+  return (
+    <>
+      {emptyNodes > 0 && <Text x={PADDING} y={y} anchor="start">{`${emptyNodes} empty`}</Text>}
+      {pending + waiting > 0 && (
+        <Text x={width - PADDING} y={y} anchor="end" tone={pending > 0 ? 'bad' : 'quiet'} isBold>
+          {pending > 0 ? `${pending} ${withoutNode.pending}` : `${waiting} ${withoutNode.waiting}`}
+        </Text>
+      )}
+    </>
+  );
+}
