@@ -22,6 +22,7 @@ configuration for a kube-scheduler that calls it. The log goes to standard error
 
 Options:
   --kubeconfig FILE   the cluster to watch (default: the one that kubectl uses)
+  --config FILE       a KubeSchedulerConfiguration whose first profile to keep
   --manifests         print manifests that run that kube-scheduler in the cluster
   --scheduler-image IMAGE
                       its image (default: ${SCHEDULER_IMAGE})
@@ -43,6 +44,7 @@ export async function run(args: string[]): Promise<void> {
     options: {
       ...addressFlags,
       ...installFlags,
+      config: { type: 'string' },
       kubeconfig: { type: 'string' },
       manifests: { type: 'boolean' },
       'scheduler-image': { type: 'string', default: SCHEDULER_IMAGE },
@@ -53,7 +55,7 @@ export async function run(args: string[]): Promise<void> {
   const file = oneFile(positionals);
   const installation = installationOf(file, values);
   const credentials = image ? undefined : findCredentials(values.kubeconfig);
-  const options: PluginOptions = { file, credentials, timeoutMs: TIMEOUT_MS };
+  const options: PluginOptions = { file, config: values.config, credentials, timeoutMs: TIMEOUT_MS };
   const thread: Thread = new ProgramThread(new URL('./thread.ts', import.meta.url), options);
   const plugins = await thread.start<PluginProgram>();
   const watches = Boolean(image || credentials);

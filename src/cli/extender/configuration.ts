@@ -17,18 +17,29 @@ export interface Endpoint {
 
 /** For a second scheduler, which only places the Pods that ask for it. In a Pod, it doesn't need a kubeconfig. */
 export function schedulerConfiguration(
-  { filters, weight, replaces }: PluginSettings,
+  {
+    filters,
+    weight,
+    replaces,
+    kept: { profiles: [profile = {}] = [], percentageOfNodesToScore } = {},
+  }: PluginSettings,
   schedulerName: string,
   { url, ca, watches }: Endpoint,
   kubeconfig?: string,
 ): object {
-  const disabled = replaces.map((name) => ({ name }));
+  const { multiPoint } = profile.plugins ?? {};
+  const disabled = [...(multiPoint?.disabled ?? []), ...replaces.map((name) => ({ name }))];
+  const plugins = {
+    ...profile.plugins,
+    ...(disabled.length > 0 && { multiPoint: { ...multiPoint, disabled } }),
+  };
   return {
     apiVersion: 'kubescheduler.config.k8s.io/v1',
     kind: 'KubeSchedulerConfiguration',
     ...(kubeconfig && { clientConnection: { kubeconfig } }),
     leaderElection: { leaderElect: false },
-    profiles: [{ schedulerName, ...(disabled.length > 0 && { plugins: { multiPoint: { disabled } } }) }],
+    ...(percentageOfNodesToScore !== undefined && { percentageOfNodesToScore }),
+    profiles: [{ ...profile, schedulerName, ...(Object.keys(plugins).length > 0 && { plugins }) }],
     extenders: [
       {
         urlPrefix: url,

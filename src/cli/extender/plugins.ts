@@ -1,11 +1,15 @@
 /** Finds the scheduler plugins in a program, and sets them up as the book's scheduler does. */
+import { readFileSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiClient, type ClusterOptions, type Handle, type PluginOrFactory, parseDuration } from '#engine';
+import { readYaml } from '../../engine/api/go-yaml/read-yaml.ts';
+import { configurationIn, withoutPlugins } from '../../engine/comparison/configuration.ts';
 import { loadConfiguration } from '../../engine/scheduler/configuration/configuration.ts';
 import { loadConfigurationText } from '../../engine/scheduler/configuration/configuration-text.ts';
 import { makeProfiles } from '../../engine/scheduler/configuration/configured-profiles.ts';
 import { defaultReferences } from '../../engine/scheduler/configuration/plugin-sets.ts';
+import type { SchedulerConfiguration } from '../../engine/scheduler/configuration/scheduler-configuration.ts';
 import { countAnew } from '../../engine/scheduler/fast-path/tallies.ts';
 import { type ExtensionPoint, points } from '../../engine/scheduler/framework/extension-points.ts';
 import { Framework } from '../../engine/scheduler/framework/framework-runtime.ts';
@@ -27,6 +31,8 @@ export interface PluginSettings {
   readonly replaces: readonly string[];
   /** Whether the program has a scheduler configuration of its own. */
   readonly configured: boolean;
+  /** The configuration from `--config`, without its entries for the program's plugins. */
+  readonly kept?: SchedulerConfiguration | undefined;
   /** Only a factory gets a handle, with which it can look up more than nodes and Pods. */
   readonly usesHandle: boolean;
 }
@@ -38,9 +44,11 @@ export function pluginsIn(
   program: ProgramRun,
   file: string,
   view: ClusterView,
+  configFile?: string,
 ): { framework: Framework; settings: PluginSettings } {
   const options = schedulerOptionsIn(program);
-  const { config } = options;
+  const given = configFile === undefined ? undefined : readConfiguration(configFile);
+  const config = given ?? options.config;
   const configuration =
     typeof config === 'string' ? loadConfigurationText(config) : loadConfiguration(config);
   const framework = new Framework(new Simulation(), [], view.nominatedPods);
@@ -54,7 +62,8 @@ export function pluginsIn(
     filters: framework.has('preFilter') || framework.has('filter'),
     weight: framework.pluginsAt('score').reduce((sum, name) => sum + framework.weightOf(name), 0),
     replaces: names.filter((name) => defaultReferences().some((builtIn) => builtIn.name === name)),
-    configured: config !== undefined,
+    configured: !given && config !== undefined,
+    kept: given && withoutPlugins(given, names),
     usesHandle: ownPlugins(options).some((plugin) => 'create' in plugin),
   };
   if (!settings.filters && settings.weight === 0)
@@ -62,6 +71,17 @@ export function pluginsIn(
       `${file} has no plugin that filters or scores. Export one, or pass it to a cluster: new Cluster({ scheduler: { plugins: [{ plugin: MyPlugin }] } }).`,
     );
   return { framework, settings };
+}
+
+function readConfiguration(file: string): SchedulerConfiguration {
+  try {
+    const bytes = readFileSync(file);
+    const text = configurationIn(bytes.toString(bytes[0] === 0xff ? 'utf16le' : 'utf8'));
+    loadConfigurationText(text);
+    return readYaml(text).value as SchedulerConfiguration;
+  } catch (error) {
+    throw new UserError(`Couldn't use ${file}: ${(error as Error).message}`);
+  }
 }
 
 const ownPlugins = ({ plugins = [], score = [] }: SchedulerOptions): PluginOrFactory[] =>

@@ -14,6 +14,8 @@ import { Verbs } from './verbs.ts';
 
 export interface PluginOptions {
   readonly file: string;
+  /** The path of a configuration that replaces the program's. */
+  readonly config?: string | undefined;
   /** Without them, no cluster is watched. */
   readonly credentials: Credentials | undefined;
   readonly timeoutMs: number;
@@ -32,9 +34,9 @@ export interface VerbCall {
 /** `ready` asks whether the view of the cluster is up to date. The answer's result is then `ok`. */
 export type PluginCall = VerbCall | 'ready';
 
-await answerCalls<PluginOptions, PluginCall>(async (program, { file, credentials, timeoutMs }) => {
+await answerCalls<PluginOptions, PluginCall>(async (program, { file, config, credentials, timeoutMs }) => {
   const view = new ClusterView();
-  const { framework, settings } = pluginsIn(program, file, view);
+  const { framework, settings } = pluginsIn(program, file, view, config);
   if (credentials) {
     const connection = (await import('./connection.ts')).connect(credentials);
     await view.watch(connection, settings.usesHandle);
