@@ -23,12 +23,19 @@ export const bench: Bench = {
       moves.push(await page.evaluate(timeChange, position));
     }
     const large = await page.evaluate(timeChange, cloudExport(100, 2_000));
+    // This only has to run the reader's side.
+    await page.waitForTimeout(3_000);
+    const again = await page.evaluate(timeChange, 1);
     await page.close();
     const words = (times: readonly Times[]): string => {
       const ms = (key: keyof Times): number => Math.round(median(times.map((each) => each[key])));
       return `first day ${ms('first')} ms, all days ${ms('all')} ms, longest frame ${ms('frame')} ms`;
     };
-    return { 'another weight': words(moves), '100 nodes and 2,000 Pods': words([large]) };
+    return {
+      'another weight': words(moves),
+      '100 nodes and 2,000 Pods': words([large]),
+      'another weight on those': words([again]),
+    };
   },
 };
 

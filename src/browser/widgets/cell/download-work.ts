@@ -2,6 +2,7 @@
 
 import { clusterUseWarning } from '../../../explain/admission/advice.ts';
 import { policyFileOf } from '../../../explain/admission/policy-file.ts';
+import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
@@ -18,16 +19,35 @@ export async function downloadWork(cell: Cell, fileName: string): Promise<string
   const shown = settingsIn(cell.text.peek())['busyDay'] ? "'IfNeeded'" : "'Never'";
   const text = cell.text.peek().replace("busyDay ? 'IfNeeded' : 'Never'", shown);
   // A busy day needs the card's other files, which don't belong on a real cluster.
-  save(
-    `${fileIn(withSettings(withSettings(text, { busyDay: false }), { busyDay: false }, await loadPlaces(cell.source)))}\n`,
-    fileName,
-  );
+  const program = `${fileIn(withSettings(withSettings(text, { busyDay: false }), { busyDay: false }, await loadPlaces(cell.source)))}\n`;
+  if (fileIn(text, 'scheduler.yaml') !== undefined) return downloadRule(cell, program, fileName);
+  save(program, fileName);
   const run = fileName === 'webhook.ts' ? await freshRun(cell) : undefined;
   return clusterUseWarning(run?.events ?? [])?.replaceAll('`', '') ?? '';
 }
 
 const save = (text: string, fileName: string): void =>
   downloadAs(new Blob([text], { type: 'application/octet-stream' }), fileName);
+
+/** A scheduling rule is a plugin, a configuration, or both. A plugin that did nothing on the busy day stays behind. */
+async function downloadRule(cell: Cell, program: string, fileName: string): Promise<string> {
+  const { CONFIGURATION_FILE, configurationOf } = await import('./download-configuration.ts');
+  const [text, run] = [cell.text.peek(), cell.store.run.peek()];
+  const comparison = run?.cell?.code === text ? comparisonOf(run) : undefined;
+  const hasPlugin = comparison?.days.some((day) => day.with.hasPluginActed) ?? true;
+  let configuration: string | undefined;
+  try {
+    configuration = configurationOf(text, cell.source.original, hasPlugin);
+  } catch {
+    return 'Your scheduler.yaml has an error. Fix that first.';
+  }
+  if (hasPlugin || !configuration) save(program, fileName);
+  if (!configuration) return '';
+  save(configuration, CONFIGURATION_FILE);
+  return hasPlugin
+    ? `You also got your configuration. Add --config ${CONFIGURATION_FILE} to the extender’s command.`
+    : `Your plugin made no difference, so you got your configuration instead. It needs no extender: start kube-scheduler with --config ${CONFIGURATION_FILE}.`;
+}
 
 async function downloadPolicy(cell: Cell, fileName: string): Promise<string> {
   const run = await freshRun(cell);

@@ -2,7 +2,7 @@
 
 import { listed } from '../../../engine/display/listed.ts';
 import { InputError } from '../../../engine/export/shape.ts';
-import { clusterYamlOf } from '../../../explain/why/read/cluster-yaml.ts';
+import { clusterYamlOf, REMOVED_FIELDS } from '../../../explain/why/read/cluster-yaml.ts';
 import { withoutEnv } from '../../../explain/why/read/without-env.ts';
 import { withFile } from '../../../runtime/card-text.ts';
 import { counted } from '../../base/words/count-words.ts';
@@ -11,7 +11,8 @@ import type { Cell } from './cell.ts';
 
 const MEGABYTES_MAX = 100;
 /** The page can answer keys and clicks between two chunks. */
-const CHUNK_BYTES = 500_000;
+const CHUNK_BYTES = 150_000;
+const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 /** An export replaces the file, and the picture switches to the busy day. */
 export async function readCluster(cell: Cell, name: string, file: Blob): Promise<void> {
@@ -30,7 +31,8 @@ export async function readCluster(cell: Cell, name: string, file: Blob): Promise
   }
   try {
     if (file.size > MEGABYTES_MAX * 1e6) throw new InputError(`It’s larger than ${MEGABYTES_MAX} MB.`);
-    const { yaml, nodes, pods } = await clusterYamlOf(chunks());
+    const { yaml, nodes, pods } = await clusterYamlOf(chunks(), pause);
+    await pause();
     await cell.keep();
     const text = withSettings(withFile(cell.text.peek(), name, yaml), { busyDay: true }, cell.places.peek());
     // The function is what the reader edits next, and thousands of lines would take a while to show.
@@ -38,7 +40,7 @@ export async function readCluster(cell: Cell, name: string, file: Blob): Promise
     await cell.write(text, 'solution');
     cell.notices.show('cluster', {
       tone: 'plain',
-      words: `${name} now has your ${counted(nodes, 'node')} and ${counted(pods, 'Pod')}: their names, labels, requests and scheduling rules. Volumes and images are left out, so they don’t affect these days.`,
+      words: `${name} now has your ${counted(nodes, 'node')} and ${counted(pods, 'Pod')}, with their names, labels, requests and scheduling rules, and where they run. We removed everything else, such as ${REMOVED_FIELDS}.`,
     });
   } catch (error) {
     if (reading.signal.aborted) return;

@@ -61,7 +61,11 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   if (options.trigger === 'control' && inSandbox && hasOnlyOtherSettings(cell)) store.end();
   store.cardFiles.value = yamlFilesOf(request.program.files);
   void store.runtimes.warmParts(cell.source.key);
-  const ended = store.start({ ...request, ...place, onProgress: showProgress(cell) });
+  const days =
+    hasLargeCluster(cell.text.peek()) && (await cell.load('the busy day', () => import('./known-days.ts')));
+  if (wanted.aborted) return undefined;
+  const program = days ? days.withKnownDays(request.program, store) : request.program;
+  const ended = store.start({ ...request, ...place, program, onProgress: showProgress(cell) });
   const { id } = store.latest.peek() ?? {};
   wanted.addEventListener(
     'abort',

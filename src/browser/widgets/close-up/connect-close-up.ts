@@ -51,6 +51,8 @@ export async function connectCloseUp(
   followText(playback.show, showGoal);
   connectWhatIfs(textRun, cell);
   offerNewerProgram(cell);
+  if (cell.places.peek()?.['busyDay'])
+    void import('./busy-day-files.ts').then(({ connectBusyDay }) => connectBusyDay(cell), console.warn);
   shareWithCards(cell, state, playback);
   const card = document.getElementById(cell.source.key);
   if (card) skipCardWhileMoving(card, figure, state.isMoving);
