@@ -19,8 +19,8 @@ export function findingsOf(comparison: Comparison): View {
     : '';
   return {
     ...tableOf(seriesOf(comparison)),
-    title: 'Each day places the Pods from scratch. A real scheduler never moves a running Pod.',
-    caption: findingOf(comparison) + reason,
+    title: findingOf(comparison),
+    caption: `Each day places the Pods from scratch, but a real scheduler never moves a running Pod.${reason}`,
   };
 }
 

@@ -298,5 +298,5 @@ test('on 20 nodes, the ranges cover those of kube-scheduler 1.34.3', { tags: ['s
 test('the example in the docs prints what it says', { tags: ['slow'] }, async () => {
   const [, example = ''] = /```ts\n(.*?)```/s.exec(readFileSync('docs/scheduling.md', 'utf8')) ?? [];
   const { shown } = await runText(example.replace("'one-pod'", "'#engine'"));
-  expect(shown.join()).toContain(/A table, and "(.*)"/.exec(example)?.[1]);
+  expect(shown.join()).toContain(/"(.*)", and a table/.exec(example)?.[1]);
 });

@@ -39,13 +39,13 @@ export function FigurePanel({
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape comes from the button inside.
     <div class="close-up-panel requests" onKeyDown={({ key }) => key === 'Escape' && close()}>
-      <p>
+      <div class="close-up-back">
         <button ref={back} type="button" class="tool" onClick={close}>
           <span aria-hidden="true">←</span> All figures
-        </button>{' '}
+        </button>
         <b>{open.name}</b>
-      </p>
-      <p class="request-label">
+      </div>
+      <p class="request-note">
         {open.members.length > 0 ? `${rows}, without → with ${day.ruleName}.` : none}
       </p>
       {open.members.map((member) => (
@@ -54,14 +54,9 @@ export function FigurePanel({
             {member.name}
           </b>
           <span class="request-answers">{member.note}</span>
-          <span
-            class="request-end"
-            data-tone={
-              member.with === member.without ? 'quiet' : member.with < member.without ? 'good' : 'bad'
-            }
-          >
+          <b>
             {shortNumber(member.without)} → {shortNumber(member.with)}
-          </span>
+          </b>
         </div>
       ))}
     </div>

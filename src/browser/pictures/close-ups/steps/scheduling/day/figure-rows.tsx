@@ -1,4 +1,4 @@
-/** A busy day's figures. On each side, a row has a dot for each day, and the mean. A higher dot is a larger number. */
+/** A busy day's figures. On each side, a row has the mean, and a dot for each day if they differ. A higher dot is a larger number. */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { meanOf, type Series, type Side, shortNumber } from '../../../../../../engine/comparison/figures.ts';
@@ -44,12 +44,19 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
     const dots = row[side].map((value, index) => `M${rounded(xOf(side, index))} ${rounded(yOf(value))}h0`);
     return (
       <g key={side} data-tone={tone} data-days={dots.length}>
-        <path
-          d={dots.join('')}
-          stroke="var(--accent)"
-          stroke-width={rounded(Math.min(3.8, 0.9 * pitch))}
-          stroke-linecap="round"
-        />
+        {new Set(row[side]).size > 1 && (
+          <>
+            <At spot={[leftOf(side) + strip / 2, 0]}>
+              <Box width={strip} height={ROW_HEIGHT - 3} radius={4} fill="var(--card)" />
+            </At>
+            <path
+              d={dots.join('')}
+              stroke="var(--accent)"
+              stroke-width={rounded(Math.min(3, 0.9 * pitch))}
+              stroke-linecap="round"
+            />
+          </>
+        )}
         <At spot={[width / 2 + ((side === 'with' ? 1 : -1) * (label + mean)) / 2, 0]}>
           <title>{words}</title>
           {tone !== 'quiet' && (
@@ -74,7 +81,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
         <At key={at} spot={[0, (at + 0.5) * ROW_HEIGHT]}>
           <At spot={[width / 2, 0]}>
             <ViewButton view={viewOf(day.number, day.resource, at)} label={`Open ${row.name}`}>
-              <Box width={label} height={ROW_HEIGHT - 3} fill="var(--card)" />
+              <Box width={label - 4} height={ROW_HEIGHT - 3} fill="var(--card)" />
               <Text width={label + 4} color="var(--ink)">
                 {row.name}
               </Text>
@@ -95,7 +102,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
               height={rows.length * ROW_HEIGHT}
               rx={2}
               fill="var(--ink)"
-              fill-opacity={index + 1 === day.number ? 0.2 : 0}
+              fill-opacity={index + 1 === day.number ? 0.12 : 0}
               onClick={() => pick?.(VIEW + viewOf(index + 1, day.resource))}
             >
               <title>

@@ -34,7 +34,9 @@ export function Tiles({ day, side, width, top, bottom, arrived }: Props): Compon
   const [room, height] = [width - left - PADDING, bottom - top - FOOTER - ZONE_GAP * zones.length];
   const rowsOf = (group: readonly Column[], pitch: number): number =>
     Math.ceil(group.length / Math.floor(room / pitch));
-  let pitch = PITCH_MAX;
+  // Each zone gets one row, unless that would make the tiles small.
+  const inOneRow = Math.floor(room / Math.max(...groups.map(({ length }) => length)));
+  let pitch = Math.min(PITCH_MAX, Math.max(inOneRow, PITCH_MAX / 2));
   while (pitch > 4 && groups.reduce((rows, group) => rows + rowsOf(group, pitch), 0) * pitch > height)
     pitch--;
   const [perRow, size] = [Math.floor(room / pitch), pitch - Math.max(1.5, pitch / 8)];
