@@ -1,6 +1,7 @@
 /** A pasted policy in step 9, and a handwritten patch in step 7: the table, an open row, and what the card says. */
 import { withFile } from '../../src/runtime/card-text.ts';
 import { cell, outputOf, pageOf, rewrite, run } from './cell-card.ts';
+import { enlarge, liveCloseUp } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -28,6 +29,8 @@ for (const width of [1366, 390])
     await rewrite(card, (text) => withFile(withDay(text), 'policy.yaml', POLICY));
     await run(card);
     await expect(card.getByRole('button', { name: 'policy.yaml, line 11' })).toBeVisible();
+    await liveCloseUp(page);
+    await enlarge(page);
     const panel = page.locator('one-pod-close-up .close-up-panel');
     await expect(panel).toContainText('has no binding, so we assumed one');
     const row = panel.getByRole('button', { name: /Service shop denied.*<b>every<\/b>.*Ingress instead/ });

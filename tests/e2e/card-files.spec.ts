@@ -1,6 +1,6 @@
 /** A card's YAML files, the controls that edit them, and the buttons in the text that set those controls. */
 import { cell, codeOf, outputOf, pageOf, retype, rewrite, run, use } from './cell-card.ts';
-import { closeUpOf, setControl } from './close-up-controls.ts';
+import { closeUpOf, scrollToMiddle, setControl } from './close-up-controls.ts';
 import { expect, overflow, phone, test, violations } from './fixtures.ts';
 
 const [rollout, runc] = ['steps/rollout.ts', 'steps/runc.ts'];
@@ -18,7 +18,7 @@ test('a control writes YAML, typing moves it, and a reload and a link keep the f
   await expect(card.locator('.setting')).toHaveText(['lifecycle:', 'preStop:', 'sleep:', 'seconds: 5']);
   const typed = (await codeOf(card)).replace('seconds: 5', 'seconds: 7');
   await retype(card, () => typed);
-  await expect(closeUp.getByRole('slider', { name: 'preStop' })).toHaveAttribute('aria-valuetext', '7');
+  await expect(card.getByRole('slider', { name: 'preStop' })).toHaveAttribute('aria-valuetext', '7');
   expect(await overflow(page)).toBe(0);
 
   await page.reload();
@@ -43,27 +43,19 @@ test('a mistake leads to its line in its file, also from another tab', async ({ 
   expect(await violations(page, { part: 'one-pod-cell[id^="steps/"]' })).toEqual([]);
 });
 
-test('a button in the text shows its answer, can be undone, and leaves the reader’s code alone', async ({
-  page,
-}) => {
+test('a button in the text shows its answer, and leaves the reader’s code alone', async ({ page }) => {
   await page.goto(pageOf(runc));
   const [card, closeUp, whatIf] = [cell(page, runc), await closeUpOf(page), page.locator('.what-if')];
   const original = await codeOf(card);
-  await expect(whatIf.getByText('Almost to the end')).toBeHidden();
-  await whatIf.getByRole('button', { name: 'Mistype the name' }).click();
-  await expect(whatIf.getByText('Almost to the end')).toBeVisible();
-  await expect(outputOf(card)).toContainText('StartError');
-  await whatIf.getByRole('button', { name: 'Undo' }).click();
-  await expect.poll(() => codeOf(card)).toBe(original);
-
   await rewrite(card, (text) => `// Mine\n${text}`);
   await run(card);
   await expect(closeUp).toContainText('Showing your changes.');
+  await expect(whatIf.locator('.told')).toBeHidden();
   await whatIf.getByRole('button', { name: 'Mistype the name' }).click();
-  await expect(closeUp).toContainText('without your code');
+  await expect(whatIf.locator('.told')).toBeVisible();
   await expect(closeUp.locator('.close-up-picture')).toContainText('ngnix');
   expect(await codeOf(card)).toBe(`// Mine\n${original}`);
-  await closeUp.getByRole('button', { name: 'Back to my version' }).click();
+  await scrollToMiddle(card);
   await expect(closeUp).toContainText('Showing your changes.');
 });
 

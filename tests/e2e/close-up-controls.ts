@@ -6,18 +6,45 @@ import { expect } from './fixtures.ts';
 
 export type Hand = 'mouse' | 'keyboard';
 
-/** The close-up, once its controls work. */
-export async function closeUpOf(page: Page): Promise<Locator> {
+/** The close-up, once its controls work. The page stays where it is. */
+export async function liveCloseUp(page: Page): Promise<Locator> {
   await page.keyboard.press('Shift');
   await expect(page.locator('one-pod-close-up')).toHaveAttribute('data-ready');
   return page.locator('one-pod-close-up figure');
+}
+
+/** The same at the step's card, where its controls edit the reader's program. */
+export async function closeUpOf(page: Page): Promise<Locator> {
+  const closeUp = await liveCloseUp(page);
+  await scrollToMiddle(page.locator('.tasks'));
+  return closeUp;
+}
+
+/** Waits until the picture has followed. */
+export const scrollToMiddle = (part: Locator): Promise<void> =>
+  part.evaluate(async (element) => {
+    element.scrollIntoView({ block: 'center', behavior: 'instant' });
+    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+  });
+
+/** The goal that the step's card shows. */
+export const goalOf = (page: Page): Locator => page.locator('.tasks .close-up-goal');
+
+/** On a phone, this opens the pinned picture, for its controls, its clock and its menu. */
+export async function enlarge(page: Page): Promise<void> {
+  const button = page.getByRole('button', { name: 'Enlarge the picture', expanded: false });
+  if (await button.isVisible()) await button.press('Enter');
 }
 
 /** Gives a setting a value, and waits for the picture of the new run. */
 export async function setControl(closeUp: Locator, name: string, value: Setting, hand: Hand): Promise<void> {
   const press = (button: Locator): Promise<void> =>
     hand === 'mouse' ? button.click() : button.press('Space');
-  const controls = closeUp.locator(`[data-setting="${name}"]`);
+  // On a phone, the controls are in the card.
+  const row = (await closeUp.locator('.close-up-controls').isVisible())
+    ? closeUp
+    : closeUp.page().locator('.tasks');
+  const controls = row.locator(`[data-setting="${name}"]`);
   const kind = await controls.first().getAttribute('class');
   if (kind === 'slider') await slide(controls.getByRole('slider'), value, hand);
   else if (kind === 'choice')
@@ -53,6 +80,7 @@ async function slide(slider: Locator, value: Setting, hand: Hand): Promise<void>
 
 /** Opens the picture's menu, and presses an item. */
 export async function useMenu(closeUp: Locator, item: string): Promise<void> {
+  await enlarge(closeUp.page());
   await closeUp.getByRole('button', { name: 'Picture menu' }).click();
   await closeUp.getByRole('button', { name: item, exact: true }).click();
 }

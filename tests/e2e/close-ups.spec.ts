@@ -1,12 +1,19 @@
 /** The close-ups in a page. What each one draws is tested in tests/browser/pictures/close-ups. */
-import type { Locator } from '@playwright/test';
 import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { soakUnless } from '../soak.ts';
 import { cell, codeOf, rewrite, run } from './cell-card.ts';
-import { clockOf, closeUpOf, setControl, useMenu } from './close-up-controls.ts';
+import {
+  clockOf,
+  closeUpOf,
+  enlarge,
+  goalOf,
+  liveCloseUp,
+  scrollToMiddle,
+  setControl,
+} from './close-up-controls.ts';
 import { expect, overflow, test, violations } from './fixtures.ts';
-import { kubectl, terminalOf } from './terminal.ts';
+import { kubectl } from './terminal.ts';
 
 const score = '3-handoff/score/';
 
@@ -29,9 +36,9 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
     expect(await overflow(page)).toBe(0);
     await page.setViewportSize({ width: 390, height: 660 });
     await expect.poll(() => overflow(page)).toBe(0);
-    const heightOf = async (part: Locator) => (await part.boundingBox())?.height ?? Number.NaN;
-    const [header, terminal] = [await heightOf(page.getByRole('banner')), await heightOf(terminalOf(page))];
-    expect(header + (await heightOf(closeUp)) + terminal).toBeLessThanOrEqual(660);
+    await enlarge(page);
+    await expect(closeUp).toBeInViewport({ ratio: 0.999 });
+    await expect(page.getByRole('button', { name: 'Fold away' })).toBeInViewport({ ratio: 1 });
     await expect(closeUp.locator('.close-up-clock')).toBeVisible();
   });
 
@@ -43,13 +50,13 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
       test.slow();
       await page.goto(path);
       const closeUp = await closeUpOf(page);
-      const goal = closeUp.locator('.close-up-goal');
+      const [card, goal] = [cell(page, `steps/${name}.ts`), goalOf(page)];
       for (const hand of ['mouse', 'keyboard'] as const) {
-        await expect(goal).toContainText(hand === 'mouse' ? 'the run that the text describes' : 'Goal');
         for (const [setting, value] of solution) await setControl(closeUp, setting, value, hand);
         await expect(goal).toContainText('Done');
         expect(await overflow(page)).toBe(0);
-        await useMenu(closeUp, 'Reset');
+        await card.getByRole('button', { name: 'Reset', exact: true }).click();
+        await expect(goal).toContainText('Goal');
         await page.setViewportSize({ width: 390, height: 800 });
       }
     },
@@ -61,9 +68,9 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
       test.slow();
       await page.goto(path);
       const closeUp = await closeUpOf(page);
-      const goal = closeUp.locator('.close-up-goal');
+      const goal = goalOf(page);
       for (const [setting, value] of solution) await setControl(closeUp, setting, value, 'mouse');
-      await goal.getByRole('button', { name: 'Next goal' }).click();
+      await page.getByRole('button', { name: 'Goal 2' }).click();
       await expect(goal).toContainText('Goal');
       const card = cell(page, `steps/${name}.ts`);
       const { settings } = await import(`../../src/browser/pictures/close-ups/steps/${name}/settings.ts`);
@@ -73,7 +80,7 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
     });
 }
 
-test('a control changes a line of the program, which is saved, and shown as code', async ({ page }) => {
+test('a control changes a line of the program, which is saved', async ({ page }) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
   const slider = closeUp.getByRole('slider', { name: 'Taint' });
@@ -82,28 +89,26 @@ test('a control changes a line of the program, which is saved, and shown as code
   await expect(closeUp.locator('[data-node="node-1"]')).toContainText('197');
   await expect(slider).toBeFocused();
   expect(await slider.boundingBox()).toEqual(place);
-  await useMenu(closeUp, 'Show as code');
   const line = cell(page, 'steps/score.ts').locator('.line.own');
   await expect(line).toContainText("'TaintToleration', weight: 1");
-  await expect(line).toBeInViewport();
   expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
   await page.reload();
   await expect.poll(() => codeOf(cell(page, 'steps/score.ts'))).toContain("'TaintToleration', weight: 1");
   await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
 });
 
-test('the picture follows the text', async ({ page }) => {
-  await page.goto(score);
-  const caption = (await closeUpOf(page)).locator('.close-up-caption');
-  const read = (stop: string) =>
-    page
-      .locator(`[data-cue="${stop}"] + *`)
-      .evaluate((text) => scrollBy(0, text.getBoundingClientRect().top - innerHeight * 0.38));
-  await expect(caption).toContainText('3 nodes could run nginx');
-  await read('Taint');
-  await expect(caption).toContainText('Taint rewards');
-  await read('Room');
-  await expect(caption).toContainText('Room rewards');
+test('the picture follows the paragraph in the middle of the screen after Page Down', async ({ page }) => {
+  await page.goto('3-handoff/filter/');
+  const clock = clockOf(await liveCloseUp(page));
+  await page.keyboard.press('PageDown');
+  const stopInMiddle = (): string | undefined =>
+    [...document.querySelectorAll<HTMLElement>('[data-cue]:not(.what-if *)')].findLast(
+      (cue) => (cue.nextElementSibling?.getBoundingClientRect().top ?? 0) <= innerHeight / 2,
+    )?.dataset['cue'];
+  await expect(async () => {
+    expect(await page.evaluate(() => scrollY)).toBeGreaterThan(400);
+    expect(await clock.getAttribute('aria-valuetext')).toBe(await page.evaluate(stopInMiddle));
+  }).toPass();
 });
 
 test.describe('with motion', () => {
@@ -111,7 +116,7 @@ test.describe('with motion', () => {
 
   test('it waits for Play, and its bar works by keyboard and by dragging', async ({ page }) => {
     await page.goto(score);
-    const closeUp = await closeUpOf(page);
+    const closeUp = await liveCloseUp(page);
     const clock = clockOf(closeUp);
     await closeUp.getByRole('button', { name: 'Play', exact: true }).click();
     await expect(closeUp.getByRole('button', { name: 'Pause' })).toBeVisible();
@@ -135,7 +140,7 @@ test('another program only prints, and one that names a subject takes the pictur
   const closeUp = await closeUpOf(page);
   await setControl(closeUp, 'favorite', 'node-2', 'mouse');
   await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
-  await expect(closeUp.locator('.close-up-caption')).toContainText('node-2 beats node-1');
+  await expect(closeUp).toContainText('The picture isn’t about this part of the page.');
 
   const card = cell(page, 'handoff/scores.ts');
   await rewrite(card, (text) =>
@@ -143,8 +148,7 @@ test('another program only prints, and one that names a subject takes the pictur
   );
   await run(card);
   await expect(closeUp).toContainText('The API server rejected NGINX');
-  await expect(closeUp).toContainText('Goal: Make node-3 win');
-  await closeUp.getByRole('button', { name: 'Back to the step' }).click();
+  await scrollToMiddle(cell(page, 'steps/score.ts'));
   await expect(closeUp).toContainText('node-2 beats node-1');
 });
 
@@ -173,6 +177,6 @@ test('a command at the prompt leaves a close-up of part two its picture and cont
   const closeUp = await closeUpOf(page);
   await kubectl(page, 'get pods');
   await expect(page.locator('.answer[data-exit-code]')).toContainText('Running');
-  await expect(closeUp.locator('.close-up-goal')).toContainText('the run that the text describes');
+  await expect(closeUp).toContainText('the run that the text describes');
   await expect(closeUp.locator('.close-up-controls :is(button, input)').first()).toBeEnabled();
 });

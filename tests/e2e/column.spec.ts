@@ -3,7 +3,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { cell, outputOf, run, runBy } from './cell-card.ts';
-import { closeUpOf, setControl } from './close-up-controls.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
 import { expect, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 import {
@@ -43,12 +44,13 @@ async function expectWhole(closeUp: Locator): Promise<void> {
 }
 
 for (const { name, number, path } of bookSteps())
-  test(`step ${number}: after Run, the suggested change and a command, the goal, the controls, the whole picture and the newest output are on the screen`, async ({
+  test(`step ${number}: after Run, the suggested change and a command, the controls, the whole picture and the newest output are on the screen`, async ({
     page,
   }) => {
+    await chooseEditor(page, 'codemirror');
     await page.setViewportSize(smallest);
     await page.goto(path);
-    const closeUp = await closeUpOf(page);
+    const closeUp = await liveCloseUp(page);
     await expectWhole(closeUp);
     await page.setViewportSize(laptop);
 
@@ -56,12 +58,12 @@ for (const { name, number, path } of bookSteps())
     const toCode = page.getByRole('link', { name: 'Edit the code' });
     await expect(toCode).toBeInViewport({ ratio: 1 });
     await toCode.click();
-    await expect(card.locator('.code')).toBeInViewport();
+    await expect(card.locator('.cm-editor, .monaco-editor').first()).toBeInViewport();
     const controls = await closeUp.locator('[data-setting]').count();
     for (const button of ['Run', 'Make this change']) {
       await runBy(card, () => card.getByRole('button', { name: button, exact: true }).click());
-      await expect(closeUp.locator('.close-up-goal p')).toHaveText(
-        /^(?:Goal|Done): (?!.*(?:Showing|has an error))/,
+      await expect(closeUp.locator('.close-up-name p')).toHaveText(
+        button === 'Run' ? /the run that the text describes/ : 'Showing your changes.',
       );
       await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
       await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
@@ -83,7 +85,7 @@ for (const { name, number, path } of bookSteps())
 for (const { number, path } of bookSteps())
   test(`step ${number}: the first screen has at most 20 controls`, async ({ page }) => {
     await page.goto(path);
-    await closeUpOf(page);
+    await liveCloseUp(page);
     // The steps with a reader's plugin or hook also count the links in their sentences.
     const links = [7, 9, 13, 14].includes(number) ? 'a[href]' : 'a[href]:not(p:not(.close-up *) a)';
     const controls = await page.locator(`${links}, button, input, select, summary, textarea`).evaluateAll(
@@ -113,7 +115,7 @@ test('the header says where you are, and leads back, on, and to the rest of the 
 
 test('the keyboard reaches the picture’s controls in five presses', async ({ page }) => {
   await page.goto(score);
-  const closeUp = await closeUpOf(page);
+  const closeUp = await liveCloseUp(page);
   for (const key of ['Tab', 'Tab', 'Enter', 'Tab', 'Tab']) await page.keyboard.press(key);
   await expect(closeUp.locator('[data-setting] :focus, [data-setting]:focus')).toHaveCount(1);
 });
@@ -132,9 +134,11 @@ test('“Without it” switches the output and the picture together', async ({ p
 
 test('a control’s run updates the program’s output, and moves nothing', async ({ page }) => {
   await page.goto(score);
-  await setControl(await closeUpOf(page), 'taintWeight', 1, 'mouse');
+  const closeUp = await closeUpOf(page);
+  const scrolled = await page.evaluate(() => scrollY);
+  await setControl(closeUp, 'taintWeight', 1, 'mouse');
   await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('197');
-  expect(await page.evaluate(() => scrollY)).toBe(0);
+  expect(await page.evaluate(() => scrollY)).toBe(scrolled);
   await expect(terminalOf(page).getByRole('button', { expanded: false })).toBeVisible();
 });
 
@@ -158,18 +162,18 @@ for (const viewport of [laptop, phone])
     await expect(scrubberOf(page)).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('Escape');
     await expect(playerOf(page)).toBeHidden();
-    await expect(page.getByRole('button', { name: 'Picture menu' })).toBeFocused();
+    const name = viewport === phone ? 'Enlarge the picture' : 'Picture menu';
+    await expect(page.getByRole('button', { name })).toBeFocused();
   });
 
-test('on a phone, the picture scrolls with the text, and the output is in view after a run', async ({
+test('on a phone, the picture leaves after the ending, and the output is in view after a run', async ({
   page,
 }) => {
   await page.setViewportSize(phone);
   await page.goto(score);
   const closeUp = await closeUpOf(page);
-  await closeUp.scrollIntoViewIfNeeded();
   const card = await runWithNode3(page);
-  await expect(closeUp).not.toBeInViewport();
+  await expect(closeUp).toBeHidden();
   await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
   await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 1 });
 });

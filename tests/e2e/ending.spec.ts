@@ -1,6 +1,6 @@
 /** How steps and chapters end, and the progress that's saved on the way. */
 import { readFile } from 'node:fs/promises';
-import { closeUpOf, setControl, useMenu } from './close-up-controls.ts';
+import { closeUpOf, goalOf, setControl } from './close-up-controls.ts';
 import { expect, overflow, phone, test, violations } from './fixtures.ts';
 
 const score = '3-handoff/score/';
@@ -31,11 +31,12 @@ test('goals and answers stay, travel in a work file, and go with Delete all', as
   const closeUp = await closeUpOf(page);
   await setControl(closeUp, 'favorite', 'node-3', 'mouse');
   await setControl(closeUp, 'yourWeight', 4, 'mouse');
-  await expect(closeUp).toContainText('Done:');
-  await useMenu(closeUp, 'Reset');
-  await expect(closeUp).toContainText('Goal reached earlier:');
+  await expect(goalOf(page)).toContainText('Done:');
+  await closeUp.getByRole('button', { name: 'Reset' }).click();
+  await expect(goalOf(page)).toContainText('Goal reached earlier:');
   await page.reload();
-  await expect(await closeUpOf(page)).toContainText('Goal reached earlier:');
+  await closeUpOf(page);
+  await expect(page.getByRole('button', { name: /^Goal 1\s*, done/ })).toBeVisible();
 
   await page.goto(questions);
   const right = page.getByRole('radio', { name: /^To containerd/ });

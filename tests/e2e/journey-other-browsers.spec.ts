@@ -6,6 +6,7 @@ import { variantOf } from '../../src/explain/mystery/variant.ts';
 import type { InteractivePage } from './browsers/driven-page.ts';
 import { Reader } from './browsers/reader.ts';
 import { useBrowser } from './browsers/use-browser.ts';
+import { readStep } from './read-step.ts';
 
 const MANIFEST = `apiVersion: v1
 kind: Pod
@@ -39,6 +40,12 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await expect.poll(() => page.evaluate(hasArrived, undefined)).toBe(true);
       await reader.press('Stop the API server');
       await reader.sees('#scene-send', 'was refused');
+    });
+
+    test('step 13’s picture follows its text and its what-ifs', async () => {
+      await open('3-handoff/filter/');
+      await reader.sees('one-pod-close-up[data-ready]');
+      expect(await page.evaluate(readStep, undefined)).toEqual([]);
     });
 
     test('a scoring plugin that’s typed into step 14 changes the picture', async () => {

@@ -124,7 +124,7 @@ test('two tabs on one cell: the later edit shows in both, the other is in the hi
   await expect(notice).toContainText(/You changed this program in another tab at \d+:\d\d/);
   await use(first, 'History');
   await expect(first.locator('.history li')).toHaveCount(2);
-  await notice.getByRole('button', { name: 'Back to my version' }).click();
+  await notice.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect.poll(() => programOf(first)).toBe("console.log('first tab');\n");
   await expect.poll(() => programOf(second)).toBe("console.log('first tab');\n");
 });
@@ -269,7 +269,7 @@ test('an exercise stays solved: at its program, in the contents, and in both ove
   await openContents(page);
   await expect(steps.getByRole('link', { name: 'Step 14: Score, read, 1 exercise solved' })).toBeVisible();
   await page.keyboard.press('Escape');
-  await card.getByRole('button', { name: 'Back to my version' }).click();
+  await card.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect(card.getByText('✓ solved')).toBeVisible();
   for (const overview of ['#contents', '3-handoff/']) {
     await page.goto(overview);

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { cell, codeOf, editorOf, openEditor, outputOf, rewrite, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { clockOf, closeUpOf, setControl } from './close-up-controls.ts';
+import { clockOf, closeUpOf, goalOf, setControl } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { score } from './run-column.ts';
 
@@ -110,8 +110,8 @@ test('without a value, only its control goes, and the second goal follows the fi
   await run(card);
   await expect(closeUp.locator('[data-setting]')).toHaveCount(3);
   await setControl(closeUp, 'yourWeight', 4, 'mouse');
-  await closeUp.getByRole('button', { name: 'Next goal' }).click();
-  await expect(closeUp).toContainText('Goal: On 27 of 30 busy days');
+  await card.getByRole('button', { name: 'Goal 2' }).click();
+  await expect(goalOf(page)).toContainText('Goal: On 27 of 30 busy days');
 });
 
 test('a program from a link waits for Run, even after the reader has typed in it', async ({ page }) => {
@@ -135,7 +135,7 @@ test('a program from a link waits for Run, even after the reader has typed in it
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 660 }, hasTouch: true, isMobile: true });
 
-  test('the changed line, the result and a small picture are on one screen', async ({ page }) => {
+  test('the changed line, the result and the picture are on one screen', async ({ page }) => {
     const { card } = await open(page);
     await card.getByText("'none'", { exact: true }).last().tap();
     await expect(editorOf(card).locator(':focus')).toBeAttached();
@@ -143,18 +143,18 @@ test.describe('on a phone', () => {
     for (const key of ['End', 'End']) await page.keyboard.press(key);
     for (const _ of "none') return 100;") await page.keyboard.press('Backspace');
     await page.keyboard.insertText("node-2') return 100;");
-    const small = card.locator('.small-picture');
+    const small = page.locator('#picture');
     await expect(small).toContainText('node-2 beats node-1');
     await expect(small).toBeInViewport({ ratio: 0.99 });
     await expect(card.locator('.setting', { hasText: 'node-2' })).toBeInViewport({ ratio: 1 });
   });
 
-  test('typing brings the cursor’s line out from under the small picture', async ({ page }) => {
+  test('typing brings the cursor’s line out from under the pinned picture', async ({ page }) => {
     const { card } = await open(page);
     await openEditor(card, 'tap');
     const line = card.locator('.cm-line').first();
     const gapBelowPicture = async (): Promise<number> => {
-      const [text, picture] = [await line.boundingBox(), await card.locator('.small-picture').boundingBox()];
+      const [text, picture] = [await line.boundingBox(), await page.locator('#picture').boundingBox()];
       return (text?.y ?? Number.NaN) - (picture?.y ?? 0) - (picture?.height ?? 0);
     };
     await line.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 150));

@@ -104,7 +104,7 @@ test('one press undoes several starters', async ({ page }) => {
     await expect(starter).toHaveAttribute('aria-current', 'true');
   }
   await expect(card.getByText('Change something:')).toBeHidden();
-  await card.getByRole('button', { name: 'Back to my version' }).click();
+  await card.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect.poll(() => codeOf(card)).toBe(own);
 });
 

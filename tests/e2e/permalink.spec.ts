@@ -148,7 +148,7 @@ test('a stranger’s text that the reader edits is theirs from then on, beside w
   await use(card, 'History');
   await expect(card.locator('.history li')).toHaveCount(2);
   await expect(card.locator('.history li').first()).toContainText('from a link');
-  await card.getByRole('button', { name: 'Back to my version' }).click();
+  await card.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect.poll(() => codeOf(card)).toBe("console.log('mine');\n");
 });
 

@@ -2,7 +2,7 @@
 
 import { oneThenSoak } from '../soak.ts';
 import { cell, rewrite, run, solve, statusOf } from './cell-card.ts';
-import { closeUpOf, setControl } from './close-up-controls.ts';
+import { liveCloseUp, setControl } from './close-up-controls.ts';
 import { desktop, expect, phone, stepPages, test } from './fixtures.ts';
 import { answerOf, quietNodes, resultOf, runWithNode3, score, wantNode3 } from './run-column.ts';
 
@@ -131,7 +131,7 @@ test('a result that the reader has scrolled away from doesn’t pull the page ba
   await without.click();
   const heading = page.getByRole('heading', { level: 1 });
   await heading.scrollIntoViewIfNeeded();
-  const closeUp = await closeUpOf(page);
+  const closeUp = await liveCloseUp(page);
   await setControl(closeUp, 'taintWeight', 1, 'mouse');
   await expect(without).toBeHidden();
   await expect(heading).toBeInViewport();

@@ -1,7 +1,7 @@
 /** The parts of the column beside the text, and what a reader does there. */
 import type { Locator, Page } from '@playwright/test';
 import { cell, rewrite, run } from './cell-card.ts';
-import { closeUpOf, useMenu } from './close-up-controls.ts';
+import { liveCloseUp, useMenu } from './close-up-controls.ts';
 import { expect } from './fixtures.ts';
 
 export const score = '3-handoff/score/';
@@ -37,7 +37,12 @@ export async function runWithNode3(page: Page): Promise<Locator> {
 
 /** Opens the map, which is behind the close-up on a step's page. */
 export async function openMap(page: Page): Promise<void> {
-  if (await page.locator('one-pod-column').isHidden()) await useMenu(await closeUpOf(page), 'Full map');
+  if (await page.locator('one-pod-column').isHidden()) {
+    const closeUp = await liveCloseUp(page);
+    // After a step's ending, a phone has no picture.
+    if (await closeUp.isVisible()) await useMenu(closeUp, 'Full map');
+    else await page.locator('button[data-opens-map]').click();
+  }
   await expect(scrubberOf(page)).toBeVisible();
 }
 

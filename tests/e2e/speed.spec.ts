@@ -1,8 +1,7 @@
 /** What makes a step quick, as counts that don't depend on the machine. `npm run bench -- close-up` has the times. */
 import type { Locator, Page } from '@playwright/test';
 import { bookSteps } from '../../src/build/book/steps.ts';
-import { cell, outputOf } from './cell-card.ts';
-import { closeUpOf, setControl } from './close-up-controls.ts';
+import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
 import { runCell } from './downloaded.ts';
 import { everythingFetched, expect, test } from './fixtures.ts';
 import { openMap, playerOf, score } from './run-column.ts';
@@ -95,10 +94,10 @@ function tapSandboxPort(): void {
 }
 
 /** Step 14 after a first move, when everything has loaded. */
-async function openScore(page: Page): Promise<Locator> {
+async function openScore(page: Page, open = closeUpOf): Promise<Locator> {
   await page.addInitScript(tapSandboxPort);
   await page.goto(score);
-  const closeUp = await closeUpOf(page);
+  const closeUp = await open(page);
   await setControl(closeUp, 'favorite', 'node-3', 'mouse');
   await everythingFetched(page);
   await page.evaluate(() => Object.assign(window.sandboxPort, { programs: [] }));
@@ -147,14 +146,9 @@ test('during a slow run, the control moves in the next frame, and only the newes
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-3');
 });
 
-test('after the control’s own layout, a move takes one, without the card that’s off the screen', async ({
-  page,
-}) => {
-  const closeUp = await openScore(page);
+test('after the control’s own layout, a move in the text takes one', async ({ page }) => {
+  const closeUp = await openScore(page, liveCloseUp);
   await page.clock.install();
-  const card = cell(page, 'steps/score.ts');
-  await expect(card).not.toBeInViewport();
-  await expect(card).toHaveCSS('content-visibility', 'visible');
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
   /** A screenshot waits for a frame, also while the page's timers stand still. */
@@ -163,7 +157,6 @@ test('after the control’s own layout, a move takes one, without the card that�
     const { metrics } = await devtools.send('Performance.getMetrics');
     return metrics.find(({ name }) => name === 'LayoutCount')?.value ?? Number.NaN;
   };
-  const height = (await card.boundingBox())?.height;
   // Otherwise, “Running…” would appear on a busy machine.
   await page.clock.pauseAt(Date.now() + 60_000);
   const favor = (node: number): Promise<void> =>
@@ -171,7 +164,6 @@ test('after the control’s own layout, a move takes one, without the card that�
       slider.valueAsNumber = position;
       slider.dispatchEvent(new Event('input', { bubbles: true }));
     }, node);
-  // The first move of a drag also takes the card out of the layout.
   await favor(1);
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   await holdRun(page);
@@ -181,9 +173,4 @@ test('after the control’s own layout, a move takes one, without the card that�
   await releaseRun(page);
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-2');
   expect([afterControl - atRest, (await layouts()) - afterControl]).toEqual([1, 1]);
-  await expect(card).toHaveCSS('content-visibility', 'hidden');
-  expect((await card.boundingBox())?.height).toBe(height);
-
-  await page.clock.resume();
-  await expect(outputOf(card)).toBeVisible();
 });

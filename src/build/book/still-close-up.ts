@@ -1,4 +1,4 @@
-/** Draws a step's close-up during the build, from the run of the picture's program. */
+/** Draws a step's close-up during the build, from the run of the picture's program. It also makes the page's other scenes. */
 
 import { join } from 'node:path';
 import { h } from 'preact';
@@ -7,11 +7,17 @@ import { createClock } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { Frame } from '../../browser/pictures/close-ups/frame.tsx';
 import { type Scene, sceneOf, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
+import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { type EmbedVersion, programOfFragment } from '../../browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../browser/pictures/close-ups/share/version-2.ts';
 import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
+import type { BuiltWhatIf } from '../../browser/pictures/close-ups/step-runs.ts';
+import { BOOK_RUN, StepTop } from '../../browser/pictures/close-ups/step-top.tsx';
+import type { Run } from '../../explain/questions/run.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
 import { fileOfCell, readCardText } from './card-files.ts';
+import type { BookStep } from './steps.ts';
+import { whatIfsIn } from './what-ifs.ts';
 
 const FOLDER = '../../browser/pictures/close-ups';
 const closeUps = import.meta.glob<CloseUp>('../../browser/pictures/close-ups/{steps,version-1}/*.tsx', {
@@ -23,6 +29,7 @@ export interface StillCloseUp {
   readonly start: string;
   readonly ending: string;
   readonly scene: Scene;
+  readonly ground: CloseUp['ground'];
   /** The picture's program: its file below content/cells, and its text. */
   readonly file: string;
   readonly program: string;
@@ -33,8 +40,7 @@ export const embedVersionsOf = (step: string): EmbedVersion[] => (step in versio
 
 /** @param embed undefined for the step's own page */
 export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
-  const closeUp = await closeUps[`${FOLDER}/${embed === 1 ? 'version-1' : 'steps'}/${step}.tsx`]?.();
-  if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/steps/${step}.tsx`);
+  const closeUp = await closeUpOf(step, embed);
   const file = join('content/cells', fileOfCell(closeUp.program));
   const program = readCardText(closeUp.program);
   const text = embed === 2 ? programOfFragment('', program, 2, closeUp.settings, version2[step]) : program;
@@ -47,8 +53,31 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
   const clock = createClock(stopsOf(closeUp, scene));
   const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
   clock.load(clock.stops.value, 0);
-  const start = renderToString(
-    h(Frame, { closeUp, scene, clock, original: text, program: text, isGoalHidden: !embed }),
-  );
-  return { start, ending, scene, file: closeUp.program, program };
+  const top = embed ? undefined : h(StepTop, { name: BOOK_RUN, scene });
+  const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: text, program: text }));
+  return { start, ending, scene, ground: closeUp.ground, file: closeUp.program, program };
 }
+
+async function closeUpOf(step: string, embed?: EmbedVersion): Promise<CloseUp> {
+  const closeUp = await closeUps[`${FOLDER}/${embed === 1 ? 'version-1' : 'steps'}/${step}.tsx`]?.();
+  if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/steps/${step}.tsx`);
+  return closeUp;
+}
+
+/** Runs each of a step's what-ifs, so that pressing one needs no program. */
+export async function builtWhatIfs({ name, text }: BookStep): Promise<BuiltWhatIf[]> {
+  const closeUp = await closeUpOf(name);
+  const program = readCardText(closeUp.program);
+  return Promise.all(
+    whatIfsIn(text).map(async (whatIf) => {
+      const { trace, untraced } = await runAtBuild(join('content/cells', closeUp.program), {
+        text: withSettings(program, whatIf.set, closeUp.settings),
+      });
+      return { ...whatIf, scene: sceneOf(closeUp, { events: trace, untraced }) };
+    }),
+  );
+}
+
+/** What a step's picture draws of another program on its page, such as its exercise. */
+export const sceneOfProgram = async (step: string, run: Run, subject: string): Promise<Scene> =>
+  sceneOf(await closeUpOf(step), run, undefined, subject);

@@ -3,7 +3,7 @@ import { solutions } from '../../../src/build/book/goal-solutions.ts';
 import { bookSteps } from '../../../src/build/book/steps.ts';
 import { cell } from '../cell-card.ts';
 import { chooseEditor } from '../choose-editor.ts';
-import { closeUpOf, setControl } from '../close-up-controls.ts';
+import { closeUpOf, goalOf, setControl } from '../close-up-controls.ts';
 import { expect, test } from '../fixtures.ts';
 import { byMouse, doExercise } from '../hands.ts';
 
@@ -13,7 +13,7 @@ test('a reader reaches a step’s goal, solves its exercise, and finds it in the
   const closeUp = await closeUpOf(page);
   for (const [name, value] of Object.entries(solutions['bind']?.[0] ?? {}))
     await setControl(closeUp, name, value, 'mouse');
-  await expect(closeUp).toContainText('Done');
+  await expect(goalOf(page)).toContainText('Done');
   const [exercise] = exercisesOf({ steps: bookSteps().filter(({ name }) => name === 'bind') });
   await doExercise(cell(page, exercise?.cell ?? ''), byMouse);
   await page.goto('your-work/');

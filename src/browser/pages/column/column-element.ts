@@ -34,7 +34,9 @@ export class ColumnElement extends HTMLElement {
       // The close-up shows the end of the reader's run, so commands go there again.
       store.moment.value = undefined;
       store.side.value = 'yours';
-      (this.#opener ?? document.querySelector('.close-up-menu > button'))?.focus({ preventScroll: true });
+      // On a phone, the menu is behind the picture's one button.
+      const buttons = document.querySelectorAll<HTMLElement>('.close-up-menu > button, .open-picture');
+      (this.#opener ?? [...buttons].find(({ offsetWidth }) => offsetWidth))?.focus({ preventScroll: true });
       this.#opener = null;
     };
     this.addEventListener('keydown', (event) => {

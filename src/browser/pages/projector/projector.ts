@@ -43,7 +43,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
   bar.className = 'projector-bar';
   bar.setAttribute('role', 'status');
   document.body.append(bar);
-  // The text is hidden, so a key presses its "What if …?" buttons, one after the other.
+  // The text is hidden, so a key presses its "What if …?" buttons, one after the other, and then goes back to the card.
   const whatIfs = guest ? [] : [...document.querySelectorAll<HTMLElement>('.what-if .ask button')];
   let whatIfsPressed = 0;
   let at = first;
@@ -53,6 +53,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
   const show = (index: number): void => {
     if (index < 0 || index > last) return guest ? undefined : leadToPage(index < 0 ? 'prev' : 'next');
     at = index;
+    whatIfsPressed = 0;
     const cell = cells[at];
     if (cell) reveal(cell);
     for (const shown of document.querySelectorAll('[data-projected]'))
@@ -78,6 +79,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
     stopScrolling = cell?.cell.tab.subscribe(() => requestAnimationFrame(() => scrollToRule(cell)));
     scrollTo({ top: 0, behavior: 'instant' });
     runButton(cell)?.focus({ preventScroll: true });
+    tellPicture();
   };
 
   const end = (): void => {
@@ -95,6 +97,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
     guest?.onLeave();
     cell?.scrollIntoView({ block: 'center', behavior: 'instant' });
     runButton(cell)?.focus({ preventScroll: true });
+    tellPicture();
   };
 
   const act = (key: string): boolean => {
@@ -110,10 +113,16 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
       r: () => void cell?.run(),
       e: () => void cell?.edit(),
       f: () => cell && openNextFile(cell),
-      w: () => whatIfs[whatIfsPressed++ % whatIfs.length]?.click(),
+      w() {
+        const whatIf = whatIfs[whatIfsPressed++ % (whatIfs.length + 1)];
+        if (whatIf) whatIf.click();
+        else tellPicture();
+      },
       t: () => document.querySelector<HTMLElement>('button.theme')?.click(),
       Escape: end,
     };
+    // The picture goes back to the card that's run or edited.
+    if (/^(?:enter|r|e)$/i.test(key)) tellPicture();
     const action = actions[key.length === 1 ? key.toLowerCase() : key];
     action?.();
     return action !== undefined;
@@ -136,6 +145,9 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
   show(first);
   return end;
 }
+
+/** The picture then shows the run of the projected card (widgets/close-up/follow-text.ts). */
+const tellPicture = (): void => void dispatchEvent(new Event('projected'));
 
 const filesOf = ({ source, text }: Cell): string[] => Object.keys(tabsOf(source, text.peek()));
 

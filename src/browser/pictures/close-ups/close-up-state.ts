@@ -1,6 +1,7 @@
 /**
- * What a close-up shows, derived from the page's store. The picture, its controls and its label all come from the same
- * run, so they can't disagree. The controls only get ahead while a run is pending, and the picture then says so.
+ * What a close-up shows of one program, derived from the page's store. The picture, its controls and its label all come
+ * from the same run, so they can't disagree. The controls only get ahead while a run is pending, and the picture then
+ * says so.
  */
 
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
@@ -15,8 +16,12 @@ import { hasEditedCode, type Settings, withSettings } from './settings.ts';
 
 /** The picture's program, which the controls change. */
 export interface StepProgram {
+  /** Marks its runs in the store. By default, it's the close-up's `program`. */
+  readonly key?: string;
   /** As the book has it. */
   readonly original: string;
+  /** While this is false, the picture leaves out what the reader's commands did. */
+  readonly showsCommands?: ReadonlySignal<boolean>;
   /** @param shown the text that the controls showed before this change */
   change(change: (text: string) => string, reason: Reason, shown: string): Promise<void>;
   /** Runs it through the store. */
@@ -26,10 +31,10 @@ export interface StepProgram {
 /** A sentence about the run on the screen. */
 export interface Label {
   readonly words: string;
-  /** The picture shows something else than a run of the step's program, so the goal isn't judged. */
+  /** The picture shows more than the program's run, so the goal isn't judged. */
   readonly isElsewhere?: boolean;
-  /** The program took too long, and this runs it with more time. */
-  readonly longer?: { readonly ms: number; run(): void };
+  /** A button next to the words. */
+  readonly action?: { readonly label: string; press(): void } | undefined;
 }
 
 interface Drawn {
@@ -48,10 +53,8 @@ export class CloseUpState {
   /** The text that the controls have asked for. */
   readonly #wanted = signal('');
   readonly #picked = signal<string | undefined>(undefined);
-  /** The last run that the picture may draw. Other programs only print. */
+  /** The program's last run that the picture can draw. */
   readonly #run = signal<PageRun | undefined>(undefined);
-  /** The last text of the step's program that has run. */
-  readonly #ran = signal('');
 
   constructor(closeUp: CloseUp, bookScene: Scene, store: PageStore, program: StepProgram) {
     this.closeUp = closeUp;
@@ -59,18 +62,15 @@ export class CloseUpState {
     this.#bookScene = bookScene;
     this.#store = store;
     this.#program = program;
-    this.#ran.value = program.original;
     store.run.subscribe((run) => batch(() => run && this.#take(run)));
   }
 
-  #isDrawable({ cell }: Partial<PageRun> = {}): boolean {
-    return cell?.key === this.closeUp.program || cell?.subject !== undefined;
+  #isOwn({ cell }: Partial<PageRun> = {}): boolean {
+    return cell?.key === (this.#program.key ?? this.closeUp.program);
   }
 
   #take(run: PageRun): void {
-    if (!this.#isDrawable(run)) return;
-    if (run.cell?.key !== this.drawnProgram.peek()) this.#picked.value = undefined;
-    if (run.cell?.key === this.closeUp.program) this.#ran.value = run.cell.code;
+    if (!this.#isOwn(run)) return;
     this.#run.value = run;
     if (run.status === 'pending' && this.#runs.hasNext) queueMicrotask(() => this.stop());
   }
@@ -96,7 +96,8 @@ export class CloseUpState {
     const events =
       run.events.length > run.programEvents ? run.events.slice(0, run.programEvents) : run.events;
     const scene = this.#sceneOf({ ...run, events }, picked);
-    if (run.typed.length === 0 && run.stretches.length === 0) return { scene };
+    if (run.typed.length + run.stretches.length === 0 || this.#program.showsCommands?.value === false)
+      return { scene };
     // A command that only reads leaves the picture alone, but the reader can pick it as the subject.
     const after = this.#sceneOf(run, picked);
     const isWanted =
@@ -111,49 +112,41 @@ export class CloseUpState {
 
   /** The picture is about to change, so it mustn't be read as the answer to the controls. */
   readonly isPending: ReadonlySignal<boolean> = computed(
-    () =>
-      this.#runs.isBusy.value || (this.#store.isPending.value && this.#isDrawable(this.#store.latest.value)),
+    () => this.#runs.isBusy.value || (this.#store.isPending.value && this.#isOwn(this.#store.latest.value)),
   );
 
   /** The picture already shows the pending run, such as the first of its 30 days. */
   readonly isFillingIn: ReadonlySignal<boolean> = computed(() => this.#run.value?.status === 'pending');
 
-  /** A control's run is under way. */
-  readonly isMoving: ReadonlySignal<boolean> = this.#runs.isBusy;
-
-  /** The file of the program whose run is drawn. */
-  readonly drawnProgram: ReadonlySignal<string> = computed(
-    () => this.#run.value?.cell?.key ?? this.closeUp.program,
-  );
+  /** False while the scene is the one from the build. */
+  readonly hasRun: ReadonlySignal<boolean> = computed(() => this.#run.value !== undefined);
 
   /** The text whose settings the controls show. */
   readonly program: ReadonlySignal<string> = computed(() => {
     if (this.#runs.isBusy.value) return this.#wanted.value;
-    return this.#without.value && this.drawnProgram.value === this.closeUp.program
-      ? this.original
-      : this.#ran.value;
+    return this.#without.value ? this.original : (this.#run.value?.cell?.code ?? this.original);
   });
 
   readonly label: ReadonlySignal<Label | undefined> = computed(() => {
     const [run, latest] = [this.#run.value, this.#store.latest.value];
-    const isOwn = this.drawnProgram.value === this.closeUp.program;
-    const { hasCommands = false } = this.#drawn.value;
-    const isElsewhere = !isOwn || hasCommands;
+    const { hasCommands: isElsewhere = false } = this.#drawn.value;
     const isSetAside =
-      latest?.id !== run?.id && this.#isDrawable(latest) && /done|failed/.test(latest?.status ?? '');
+      latest?.id !== run?.id && this.#isOwn(latest) && /done|failed/.test(latest?.status ?? '');
     const error = firstError(latest);
-    if (this.#isDrawable(latest) && error?.failure) return { words: error.message, isElsewhere };
-    const ms = this.#isDrawable(latest) && longerMsOf(latest);
+    if (this.#isOwn(latest) && error?.failure) return { words: error.message, isElsewhere };
+    const ms = this.#isOwn(latest) && longerMsOf(latest);
     if (ms) {
       const words = `Your program took too long. This is ${isSetAside ? 'the last run that finished' : 'how far it got'}.`;
-      const longer = { ms, run: () => void this.#program.run(ms) };
-      return { words, isElsewhere, ...(latest?.cell?.key === this.closeUp.program && { longer }) };
+      const action = { label: `Give it ${ms / 1000} s`, press: () => void this.#program.run(ms) };
+      return { words, isElsewhere, action };
     }
     if (isSetAside)
       return { words: 'Your program has an error. This is the last run that worked.', isElsewhere };
     if (this.#without.value) return { words: 'Showing the run without your change.', isElsewhere };
-    if (hasCommands) return { words: 'Showing the cluster after your commands.', isElsewhere };
-    return isOwn ? undefined : { words: `Showing ${run?.title}.`, isElsewhere };
+    const action = { label: 'Run again', press: () => void this.run() };
+    return isElsewhere
+      ? { words: 'Showing the cluster after your commands.', isElsewhere, action }
+      : undefined;
   });
 
   /** Either goal counts. */
@@ -186,13 +179,8 @@ export class CloseUpState {
   }
 
   reset(): Promise<void> {
-    return this.#change(() => this.original, 'reset');
-  }
-
-  /** Puts another text into the step's card. */
-  replace(text: string, reason: Reason): Promise<void> {
     this.#picked.value = undefined;
-    return this.#change(() => text, reason);
+    return this.#change(() => this.original, 'reset');
   }
 
   /** Runs the step's program as it is. */
@@ -225,7 +213,7 @@ export class CloseUpState {
 }
 
 /** Whether a command has sent a request that writes. */
-function hasChangedCluster({ events, programEvents }: PageRun): boolean {
+export function hasChangedCluster({ events, programEvents }: PageRun): boolean {
   return ofKind(events.slice(programEvents), 'request.sent').some(
     ({ actor, data }) => actor === 'kubectl' && data.method !== 'GET',
   );

@@ -1,37 +1,37 @@
-/** Replaces a still close-up with one that draws from its state, and whose controls and clock work. */
+/** Brings a still close-up to life: it draws from its state, and its controls and clock work. */
 
-import { effect, type ReadonlySignal, signal } from '@preact/signals';
-import { render, type VNode } from 'preact';
-import { browserDisplay } from '../clock/clock.ts';
+import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import { type ComponentChildren, render, type VNode } from 'preact';
 import { BUSY_DAY, VIEW } from './close-up.ts';
 import type { CloseUpState } from './close-up-state.ts';
-import { type Actions, Frame } from './frame.tsx';
+import { Frame } from './frame.tsx';
+import type { Actions } from './frame-props.ts';
 import { createPlayback, type Playback } from './playback.ts';
-import type { SharedStep } from './share/share-step.ts';
-import type { Whose } from './text-run.ts';
+import type { Settings } from './settings.ts';
 
-/** What only a step's page offers, and an embed doesn't. */
-export type PageActions = Pick<Actions, 'showProgram' | 'openMap'> & {
-  readonly step?: SharedStep;
-  /** The step's text, which leads the picture. Without one, the picture plays by itself. */
-  readonly text?: {
-    readonly whose: ReadonlySignal<Whose | undefined>;
-    readonly isGoalHidden: ReadonlySignal<boolean>;
-    readonly reached: ReadonlySignal<readonly boolean[]>;
-  };
-};
+export interface LiveCloseUp {
+  /** On a step's page, this changes as the reader scrolls. */
+  readonly state: ReadonlySignal<CloseUpState>;
+  /** The text whose settings the controls show. */
+  readonly program: ReadonlySignal<string>;
+  set(settings: Settings): Promise<void>;
+  /** The top row of a step's close-up. */
+  top?(actions: Actions): ComponentChildren;
+}
 
-export function showLive(figure: HTMLElement, state: CloseUpState, page: PageActions = {}): Playback {
-  const { step, text, ...more } = page;
-  const playback = createPlayback(state.closeUp, state.scene);
+export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
+  const { closeUp } = live.state.peek();
+  const playback = createPlayback(
+    closeUp,
+    computed(() => live.state.value.scene.value),
+  );
   const { clock } = playback;
-  const hasFocus = signal(false);
+  const hasFocus = signal(figure.matches(':focus-within'));
   const actions: Actions = {
-    ...more,
-    set: (name, value) => void state.set({ [name]: value }).then(playback.finish),
-    reset: () => void state.reset(),
-    run: () => void state.run(),
+    set: (name, value) => void live.set({ [name]: value }).then(playback.finish),
+    reset: () => void live.state.peek().reset(),
     pick(picked) {
+      const state = live.state.peek();
       const scene = state.scene.peek();
       const [named, view = scene.view] = picked.split(VIEW);
       const subject = named || (scene.subject ?? '');
@@ -40,50 +40,34 @@ export function showLive(figure: HTMLElement, state: CloseUpState, page: PageAct
       if (subject === BUSY_DAY) clock.seek(clock.end.peek());
     },
   };
-  const Live = (): VNode => (
-    <Frame
-      closeUp={state.closeUp}
-      scene={playback.scene.value}
-      clock={clock}
-      original={state.original}
-      program={state.program.value}
-      label={state.label.value}
-      whose={text?.whose.value}
-      isGoalHidden={text?.isGoalHidden.value}
-      stop={state.isFillingIn.value ? () => state.stop() : undefined}
-      reached={text?.reached.value}
-      isPending={state.isPending.value}
-      isReplaying={!playback.hasEnded.value}
-      hasFocus={hasFocus.value}
-      actions={actions}
-      step={step}
-    />
-  );
-  figure.replaceChildren();
+  const Live = (): VNode => {
+    const [state, program] = [live.state.value, live.program.value];
+    return (
+      <Frame
+        closeUp={closeUp}
+        scene={playback.scene.value}
+        clock={clock}
+        top={live.top?.(actions)}
+        original={state.original}
+        program={program}
+        label={state.label.value}
+        isElsewhere={state.label.value?.isElsewhere || program !== state.program.value}
+        stop={state.isFillingIn.value ? () => state.stop() : undefined}
+        isPending={state.isPending.value}
+        isReplaying={!playback.hasEnded.value}
+        hasFocus={hasFocus.value}
+        actions={actions}
+      />
+    );
+  };
+  // Preact takes over the still picture's elements, so the focus stays, and so does a press that's under way.
   render(<Live />, figure);
   effect(() => {
-    figure.ariaBusy = state.isPending.value ? 'true' : null;
+    figure.ariaBusy = live.state.value.isPending.value ? 'true' : null;
   });
   figure.addEventListener('focusin', () => (hasFocus.value = true));
   figure.addEventListener('focusout', () => (hasFocus.value = false));
   // The last stop is the one that explains itself.
   addEventListener('beforeprint', () => clock.seek(clock.end.peek()));
-  if (!text && !browserDisplay.prefersReducedMotion())
-    whenInView(
-      figure,
-      () => !hasFocus.peek() && !state.isPending.peek() && clock.target.peek() === undefined && clock.play(),
-    );
   return playback;
-}
-
-function whenInView(element: Element, then: () => void): void {
-  const observer = new IntersectionObserver(
-    (entries) => {
-      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-      observer.disconnect();
-      then();
-    },
-    { threshold: 0.6 },
-  );
-  observer.observe(element);
 }

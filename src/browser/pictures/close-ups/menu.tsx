@@ -1,7 +1,9 @@
-/** The picture's one menu. */
+/** The picture's one menu, and the button next to it. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Scene } from './scene.ts';
 import type { Shared } from './share/share-step.ts';
+import { subjectWords } from './stage.tsx';
 
 export interface MenuItem {
   readonly label: string;
@@ -62,7 +64,6 @@ export function Menu({ items, children }: Props): VNode {
         aria-label="Picture menu"
         title="Picture menu"
         aria-expanded={isOpen}
-        disabled={items.length === 0}
         onClick={() => (isOpen ? close() : setIsOpen(true))}
       >
         <svg viewBox="0 0 16 16" aria-hidden="true">
@@ -96,3 +97,38 @@ export function Menu({ items, children }: Props): VNode {
     </div>
   );
 }
+
+interface SubjectsProps {
+  readonly scene: Scene;
+  readonly pick: ((subject: string) => void) | undefined;
+}
+
+export function Subjects({ scene: { subjects, subject }, pick }: SubjectsProps): ComponentChildren {
+  if (subjects.length < 2) return null;
+  return (
+    <label>
+      What the picture shows
+      <select value={subject} onChange={({ currentTarget }) => pick?.(currentTarget.value)}>
+        {subjects.map((each) => (
+          <option key={each} value={each}>
+            {subjectWords(each)}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** It may go away when it's pressed, so it hands the focus to the picture. */
+export const ToolButton = ({ label, press }: { readonly label: string; press(): void }): VNode => (
+  <button
+    type="button"
+    class="tool"
+    onClick={({ currentTarget }) => {
+      currentTarget.closest('figure')?.focus({ preventScroll: true });
+      press();
+    }}
+  >
+    {label}
+  </button>
+);

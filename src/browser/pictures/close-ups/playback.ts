@@ -13,8 +13,8 @@ export interface Playback {
   readonly scene: ReadonlySignal<Scene>;
   /** The clock has reached the end of this scene, so the goal can be judged. */
   readonly hasEnded: ReadonlySignal<boolean>;
-  /** Moves to the stop with this name. Without one, it moves to the end. */
-  show(stop: string | undefined): void;
+  /** Moves to the stop with this name, or cuts to it. If the run has no such stop, it goes to the end. */
+  show(stop: string | undefined, how?: 'move' | 'cut'): void;
   /** Moves to the end, unless it's on its way already. A run that changes nothing still gets its answer. */
   finish(): void;
 }
@@ -53,9 +53,9 @@ export function createPlayback(closeUp: CloseUp, wanted: ReadonlySignal<Scene>, 
     finish() {
       if (clock.target.peek() === undefined) clock.goTo(clock.end.peek());
     },
-    show(name) {
+    show(name, how = 'move') {
       const index = clock.stops.peek().findIndex((stop) => stop.name === name);
-      if (name === undefined || index >= 0) clock.goTo(index >= 0 ? index : clock.end.peek());
+      clock[how === 'cut' ? 'seek' : 'goTo'](index >= 0 ? index : clock.end.peek());
     },
   };
 }

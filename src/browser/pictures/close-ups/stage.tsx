@@ -12,6 +12,8 @@ import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
 
 /** In a narrower box, in px, the wide drawing's text would be too small. */
 const WIDE_FROM = 500;
+/** In a box this low, such as the pinned one on a phone, the narrow drawing would be no larger. */
+const WIDE_RATIO = 1.55;
 
 export interface StageProps {
   readonly closeUp: CloseUp;
@@ -28,7 +30,9 @@ export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   // The build can't measure, so it draws both, and frame.css shows one.
-  const widths = size ? [size.width < WIDE_FROM ? NARROW : WIDE] : [WIDE, NARROW];
+  const widths = size
+    ? [size.width < Math.min(WIDE_FROM, WIDE_RATIO * size.height) ? NARROW : WIDE]
+    : [WIDE, NARROW];
   const panel = scene.facts === undefined ? undefined : closeUp.panel?.(scene.facts);
   const isOpened = scene.subject !== BUSY_DAY && scene.subjects.includes(BUSY_DAY);
   // What the reader presses goes away, so the focus moves to the Back button, and from there to the Pod that was open.

@@ -67,6 +67,9 @@ export class PageStore {
     timeoutMs: BOOK_RUN_TIMEOUT_MS,
   });
 
+  /** Whether `open` should replace this run with `firstRun`, because the picture has moved on. */
+  isLeftBehind: (run: PageRun) => boolean = () => false;
+
   /** @param shelf keeps the terminal's cluster over a reload */
   constructor(runtimes: Runtimes, shelf?: ClusterShelf) {
     this.runtimes = runtimes;
@@ -134,7 +137,9 @@ export class PageStore {
   /** Makes sure that there's a cluster: the current one, the one from before a reload, or that of `firstRun`. */
   async open(): Promise<void> {
     await this.#settled();
-    if (this.#shown.peek()?.isKilled === false) return;
+    const shown = this.#shown.peek();
+    if (shown && !this.moment.peek() && this.isLeftBehind(shown.state.peek())) this.#shelf?.write(undefined);
+    else if (shown?.isKilled === false) return;
     this.#opening ??= this.#openFirstRun().finally(() => {
       this.#opening = undefined;
     });

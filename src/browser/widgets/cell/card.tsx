@@ -13,7 +13,7 @@ import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
 import { clusterHandlers } from './own-cluster.ts';
 import { PrintedCode } from './printed-code.tsx';
-import { isStepProgram, linesInView, type Starter } from './source.ts';
+import { linesInView, type Starter } from './source.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -37,11 +37,6 @@ export function Card({ cell, colors }: Props): VNode {
   return (
     <>
       <NoticeList notices={cell.notices} />
-      {isStepProgram(cell.source) && (
-        <div class="small-picture" aria-hidden="true">
-          {cell.smallPicture.value}
-        </div>
-      )}
       <div class={`text ${cell.isForeign.value ? 'foreign' : ''}`} {...clusterHandlers(cell)}>
         {!isVeiled && <FileTabs cell={cell} />}
         {createEditor ? (
@@ -185,11 +180,11 @@ function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
 }
 
 function Reset({ cell }: Pick<Props, 'cell'>): VNode | null {
-  const undoable = cell.saved.value?.undoable;
-  if (cell.isSubmission.value || (!undoable && cell.text.value === cell.source.original)) return null;
+  const label = cell.resetLabel;
+  if (!label) return null;
   return (
     <button type="button" data-action="reset" onClick={() => void cell.reset()}>
-      {undoable === 'reset' ? 'Undo reset' : undoable ? 'Back to my version' : 'Reset'}
+      {label}
     </button>
   );
 }

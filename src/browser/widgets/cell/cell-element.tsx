@@ -43,7 +43,7 @@ export class CellElement extends HTMLElement {
     render(<Card cell={cell} colors={colors} />, card);
 
     this.#onPress('change', () => makeSuggestedChange(cell));
-    computed(() => hasSuggestedChange(source, cell.text.value) || hasOwnFunction(cell)).subscribe((isDone) =>
+    computed(() => hasSuggestedChange(source, cell.text.value)).subscribe((isDone) =>
       this.#hideSuggestion(isDone, card),
     );
     this.#onPress('solution', () => cell.write(source.solution ?? '', 'solution'));
@@ -90,11 +90,6 @@ export class CellElement extends HTMLElement {
     button?.removeAttribute('disabled');
   }
 }
-
-/** In a card with starters, the suggestion is only a warm-up for the reader's own function. */
-const hasOwnFunction = (cell: Cell): boolean =>
-  Boolean(cell.source.starters?.length && cell.callsOf.value) &&
-  !cell.hasOnlyOtherSettings(cell.callsOf.value);
 
 /** It starts from the book's text, so the reader's own can be brought back. */
 async function makeSuggestedChange(cell: Cell): Promise<void> {

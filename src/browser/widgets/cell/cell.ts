@@ -109,8 +109,7 @@ export class Cell {
   readonly drawnPod = signal<string | undefined>(undefined);
   /** The id of the call that the picture is playing. */
   readonly playingCall = signal<number | undefined>(undefined);
-  /** For a step's program: its picture for a narrow screen, and the picture's last caption once it has got there. */
-  readonly smallPicture = signal<ComponentChildren>(undefined);
+  /** For a step's program: the picture's last caption, once it has got there. */
   readonly ending = signal<ComponentChildren>(undefined);
   readonly typeProblem = signal<Problem | undefined>(undefined);
   readonly checks = signal<readonly CheckResult[]>([]);
@@ -271,6 +270,13 @@ export class Cell {
     const changed = tabs.filter((tab) => fileIn(text, tab) !== fileIn(before, tab));
     if (changed.length > 0) this.pickedTab.value = changed[0];
     await this.write(text, reason);
+  }
+
+  /** What `reset` would do. Undefined if there's nothing to go back to. */
+  get resetLabel(): string | undefined {
+    const undoable = this.saved.value?.undoable;
+    if (this.isSubmission.value || (!undoable && this.text.value === this.source.original)) return undefined;
+    return undoable === 'reset' ? 'Undo reset' : undoable ? 'Undo' : 'Reset';
   }
 
   /** Brings back the book's text, or undoes the last replacement. */

@@ -132,7 +132,7 @@ export class SavedText {
     this.#cell.notices.show('tab', {
       tone: 'warning',
       words: `You changed this program in another tab at ${timeOf(newest.at)}, so this tab shows that version. The one from here (${timeOf(before.at)}) is in the history.`,
-      actions: [{ label: 'Back to my version', press: () => this.write(before.text, 'restored') }],
+      actions: [{ label: 'Undo', press: () => this.write(before.text, 'restored') }],
     });
   }
 

@@ -10,11 +10,12 @@ import { bookRequest } from './book-request.ts';
 
 export class CloseUpElement extends HTMLElement {
   connectedCallback(): void {
-    const figure = this.querySelector('figure') as HTMLElement;
     // The terminal and the map start with the run that the picture shows.
     storeOf(this).firstRun = async () => bookRequest((await this.#cell()).source);
-    // If it doesn't load, the still picture stays.
-    this.#start(figure).catch(console.warn);
+    this.#start().catch((error) => {
+      console.warn(error);
+      this.dataset['failed'] = '';
+    });
   }
 
   /** The picture's program. */
@@ -23,16 +24,10 @@ export class CloseUpElement extends HTMLElement {
     return (document.getElementById(this.dataset['program'] ?? '') as CellElement).cell;
   }
 
-  async #start(figure: HTMLElement): Promise<void> {
+  async #start(): Promise<void> {
     await whileReading();
-    const { connectCloseUp } = await import('./connect-close-up.ts');
-    const { scene = '', title = '', embedUrl = '' } = this.dataset;
-    const step = {
-      title,
-      page: new URL('.', location.href).href,
-      embed: new URL(embedUrl, location.href).href,
-    };
-    await connectCloseUp(figure, await this.#cell(), JSON.parse(scene), step);
+    const { connectCloseUp } = await import('./connect-close-up.tsx');
+    await connectCloseUp(this, await this.#cell());
     this.dataset['ready'] = '';
   }
 }

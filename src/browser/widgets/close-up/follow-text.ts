@@ -1,38 +1,79 @@
-/** Moves the picture along with the text. A `<Cue>` names the stop that the paragraph after it is about. */
-import { narrow } from '../../base/dom/narrow.ts';
+/** Moves the picture along with the text: to the run of the part that's being read, and to its paragraph's stop. */
+import { batch } from '@preact/signals';
+import type { Playback } from '../../pictures/close-ups/playback.ts';
+import { MORE, type Part } from '../../pictures/close-ups/shown-run.ts';
+import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
+import { cueAt, elementOf, partAt, partOfCard, readingLine } from './place-in-text.ts';
 
-/** The paragraph that crosses this share of the window's height is the one being read. */
-const READING_LINE = 0.4;
-const GOAL_LINE = 0.6;
+/** A smaller move, in px, is a finger or a trackpad that slipped. */
+const SCROLL_MIN = 24;
 
-/**
- * Marks each cued paragraph that the reader gets to, and calls `show` with its stop. After the last one, there's none.
- * @param onExplained called when the reader gets to "Try it"
- */
-export function followText(show: (stop: string | undefined) => void, onExplained: () => void): void {
-  let followed: HTMLElement | undefined;
-  let wasPastAll = false;
-  const follow = (): void => {
-    if ((document.getElementById('try-it')?.getBoundingClientRect().top ?? 0) < innerHeight * GOAL_LINE)
-      onExplained();
-    // In a narrow window, the picture scrolls away with the text.
-    const { cue, isPastAll = false } = narrow.matches ? {} : placeInText();
-    if (cue === followed && isPastAll === wasPastAll) return;
-    wasPastAll = isPastAll;
-    followed?.removeAttribute('data-followed');
-    cue?.setAttribute('data-followed', '');
+const placeOfPage = (): { y: number; height: number } => ({ y: scrollY, height: document.body.offsetHeight });
+
+/** Returns a function that moves the picture to the stop of the paragraph that's being read. */
+export function followText(runs: StepRuns, playback: Playback): () => void {
+  let followed: ReturnType<typeof cueAt> = 'start';
+  /** Where the page was when the reader last worked with a part. */
+  let usedAt = placeOfPage();
+  const noteUse = (): void => void (usedAt = placeOfPage());
+
+  const showCue = (how: 'move' | 'cut' = 'move'): void => {
+    const cue = cueAt(readingLine(), runs.shown.peek().part);
+    if (followed instanceof Element) followed.removeAttribute('data-followed');
     followed = cue;
-    if (cue || isPastAll) show(cue?.dataset['cue']);
+    if (cue instanceof Element) cue.setAttribute('data-followed', '');
+    const start = playback.clock.stops.peek()[0]?.name;
+    playback.show(cue === 'start' ? start : cue === 'end' ? undefined : cue.dataset['cue'], how);
   };
-  follow();
-  addEventListener('scroll', follow, { passive: true });
-}
 
-function placeInText(): { cue?: HTMLElement | undefined; isPastAll?: boolean } {
-  // At the top of the page, the line starts above the text, so the picture waits while the reader is on the question.
-  const line = Math.min(innerHeight * READING_LINE, scrollY * 2);
-  const cues = [...document.querySelectorAll<HTMLElement>('main [data-cue]:not(.what-if:not(.asked) *)')];
-  const boxOf = (cue?: HTMLElement): DOMRect | undefined => cue?.nextElementSibling?.getBoundingClientRect();
-  const isPastAll = (boxOf(cues.at(-1))?.bottom ?? 0) < line;
-  return isPastAll ? { isPastAll } : { cue: cues.findLast((cue) => (boxOf(cue)?.top ?? 0) <= line) };
+  /** A part that's still below the middle stays in use while the reader scrolls down to it. */
+  const hasLeft = (used: Part, line: number): boolean => {
+    const top = elementOf(used)?.getBoundingClientRect().top ?? 0;
+    const isComing = scrollY > usedAt.y && top > line && top < innerHeight;
+    // When a card grows, the browser may scroll to keep the page still. That isn't the reader moving on.
+    const grown = Math.abs(document.body.offsetHeight - usedAt.height);
+    return Math.abs(scrollY - usedAt.y) > SCROLL_MIN + grown && !isComing;
+  };
+
+  const follow = (): void => {
+    if (runs.isProjected.peek()) return;
+    const [line, used, before] = [readingLine(), runs.used.peek(), runs.state.peek()];
+    const part = partAt(line, runs.cardPart);
+    batch(() => {
+      if (part.key !== runs.reading.peek().key) runs.reading.value = part;
+      if (used && hasLeft(used, line)) runs.used.value = undefined;
+    });
+    if (runs.state.peek() !== before) showCue('cut');
+    else if (cueAt(line, runs.shown.peek().part) !== followed) showCue();
+  };
+
+  const followProjector = (): void => {
+    const card = document.querySelector('one-pod-cell[data-projected]');
+    batch(() => {
+      runs.isProjected.value = document.documentElement.hasAttribute('data-projector');
+      runs.reading.value = card ? partOfCard(card, runs.cardPart) : MORE;
+      runs.used.value = undefined;
+    });
+    follow();
+  };
+
+  runs.used.subscribe(noteUse);
+  for (const type of ['click', 'keydown', 'input', 'drop'])
+    document.addEventListener(
+      type,
+      ({ target }) => {
+        const card = target instanceof Element && target.closest('one-pod-cell');
+        if (!card) return;
+        noteUse();
+        if (runs.used.peek()?.key !== card.id) runs.used.value = partOfCard(card, runs.cardPart);
+      },
+      { capture: true },
+    );
+  new ResizeObserver(noteUse).observe(document.body);
+  addEventListener('scroll', follow, { passive: true });
+  addEventListener('resize', follow);
+  document.addEventListener('toggle', follow, { capture: true });
+  addEventListener('projected', followProjector);
+  followProjector();
+  return showCue;
 }

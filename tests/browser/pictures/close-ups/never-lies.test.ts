@@ -14,7 +14,7 @@ import { programOfText, withFile } from '../../../../src/runtime/card-text.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { programOf, runText } from './play.ts';
 
-async function stepWith(closeUp: CloseUp) {
+async function stepWith(closeUp: CloseUp, key = closeUp.program) {
   const { store } = nodeStore();
   const original = programOf(closeUp);
   let text = original;
@@ -27,6 +27,7 @@ async function stepWith(closeUp: CloseUp) {
   store.firstRun = () => request(original);
   const bookScene = sceneOf(closeUp, await runText(original));
   const state = new CloseUpState(closeUp, bookScene, store, {
+    key,
     original,
     change: async (change) => void (text = change(text)),
     run: () => store.start(request(text)),
@@ -73,7 +74,7 @@ test.each([
     expect([state.scene.value.facts, state.isGoalMet.value]).toEqual([facts, true]);
 
     for (const line of writes) await kubectl(line);
-    expect(state.label.value).toEqual({
+    expect(state.label.value).toMatchObject({
       words: 'Showing the cluster after your commands.',
       isElsewhere: true,
     });
@@ -129,20 +130,16 @@ const cluster = new Cluster();
 for (const name of ['web-a', 'web-b']) await cluster.kubectl(\`run \${name} --image nginx\`);
 await cluster.sleep('1s');`;
 
-test('another program only takes the picture if it names a subject, and the controls keep their values', async () => {
+test('another program leaves the picture and its controls alone', async () => {
   const { state, edit } = await stepWith(score as CloseUp);
   await state.set({ favorite: 'node-2' });
   const [scene, program] = [state.scene.value, state.program.value];
-  await edit(twoPods, { cell: { key: 'other.ts', code: twoPods } });
-  expect([state.scene.value, state.label.value]).toEqual([scene, undefined]);
-
   await edit(twoPods, { cell: { key: 'other.ts', code: twoPods, subject: 'web-a' } });
-  expect([state.scene.value.subject, state.label.value?.isElsewhere]).toEqual(['default/web-a', true]);
-  expect(state.program.value).toBe(program);
+  expect([state.scene.value, state.program.value, state.label.value]).toEqual([scene, program, undefined]);
 });
 
 test('if several subjects match, or none does, the reader picks', async () => {
-  const { state, edit } = await stepWith(score as CloseUp);
+  const { state, edit } = await stepWith(score as CloseUp, 'other.ts');
   for (const subject of ['web-*', 'nginx']) {
     await edit(twoPods, { cell: { key: 'other.ts', code: twoPods, subject } });
     expect(state.scene.value).toEqual({ subjects: ['default/web-a', 'default/web-b'], calls: [] });

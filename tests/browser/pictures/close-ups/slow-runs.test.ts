@@ -66,6 +66,6 @@ test.each([
   realms[0]?.stopped('looping');
   await ended;
   expect(state.label.value?.words).toBe(`Your program took too long. This is ${shown}.`);
-  state.label.value?.longer?.run();
+  state.label.value?.action?.press();
   expect(store.latest.value).toMatchObject({ status: 'pending', timeoutMs: 30_000 });
 });

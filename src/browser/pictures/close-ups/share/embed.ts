@@ -1,4 +1,5 @@
 /** A close-up alone in a frame of someone else's page. It runs the book's program in a sandbox, and stores nothing. */
+import { signal } from '@preact/signals';
 import { fetchAssets } from '../../../../runtime/assets.ts';
 import { programOfText } from '../../../../runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../../runtime/protocol.ts';
@@ -6,8 +7,10 @@ import { PageStore } from '../../../state/run/page-store.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import { runtimeFolder } from '../../../state/run/runtime-folder.ts';
 import { Runtimes } from '../../../state/run/runtimes.ts';
+import { browserDisplay } from '../../clock/clock.ts';
 import type { CloseUp } from '../close-up.ts';
 import { CloseUpState } from '../close-up-state.ts';
+import { repeatEarlyPresses } from '../early-presses.ts';
 import { showLive } from '../live-close-up.tsx';
 import type { Scene } from '../scene.ts';
 import { settingsIn } from '../settings.ts';
@@ -35,14 +38,36 @@ export function startEmbed(
     run: (timeoutMs) =>
       Promise.all([store.runtimes.warmParts(closeUp.program), store.start(request(timeoutMs))]),
   });
-  showLive(figure, state);
+  const playback = showLive(figure, {
+    state: signal(state),
+    program: state.program,
+    set: (settings) => state.set(settings),
+  });
 
   // If this fails, the first run says why.
   figure.addEventListener('pointerover', () => store.runtimes.warm().catch(() => {}), { once: true });
   const readFragment = (): void => {
     code = programOf(location.hash);
-    void state.set(settingsIn(code, closeUp.settings));
+    void state.set(settingsIn(code, closeUp.settings)).then(playback.finish);
   };
   addEventListener('hashchange', readFragment);
   if (location.hash) readFragment();
+  const { clock } = playback;
+  repeatEarlyPresses(clock);
+  if (browserDisplay.prefersReducedMotion()) return;
+  whenInView(figure, () => {
+    if (!state.isPending.peek() && clock.time.peek() === 0 && clock.target.peek() === undefined) clock.play();
+  });
+}
+
+function whenInView(element: Element, then: () => void): void {
+  const observer = new IntersectionObserver(
+    (entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      then();
+    },
+    { threshold: 0.6 },
+  );
+  observer.observe(element);
 }

@@ -1,0 +1,49 @@
+/** The top row of an embedded close-up. There's no card, so it has the goals, and its menu shows the code. */
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { FrameProps } from './frame-props.ts';
+import { GoalRow, useAttempt } from './goal.tsx';
+import { Menu, Subjects, ToolButton } from './menu.tsx';
+import { meetsGoal } from './scene.ts';
+import { settingsIn } from './settings.ts';
+
+export function EmbedTop(props: FrameProps): ComponentChildren {
+  const { closeUp, scene, original, program, label, isPending, isReplaying, actions } = props;
+  // The second goal is the busy day's, so that's where a busy day starts.
+  const [onePodGoal, busyDayGoal] = [useState(props.firstGoal ?? 0), useState(1)];
+  const [index, setIndex] = settingsIn(program, closeUp.settings)['busyDay'] ? busyDayGoal : onePodGoal;
+  const { isAttempt, startOver } = useAttempt(closeUp, original, program);
+  const [showsCode, setShowsCode] = useState(false);
+  const [goal, hasNext] = [closeUp.goals[index], index + 1 < closeUp.goals.length];
+  const isJudged = !isPending && !isReplaying;
+  const next = {
+    label: hasNext ? 'Next goal' : 'First goal',
+    press(): void {
+      setIndex(hasNext ? index + 1 : 0);
+      startOver();
+    },
+  };
+  const items = [
+    { label: showsCode ? 'Hide the code' : 'Show as code', press: () => setShowsCode(!showsCode) },
+    ...(closeUp.goals.length > 1 ? [next] : []),
+    { label: 'Reset', press: program === original ? undefined : actions?.reset },
+  ];
+  const action = label?.action ?? (hasNext && isJudged && meetsGoal(goal, scene) ? next : undefined);
+  return (
+    <>
+      <div class="close-up-top">
+        <GoalRow goal={goal} scene={scene} note={label?.words} isAttempt={isAttempt} isJudged={isJudged}>
+          {action && <ToolButton {...action} />}
+        </GoalRow>
+        <Menu items={items}>
+          <Subjects scene={scene} pick={actions?.pick} />
+        </Menu>
+      </div>
+      {showsCode && (
+        <pre class="close-up-code" tabIndex={0}>
+          {program}
+        </pre>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,86 @@
+/**
+ * In a narrow window, the picture is pinned above the text, or next to it. This sets the attributes on `<html>` that
+ * place.css reads: `data-picture` is `large` or `folded`, `data-picture-away` hides it, and `data-scrolled` the header.
+ */
+import { effect, signal } from '@preact/signals';
+import { narrow } from '../../base/dom/narrow.ts';
+import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
+import type { PageStore } from '../../state/run/page-store.ts';
+
+/** The header comes or goes after the page has moved this far in one direction, in px. */
+const TURN = 48;
+const root = document.documentElement;
+
+/** Returns a function that closes the large picture. */
+export function pinPicture(place: HTMLElement, runs: StepRuns, store: PageStore): () => void {
+  const open = place.querySelector('.open-picture') as HTMLElement;
+  const size = signal<'pinned' | 'large' | 'folded'>('pinned');
+  const close = (): void => void (size.peek() === 'large' && (size.value = 'pinned'));
+
+  open.addEventListener('click', () => (size.value = size.peek() === 'pinned' ? 'large' : 'pinned'));
+  place.querySelector('.fold-picture')?.addEventListener('click', () => {
+    size.value = 'folded';
+    open.focus({ preventScroll: true });
+  });
+  place.addEventListener('keydown', ({ key }) => {
+    if (key !== 'Escape' || size.peek() !== 'large' || place.querySelector('.close-up-menu > div')) return;
+    close();
+    open.focus({ preventScroll: true });
+  });
+  narrow.addEventListener('change', close);
+  store.isMapOpen.subscribe((isOpen) => {
+    close();
+    if (isOpen) root.removeAttribute('data-scrolled');
+  });
+
+  size.subscribe((now) => {
+    // A folded picture takes less room in the text, which has to stay where it is.
+    const text = document.getElementById('try-it');
+    const top = narrow.matches && scrollY > 0 ? text?.getBoundingClientRect().top : undefined;
+    root.dataset['picture'] = now;
+    if (text && top !== undefined) scrollBy(0, text.getBoundingClientRect().top - top);
+    open.ariaExpanded = `${now === 'large'}`;
+    open.ariaLabel = now === 'folded' ? 'Unfold the picture' : 'Enlarge the picture';
+  });
+
+  // It leaves after the ending, and only comes back for a program that the reader has run there.
+  effect(() => {
+    const { part, isUnrelated } = runs.shown.value;
+    const isAway = isUnrelated || (part.kind === 'more' && !runs.state.value.hasRun.value);
+    root.toggleAttribute('data-picture-away', isAway && size.value !== 'large');
+  });
+
+  const uncoverFocus = (): void => {
+    const focused = document.activeElement;
+    if (!narrow.matches || !focused?.closest('main') || place.contains(focused) || focused.matches('main'))
+      return;
+    close();
+    const node = focused.matches('.cm-content') ? getSelection()?.focusNode : focused;
+    const part = (node instanceof Element ? node : node?.parentElement)?.closest('.cm-line') ?? focused;
+    const [box, picture] = [part.getBoundingClientRect(), place.getBoundingClientRect()];
+    const isCovered = box.top < picture.bottom && box.bottom > 0 && box.right > picture.left + 1;
+    // A click inside something tall leaves the page where it is.
+    if (isCovered && box.height < innerHeight - picture.bottom && picture.top < box.bottom)
+      scrollBy(0, box.top - picture.bottom - 8);
+  };
+  for (const type of ['keyup', 'input'])
+    document.addEventListener(type, () => requestAnimationFrame(uncoverFocus));
+
+  hideHeaderWhileReading(store);
+  return close;
+}
+
+function hideHeaderWhileReading({ isMapOpen }: PageStore): void {
+  let turnedAt = scrollY;
+  addEventListener(
+    'scroll',
+    () => {
+      const isHidden = root.hasAttribute('data-scrolled');
+      const against = isHidden ? turnedAt - scrollY : scrollY - turnedAt;
+      if (against > 0 && against < TURN && scrollY > 0) return;
+      turnedAt = scrollY;
+      if (against > 0) root.toggleAttribute('data-scrolled', !isHidden && !isMapOpen.peek());
+    },
+    { passive: true },
+  );
+}

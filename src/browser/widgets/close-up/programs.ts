@@ -1,0 +1,70 @@
+/** The programs that a step's picture draws: its card's, the copies in its text, and those of other cards. */
+import { computed } from '@preact/signals';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
+import type { StepProgram } from '../../pictures/close-ups/close-up-state.ts';
+import type { Scene } from '../../pictures/close-ups/scene.ts';
+import { differsOnlyInSettings } from '../../pictures/close-ups/settings.ts';
+import { type BuiltWhatIf, type OtherProgram, StepRuns } from '../../pictures/close-ups/step-runs.ts';
+import type { Cell } from '../cell/cell.ts';
+import { cellsIn } from '../cell/cell-element.tsx';
+import { bookRequest } from './book-request.ts';
+import { warmProgram } from './warm-program.ts';
+
+export function runsOfPage(
+  closeUp: CloseUp,
+  cell: Cell,
+  scene: Scene,
+  whatIfs: readonly BuiltWhatIf[],
+): StepRuns {
+  const { store, source } = cell;
+  const warm = warmProgram(cell);
+  return new StepRuns({
+    closeUp,
+    store,
+    scene,
+    whatIfs,
+    card: programOf(cell, warm),
+    others: otherPrograms(),
+    async runCopy(key, text, timeoutMs = BOOK_RUN_TIMEOUT_MS) {
+      await warm;
+      // A copy is sure to have a cluster, so it can take over the worker in which the engine is warmest.
+      store.end();
+      void store.runtimes.warmParts(source.key);
+      return store.start({ ...bookRequest(source, text, key), trigger: 'control', timeoutMs });
+    },
+  });
+}
+
+const otherPrograms = (): OtherProgram[] =>
+  cellsIn(document).flatMap(({ cell, dataset }) => {
+    if (!dataset['scene']) return [];
+    const { key, original } = cell.source;
+    return {
+      key,
+      original,
+      scene: JSON.parse(dataset['scene']),
+      isChanged: computed(() => cell.text.value !== original),
+      change: async () => {},
+      run: (timeoutMs) => cell.run({ timeoutMs }),
+    };
+  });
+
+/** @param warm resolves when a run no longer has to compete with the one that warms the engine */
+function programOf(cell: Cell, warm: Promise<void>): StepProgram {
+  const { original } = cell.source;
+  return {
+    original,
+    async change(change, reason, shown) {
+      await cell.keep();
+      // Code from a link only runs when the reader presses Run, so until then a control starts from the picture's program.
+      const isUnseen =
+        cell.waitsForRun && !differsOnlyInSettings(cell.text.peek(), shown, cell.places.peek());
+      const text = change(isUnseen ? shown : cell.text.peek());
+      cell.waitsForRun = false;
+      if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, reason);
+      cell.cancelRerun();
+    },
+    run: (timeoutMs) => warm.then(() => cell.run({ trigger: 'control', timeoutMs })),
+  };
+}

@@ -1,0 +1,46 @@
+/** Tells the cards what the picture shows: the call that's playing, and its last caption. */
+import { computed, effect } from '@preact/signals';
+import { nameOf } from '../../../explain/questions/run.ts';
+import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
+import type { Playback } from '../../pictures/close-ups/playback.ts';
+import { callAt, stopsOf } from '../../pictures/close-ups/scene.ts';
+import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
+import type { Cell } from '../cell/cell.ts';
+import { cellsIn } from '../cell/cell-element.tsx';
+
+export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): void {
+  const { card } = runs;
+  const { closeUp, scene } = card;
+  if (!own.result.peek()?.run)
+    [own.calls.value, own.callsOf.value] = [scene.peek().calls ?? [], card.original];
+
+  computed(() => own.result.value?.run).subscribe(
+    (run) => run && run === own.store.run.peek()?.id && runs.state.peek() === card && playback.finish(),
+  );
+
+  // A close-up can know better which calls belong to its picture, such as those of one day in 30.
+  effect(() => {
+    const [run, shown] = [own.result.value?.run, own.store.run.value?.id];
+    if (closeUp.calls && run && run === shown && own.store.side.value === 'yours')
+      own.calls.value = scene.value.calls ?? [];
+  });
+
+  scene.subscribe(({ subject }) => (own.drawnPod.value = subject && nameOf(subject)));
+  const stops = computed(() => stopsOf(closeUp, playback.scene.value));
+  const playing = computed(() => callAt(stops.value, playback.scene.value, playback.clock.time.value)?.id);
+  effect(() => {
+    const [id, { key }] = [playing.value, runs.shown.value.part];
+    for (const { cell } of cellsIn(document))
+      if (cell) cell.playingCall.value = cell.source.key === key ? id : undefined;
+  });
+  effect(() => {
+    if (runs.state.value !== card) return;
+    const last = stops.value.findLast(({ isMissed }) => !isMissed)?.caption;
+    // A space keeps the line's place while the picture plays.
+    own.ending.value = card.label.value
+      ? undefined
+      : playback.hasEnded.value
+        ? withMarkedNames(last)
+        : '\u00a0';
+  });
+}

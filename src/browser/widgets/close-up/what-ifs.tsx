@@ -1,0 +1,25 @@
+/** Connects the `<WhatIf>` buttons in a step's text to its picture. */
+import { render } from 'preact';
+import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
+import type { Playback } from '../../pictures/close-ups/playback.ts';
+import { stopsOf } from '../../pictures/close-ups/scene.ts';
+import { whatIfPart } from '../../pictures/close-ups/shown-run.ts';
+import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
+
+/** @param showCue moves the picture to the stop that the answer is about */
+export function connectWhatIfs(runs: StepRuns, { clock }: Playback, showCue: () => void): void {
+  for (const [index, whatIf] of [...document.querySelectorAll('.what-if')].entries())
+    whatIf.querySelector('button')?.addEventListener('click', async () => {
+      const before = runs.state.peek();
+      runs.used.value = whatIfPart(index);
+      const state = runs.state.peek();
+      if (state.program.peek() !== state.original) await runs.reset();
+      else if (state === before) clock.seek(0);
+      showCue();
+
+      const scene = state.scene.peek();
+      const result = stopsOf(state.closeUp, scene).findLast(({ isMissed }) => !isMissed)?.caption;
+      const status = whatIf.querySelector('[role="status"]');
+      if (status) render(<>The picture now shows this: {withMarkedNames(result ?? scene.stopped)}</>, status);
+    });
+}

@@ -1,0 +1,66 @@
+/** Reads a step from top to bottom, presses every what-if, and reports where the picture doesn't belong to the text. */
+
+/** It runs in the page, in any browser, so everything that it uses is inside it. */
+export async function readStep(): Promise<string[]> {
+  const faults: string[] = [];
+  const one = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
+  const textOf = (selector: string): string => one(selector).textContent.trim();
+  const frame = (): Promise<unknown> => new Promise(requestAnimationFrame);
+  const expect = async (what: string, actual: () => unknown, wanted: unknown): Promise<void> => {
+    // A move between two stops takes up to two seconds.
+    for (const end = performance.now() + 6_000; actual() !== wanted && performance.now() < end; )
+      await frame();
+    if (actual() !== wanted) faults.push(`${what}: ${actual()}, instead of ${wanted}`);
+  };
+  const isInView = (element: Element, owner = element): boolean => {
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    return bottom > top && owner.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
+  };
+  const isPictureInView = (): boolean => {
+    const { top, bottom } = one('#picture .close-up-stage').getBoundingClientRect();
+    return (
+      top > -1 && bottom <= innerHeight && isInView(one('#picture .close-up-stage'), one('one-pod-close-up'))
+    );
+  };
+  /** Puts an element in the middle of what the picture leaves of the screen. */
+  const read = async (element: Element): Promise<void> => {
+    const { right, height } = one('one-pod-close-up').getBoundingClientRect();
+    const box = element.getBoundingClientRect();
+    const isAbove = one('one-pod-close-up').getBoundingClientRect().left < box.left + 1 && right > box.left;
+    const middle = (innerHeight + (isAbove ? height : 0)) / 2;
+    scrollTo({ top: Math.max(10, scrollY + (box.top + box.bottom) / 2 - middle), behavior: 'instant' });
+    await frame();
+    await frame();
+  };
+  const runName = (): string =>
+    one('.close-up-name').hasAttribute('data-book') ? 'the book’s' : textOf('.close-up-name p');
+
+  for (const part of document.querySelectorAll<HTMLElement>(
+    'main :is([data-cue], .what-if button, .step-ending)',
+  )) {
+    const whatIf = part.closest('.what-if')?.querySelector('button');
+    const element = part.hidden ? (part.nextElementSibling as Element) : part;
+    const what = `“${element.textContent.trim().slice(0, 40)}”`;
+    await read(element);
+    if (part === whatIf) part.click();
+    await expect(`${what} has the run`, runName, whatIf ? `Showing “${whatIf.textContent}”.` : 'the book’s');
+    await expect(`${what} and the picture are in view`, () => isInView(element) && isPictureInView(), true);
+    if (part.dataset['cue'])
+      await expect(
+        `${what} has the stop`,
+        () => one('#picture .clock-bar').ariaValueText,
+        part.dataset['cue'],
+      );
+  }
+
+  const still = new DOMParser().parseFromString(textOf('one-pod-close-up noscript'), 'text/html');
+  const lastCaption = still.querySelector('.close-up-caption')?.textContent.trim();
+  await expect('The ending has the caption', () => textOf('#picture .close-up-caption'), lastCaption);
+  await expect(
+    'Saved programs',
+    () => JSON.parse(localStorage.getItem('one-pod.kept') ?? '{}').texts?.length ?? 0,
+    0,
+  );
+  await expect('The run that reading started', () => document.store?.latest.peek()?.title, undefined);
+  return faults;
+}

@@ -1,0 +1,198 @@
+/** The picture belongs to the text next to it. tests/browser/pictures/close-ups/step-runs.test.ts has the rules without a browser. */
+import { bookSteps } from '../../src/build/book/steps.ts';
+import { cell, codeOf, editorOf, pageOf } from './cell-card.ts';
+import { clockOf, closeUpOf, goalOf, liveCloseUp, scrollToMiddle, setControl } from './close-up-controls.ts';
+import { expect, holdBack, test, violations } from './fixtures.ts';
+import { readStep } from './read-step.ts';
+import { kubectl, lastAnswer } from './terminal.ts';
+
+const FILTER = 'steps/filter.ts';
+
+test.use({ reducedMotion: 'reduce', viewport: { width: 1366, height: 768 } });
+
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 390, height: 664 },
+])
+  test.describe(`${viewport.width} px`, () => {
+    test.use({ viewport });
+    for (const { number, path } of bookSteps())
+      test(`step ${number}: each paragraph, what-if and the ending has its picture`, async ({ page }) => {
+        await page.goto(path);
+        await liveCloseUp(page);
+        expect(await page.evaluate(readStep)).toEqual([]);
+      });
+  });
+
+test('a control in the text changes a copy, and “Edit the code” only brings along what the reader moved', async ({
+  page,
+}) => {
+  await page.goto(pageOf(FILTER));
+  const [card, closeUp] = [cell(page, FILTER), await liveCloseUp(page)];
+  const original = await codeOf(card);
+  const whatIf = page.locator('.what-if').first();
+  await scrollToMiddle(whatIf);
+  await whatIf.getByRole('button').click();
+  await expect(whatIf.getByRole('status')).toContainText('2 of 4 nodes pass');
+  await setControl(closeUp, 'disk', 'ssd', 'mouse');
+  await expect(closeUp).toContainText('Showing “Cordon node-1”, with your settings.');
+  await closeUp.getByRole('button', { name: 'Reset' }).click();
+  await expect(closeUp).toContainText('2 of 4 nodes pass');
+  await closeUp.getByRole('button', { name: 'Undo reset' }).click();
+  await expect(closeUp).toContainText('1 of 4 nodes passes');
+
+  await scrollToMiddle(card);
+  await expect(closeUp).toContainText('3 of 4 nodes pass');
+  await scrollToMiddle(whatIf);
+  await expect(closeUp).toContainText('1 of 4 nodes passes');
+  expect(await codeOf(card)).toBe(original);
+
+  await page.getByRole('link', { name: 'Edit the code' }).click();
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+  expect(await codeOf(card)).toContain('disk: ssd');
+  expect(await codeOf(card)).not.toContain('cordon node-1');
+  await expect(closeUp).toContainText('Showing your changes.');
+});
+
+test('the ending has the book’s run until a control is used, and More dims the picture', async ({ page }) => {
+  await page.goto(pageOf(FILTER));
+  const closeUp = await closeUpOf(page);
+  await setControl(closeUp, 'isCordoned', true, 'mouse');
+  await scrollToMiddle(page.locator('.step-ending'));
+  await expect(closeUp).toContainText('3 of 4 nodes pass');
+  await setControl(closeUp, 'disk', 'ssd', 'mouse');
+  await expect(closeUp).toContainText('1 of 4 nodes passes');
+  await page.evaluate(() => scrollBy(0, 40));
+  await expect(closeUp).toContainText('3 of 4 nodes pass');
+
+  await scrollToMiddle(page.locator('.exercise').first());
+  await expect(closeUp).toContainText('Showing two-a-node.ts.');
+  await scrollToMiddle(page.locator('details.more').first());
+  await expect(closeUp).toContainText('The picture isn’t about this part of the page.');
+  expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
+});
+
+test('a card shows one task, and changing it only undoes the suggested edit', async ({ page }) => {
+  await page.goto(pageOf(FILTER));
+  const [card, closeUp] = [cell(page, FILTER), await closeUpOf(page)];
+  await expect(goalOf(page)).toHaveCount(0);
+  await card.getByRole('button', { name: 'Make this change' }).click();
+  await expect(closeUp).toContainText('Your plugin ruled out node-3');
+  await setControl(closeUp, 'isCordoned', true, 'mouse');
+  await card.getByRole('button', { name: 'Goal 1' }).click();
+  await expect(card.getByText('Change something:')).toBeHidden();
+  await expect(closeUp).toContainText('2 of 4 nodes pass');
+  await setControl(closeUp, 'cpu', '1500m', 'mouse');
+  await expect(goalOf(page)).toContainText('Done');
+});
+
+test('the terminal gets a what-if’s cluster, and one that it has changed survives any scrolling', async ({
+  page,
+}) => {
+  await page.goto(pageOf(FILTER));
+  await liveCloseUp(page);
+  const whatIf = page.locator('.what-if').last();
+  await scrollToMiddle(whatIf);
+  await whatIf.getByRole('button').click();
+  await kubectl(page, 'get pods');
+  await expect(lastAnswer(page)).toContainText('Pending');
+  await scrollToMiddle(cell(page, FILTER));
+  await kubectl(page, 'run mine --image nginx');
+  await expect(lastAnswer(page)).toContainText('created');
+  await scrollToMiddle(whatIf);
+  await kubectl(page, 'get pods');
+  await expect(lastAnswer(page)).toContainText(/mine.*nginx +1\/1 +Running/s);
+});
+
+for (const path of [pageOf(FILTER), 'embed/filter/v2/'])
+  test(`/${path}: Play and a control count before the picture’s code has loaded`, async ({ page }) => {
+    const release = await holdBack(page, /_astro\/filter\..*\.js/);
+    await page.goto(path);
+    const closeUp = page.locator('figure.close-up');
+    await closeUp.getByRole('button', { name: 'Play', exact: true }).click();
+    release();
+    await expect(clockOf(closeUp)).not.toHaveAttribute('aria-valuenow', '0');
+
+    const releaseAgain = await holdBack(page, /_astro\/filter\..*\.js/);
+    await page.reload();
+    await closeUp.getByRole('slider', { name: 'CPUs' }).press('End');
+    releaseAgain();
+    await expect(closeUp).toContainText('0/4 nodes are available');
+  });
+
+test('on the projector, W shows each what-if with its changed lines, and a control edits the card', async ({
+  page,
+}) => {
+  await page.goto(`${pageOf(FILTER)}#projector`);
+  const [card, closeUp] = [cell(page, FILTER), await liveCloseUp(page)];
+  await expect(page.locator('.projector-bar')).toBeVisible();
+  const original = await codeOf(card);
+  for (const line of ['cordon node-1', 'disk: ssd', 'cpu: 1500m']) {
+    await page.keyboard.press('w');
+    await expect(closeUp.locator('pre')).toContainText(line);
+  }
+  await page.keyboard.press('w');
+  await expect(closeUp.locator('pre')).toHaveCount(0);
+  expect(await codeOf(card)).toBe(original);
+  await setControl(closeUp, 'isCordoned', true, 'mouse');
+  expect(await codeOf(card)).toContain('cordon node-1');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('the picture opens large, folds away and leaves, and the text stays where it is', async ({ page }) => {
+    await page.goto(pageOf(FILTER));
+    const closeUp = await liveCloseUp(page);
+    const [paragraph, drawing] = [page.locator('[data-cue="Room"] + *'), closeUp.locator('.close-up-stage')];
+    await scrollToMiddle(paragraph);
+    await expect(page.getByRole('banner')).not.toBeInViewport();
+    const top = async (): Promise<number> => Math.round((await paragraph.boundingBox())?.y ?? Number.NaN);
+    const before = await top();
+    await page.touchscreen.tap(100, 100);
+    await expect(clockOf(closeUp)).toBeInViewport({ ratio: 1 });
+    await expect(drawing.locator('> svg')).toHaveAttribute('viewBox', '0 0 360 340');
+    expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
+    await page.getByRole('button', { name: 'Fold away' }).tap();
+    await expect(drawing).toBeHidden();
+    await expect(closeUp.locator('.close-up-caption')).toBeInViewport({ ratio: 1 });
+    expect(Math.abs((await top()) - before)).toBeLessThanOrEqual(1);
+    await page.getByRole('button', { name: 'Unfold the picture' }).press('Enter');
+    await expect(drawing).toBeInViewport({ ratio: 0.99 });
+    expect(Math.abs((await top()) - before)).toBeLessThanOrEqual(1);
+
+    await page.evaluate(() => scrollBy(0, -100));
+    await expect(page.getByRole('banner')).toBeInViewport();
+    await scrollToMiddle(page.locator('details.more').first());
+    await expect(drawing).toBeHidden();
+  });
+
+  test('the picture never covers the focus', async ({ page }) => {
+    await page.goto(pageOf(FILTER));
+    const closeUp = await closeUpOf(page);
+    await cell(page, FILTER).locator('[data-action="run"]').focus();
+    for (let presses = 0; presses < 20; presses++) {
+      await page.keyboard.press('Shift+Tab');
+      const gap = (figure: Element): number => {
+        const focused =
+          document.activeElement?.closest('.prose > :not(one-pod-close-up)') && document.activeElement;
+        return focused ? focused.getBoundingClientRect().bottom - figure.getBoundingClientRect().bottom : 1;
+      };
+      await expect.poll(() => closeUp.evaluate(gap)).toBeGreaterThan(0);
+    }
+  });
+});
+
+test('zooming in to 150% or 200% doesn’t make the picture smaller', async ({ page }) => {
+  await page.goto(pageOf(FILTER));
+  const drawing = (await closeUpOf(page)).locator('.close-up-stage > svg');
+  const letterSize = (): Promise<number> =>
+    drawing.evaluate((svg: SVGSVGElement) => svg.getScreenCTM()?.a ?? 0);
+  const unzoomed = await letterSize();
+  for (const zoom of [1.5, 2]) {
+    await page.setViewportSize({ width: Math.round(1366 / zoom), height: Math.round(768 / zoom) });
+    await scrollToMiddle(cell(page, FILTER));
+    await expect(drawing).toBeInViewport({ ratio: 0.99 });
+    await expect.poll(async () => zoom * (await letterSize())).toBeGreaterThanOrEqual(unzoomed);
+  }
+});
