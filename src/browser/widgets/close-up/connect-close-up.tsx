@@ -13,7 +13,6 @@ import { readMarker } from '../../state/saved-work/marker.ts';
 import type { Cell } from '../cell/cell.ts';
 import { programWith } from '../cell/source.ts';
 import { bookRequest } from './book-request.ts';
-import { connectBusyDay } from './busy-day-files.ts';
 import { followText } from './follow-text.ts';
 import { offerNewerProgram } from './older-program.ts';
 import { pinPicture } from './pinned.ts';
@@ -72,7 +71,8 @@ export async function connectCloseUp(element: HTMLElement, cell: Cell): Promise<
   );
   connectTerminal(runs, cell);
   offerNewerProgram(cell);
-  connectBusyDay(cell);
+  if (closeUp.settings?.['busyDay'])
+    void import('./busy-day-files.ts').then(({ connectBusyDay }) => connectBusyDay(cell), console.warn);
   shareWithCards(cell, runs, playback);
   void showSavedWork(cell);
 
