@@ -35,6 +35,7 @@ export { FileError, readFile } from './cluster/program-files.ts';
 export type { PromptAnswer, PromptRequest } from './cluster/prompt.ts';
 export type { LoggedRequest, RequestFilter, RequestLog } from './cluster/request-log.ts';
 export type { Actor, EventData, EventKind, TraceEvent } from './cluster/trace-events.ts';
+export type { SendOptions } from './cluster/trial/send-options.ts';
 export type { ReceivedEvent, WatchLog } from './cluster/watch-log.ts';
 export type {
   ComparedDay,

@@ -36,7 +36,7 @@ for (const width of [1366, 390])
     const row = panel.getByRole('button', { name: /Service shop denied.*<b>every<\/b>.*Ingress instead/ });
     expect(await row.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
     await row.click();
-    await expect(panel).toContainText(/was false:object.spec.type.*type: NodePortread/);
+    await expect(panel).toContainText(/type: NodePortread.*was false:object.spec.type/);
     await page.keyboard.press('Enter');
     await expect(row).toBeFocused();
     await page.keyboard.press('ArrowUp');

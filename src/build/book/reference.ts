@@ -102,6 +102,7 @@ const groups: readonly Group[] = [
       'cluster/options.ts',
       'cluster/node-options.ts',
       'cluster/program-files.ts',
+      'cluster/trial/send-options.ts',
       'sim/file-error.ts',
       'cluster/prompt.ts',
       'display/',

@@ -124,7 +124,7 @@ export interface ApiServerEvents {
     readonly hook?: string;
     readonly message: string;
     readonly ignored: boolean;
-    /** The operation of a webhook's patch that couldn't be applied, and the object at that point. */
+    /** The operation of a webhook's patch that couldn't be applied or decoded, and the object at that point. */
     readonly unapplied?: { readonly operation: PatchOperation; readonly object: unknown };
   };
   'object.validated': {

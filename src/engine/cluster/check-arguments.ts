@@ -73,7 +73,10 @@ const methods = {
   whatIf: ["'nginx', { node: 'node-1', unschedulable: true }", { pod: string, change: nodeChange }],
   admission: ofPod,
   applyPolicies: ["'policy.yaml'", { file: string }],
-  sendEach: ["'objects.yaml'", { file: string }],
+  sendEach: [
+    "'objects.yaml'",
+    { file: string, options: optional(options({ request: string, user: string, groups: group })) },
+  ],
   pod: ["'nginx'", { name: string }],
   node: ["'node-1'", { name: string }],
   stored: ["'/registry/pods/default/nginx'", { key: string, options: options({ revision: number }) }],

@@ -43,6 +43,7 @@ import type { ClusterOptions } from './options.ts';
 import { programFiles } from './program-files.ts';
 import type { PromptAnswer, PromptRequest } from './prompt.ts';
 import type { RequestFilter, RequestLog } from './request-log.ts';
+import type { SendOptions } from './trial/send-options.ts';
 import { isPodState, isReached, type PodState } from './until.ts';
 import type { DeadlineError } from './until-errors.ts';
 import type { WatchLog } from './watch-log.ts';
@@ -304,14 +305,15 @@ export class Cluster implements Displayable {
   }
 
   /**
-   * Sends each object in a YAML file to the API server, and returns the answers as a text. An object that exists
-   * already is updated, and a missing namespace is created. The file can have up to 500 objects. Pods aren't
-   * scheduled until all are sent.
+   * Sends each object in a YAML file to the API server, and returns the answers as a text. An object that you've
+   * created before is updated, and a missing namespace is created. The file can have up to 500 objects. Pods aren't
+   * scheduled until all are sent. The options choose another request or user:
+   * `cluster.sendEach('objects.yaml', { request: 'delete', user: 'jane', groups: ['dev'] })`.
    */
-  sendEach(file: string): Promise<string> {
-    checkArguments('sendEach', file);
+  sendEach(file: string, options?: SendOptions): Promise<string> {
+    checkArguments('sendEach', file, options);
     return this.#ask(`sendEach('${file}')`, async ({ tryFile }) =>
-      tryFile(this.#components, await this.#dial(), file, 'objects'),
+      tryFile(this.#components, await this.#dial(), file, 'objects', options),
     );
   }
 

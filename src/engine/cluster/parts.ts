@@ -1,4 +1,5 @@
 /** The parts of a cluster, and the interface for stopping and starting them. */
+import type { AdmissionOptions } from '../apiserver/admission/chain.ts';
 import type { ApiServer } from '../apiserver/api-server.ts';
 import type { Etcd } from '../etcd/etcd.ts';
 import type { EtcdOptions } from '../etcd/members/settings.ts';
@@ -17,6 +18,7 @@ export interface ClusterParts {
   readonly kubelets: Kubelet[];
   readonly network: Network;
   readonly options: {
+    readonly admission?: AdmissionOptions;
     readonly controllers?: readonly { readonly name: string }[];
     readonly etcd?: EtcdOptions;
     readonly kubeSystem?: boolean;

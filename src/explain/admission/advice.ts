@@ -24,8 +24,12 @@ export function clusterUseWarning(events: readonly TraceEvent[]): string | undef
 }
 
 function patchAdvice({ events, kind }: Admission): string | undefined {
-  const unapplied = ofKind(events, 'admission.failed').find(({ data }) => data.unapplied)?.data.unapplied;
-  return unapplied && whyUnapplied(unapplied, kind);
+  const { unapplied, message = '' } =
+    ofKind(events, 'admission.failed').find(({ data }) => data.unapplied)?.data ?? {};
+  if (!unapplied) return undefined;
+  if (/cannot unmarshal (?:number|bool) .* of type string$/.test(message))
+    return `A value in \`${unapplied.operation.path}\` has to be a string. Put it in quotes.`;
+  return whyUnapplied(unapplied, kind);
 }
 
 /** The keys of these maps often have a slash, and their values have no fields. */
@@ -83,7 +87,7 @@ function missingFieldAdvice({ verdicts }: Admission): string | undefined {
   const key = /: no such key: (\w+)$/m.exec(verdicts.map(({ message }) => message).join('\n'))?.[1];
   return (
     key &&
-    `In CEL, reading a missing field is an error. Check the spelling of \`${key}\`, or allow for it with \`.?${key}.orValue(…)\`.`
+    `In CEL, reading a missing field is an error. Check the spelling of \`${key}\`, or ask for it first with \`has(…)\`.`
   );
 }
 

@@ -28,7 +28,7 @@ export function policyFileOf(run: Run): PolicyFile | undefined {
         ...sent,
         metadata: { ...sent.metadata, ...(namespace && { namespace }) },
       } as KubeObject;
-      return { object, purpose: write.manifest?.purpose };
+      return { object, purpose: write.mark?.data.purpose };
     });
   const rules = stored.map(({ object }) => object).filter(isRule);
   if (rules.length === 0) return undefined;

@@ -6,6 +6,7 @@ import { isOwn, type Request, requestsOf } from './requests.ts';
 import { ofKind, type Run } from './run.ts';
 
 type Evaluation = EventData['policy.evaluated'];
+type Tried = EventData['manifest.tried'];
 
 /** The weightiest comes first. `ignored` is a failure that didn't reject the request. */
 export const RESULTS = [
@@ -15,6 +16,7 @@ export const RESULTS = [
   'warned',
   'audited',
   'changed',
+  'not tested',
   'allowed',
   'not matched',
 ] as const;
@@ -27,7 +29,7 @@ export interface RuleVerdict extends Pick<Evaluation, 'expression' | 'reads'> {
 }
 
 export interface Admission {
-  readonly operation: 'create' | 'update' | 'delete';
+  readonly operation: Tried['operation'];
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
@@ -35,75 +37,106 @@ export interface Admission {
   /** As the last check saw it. */
   readonly object: Partial<KubeObject> | undefined;
   readonly isAccepted: boolean;
-  /** The weightiest comes first. A built-in plugin only has one if it objects. */
+  /** What the reader's rules made of it. */
+  readonly result: Result;
+  /** The rules' come first, by their weight. A built-in plugin only has one if it objects. */
   readonly verdicts: readonly RuleVerdict[];
   readonly events: readonly TraceEvent[];
-  /** What controllers then tried to create for it: the first object that was rejected, or else the first Pod. */
+  /** It's from a file of objects, and not from a command. */
+  readonly isFromFile: boolean;
+  /** What controllers then tried to create for it: the object with the weightiest result, or else the first Pod. */
   dependent?: Admission;
 }
+
+export const API_SERVER = 'the API server';
 
 export const isRefusal = ({ result }: Pick<RuleVerdict, 'result'>): boolean =>
   result === 'denied' || result === 'failed';
 
+const weightOf = ({ result }: Pick<RuleVerdict, 'result'>): number => -RESULTS.indexOf(result);
+
+/** The request that a row counts with: a workload's own, or that of its Pods. */
+export const deciding = (admission: Admission): Admission =>
+  admission.dependent && weightOf(admission.dependent) > weightOf(admission)
+    ? admission.dependent
+    : admission;
+
 /** Whether the program sent a file of objects. Older saved programs did that with kubectl. */
 export const hasSentObjects = ({ events }: Run): boolean =>
-  events.some(({ kind, data }) =>
-    kind === 'manifest.sent'
-      ? data.purpose === 'trial'
-      : kind === 'command.started' && data.line.includes('busy-day.yaml'),
+  events.some(
+    ({ kind, data }) =>
+      kind === 'manifest.tried' || (kind === 'command.started' && data.line.includes('busy-day.yaml')),
   );
 
 export interface Write extends Request {
-  readonly manifest: EventData['manifest.sent'] | undefined;
+  /** How `applyPolicies` or `sendEach` marked the request. */
+  readonly mark: TraceEvent<'manifest.sent'> | undefined;
 }
 
-/** The requests that write. Those from `applyPolicies` and `sendEach` come with their manifests. */
-export function writeRequestsOf(run: Run): Write[] {
-  const manifests = ofKind(run.events, 'manifest.sent');
-  return requestsOf(run)
+export const writeRequestsOf = (run: Run): Write[] =>
+  requestsOf(run)
     .filter(({ received }) => received.data.method !== 'GET')
     .map((request) => {
-      const isNext = request.client === 'program' && manifests[0] && manifests[0].id < request.received.id;
-      return { ...request, manifest: isNext ? manifests.shift()?.data : undefined };
+      const sent = run.events[(request.received.cause ?? 0) - 1];
+      const cause = run.events[(sent?.cause ?? 0) - 1];
+      return { ...request, mark: cause?.kind === 'manifest.sent' ? cause : undefined };
     });
-}
 
 /** Requests that only set up the rules are left out. */
 export function admissionsOf(run: Run): Admission[] {
-  const own: Admission[] = [];
-  /** The reader's request behind each object. */
-  const origins = new Map<string, Admission>();
   const writes = writeRequestsOf(run);
+  const tried = ofKind(run.events, 'manifest.tried');
+  const triedBy = new Map(tried.map((event) => [event.data.sent, event]));
+  const hasValidating = ofKind(run.events, 'trial.started').some(({ data }) =>
+    data.rules.some(({ isValidating }) => isValidating),
+  );
   const isForRules = ({ received }: Write): boolean =>
     received.data.path.startsWith('/apis/admissionregistration');
   const firstRule = writes.findIndex(isForRules);
+  /** The reader's requests, by the id of the event that ends or starts each. */
+  const rows = new Map<number, Admission>(
+    tried.flatMap(({ id, data }) => (data.sent === undefined && !data.workload ? [[id, unsent(data)]] : [])),
+  );
+  /** The reader's request behind each object. */
+  const origins = new Map<string, Admission>();
   for (const [index, write] of writes.entries()) {
-    const { manifest, received, events } = write;
+    const { mark, received, events } = write;
+    const trial = mark && triedBy.get(mark.id);
     const owner = decodedIn(events)?.metadata?.ownerReferences?.[0];
-    const isSetup = manifest
-      ? manifest.purpose !== 'trial'
+    const isSetup = mark
+      ? !trial
       : isForRules(write) || (index < firstRule && received.data.resource !== 'pods');
-    // A CronJob's Job that was started early stands in for the controller's.
-    const isReaders = isOwn(write) && !(owner && manifest?.purpose === 'assumed');
-    if (isReaders ? isSetup : !owner || received.data.method !== 'POST') continue;
+    if (isOwn(write) ? isSetup : !owner || received.data.method !== 'POST') continue;
     // The run may end in the middle of a controller's request.
-    if (ofKind(events, 'response.sent').length === 0) continue;
-    const admission = admissionOf(write);
-    const { kind, namespace, name, isAccepted } = admission;
-    const origin = isReaders ? admission : origins.get(`${owner?.kind} ${namespace}/${owner?.name}`);
+    const status = ofKind(events, 'response.sent')[0]?.data.status;
+    if (status === undefined) continue;
+    const admission = admissionOf(write, trial?.data, hasValidating);
+    const { kind, namespace, name, operation } = admission;
+    let origin: Admission | undefined = admission;
+    if (trial?.data.workload) origin = rows.get(trial.data.workload);
+    else if (isOwn(write)) rows.set(trial?.id ?? received.id, admission);
+    // A controller whose name is taken tries again.
+    else origin = status === 409 ? undefined : origins.get(`${owner?.kind} ${namespace}/${owner?.name}`);
     if (!origin) continue;
+    if (origin !== admission) addDependent(origin, admission);
+    if (status >= 400 || (operation !== 'create' && operation !== 'update')) continue;
     const key = `${kind} ${namespace}/${name}`;
-    if (origin === admission) own.push(admission);
-    else if (isAccepted ? kind === 'Pod' && !origin.dependent : origin.dependent?.isAccepted !== false)
-      origin.dependent = admission;
-    if (!isAccepted) continue;
     // After an update that only scales a Deployment, its ReplicaSet's new Pods belong to that update.
     const earlier = origin === admission ? origins.get(key) : undefined;
     if (earlier && templateOf(earlier) === templateOf(admission))
       for (const [each, request] of origins) if (request === earlier) origins.set(each, admission);
     origins.set(key, origin);
   }
-  return own;
+  for (const { data } of tried) {
+    const origin = data.sent === undefined && rows.get(data.workload ?? 0);
+    if (origin) addDependent(origin, unsent(data));
+  }
+  return [...rows].sort(([a], [b]) => a - b).map(([, admission]) => admission);
+}
+
+function addDependent(origin: Admission, admission: Admission): void {
+  if (admission.kind !== 'Pod' && !isNotable(admission)) return;
+  if (!origin.dependent || weightOf(admission) > weightOf(origin.dependent)) origin.dependent = admission;
 }
 
 const templateOf = ({ sent }: Admission): string => JSON.stringify(Object(sent).spec?.template);
@@ -111,38 +144,88 @@ const templateOf = ({ sent }: Admission): string => JSON.stringify(Object(sent).
 const decodedIn = (events: readonly TraceEvent[]): Partial<KubeObject> | undefined =>
   ofKind(events, 'object.decoded')[0]?.data.object as Partial<KubeObject> | undefined;
 
-export function admissionOf({ received, events, manifest }: Write): Admission {
+const nameIn = (object: Partial<KubeObject> | undefined): string =>
+  object?.metadata?.name ?? `${object?.metadata?.generateName ?? ''}…`;
+
+const unsent = ({ object, namespace, operation, refusal }: Tried): Admission => ({
+  operation,
+  kind: object.kind,
+  namespace,
+  name: nameIn(object),
+  sent: object,
+  object,
+  isAccepted: false,
+  result: 'not tested',
+  verdicts: [{ result: 'not tested', by: '', message: refusal }],
+  events: [],
+  isFromFile: true,
+});
+
+/** @param hasValidating the reader has a validating rule, which only sees a valid object */
+export function admissionOf(
+  { received, events, mark }: Write,
+  tried?: Tried,
+  hasValidating = false,
+): Admission {
   const { method, path, resource, name } = received.data;
-  const sent = manifest?.object ?? decodedIn(events);
+  const sent = tried?.object ?? mark?.data.object ?? decodedIn(events);
   const last = ofKind(events, 'object.defaulted', 'hook.called', 'admission.mutated', 'policy.evaluated').at(
     -1,
   );
   const object: Admission['object'] =
     Object(last?.kind === 'hook.called' ? last.data.review : last?.data).object ?? sent;
   const { status = 500, message, warnings = [] } = ofKind(events, 'response.sent')[0]?.data ?? {};
-  const verdicts = events.flatMap(verdictsIn).filter(({ by }) => by !== OTHER_WEBHOOK);
+  const isAccepted = tried ? tried.refusal === undefined : status < 400;
+  const all = events.flatMap(verdictsIn).filter(({ by }) => by !== OTHER_WEBHOOK);
   for (const warning of warnings) {
-    if (warning.startsWith('Validation failed for') || verdicts.some((each) => each.message === warning))
-      continue;
-    verdicts.push({
+    if (warning.startsWith('Validation failed for') || all.some((each) => each.message === warning)) continue;
+    all.push({
       result: 'warned',
-      by: warning.includes('PodSecurity') ? 'PodSecurity' : 'the API server',
+      by: warning.includes('PodSecurity') ? 'PodSecurity' : API_SERVER,
       message: warning,
     });
   }
-  if (status >= 400 && !verdicts.some(isRefusal))
-    verdicts.push({ result: status < 500 ? 'denied' : 'failed', by: 'the API server', message });
+  if (!isAccepted && !all.some(isRefusal))
+    all.push({ result: status < 500 ? 'denied' : 'failed', by: API_SERVER, message });
+  const verdicts = rulesFirst(withoutRepeats(all), !hasValidating || reachedValidatingRules(events));
   return {
-    operation: method === 'DELETE' ? 'delete' : method === 'POST' || status === 201 ? 'create' : 'update',
-    kind: object?.kind ?? resource,
+    operation:
+      tried?.operation ??
+      (method === 'DELETE' ? 'delete' : method === 'POST' || status === 201 ? 'create' : 'update'),
+    kind: tried?.object.kind ?? object?.kind ?? resource,
     namespace: /\/namespaces\/([^/?]+)\//.exec(path)?.[1] ?? '',
-    name: sent?.metadata?.name ?? (name || `${sent?.metadata?.generateName ?? ''}…`),
+    name: sent?.metadata?.name ?? (name || nameIn(sent)),
     sent,
     object,
-    isAccepted: status < 400,
-    verdicts: withoutRepeats(verdicts),
+    isAccepted,
+    result:
+      verdicts[0] && (isRules(verdicts[0]) || verdicts[0].result !== 'warned')
+        ? verdicts[0].result
+        : 'not matched',
+    verdicts,
     events,
+    isFromFile: mark !== undefined,
   };
+}
+
+/** Whether one of the reader's rules said this, and not a part of Kubernetes. */
+export const isRules = ({ by }: Pick<RuleVerdict, 'by'>): boolean =>
+  by !== API_SERVER && !isBuiltInPlugin(by);
+
+function reachedValidatingRules(events: readonly TraceEvent[]): boolean {
+  const validated = events.findIndex(({ kind }) => kind === 'object.validated');
+  const rest = validated < 0 ? events.filter(({ step }) => step === 9) : events.slice(validated);
+  return rest.flatMap(verdictsIn).some(isRules);
+}
+
+/** A request that Kubernetes refused before the rules had their turn is "not tested". */
+function rulesFirst(verdicts: readonly RuleVerdict[], reachedAll: boolean): RuleVerdict[] {
+  const [own, others] = [verdicts.filter(isRules), verdicts.filter((each) => !isRules(each))];
+  const refusal = others.find(isRefusal);
+  if (!refusal || own.some(isRefusal)) return [...own, ...others];
+  // The rule's change may be the reason.
+  if (own.some(({ result }) => result === 'changed')) return [refusal, ...own];
+  return own.length > 0 && reachedAll ? [...own, ...others] : [{ ...refusal, result: 'not tested' }];
 }
 
 function verdictsIn({ kind, data }: TraceEvent): RuleVerdict[] {
@@ -180,7 +263,7 @@ export const isNotable = ({ result }: Pick<RuleVerdict, 'result'>): boolean =>
 
 /** A second round, or a second binding, asks the same rule again. */
 function withoutRepeats(verdicts: readonly RuleVerdict[]): RuleVerdict[] {
-  const sorted = verdicts.toSorted((a, b) => RESULTS.indexOf(a.result) - RESULTS.indexOf(b.result));
+  const sorted = verdicts.toSorted((a, b) => weightOf(b) - weightOf(a));
   return sorted.filter(
     (verdict) =>
       verdict ===

@@ -85,6 +85,11 @@ export function describe(event: TraceEvent): string {
       return `The policy ${data.policy} has a result: ${data.result}`;
     case 'manifest.sent':
       return `The program sends the next ${data.object.kind}`;
+    case 'manifest.tried':
+      return `The program has tried the ${data.object.kind}`;
+    case 'trial.started':
+      return `The program starts on the objects in ${data.file}`;
+    case 'trial.failed':
     case 'manifest.noted':
       return data.message;
     case 'admission.mutated':

@@ -66,7 +66,7 @@ export function traceSkip(
   whose = 'Its',
 ): void {
   const { user, operation, resource, subresource, namespace } = attributes;
-  if (user.name.startsWith('system:')) return;
+  if (user.name.startsWith('system:') && !('impersonator' in context)) return;
   let reason = `rules don't cover this ${operation} of ${resource.resource}${subresource && `/${subresource}`}`;
   if (!isSelected({ objectSelector }, attributes, context))
     reason = "objectSelector doesn't match this object's labels";

@@ -246,11 +246,19 @@ async function applyPatch(
   const kind = { ...resource, kind: before.kind };
   const { draft, changes } = await sim.complete(() => {
     const base = goCodec.finished(before as KubeObject, kind);
-    const result = patch.reduce<unknown>(
-      (object, operation) => applyOperation(object, operation as PatchOperation, hook, context),
+    const operations = patch as readonly PatchOperation[];
+    const result = operations.reduce<unknown>(
+      (object, operation) => applyOperation(object, operation, hook, context),
       base,
     );
     checkKind(result as KubeObject, before, kind);
+    const message = decodeError(result, kind);
+    if (message !== undefined) {
+      const operation = operations.findLast(
+        (_, at) => !decodeError(applyJsonPatch(base, operations.slice(0, at)), kind),
+      );
+      if (operation) traceUnapplied(hook, message, { operation, object: result }, context);
+    }
     const patched = goCodec.draft(result, kind);
     // The changes are copied, because defaults are added to the draft later.
     return { draft: patched, changes: deepCopy(patchBetween(goCodec.draft(base, kind), patched)) };
@@ -271,6 +279,17 @@ async function applyPatch(
   const object = deepFreeze(draft);
   context.emit('object.defaulted', { before: changed, object });
   return object;
+}
+
+/** Why a patched object can't be decoded, such as a number in a label. */
+function decodeError(object: unknown, kind: ExpectedKind): string | undefined {
+  try {
+    goCodec.draft(object, kind);
+    return undefined;
+  } catch (error) {
+    if (error instanceof StatusError) return error.message;
+    throw error;
+  }
 }
 
 /** Throws a 500 if a patch has turned a built-in object into another kind. */
@@ -296,8 +315,16 @@ function applyOperation(
   } catch (error) {
     if (!(error instanceof PatchError)) throw error;
     const message = patchError(object, operation);
-    const unapplied = { operation, object };
-    context.emit('admission.failed', { plugin: MUTATING_WEBHOOKS, hook, message, ignored: false, unapplied });
+    traceUnapplied(hook, message, { operation, object }, context);
     throw internalError(message);
   }
+}
+
+function traceUnapplied(
+  hook: string,
+  message: string,
+  unapplied: { operation: PatchOperation; object: unknown },
+  context: AdmissionContext,
+): void {
+  context.emit('admission.failed', { plugin: MUTATING_WEBHOOKS, hook, message, ignored: false, unapplied });
 }

@@ -7,17 +7,11 @@ import type { TraceEvent } from '../../trace/events.ts';
 /** A workload may never get a Pod, so the wait ends when no new owner has created anything for this long. */
 const PATIENCE_MICROS = seconds(5);
 
-type Workload = KubeObject & {
-  readonly spec?: { readonly template?: unknown; readonly jobTemplate?: unknown };
-};
-
-const keyOf = ({ kind, metadata }: Pick<KubeObject, 'kind' | 'metadata'>): string =>
-  `${kind} ${metadata.namespace || 'default'}/${metadata.name}`;
-
+/** Objects go by their uids, because an exported Pod names an owner from another cluster. */
 export class FirstPods {
   readonly #sim: Simulation;
   readonly #expected = new Set<string>();
-  /** Each object's owner, such as a ReplicaSet's Deployment. */
+  /** The workload of each ReplicaSet and Job that has one. */
   readonly #ownerOf = new Map<string, string>();
   readonly #ownersWithPods = new Set<string>();
   #lastNews = 0;
@@ -26,31 +20,31 @@ export class FirstPods {
     this.#sim = sim;
   }
 
-  expect(object: Workload): void {
-    if (!object.spec?.template && !object.spec?.jobTemplate) return;
-    this.#expected.add(keyOf(object));
+  expect(uid: string): void {
+    this.#expected.add(uid);
     this.#lastNews = this.#sim.now;
   }
 
   see({ kind, data }: TraceEvent): void {
-    const object = kind === 'object.defaulted' ? (data.object as KubeObject) : undefined;
-    const reference = object?.metadata.ownerReferences?.[0];
-    if (!object || !reference) return;
-    const owner = keyOf({ kind: reference.kind, metadata: { ...object.metadata, name: reference.name } });
-    const isPod = object.kind === 'Pod';
-    if (isPod ? this.#ownersWithPods.has(owner) : this.#ownerOf.has(keyOf(object))) return;
-    this.#lastNews = this.#sim.now;
-    if (isPod) {
+    if (kind !== 'object.defaulted' && kind !== 'etcd.put') return;
+    const object = (kind === 'etcd.put' ? data.value : data.object) as Partial<KubeObject> | undefined;
+    const { uid = '', ownerReferences } = object?.metadata ?? {};
+    const owner = ownerReferences?.[0]?.uid;
+    if (!owner) return;
+    if (object?.kind === 'Pod') {
+      if (this.#ownersWithPods.has(owner)) return;
       this.#ownersWithPods.add(owner);
-      this.#expected.delete(this.#ownerOf.get(owner) ?? owner);
-    } else this.#ownerOf.set(keyOf(object), owner);
+      this.#expected.delete(owner);
+      this.#expected.delete(this.#ownerOf.get(owner) ?? '');
+    } else if (uid && !this.#ownerOf.has(uid)) this.#ownerOf.set(uid, owner);
+    else return;
+    this.#lastNews = this.#sim.now;
   }
 
-  /** Waits for one workload, or else for all. */
-  async wait(object?: KubeObject): Promise<void> {
-    const isExpected = (): boolean => (object ? this.#expected.has(keyOf(object)) : this.#expected.size > 0);
-    while (isExpected() && this.#sim.now - this.#lastNews < PATIENCE_MICROS) await this.#sim.sleep('100ms');
-    // The last Pod's request may still be under way.
-    if (!object && this.#ownersWithPods.size > 0) await this.#sim.sleep('100ms');
+  /** Waits for a workload's first Pod, and returns whether one was sent. */
+  async wait(uid: string): Promise<boolean> {
+    while (this.#expected.has(uid) && this.#sim.now - this.#lastNews < PATIENCE_MICROS)
+      await this.#sim.sleep('100ms');
+    return !this.#expected.delete(uid);
   }
 }

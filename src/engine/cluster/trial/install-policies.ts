@@ -1,11 +1,13 @@
 /** Installs admission policies as they're published: in any order, in older versions, and often without a binding. */
 import type { KubeObject } from '../../api/object.ts';
+import { labelSelector } from '../../api/selectors.ts';
 import { POLICY_GROUP } from '../../apiserver/admission/links.ts';
 import type { PolicyBinding, ValidatingAdmissionPolicy } from '../../apiserver/admission/policies/policy.ts';
 import { FileError } from '../program-files.ts';
+import type { Assumptions } from './assumptions.ts';
 import { celIssuesIn, noteTypeWarnings } from './cel-issues.ts';
 import type { Manifest } from './manifest-file.ts';
-import type { Sender } from './sender.ts';
+import { manifestName, type Sender } from './sender.ts';
 
 type Policy = Manifest<ValidatingAdmissionPolicy>;
 type Binding = Manifest<PolicyBinding>;
@@ -14,69 +16,87 @@ const API_VERSION = `${POLICY_GROUP}/v1`;
 
 export const isPolicy = (manifest: Manifest): manifest is Policy =>
   /^(?:Validating|Mutating)AdmissionPolicy$/.test(manifest.object.kind);
-export const isBinding = (manifest: Manifest): manifest is Binding =>
+const isBinding = (manifest: Manifest): manifest is Binding =>
   /^(?:Validating|Mutating)AdmissionPolicyBinding$/.test(manifest.object.kind);
 
 /** A namespace or a definition comes before the objects that need it. */
 export const isFoundation = ({ object }: Manifest): boolean =>
   object.kind === 'Namespace' || object.kind === 'CustomResourceDefinition';
 
-export const isParamOf = ({ object: policy }: Policy, { object }: Manifest): boolean =>
+const hasParamKind = ({ object: policy }: Policy, { object }: Manifest): boolean =>
   policy.spec?.paramKind?.kind === object.kind && policy.spec.paramKind.apiVersion === object.apiVersion;
 
-/** Returns the manifests that are no part of a policy. Throws a FileError if the API server refuses a part. */
-export async function installPolicies(sender: Sender, manifests: readonly Manifest[]): Promise<Manifest[]> {
+function selects({ object: binding }: Binding, { object: { metadata } }: Manifest): boolean {
+  const { name, selector } = binding.spec.paramRef ?? {};
+  return selector ? labelSelector(selector).matches(metadata.labels ?? {}) : name === metadata.name;
+}
+
+/** Returns the manifests to try the policies on. Throws a FileError if the API server refuses a part of a policy. */
+export async function installPolicies(
+  sender: Sender,
+  assumptions: Assumptions,
+  manifests: readonly Manifest[],
+): Promise<Manifest[]> {
   const [policies, bindings] = [manifests.filter(isPolicy), manifests.filter(isBinding)];
   if (policies.length + bindings.length === 0) return [...manifests];
-  const foundations = manifests.filter(isFoundation);
-  const params = manifests.filter((each) => policies.some((policy) => isParamOf(policy, each)));
   const bindingsOf = ({ object: policy }: Policy): Binding[] =>
     bindings.filter(
       ({ object }) =>
         object.kind === `${policy.kind}Binding` && object.spec?.policyName === policy.metadata.name,
     );
+  const paramsOf = (policy: Policy): Manifest[] => {
+    const [ofKind, bound] = [manifests.filter((each) => hasParamKind(policy, each)), bindingsOf(policy)];
+    return bound.length > 0
+      ? ofKind.filter((each) => bound.some((one) => selects(one, each)))
+      : ofKind.slice(0, 1);
+  };
+  const store = async (manifest: Manifest): Promise<void> => {
+    await assumptions.provideFor(manifest);
+    const answer = await sender.store(manifest, 'policy');
+    if (answer.refusal) throw refusalOf(manifest, answer.refusal.message ?? '');
+    if (!isFoundation(manifest)) sender.print(manifest, answer);
+  };
 
-  for (const manifest of foundations) await store(sender, manifest);
+  // A binding with a misspelled kind mustn't pass for an object to try.
+  for (const manifest of manifests) if (manifest.object.apiVersion === API_VERSION) sender.placeOf(manifest);
+  for (const manifest of manifests.filter(isFoundation)) await store(manifest);
   for (const policy of policies) {
-    await store(sender, inVersion1(sender, policy));
+    await store(inVersion1(sender, policy));
     const { apiVersion, kind } = policy.object.spec.paramKind ?? {};
     if (!apiVersion || !kind) continue;
-    const own = params.filter((each) => isParamOf(policy, each));
+    const own = manifests.filter((each) => hasParamKind(policy, each));
     const isNamespaced =
       own.some(({ object }) => object.metadata.namespace) ||
       bindingsOf(policy).some(({ object }) => object.spec.paramRef?.namespace);
-    await sender.typeOf({ apiVersion, kind }, policy, isNamespaced);
+    await assumptions.define({ apiVersion, kind }, policy, isNamespaced);
     if (own.length > 0) continue;
     const words = `This policy takes its params from a ${kind}, but ${policy.file} has none. Add one below a line with ---.`;
     sender.note(policy, policy.lineOf('spec.paramKind'), words, true);
   }
-  for (const manifest of params) await store(sender, manifest);
   for (const binding of bindings) {
-    await store(sender, withActions(sender, inVersion1(sender, binding)));
+    await store(withActions(sender, inVersion1(sender, binding)));
     if (policies.some((policy) => bindingsOf(policy).includes(binding))) continue;
     const words = `This binding is for the policy ${binding.object.spec.policyName}, which isn't in ${binding.file}.`;
     sender.note(binding, binding.lineOf('spec.policyName'), words, true);
   }
+  const params = new Set(policies.flatMap(paramsOf));
+  for (const manifest of params) {
+    await store(manifest);
+    const words = `The ${manifest.object.kind} ${manifestName(manifest.object)} in ${manifest.file} was only used as params.`;
+    sender.note(manifest, manifest.lineOf(), words);
+  }
   for (const policy of policies) {
-    if (bindingsOf(policy).length === 0)
-      await assumeBinding(
-        sender,
-        policy,
-        params.find((each) => isParamOf(policy, each)),
-      );
+    if (bindingsOf(policy).length === 0) await assumeBinding(sender, policy, paramsOf(policy)[0]);
     await noteTypeWarnings(sender, policy);
   }
-  const installed = new Set<Manifest>([...foundations, ...policies, ...params, ...bindings]);
-  return manifests.filter((each) => !installed.has(each));
+  return manifests.filter((each) => !params.has(each) && !isPolicy(each) && !isBinding(each));
 }
 
-async function store(sender: Sender, manifest: Manifest): Promise<void> {
-  const refusal = await sender.send(manifest, 'policy');
-  if (refusal === undefined) return;
+function refusalOf(manifest: Manifest, refusal: string): FileError {
   const field = /(?:is invalid: \[?|unknown field "|struct field \w*\.)([\w.[\]]+)/.exec(refusal)?.[1] ?? '';
   const [issue] = celIssuesIn(refusal, manifest, field);
   const message = issue ? `The API server can't compile this expression: ${issue.message}` : refusal;
-  throw new FileError(manifest.file, issue?.line ?? manifest.lineOf(field), message);
+  return new FileError(manifest.file, issue?.line ?? manifest.lineOf(field), message);
 }
 
 function inVersion1<T extends KubeObject>(sender: Sender, manifest: Manifest<T>): Manifest<T> {
@@ -112,7 +132,7 @@ async function assumeBinding(sender: Sender, policy: Policy, params: Manifest | 
   const policyName = metadata.name ?? '';
   const denies = kind.startsWith('Validating');
   const { name = '', namespace = 'default' } = params?.object.metadata ?? {};
-  const isNamespaced = params && (await sender.typeOf(params.object, params)).namespaced;
+  const isNamespaced = params && sender.placeOf(params).type.namespaced;
   const binding: PolicyBinding = {
     apiVersion: API_VERSION,
     kind: `${kind}Binding`,

@@ -1,11 +1,10 @@
-/** Sends a file's objects to the API server, after whatever they need and the file lacks. */
-import type { ApiResponse, Transport } from '../../api/client/client.ts';
-import type { PodSpec } from '../../api/generated/core-v1.ts';
+/** Sends a trial's requests, and marks each one in the trace. */
+import type { ApiRequest, Transport } from '../../api/client/client.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { patchSchema } from '../../api/patch/patch-schema.ts';
-import { POLICY_GROUP } from '../../apiserver/admission/links.ts';
-import type { ValidatingAdmissionPolicy } from '../../apiserver/admission/policies/policy.ts';
+import type { ApiStatus } from '../../api/status.ts';
 import { threeWayPatch } from '../../kubectl/apply/three-way-patch.ts';
+import { CommandError } from '../../kubectl/errors/errors.ts';
 import {
   apiVersionOf,
   kindName,
@@ -13,147 +12,233 @@ import {
   resourcePath,
   resourceTypes,
 } from '../../kubectl/resource/resources.ts';
-import type { Emit } from '../../trace/trace.ts';
+import type { Emit, Trace } from '../../trace/trace.ts';
 import type { ClusterParts } from '../parts.ts';
+import { SETUP_USER } from './access.ts';
+import { withoutAssignedField } from './assigned-fields.ts';
 import { errorIn, type Manifest } from './manifest-file.ts';
-import type { TrialEvents } from './trace-events.ts';
+import type { SendOptions, TrialRequest } from './send-options.ts';
 
-type Purpose = TrialEvents['manifest.sent']['purpose'];
-type Kind = Pick<KubeObject, 'apiVersion' | 'kind'>;
+/** Without a user, that's the administrator. The rules don't see the requests of `assumed` and `policy`. */
+export type Who = 'assumed' | 'policy' | Pick<SendOptions, 'user' | 'groups'>;
+
+export interface Place {
+  readonly type: ResourceType;
+  readonly namespace: string;
+  readonly collection: string;
+  /** Empty if the API server still has to generate the name. */
+  readonly path: string;
+}
+
+export interface Reply {
+  readonly operation: TrialRequest;
+  /** The id of the request's `manifest.sent`. */
+  readonly sent?: number;
+  readonly refusal?: ApiStatus | undefined;
+  readonly body?: KubeObject;
+}
+
+const STRICT = { fieldValidation: 'Strict' };
 
 export class Sender {
   readonly parts: ClusterParts;
   readonly transport: Transport;
+  readonly emit: Emit;
   /** What there is to print, line by line. */
   readonly output: string[] = [];
-  readonly #emit: Emit;
-  /** The last accepted manifest of each object, by its path. */
-  readonly #accepted = new Map<string, KubeObject>();
+  /** The paths of the objects that the reader has created, with the last manifest that was accepted for each. */
+  readonly #own: Map<string, KubeObject | undefined>;
+  #setup: Transport | undefined;
 
   constructor(parts: ClusterParts, transport: Transport) {
     this.parts = parts;
     this.transport = transport;
-    this.#emit = parts.trace.emitter('program');
+    this.emit = parts.trace.emitter('program');
+    this.#own = createdIn(parts.trace);
   }
 
-  note({ file }: Manifest<unknown>, line: number, message: string, isWarning = false): void {
-    this.#emit('manifest.noted', 9, { file, line, message, isWarning });
-    this.output.push(`${isWarning ? `Warning: ${file}, line ${line}` : 'Note'}: ${message}`);
+  note({ file }: Pick<Manifest, 'file'>, line: number, message: string, isWarning = false): void {
+    const text = `${isWarning ? `Warning: ${file}, line ${line}` : 'Note'}: ${message}`;
+    if (this.output.includes(text)) return;
+    this.emit('manifest.noted', 9, { file, line, message, isWarning });
+    this.output.push(text);
   }
 
-  /** Creates the object, or updates it as `kubectl apply` would. Returns the API server's message if it refuses. */
-  async send(manifest: Manifest, purpose: Purpose): Promise<string | undefined> {
-    const { object } = manifest;
-    const type = await this.typeOf(object, manifest);
-    const { name = '', generateName } = object.metadata;
-    const namespace = type.namespaced ? object.metadata.namespace || 'default' : '';
-    if (namespace) await this.#provideFor(manifest, namespace);
-    const path = resourcePath({ type, name }, namespace);
-    const stored = this.parts.server.lookup(type.group, type.plural, namespace, name);
-    const query = { fieldValidation: 'Strict' };
-    const patch =
-      stored && threeWayPatch(this.#accepted.get(path), object, stored, patchSchema(type.group, type.kind));
-    if (purpose === 'trial' && this.#accepted.has(path) && patch && Object.keys(patch).length === 0) {
-      const words = `This copy of the ${type.kind} ${name} changes nothing. We sent it as an update, but kubectl apply would skip it.`;
-      this.note(manifest, manifest.lineOf(), words);
+  /** Throws a FileError if the cluster doesn't have the kind, or if no path can hold the name. */
+  placeOf(manifest: Manifest): Place {
+    const { apiVersion, kind, metadata } = manifest.object;
+    const type = this.typeOf(manifest.object);
+    if (!type) {
+      const other = resourceTypes.find((each) => each.kind === kind);
+      const advice = other ? `Use ${apiVersionOf(other)}.` : 'Check the spelling of both.';
+      throw errorIn(manifest, 'kind', `This cluster has no kind ${kind} in ${apiVersion}. ${advice}`);
     }
-    this.#emit('manifest.sent', 4, { object, purpose });
+    const namespace = type.namespaced ? metadata.namespace || 'default' : '';
+    try {
+      const path = metadata.name ? resourcePath({ type, name: metadata.name }, namespace) : '';
+      return { type, namespace, collection: resourcePath({ type }, namespace), path };
+    } catch (error) {
+      throw error instanceof CommandError ? errorIn(manifest, 'metadata', error.message) : error;
+    }
+  }
+
+  typeOf({ apiVersion, kind }: Pick<KubeObject, 'apiVersion' | 'kind'>): ResourceType | undefined {
+    const builtIn = resourceTypes.find((type) => type.kind === kind && apiVersionOf(type) === apiVersion);
+    const custom = builtIn ? undefined : this.parts.server.moreKinds?.findKind(apiVersion, kind);
+    if (!custom) return builtIn;
+    const { group, version, resource: plural, namespaced } = custom;
+    return { group, version, kind, plural, namespaced, short: [] };
+  }
+
+  stored(manifest: Manifest): KubeObject | undefined {
+    const { type, namespace } = this.placeOf(manifest);
+    return this.parts.server.lookup(type.group, type.plural, namespace, manifest.object.metadata.name ?? '');
+  }
+
+  /** Whether the reader has created this object, so that sending it again is an update. */
+  isOwn(manifest: Manifest): boolean {
+    return this.#own.has(this.placeOf(manifest).path) && this.stored(manifest) !== undefined;
+  }
+
+  /** What `kubectl apply` would change in the stored object. */
+  patchFor(manifest: Manifest): object {
+    const { type, path } = this.placeOf(manifest);
+    const stored = this.stored(manifest) ?? manifest.object;
+    return threeWayPatch(this.#own.get(path), manifest.object, stored, patchSchema(type.group, type.kind));
+  }
+
+  async send(object: KubeObject, request: ApiRequest, who: Who, operation: TrialRequest): Promise<Reply> {
+    const isSetup = typeof who === 'string';
+    // Policies don't apply to policies, so those need no other connection.
+    const transport =
+      isSetup && !/AdmissionPolicy/.test(object.kind) ? await this.#dialSetup() : this.transport;
+    const sent = this.emit('manifest.sent', 4, { object, purpose: isSetup ? who : 'trial' });
+    const { status, body } = await transport.roundTrip(isSetup ? request : impersonating(request, who));
+    if (status < 400) return { operation, sent, body: body as KubeObject };
+    return { operation, sent, refusal: { code: status, message: String(body), ...Object(body) } };
+  }
+
+  /** Creates or updates the object. If a field from another cluster gets it refused, it's sent again without. */
+  async write(
+    manifest: Manifest,
+    operation: 'create' | 'update',
+    who: Who,
+    isDryRun = false,
+  ): Promise<Reply> {
+    const { object } = manifest;
+    const { type, collection, path } = this.placeOf(manifest);
+    const query = { ...STRICT, ...(isDryRun && { dryRun: 'All' }) };
     const format = resourceTypes.includes(type) ? 'strategic-merge' : 'merge';
-    const response: ApiResponse = await this.transport.roundTrip(
-      patch
-        ? {
-            method: 'PATCH',
-            path,
-            query,
-            headers: { 'content-type': `application/${format}-patch+json` },
-            body: patch,
-          }
-        : { method: 'POST', path: resourcePath({ type }, namespace), query, body: object },
-    );
-    if (response.status >= 400)
-      return (response.body as { message?: string }).message ?? String(response.body);
-    this.#accepted.set(path, object);
-    if (object.kind === 'CustomResourceDefinition') await this.parts.sim.sleep('100ms');
-    if (purpose !== 'assumed')
-      this.output.push(`${kindName(type)}/${name || generateName} ${stored ? 'configured' : 'created'}`);
-    return undefined;
+    const headers = { 'content-type': `application/${format}-patch+json` };
+    const request: ApiRequest =
+      operation === 'create'
+        ? { method: 'POST', path: collection, query, body: object }
+        : { method: 'PATCH', path, query, headers, body: this.patchFor(manifest) };
+    const answer = await this.send(object, request, who, operation);
+    const without = answer.refusal && withoutAssignedField(object, answer.refusal);
+    if (without) {
+      const words = `The ${object.kind} ${manifestName(object)} would be refused here because of its ${without.field}, so we left that out.`;
+      this.note(manifest, manifest.lineOf(), words);
+      // Otherwise, the patch would delete the value that this cluster has filled in.
+      if (operation === 'update') this.adopt({ ...manifest, object: without.object });
+      return this.write({ ...manifest, object: without.object }, operation, who, isDryRun);
+    }
+    if (!answer.refusal && object.kind === 'CustomResourceDefinition') await this.parts.sim.sleep('100ms');
+    return answer;
+  }
+
+  /** Stores the object without asking the rules. */
+  store(manifest: Manifest, purpose: 'assumed' | 'policy'): Promise<Reply> {
+    return this.write(manifest, this.stored(manifest) ? 'update' : 'create', purpose);
   }
 
   /** Stores an object that `manifest` needs, and says so. */
   async assume(manifest: Manifest<unknown>, object: KubeObject, words: string): Promise<void> {
-    const refusal = await this.send({ ...manifest, object }, 'assumed');
-    this.note(
-      manifest,
-      manifest.lineOf(),
-      refusal ? `${words} But that failed: ${refusal}` : words,
-      !!refusal,
-    );
+    const { refusal } = await this.store({ ...manifest, object }, 'assumed');
+    const message = refusal ? `${words} But that failed: ${refusal.message}` : words;
+    this.note(manifest, manifest.lineOf(), message, refusal !== undefined);
   }
 
-  /** A custom kind without a definition gets one that accepts any fields. Throws a FileError for other unknown kinds. */
-  async typeOf(wanted: Kind, manifest: Manifest<unknown>, isNamespaced = true): Promise<ResourceType> {
-    const { apiVersion, kind } = wanted;
-    const [version = '', group = ''] = apiVersion.split('/').reverse();
-    const isDefined = this.parts.server.moreKinds
-      ?.custom()
-      .some((each) => each.group === group && each.kind === kind);
-    if (!isDefined && group.includes('.') && !resourceTypes.some((type) => type.group === group)) {
-      const plural = this.#pluralOf(kind);
-      const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
-      const definition = {
-        apiVersion: 'apiextensions.k8s.io/v1',
-        kind: 'CustomResourceDefinition',
-        metadata: { name: `${plural}.${group}`, annotations: { 'api-approved.kubernetes.io': 'unapproved' } },
-        spec: {
-          group,
-          names: { kind, plural },
-          scope: isNamespaced ? 'Namespaced' : 'Cluster',
-          versions: [{ name: version, served: true, storage: true, schema }],
-        },
-      };
-      await this.assume(
-        manifest,
-        definition,
-        `${kind} has no CustomResourceDefinition, so we assumed one without a schema or defaults.`,
+  /** Deletes the object at once, without asking the rules. */
+  async remove(manifest: Manifest): Promise<void> {
+    const request = {
+      method: 'DELETE',
+      path: this.placeOf(manifest).path,
+      query: { gracePeriodSeconds: '0' },
+    } as const;
+    await this.send(manifest.object, request, 'assumed', 'delete');
+  }
+
+  /** From now on, sending this object again is an update. */
+  adopt(manifest: Manifest): void {
+    this.#own.set(this.placeOf(manifest).path, manifest.object);
+  }
+
+  print({ object }: Manifest, { operation, sent, refusal }: Reply): void {
+    const type = this.typeOf(object) ?? { kind: object.kind, group: '' };
+    const title = `${kindName(type)}/${manifestName(object)}`;
+    if (!refusal) this.output.push(`${title} ${pastOf[operation] ?? `${operation} allowed`}`);
+    else
+      this.output.push(
+        `${sent === undefined ? `${title} wasn't tested` : 'Error from server'}: ${refusal.message}`,
       );
-    }
-    const builtIn = resourceTypes.find((type) => type.kind === kind && type.group === group);
-    if (builtIn) return builtIn.version === version ? builtIn : { ...builtIn, version };
-    const custom = this.parts.server.moreKinds?.findKind(apiVersion, kind);
-    if (custom)
-      return { group, version, kind, plural: custom.resource, namespaced: custom.namespaced, short: [] };
-    const other = resourceTypes.find((type) => type.kind === kind);
-    const advice = other ? `Use ${apiVersionOf(other)}.` : 'Check the spelling of both.';
-    throw errorIn(manifest, 'kind', `This cluster has no kind ${kind} in ${apiVersion}. ${advice}`);
   }
 
-  /** A policy's rule may know an irregular plural. */
-  #pluralOf(kind: string): string {
-    const singular = kind.toLowerCase();
-    const named = ['validating', 'mutating']
-      .flatMap((phase) =>
-        this.parts.server.list<ValidatingAdmissionPolicy>(POLICY_GROUP, `${phase}admissionpolicies`),
-      )
-      .flatMap(({ spec }) => spec.matchConstraints?.resourceRules ?? [])
-      .flatMap(({ resources }) => resources)
-      .find((plural) => [singular, `${singular}s`, `${singular}es`].includes(plural));
-    return named ?? `${singular.replace(/(?<![aeiou])y$/, 'ie').replace(/(?:s|x|ch|sh)$/, '$&e')}s`;
+  /** Makes this answer the object's result, and returns the id of that event. */
+  report(manifest: Manifest, answer: Reply, workload?: number): number {
+    const { object } = manifest;
+    const { operation, sent, refusal } = answer;
+    if (workload === undefined) this.print(manifest, answer);
+    return this.emit('manifest.tried', 9, {
+      object,
+      namespace: this.typeOf(object)?.namespaced === false ? '' : object.metadata.namespace || 'default',
+      operation,
+      ...(sent !== undefined && { sent }),
+      ...(refusal && { refusal: refusal.message ?? '' }),
+      ...(workload !== undefined && { workload }),
+    });
   }
 
-  /** Without its namespace and its service account, a Pod would be rejected before any policy sees it. */
-  async #provideFor(manifest: Manifest, namespace: string): Promise<void> {
-    const { server, sim } = this.parts;
-    if (!server.lookup('', 'namespaces', '', namespace)) {
-      const object = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } };
-      await this.assume(manifest, object, `There's no namespace ${namespace}, so we assumed one.`);
-    }
-    const { spec } = manifest.object as { spec?: Partial<PodSpec> & { template?: { spec?: PodSpec } } };
-    const pod = spec?.template?.spec ?? spec;
-    const name = String(pod?.serviceAccountName || 'default');
-    if (!pod?.containers || server.lookup('', 'serviceaccounts', namespace, name)) return;
-    // A controller is about to create the account `default`.
-    if (name === 'default') return sim.sleep('100ms');
-    const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace } };
-    await this.assume(manifest, account, `There's no service account ${name}, so we assumed one.`);
+  async #dialSetup(): Promise<Transport> {
+    const certificate = { commonName: SETUP_USER, organizations: ['system:masters'] };
+    return (this.#setup ??= await this.parts.network.dial('program', certificate));
   }
+}
+
+const pastOf: Partial<Record<TrialRequest, string>> = {
+  create: 'created',
+  update: 'configured',
+  delete: 'deleted',
+  scale: 'scaled',
+};
+
+export const manifestName = ({ metadata }: KubeObject): string =>
+  metadata.name ?? metadata.generateName ?? '';
+
+/** The answer for an object that never gets to the API server. */
+export const unsent = (operation: TrialRequest, message = ''): Reply => ({
+  operation,
+  refusal: { code: 400, message } as ApiStatus,
+});
+
+const impersonating = (request: ApiRequest, { user, groups = [] }: SendOptions): ApiRequest =>
+  user
+    ? {
+        ...request,
+        headers: { ...request.headers, 'impersonate-user': user },
+        repeatedHeaders: { 'impersonate-group': groups },
+      }
+    : request;
+
+/** A Pod can hardly be updated, so one that kubectl created, such as the book's nginx, doesn't count. */
+function createdIn(trace: Trace): Map<string, undefined> {
+  const paths = new Map<string, undefined>();
+  for (const { actor, cause = 0, data } of trace.ofKind('request.sent')) {
+    if (data.method !== 'POST' || (actor !== 'program' && actor !== 'kubectl')) continue;
+    const { kind, metadata } = Object(data.body) as Partial<KubeObject>;
+    const mark = trace.events[cause - 1];
+    if (mark?.kind === 'manifest.sent' ? mark.data.purpose !== 'assumed' : kind !== 'Pod')
+      paths.set(`${data.path.split('?')[0]}/${metadata?.name}`, undefined);
+  }
+  return paths;
 }

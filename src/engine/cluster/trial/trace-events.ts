@@ -1,12 +1,44 @@
 /** The trace events of trying admission rules with `cluster.applyPolicies` and `cluster.sendEach`. */
 import type { KubeObject } from '../../api/object.ts';
+import type { TrialRequest } from './send-options.ts';
+
+/** One of the reader's policies or webhooks. */
+export interface TrialRule {
+  readonly name: string;
+  readonly isValidating: boolean;
+  /** Such as `DELETE of pods, in namespaces with env=prod`. */
+  readonly waitsFor: string;
+  /** The requests of `sendEach` that it names. */
+  readonly requests: readonly TrialRequest[];
+  readonly readsUser: boolean;
+}
 
 export interface TrialEvents {
-  /** The program's next request creates or updates this object. */
+  /** The rules are in place, and a file's objects are sent next. */
+  'trial.started': {
+    readonly file: string;
+    readonly wanted: 'policies' | 'objects';
+    readonly rules: readonly TrialRule[];
+  };
+  /** A file can't be used, so the program stops with this error. */
+  'trial.failed': { readonly file: string; readonly line: number; readonly message: string };
+  /** This is the cause of the program's next request, which is about this object. */
   'manifest.sent': {
     readonly object: KubeObject;
-    /** A policy's bindings and params count as `policy`. An `assumed` object is one that the file needs, but lacks. */
+    /** A policy's bindings and params count as `policy`. The rules don't see an `assumed` object, which the trial needs. */
     readonly purpose: 'policy' | 'assumed' | 'trial';
+  };
+  /** What became of an object. There's one for each line of the result. */
+  'manifest.tried': {
+    readonly object: KubeObject;
+    readonly namespace: string;
+    readonly operation: TrialRequest;
+    /** The id of the `manifest.sent` that counts. It's missing if the object couldn't be sent. */
+    readonly sent?: number;
+    /** Missing if admission let the request through. */
+    readonly refusal?: string;
+    /** For a Job or a Pod that stands in for a controller's: the id of its workload's `manifest.tried`. */
+    readonly workload?: number;
   };
   /** A warning about a line of a file, or what was assumed for it. */
   'manifest.noted': {

@@ -58,7 +58,7 @@ test('a Deployment’s row has its rejected Pods, and opens on the field that de
   );
   expect(text).toContain('Deployment shop (update) not matched by no-privileged accepted Its Pods allowed');
   expect(open('Deployment agent')).toMatch(
-    /don't cover this CREATE of deployments.*was false.*privileged: true read/,
+    /privileged: true read.*was false.*don't cover this CREATE of deployments/,
   );
 });
 
@@ -153,7 +153,9 @@ describe('a pasted policy', { tags: ['slow'] }, () => {
     const rule = policy('oldObject == null || oldObject.spec.ports[0].port == object.spec.ports[0].port');
     const { text, open } = await pasted(rule, service(80, 'namespace: a') + service(81, 'namespace: a'));
     expect(text).toMatch(/no binding.*no namespace a.*web allowed.*\(update\) denied/);
-    expect(open('Service a/web (update)')).toMatch(/oldObject.spec.ports.0.port: 80.* port: 81 read/);
+    expect(open('Service a/web (update)')).toMatch(
+      / port: 81 read.*oldObject.spec.ports.0.port: 80.*was false/,
+    );
   });
 
   test('can be about a custom kind that isn’t installed', async () => {
@@ -265,11 +267,15 @@ describe('a webhook', { tags: ['slow'] }, () => {
   test.each([
     [
       adding('/metadata/annotations/a'),
-      /no \/metadata\/annotations, and add doesn’t create a missing parent/,
+      /in yours.example.com: add \/metadata\/annotations\/a with the value "x".*no \/metadata\/annotations, and add doesn’t create a missing parent/,
     ],
     [adding('/metadata/labels/a.io/b'), /written as ~1: \/metadata\/labels\/a.io~1b\./],
     [adding('/spec/containers/0/args/-'), /with the value \[\]/],
-    [adding('/metadata/labels/app'), /exempt.*app: cni removed ?app: x added/],
+    [adding('/metadata/labels/app'), /app: cni removed ?app: x added.*exempt/],
+    [
+      adding('/metadata/labels/a').replace("'x'", '5'),
+      /failed in yours.example.com: add \/metadata\/labels\/a with the value 5: json: cannot.*in quotes/,
+    ],
     ['{ allowed: false }', /gave no reason.*lock out/],
     ["{ allowed: true, warnings: ['Hm.'] }", /warned by yours.example.com: Hm\./],
   ])('that answers %s is explained', async (response, words) => {

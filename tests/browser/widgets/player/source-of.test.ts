@@ -292,6 +292,7 @@ async function ownRules(): Promise<void> {
   const cluster = new Cluster({ admission: { mutating: [hook] } });
   await cluster.applyPolicies('policy.yaml');
   await cluster.sendEach('objects.yaml');
+  await expect(cluster.applyPolicies('objects.yaml')).rejects.toThrow('has no ValidatingAdmissionPolicy');
   host.files = files;
   await cluster.kubectl('run nginx --image nginx');
   await cluster.kubectl('get pods --context none');

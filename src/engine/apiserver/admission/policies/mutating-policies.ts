@@ -89,6 +89,14 @@ export class MutatingPolicyRound {
       try {
         current = { ...current, object: apply(mutation, compiled.variables, params, current, context) };
       } catch (error) {
+        // An object that can't be decoded fails the request, whatever the failurePolicy.
+        if (error instanceof StatusError)
+          traceEvaluation(
+            { ...policy, spec: {} },
+            { result: 'failed', message: error.message },
+            current,
+            context,
+          );
         if (!(error instanceof MutationFailed || error instanceof OutOfBudget)) throw error;
         fail(error.message);
       }

@@ -21,11 +21,15 @@ interface Field {
   readonly reads: readonly Path[];
 }
 
-export function markedLines({ object, verdicts, events }: Admission): MarkedLine[] {
+/** How a rule calls the object that the open row shows. */
+export const rootOf = ({ operation }: Admission): string => (operation === 'delete' ? 'oldObject' : 'object');
+
+export function markedLines(admission: Admission): MarkedLine[] {
+  const { object, verdicts, events } = admission;
   const objecting = verdicts.filter((each) => each.reads && isNotable(each));
   const reads = (objecting.length > 0 ? objecting : verdicts)
     .flatMap(({ reads = [] }) => reads)
-    .flatMap(({ path: [root, ...path] }) => (root === 'object' ? [path] : []));
+    .flatMap(({ path: [root, ...path] }) => (root === rootOf(admission) ? [path] : []));
   const changes = ofKind(events, 'admission.mutated')
     .filter(({ data }) => verdicts.some(({ by, result }) => result === 'changed' && by === authorOf(data)))
     .map(({ data }) => [data.before, data.object] as const);

@@ -1,15 +1,18 @@
 /** The table of steps 7 and 9: one row for each of the reader's requests. */
+import type { EventData } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
 import {
   type Admission,
   authorOf,
+  deciding,
   isNotable,
+  isRules,
   type Result,
   type RuleVerdict,
 } from '../../../../../explain/questions/admission.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { changesIn, changeWords } from './changes.ts';
-import { type MarkedLine, markedLines } from './marked-lines.ts';
+import { type MarkedLine, markedLines, rootOf } from './marked-lines.ts';
 
 export interface RowAnswer {
   readonly result: Result;
@@ -21,14 +24,17 @@ export interface RowAnswer {
 export interface Row {
   /** Such as `Deployment shop (update)`. It's also the subject that opens the row. */
   readonly title: string;
-  readonly isAccepted: boolean;
+  /** What the row counts as. For a workload, that may be its Pods' result. */
+  readonly result: Result;
+  /** A request that wasn't tested has none. */
+  readonly ending?: 'accepted' | 'rejected' | undefined;
   readonly answers: readonly RowAnswer[];
   /** Such as a Deployment's Pods. */
   readonly dependent?: Row | undefined;
 }
 
 /** A request in an open row. */
-export interface Detail extends Row {
+export interface Detail extends Omit<Row, 'result'> {
   readonly answers: readonly (RowAnswer & {
     readonly expression?: string | undefined;
     readonly otherReads: readonly string[];
@@ -41,7 +47,15 @@ export interface Table {
   readonly rows: readonly Row[];
   /** What was assumed, and warnings about the rules. */
   readonly notes: readonly string[];
-  /** The open row's request, and its dependent. */
+  /** The reader's rules, if the program sent a file of objects. */
+  readonly rules: EventData['trial.started']['rules'];
+  /** What the rules wait for that matched nothing. */
+  readonly waiting: readonly string[];
+  /** A file that couldn't be used, and why. */
+  readonly failure?: { readonly file: string; readonly words: string } | undefined;
+  /** The title of the open row. */
+  readonly open?: string | undefined;
+  /** The open row's request and its dependent. The one that decided comes first. */
   readonly details?: readonly Detail[] | undefined;
 }
 
@@ -73,6 +87,12 @@ export function tableOf(
     detailOf(subject, open),
     ...(open.dependent ? [detailOf(dependentTitle(open.dependent), open.dependent)] : []),
   ];
+  const started = ofKind(events, 'trial.started').at(-1)?.data;
+  const matched = new Set(
+    [...requests.values()]
+      .flatMap(({ verdicts, dependent }) => [...verdicts, ...(dependent?.verdicts ?? [])])
+      .flatMap(({ by, result }) => (result === 'not matched' ? [] : by)),
+  );
   return {
     rows: [...requests].map(([title, admission]) => rowOf(title, admission)),
     notes: [
@@ -80,27 +100,52 @@ export function tableOf(
       clusterUseWarning(events) ?? [],
       [...new Set(noted)],
     ].flat(),
-    details,
+    rules: started?.wanted === 'objects' ? started.rules : [],
+    waiting: (started?.rules ?? [])
+      .filter(({ name }) => requests.size > 0 && !matched.has(name))
+      .map(({ name, waitsFor }) => `${name} didn’t run on any of these. It waits for ${waitsFor}.`),
+    failure: failureIn({ events }),
+    open: open && subject,
+    details: open && deciding(open) !== open ? details?.toReversed() : details,
   };
+}
+
+export function failureIn({ events }: Pick<Run, 'events'>): Table['failure'] {
+  for (const { kind, data } of ofKind(events, 'trial.failed', 'command.finished')) {
+    if (kind === 'trial.failed')
+      return { file: data.file, words: `${data.file}, line ${data.line}: ${data.message}` };
+    const file = / -f (\S+\.yaml)/.exec(data.line ?? '')?.[1];
+    if (file && data.stdout === '' && data.stderr.startsWith('error: ')) return { file, words: data.stderr };
+  }
+  return undefined;
 }
 
 const dependentTitle = ({ kind }: Admission): string => `Its ${kind}s`;
 
+const endingOf = ({ result, isAccepted }: Admission): Row['ending'] =>
+  result === 'not tested' ? undefined : isAccepted ? 'accepted' : 'rejected';
+
 function rowOf(title: string, admission: Admission): Row {
-  const { verdicts, isAccepted, dependent } = admission;
+  const { verdicts, result, dependent } = admission;
   const notable = verdicts.filter(isNotable).map((verdict) => answerOf(verdict, admission));
-  const result = verdicts[0]?.result ?? 'not matched';
-  const names = verdicts.filter((each) => each.result === result).map(({ by }) => by);
+  const names = verdicts.filter((each) => each.result === result && isRules(each)).map(({ by }) => by);
   const by = names.length > 2 ? `${names.length} rules` : names.join(' and ') || 'any rule';
   return {
     title,
-    isAccepted,
-    answers: notable.length > 0 ? notable : [{ result, by, words: '' }],
+    result: deciding(admission).result,
+    ending: endingOf(admission),
+    answers: isNotable(admission) ? notable : [{ result, by, words: '' }, ...notable],
     dependent: dependent && rowOf(dependentTitle(dependent), dependent),
   };
 }
 
 function answerOf({ result, by, message = '' }: RuleVerdict, { events }: Admission): RowAnswer {
+  const { operation } =
+    ofKind(events, 'admission.failed').find(({ data }) => data.hook === by)?.data.unapplied ?? {};
+  if (operation) {
+    const value = 'value' in operation ? ` with the value ${JSON.stringify(operation.value)}` : '';
+    return { result, by, words: `${operation.op} ${operation.path}${value}: ${shortReason(message)}` };
+  }
   if (result !== 'changed') return { result, by, words: shortReason(message) };
   const calls = ofKind(events, 'admission.mutated').filter(({ data }) => authorOf(data) === by);
   const [first = '', second] = calls.map((call) => changesIn([call]).map(changeWords).join(', '));
@@ -118,12 +163,12 @@ function detailOf(title: string, admission: Admission): Detail {
   const isExempt = isAccepted && namespace === 'kube-system' && ofKind(events, 'hook.called').length > 0;
   return {
     title,
-    isAccepted,
+    ending: endingOf(admission),
     answers: verdicts.map((verdict) => ({
       ...answerOf(verdict, admission),
       expression: verdict.expression?.trim(),
       otherReads: (verdict.reads ?? [])
-        .filter(({ path }) => path[0] !== 'object')
+        .filter(({ path }) => path[0] !== rootOf(admission))
         .map(({ path, value = '(not set)' }) => `${path.join('.')}: ${value}`),
     })),
     advice: [...adviceFor(admission), ...(isExempt ? [EXEMPT] : [])],
@@ -134,6 +179,7 @@ function detailOf(title: string, admission: Admission): Detail {
 /** Kubernetes' message, without the names and the expression that the row already shows. */
 const shortReason = (message: string): string =>
   message
+    .replace(/^Internal error occurred: /, '')
     .replace(/^expression '.*?' resulted in error: /s, '')
     .replace(/^\S+ "[^"]*" is (?:invalid|forbidden): /, '')
     .replace(/^(?:admission|failed calling) webhook \S+ (?:denied the request:? )?/, '')

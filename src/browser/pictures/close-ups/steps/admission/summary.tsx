@@ -1,45 +1,49 @@
 /** The table in short: its captions, and a drawing for the card's small picture and for Save as image. */
 import type { ComponentChildren } from 'preact';
-import { RESULTS, type Result } from '../../../../../explain/questions/admission.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import { HEIGHT, type Stop } from '../../close-up.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box } from '../../kit/things.tsx';
 import type { Row, Table } from './rows.ts';
-import { toneOfResult } from './table.tsx';
+import { countsOf, toneOfResult } from './table.tsx';
 
-const resultOf = ({ answers }: Row): Result => answers[0]?.result ?? 'not matched';
-const isStuck = ({ dependent }: Row): boolean => dependent?.isAccepted === false;
-
-export function tableStops({ rows, details }: Table): Stop[] {
-  const open = rows.find(({ title }) => title === details?.[0]?.title);
-  const counts = RESULTS.flatMap((result) => {
-    const { length } = rows.filter((row) => resultOf(row) === result);
-    return length > 0 ? `${length} ${result === 'ignored' ? 'failed and ignored' : result}` : [];
-  }).join(', ');
-  const stuck = rows.filter(isStuck);
-  const who = stuck.length > 1 ? `${stuck.length} workloads` : stuck[0]?.title;
-  const what = new Set(stuck.map(({ dependent }) => dependent?.title.replace('Its ', '')));
-  const ending = who ? `The ${[...what].join(' and ')} of ${who} are rejected.` : 'Select a row to see why.';
+export function tableStops({ rows, open, failure, waiting }: Table): Stop[] {
+  const counts = countsOf(rows)
+    .map(({ words }) => words)
+    .join(', ');
+  const isIdle = waiting.length > 0 && rows.every(({ result }) => result.startsWith('not '));
+  const ending = isIdle ? 'Your rule waits for another request.' : 'Select a row to see why.';
   const stops: Stop[] = [
     { name: 'Requests', caption: `The API server gets ${counted(rows.length, 'request')}.` },
     { name: 'Answers', caption: `Admission answers each one: ${counts}.`, shows: rows, seconds: 0.9 },
     { name: 'Result', caption: `${counts}. ${ending}`, seconds: 0.4 },
   ];
-  return open ? stops.map((stop) => ({ ...stop, caption: storyOf(open) })) : stops;
+  const row = rows.find(({ title }) => title === open);
+  let caption = row && storyOf(row);
+  if (failure) caption ??= `Couldn’t use ${failure.file}, so its objects weren’t tested.`;
+  if (rows.length === 0) caption ??= 'There are no objects to try your rule on.';
+  return stops.map((stop) => ({ ...stop, caption: caption ?? stop.caption }));
 }
 
-function storyOf(row: Row): string {
-  if (isStuck(row))
-    return `${row.title} is accepted, but ${row.dependent?.title.replace('Its', 'its')} are rejected.`;
-  return `${row.title} is ${row.isAccepted ? 'accepted' : 'rejected, so nothing is stored'}.`;
+function storyOf({ title, ending, dependent }: Row): string {
+  if (!ending) return `${title} never got to your rule, so it wasn’t tested.`;
+  if (dependent && dependent.ending !== 'accepted')
+    return `${title} is ${ending}, but ${dependent.title.replace('Its', 'its')} are ${dependent.ending ?? 'not tested'}.`;
+  return `${title} is ${ending === 'accepted' ? ending : 'rejected, so nothing changes'}.`;
 }
 
 const ROWS_MAX = 14;
 const PITCH = (HEIGHT - 4) / ROWS_MAX;
 
-export function Summary({ table: { rows }, width }: { table: Table; width: number }): ComponentChildren {
+export function Summary({
+  table: { rows, failure },
+  width,
+}: {
+  table: Table;
+  width: number;
+}): ComponentChildren {
+  if (failure) return <Text x={width / 2} y={HEIGHT / 2}>{`Couldn’t use ${failure.file}`}</Text>;
   const shown = rows.length > ROWS_MAX ? rows.slice(0, ROWS_MAX - 1) : rows;
   return (
     <>
@@ -49,13 +53,8 @@ export function Summary({ table: { rows }, width }: { table: Table; width: numbe
           <Text x={12 - width / 2} anchor="start" color="var(--ink)" width={width / 2}>
             {row.title}
           </Text>
-          <Text
-            x={width / 2 - 12}
-            anchor="end"
-            tone={isStuck(row) ? 'bad' : toneOfResult[resultOf(row)]}
-            isBold
-          >
-            {isStuck(row) ? `${row.dependent?.title} are rejected` : resultOf(row)}
+          <Text x={width / 2 - 12} anchor="end" tone={toneOfResult[row.result]} isBold>
+            {row.result}
           </Text>
         </At>
       ))}

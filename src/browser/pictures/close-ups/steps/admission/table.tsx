@@ -1,12 +1,13 @@
 /** The table of requests, and an open row. They're HTML, so that long messages wrap and many rows scroll. */
 import type { ComponentChildren } from 'preact';
 import { useContext, useState } from 'preact/hooks';
-import type { Result } from '../../../../../explain/questions/admission.ts';
+import { RESULTS, type Result } from '../../../../../explain/questions/admission.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { PickContext } from '../../kit/openable.tsx';
 import type { MarkedLine } from './marked-lines.ts';
 import type { Detail, Row, RowAnswer, Table } from './rows.ts';
+import { SendControls } from './send-controls.tsx';
 
 export const toneOfResult: Readonly<Record<Result, Tone>> = {
   denied: 'bad',
@@ -15,24 +16,65 @@ export const toneOfResult: Readonly<Record<Result, Tone>> = {
   warned: 'reader',
   audited: 'server',
   changed: 'reader',
+  'not tested': 'quiet',
   allowed: 'good',
   'not matched': 'quiet',
 };
 
 const NOTES_IN_VIEW = 2;
 
-/** The answers appear row by row on the way to stop 1, and those for the dependents on the way to stop 2. */
-export function RequestTable({
-  table: { rows, notes },
-  time,
-}: {
-  table: Table;
-  time: number;
-}): ComponentChildren {
+const wordsOf = (result: Result): string => (result === 'ignored' ? 'failed (ignored)' : result);
+
+/** The results that occur, each with its number of rows. */
+export const countsOf = (rows: readonly Row[]): { result: Result; words: string }[] =>
+  RESULTS.flatMap((result) => {
+    const { length } = rows.filter((row) => row.result === result);
+    return length > 0 ? { result, words: `${length} ${wordsOf(result)}` } : [];
+  });
+
+interface Props {
+  readonly table: Table;
+  readonly time: number;
+}
+
+/** The filter stays while a row is open. */
+export function TablePanel({ table, time }: Props): ComponentChildren {
   const pick = useContext(PickContext);
-  const paragraphs = notes.map((note) => <Note key={note} text={note} />);
+  const [wanted, setWanted] = useState<Result | undefined>(undefined);
+  if (table.details) return <OpenRow details={table.details} />;
+  const { rows, notes, waiting, failure, rules } = table;
+  const counts = countsOf(rows);
+  const filter = counts.find(({ result }) => result === wanted)?.result;
   return (
     <div class="close-up-panel requests">
+      {failure && <Note text={failure.words} tone="bad" />}
+      {rows.length > 1 && (
+        <fieldset class="request-counts" aria-label="Show only" data-waits={time < 1 || undefined}>
+          {counts.map(({ result, words }) => (
+            <button
+              key={result}
+              type="button"
+              data-tone={toneOfResult[result]}
+              aria-pressed={result === filter}
+              disabled={!pick}
+              onClick={() => setWanted(result === filter ? undefined : result)}
+            >
+              {words}
+            </button>
+          ))}
+        </fieldset>
+      )}
+      <SendControls rules={rules} />
+      <Notes notes={[...waiting, ...notes]} />
+      <Rows rows={rows.filter(({ result }) => result === (filter ?? result))} time={time} />
+    </div>
+  );
+}
+
+function Notes({ notes }: Pick<Table, 'notes'>): ComponentChildren {
+  const paragraphs = notes.map((note) => <Note key={note} text={note} />);
+  return (
+    <>
       {paragraphs.slice(0, NOTES_IN_VIEW)}
       {notes.length > NOTES_IN_VIEW && (
         <details>
@@ -40,28 +82,33 @@ export function RequestTable({
           {paragraphs.slice(NOTES_IN_VIEW)}
         </details>
       )}
-      {rows.map((row, index) => (
-        <button
-          key={row.title}
-          type="button"
-          class="request"
-          data-opens={row.title}
-          data-waits={time <= index / rows.length || undefined}
-          tabIndex={index === 0 ? 0 : -1}
-          disabled={!pick}
-          onClick={() => pick?.(row.title)}
-          onKeyDown={moveFocus}
-        >
-          <Cells row={row} />
-          {row.dependent && (
-            <span class="dependent" data-waits={time <= 1 || undefined}>
-              <Cells row={row.dependent} />
-            </span>
-          )}
-        </button>
-      ))}
-    </div>
+    </>
   );
+}
+
+/** The answers appear row by row on the way to stop 1, and those for the dependents on the way to stop 2. */
+function Rows({ rows, time }: { rows: readonly Row[]; time: number }): ComponentChildren {
+  const pick = useContext(PickContext);
+  return rows.map((row, index) => (
+    <button
+      key={row.title}
+      type="button"
+      class="request"
+      data-opens={row.title}
+      data-waits={time <= index / rows.length || undefined}
+      tabIndex={index === 0 ? 0 : -1}
+      disabled={!pick}
+      onClick={() => pick?.(row.title)}
+      onKeyDown={moveFocus}
+    >
+      <Cells row={row} />
+      {row.dependent && (
+        <span class="dependent" data-waits={time <= 1 || undefined}>
+          <Cells row={row.dependent} />
+        </span>
+      )}
+    </button>
+  ));
 }
 
 function moveFocus(event: KeyboardEvent): void {
@@ -73,7 +120,7 @@ function moveFocus(event: KeyboardEvent): void {
   event.stopPropagation();
 }
 
-const Cells = ({ row: { title, answers, isAccepted } }: { row: Row }): ComponentChildren => (
+const Cells = ({ row: { title, answers, ending } }: { row: Row }): ComponentChildren => (
   <>
     <b class="request-title" translate={false}>
       {title}{' '}
@@ -83,65 +130,70 @@ const Cells = ({ row: { title, answers, isAccepted } }: { row: Row }): Component
         <AnswerWords key={index} {...answer} />
       ))}
     </span>
-    <Ending isAccepted={isAccepted} />
+    <Ending ending={ending} />
   </>
 );
 
-const Ending = ({ isAccepted }: Pick<Row, 'isAccepted'>): ComponentChildren => (
-  <span class="request-end" data-tone={isAccepted ? 'good' : 'bad'}>
-    {isAccepted ? 'accepted' : 'rejected'}
+const Ending = ({ ending }: Pick<Row, 'ending'>): ComponentChildren => (
+  <span class="request-end" data-tone={ending === 'accepted' ? 'good' : 'bad'}>
+    {ending}
   </span>
 );
 
-const AnswerWords = ({ result, by, words }: RowAnswer): ComponentChildren => (
-  <span class="request-answer">
-    <b data-tone={toneOfResult[result]}>{result === 'ignored' ? 'failed (ignored)' : result}</b>{' '}
+function sourceOf({ result, by }: RowAnswer): string {
+  if (result === 'not tested') return by && `because ${by} refused it first`;
+  return `${result === 'failed' || result === 'ignored' ? 'in' : 'by'} ${by}`;
+}
+
+const AnswerWords = (answer: RowAnswer): ComponentChildren => (
+  <span class="request-answer" data-result={answer.result}>
+    <b data-tone={toneOfResult[answer.result]}>{wordsOf(answer.result)}</b>{' '}
     <i>
-      {result === 'failed' || result === 'ignored' ? 'in' : 'by'} {by}
-      {words && ':'}
+      {sourceOf(answer)}
+      {answer.by && answer.words && ':'}
     </i>{' '}
-    {words}
+    {answer.words}
   </span>
 );
 
-const Note = ({ text }: { text: string }): ComponentChildren => (
-  <p class="request-note" data-tone="reader">
+const Note = ({ text, tone = 'reader' }: { text: string; tone?: Tone }): ComponentChildren => (
+  <p class="request-note" data-tone={tone}>
     {text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
   </p>
 );
 
-export const OpenRow = ({ details }: { details: readonly Detail[] }): ComponentChildren => (
+const OpenRow = ({ details }: { details: readonly Detail[] }): ComponentChildren => (
   <div class="close-up-panel requests">
-    {details.map(({ title, isAccepted, answers, advice, lines }) => (
+    {details.map(({ title, ending, answers, advice, lines }) => (
       <div key={title} class="request-detail">
         {details.length > 1 && (
           <p>
-            <b>{title}</b> <Ending isAccepted={isAccepted} />
+            <b>{title}</b> <Ending ending={ending} />
           </p>
         )}
         {answers.map((answer, index) => (
+          <AnswerWords key={index} {...answer} />
+        ))}
+        <ObjectLines lines={lines} />
+        {answers.map((answer, index) => (
           <div key={index}>
-            <AnswerWords {...answer} />
-            {answer.expression && <Quoted label={expressionLabel(answer)} text={answer.expression} />}
             {answer.otherReads.length > 0 && (
               <Quoted label="Outside the object, it read:" text={answer.otherReads.join('\n')} />
             )}
+            {answer.expression && <Quoted label={expressionLabel(answer)} text={answer.expression} />}
           </div>
         ))}
         {advice.map((text) => (
           <Note key={text} text={text} />
         ))}
-        <ObjectLines lines={lines} />
       </div>
     ))}
   </div>
 );
 
-function expressionLabel({ result }: RowAnswer): string {
-  if (result === 'not matched') return 'This match condition was false:';
-  return result === 'failed' || result === 'ignored'
-    ? 'This expression had an error:'
-    : 'This expression was false:';
+function expressionLabel({ result, by }: RowAnswer): string {
+  if (result === 'not matched') return `This match condition of ${by} was false:`;
+  return `This expression of ${by} ${result === 'failed' || result === 'ignored' ? 'had an error' : 'was false'}:`;
 }
 
 const Quoted = ({ label, text }: { label: string; text: string }): ComponentChildren => (

@@ -1,20 +1,37 @@
 /** Adds the table of requests to a close-up of one Pod's admission. */
-import { admissionsOf, hasSentObjects, isNotable } from '../../../../../explain/questions/admission.ts';
+import {
+  type Admission,
+  admissionsOf,
+  hasSentObjects,
+  isNotable,
+} from '../../../../../explain/questions/admission.ts';
 import { podsOf } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { BUSY_DAY, type CloseUp } from '../../close-up.ts';
 import type { Judgment, Requests } from './book-objects.ts';
-import { byTitle, type Table, tableOf } from './rows.ts';
+import { byTitle, failureIn, type Table, tableOf } from './rows.ts';
 import { Summary, tableStops } from './summary.tsx';
-import { OpenRow, RequestTable } from './table.tsx';
+import { TablePanel } from './table.tsx';
 
 export type WithTable<Facts> = ((Facts & { readonly table?: undefined }) | { readonly table: Table }) & {
   /** The goals that are judged on the book's objects, by their names. */
   readonly judgments: Readonly<Record<string, Judgment>>;
 };
 
+const hasSentFile = (run: Run): boolean =>
+  ofKind(run.events, 'trial.started').some(({ data }) => data.wanted === 'objects') ||
+  failureIn(run) !== undefined;
+
+const isBooksPod = ({ kind, namespace, name, operation, isFromFile }: Admission): boolean =>
+  !isFromFile && `${operation} ${kind} ${namespace}/${name}` === 'create Pod default/nginx';
+
+/** Among the reader's objects, the book's nginx could pass for one of theirs. */
+const rowsOf = (run: Run, admissions = admissionsOf(run)): Requests =>
+  byTitle(hasSentFile(run) ? admissions.filter((each) => !isBooksPod(each)) : admissions);
+
 /** The drawing of one Pod can't show other kinds, updates, or what a mutating policy in policy.yaml did. */
 function needsTable(run: Run, requests: Requests): boolean {
+  if (hasSentFile(run)) return true;
   const others = [...requests.values()].filter(
     ({ kind, operation }) => kind !== 'Pod' || operation !== 'create',
   );
@@ -33,17 +50,18 @@ export function withTable<Facts extends object>(
 ): Pick<CloseUp<WithTable<Facts>>, 'subjects' | 'read' | 'stops' | 'Drawing' | 'panel'> {
   return {
     subjects(run) {
-      const requests = byTitle(admissionsOf(run));
+      const requests = rowsOf(run);
       if (!needsTable(run, requests)) return podsOf(run);
-      return [BUSY_DAY, ...requests.keys(), ...(hasSentObjects(run) ? [] : podsOf(run))];
+      return [BUSY_DAY, ...requests.keys(), ...(hasSentObjects(run) || hasSentFile(run) ? [] : podsOf(run))];
     },
     read(run, subject) {
-      const requests = byTitle(admissionsOf(run));
+      const admissions = admissionsOf(run);
+      const requests = rowsOf(run, admissions);
       const facts =
         subject === BUSY_DAY || requests.has(subject)
           ? { table: tableOf(run, requests, subject) }
           : read(run, subject);
-      return facts && { ...facts, judgments: judge(requests, run) };
+      return facts && { ...facts, judgments: judge(byTitle(admissions), run) };
     },
     stops: (facts) => (facts.table ? tableStops(facts.table) : stops(facts)),
     Drawing: ({ facts, ...props }) =>
@@ -52,9 +70,6 @@ export function withTable<Facts extends object>(
       ) : (
         <Drawing {...props} facts={facts} />
       ),
-    panel: ({ table }) =>
-      table &&
-      ((time) =>
-        table.details ? <OpenRow details={table.details} /> : <RequestTable table={table} time={time} />),
+    panel: ({ table }) => table && ((time) => <TablePanel table={table} time={time} />),
   };
 }

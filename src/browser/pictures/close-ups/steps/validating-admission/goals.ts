@@ -29,7 +29,7 @@ export function judge(requests: Requests, { events }: Run): Record<'twoPods' | '
 
 function mistakeIn(admission: Admission, title: string): string | undefined {
   const { verdicts, namespace } = admission.dependent ?? admission;
-  const refusal = verdicts.find(isRefusal);
+  const refusal = verdicts.find((each) => isRefusal(each) || each.result === 'not tested');
   if (!refusal)
     return UNWANTED.includes(title) ? `${title} still gets in. Which fields does your rule read?` : undefined;
   if (refusal.result === 'failed') return `Your rule has an error for ${title}.`;

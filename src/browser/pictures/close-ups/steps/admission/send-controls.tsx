@@ -1,0 +1,56 @@
+/** Offers the requests that the reader's rules name, and another user if they read it. */
+import type { ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
+import { Choice, ControlsContext, type Option } from '../../kit/controls.tsx';
+import type { Table } from './rows.ts';
+
+/** kubectl's names, where they differ from the API's. */
+const commands: Readonly<Record<string, string>> = {
+  portforward: 'port-forward',
+  ephemeralcontainers: 'debug',
+  eviction: 'evict',
+};
+
+export function SendControls({ rules }: Pick<Table, 'rules'>): ComponentChildren {
+  const { request, user, groups, busyDay } = useContext(ControlsContext).settings;
+  if (!busyDay || request === undefined) return null;
+  const requests = [...new Set(['create', ...rules.flatMap(({ requests }) => requests), `${request}`])];
+  const options = requests.map((name): Option => [name, commands[name] ?? name]);
+  const hasUser = rules.some(({ readsUser }) => readsUser) || `${user}${groups}` !== '';
+  if (options.length === 1 && !hasUser) return null;
+  return (
+    <div class="request-controls">
+      {options.length > 1 && <Choice setting="request" label="Request" options={options} />}
+      {hasUser && <Field setting="user" label="User" placeholder="kubernetes-admin" />}
+      {hasUser && <Field setting="groups" label="Groups" placeholder="such as dev, ops" />}
+    </div>
+  );
+}
+
+/** A list is typed with commas. */
+function Field({
+  setting,
+  label,
+  placeholder,
+}: Record<'setting' | 'label' | 'placeholder', string>): ComponentChildren {
+  const { settings, set } = useContext(ControlsContext);
+  const value = settings[setting];
+  const shown = [value].flat().join(', ');
+  const parse = (text: string): string | string[] =>
+    Array.isArray(value) ? text.split(',').flatMap((each) => each.trim() || []) : text.trim();
+  return (
+    <label>
+      {label}
+      <input
+        // Setting `value` would undo what's being typed whenever the picture moves.
+        ref={(input) => void (input && input !== document.activeElement && (input.value = shown))}
+        placeholder={placeholder}
+        autoCapitalize="off"
+        autoCorrect="off"
+        spellcheck={false}
+        disabled={!set}
+        onChange={({ currentTarget }) => set?.(setting, parse(currentTarget.value))}
+      />
+    </label>
+  );
+}

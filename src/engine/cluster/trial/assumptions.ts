@@ -1,0 +1,199 @@
+/** Stores what an object needs and the cluster lacks, so that it isn't refused before a rule sees it. */
+import type { LabelSelector } from '../../api/generated/core-v1.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { labelSelector } from '../../api/selectors.ts';
+import { resourceTypes } from '../../kubectl/resource/resources.ts';
+import type { Manifest } from './manifest-file.ts';
+import { resourceRulesOf, rulesOf } from './rules.ts';
+import type { Sender } from './sender.ts';
+import { podSpecOf } from './workloads.ts';
+
+type Kind = Pick<KubeObject, 'apiVersion' | 'kind'>;
+
+export class Assumptions {
+  readonly #sender: Sender;
+  /** All of the file's objects. One may need another that comes later, or that a rule has denied. */
+  readonly #manifests: readonly Manifest[];
+
+  constructor(sender: Sender, manifests: readonly Manifest[]) {
+    this.#sender = sender;
+    this.#manifests = manifests;
+  }
+
+  /** Throws a FileError if the object can't be sent. */
+  async provideFor(manifest: Manifest): Promise<void> {
+    const { object } = manifest;
+    // By convention, a kind such as ClusterIssuer has no namespace.
+    await this.define(object, manifest, !!object.metadata.namespace || !object.kind.startsWith('Cluster'));
+    const { namespace } = this.#sender.placeOf(manifest);
+    if (!namespace) return;
+    await this.#need(manifest, 'namespace', {
+      apiVersion: 'v1',
+      kind: 'Namespace',
+      metadata: { name: namespace },
+    });
+    const pod = podSpecOf(object);
+    if (!pod) return;
+    const name = String(pod.serviceAccountName || pod.serviceAccount || 'default');
+    const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace } };
+    // Every namespace has the account `default`, but its controller may be late, or denied by a rule.
+    await this.#need(manifest, name === 'default' ? undefined : 'service account', account);
+    // An exported Pod has the values of its classes.
+    const pods = this.#manifests.flatMap(({ object }) => (object.kind === 'Pod' && podSpecOf(object)) || []);
+    const { priorityClassName, runtimeClassName } = pod;
+    if (priorityClassName) {
+      const { priority = 0, preemptionPolicy } =
+        pods.find((each) => each.priorityClassName === priorityClassName && each.priority) ?? {};
+      await this.#need(manifest, 'PriorityClass', {
+        apiVersion: 'scheduling.k8s.io/v1',
+        kind: 'PriorityClass',
+        metadata: { name: String(priorityClassName) },
+        ...{ value: priority, ...(preemptionPolicy && { preemptionPolicy }) },
+      });
+    }
+    if (runtimeClassName) {
+      const { overhead } =
+        pods.find((each) => each.runtimeClassName === runtimeClassName && each.overhead) ?? {};
+      await this.#need(manifest, 'RuntimeClass', {
+        apiVersion: 'node.k8s.io/v1',
+        kind: 'RuntimeClass',
+        metadata: { name: String(runtimeClassName) },
+        ...{ handler: 'runc', ...(overhead && { overhead: { podFixed: overhead } }) },
+      });
+    }
+  }
+
+  /** @param what how the note calls it. Without that, there's no note. */
+  async #need(manifest: Manifest, what: string | undefined, object: KubeObject): Promise<void> {
+    const sender = this.#sender;
+    const { name, namespace = 'default' } = object.metadata;
+    if (sender.stored({ ...manifest, object })) return;
+    const isIt = ({ kind, metadata }: KubeObject): boolean =>
+      kind === object.kind &&
+      metadata.name === name &&
+      (kind !== 'ServiceAccount' || (metadata.namespace || 'default') === namespace);
+    if (await this.#storeFromFile(isIt)) return;
+    if (what) await sender.assume(manifest, object, `There's no ${what} ${name}, so we assumed one.`);
+    else await sender.store({ ...manifest, object }, 'assumed');
+  }
+
+  async #storeFromFile(isIt: (object: KubeObject) => boolean): Promise<boolean> {
+    const own = this.#manifests.find(({ object }) => isIt(object) && this.#sender.typeOf(object));
+    return own !== undefined && !(await this.#sender.store(own, 'assumed')).refusal;
+  }
+
+  /**
+   * A custom kind without a definition gets one that accepts any fields.
+   * @param isNamespaced counts if no rule names a scope
+   */
+  async define(wanted: Kind, manifest: Manifest<unknown>, isNamespaced: boolean): Promise<void> {
+    const sender = this.#sender;
+    const { kind } = wanted;
+    const [version = '', group = ''] = wanted.apiVersion.split('/').reverse();
+    if (!group.includes('.') || resourceTypes.some((type) => type.group === group)) return;
+    if (sender.parts.server.moreKinds?.custom().some((each) => each.group === group && each.kind === kind))
+      return;
+    const isIt = (object: KubeObject): boolean => {
+      const { spec } = Object(object);
+      return object.kind === 'CustomResourceDefinition' && spec?.group === group && spec.names?.kind === kind;
+    };
+    if (await this.#storeFromFile(isIt)) return;
+    const {
+      plural,
+      scope = isNamespaced ? 'Namespaced' : 'Cluster',
+      subresources,
+    } = this.#namedByRules(group, kind);
+    const others = this.#manifests.flatMap(({ object }) =>
+      object.kind === kind && object.apiVersion.startsWith(`${group}/`)
+        ? object.apiVersion.slice(group.length + 1)
+        : [],
+    );
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    const versions = [...new Set([version, ...others])].map((name) => ({
+      name,
+      served: true,
+      storage: name === version,
+      schema,
+      subresources: Object.fromEntries(subresources.map((each) => [each, SUBRESOURCES[each]])),
+    }));
+    const definition = {
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name: `${plural}.${group}`, annotations: { 'api-approved.kubernetes.io': 'unapproved' } },
+      spec: { group, names: { kind, plural }, scope, versions },
+    };
+    const parts = subresources.length > 0 ? ` with ${subresources.join(' and ')}, and` : '';
+    const words = `${kind} has no CustomResourceDefinition, so we assumed ${scope === 'Cluster' ? 'a cluster-scoped' : 'a namespaced'} one${parts} without a schema or defaults.`;
+    await sender.assume(manifest, definition, words);
+  }
+
+  /** The rules may know a kind's irregular plural, its scope and its subresources. */
+  #namedByRules(
+    group: string,
+    kind: string,
+  ): { plural: string; scope: string | undefined; subresources: string[] } {
+    const singular = kind.toLowerCase();
+    const regular = `${singular.replace(/(?<![aeiou])y$/, 'ie').replace(/(?:s|x|ch|sh)$/, '$&e')}s`;
+    const named = resourceRulesOf(rulesOf(this.#sender.parts))
+      .filter(({ apiGroups = ['*'] }) => apiGroups.includes(group) || apiGroups.includes('*'))
+      .flatMap(({ resources, scope, apiGroups }) =>
+        resources.map((each) => {
+          const [plural = '', subresource] = each.split('/');
+          // A rule about every kind of every group says nothing about this kind's scope.
+          return {
+            plural,
+            subresource,
+            scope: plural !== '*' || apiGroups?.includes(group) ? scope : undefined,
+          };
+        }),
+      )
+      .filter(({ plural }) => ['*', regular, singular, `${singular}s`, `${singular}es`].includes(plural));
+    return {
+      plural: named.find(({ plural }) => plural !== '*')?.plural ?? regular,
+      scope: named.find(({ scope = '*' }) => scope !== '*')?.scope,
+      subresources: Object.keys(SUBRESOURCES).filter((name) =>
+        named.some(({ subresource }) => subresource === name || subresource === '*'),
+      ),
+    };
+  }
+
+  /** A published binding often selects namespaces by a label. If none has it, the policy would match nothing. */
+  async labelNamespace(objects: readonly Manifest[]): Promise<void> {
+    const sender = this.#sender;
+    const first = objects.find(
+      ({ object }) => object.metadata.namespace || sender.typeOf(object)?.namespaced !== false,
+    );
+    // A file that brings its own namespaces has chosen their labels.
+    if (!first || this.#manifests.some(({ object }) => object.kind === 'Namespace')) return;
+    const name = first.object.metadata.namespace || 'default';
+    const assumed: Record<string, string> = {};
+    for (const rule of rulesOf(sender.parts))
+      for (const { namespaceSelector = {} } of [rule.match, ...rule.bindings]) {
+        const selects = labelSelector(namespaceSelector);
+        const namespaces = sender.parts.server.list('', 'namespaces');
+        if (namespaces.some(({ metadata }) => selects.matches(metadata.labels ?? {}))) continue;
+        const labels = labelsFor(namespaceSelector);
+        if (
+          labels.length === 0 ||
+          labels.some(([key]) => key in assumed || key === 'kubernetes.io/metadata.name')
+        )
+          continue;
+        Object.assign(assumed, Object.fromEntries(labels));
+        const words = `${rule.name} only applies to namespaces with ${labels.map((label) => label.join('=')).join(', ')}, so we assumed that ${name} is one.`;
+        const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels: { ...assumed } } };
+        await sender.assume(first, namespace, words);
+      }
+  }
+}
+
+const SUBRESOURCES: Readonly<Record<string, object>> = {
+  status: {},
+  scale: { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.replicas' },
+};
+
+const labelsFor = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector): [string, string][] => [
+  ...Object.entries(matchLabels),
+  ...matchExpressions
+    .filter(({ operator }) => operator === 'In' || operator === 'Exists')
+    .map(({ key, values }): [string, string] => [key, values?.[0] ?? 'true']),
+];

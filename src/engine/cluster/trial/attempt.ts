@@ -1,0 +1,57 @@
+/** What creating objects and the other requests have in common. */
+import type { KubeObject } from '../../api/object.ts';
+import { FileError } from '../program-files.ts';
+import type { Assumptions } from './assumptions.ts';
+import type { Manifest } from './manifest-file.ts';
+import type { SendOptions } from './send-options.ts';
+import { manifestName, type Sender, unsent } from './sender.ts';
+import { creatorOfPods, podOf } from './workloads.ts';
+
+export interface Trial {
+  readonly sender: Sender;
+  readonly assumptions: Assumptions;
+  readonly options: SendOptions;
+}
+
+/** Makes room for the object, and provides what it needs. If it can't be sent, this reports why and returns false. */
+export async function prepare({ sender, assumptions, options }: Trial, manifest: Manifest): Promise<boolean> {
+  try {
+    await assumptions.provideFor(manifest);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    sender.report(manifest, unsent(options.request ?? 'create', error.message));
+    return false;
+  }
+  if (manifest.object.kind === 'Pod' && sender.stored(manifest) && !sender.isOwn(manifest)) {
+    await sender.remove(manifest);
+    const words = `There already was a Pod ${manifestName(manifest.object)}. We deleted it to make room for yours.`;
+    sender.note(manifest, manifest.lineOf(), words);
+  }
+  return true;
+}
+
+/** A chart's own webhook has no server here, so it would fail every request that it covers. Says so, if it's one. */
+export function isUnservedWebhook({ sender }: Trial, manifest: Manifest): boolean {
+  const { object } = manifest;
+  if (!object.kind.endsWith('ingWebhookConfiguration') || sender.parts.options.admission?.servers?.length)
+    return false;
+  sender.note(
+    manifest,
+    manifest.lineOf(),
+    `The webhooks in ${manifestName(object)} don't run here, so we don't call them.`,
+  );
+  return true;
+}
+
+/** @param workload the id of its `manifest.tried` */
+export async function tryTemplate(
+  { sender }: Trial,
+  manifest: Manifest,
+  workload: number,
+  stored: KubeObject,
+): Promise<void> {
+  const pod = { ...manifest, object: podOf(stored) };
+  sender.report(pod, await sender.write(pod, 'create', creatorOfPods(stored), true), workload);
+  const words = `For the ${stored.kind} ${manifestName(stored)}, we made a Pod from its template and sent it as a dry run.`;
+  sender.note(manifest, manifest.lineOf(), words);
+}

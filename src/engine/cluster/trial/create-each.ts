@@ -1,0 +1,90 @@
+/** Creates a file's objects, and waits for their Pods. A second copy of an object is an update. */
+import { deepEqual, type KubeObject } from '../../api/object.ts';
+import { isUnservedWebhook, prepare, type Trial, tryTemplate } from './attempt.ts';
+import { FirstPods } from './first-pods.ts';
+import type { Manifest } from './manifest-file.ts';
+import { manifestName, type Reply } from './sender.ts';
+import { asController, jobOf, templateOf } from './workloads.ts';
+
+interface Workload {
+  readonly manifest: Manifest;
+  readonly stored: KubeObject;
+  /** The id of its `manifest.tried`. */
+  readonly id: number;
+  readonly hasNewTemplate: boolean;
+}
+
+export async function createEach(trial: Trial, manifests: readonly Manifest[]): Promise<void> {
+  const { sender } = trial;
+  const { sim, trace } = sender.parts;
+  const pods = new FirstPods(sim);
+  /** The workloads whose Pods haven't been waited for, by their uids. */
+  const waiting = new Map<string, Workload>();
+  const settle = async (uid = ''): Promise<void> => {
+    const workload = waiting.get(uid);
+    waiting.delete(uid);
+    if (workload && !(await pods.wait(uid)) && workload.hasNewTemplate)
+      await tryTemplate(trial, workload.manifest, workload.id, workload.stored);
+  };
+  const unsubscribe = trace.subscribe((event) => pods.see(event));
+  try {
+    for (const manifest of manifests) {
+      if (!(await prepare(trial, manifest))) continue;
+      const before = sender.isOwn(manifest) ? sender.stored(manifest) : undefined;
+      // The Pods of a workload's first version must be sent before its update is.
+      await settle(before?.metadata.uid);
+      const answer = await (before ? update : create)(trial, manifest);
+      const id = sender.report(manifest, answer);
+      if (answer.refusal) continue;
+      sender.adopt(manifest);
+      const stored = answer.body ?? sender.stored(manifest);
+      if (!stored || !templateOf(stored)) continue;
+      const { uid = '', name = '', ownerReferences } = stored.metadata;
+      // No Pods may come if the workload was there before, or if its owner is on another cluster.
+      if (ownerReferences || !answer.body) {
+        await tryTemplate(trial, manifest, id, stored);
+        continue;
+      }
+      pods.expect(uid);
+      waiting.set(uid, {
+        manifest,
+        stored,
+        id,
+        hasNewTemplate: !deepEqual(before && templateOf(before), templateOf(stored)),
+      });
+      if (stored.kind !== 'CronJob') continue;
+      // A CronJob may not be due for days.
+      const job = { ...manifest, object: jobOf(stored) };
+      sender.report(job, await sender.write(job, 'create', asController('cronjob-controller')), id);
+      sender.note(
+        manifest,
+        manifest.lineOf(),
+        `We started the CronJob ${name} early, to see what happens to its Pods.`,
+      );
+    }
+    if (waiting.size === 0) return;
+    for (const uid of waiting.keys()) await settle(uid);
+    // The last Pod's request may still be under way.
+    await sim.sleep('100ms');
+  } finally {
+    unsubscribe();
+  }
+}
+
+/** Admission comes before the check for a taken name, so an object such as the namespace `default` gets a verdict, too. */
+async function create(trial: Trial, manifest: Manifest): Promise<Reply> {
+  const { sender, options } = trial;
+  const answer = await sender.write(manifest, 'create', options, isUnservedWebhook(trial, manifest));
+  if (answer.refusal?.reason !== 'AlreadyExists') return answer;
+  await sender.store(manifest, 'assumed');
+  return { ...answer, refusal: undefined };
+}
+
+function update({ sender, options }: Trial, manifest: Manifest): Promise<Reply> {
+  const { object } = manifest;
+  if (Object.keys(sender.patchFor(manifest)).length === 0) {
+    const words = `This copy of the ${object.kind} ${manifestName(object)} changes nothing. We sent it as an update, but kubectl apply would skip it.`;
+    sender.note(manifest, manifest.lineOf(), words);
+  }
+  return sender.write(manifest, 'update', options);
+}

@@ -1,0 +1,15 @@
+/** The requests that a trial can send. */
+
+/** These are about a Pod. For a workload, they go to a Pod from its template. */
+export const POD_REQUESTS = ['exec', 'attach', 'portforward', 'ephemeralcontainers', 'eviction'] as const;
+export const TRIAL_REQUESTS = ['create', 'update', 'delete', 'scale', ...POD_REQUESTS] as const;
+export type TrialRequest = (typeof TRIAL_REQUESTS)[number];
+
+/** The options of `cluster.sendEach`: which request it sends for each object, and as which user. */
+export interface SendOptions {
+  /** The default is `create`. For any other request, each object is stored first, as if it were older than your rules. */
+  readonly request?: TrialRequest;
+  /** Who sends the requests, instead of the administrator. This user needs no permissions. */
+  readonly user?: string;
+  readonly groups?: readonly string[];
+}

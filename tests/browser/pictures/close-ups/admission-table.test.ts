@@ -1,0 +1,119 @@
+/** The table of steps 7 and 9 never looks like a pass unless it is one, and offers the request that a rule is about. */
+import { expect, test } from 'vitest';
+import {
+  type Settings,
+  settingsIn,
+  withSettings,
+} from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
+import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
+import {
+  binding,
+  fileOf,
+  pod,
+  policy,
+  rule,
+  service,
+  workload,
+} from '../../../engine/cluster/trial/trial.ts';
+import { draw, programOf, runText } from './play.ts';
+
+async function tableFor(files: Readonly<Record<string, string>>, settings: Settings = { busyDay: true }) {
+  const program = Object.entries(files).reduce(
+    (text, [name, content]) => withFile(text, name, content),
+    withSettings(programOf(closeUp), settings, closeUp.settings),
+  );
+  const run = await runText(program);
+  return { ...draw(closeUp, run, { program }), open: (subject: string) => draw(closeUp, run, { subject }) };
+}
+
+const privileged = { containers: [{ name: 'a', image: 'nginx', securityContext: { privileged: true } }] };
+
+test('a reader’s Pod named nginx is the only nginx, and the counts add up', async () => {
+  const objects = fileOf(
+    pod('nginx', privileged),
+    pod('bad', { containers: [] }),
+    workload('Deployment', 'd'),
+    service('s'),
+  );
+  const { text, caption, open } = await tableFor({ 'objects.yaml': objects });
+  expect(caption).toBe('1 denied, 1 not tested, 1 allowed, 1 not matched. Select a row to see why.');
+  expect(text).toContain('Pod nginx denied by no-privileged');
+  expect(text).not.toContain('nginx allowed');
+  expect(text).toContain(
+    'Pod bad not tested because the API server refused it first: spec.containers: Required value Deployment d',
+  );
+  expect(open('Pod bad').caption).toBe('Pod bad never got to your rule, so it wasn’t tested.');
+});
+
+test('the summary counts a warning about a workload’s Pods', async () => {
+  const { caption } = await tableFor({
+    'policy.yaml': fileOf(policy('false', rule('pods')), binding({ validationActions: ['Warn', 'Audit'] })),
+    'objects.yaml': fileOf(workload('Deployment', 'd'), service('s')),
+  });
+  expect(caption).toMatch(/^1 warned, 1 not matched\./);
+});
+
+test.each([
+  ['objects.yaml', { busyDay: true }],
+  ['policy.yaml', {}],
+  ['risky.yaml', { sendsRisky: true }],
+])('if %s can’t be read, the picture says so', async (file, settings) => {
+  const { text, caption } = await tableFor({ [file]: 'a: b: c' }, settings);
+  expect(caption).toBe(`Couldn’t use ${file}, so its objects weren’t tested.`);
+  expect(text).not.toMatch(/passes|nginx allowed/);
+});
+
+test('a policy about deletions says what it waits for, and offers that request', async () => {
+  const files = {
+    'policy.yaml': fileOf(policy("oldObject.metadata.name != 'a'", rule('pods', 'DELETE'))),
+    'objects.yaml': fileOf(pod('a'), pod('b')),
+  };
+  const { text, caption } = await tableFor(files);
+  expect(caption).toBe('2 not matched. Your rule waits for another request.');
+  expect(text).toContain('Request create delete p didn’t run on any of these. It waits for DELETE of pods.');
+  const deleted = await tableFor(files, { busyDay: true, request: 'delete' });
+  expect(deleted.caption).toMatch(/^1 denied, 1 allowed\./);
+  expect(deleted.open('Pod a (delete)').text).toMatch(/name: a read.*was false/);
+});
+
+test.each([closeUp, mutating])(
+  'the request and the user are written into $program',
+  ({ program, settings }) => {
+    const original = programOf({ program });
+    const chosen = { busyDay: true, request: 'exec', user: "j'}));\\ $&", groups: ['a', 'b]'] };
+    const changed = withSettings(original, chosen, settings);
+    expect(fileIn(changed)).toContain(
+      `sendEach('objects.yaml', {\n  request: 'exec',\n  user: 'j\\'}));\\\\ $&',\n  groups: ['a', 'b]'],\n}));`,
+    );
+    expect(settingsIn(changed, settings)).toMatchObject(chosen);
+    expect(withSettings(changed, { busyDay: false }, settings)).toBe(original);
+    expect(withSettings(changed, { request: 'create', user: '', groups: [] }, settings)).toContain(
+      "sendEach('objects.yaml'));",
+    );
+  },
+);
+
+test('step 7’s busy day stays below nginx without its token', () => {
+  const { settings } = mutating;
+  const text = withSettings(
+    withSettings(programOf(mutating), { automount: false }, settings),
+    { busyDay: true },
+    settings,
+  );
+  expect(text).toContain(
+    "automountServiceAccountToken: false,\n}));\ndisplay(await cluster.sendEach('objects.yaml'));",
+  );
+});
+
+test('the switches know how saved programs spell their settings', () => {
+  const flag = String.raw`kubectl('run nginx --image nginx --overrides \'{"spec":{"automountServiceAccountToken":false}}\'')`;
+  expect(settingsIn(flag, mutating.settings)['automount']).toBe(false);
+  const saved = `
+  - expression: |
+      object.spec.?initContainers.orValue([]).all(c,
+        !c.?securityContext.?privileged.orValue(false))
+    message: No privileged init containers.`;
+  expect(settingsIn(withFile('', 'policy.yaml', saved), closeUp.settings)['readsInit']).toBe(true);
+});

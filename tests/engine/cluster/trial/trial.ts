@@ -1,0 +1,98 @@
+/** Runs a policy and a file of objects on a new cluster, and sums up what became of each object. */
+import { Cluster, type ClusterOptions, host, type SendOptions } from '#engine';
+
+import { type Admission, admissionsOf, deciding } from '../../../../src/explain/questions/admission.ts';
+
+export const fileOf = (...objects: readonly object[]): string =>
+  objects.map((object) => JSON.stringify(object, null, 1)).join('\n---\n');
+
+export const object = (type: string, name: string, fields: object = {}, metadata: object = {}): object => {
+  const [kind, apiVersion = 'v1'] = type.split(' ');
+  return { apiVersion, kind, metadata: { name, ...metadata }, ...fields };
+};
+
+const containers = [{ name: 'app', image: 'nginx:1.30' }];
+
+export const pod = (name: string, spec: object = {}, metadata: object = {}): object =>
+  object('Pod', name, { spec: { containers, ...spec } }, metadata);
+
+export const template = (app: string, spec: object = {}): object => ({
+  metadata: { labels: { app } },
+  spec: { containers, ...spec },
+});
+
+export const workload = (
+  kind: string,
+  name: string,
+  spec: object = {},
+  podSpec: object = {},
+  metadata: object = {},
+): object =>
+  object(
+    `${kind} apps/v1`,
+    name,
+    { spec: { selector: { matchLabels: { app: name } }, template: template(name, podSpec), ...spec } },
+    metadata,
+  );
+
+export const service = (name: string, spec: object = {}): object =>
+  object('Service', name, { spec: { ports: [{ port: 80 }], ...spec } });
+
+export const rule = (resources: string, operations = '*', more: object = {}): object => ({
+  apiGroups: ['*'],
+  apiVersions: ['*'],
+  operations: operations.split(' '),
+  resources: resources.split(' '),
+  ...more,
+});
+
+export const policy = (expression: string, resourceRule = rule('*'), spec: object = {}): object =>
+  object('ValidatingAdmissionPolicy admissionregistration.k8s.io/v1', 'p', {
+    spec: { matchConstraints: { resourceRules: [resourceRule] }, validations: [{ expression }], ...spec },
+  });
+
+export const binding = (spec: object = {}): object =>
+  object('ValidatingAdmissionPolicyBinding admissionregistration.k8s.io/v1', 'b', {
+    spec: { policyName: 'p', validationActions: ['Deny'], ...spec },
+  });
+
+export interface Outcome {
+  readonly cluster: Cluster;
+  readonly admissions: readonly Admission[];
+  /** Such as `Deployment shop: denied`, with the operation unless it's a creation. */
+  readonly rows: readonly string[];
+  readonly notes: readonly string[];
+  readonly output: string;
+}
+
+interface Setup extends SendOptions {
+  readonly cluster?: ClusterOptions;
+  /** kubectl commands that run first. */
+  readonly before?: readonly string[];
+}
+
+/** A policy without a binding gets one, so that there's no note about it. */
+export async function trial(
+  policies: object | readonly object[],
+  objects: readonly object[],
+  { cluster: clusterOptions, before = [], ...options }: Setup = {},
+): Promise<Outcome> {
+  const { files } = host;
+  const own: readonly object[] = Array.isArray(policies) ? policies : [policies, binding()];
+  host.files = { 'policy.yaml': fileOf(...own), 'objects.yaml': fileOf(...objects) };
+  try {
+    const cluster = new Cluster(clusterOptions);
+    for (const command of before) await cluster.kubectl(command);
+    if (own.length > 0) await cluster.applyPolicies('policy.yaml');
+    const output = await cluster.sendEach('objects.yaml', options);
+    const admissions = admissionsOf(cluster.trace).filter(({ isFromFile }) => isFromFile);
+    const rows = admissions.map((each) => {
+      const { kind, name, operation } = each;
+      return `${kind} ${name}${operation === 'create' ? '' : ` (${operation})`}: ${deciding(each).result}`;
+    });
+    const notes = cluster.trace.ofKind('manifest.noted').map(({ data }) => data.message);
+    return { cluster, admissions, rows, notes, output };
+  } finally {
+    host.files = files;
+  }
+}
