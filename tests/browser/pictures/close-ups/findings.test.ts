@@ -59,7 +59,7 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   [
     'validating-admission',
     0,
-    code({ sendsRisky: true }, [/!c\..*/, "object.metadata.name != 'risky')"]),
+    code({ sendsRisky: true }, [/!object.spec[\s\S]*?\)$/m, "object.metadata.name != 'risky'"]),
     'rejects risky',
   ],
   ['validating-admission', 1, code({ busyDay: true }, [/privileged: true/g, ''])],
