@@ -5,7 +5,9 @@ import type { Output } from '../../runtime/protocol.ts';
 /** A `RangeError`, as for a score of 2000, is a finished rule. So is a webhook that only fails for some Pods. */
 export const isHalfTyped = (outputs: readonly Output[], events: readonly TraceEvent[]): boolean =>
   outputs.some((output) => output.kind === 'error' && output.error.name !== 'RangeError') &&
-  !webhookWorksForSome(events);
+  !webhookWorksForSome(events) &&
+  // Next to a pasted file that can't be read, the last run's verdict would look like a pass.
+  !events.some(({ kind, data }) => kind === 'trial.failed' && !data.wasRead);
 
 function webhookWorksForSome(events: readonly TraceEvent[]): boolean {
   const failed = events.find((event) => event.kind === 'admission.failed')?.data.hook;

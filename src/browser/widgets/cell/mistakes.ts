@@ -45,7 +45,7 @@ export function explainMistakes(
     outputs: outputs
       .filter(isNew)
       .map((output) => (output.kind === 'error' ? { ...output, error: explain(output.error) } : output)),
-    advice: quantityHint(code) ?? consequenceIn(events),
+    advice: policyHint(code) ?? quantityHint(code) ?? consequenceIn(events),
   };
 }
 
@@ -71,6 +71,11 @@ function placeInView(
   const suspect = suspects.find((number) => quoted && textOf(number).includes(quoted)) ?? suspects[0];
   return suspect ? { line: suspect, column: 1 } : {};
 }
+
+const policyHint = (code: string): string | undefined =>
+  /^kind: \w+AdmissionPolicy/m.test(splitFiles(code).first)
+    ? 'This tab takes TypeScript. To try a policy, paste it into `policy.yaml` in step 9.'
+    : undefined;
 
 /** In a filter, the NaN causes no error, so this looks at the code instead of the run. */
 function quantityHint(code: string): string | undefined {

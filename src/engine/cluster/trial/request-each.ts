@@ -4,7 +4,7 @@ import { deepEqual, type KubeObject } from '../../api/object.ts';
 import { isUnservedWebhook, prepare, type Trial, tryTemplate } from './attempt.ts';
 import { isFoundation } from './install-policies.ts';
 import type { Manifest } from './manifest-file.ts';
-import { POD_REQUESTS, type TrialRequest } from './send-options.ts';
+import type { TrialRequest } from './send-options.ts';
 import { type Reply, type Sender, unsent, type Who } from './sender.ts';
 import { asController, podOf, podSpecOf, templateOf } from './workloads.ts';
 
@@ -98,7 +98,7 @@ async function request(
       : send(sender, pod, operation, who);
   };
   const pod = templateOf(stored) && { ...manifest, object: podOf(stored) };
-  const isForPod = POD_REQUESTS.some((each) => each === operation);
+  const isForPod = operation !== 'delete' && operation !== 'scale';
   const answer = await (pod && isForPod
     ? sendToPod(pod, options)
     : send(sender, manifest, operation, options));

@@ -1,8 +1,16 @@
 /** The requests that a trial can send. */
 
-/** These are about a Pod. For a workload, they go to a Pod from its template. */
-export const POD_REQUESTS = ['exec', 'attach', 'portforward', 'ephemeralcontainers', 'eviction'] as const;
-export const TRIAL_REQUESTS = ['create', 'update', 'delete', 'scale', ...POD_REQUESTS] as const;
+export const TRIAL_REQUESTS = [
+  'create',
+  'update',
+  'delete',
+  'scale',
+  'exec',
+  'attach',
+  'portforward',
+  'ephemeralcontainers',
+  'eviction',
+] as const;
 export type TrialRequest = (typeof TRIAL_REQUESTS)[number];
 
 /** The options of `cluster.sendEach`: which request it sends for each object, and as which user. */

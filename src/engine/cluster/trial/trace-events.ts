@@ -21,7 +21,13 @@ export interface TrialEvents {
     readonly rules: readonly TrialRule[];
   };
   /** A file can't be used, so the program stops with this error. */
-  'trial.failed': { readonly file: string; readonly line: number; readonly message: string };
+  'trial.failed': {
+    readonly file: string;
+    readonly line: number;
+    readonly message: string;
+    /** Its objects were read, but the API server refused a part of a policy. */
+    readonly wasRead: boolean;
+  };
   /** This is the cause of the program's next request, which is about this object. */
   'manifest.sent': {
     readonly object: KubeObject;

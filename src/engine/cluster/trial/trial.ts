@@ -4,9 +4,10 @@ import type { ClusterParts } from '../parts.ts';
 import { FileError, readFile } from '../program-files.ts';
 import { openAccess } from './access.ts';
 import { Assumptions } from './assumptions.ts';
+import type { Trial } from './attempt.ts';
 import { createEach } from './create-each.ts';
 import { installPolicies, isPolicy } from './install-policies.ts';
-import { manifestsIn } from './manifest-file.ts';
+import { type Manifest, manifestsIn } from './manifest-file.ts';
 import { requestEach } from './request-each.ts';
 import { rulesOf, summaryOf } from './rules.ts';
 import { type SendOptions, TRIAL_REQUESTS } from './send-options.ts';
@@ -33,12 +34,16 @@ export async function tryFile(
   // Starting the Pods would take several times as long as admitting them, so the scheduler waits. Objects that are only
   // stored for another request must stay as they are, so then the controllers wait, too.
   outages.set([...before, 'kube-scheduler', ...(request === 'create' ? [] : ['kube-controller-manager'])]);
+  let wasRead = false;
   try {
-    await run(sender, file, wanted, { request, user, groups });
+    const manifests = read(file, wanted);
+    wasRead = true;
+    const assumptions = new Assumptions(sender, manifests);
+    await run({ sender, assumptions, options: { request, user, groups } }, file, wanted, manifests);
     return sender.output.join('\n');
   } catch (error) {
     if (error instanceof FileError)
-      sender.emit('trial.failed', 9, { file, line: error.line, message: error.message });
+      sender.emit('trial.failed', 9, { file, line: error.line, message: error.message, wasRead });
     throw error;
   } finally {
     outages.set(before);
@@ -46,12 +51,7 @@ export async function tryFile(
   }
 }
 
-async function run(
-  sender: Sender,
-  file: string,
-  wanted: Wanted,
-  options: Required<SendOptions>,
-): Promise<void> {
+function read(file: string, wanted: Wanted): Manifest[] {
   const manifests = manifestsIn(file, readFile(file));
   if (wanted === 'policies' && !manifests.some(isPolicy))
     throw new FileError(
@@ -60,7 +60,17 @@ async function run(
       `${file} has no ValidatingAdmissionPolicy or MutatingAdmissionPolicy. Paste one here.`,
     );
   if (manifests.length === 0) throw new FileError(file, 1, `${file} has no objects. Paste a manifest here.`);
-  const assumptions = new Assumptions(sender, manifests);
+  return manifests;
+}
+
+async function run(
+  trial: Trial,
+  file: string,
+  wanted: Wanted,
+  manifests: readonly Manifest[],
+): Promise<void> {
+  const { sender, assumptions } = trial;
+  const { request = 'create' } = trial.options;
   const objects = await installPolicies(sender, assumptions, manifests);
   if (wanted === 'objects' && objects.length === 0) {
     const words =
@@ -69,8 +79,5 @@ async function run(
   }
   sender.emit('trial.started', 9, { file, wanted, rules: rulesOf(sender.parts).map(summaryOf) });
   await assumptions.labelNamespace(objects);
-  const trial = { sender, assumptions, options };
-  await (options.request === 'create'
-    ? createEach(trial, objects)
-    : requestEach(trial, objects, options.request));
+  await (request === 'create' ? createEach(trial, objects) : requestEach(trial, objects, request));
 }

@@ -110,7 +110,9 @@ test('step 7’s busy day stays below nginx without its token', () => {
 test('the switches know how saved programs spell their settings', () => {
   const flag = String.raw`kubectl('run nginx --image nginx --overrides \'{"spec":{"automountServiceAccountToken":false}}\'')`;
   expect(settingsIn(flag, mutating.settings)['automount']).toBe(false);
-  const saved = `
+  const saved = `spec:
+  validations:
+  - expression: 'true'
   - expression: |
       object.spec.?initContainers.orValue([]).all(c,
         !c.?securityContext.?privileged.orValue(false))
