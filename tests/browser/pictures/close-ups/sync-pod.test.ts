@@ -10,7 +10,8 @@ test('the book’s run has the times of the headline run', async () => {
     ['volumes', 341],
     ['sandbox', 229],
     ['image', 313],
-    ['container', 109],
+    ['container', 19],
+    ['process', 90],
   ]);
   expect(draw(closeUp, await runWith('')).facts.phases).toEqual(facts.phases);
   expect(caption).toBe(
@@ -60,6 +61,29 @@ test('no kubelet hears of a Pod on a node that doesn’t exist', async () => {
   const { facts, caption } = await play(version1, { nodeName: 'node-9' });
   expect(facts).toMatchObject({ status: 'Pending', isHeard: false, phases: [] });
   expect(caption).toBe('There’s no node-9, so no kubelet gets nginx.');
+});
+
+const withInit = (container: string) => (text: string) =>
+  text.replace('spec:', `spec:\n  initContainers: [{ name: setup, ${container} }]`);
+
+test.each([
+  ["image: busybox, command: [sleep, '2']", 2000],
+  ["image: nginx, command: [sleep, '2']", 2000],
+  ['image: busybox, command: [sleep, 1h], restartPolicy: Always', 200],
+])('an init container with %s makes nginx start later', async (container, least) => {
+  const { facts, stops } = await play(closeUp, withInit(container));
+  expect(stops.slice(2)).toEqual(['Volumes', 'Sandbox', 'Init', 'Image', 'Create', 'Start']);
+  expect(facts.phases[2]?.millis).toBeGreaterThan(least);
+  expect(facts.phases.slice(4).map(({ millis }) => millis)).toEqual([19, 90]);
+});
+
+test.each([
+  ["image: busybox, command: ['false']", 'The init container setup has failed, so the others can’t start.'],
+  ['image: busybox, command: [sleep, 1h]', 'The init container setup isn’t done, so the others can’t start.'],
+  ["image: 'busybox:typo'", 'The init container setup isn’t done, so the others can’t start.'],
+])('an init container with %s holds up nginx', async (container, expected) => {
+  const { caption, stops } = await play(closeUp, withInit(container));
+  expect([stops.at(-1), caption]).toEqual(['Init', expected]);
 });
 
 test('the program waits for a large image', async () => {

@@ -1,11 +1,11 @@
-/** Step 16: a stopwatch shows where the kubelet's time goes. */
+/** Step 16: what the kubelet wants, what the node has, and the calls that close the gap. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
-import { Drawing, GOAL_MILLIS } from './sync-pod/drawing.tsx';
+import { Drawing } from './sync-pod/drawing.tsx';
 import { type Facts, gapOf, isToken, read } from './sync-pod/facts.ts';
 import { millisOf } from './sync-pod/phases.ts';
 import { settings } from './sync-pod/settings.ts';
-import { stops } from './sync-pod/stops.tsx';
+import { stopNames, stops, timeOf } from './sync-pod/stops.tsx';
 
 const volumeKinds: readonly Option[] = [
   ['', 'none'],
@@ -13,7 +13,9 @@ const volumeKinds: readonly Option[] = [
   ['configMap', 'ConfigMap'],
 ];
 
-const isFast = (facts: Facts): boolean =>
+export const GOAL_MILLIS = 700;
+
+export const isFast = (facts: Facts): boolean =>
   facts.isHeard && !gapOf(facts) && millisOf(facts.phases) < GOAL_MILLIS;
 
 export const closeUp: CloseUp<Facts> = {
@@ -24,7 +26,9 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   ground: 'kubelet',
   description:
-    'A stopwatch starts when the kubelet gets the Pod. Its hand leaves a slice each for the volumes, the sandbox, the image and the container.',
+    'On the left is a list of what the kubelet wants, and on the right is what the node has. For each missing thing, a call goes to containerd. A bar shows how long it takes.',
+  details: ({ phases }) =>
+    phases.map(({ name, millis }) => `${stopNames[name]}: ${timeOf(millis)}.`).join(' '),
   Controls: () => (
     <>
       <Switch setting="cached" item="nginx" label="image cached" />

@@ -1,18 +1,13 @@
 /** Step 16 in version 1 embeds. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
-import { GOAL_MILLIS } from '../steps/sync-pod/drawing.tsx';
 import { type Facts, gapOf } from '../steps/sync-pod/facts.ts';
-import { millisOf } from '../steps/sync-pod/phases.ts';
-import { closeUp as current } from '../steps/sync-pod.tsx';
+import { closeUp as current, GOAL_MILLIS, isFast } from '../steps/sync-pod.tsx';
 
 const configMaps: readonly Option[] = [
   ['none', 'none'],
   ['mounted', 'missing ConfigMap'],
 ];
-
-const isFast = (facts: Facts): boolean =>
-  facts.isHeard && !gapOf(facts) && millisOf(facts.phases) < GOAL_MILLIS;
 
 export const closeUp: CloseUp<Facts> = {
   ...current,

@@ -1,12 +1,12 @@
 /** What the trace says about the kubelet's sync: who heard of the Pod, what it should have, and what it has. */
 
-import type { KubeObject, Node, Pod, TraceEvent } from '#engine';
+import type { Container, KubeObject, Node, Pod, TraceEvent } from '#engine';
 import { criCallsFor } from '../../../../../explain/questions/containers.ts';
 import { waitingOf } from '../../../../../explain/questions/pod-state.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { untilDeleted } from '../node/deletion.ts';
-import { type Phase, phasesOf } from './phases.ts';
+import { type Phase, phaseNames, phasesOf } from './phases.ts';
 
 /** A volume or a container. */
 export interface Part {
@@ -26,7 +26,10 @@ export interface Facts {
   /** Milliseconds from getting the Pod to mounting its last volume. */
   readonly mountedAfter?: number | undefined;
   readonly hasSandbox: boolean;
+  readonly initContainers: readonly Part[];
   readonly containers: readonly Part[];
+  /** The images of `containers`, each once. */
+  readonly images: readonly string[];
   /** Why a volume can't be mounted. */
   readonly mountError?: string | undefined;
   /** A volume with a PersistentVolumeClaim that no container mounts. */
@@ -61,11 +64,12 @@ export function read(whole: Run, key: string): Facts | undefined {
     volumes,
     mountedAfter: heard && mounted && Math.round((mounted.at - heard.at) / 1000),
     ...runtimeOf(pod, events),
+    images: [...new Set(pod.spec.containers.map(({ image = '' }) => image))],
     mountError: failures.get(volumes.find(({ state }) => state === 'failed')?.name ?? ''),
     unusedClaim: pod.spec.volumes?.find(
       ({ persistentVolumeClaim }, index) => persistentVolumeClaim && volumes[index]?.state === 'unused',
     )?.name,
-    phases: heard ? phasesOf(run, key, heard) : [],
+    phases: heard ? phasesOf(run, pod, heard) : [],
     hasDownloaded: criCallsFor(run, key, 'PullImage').some(
       (pull) => ofKind(pull.events, 'layer.unpacked').length > 0,
     ),
@@ -77,14 +81,31 @@ export const isToken = ({ name }: Part): boolean => name.startsWith('kube-api-ac
 export const isLacking = ({ state }: Part): boolean => state === 'missing' || state === 'failed';
 
 /** The first thing that the Pod still lacks, in the order in which the kubelet works. */
-export function gapOf({ volumes, hasSandbox, containers, phases, status }: Facts): Phase['name'] | undefined {
+export function gapOf(facts: Facts): Phase['name'] | undefined {
+  const { volumes, hasSandbox, initContainers, containers, phases, status } = facts;
   if (volumes.some(isLacking)) return 'volumes';
-  const open = phases.find(({ isOpen }) => isOpen);
   if (!containers.some(isLacking)) return undefined;
+  const open = phases.find(({ isOpen }) => isOpen);
   if (open) return open.name;
-  if (!hasSandbox && containers.every(({ state }) => state === 'missing')) return 'sandbox';
-  return status.includes('Image') ? 'image' : 'container';
+  if (!hasSandbox && [...initContainers, ...containers].every(({ state }) => state === 'missing'))
+    return 'sandbox';
+  if (initContainers.some(isLacking)) return 'init';
+  if (status.includes('Image')) return 'image';
+  return phases.some(({ name }) => name === 'process') ? 'process' : 'container';
 }
+
+/** The phases that this Pod needs, in order. */
+export const needsOf = ({ initContainers }: Facts): Phase['name'][] =>
+  phaseNames.filter((name) => name !== 'init' || initContainers.length > 0);
+
+/** The gap is a failure, and not just the end of the run. */
+export const isStuck = ({ mountError, initContainers, phases }: Facts): boolean =>
+  mountError !== undefined ||
+  initContainers.some(({ state }) => state === 'failed') ||
+  phases.every(({ isOpen }) => !isOpen);
+
+export const millisIn = ({ phases }: Facts, name: Phase['name']): number =>
+  phases.find((phase) => phase.name === name)?.millis ?? 0;
 
 /** When the volumes were mounted, and when the kubelet noticed. Undefined if it didn't wait, or had to retry. */
 export function waitOf({
@@ -125,19 +146,28 @@ function volumesOf(pod: Pod, events: readonly TraceEvent[], failures: Map<string
   });
 }
 
-function runtimeOf(pod: Pod, events: readonly TraceEvent[]): Pick<Facts, 'hasSandbox' | 'containers'> {
+function runtimeOf(
+  { spec }: Pod,
+  events: readonly TraceEvent[],
+): Pick<Facts, 'hasSandbox' | 'initContainers' | 'containers'> {
   const states = ofKind(events, 'container.state').map(({ data }) => data);
   // A sandbox starts without being created first.
   const ids = new Set(states.filter(({ state }) => state === 'created').map(({ id }) => id));
+  const partOf = ({ name }: Container, mayEnd: boolean): Part => {
+    const last = states.findLast((each) => ids.has(each.id) && each.container === name);
+    if (last?.state === 'exited' && last.exitCode !== 0) return { name, state: 'failed' };
+    if (last?.state === 'exited' && mayEnd) return { name, state: 'done' };
+    return { name, state: last?.state === 'running' ? 'there' : 'missing' };
+  };
   return {
     hasSandbox: states.findLast(({ id }) => !ids.has(id))?.state === 'running',
-    containers: containersOf(pod).map((container) => {
-      const { name } = container;
-      const last = states.findLast((each) => ids.has(each.id) && each.container === name);
-      const mayEnd = pod.spec.restartPolicy !== 'Always' || !pod.spec.containers.includes(container);
-      if (last?.state === 'exited' && last.exitCode !== 0) return { name, state: 'failed' };
-      if (last?.state === 'exited' && mayEnd) return { name, state: 'done' };
-      return { name, state: last?.state === 'running' ? 'there' : 'missing' };
+    initContainers: (spec.initContainers ?? []).map((container) => {
+      const part = partOf(container, true);
+      const hasFailed = states.some((each) => each.container === part.name && each.exitCode);
+      return hasFailed && part.state !== 'done' && !container.restartPolicy
+        ? { ...part, state: 'failed' }
+        : part;
     }),
+    containers: spec.containers.map((container) => partOf(container, spec.restartPolicy !== 'Always')),
   };
 }

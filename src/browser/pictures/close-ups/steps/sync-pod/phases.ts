@@ -1,8 +1,10 @@
-/** Where the time of a Pod's first sync goes. Each phase lasts until the kubelet's next call to the runtime. */
-import type { TraceEvent } from '#engine';
+/** Where the time goes until a Pod's containers have started. Each phase lasts until the next one begins. */
+import type { Pod, TraceEvent } from '#engine';
+import { sandboxOf } from '../../../../../explain/questions/containers.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 
-export const phaseNames = ['volumes', 'sandbox', 'image', 'container'] as const;
+/** `init` is all the work for init containers, and the wait for them. `container` creates what `process` starts. */
+export const phaseNames = ['volumes', 'sandbox', 'init', 'image', 'container', 'process'] as const;
 
 export interface Phase {
   readonly name: (typeof phaseNames)[number];
@@ -20,26 +22,33 @@ const phaseOf: Readonly<Record<string, Phase['name']>> = {
   CreateContainer: 'container',
 };
 
-interface SandboxConfig {
-  readonly metadata?: { readonly namespace?: string; readonly name?: string };
-}
-
-function podOf({ data }: TraceEvent<'cri.called'>): string {
-  const { sandboxConfig, config } = data.request as Record<string, SandboxConfig | undefined>;
-  const { namespace, name } = (sandboxConfig ?? config)?.metadata ?? {};
-  return `${namespace}/${name}`;
-}
-
 /** The phases of several containers are added up. */
-export function phasesOf(run: Run, pod: string, heard: TraceEvent): Phase[] {
+export function phasesOf(run: Run, { metadata, spec }: Pod, heard: TraceEvent): Phase[] {
+  const key = `${metadata.namespace}/${metadata.name}`;
   const later = run.events.slice(heard.id);
-  const finished = ofKind(later, 'sync.finished').find(({ data }) => data.pod === pod);
+  const states = ofKind(later, 'container.state').filter(({ data }) => data.pod === key);
+  const syncs = ofKind(later, 'sync.finished').filter(({ data }) => data.pod === key);
+  const creations = spec.containers.map(({ name }) =>
+    states.find(({ data }) => data.container === name && data.state === 'created'),
+  );
+  const lastCreation = Math.max(...creations.map((event) => event?.id ?? Number.POSITIVE_INFINITY));
+  const finished = syncs.find(({ id }) => id > lastCreation) ?? syncs.find(({ data }) => data.error);
   const end = finished ?? later.at(-1) ?? heard;
-  const starts = [{ name: 'volumes' as Phase['name'], at: heard.at }];
-  for (const call of ofKind(later, 'cri.called')) {
-    const name = phaseOf[call.data.method];
-    if (name && call.id <= end.id && podOf(call) === pod) starts.push({ name, at: call.at });
-  }
+  const initialized = initializedAt(spec, states);
+
+  const calls = ofKind(later, 'cri.called').flatMap(({ id, at, data }) => {
+    const name = phaseOf[data.method];
+    if (!name || sandboxOf(data)?.uid !== metadata.uid) return [];
+    return { id, at, name: name !== 'sandbox' && id < initialized ? ('init' as const) : name };
+  });
+  const starts = [
+    { id: heard.id, at: heard.at, name: 'volumes' as const },
+    ...calls,
+    ...creations.flatMap((event) => (event ? { id: event.id, at: event.at, name: 'process' as const } : [])),
+  ]
+    .filter(({ id }) => id <= end.id)
+    .sort((a, b) => a.id - b.id);
+
   const micros = new Map<Phase['name'], number>();
   for (const [index, { name, at }] of starts.entries())
     micros.set(name, (micros.get(name) ?? 0) + (starts[index + 1] ?? end).at - at);
@@ -48,4 +57,16 @@ export function phasesOf(run: Run, pod: string, heard: TraceEvent): Phase[] {
     millis: Math.round(sum / 1000),
     isOpen: !finished && name === starts.at(-1)?.name,
   }));
+}
+
+/** The id of the event after which no init container holds up the others. A sidecar only has to run. */
+function initializedAt(spec: Pod['spec'], states: readonly TraceEvent<'container.state'>[]): number {
+  const last = spec.initContainers?.at(-1);
+  if (!last) return 0;
+  const done = states.find(
+    ({ data }) =>
+      data.container === last.name &&
+      (last.restartPolicy === 'Always' ? data.state === 'running' : data.exitCode === 0),
+  );
+  return done?.id ?? Number.POSITIVE_INFINITY;
 }

@@ -1,23 +1,25 @@
-/** Step 16's stops: the Pod arrives, and then there's one for each phase of the kubelet's work. */
+/** Step 16's stops: the Pod arrives, and then there's one for each thing that it needs. */
 import type { ComponentChildren } from 'preact';
 import { timeWords } from '../../../../../runtime/time-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, gapOf, isLacking, isToken, waitOf } from './facts.ts';
-import { millisOf, type Phase, phaseNames } from './phases.ts';
+import { type Facts, gapOf, isLacking, isToken, millisIn, needsOf, waitOf } from './facts.ts';
+import { millisOf, type Phase } from './phases.ts';
 
 export const stopNames: Readonly<Record<Phase['name'], string>> = {
   volumes: 'Volumes',
   sandbox: 'Sandbox',
+  init: 'Init',
   image: 'Image',
-  container: 'Start',
+  container: 'Create',
+  process: 'Start',
 };
 
 export const timeOf = (millis: number): string => timeWords(millis * 1000);
 
 export function stops(facts: Facts): Stop[] {
-  const { pod, node, nodeExists, isHeard, phases } = facts;
-  const gap = gapOf(facts);
+  const { pod, node, nodeExists, isHeard } = facts;
+  const [gap, needs] = [gapOf(facts), needsOf(facts)];
   const kubelet = <Name tone="kubelet">kubelet</Name>;
   const unheard = nodeExists
     ? `The kubelet on ${node} doesn’t know about ${pod}.`
@@ -29,47 +31,64 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'Pod',
-      caption: isHeard ? <>The {kubelet} gets the Pod, and sees what’s missing.</> : unheard,
+      caption: isHeard ? <>The {kubelet} compares what the Pod needs with what’s on the node.</> : unheard,
       shows: [node, isHeard, facts.volumes.length],
-      seconds: 1.4,
+      seconds: 1.8,
     },
-    ...phaseNames.map((name, index) => ({
+    ...needs.map((name, index) => ({
       name: stopNames[name],
       caption: name === gap ? gapCaption(facts, gap) : phaseCaption(facts, name),
-      shows: [phases.find((phase) => phase.name === name), name === gap],
-      isMissed: !isHeard || (gap !== undefined && index > phaseNames.indexOf(gap)),
-      seconds: name === 'volumes' ? 4 : 1.4,
+      shows: [name, millisIn(facts, name), name === gap],
+      isMissed: !isHeard || (gap !== undefined && index > needs.indexOf(gap)),
+      seconds: name === 'volumes' ? 2.4 : 1.5,
     })),
   ];
 }
 
-function phaseCaption(facts: Facts, name: Phase['name']): string {
-  const { phases, containers, volumes, hasDownloaded, unusedClaim } = facts;
-  const time = timeOf(millisOf(phases.filter((phase) => phase.name === name)));
-  const total = timeOf(millisOf(phases));
-  const waitedFor = volumes.every(isToken) ? 'the token’s volume' : 'the volumes';
+function phaseCaption(facts: Facts, name: Phase['name']): ComponentChildren {
+  const time = timeOf(millisIn(facts, name));
+  const containerd = <Name tone="runtime">containerd</Name>;
+  if (name === 'volumes') return volumesCaption(facts, time);
+  if (name === 'sandbox') return <>The kubelet asks {containerd} for a sandbox, a place for containers.</>;
+  if (name === 'init') return `Init containers go first, so the others wait for ${time}.`;
+  if (name === 'container') return <>Next, {containerd} writes down how to run the image.</>;
+  if (name === 'process') return outcome(facts);
+  if (facts.hasDownloaded) return <>The kubelet has {containerd} download the image.</>;
+  return millisIn(facts, name) > 0
+    ? `The node has the image. Checking that it’s up to date takes ${time}.`
+    : 'The node has the image, so there’s nothing to ask for.';
+}
+
+const volumeWords = ({ volumes }: Facts): string =>
+  volumes.every(isToken) ? 'the token’s volume' : 'the volumes';
+
+function volumesCaption(facts: Facts, time: string): string {
   const wait = waitOf(facts);
-  if (name === 'volumes' && wait)
-    return `The ${volumes.length > 1 ? 'volumes are' : 'volume is'} ready at ${timeOf(wait.mounted)}, but the kubelet doesn’t check again until ${time}.`;
-  if (name === 'volumes')
-    return volumes.some(({ state }) => state === 'there')
-      ? `First, it waits ${time} for ${waitedFor}.`
-      : 'With no volume, there’s nothing to wait for.';
-  if (name === 'sandbox') return `The sandbox, a place for containers, takes ${time}.`;
-  if (name === 'image') return `${hasDownloaded ? 'Downloading' : 'Checking'} the image takes ${time}.`;
+  if (wait)
+    return `The ${facts.volumes.length > 1 ? 'volumes are' : 'volume is'} ready at ${timeOf(wait.mounted)}, but the kubelet doesn’t check again until ${time}.`;
+  return facts.volumes.some(({ state }) => state === 'there')
+    ? `First, it waits ${time} for ${volumeWords(facts)}.`
+    : 'With no volume, there’s nothing to wait for.';
+}
+
+function outcome(facts: Facts): string {
+  const { phases, containers, unusedClaim } = facts;
   if (unusedClaim) return `No container mounts the volume ${unusedClaim}, so nothing is saved in its claim.`;
   const [longest] = phases.toSorted((a, b) => b.millis - a.millis);
   const part = {
-    volumes: `the wait for ${waitedFor}`,
+    volumes: `the wait for ${volumeWords(facts)}`,
     sandbox: 'the sandbox',
+    init: 'the wait for init containers',
     image: 'the image',
-    container: 'the start',
-  }[longest?.name ?? name];
+    container: 'the container',
+    process: 'the start',
+  }[longest?.name ?? 'process'];
   const who = containers.length === 1 ? containers[0]?.name : 'The Pod';
-  return `${who} starts after ${total}. The longest part, ${timeOf(longest?.millis ?? 0)}, is ${part}.`;
+  return `${who} starts after ${timeOf(millisOf(phases))}. The longest part, ${timeOf(longest?.millis ?? 0)}, is ${part}.`;
 }
 
-function gapCaption({ mountError, containers, status }: Facts, gap: Phase['name']): ComponentChildren {
+function gapCaption(facts: Facts, gap: Phase['name']): ComponentChildren {
+  const { mountError, initContainers, containers, status } = facts;
   if (mountError)
     return (
       <>
@@ -77,7 +96,11 @@ function gapCaption({ mountError, containers, status }: Facts, gap: Phase['name'
       </>
     );
   if (gap === 'volumes') return 'The kubelet is still waiting for a volume.';
-  if (gap !== 'container') return `The ${gap} is still missing: ${status}.`;
+  if (gap === 'init') {
+    const init = initContainers.find(isLacking) ?? initContainers.at(-1);
+    return `The init container ${init?.name} ${init?.state === 'failed' ? 'has failed' : 'isn’t done'}, so the others can’t start.`;
+  }
+  if (gap !== 'process') return `The ${gap} is still missing: ${status}.`;
   const container = containers.find(isLacking);
   return `The container ${container?.name} ${container?.state === 'failed' ? 'has failed' : 'isn’t running'}.`;
 }
