@@ -22,6 +22,15 @@ test('a plain nginx', async () => {
   expect(caption).toBe('The kubelet wrote the status, and kubectl read it. nginx is Ready, and it answers.');
 });
 
+test('a plain start ends on the five versions and their authors', async () => {
+  const { stops, text, at } = await play(closeUp);
+  expect(stops.slice(-4)).toEqual(['Requests', 'You', 'Scheduler', 'Kubelet']);
+  expect(at('Scheduler').text).not.toContain('Creating');
+  expect(text).toMatch(
+    /you .* 1 image nginx scheduler .* 2 on node-1 .*kubelet .* 3 Container Creating .* 4 sandbox ready .* 5 1\/1 Running/,
+  );
+});
+
 test('without a probe, a slow start loses requests', async () => {
   expect((await play(closeUp, { startSeconds: 3 })).caption).toBe(
     'Without a probe, Ready only means running. 3 requests failed.',

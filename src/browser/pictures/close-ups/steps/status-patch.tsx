@@ -29,7 +29,8 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   ground: 'server',
   description:
-    'A patch travels from the kubelet to the API server, and changes the stored status. A copy goes on to your laptop, where kubectl prints it.',
+    'A patch travels from the kubelet to the API server, and changes the stored status. A copy goes on to your laptop, where kubectl prints it. After a plain start, each stored version appears above its author.',
+  details: ({ versions }) => versions.map(({ news }, index) => `Version ${index + 1}: ${news}.`).join(' '),
   Controls: () => (
     <>
       <Slider setting="startSeconds" label="nginx loads" options={inSeconds(0, 2, 3, 4, 5, 6, 7, 8)} />

@@ -2,6 +2,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { type Option, Slider, Switch } from '../kit/controls.tsx';
 import { type Facts, lostOf, unusedOf } from '../steps/status-patch/facts.ts';
+import { reportStops } from '../steps/status-patch/stops.tsx';
 import { closeUp as current } from '../steps/status-patch.tsx';
 
 const inSeconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value} s`]);
@@ -10,6 +11,7 @@ export const closeUp: CloseUp<Facts> = {
   ...current,
   program: 'first-breath/slow-start.ts',
   settings: undefined,
+  stops: reportStops,
   Controls: () => (
     <>
       <Slider setting="startSeconds" label="nginx loads" options={inSeconds(0, 2, 3, 4, 5, 6, 7, 8)} />

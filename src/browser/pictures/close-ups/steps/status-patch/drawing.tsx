@@ -2,9 +2,6 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop } from '../../../clock/motion.ts';
 import { Document, Envelope, Slip } from '../../../shapes/document.tsx';
-import { facing, mixPoints } from '../../../shapes/projection.ts';
-import { LAPTOP } from '../../../world/layout.ts';
-import { Laptop } from '../../../world/scenery/outside.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
 import { Ball } from '../../kit/linux.tsx';
@@ -14,7 +11,8 @@ import { PassOrFail, Tower } from '../../kit/things.tsx';
 import { only, playedAt } from '../pod-status/beats.ts';
 import type { Facts } from './facts.ts';
 import { PANEL_HEIGHT, Requests, StoredStatus, Terminal } from './panels.tsx';
-import { stops } from './stops.tsx';
+import { reportStops } from './stops.tsx';
+import { Versions, YourLaptop } from './versions.tsx';
 
 const TOP = 8;
 const GROUND = 236;
@@ -36,10 +34,24 @@ const layouts = {
   },
 };
 
-export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentChildren {
+export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
+  const move = props.progress('You');
+  return (
+    <>
+      <At opacity={1 - eased(move, 0, 0.18)}>
+        <Report {...props} />
+      </At>
+      <At opacity={eased(move, 0.15, 0.35)}>
+        <Versions {...props} />
+      </At>
+    </>
+  );
+}
+
+function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren {
   const { laptop, server, etcd, kubelet, nginx, scale, panel, margin } =
     width === WIDE ? layouts.wide : layouts.narrow;
-  const { played } = playedAt(stops(facts), time);
+  const { played } = playedAt(reportStops(facts), time);
   const versions = only(played, 'version');
   const isGone = facts.isDeleted && only(played, 'end').length > 0;
   const stored = isGone ? [] : versions.filter(({ share }) => share >= STORED);
@@ -113,9 +125,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
         <Disks />
       </At>
       <At spot={[laptop, GROUND - 4]} scale={0.6 * scale}>
-        <g transform={`${facing([-70, -46, 0])} ${facing(mixPoints([0, 0, 0], LAPTOP, -1))}`}>
-          <Laptop />
-        </g>
+        <YourLaptop />
       </At>
       <At spot={door} scale={scale}>
         <ApiServer />

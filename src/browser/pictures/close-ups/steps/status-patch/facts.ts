@@ -18,6 +18,8 @@ export interface Version {
   readonly conditions: Readonly<Record<string, boolean>>;
   /** The conditions that this version added or changed. */
   readonly changed: readonly string[];
+  /** The main thing that this version added, in two words. */
+  readonly news: string;
   readonly phase: string;
   readonly podIP: string | undefined;
   /** kubectl's columns. */
@@ -63,15 +65,18 @@ export function read(run: Run, key: string): Facts | undefined {
     ];
     const author = write.data.version === 1 ? undefined : authors.get(write.id);
     const { phase = 'Pending', podIP } = (write.data.value as Pod).status;
+    const changed = Object.keys(conditions).filter((type) => conditions[type] !== before[type]);
+    const columns = columnsOf(write.data.value as Pod, write.at);
     return {
       at: msOf(write),
       phase,
       podIP,
       author: author?.name ?? 'created',
-      tone: toneOfRole(author?.role ?? 'server'),
+      tone: toneOfRole(author?.role ?? 'kubectl'),
       conditions,
-      changed: Object.keys(conditions).filter((type) => conditions[type] !== before[type]),
-      ...columnsOf(write.data.value as Pod, write.at),
+      changed,
+      news: index === 0 ? `image ${pod.spec.containers[0]?.image}` : newsOf(changed, pod, columns),
+      ...columns,
     };
   });
   const isReadyAt = (time: number): boolean =>
@@ -100,6 +105,16 @@ export function read(run: Run, key: string): Facts | undefined {
     isDeleted: removalOf(run, key) !== undefined,
     end: msOf(run.events.at(-1) ?? { at: 0 }),
   };
+}
+
+function newsOf(
+  changed: readonly string[],
+  pod: Pod,
+  { ready, status }: Pick<Version, 'ready' | 'status'>,
+): string {
+  if (changed.includes('PodScheduled') && changed.length === 1) return `on ${pod.spec.nodeName}`;
+  if (changed.includes('PodReadyToStartContainers') && changed.length === 1) return 'sandbox ready';
+  return status === 'Running' ? `${ready} ${status}` : status;
 }
 
 const conditionsIn = (pod: unknown): Record<string, boolean> =>

@@ -1,9 +1,11 @@
 /** Step 23's stops: the news goes from the node to etcd and on to kubectl, and requests show whether it's true. */
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
+import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { Attempt } from '../pod-status/attempts.ts';
 import { type Beat, only, type StopWithBeats, scenesOf } from '../pod-status/beats.ts';
+import { type Turn, turnsOf } from './authors.ts';
 import { type Facts, lostOf, unusedOf, type Version, type Visit } from './facts.ts';
 
 export type Happening = Beat &
@@ -34,7 +36,39 @@ function happenings({ versions, startedAt, readyAt, answers, probes, visits, end
 
 const ready = <Name tone="good">Ready</Name>;
 
-export function stops(facts: Facts): StopWithBeats<Happening>[] {
+/** After a plain start, the picture goes on to who wrote each version. */
+export const stops = (facts: Facts): Stop[] => [
+  ...reportStops(facts),
+  ...turnsOf(facts).map((turn) => ({
+    name: turn.stop,
+    caption: turnCaption(turn),
+    shows: turn.versions,
+    seconds: 1.2 + turn.versions.length,
+  })),
+];
+
+function turnCaption({ stop, versions }: Turn): ComponentChildren {
+  if (stop === 'You')
+    return (
+      <>
+        <Name tone="kubectl">You</Name> wrote the first version, and the API server filled it in.
+      </>
+    );
+  if (stop === 'Scheduler')
+    return (
+      <>
+        The <Name tone="scheduler">scheduler</Name> saw a Pod without a node, and wrote the second.
+      </>
+    );
+  return (
+    <>
+      The <Name tone="kubelet">kubelet</Name> wrote the rest. kubectl reads the last one:{' '}
+      <code>{versions.at(-1)?.news}</code>.
+    </>
+  );
+}
+
+export function reportStops(facts: Facts): StopWithBeats<Happening>[] {
   const { pod, hasProbe, startedAt = Number.POSITIVE_INFINITY } = facts;
   const beats = happenings(facts);
   const versions = only(beats, 'version');
