@@ -52,8 +52,8 @@ questions:
     choices:
       - says: The other Pods have requested it.
         because: The scheduler adds up requests, and doesn't look at what the Pods use. A CPU that's reserved is taken, even if it has nothing to do.
-      - says: The other Pods' limits are too high.
-        because: The filter doesn't look at limits. They can add up to far more than a node has.
+      - says: The other Pods were busy a moment ago.
+        because: The scheduler never measures what Pods use, so it doesn't know whether they're busy.
         reread: 13
       - says: The nodes scored too low.
         because: Scores only rank the nodes that passed the filters, and there's no minimum. Here, no node got that far.

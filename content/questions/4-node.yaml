@@ -39,9 +39,9 @@ questions:
       - { run: *columns, shows: node-1 <none> <none> }
     choices:
       - says: A volume can't be mounted.
-        because: The kubelet waits for the volumes before it asks for a sandbox. A broken CNI plugin would look the same from here, so read the events.
+        because: The kubelet waits for the volumes before it asks for a sandbox. A slow download or a broken CNI plugin would look the same from here, so read the events.
       - says: The image's name has a typo.
-        because: The download comes after the network. That Pod would have an address, and a status such as `ErrImagePull`.
+        because: A typo makes the download fail at once. That Pod would show its address, and a status such as `ErrImagePull`.
         reread: 19
       - says: nginx hasn't opened its port yet.
         because: The address doesn't depend on nginx. The sandbox gets it before any of your containers start.
