@@ -235,6 +235,13 @@ bind:
   the-pictures-program: handoff/last-spot.ts
   one-more-true-or-false: c22
   c23: what-does-the-binding-change-in-your-pod
+  handoff/binding.ts: { title: "What does the binding change in your Pod?" }
+  handoff/cooling-off.ts: {}
+  handoff/attach-disk.ts: {}
+  handoff/own-binder.ts: {}
+  handoff/announce.ts: {}
+  how-we-know-the-binding-in-this-run: how-we-know
+  source-code-from-the-decision-to-the-binding: how-we-know
 
 sync-pod:
   node/one-kubelet.ts: { subject: nginx }
@@ -247,12 +254,23 @@ sync-pod:
   node/no-kubelet.ts: what-if-the-kubelet-stops
   look-at-the-token-in-a-real-pod: what-does-the-kubelet-tell-the-api-server
   mystery-stuck-in-containercreating: node/still-creating.ts
+  node/where-time-goes.ts: { title: "Time the kubelet's requests to containerd" }
+  node/kubelet-speaks.ts: { title: "What does the kubelet tell the API server?" }
+  node/busy-worker.ts: {}
+  what-if-the-kubelet-stops: text
+  how-we-know-the-kubelets-first-requests-in-this-run: how-we-know
+  source-code-how-the-kubelet-works-on-a-pod: how-we-know
 
 run-pod-sandbox:
   node/sandbox.ts: { subject: nginx }
   the-program-for-older-links-and-saved-work: node/sandbox.ts
   the-pictures-program: node/sandbox.ts
   what-happens-in-a-sandbox-before-pause-starts: how-we-know-the-kubelets-request-in-this-run
+  node/same-address.ts: { title: "Does a restart change the Pod's address?" }
+  one-more-true-or-false: does-a-sandbox-need-pause
+  c24: does-a-sandbox-need-pause
+  how-we-know-the-kubelets-request-in-this-run: how-we-know
+  source-code-how-a-sandbox-is-made: how-we-know
 
 cni-add:
   node/cable.ts: { subject: nginx }
@@ -260,6 +278,19 @@ cni-add:
   the-pictures-program: node/cable.ts
   which-address-comes-next: where-does-the-node-keep-its-list-of-addresses
   who-learns-the-address-first: how-we-know-the-plugins-input-and-output-in-this-run
+  node/between-nodes.ts: {}
+  node/plugins-in-turn.ts: {}
+  node/check-network.ts: { title: "Where does the node keep its list of addresses?" }
+  node/next-address.ts: {}
+  how-does-containerd-find-the-plugins: what-each-plugin-does
+  when-does-kubectl-show-the-address: c28
+  how-do-pods-on-different-nodes-reach-each-other: how-do-pods-reach-each-other
+  how-do-two-pods-on-one-node-reach-each-other: how-do-pods-reach-each-other
+  two-more-true-or-false: what-each-plugin-does
+  c25: what-each-plugin-does
+  c27: what-each-plugin-does
+  how-we-know-the-plugins-input-and-output-in-this-run: how-we-know
+  source-code-how-plugins-are-called: how-we-know
 
 image-pull:
   node/find-the-image.ts: { subject: nginx }
@@ -268,6 +299,13 @@ image-pull:
   c29: what-if-theres-no-such-image
   what-if-a-layer-is-damaged: look-up-a-digest
   what-is-each-request-for: how-we-know-the-registrys-answer-in-this-run
+  node/back-off.ts: { title: "“ImagePullBackOff”" }
+  node/damaged-layer.ts: { title: "Look up a digest" }
+  node/image-names.ts: { title: "Which pull policy do you get by default?" }
+  one-more-true-or-false: how-we-know
+  c30: how-we-know
+  how-we-know-the-registrys-answer-in-this-run: how-we-know
+  source-code-how-an-image-is-downloaded: how-we-know
 
 create-container:
   node/command-line.ts: { subject: nginx }
@@ -276,11 +314,22 @@ create-container:
   mystery-no-color: node/no-color.ts
   create-then-start: how-we-know-create-then-start
   how-we-know-the-security-settings-in-this-run: how-we-know-create-then-start
+  node/mounts.ts: { title: "Where do the container's files come from?" }
+  node/hardened.ts: { title: "Take away privileges" }
+  node/port-80.ts: {}
+  node/which-program.ts: { title: "One image, three programs" }
+  node/starts-nothing.ts: {}
+  how-we-know-create-then-start: how-we-know
+  source-code-how-the-description-is-written: how-we-know
 
 runc:
   first-breath/create-and-start.ts: { subject: nginx }
   the-program-for-older-links-and-saved-work: first-breath/create-and-start.ts
   the-pictures-program: first-breath/create-and-start.ts
+  first-breath/stop-signal.ts: { title: "How does a container stop?" }
+  first-breath/filter-or-capabilities.ts: {}
+  a-closer-look-at-the-four-processes: how-we-know
+  source-code-namespaces-and-the-wait-for-start: how-we-know
 
 pleg:
   first-breath/who-knows.ts: { subject: nginx }
@@ -291,6 +340,12 @@ pleg:
   mystery-a-node-is-notready: first-breath/not-ready.ts
   a-container-that-exits-by-itself: see-every-check
   your-turn-restart-or-not: exercise-restart-or-not
+  first-breath/crash-loop.ts: { title: "Why does the status say Error for so long?" }
+  first-breath/checks.ts: {}
+  how-does-the-kubelet-know-that-nginx-has-started: how-we-know
+  see-every-check: how-we-know
+  how-we-know-what-the-extra-check-found: how-we-know
+  source-code-how-pleg-compares-the-lists: how-we-know
 
 status-patch:
   first-breath/slow-start.ts: { subject: nginx }
@@ -300,26 +355,45 @@ status-patch:
   mystery-the-status-is-wrong: first-breath/says-running.ts
   all-five-versions: how-we-know-the-kubelets-patches
   how-we-know-the-last-message-in-this-run: how-we-know-the-kubelets-patches
+  first-breath/namesake.ts: { title: "What if the patch comes too late?" }
+  first-breath/home-page.ts: { title: "Open the home page" }
+  first-breath/small-patch.ts: {}
+  why-does-it-take-30-seconds-to-delete-some-pods: text
+  one-more-true-or-false: text
+  c43: text
+  how-we-know-the-kubelets-patches: how-we-know
+  source-code-how-the-kubelet-reports: how-we-know
 
 first-request:
   life/first-request.ts: { subject: Service web }
   the-program-for-older-links-and-saved-work: life/first-request.ts
   the-pictures-program: life/first-request.ts
+  how-soon-do-the-rules-change: how-we-know
 
 deleting:
   life/delete-a-pod.ts: { subject: app }
   the-program-for-older-links-and-saved-work: life/delete-a-pod.ts
   the-pictures-program: life/delete-a-pod.ts
+  first-breath/last-seconds.ts: {}
+  more-programs-a-pods-last-seconds-and-a-finalizer: whats-a-finalizer
+  how-we-know-a-deletion-on-a-real-cluster: how-we-know
+  source-code-the-hook-the-signal-and-pid-1: how-we-know
 
 coming-back:
   life/coming-back.ts: { subject: 'ReplicaSet web-*' }
   the-program-for-older-links-and-saved-work: life/coming-back.ts
   the-pictures-program: life/coming-back.ts
+  source-code-how-the-books-replicaset-controller-counts: how-we-know
 
 rollout:
   life/rollout.ts: { subject: Service web }
   the-program-for-older-links-and-saved-work: life/rollout.ts
+  life/late-pre-stop.ts: {}
+  how-we-know-rollouts-on-a-real-cluster: how-we-know
+  source-code-which-pods-get-a-rule: how-we-know
 
 node-dies:
   life/lose-a-node.ts: { subject: node-1 }
   the-program-for-older-links-and-saved-work: life/lose-a-node.ts
+  how-we-know-a-silent-node-on-a-real-cluster: how-we-know
+  source-code-how-long-a-pod-may-stay: how-we-know

@@ -17,16 +17,12 @@ claims:
     - { cell: handoff/binding.ts, holds: [node-1, PodScheduled] }
   undone:
     - { cell: handoff/diary.ts, holds: unlucky }
-  three-seconds:
-    - { cell: handoff/cooling-off.ts, holds: rejected due to timeout after waiting 3s }
   first-binder:
     - { recording: scheduler/cycle-order.json, at: cycle.11, holds: first plugin that does not skip }
   by-hand:
     - { source: pkg/scheduler/eventhandlers.go, function: responsibleForPod }
   no-filter-asked:
     - { source: pkg/kubelet/lifecycle/predicate.go, function: predicateAdmitHandler.Admit }
-  event-follows:
-    - { ledger: m10 }
   never-calls:
     - { ledger: c22 }
   out-of-cpu:
@@ -35,19 +31,15 @@ claims:
     - { source: pkg/registry/core/pod/storage/storage.go, function: BindingREST.setPodNodeAndMetadata }
     - { source: pkg/apis/core/validation/validation.go, function: ValidatePodUpdate }
   no-overbooking:
-    - { cell: steps/bind.ts, whatIf: Create both at once, holds: [nginx is bound, 'redis   <none>'] }
+    - { cell: steps/bind.ts, whatIf: Create both at once, holds: ['nginx   node-1', 'redis   <none>'] }
     - { claim: bind/in-its-own-memory }
 waived:
   said again:
     - All that filtering
-    - Once the scheduler has picked
     - So far, that choice
     - It writes its choice
     - First, for itself
     - Then, for the rest
     - That's why it writes
   direction:
-    - This plugin reports
-    - To create both Pods
-    - As in any shell
     - Suppose that nginx

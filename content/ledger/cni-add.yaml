@@ -47,9 +47,6 @@ claims:
   routes:
     - { cell: node/between-nodes.ts, holds: [10.244.1.2 dev, 10.244.2.0/24 via] }
     - { source: plugins/main/ptp/ptp.go, function: setupHostVeth, project: CNI plugins }
-  check:
-    - { cell: node/check-network.ts, holds: [kindnet/10.244.1.2, CHECK passed] }
-    - { source: plugins/main/ptp/ptp.go, function: cmdCheck, project: CNI plugins }
   first-file:
     - { ledger: c27 }
   range:
@@ -61,13 +58,13 @@ claims:
 waived:
   said again:
     - You can run a plugin by
-    - It only says that
     - When nginx starts
     - Your Pod's sandbox came
   direction:
+    - To see them
+    - This is what containerd
     - The plugin turns on IP forwarding
     - The last two lines undo that
-    - Try ssh node-1
     - To find out, go back
   comparison:
     - Other Pods can call

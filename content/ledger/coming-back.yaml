@@ -52,6 +52,5 @@ claims:
     - { source: pkg/controller/replicaset/replica_set.go, function: ReplicaSetController.syncReplicaSet }
 waived:
   direction:
-    - After you've run this program
     - In this book, you can write a controller
     - The reference lists

@@ -46,8 +46,6 @@ claims:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.killContainer }
   other-signal:
     - { ledger: m30 }
-  loop:
-    - { cell: first-breath/last-seconds.ts, holds: [Terminating, 31s] }
   no-wait:
     - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.CheckGracefulDelete }
   no-timer:

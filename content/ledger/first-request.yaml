@@ -66,4 +66,3 @@ waived:
     - In the picture, it leads
     - If a Service's name resolves
     - Now a client on node-1 sends
-    - After you run it

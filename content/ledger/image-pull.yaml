@@ -51,8 +51,6 @@ claims:
   serial:
     - { source: pkg/kubelet/apis/config/v1beta1/defaults.go, function: SetDefaults_KubeletConfiguration }
     - { source: pkg/kubelet/images/puller.go, function: serialImagePuller.processImagePullRequests }
-  mirror:
-    - { recording: story/nginx.json, at: e0154, holds: [registry-mirror, ns=docker.io] }
   asks-at-once:
     - { ledger: m20 }
   checked:
@@ -60,10 +58,6 @@ claims:
   own-layer:
     - { cell: node/layers.ts, holds: /hello }
     - { source: plugins/snapshots/overlay/overlay.go, function: snapshotter.mounts, project: containerd }
-  damaged:
-    - { cell: node/damaged-layer.ts, holds: unexpected commit digest }
-  lag:
-    - { recording: story/scenarios/image-not-found.json, at: e0136, holds: [ImagePullBackOff, ErrImagePull] }
   three-at-once:
     - { ledger: c30 }
   same-tag:

@@ -1,9 +1,4 @@
 claims:
-  every-check:
-    - { cell: first-breath/checks.ts, holds: ['569 ms, all containers: nothing new', '1074 ms, default/nginx: a change', '1571 ms, all containers: nothing new'] }
-  twenty-ms:
-    - { recording: story/nginx.json, at: kubectlWatch, holds: [ContainerCreating, Running] }
-    - { source: pkg/kubelet/pleg/generic.go, function: GenericPLEG.RequestRelist }
   round:
     - { ledger: c40 }
     - { source: pkg/kubelet/pleg/generic.go, function: GenericPLEG.Relist }
@@ -11,8 +6,6 @@ claims:
     - { ledger: c42 }
     - { ledger: c41 }
     - { source: pkg/kubelet/pleg/generic.go, function: GenericPLEG.RequestRelist }
-  where-it-went:
-    - { cell: first-breath/noticed.ts, holds: ['887 ms', '907 ms'] }
   exit-noticed:
     - { source: pkg/kubelet/kubelet.go, function: Kubelet.SyncPod }
     - { cell: first-breath/noticed.ts, holds: ['887 ms', '907 ms', '2887 ms', '3577 ms', ContainerDied] }
@@ -56,9 +49,9 @@ claims:
   wakes-sync:
     - { source: pkg/kubelet/kubelet.go, function: Kubelet.syncLoopIteration }
 waived:
-  guess:
-    - It checks that, too
   said again:
+    - PLEG keeps asking
+    - Then the sync finds
     - The name doesn't tell you
   direction:
     - These commands use your first node

@@ -66,8 +66,6 @@ claims:
 waived:
   direction:
     - Give the container a preStop
-  said again:
-    - In the picture, the requests all fail
   guess:
     - There's always a Pod running
     - You might suspect that the old Pods

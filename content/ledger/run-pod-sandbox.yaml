@@ -18,8 +18,6 @@ claims:
   order:
     - { recording: story/nginx.json, at: [e0085, e0087, e0088, e0094, e0126, e0129, e0131] }
     - { source: internal/cri/server/sandbox_run.go, function: criService.RunPodSandbox, project: containerd }
-  crashes-twice:
-    - { cell: node/same-address.ts, holds: [exited, '10.244.1.2'] }
   network-without-process:
     - { ledger: c25 }
     - { cell: node/inside-run-pod-sandbox.ts, holds: [portmap ADD, runc create] }
@@ -29,14 +27,14 @@ claims:
     - { ledger: m17 }
     - { source: pkg/kubelet/images/image_gc_manager.go, function: realImageGCManager.imagesInEvictionOrder }
   pid-1:
-    - { cell: steps/run-pod-sandbox.ts, holds: 'net namespace: 6 processes' }
+    - { cell: steps/run-pod-sandbox.ts, holds: 'net    6      616' }
   kill-pause:
     - { cell: node/kill-pause.ts, holds: 'after:  10.244.1.2' }
     - { source: pkg/kubelet/kuberuntime/util/util.go, function: PodSandboxChanged }
   hostname:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, function: kubeGenericRuntimeManager.generatePodSandboxConfig }
   survives:
-    - { cell: steps/run-pod-sandbox.ts, whatIf: Kill nginx, holds: [10.244.1.2, 'net namespace: 6 processes'] }
+    - { cell: steps/run-pod-sandbox.ts, whatIf: Kill nginx, holds: [10.244.1.2, 'net    6      616'] }
   one-machine:
     - { claim: run-pod-sandbox/three-processes }
 waived:

@@ -36,24 +36,8 @@ claims:
   exits:
     - { recording: story/runc.json, at: createAndStart, holds: ['runc create', 'runc start'] }
     - { source: cmd/containerd-shim-runc-v2/process/init.go, function: Init.Create, project: containerd }
-  privileged-filter:
-    - { ledger: c37 }
-    - { cell: first-breath/filter-or-capabilities.ts, holds: SECCOMP_SET_MODE_FILTER }
-  stop-signal:
-    - { ledger: m30 }
-    - { recording: story/scenarios/delete-grace.json, at: [e0141, e0143], holds: ['3', '--all', '9'] }
   relay:
     - { recording: story/runc.json, at: processes, holds: [stage 0, stage 1, stage 2, PID 1 of the new PID namespace] }
-  before-go:
-    - { recording: story/runc.json, at: processes, holds: before the Go runtime starts }
-    - { source: libcontainer/nsenter/nsexec.c, function: nsexec, project: runc }
-  overlay:
-    - { ledger: m25 }
-    - { source: libcontainer/exeseal/overlayfs_linux.go, function: sealedOverlayfs, project: runc }
-  cve:
-    - { source: libcontainer/exeseal/cloned_binary_linux.go, function: CloneSelfExe, project: runc }
-  entrypoint:
-    - { ledger: c39 }
   cgroup-v2:
     - { recording: story/runc.json, at: artefacts, holds: [cgroup v2, a cgroup namespace is unshared as well] }
   oom:
@@ -64,9 +48,6 @@ claims:
     - { cell: first-breath/what-root-can-do.ts, holds: 'sethostname: Operation not permitted' }
   user-namespace:
     - { source: pkg/kubelet/userns/userns_manager.go, function: UsernsManager.GetOrCreateUserNamespaceMappings }
-  cgroup-v1:
-    - { recording: story/runc.json, at: artefacts, holds: [cgroup v1, 'cpu.max, cpu.weight, memory.max'] }
-    - { source: pkg/kubelet/apis/config/v1beta1/defaults.go, function: SetDefaults_KubeletConfiguration }
   oom-killed:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, function: kubeGenericRuntimeManager.calculateLinuxResources }
   no-filter:

@@ -23,15 +23,8 @@ claims:
   three-patches:
     - { ledger: m18 }
     - { recording: story/nginx.json, at: [e0060, e0152, e0279], holds: [ContainerCreating, PodReadyToStartContainers, Running, podIP] }
-  guard:
-    - { recording: api/writes.json, at: status-uid-other, holds: [422, field is immutable] }
-    - { cell: first-breath/namesake.ts, holds: [422, field is immutable] }
   nothing:
     - { recording: story/nginx.json, at: e0279, holds: ['reason: null', 'message: null'] }
-  last-request:
-    - { ledger: m29 }
-  home-page:
-    - { cell: first-breath/home-page.ts, holds: ['Welcome to nginx!', 'GET / HTTP/1.1" 200'] }
   two-halves:
     - { claim: status-patch/three-patches }
   ready-condition:
@@ -40,7 +33,7 @@ claims:
     - { cell: steps/status-patch.ts, holds: [1/1, 'Welcome to nginx!'] }
   whole-story:
     - { ledger: m27 }
-    - { cell: steps/status-patch.ts, holds: [kubernetes-admin, 'system:kube-scheduler', 'PodReadyToStartContainers: True', 'phase: Running'] }
+    - { cell: first-breath/five-versions.ts, holds: [kubernetes-admin, 'system:kube-scheduler', 'PodReadyToStartContainers: True', 'phase: Running'] }
 waived:
   said again:
     - With a readiness probe, the kubelet
@@ -53,4 +46,3 @@ waived:
     - They're still watching
     - In scripts, don't look
     - Suppose that your server
-    - Then the program lists

@@ -64,7 +64,7 @@ claims:
     - { claim: cni-add/ptp }
     - { claim: run-pod-sandbox/pause-c }
     - { claim: run-pod-sandbox/mounted }
-    - { claim: run-pod-sandbox/crashes-twice }
+    - { claim: run-pod-sandbox/survives }
   pull:
     - { ledger: c29 }
     - { claim: image-pull/names }

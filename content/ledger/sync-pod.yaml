@@ -25,12 +25,6 @@ claims:
   longest-part:
     - { cell: node/where-time-goes.ts, holds: 341 ms }
     - { recording: story/timings.json, at: results.cached.phases, holds: [204.7, 108.4, 185.4] }
-  how-far:
-    - { recording: story/timings.json, at: results.uncached.phases, holds: [240.4, 104.8, 162.6, 306.1] }
-    - { recording: story/timings.json, at: about, holds: [registry on the same machine, image of 6.4 MB] }
-    - { recording: story/timings.json, at: results.cached.phases, holds: [204.7, 108.4, 185.4] }
-  same-second:
-    - { cell: node/where-time-goes.ts, holds: ['(waiting)', PullImage] }
   shows-nothing-else:
     - { cell: node/missing-settings.ts, holds: ContainerCreating }
     - { recording: story/scenarios/configmap-missing.json, at: kubectlWatch, holds: ContainerCreating }
@@ -44,13 +38,6 @@ claims:
         source: pkg/util/goroutinemap/exponentialbackoff/exponential_backoff.go,
         function: ExponentialBackoff.Update,
       }
-  reads-before-it-patches:
-    - { ledger: m12 }
-    - { cell: node/kubelet-speaks.ts, holds: [GET pods/nginx, PATCH pods/nginx/status] }
-  three-changes:
-    - { recording: story/nginx.json, at: [e0060, e0063, e0065], holds: SyncLoop RECONCILE }
-    - { source: pkg/kubelet/pod_workers.go, function: podWorkers.UpdatePod }
-    - { cell: node/busy-worker.ts, holds: [UPDATE, sync.started update] }
   token:
     - { source: pkg/kubelet/token/token_manager.go, function: Manager.requiresRefresh }
     - {
@@ -62,8 +49,6 @@ claims:
     - { ledger: m14 }
   where-it-goes:
     - { recording: story/timings.json, at: results.cached.phases, holds: [717, 185.4, 86, 204.7, 108.4] }
-  watches-config-map:
-    - { ledger: m13 }
   pod-cgroup:
     - { ledger: m15 }
   evicted:
@@ -92,11 +77,7 @@ waived:
     - This first time
     - The volumes come first
   direction:
-    - To try it in a program
-    - You can also stop
-    - To bring it back
-    - This is the request where the
-    - This is how long
+    - Look for Pulling
     - Steps 17 to 21
     - So if a Pod of yours
     - The events in kubectl

@@ -1,20 +1,37 @@
-import type { AnyPlugin } from '#engine';
+import type {
+  AnyPlugin,
+  ApiClient,
+  PluginFactory,
+  ReadonlyPod as Pod,
+} from '#engine';
 import { Cluster, display, Status } from '#engine';
 
-const Yours: AnyPlugin = {
-  name: 'Yours',
-  reserve(pod, node) {
-    const { name, labels } = pod.metadata;
-    display(`${name} has room reserved on ${node}.`);
-    if (labels?.['hold']) return Status.error('held');
-    return undefined; // The binding can go ahead.
-  },
-  unreserve: (pod) => display(`${pod.metadata.name} loses it.`),
-  postBind: (pod) => display(`${pod.metadata.name} is bound.`),
-};
+// The scheduler calls this when it has picked a node.
+async function bind(pod: Pod, node: string, api: ApiClient) {
+  const { name, namespace } = pod.metadata;
+  const pods = `/api/v1/namespaces/${namespace}/pods`;
+  await api.create(`${pods}/${name}/binding`, {
+    kind: 'Binding',
+    metadata: { name },
+    target: { kind: 'Node', name: node },
+  });
+}
 
-const scheduler = { plugins: [{ plugin: Yours }] };
+// It takes the place of the built-in plugin with this name.
+const plugin: PluginFactory<object, AnyPlugin> = {
+  name: 'DefaultBinder',
+  defaultArgs: {},
+  create: (_, { client }) => ({
+    name: 'DefaultBinder',
+    bind: (pod, node) =>
+      bind(pod, node, client).catch((error) =>
+        Status.error(error.message),
+      ),
+  }),
+};
+const scheduler = { plugins: [{ plugin }] };
 const cluster = new Cluster({ scheduler });
+
 await cluster.kubectl('apply -f nginx.yaml');
 
 const columns = 'POD:.metadata.name,NODE:.spec.nodeName';

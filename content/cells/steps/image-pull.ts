@@ -8,3 +8,7 @@ await cluster.until({ pod: 'nginx', settled: true });
 
 display(await cluster.ssh('node-1', 'crictl images'));
 display(await cluster.kubectl('get pods'));
+
+// If the pull has failed, give the kubelet time to try again.
+if (cluster.pod('nginx')?.status.phase === 'Pending')
+  await cluster.sleep('100s');

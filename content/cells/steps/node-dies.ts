@@ -6,7 +6,8 @@ await cluster.kubectl(
 );
 await cluster.until({ time: '32s' });
 
-// Break node-1, and wait. An empty list would repair it.
+// A "component" fault switches a machine or a program off.
+// A "node" fault only cuts that node's network.
 await cluster.setFaults([{ component: 'node-1' }]);
 await cluster.sleep('6m');
 

@@ -9,10 +9,13 @@ display(await cluster.ssh('node-1', 'crictl ps -a'));
 
 // Only a request can tell whether nginx still answers.
 const path = '/api/v1/namespaces/default/pods/nginx/proxy/';
+let answers = 0;
 for (let visit = 1; visit <= 16; visit++) {
   await cluster.sleep('4s');
-  await cluster.request({ method: 'GET', path });
+  const page = await cluster.request({ method: 'GET', path });
+  if (page.status === 200) answers++;
 }
+display(`nginx answered ${answers} of 16 requests.`);
 
 // If it's between two restarts, let the status catch up.
 const [status] =

@@ -7,11 +7,8 @@ await cluster.until({ pod: 'nginx', settled: true });
 // To crictl, a "pod" is a sandbox.
 display(await cluster.ssh('node-1', 'crictl pods'));
 
-// Which Linux namespaces does pause share with others?
-const list = await cluster.ssh('node-1', 'lsns | grep /pause');
-for (const row of list.stdout.split('\n')) {
-  const [, type, count] = row.split(/ +/);
-  if (Number(count) > 1)
-    display(`${type} namespace: ${count} processes`);
-}
+// pause's namespaces, and how many processes are in each
+const lsns = 'lsns | grep -E "NPROCS|/pause"';
+display(await cluster.ssh('node-1', lsns));
+
 display(await cluster.kubectl('describe pods | grep ^IP:'));

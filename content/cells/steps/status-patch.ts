@@ -4,6 +4,7 @@ const cluster = new Cluster();
 await cluster.kubectl('apply -f pod.yaml');
 await cluster.until({ pod: 'nginx', settled: true });
 
+// Once a second, ask kubectl, and then ask nginx itself.
 const home = '/api/v1/namespaces/default/pods/nginx/proxy/';
 const visit = `get --raw ${home} | grep title`;
 for (let tries = 1; tries <= 12; tries++) {
@@ -13,5 +14,3 @@ for (let tries = 1; tries <= 12; tries++) {
   if (pods.stdout.includes('1/1') && !page.stderr) break;
   await cluster.sleep('1s');
 }
-
-display(await cluster.versions('nginx'));

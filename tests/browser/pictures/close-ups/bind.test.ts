@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/bind.tsx';
 import { type Drawn, draw, play, runWith } from './play.ts';
 
-/** The blocks in the wide drawing's two bins. etcd's have the server's tone. */
+/** The wide drawing's blocks in the scheduler's list, and its filled nodeNames, which have the server's tone. */
 const blocksIn = ({ html }: Drawn<unknown>): string[] =>
   [...(html.split('</svg><svg')[0] ?? '').matchAll(/data-tone="(\w+)" data-pod="(\w+)"/g)].map(
     ([, tone, pod]) => `${tone} ${pod}`,
@@ -26,7 +27,7 @@ test('redis is turned away while etcd still has room', async () => {
     [],
     ['scheduler nginx'],
     ['scheduler nginx', 'bad redis'],
-    ['scheduler nginx', 'server nginx', 'bad redis'],
+    ['scheduler nginx', 'bad redis', 'server nginx'],
   ]);
   expect(at('Refuse').caption).toBe('redis doesn’t fit, although etcd still shows room.');
   expect(caption).toBe('The scheduler’s list counted nginx 4\u00a0ms before etcd.');
@@ -50,14 +51,22 @@ test('a failed binding frees the spot, but only for the next try', async () => {
 
 test('making room for both Pods doesn’t reach the goal', async () => {
   const drawn = await play(closeUp, { ...race, cpu: '800m' });
-  expect(blocksIn(drawn)).toEqual(['scheduler nginx', 'server nginx', 'scheduler redis', 'server redis']);
+  expect(blocksIn(drawn)).toEqual(['scheduler nginx', 'scheduler redis', 'server nginx', 'server redis']);
   expect(drawn.isGoalMet).toBe(false);
 });
 
 test('the book’s run binds nginx as the headline run does', async () => {
-  const { facts, caption } = await play(closeUp);
+  const { facts, caption, text, at } = await play(closeUp);
+  expect(at('Assume').text).not.toContain('nodeName: node-1');
+  expect(text).toMatch(/containers: … nodeName: node-1/);
   expect(facts).toEqual(draw(closeUp, await runWith('')).facts);
   expect(caption).toBe('The binding puts nodeName: node-1 into the Pod in etcd, 4\u00a0ms later.');
+});
+
+test('the controls still edit a saved program that starts redis with &', () => {
+  const saved = "await cluster.kubectl('apply -f nginx.yaml & sleep 0.008; kubectl apply -f redis.yaml');";
+  expect(settingsIn(saved, closeUp.settings)['redisAfter']).toBe('8ms');
+  expect(withSettings(saved, { redisAfter: '4ms' }, closeUp.settings)).toBe(saved.replace('0.008', '0.004'));
 });
 
 test('a Pod that waits in Permit keeps its spot', async () => {

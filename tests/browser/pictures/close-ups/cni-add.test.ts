@@ -44,3 +44,10 @@ test('a Pod with hostNetwork has no cable', async () => {
     await cluster.sleep('2s');`);
   expect(draw(closeUp, run).caption).toBe('This Pod uses the node’s network, so it needs no veth pair.');
 });
+
+test('an unplugged cable takes the route with it, and kubectl says Running', async () => {
+  const { text, at } = await play(closeUp, { link: 'down' });
+  expect(at('Address').text).toContain('route: 10.244.1.2');
+  expect(text).not.toContain('route:');
+  expect(text).toContain('kubectl: 1/1 Running');
+});

@@ -83,7 +83,10 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   [
     'bind',
     0,
-    code({ cpu: '1200m', redisAfter: '0ms' }, ["labels?.['hold']", "name === 'nginx'"]),
+    code({ cpu: '1200m', redisAfter: '0ms' }, [
+      'metadata: { name }',
+      "metadata: { name: name === 'nginx' ? 'typo' : name }",
+    ]),
     'failed attempt',
   ],
   ['bind', 0, { cpu: '801m', redisAfter: '0ms', fails: true }, 'failed attempt'],

@@ -41,3 +41,8 @@ test('a damaged layer fails the pull', async () => {
   expect(caption).toBe('containerd asks docker.io, and the pull fails.');
   expect(facts.error).toMatch(/^unexpected commit digest/);
 });
+
+test('after a typo, the kubelet keeps trying, and waits longer each time', async () => {
+  const { waits } = (await play(closeUp, { image: 'nginx:typo' })).facts;
+  expect(waits.map((wait, index) => wait >= 10 * 2 ** index)).toEqual([true, true, true]);
+});

@@ -54,3 +54,8 @@ test.each(['power', 'network', 'kubelet'])(
     });
   },
 );
+
+test('both halves of the picture count the Pods that don’t fit', async () => {
+  const { text } = await play(closeUp, (program) => program.replace('--replicas 2', '--replicas 5'));
+  expect(text.match(/\+3/g)).toHaveLength(2);
+});

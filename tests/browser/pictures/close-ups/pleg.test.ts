@@ -74,3 +74,11 @@ test('without an exit, nginx keeps running', async () => {
     'nginx keeps running, and PLEG keeps checking, once a second.',
   );
 });
+
+test('the picture has the two lists that PLEG compares', async () => {
+  const book = await play(closeUp);
+  expect(book.at('Check').text).toContain('last list no nginx new list nginx running ContainerStarted');
+  expect(book.text).toContain('last list nginx running new list nginx running no difference');
+  const crash = await play(closeUp, { script: 'nginx; sleep 5; exit 1' });
+  expect(crash.at('Notice').text).toContain('new list nginx exited ContainerDied');
+});

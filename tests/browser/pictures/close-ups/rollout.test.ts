@@ -87,3 +87,10 @@ test.each([
   const { at } = await play(closeUp, code({}, ['rollout restart deployment web', command]));
   expect(at(stop).caption).toBe(caption);
 });
+
+test.each([3, 5])('with Recreate and %d replicas, the caption blames the order', async (replicas) => {
+  const { caption } = await play(closeUp, (text) =>
+    text.replace('replicas: 1', `replicas: ${replicas}\n  strategy: { type: Recreate }`),
+  );
+  expect(caption).toMatch(/lost: the old Pods were deleted before a new one existed/);
+});

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { stages } from '../../../../src/browser/pictures/close-ups/steps/runc/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/runc.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/runc.tsx';
-import { play } from './play.ts';
+import { runText as runProgram } from '../../../content/run-cell.ts';
+import { play, programOf } from './play.ts';
 
 test('nginx’s own command, with a memory limit', async () => {
   expect((await play(version1, { memory: '64Mi' })).facts).toMatchObject({
@@ -52,4 +53,11 @@ test('a file that can’t be run isn’t called missing', async () => {
   expect((await play(closeUp, { command: ['/etc/passwd'] })).caption).toBe(
     'runc create finds /etc/passwd, but it isn’t executable.',
   );
+});
+
+test('if nginx crashes right after its start, the program says so, and why', async () => {
+  const { shown } = await runProgram(
+    programOf(closeUp).replace('image: nginx', 'image: nginx\n      securityContext: { runAsUser: 1000 }'),
+  );
+  expect(shown.join('\n')).toMatch(/0\/1 +Error.*Permission denied/s);
 });

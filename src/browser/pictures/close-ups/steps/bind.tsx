@@ -1,4 +1,4 @@
-/** Step 15: one node, in the scheduler's own list and in etcd. The list is ahead while the binding travels. */
+/** Step 15: the scheduler's own list, and the Pods in etcd. The list is ahead while the binding travels. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './bind/drawing.tsx';
@@ -26,7 +26,7 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   ground: 'scheduler',
   description:
-    'A Pod fills part of a node in the scheduler’s list. It only appears in etcd when the API server has received its binding.',
+    'The scheduler adds the Pod to a node in its own list. Then a binding travels to the API server, which fills in the stored Pod’s nodeName.',
   Controls: () => (
     <>
       <Choice setting="cpu" label="nginx’s CPU" options={requests} />

@@ -28,6 +28,7 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'runtime',
   description:
     'A cable hangs between two trays: the node’s network and the Pod’s. The Pod’s end has the address, and a packet travels through the cable.',
+  details: ({ status }) => `kubectl shows ${status}.`,
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

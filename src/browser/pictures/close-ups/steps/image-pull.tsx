@@ -27,6 +27,8 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'runtime',
   description:
     'The image’s name grows to its full length. A question goes from the node to the registry, and the image’s layers come back one by one.',
+  details: ({ waits }) =>
+    waits.length > 0 ? `The kubelet tries again after ${waits.join(', ')} seconds.` : '',
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

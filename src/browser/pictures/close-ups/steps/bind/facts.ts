@@ -27,6 +27,13 @@ export interface Attempt {
   readonly forgotten?: number | undefined;
 }
 
+export interface ListedNode {
+  readonly name: string;
+  readonly cpuMillis: number;
+  /** What earlier Pods on the node request. */
+  readonly takenMillis: number;
+}
+
 export interface Facts {
   /** The node that the scheduler picked for the first Pod. */
   readonly node: string;
@@ -34,10 +41,13 @@ export interface Facts {
   /** What earlier Pods on the node request. */
   readonly takenMillis: number;
   readonly attempts: readonly [Attempt, ...Attempt[]];
+  /** The nodes that the scheduler picked, and some others to fill the list. */
+  readonly listed: readonly ListedNode[];
 }
 
 const BURST_MICROS = 50_000;
 const MAX_ATTEMPTS = 3;
+const MAX_NODES = 3;
 
 /** Attempts in quick succession are drawn together. Each burst starts with one that found a node. */
 function burstsOf(run: Run): [Cycle, ...Cycle[]][] {
@@ -60,11 +70,26 @@ export function read(run: Run, pod: string): Facts | undefined {
   const node = ofKind(first.events, 'pod.assumed')[0]?.data.node ?? '';
   const nodes = objectsOf<Node>(run, 'Node', first.started.id);
   const attemptOf = (cycle: Cycle): Attempt => readAttempt(run, cycle, node, first.started.at);
+  const attempts: Facts['attempts'] = [attemptOf(first), ...others.map(attemptOf)];
+  const requested = requestedBefore(run, first.started.id);
+  const listedNode = (name: string): ListedNode => ({
+    name,
+    cpuMillis: allocatableOf(nodes.find(({ metadata }) => metadata.name === name)),
+    takenMillis: requested.get(name) ?? 0,
+  });
+  const names = new Set([
+    ...attempts.flatMap((attempt) => attempt.node ?? []),
+    ...nodes.flatMap(({ metadata, spec }) =>
+      spec?.taints?.some(({ effect }) => effect === 'NoSchedule') ? [] : (metadata.name ?? []),
+    ),
+  ]);
+  const { cpuMillis, takenMillis } = listedNode(node);
   return {
     node,
-    cpuMillis: allocatableOf(nodes.find(({ metadata }) => metadata.name === node)),
-    takenMillis: requestedBefore(run, first.started.id).get(node) ?? 0,
-    attempts: [attemptOf(first), ...others.map(attemptOf)],
+    cpuMillis,
+    takenMillis,
+    attempts,
+    listed: [...names].slice(0, MAX_NODES).sort().map(listedNode),
   };
 }
 

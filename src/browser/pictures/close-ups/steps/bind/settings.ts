@@ -1,32 +1,49 @@
 /** Where step 15's controls write their values. */
-import { between } from '../../places/command.ts';
 import { field } from '../../places/field.ts';
-import { lines } from '../../places/lines.ts';
-import { mapped, type Place, type Places } from '../../places/place.ts';
+import { lines, oneOf } from '../../places/lines.ts';
+import { literal } from '../../places/literal.ts';
+import type { Place, Places, Setting } from '../../places/place.ts';
+import { failingPreBind, millisIn, redisInShell } from './released-places.ts';
 
-const REDIS = /^ &(?: sleep ([\d.]+);)? kubectl apply -f redis\.yaml$/;
+const NGINX = "cluster.kubectl('apply -f nginx.yaml')";
+const REDIS = "cluster.kubectl('apply -f redis.yaml')";
+
+function commandsFor(delay: Setting): string {
+  if (delay === '') return `await ${NGINX};`;
+  const millis = millisIn(`${delay}`);
+  const redis = millis > 0 ? `cluster.sleep('${millis}ms').then(() =>\n    ${REDIS})` : REDIS;
+  return `await Promise.all([\n  ${NGINX},\n  ${redis},\n]);`;
+}
+
+const commands = (...delays: readonly Setting[]): Place =>
+  oneOf(Object.fromEntries(delays.map((delay) => [delay, commandsFor(delay)])));
 
 /** How long after nginx a second kubectl creates redis, such as `8ms`. With '', there's no redis. */
-const redisAfter: Place = mapped(
-  between('apply -f nginx.yaml'),
-  (rest) => {
-    const match = REDIS.exec(`${rest}`);
-    if (match) return `${Math.round(1000 * Number(match[1] ?? 0))}ms`;
-    return rest === '' ? '' : undefined;
+const redisAfter: Place = {
+  find(text) {
+    const written = literal(`${NGINX}, cluster.sleep(`).find(text)?.value ?? '0ms';
+    const found = commands('', written).find(text);
+    return (
+      found && {
+        value: found.value,
+        range: found.value === '' ? undefined : found.range,
+        write: (delay) => commands(found.value, delay).find(text)?.write(delay) ?? text,
+      }
+    );
   },
-  (delay) => {
-    if (delay === '') return '';
-    const seconds = Number.parseFloat(`${delay}`) / (`${delay}`.endsWith('ms') ? 1000 : 1);
-    return ` & sleep ${seconds || 0}; kubectl apply -f redis.yaml`;
-  },
-);
+};
 
-const failingPreBind = `  preBindPreFlight: ({ metadata: { name } }) =>
-    name === 'nginx' ? undefined : Status.skip(),
-  preBind: () => Status.error('no luck'),`;
+const timeout = `  if (name === 'nginx') {
+    await cluster.sleep('5ms');
+    throw new Error('The request timed out.');
+  }`;
+
+const either = (place: Place, other: Place): Place => ({
+  find: (text) => place.find(text) ?? other.find(text),
+});
 
 export const settings: Places = {
   cpu: field('nginx.yaml', 'spec.containers.0.resources.requests.cpu', { absent: '' }),
-  redisAfter,
-  fails: lines(failingPreBind, { before: 'unreserve' }),
+  redisAfter: either(redisAfter, redisInShell),
+  fails: either(lines(timeout, { before: 'const pods' }), failingPreBind),
 };

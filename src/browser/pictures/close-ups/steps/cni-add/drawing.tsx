@@ -36,6 +36,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const unplugged = packet?.isPluggedIn === false ? dropped(between(sending, 0, 0.4)) : 0;
   const way = cableBetween([nodeX, SOCKET_Y], [podX, SOCKET_Y], unplugged);
   const deck: Spot = [nodeX, DECK_Y];
+  const route: Spot = [nodeX, TRAYS_Y - 106];
   const label: Spot = [podX, TRAYS_Y - 122];
   const [fetched, brought] = [eased(addressing, 0, 0.35), eased(addressing, 0.4, 0.75)];
   const address = thrown(deck, label, brought, 20);
@@ -60,6 +61,22 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Tag tone="quiet">no address</Tag>
       </At>
       <Cable way={way} laid={laid} />
+      {cable && (
+        // Linux drops a route when its link goes down.
+        <At
+          opacity={
+            eased(addressing, 0.75, 0.9) * (packet?.outcome === 'lost' ? 1 - eased(sending, 0, 0.3) : 1)
+          }
+        >
+          <Wire way={[route, [nodeX, INSIDE_Y - 4]]} tone="runtime" isDashed hasArrow />
+          <At spot={route}>
+            <Tag tone="runtime">{`route: ${cable.address}`}</Tag>
+          </At>
+        </At>
+      )}
+      <At spot={[podX, DECK_Y]} opacity={eased(progress('Start'), 0.8, 1)}>
+        <Tag tone="kubectl" width={podWidth}>{`kubectl: ${facts.status}`}</Tag>
+      </At>
       <At spot={[nodeX, TRAYS_Y]}>
         <Socket />
         <Tray name="node’s network" width={nodeWidth} height={96} tone="quiet" isPale />

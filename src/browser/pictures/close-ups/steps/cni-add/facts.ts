@@ -1,5 +1,6 @@
 /** What the trace says about a Pod's network: its cable, and a packet that was sent through it. */
 
+import type { Pod } from '#engine';
 import {
   type Cable,
   cableOf,
@@ -8,7 +9,9 @@ import {
   criCallsFor,
   nodeOf,
 } from '../../../../../explain/questions/containers.ts';
+import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { untilDeleted } from '../node/deletion.ts';
 
 export interface Packet {
@@ -30,6 +33,8 @@ export interface Facts {
   /** What was running when that packet was sent, or at the end of the run. */
   readonly hasPause: boolean;
   readonly container?: string | undefined;
+  /** What kubectl shows at the end, such as `1/1 Running`. */
+  readonly status: string;
 }
 
 export function read(whole: Run, pod: string): Facts | undefined {
@@ -47,8 +52,11 @@ export function read(whole: Run, pod: string): Facts | undefined {
     (event) => event.id > call.called.id && nodeOf(event) === node && event.data.to === cable?.address,
   );
   const isRunning = (id: string): boolean => containerStateOf(run, id, sent?.id)?.state === 'running';
+  const stored = writesOf(run, pod).at(-1);
+  const columns = stored && columnsOf(stored.data.value as Pod, stored.at);
   return {
     node,
+    status: columns ? `${columns.ready} ${columns.status}` : '',
     isDeleted: run !== whole,
     cable,
     failure: failed && { plugin: failed.plugin, message: failed.error ?? '' },

@@ -31,7 +31,12 @@ export function stops({ cable, failure, packet, hasPause, container, isDeleted }
   return [
     empty,
     { name: 'Cable', caption: 'A network plugin (CNI) adds a veth pair, a virtual cable.', seconds: 1.8 },
-    { name: 'Address', caption: 'It gives the Pod an address, and exits.', shows: cable.address, seconds: 2 },
+    {
+      name: 'Address',
+      caption: 'It gives the Pod an address, adds a route to it, and exits.',
+      shows: cable.address,
+      seconds: 2,
+    },
     start,
     ...(packet ? packetStops(packet, container) : []),
   ];

@@ -38,6 +38,9 @@ export function Hopper({ slots, width, result, printed }: HopperProps): Componen
         <Text x={10} y={37} anchor="start" color="var(--ink)" width={sheetWidth - 24} lines={2} isCode>
           {result.join(' ')}
         </Text>
+        <Text x={sheetWidth - 16} y={13} anchor="end">
+          + mounts, namespaces, …
+        </Text>
       </At>
       <path
         d={`M12 ${TOP + 6}H${width - 12}V${shoulder}L${width - INSET} ${BOTTOM - 3}H${INSET}L12 ${shoulder}Z`}

@@ -112,6 +112,41 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           <Reason width={width - 24}>{error}</Reason>
         </At>
       )}
+      {facts.waits.length > 0 && (
+        <At spot={[middle, 100]} opacity={ended}>
+          <Tries waits={facts.waits} width={Math.min(300, width - 120)} />
+        </At>
+      )}
+    </>
+  );
+}
+
+/** A cross for each try, and the waits between them. It's centered on the origin. */
+function Tries({ waits, width }: { waits: readonly number[]; width: number }): ComponentChildren {
+  const times = [0, ...waits].map((_, index) => waits.slice(0, index).reduce((sum, wait) => sum + wait, 0));
+  const xs = times.map((time) => width * (time / (times.at(-1) || 1) - 0.5));
+  return (
+    <>
+      <Text x={-width / 2 - 18} anchor="end" tone="kubelet" isBold>
+        tries
+      </Text>
+      <Wire
+        way={[
+          [-width / 2, 0],
+          [width / 2 + 44, 0],
+        ]}
+        tone="kubelet"
+        isDashed
+        hasArrow
+      />
+      {xs.map((x, index) => (
+        <At key={index} spot={[x, 0]}>
+          <PassOrFail isGood={false} />
+          {index > 0 && (
+            <Text x={((xs[index - 1] ?? x) - x) / 2} y={-13} tone="kubelet">{`${waits[index - 1]} s`}</Text>
+          )}
+        </At>
+      ))}
     </>
   );
 }

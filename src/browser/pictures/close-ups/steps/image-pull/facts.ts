@@ -31,7 +31,11 @@ export interface Facts {
   readonly layers: readonly Layer[];
   /** The end of containerd's message, or the kubelet's if it may not pull. */
   readonly error?: string | undefined;
+  /** If no pull worked: the seconds between each two tries. */
+  readonly waits: readonly number[];
 }
+
+const MAX_TRIES = 4;
 
 export function read(run: Run, pod: string): Facts | undefined {
   const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
@@ -55,6 +59,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     requests: requests.length,
     digest: /sha256:\w{6}/.exec(requests.find(({ data }) => data.method === 'GET')?.data.uri ?? '')?.[0],
     layers: layersOf(pull, pull?.answer?.error ? undefined : created?.data.image?.layerBytes),
+    waits: pull?.answer?.error ? waitsOf(pulls.slice(0, MAX_TRIES)) : [],
     error:
       refusal ??
       pull?.answer?.error
@@ -64,6 +69,9 @@ export function read(run: Run, pod: string): Facts | undefined {
         .replace(/(sha256:\w{6})\w+/g, '$1…'),
   };
 }
+
+const waitsOf = (pulls: readonly CriCall[]): number[] =>
+  pulls.slice(1).map(({ called }, index) => Math.round((called.at - (pulls[index]?.called.at ?? 0)) / 1e6));
 
 /** The full name, and who filled in each part. */
 function partsOf(image: string): NamePart[] {

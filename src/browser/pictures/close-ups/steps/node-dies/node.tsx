@@ -136,7 +136,7 @@ const CUT_Y = 186;
 
 /** `beat` is how far the current heartbeat has come, from 0 to 1. */
 export function Machine({ from, to, share, width, beat }: NodeProps & { beat: number }): ComponentChildren {
-  const { failure } = share < 0.5 ? from : to;
+  const { failure, running } = share < 0.5 ? from : to;
   const x = 30 - width / 2;
   const roof = MACHINE_TOP - 52;
   const isAsleep = failure === 'power' || failure === 'kubelet';
@@ -211,6 +211,9 @@ export function Machine({ from, to, share, width, beat }: NodeProps & { beat: nu
           <Process tone="good" radius={Math.min(26, (width - 54) / 4)} letter={`${number}`} />
         </At>
       ))}
+      {running.length > PODS_MAX && (
+        <Text x={width / 2} y={MACHINE_TOP - 66} anchor="end">{`+${running.length - PODS_MAX}`}</Text>
+      )}
     </>
   );
 }

@@ -15,12 +15,14 @@ import { only, type Played, playedAt } from '../pod-status/beats.ts';
 import { type Facts, type Report, STRIKES } from './facts.ts';
 import { Gate } from './gate.tsx';
 import { AXIS, endOfWait, History, placeOf } from './history.tsx';
+import { Lists } from './lists.tsx';
 import { type Happening, stops } from './stops.tsx';
 
 const FLOOR = 208;
 const RADIUS = 46;
 const SEAT = FLOOR - TRAY_FLOOR;
 const ROOF = FLOOR - 84;
+const CHECK_PERIOD_MILLIS = 1000;
 
 const hasAnswered = ({ answers }: Facts['lives'][number]): boolean => answers[0]?.works !== false;
 
@@ -51,6 +53,10 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
     ? eased(only(played, 'check')[0]?.share ?? 0, 0, 1)
     : eased(shareOf('notice', newest), 0, 0.7) * (1 - dropped(newest));
   const exit = facts.lives[newest]?.exit;
+  const isNews = now < (facts.seenAt ?? 0) + CHECK_PERIOD_MILLIS;
+  // The lists make room for the history once the first container is gone.
+  const listed =
+    (only(played, 'check')[0]?.share ?? 0) * (1 - (exit?.wasStopped ? shareOf('exit', 0) : dropped(0)));
 
   return (
     <>
@@ -64,6 +70,12 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
         opacity=".6"
       />
       <History facts={facts} now={now} width={width} />
+      <At spot={[middle, FLOOR + 34]} opacity={between(listed, 0.6, 1)}>
+        <Lists
+          container={facts.container}
+          found={shareOf('notice', 0) > 0.6 ? 'died' : isNews ? 'started' : 'same'}
+        />
+      </At>
       <At spot={[tower, FLOOR - 19]}>
         <Tower tone="kubelet" isStopped={exit && exit.noticedAt === undefined && now > exit.at + 3000} />
       </At>

@@ -34,6 +34,8 @@ export interface Facts {
   readonly moreBackends: number;
   readonly requests: readonly Request[];
   readonly syncs: readonly Sync[];
+  /** Every old Pod was deleted before the first new one was created, as with the strategy Recreate. */
+  readonly deletesFirst: boolean;
   readonly total: number;
   readonly lost: Readonly<Record<LossReason, number>>;
 }
@@ -68,6 +70,9 @@ export function read(run: Run, subject: string): Facts | undefined {
   const axis = { from: Math.max(busy.from - zero, -MARGIN_MS), to: Math.max(end - zero, MARGIN_MS) };
   const shown = histories.slice(0, MAX_BACKENDS);
 
+  const firstNew = histories.find(({ createdAt }) => createdAt > busy.from)?.createdAt ?? -Infinity;
+  const old = histories.filter(({ createdAt }) => createdAt <= busy.from);
+
   const lost = { stopped: 0, early: 0, 'no rule': 0, other: 0 };
   const requests = traffic.map((event): Request => {
     const { endpoint, outcome } = event.data;
@@ -90,6 +95,7 @@ export function read(run: Run, subject: string): Facts | undefined {
       .map((sync) => ({ from: msOf({ at: sync.data.requestedAt }) - zero, to: msOf(sync) - zero }))
       .filter(({ from, to }) => to >= axis.from && from <= axis.to)
       .slice(0, MAX_SYNCS),
+    deletesFirst: old.length > 0 && old.every(({ deletedAt = Infinity }) => deletedAt < firstNew),
     total: traffic.length,
     lost,
   };

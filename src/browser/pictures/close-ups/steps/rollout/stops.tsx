@@ -127,12 +127,13 @@ function summaryOf(facts: Facts): ComponentChildren {
       </>
     );
   const [cause, other] = (Object.keys(causes) as LossReason[]).filter((each) => facts.lost[each] > 0);
+  const why = cause && !other ? `: ${causes[cause]}.` : ', for more than one reason.';
   return (
     <>
       <Name tone="bad">
         {lost} of {facts.total} requests lost
       </Name>
-      {cause && !other ? `: ${causes[cause]}.` : ', for more than one reason.'}
+      {facts.deletesFirst ? ': the old Pods were deleted before a new one existed.' : why}
     </>
   );
 }

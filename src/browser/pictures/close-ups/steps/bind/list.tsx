@@ -1,0 +1,113 @@
+/** The scheduler's list. Each node has a bar for its CPU, and each Pod's request is a block on that bar. */
+import type { ComponentChildren } from 'preact';
+import { eased, mix } from '../../../clock/motion.ts';
+import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
+import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
+import { inCpus } from '../scheduling/cpu.ts';
+import { type Attempt, type Facts, type ListedNode, lacksCpu } from './facts.ts';
+import { BOTTOM, type Layout, labelOf, shareOf, TOP } from './layout.ts';
+
+const [ROW, BAR, PADDING] = [55, 26, 10];
+
+/** The attempts that were on a node when the scheduler looked at it for this one. */
+const listedBefore = (attempt: Attempt, node: string, { attempts }: Facts): Attempt[] =>
+  attempts
+    .slice(0, attempts.indexOf(attempt))
+    .filter(
+      (other) => other.node === node && (other.forgotten === undefined || other.forgotten > attempt.started),
+    );
+
+export function List(layout: Layout): ComponentChildren {
+  const { facts, left, width } = layout;
+  return (
+    <>
+      <At spot={[left, TOP]}>
+        <Sheet width={width} height={BOTTOM - TOP} />
+      </At>
+      {facts.listed.map((node, row) => (
+        <NodeRow key={node.name} layout={layout} node={node} y={TOP + 45 + ROW * row} />
+      ))}
+    </>
+  );
+}
+
+function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: number }): ComponentChildren {
+  const { facts, roof } = layout;
+  const [left, room] = [layout.left + PADDING, layout.width - 2 * PADDING];
+  // The rest is for a Pod that sticks out.
+  const largest = Math.max(1, ...facts.listed.map(({ cpuMillis }) => cpuMillis));
+  const lengthOf = (millis: number): number => (0.82 * room * millis) / largest;
+  const length = lengthOf(node.cpuMillis);
+  const blockOf = ({ pod, cpuMillis }: Attempt): number =>
+    Math.max(widthOf(labelOf(pod)) + 10, lengthOf(cpuMillis));
+  const taken = Math.min(length, lengthOf(node.takenMillis));
+  const isRefused = (attempt: Attempt): boolean =>
+    attempt.node === undefined && node.name === facts.node && lacksCpu(attempt);
+
+  const blocks = facts.attempts
+    .filter((attempt) => attempt.node === node.name || isRefused(attempt))
+    .map((attempt) => {
+      const before = listedBefore(attempt, node.name, facts);
+      const start = Math.min(
+        room - 30,
+        before.reduce((sum, each) => sum + blockOf(each), taken),
+      );
+      // A Pod that didn't fit leaves with the one that was in its way.
+      const undone = (attempt.node ? [attempt] : before).map((each) => shareOf(layout, each, 'Undo'));
+      return {
+        attempt,
+        start,
+        width: Math.min(blockOf(attempt), room + PADDING - start),
+        landed: eased(shareOf(layout, attempt, attempt.node ? 'Assume' : 'Refuse'), 0.1, 0.7),
+        gone: eased(Math.max(0, ...undone), 0.6, 1),
+      };
+    });
+  const free = blocks
+    .filter(({ attempt, landed, gone }) => attempt.node && landed === 1 && gone < 0.5)
+    .reduce((rest, { attempt }) => rest - attempt.cpuMillis, node.cpuMillis - node.takenMillis);
+
+  return (
+    <>
+      <Text x={left} y={y - 24} anchor="start" color="var(--ink)" width={room - 84} isBold>
+        {node.name}
+      </Text>
+      <Text x={left + room} y={y - 24} anchor="end">{`${inCpus(free)} free`}</Text>
+      <At spot={[left + length / 2, y]}>
+        <Box tone="quiet" width={length} height={BAR} radius={5} fill="var(--wash)" stroke="var(--mid)" />
+      </At>
+      <At spot={[left + taken / 2, y]}>
+        <Box tone="quiet" width={taken} height={BAR} radius={5} fill="var(--mid)" />
+      </At>
+      {blocks.map(({ attempt, start, width, landed, gone }, index) => {
+        const home: Spot = [left + start + width / 2, y];
+        const isOut = !attempt.node && landed === 1;
+        return (
+          <At
+            key={index}
+            spot={thrown(roof, home, landed)}
+            scale={landed && mix(0.4, 1, landed)}
+            opacity={1 - gone}
+          >
+            <g data-tone={isOut ? 'bad' : 'scheduler'} data-pod={attempt.pod}>
+              <Box
+                width={width}
+                height={BAR}
+                radius={5}
+                fill={attempt.node && attempt.cpuMillis === 0 ? 'var(--card)' : undefined}
+                stroke="var(--solid)"
+                isDashed={isOut}
+              />
+              <Text color="var(--accent)" width={width} isBold>
+                {labelOf(attempt.pod)}
+              </Text>
+            </g>
+            <At spot={[width / 2 - 8, 12]} scale={isOut ? 0.8 : 0}>
+              <PassOrFail isGood={false} />
+            </At>
+          </At>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,25 @@
+/** The same settings in the released program, which links and saved work still hold. */
+import { between } from '../../places/command.ts';
+import { lines } from '../../places/lines.ts';
+import { mapped, type Place } from '../../places/place.ts';
+
+const REDIS = /^ &(?: sleep ([\d.]+);)? kubectl apply -f redis\.yaml$/;
+
+export const millisIn = (delay: string): number =>
+  Number.parseFloat(delay) * (delay.endsWith('ms') ? 1 : 1000) || 0;
+
+export const redisInShell: Place = mapped(
+  between('apply -f nginx.yaml'),
+  (rest) => {
+    const match = REDIS.exec(`${rest}`);
+    return match ? `${Math.round(1000 * Number(match[1] ?? 0))}ms` : undefined;
+  },
+  (delay) => (delay === '' ? '' : ` & sleep ${millisIn(`${delay}`) / 1000}; kubectl apply -f redis.yaml`),
+);
+
+export const failingPreBind: Place = lines(
+  `  preBindPreFlight: ({ metadata: { name } }) =>
+    name === 'nginx' ? undefined : Status.skip(),
+  preBind: () => Status.error('no luck'),`,
+  { before: 'unreserve' },
+);

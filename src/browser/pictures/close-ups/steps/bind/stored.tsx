@@ -1,0 +1,66 @@
+/** The Pods in etcd. Each has a blank for its nodeName, until its binding has arrived. */
+import type { ComponentChildren } from 'preact';
+import { eased, pop, track } from '../../../clock/motion.ts';
+import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
+import { Box, Sheet } from '../../kit/things.tsx';
+import { BOTTOM, type Layout, labelOf, shareOf, TOP } from './layout.ts';
+
+const GAP = 8;
+const FIELD = ' nodeName:';
+
+/** A sheet has more of the Pod's lines if there's room. The last one is the field. */
+function linesOf(pod: string, height: number): string[] {
+  const name = ` name: ${labelOf(pod)}`;
+  if (height < 80) return [name, FIELD];
+  if (height < 160) return ['metadata:', name, 'spec:', FIELD];
+  return ['apiVersion: v1', 'kind: Pod', 'metadata:', name, 'spec:', ' containers: …', FIELD];
+}
+
+export function StoredPods(layout: Layout): ComponentChildren {
+  const { facts, time, moments, left, width, roof } = layout;
+  const pods = [...new Map(facts.attempts.map(({ pod, created }) => [pod, created]))];
+  const height = (BOTTOM - TOP + GAP) / pods.length - GAP;
+  const blank = Math.min(110, width - widthOf(FIELD, { isCode: true }) - 16);
+  return pods.map(([pod, created], index) => {
+    const lines = linesOf(pod, height);
+    const top = TOP + index * (height + GAP);
+    const yOf = (row: number): number =>
+      top + height / 2 - 2 + (row - (lines.length - 1) / 2) * Math.min(23, (height - 10) / lines.length);
+    const home: Spot = [left + widthOf(FIELD, { isCode: true }) + 11 + blank / 2, yOf(lines.length - 1)];
+    const bound = facts.attempts.find((attempt) => attempt.pod === pod && attempt.storedNode);
+    const written = bound ? eased(shareOf(layout, bound, 'Store'), 0.5, 1) : 0;
+    const exists = [0, ...moments.map(({ at }) => at)].map((at) => Number(created <= at));
+    return (
+      <At key={pod} opacity={track(time, exists, 0, 0.1)}>
+        <At spot={[left, top]}>
+          <Sheet width={width} height={height} />
+        </At>
+        {lines.map((line, row) => (
+          <Text
+            key={line}
+            x={left + 7}
+            y={yOf(row)}
+            anchor="start"
+            tone={line === FIELD ? 'scheduler' : 'kubectl'}
+            isBold={line === FIELD}
+            isCode
+          >
+            {line}
+          </Text>
+        ))}
+        <At spot={home}>
+          <Box tone="quiet" width={blank} height={22} radius={5} fill="none" stroke="var(--solid)" isDashed />
+        </At>
+        <At spot={thrown(roof, home, written)} scale={pop(Math.min(1, 3 * written))}>
+          <g data-tone="server" data-pod={pod}>
+            <Box tone="scheduler" width={blank} height={22} radius={5} stroke="var(--solid)" />
+            <Text tone="scheduler" width={blank} isCode isBold>
+              {bound?.storedNode ?? ''}
+            </Text>
+          </g>
+        </At>
+      </At>
+    );
+  });
+}
