@@ -84,10 +84,10 @@ test('the epilogue’s map shows the whole run, and commands go to its moment', 
   await expect(podsOf(page, 'node-1')).toHaveCount(1);
 });
 
-test('step 10’s text: without a second etcd member, a read fails', async ({ page }) => {
+test('with two etcd members stopped from the terminal, a read fails', async ({ page }) => {
   await page.goto('2-gate/etcd-and-raft/');
-  await run(cell(page, 'gate/three-members.ts'));
-  await kubectl(page, 'ssh etcd-2 systemctl stop etcd\nkubectl get pods');
+  await run(cell(page, 'steps/etcd-and-raft.ts'));
+  await kubectl(page, 'ssh etcd-3 systemctl stop etcd\nssh etcd-2 systemctl stop etcd\nkubectl get pods');
   await expect(lastAnswer(page)).toContainText('Timeout');
 });
 
