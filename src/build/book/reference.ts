@@ -147,7 +147,7 @@ const groups: readonly Group[] = [
   },
   {
     title: 'Users and permissions',
-    about: 'Who sent a request, and whether they’re allowed to.',
+    about: 'A request’s user, and what that user is allowed to do.',
     files: ['plugin-api/authorization/', 'api/client/object-lister.ts'],
     first: [
       'UserInfo',
