@@ -3,7 +3,14 @@
  * app's fine together, so refusing a Pod never pays.
  */
 import type { Comparison, DayOutcome } from '#engine';
-import { meanOf, priceOf, type Side, zoneOf } from '../../engine/comparison/figures.ts';
+import {
+  appsInOneZone,
+  meanOf,
+  nodesInUse,
+  priceOf,
+  type Side,
+  zoneOf,
+} from '../../engine/comparison/figures.ts';
 
 export interface Bill {
   /** The prices of the nodes in use. */
@@ -20,29 +27,23 @@ const ZONE_FINE = 0.5;
 
 type Cluster = Pick<Comparison, 'nodes' | 'pods'>;
 
-export function billOf({ nodes, pods }: Cluster, places: DayOutcome['places']): Bill {
+export function billOf(cluster: Cluster, reported: DayOutcome['places']): Bill {
+  const { nodes, pods } = cluster;
+  // A participant's program can report any place, or none.
+  const places = pods.map((_, pod) => {
+    const place = reported[pod];
+    return typeof place === 'number' && nodes[place] ? place : 'pending';
+  });
   const prices = nodes.map((node) => Math.max(0, priceOf(node) ?? 1));
   // If every node is free, a fine still has to cost something.
   const highestPrice = Math.max(...prices) || 1;
-  const zones = nodes.map(zoneOf);
-  const used = new Set<number>();
-  const zonesOfApps = new Map<string, (string | undefined)[]>();
-  let unplaced = 0;
-  for (const [index, { app, isFixed }] of pods.entries()) {
-    if (isFixed) continue;
-    const place = places[index];
-    if (typeof place === 'number' && nodes[place]) {
-      used.add(place);
-      if (!zonesOfApps.has(app)) zonesOfApps.set(app, []);
-      zonesOfApps.get(app)?.push(zones[place]);
-    } else unplaced++;
-  }
-  const inOneZone = [...zonesOfApps.values()].filter((each) => each.length > 1 && new Set(each).size === 1);
-  const hasTwoZones = new Set(zones.filter(Boolean)).size > 1;
+  const used = nodesInUse(cluster, places);
+  const unplaced = places.filter((place) => place === 'pending');
+  const hasTwoZones = new Set(nodes.map(zoneOf).filter(Boolean)).size > 1;
   return {
-    nodes: prices.reduce((sum, price, node) => sum + (used.has(node) ? price : 0), 0),
-    pods: POD_FINE * highestPrice * unplaced,
-    zones: hasTwoZones ? ZONE_FINE * highestPrice * inOneZone.length : 0,
+    nodes: prices.reduce((sum, price, node) => sum + (used.includes(node) ? price : 0), 0),
+    pods: POD_FINE * highestPrice * unplaced.length,
+    zones: hasTwoZones ? ZONE_FINE * highestPrice * appsInOneZone(cluster, places).length : 0,
   };
 }
 

@@ -42,6 +42,6 @@ export interface ClassCard {
   readonly title: string;
   /** Its page, such as `3-handoff/score/`. */
   readonly path: string;
-  /** Its exercise, or the last goal of its picture. */
+  /** Its exercise, or the last goal of its step. */
   readonly task?: string;
 }
