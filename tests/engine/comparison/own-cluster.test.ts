@@ -10,23 +10,8 @@ import { planDay } from '../../../src/engine/comparison/one-day.ts';
 import { workloadOf } from '../../../src/engine/comparison/workload.ts';
 import { clusterYamlOf } from '../../../src/explain/why/read/cluster-yaml.ts';
 import { runText } from '../../content/run-cell.ts';
+import { containers, fileOf, node, ownedBy, pod, ZONE } from './objects.ts';
 
-const ZONE = 'topology.kubernetes.io/zone';
-const node = (name: string, spec = {}, metadata = {}, status = {}) => ({
-  kind: 'Node',
-  metadata: { name, labels: { [ZONE]: name[0] }, ...metadata },
-  spec,
-  status: { allocatable: { cpu: 4, memory: '8Gi' }, ...status },
-});
-const containers = (cpu: number) => [{ name: 'c', resources: { requests: { cpu } } }];
-const pod = (name: string, spec = {}, metadata = {}, status = {}) => ({
-  kind: 'Pod',
-  metadata: { name, labels: { app: name.replace(/-\d+$/, '') }, ...metadata },
-  spec: { containers: containers(1), ...spec },
-  status,
-});
-const ownedBy = (kind: string, name: string) => ({ ownerReferences: [{ kind, name }] });
-const fileOf = (objects: readonly object[]): string => objects.map((object) => toYaml(object)).join('---\n');
 const exported = async (items: readonly object[]): Promise<string> =>
   (await clusterYamlOf([Buffer.from(toYaml({ apiVersion: 'v1', items, kind: 'List' }))])).yaml;
 
