@@ -43,6 +43,25 @@ for (const width of [1366, 390])
     await expect(panel.getByRole('button', { name: '(update)' })).toBeFocused();
   });
 
+test('a click sends the request that a policy is about, and a count filters the table', async ({ page }) => {
+  await page.goto(pageOf('steps/validating-admission.ts'));
+  const card = cell(page, 'steps/validating-admission.ts');
+  const policy = POLICY.replace('CREATE', 'DELETE').replace(
+    /object.spec.type[\s\S]*/,
+    "request.userInfo.username == 'jane'",
+  );
+  await rewrite(card, (text) => withFile(withDay(text), 'policy.yaml', policy));
+  await run(card);
+  const panel = page.locator('one-pod-close-up .close-up-panel');
+  await panel.getByRole('button', { name: 'delete', exact: true }).click();
+  await panel.getByRole('button', { name: '1 denied' }).click();
+  await expect(panel.locator('.request')).toHaveText([/^Service shop \(delete\) denied/]);
+  await panel.getByLabel('User').fill('jane');
+  await page.keyboard.press('Enter');
+  await expect(panel).toContainText('1 allowed');
+  await expect(card).toContainText("user: 'jane'");
+});
+
 test('the card explains a patch without a parent, and a webhook that uses the cluster', async ({ page }) => {
   await page.goto(pageOf('steps/mutating-admission.ts'));
   const card = cell(page, 'steps/mutating-admission.ts');

@@ -109,7 +109,9 @@ function admissionCalls({ events }: Run): UnnumberedCall[] {
     if (called) Object.assign(called, resultIn(event));
     else calls.push({ ...call, kind: 'policy', ...resultIn(event) });
   }
-  return calls;
+  // Before a file of objects, the book's nginx could pass for one of the reader's.
+  const start = ofKind(events, 'trial.started').find(({ data }) => data.wanted === 'objects')?.id ?? 0;
+  return calls.filter(({ object, event }) => object !== 'nginx' || event > start);
 }
 
 const reviewedName = ({ data }: TraceEvent<'hook.called'>): string => (data.review as { name: string }).name;

@@ -1,6 +1,7 @@
 /** The five rows that all close-ups have: the top row, the controls, the drawing, its caption, and its clock. */
 
 import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
 import { useLasting } from '../../base/dom/use-lasting.ts';
 import { ClockBar } from '../clock/clock-bar.tsx';
 import { EmbedTop } from './embed-top.tsx';
@@ -18,7 +19,10 @@ export function Frame(props: FrameProps): ComponentChildren {
       {props.top ?? <EmbedTop {...props} />}
       <Controls closeUp={closeUp} program={program} set={actions?.set} isElsewhere={props.isElsewhere} />
       <div class="close-up-picture" data-waiting={isWaiting || undefined}>
-        <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick} />
+        {/* A table has controls of its own. */}
+        <WithSettings closeUp={closeUp} program={program} set={actions?.set}>
+          <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick} />
+        </WithSettings>
         {isWaiting && <b class="close-up-busy">Running…</b>}
         {canStop && (
           <button type="button" class="close-up-busy" onClick={stop}>
@@ -41,6 +45,19 @@ type ControlsProps = Pick<FrameProps, 'closeUp' | 'program' | 'isElsewhere'> & {
   readonly set?: Actions['set'] | undefined;
 };
 
+function WithSettings({
+  closeUp,
+  program,
+  set,
+  children,
+}: ControlsProps & { children: ComponentChildren }): ComponentChildren {
+  const found = useMemo(
+    () => ({ settings: settingsIn(program, closeUp.settings), doubts: doubtsIn(program, closeUp.settings) }),
+    [program, closeUp],
+  );
+  return <ControlsContext.Provider value={{ ...found, set }}>{children}</ControlsContext.Provider>;
+}
+
 /** A still picture's controls take presses too, which early-presses.ts repeats. */
 export const Controls = ({
   closeUp,
@@ -48,15 +65,9 @@ export const Controls = ({
   isElsewhere,
   set = () => {},
 }: ControlsProps): ComponentChildren => (
-  <ControlsContext.Provider
-    value={{
-      settings: settingsIn(program, closeUp.settings),
-      doubts: doubtsIn(program, closeUp.settings),
-      set,
-    }}
-  >
+  <WithSettings closeUp={closeUp} program={program} set={set}>
     <div class="close-up-controls" data-elsewhere={isElsewhere || undefined}>
       <closeUp.Controls />
     </div>
-  </ControlsContext.Provider>
+  </WithSettings>
 );

@@ -37,10 +37,11 @@ test('a reader’s Pod named nginx is the only nginx, and the counts add up', as
     workload('Deployment', 'd'),
     service('s'),
   );
-  const { text, caption, open } = await tableFor({ 'objects.yaml': objects });
+  const { text, caption, open, scene } = await tableFor({ 'objects.yaml': objects });
   expect(caption).toBe('1 denied, 1 not tested, 1 allowed, 1 not matched. Select a row to see why.');
   expect(text).toContain('Pod nginx denied by no-privileged');
   expect(text).not.toContain('nginx allowed');
+  expect(scene.calls?.filter(({ object }) => object === 'nginx')).toMatchObject([{ result: 'rejected' }]);
   expect(text).toContain(
     'Pod bad not tested because the API server refused it first: spec.containers: Required value Deployment d',
   );
