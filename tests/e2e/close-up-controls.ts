@@ -43,7 +43,7 @@ export async function setControl(closeUp: Locator, name: string, value: Setting,
   // On a phone, the controls are in the card.
   const row = (await closeUp.locator('.close-up-controls').isVisible())
     ? closeUp
-    : closeUp.page().locator('.tasks');
+    : closeUp.page().locator('.card-controls');
   const controls = row.locator(`[data-setting="${name}"]`);
   const kind = await controls.first().getAttribute('class');
   if (kind === 'slider') await slide(controls.getByRole('slider'), value, hand);

@@ -92,9 +92,12 @@ export function showTasks(
             isJudged={isJudged.value}
           />
         )}
-        {isNarrow.value && <Controls closeUp={closeUp} program={program} set={set} />}
       </>
     );
   }
   render(<Tasks />, element);
+
+  const CardControls = (): VNode | null =>
+    isNarrow.value ? <Controls closeUp={closeUp} program={card.program.value} set={set} /> : null;
+  render(<CardControls />, document.querySelector('.card-controls') as HTMLElement);
 }
