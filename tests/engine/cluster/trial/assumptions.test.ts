@@ -1,0 +1,272 @@
+/** What a trial assumes, warns about and cleans up, apart from its verdicts. */
+import { expect, test } from 'vitest';
+import { Cluster, host } from '#engine';
+import { binding, fileOf, object, pod, policy, rule, service, trial, workload } from './trial.ts';
+
+const denyPods = policy('false', rule('pods', 'CREATE'));
+const core = { apiGroups: [''], apiVersions: ['v1'] };
+const selecting = (namespaceSelector: object, name = 'b'): object => ({
+  ...binding({ matchResources: { namespaceSelector } }),
+  metadata: { name },
+});
+const labels = (matchLabels: object, name?: string) => selecting({ matchLabels }, name);
+const expression = (operator: string) =>
+  selecting({ matchExpressions: [{ key: 'a', operator, values: ['x', 'y'] }] });
+
+test.for<[string, object[], object[], string[]]>([
+  ['the first value of In', [expression('In')], [pod('a')], ['a=x, so we assumed that default']],
+  ['nothing for NotIn', [expression('NotIn')], [pod('a')], []],
+  [
+    'the first namespaced object’s',
+    [labels({ a: 'b' })],
+    [
+      object('ClusterRole rbac.authorization.k8s.io/v1', 'r'),
+      object('ConfigMap', 'a', {}, { namespace: 'kube-public' }),
+    ],
+    ['a=b, so we assumed that kube-public'],
+  ],
+  ['nothing if the file has namespaces', [labels({ a: 'b' })], [object('Namespace', 'shop'), pod('a')], []],
+  ['no other name', [labels({ 'kubernetes.io/metadata.name': 'prod', a: 'b' })], [pod('a')], []],
+  ['one value for each label', [labels({ a: 'b' }), labels({ a: 'c' }, 'c')], [pod('a')], ['a=b, so']],
+])('a namespace gets labels: %s', async ([, bindings, objects, notes]) => {
+  expect((await trial([denyPods, ...bindings], objects)).notes).toEqual(
+    notes.map((each) => expect.stringContaining(each)),
+  );
+});
+
+test('an account comes from the file only if it’s in the Pod’s namespace', async () => {
+  const { notes } = await trial(denyPods, [
+    pod('a', { serviceAccount: 'app' }, { namespace: 'kube-public' }),
+    pod('b', { serviceAccountName: 'app' }),
+    object('ConfigMap', 'app', {}, { namespace: 'kube-public' }),
+    object('ServiceAccount', 'other', {}, { namespace: 'kube-public' }),
+    object('ServiceAccount', 'app'),
+  ]);
+  expect(notes).toEqual(["There's no service account app, so we assumed one."]);
+});
+
+test('each assumed class has the values of its own Pods', async () => {
+  const classes = (name: string) => ({ priorityClassName: name, runtimeClassName: name });
+  const { rows, notes } = await trial(policy('object.spec.priority == 7', rule('pods', 'CREATE')), [
+    pod('a', { ...classes('a'), priority: 5, overhead: { cpu: '1' } }),
+    pod('b', { ...classes('b'), priority: 7, overhead: { cpu: '2' } }),
+  ]);
+  expect(rows).toEqual(['Pod a: denied', 'Pod b: allowed']);
+  expect(notes.join()).not.toContain('left that out');
+});
+
+const definition = (group: string, kind: string, plural: string): object =>
+  object('CustomResourceDefinition apiextensions.k8s.io/v1', `${plural}.${group}`, {
+    spec: {
+      group,
+      names: { kind, plural },
+      scope: 'Cluster',
+      versions: [
+        { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } },
+      ],
+    },
+  });
+
+test('a definition later in the file is used for its own kind and group', async () => {
+  const { rows, notes } = await trial(policy('false', rule('mice')), [
+    ...['Mouse a.com/v1', 'Cat a.com/v1', 'Cat b.com/v1'].map((type) => object(type, 'a')),
+    definition('b.com', 'Mouse', 'mouses'),
+    definition('a.com', 'Dog', 'dogs'),
+    definition('a.com', 'Mouse', 'mice'),
+  ]);
+  expect(rows.slice(0, 3)).toEqual(['Mouse a: denied', 'Cat a: not matched', 'Cat a: not matched']);
+  expect(notes).toEqual([expect.stringMatching(/^Cat has no CustomResourceDefinition/)]);
+});
+
+test.for<[string, object, string]>([
+  ['Proxy', rule('*'), 'proxies Namespaced'],
+  ['Gateway', rule('*'), 'gateways Namespaced'],
+  ['Mesh', rule('*'), 'meshes Namespaced'],
+  ['Shelf', rule('*', '*', { scope: 'Cluster' }), 'shelfs Namespaced'],
+  ['Hero', rule('pods heroes'), 'heroes Namespaced'],
+  ['Widget', rule('*', '*', { scope: 'Cluster', apiGroups: ['example.com'] }), 'widgets Cluster'],
+  ['Widget', rule('widget', '*', { scope: 'Cluster', apiGroups: ['other.com'] }), 'widgets Namespaced'],
+])('with the kind %s and the rule %j, the definition is: %s', async ([kind, named, expected]) => {
+  const { cluster } = await trial(policy('true', named), [object(`${kind} example.com/v1`, 'a')]);
+  const { stdout } = await cluster.kubectl("get crd -o jsonpath='{..spec.names.plural} {..spec.scope}'");
+  expect(stdout).toBe(expected);
+});
+
+const withParams = policy('params.max > 1', rule('pods'), {
+  paramKind: { apiVersion: 'example.com/v1', kind: 'Limit' },
+});
+const limit = (metadata = {}, version = 'v1') =>
+  object(`Limit example.com/${version}`, 'l', { max: 1 }, metadata);
+const paramRef = { name: 'l', namespace: 'default', parameterNotFoundAction: 'Allow' };
+
+test.for<[string, object[], string]>([
+  ['cluster-scoped', [limit()], 'denied'],
+  ['namespaced', [limit({ namespace: 'kube-public' })], 'denied'],
+  ['namespaced', [limit(), binding({ paramRef })], 'denied'],
+  ['namespaced', [limit(), binding({ paramRef: { ...paramRef, name: 'other' } })], 'not matched'],
+])('params of a custom kind are %s (%#)', async ([scope, others, result]) => {
+  const { rows, notes, cluster } = await trial([withParams, ...others], [pod('a')]);
+  expect(rows.at(-1)).toBe(`Pod a: ${result}`);
+  expect(notes[0]).toContain(`a ${scope} one`);
+  expect(cluster.trace.ofKind('manifest.noted').filter(({ data }) => data.isWarning)).toEqual([]);
+});
+
+const typeWarningsFor = async (own: object): Promise<string[]> =>
+  (await trial(own, [service('a')])).notes.filter((note) => note.startsWith('Type check'));
+const condition = (text: string) => ({ matchConditions: [{ name: 'c', expression: text }] });
+const both = rule('pods services pods/status', '*', core);
+
+test.for<[string, object, RegExp[]]>([
+  ['a field of one kind', policy('has(object.spec.ports)', both), [/'ports' in Pod\. That's harmless/]],
+  [
+    'the issue that most kinds have',
+    policy('has(object.spec.ports) || has(object.nope)', both),
+    [/'nope' in (Pod, Service|Service, Pod)\.$/],
+  ],
+  ['a condition with a field of no kind', policy('true', both, condition('has(object.nope)')), [/'nope'/]],
+  ['a condition with a field of one kind', policy('true', both, condition('has(object.spec.ports)')), []],
+  ['a quantity', policy("object.spec.overhead['cpu'] != ''", rule('pods', '*', core)), []],
+  [
+    'each line of a message and a rule',
+    policy('true', both, {
+      validations: [{ expression: 'has(object.one)', messageExpression: 'string(object.two)' }],
+    }),
+    [/'one'/, /'two'/],
+  ],
+])('the type check on %s', async ([, own, warnings]) => {
+  expect(await typeWarningsFor(own)).toEqual(warnings.map((each) => expect.stringMatching(each)));
+});
+
+const HEAD =
+  'apiVersion: admissionregistration.k8s.io/v1\nkind: ValidatingAdmissionPolicy\nmetadata: {name: p}\nspec:\n';
+const MATCH = `  matchConstraints: ${JSON.stringify({ resourceRules: [rule('pods')] })}\n`;
+
+test.for<[string, number, boolean]>([
+  [`${HEAD}${MATCH}  validations:\n  - expression: >-\n      true &&\n      nope`, 9, true],
+  [`${HEAD}${MATCH}  failurePolicy: Nope\n  validations: [{expression: 'true'}]`, 6, true],
+  [`${HEAD}${MATCH}  failurePolicy: Nope\n  validations: [{expression: 'true', reason: Nope}]`, 6, true],
+  [`${HEAD}${MATCH}  validations: [{expression: 'true'}]\n  color: red`, 7, true],
+  [`${HEAD}${MATCH}  failurePolicy: 7`, 6, true],
+  [`${HEAD}a: b: c`, 5, false],
+])(
+  'a policy’s mistake is on its line, also in the trace (%#)',
+  async ([text, line, wasRead], { onTestFinished }) => {
+    const { files } = host;
+    onTestFinished(() => void (host.files = files));
+    host.files = { 'policy.yaml': text };
+    const cluster = new Cluster({ nodes: 1 });
+    await expect(cluster.applyPolicies('policy.yaml')).rejects.toMatchObject({ line });
+    expect(cluster.trace.ofKind('trial.failed')).toMatchObject([
+      { data: { file: 'policy.yaml', line, wasRead } },
+    ]);
+  },
+);
+
+test('groups without a user are the administrator’s', async () => {
+  const { rows } = await trial(
+    policy(
+      "request.userInfo.username == 'kubernetes-admin' && 'dev' in request.userInfo.groups",
+      rule('pods'),
+    ),
+    [pod('a')],
+    { groups: ['dev'] },
+  );
+  expect(rows).toEqual(['Pod a: allowed']);
+});
+
+test('a Pod waits for the scheduler until the trial is over, and a stored workload gets no Pods of its own', async () => {
+  const created = await trial(policy('true'), [pod('a'), workload('Deployment', 'b')]);
+  expect(created.cluster.pod('a')?.spec.nodeName).toBeUndefined();
+  const scaled = await trial(policy('true'), [workload('Deployment', 'b')], { request: 'scale' });
+  expect(
+    scaled.cluster.trace.ofKind('etcd.put').filter(({ data }) => data.key.includes('replicasets')),
+  ).toEqual([]);
+});
+
+test('a disabled plugin stays off for what is stored first, and PodSecurity doesn’t apply to it', async () => {
+  const { rows } = await trial(
+    policy('!has(oldObject.spec.volumes)', rule('pods', 'DELETE')),
+    [pod('a', { hostPID: true })],
+    {
+      request: 'delete',
+      cluster: { admission: { disabled: ['ServiceAccount'] } },
+      before: ['label namespace default pod-security.kubernetes.io/enforce=baseline'],
+    },
+  );
+  expect(rows).toEqual(['Pod a (delete): allowed']);
+});
+
+test('updates build on each other, and a denied one changes nothing', async () => {
+  const copy = (size: string) => object('ConfigMap', 'a', { data: { size } });
+  const { rows } = await trial(
+    policy('int(object.data.size) == int(oldObject.data.size) + 1'),
+    ['1', '2', '9', '3'].map(copy),
+    { request: 'update' },
+  );
+  expect(rows.map((row) => row.split(': ')[1])).toEqual(['allowed', 'denied', 'allowed']);
+});
+
+test('a deletion is for the last copy, and each generated name is an object of its own', async () => {
+  const generated = {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { generateName: 'g-' },
+    data: { size: '2' },
+  };
+  const copy = (size: string, metadata = {}) => object('ConfigMap', 'a', { data: { size } }, metadata);
+  const { rows } = await trial(
+    policy("oldObject.data.size == '2'"),
+    [
+      copy('1'),
+      copy('3'),
+      copy('2', { namespace: 'default' }),
+      copy('1', { namespace: 'kube-public' }),
+      generated,
+      generated,
+    ],
+    { request: 'delete' },
+  );
+  expect(rows.map((row) => row.split(': ')[1])).toEqual(['allowed', 'denied', 'allowed', 'allowed']);
+});
+
+test('an update of the reader’s own object starts with the first copy', async () => {
+  const copy = (size: string) => object('ConfigMap', 'a', { data: { size } });
+  const { rows } = await trial(
+    policy('int(object.data.size) == int(oldObject.data.size) + 1'),
+    [copy('2'), copy('3')],
+    {
+      request: 'update',
+      before: ['create configmap a --from-literal size=1'],
+    },
+  );
+  expect(rows).toEqual(Array(2).fill('ConfigMap a (update): allowed'));
+});
+
+test('a second copy removes the fields that it leaves out', async () => {
+  const { rows } = await trial(policy("request.operation == 'CREATE' || !('old' in object.data)"), [
+    object('ConfigMap', 'a', { data: { old: '1' } }),
+    object('ConfigMap', 'a', { data: { new: '1' } }),
+  ]);
+  expect(rows).toEqual(['ConfigMap a: allowed', 'ConfigMap a (update): allowed']);
+});
+
+test('the output has each part of a policy, each refusal, and each warning’s line', async ({
+  onTestFinished,
+}) => {
+  const { files } = host;
+  onTestFinished(() => void (host.files = files));
+  const objects = [
+    policy('false', rule('pods deployments')),
+    binding(),
+    { ...binding({ policyName: 'q' }), metadata: { name: 'c' } },
+  ];
+  host.files = { 'all.yaml': fileOf(...objects, object('Namespace', 'shop'), pod('a')) };
+  expect((await new Cluster({ nodes: 1 }).applyPolicies('all.yaml')).split('\n')).toEqual([
+    'validatingadmissionpolicy.admissionregistration.k8s.io/p created',
+    'validatingadmissionpolicybinding.admissionregistration.k8s.io/b created',
+    'validatingadmissionpolicybinding.admissionregistration.k8s.io/c created',
+    expect.stringMatching(/^Warning: all.yaml, line \d+: This binding is for the policy q/),
+    'namespace/shop created',
+    expect.stringMatching(/^Error from server: pods "a" is forbidden/),
+  ]);
+});
