@@ -33,6 +33,11 @@ const mistakes: [name: keyof typeof places, body: string, line: number | undefin
   ['review', 'object.metadata.labels = {};', 1, /patched\(object/],
   ['review', 'object.spec.containers.push({});', 1, /patched\(object/],
   ['review', "return { allowed: false, message: 'No' };", undefined, /status\.message/],
+  ['review', 'return { allowed: true, patches: [] };', 0, /“patches”.*ignores. Did you mean “patch”/],
+  ['review', "return { allowed: true, warning: 'Hm' };", 0, /Did you mean “warnings”/],
+  ['review', "return { allowed: true, warnings: 'Hm' };", 0, /Return warnings: \["Hm"\]/],
+  ['review', "return { allowed: false, status: 'No' };", 0, /Return status: \{ message: "No" \}/],
+  ['review', "return { allowed: true, patch: btoa('[]') };", 0, /base64, but here that’s done for you/],
   ['review', 'return { patch: [] };', undefined, /allowed: true/],
   ['review', 'return { allowed: true, patch: {} };', 0, /rejects the request/],
   [

@@ -48,6 +48,12 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       expect(await page.evaluate(readStep, undefined)).toEqual([]);
     });
 
+    test('a double click in step 19 selects the word that’s typed over', async () => {
+      await open('4-node/image-pull/');
+      await reader.typeOver('--image nginx', 'redis');
+      await reader.sees('.cm-line', "run nginx --image redis'");
+    });
+
     test('a scoring plugin that’s typed into step 14 changes the picture', async () => {
       await open('3-handoff/score/');
       expect(await reader.textOf('.close-up-caption')).not.toContain('node-3');

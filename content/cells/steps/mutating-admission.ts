@@ -1,8 +1,13 @@
-import type { AdmissionRequest, MutatingHook } from '#engine';
-import { Cluster, display, patched } from '#engine';
+import type { AdmissionRequest, ReviewResponse } from '#engine';
+import {
+  Cluster,
+  display,
+  type MutatingHook,
+  patched,
+} from '#engine';
 
 // Your webhook gets each new Pod, and may change it.
-function review({ object }: AdmissionRequest) {
+function review({ object }: AdmissionRequest): ReviewResponse {
   const patch = patched(object, ({ metadata, spec }) => {
     metadata.labels = { ...metadata.labels, team: 'web' };
   });

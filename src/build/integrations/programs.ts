@@ -15,6 +15,7 @@ import { buildRuntimeAssets, bundledModules } from '../bundles/build-engine.ts';
 import { addMonaco } from '../bundles/build-monaco.ts';
 import { emitCallsModule } from '../bundles/emit-calls.ts';
 import { engineDeclarations } from '../bundles/engine-declarations.ts';
+import { inlineDescriptions } from '../bundles/inline-descriptions.ts';
 import { countFileChange } from '../prerender/file-changes.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
@@ -34,6 +35,7 @@ export function playground(): AstroIntegration {
           vite: {
             plugins: [
               importedText,
+              inlineDescriptions as Plugin,
               emitCallsModule(root),
               headline(),
               ...(command === 'dev' ? [servedAssets()] : []),

@@ -4,10 +4,24 @@ import type { Output } from '../../runtime/protocol.ts';
 
 /** A `RangeError`, as for a score of 2000, is a finished rule. So is a webhook that only fails for some Pods. */
 export const isHalfTyped = (outputs: readonly Output[], events: readonly TraceEvent[]): boolean =>
-  outputs.some((output) => output.kind === 'error' && output.error.name !== 'RangeError') &&
-  !webhookWorksForSome(events) &&
-  // Next to a pasted file that can't be read, the last run's verdict would look like a pass.
-  !events.some(({ kind, data }) => kind === 'trial.failed' && !data.wasRead);
+  hasBrokenYaml(events) ||
+  (outputs.some((output) => output.kind === 'error' && output.error.name !== 'RangeError') &&
+    !webhookWorksForSome(events) &&
+    // Next to a pasted file that can't be read, the last run's verdict would look like a pass.
+    !events.some(({ kind, data }) => kind === 'trial.failed' && !data.wasRead));
+
+/** The file isn't YAML, has no known kind, or has a word where fields or a list belong, as in `resources: req`. */
+const BROKEN =
+  /error (?:parsing|validating|loading config file) \S+\.yaml|no matches for kind|cannot unmarshal string into .* of type (?:\[\]|map|v\d(?!\.Time))/;
+
+/** An unknown field or an invalid value doesn't count: that manifest is finished, and the API server rejects it. */
+export const hasBrokenYaml = (events: readonly TraceEvent[]): boolean =>
+  events.some(
+    ({ kind, data }) =>
+      kind === 'command.finished' &&
+      BROKEN.test(data.stderr) &&
+      `${data.line} ${data.stderr}`.includes('.yaml'),
+  );
 
 function webhookWorksForSome(events: readonly TraceEvent[]): boolean {
   const failed = events.find((event) => event.kind === 'admission.failed')?.data.hook;

@@ -13,7 +13,10 @@ export interface DrivenPage {
 
 /** A page with real input events. */
 export interface InteractivePage extends DrivenPage {
-  readonly mouse: { click(x: number, y: number): Promise<unknown> };
+  readonly mouse: {
+    click(x: number, y: number): Promise<unknown>;
+    dblclick(x: number, y: number): Promise<unknown>;
+  };
   /** A line break presses Enter. */
   readonly keyboard: { type(text: string): Promise<unknown> };
 }

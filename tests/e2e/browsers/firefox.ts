@@ -32,7 +32,10 @@ async function start(executablePath: string): Promise<DrivenBrowser> {
       page.setDefaultTimeout(60_000);
       await page.setViewport({ width: 1280, height: 800 });
       return {
-        mouse: page.mouse,
+        mouse: {
+          click: (x, y) => page.mouse.click(x, y),
+          dblclick: (x, y) => page.mouse.click(x, y, { count: 2 }),
+        },
         keyboard: page.keyboard,
         goto: (url) => page.goto(url),
         // As text: BiDi sends an object that stands in two places once.

@@ -46,6 +46,28 @@ export class Reader {
     await this.#page.keyboard.type('\n');
   }
 
+  /** Double-clicks the word that ends `anchor` in a step's program, before its editor has loaded, and types over it. */
+  async typeOver(anchor: string, text: string): Promise<void> {
+    const endOfAnchor = (wanted: string): { x: number; y: number } | null => {
+      const lines = document.querySelectorAll('one-pod-cell[data-file^="steps/"] .code:has(textarea) .line');
+      const line = [...lines].find((each) => each.textContent.includes(wanted));
+      if (!line) return null;
+      line.scrollIntoView({ block: 'center', behavior: 'instant' });
+      const [range, walker] = [document.createRange(), document.createTreeWalker(line, NodeFilter.SHOW_TEXT)];
+      let offset = line.textContent.indexOf(wanted) + wanted.length - 2;
+      while (walker.nextNode() && offset >= (walker.currentNode as Text).length)
+        offset -= (walker.currentNode as Text).length;
+      range.setStart(walker.currentNode, offset);
+      range.setEnd(walker.currentNode, offset + 1);
+      const { left, top, height } = range.getBoundingClientRect();
+      return { x: Math.floor(left), y: Math.floor(top + height / 2) };
+    };
+    await expect.poll(() => this.#page.evaluate(endOfAnchor, anchor), anchor).not.toBeNull();
+    const end = await this.#page.evaluate(endOfAnchor, anchor);
+    if (end) await this.#page.mouse.dblclick(end.x, end.y);
+    await this.#page.keyboard.type(text);
+  }
+
   /** Clicks at the end of the line that has `anchor` in a step's program, and types there. */
   async typeAfter(anchor: string, text: string): Promise<void> {
     const endOfLine = (wanted: string): { x: number; y: number } | null => {

@@ -13,6 +13,10 @@ export const launchWebKit = driver && xvfb ? () => start({ driver, xvfb }) : und
 const STARTS_MS = 20_000;
 /** WebDriver's code for the key. */
 const ENTER = '\uE007';
+const CLICK = [
+  { type: 'pointerDown', button: 0 },
+  { type: 'pointerUp', button: 0 },
+];
 
 async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBrowser> {
   const display = await openDisplay(paths.xvfb);
@@ -36,12 +40,8 @@ async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBro
     version: `WebKitGTK ${created.capabilities.browserVersion}`,
     newPage: async () => ({
       mouse: {
-        click: (x, y) =>
-          perform('pointer', [
-            { type: 'pointerMove', x, y },
-            { type: 'pointerDown', button: 0 },
-            { type: 'pointerUp', button: 0 },
-          ]),
+        click: (x, y) => perform('pointer', [{ type: 'pointerMove', x, y }, ...CLICK]),
+        dblclick: (x, y) => perform('pointer', [{ type: 'pointerMove', x, y }, ...CLICK, ...CLICK]),
       },
       keyboard: {
         type: (text) =>

@@ -1,9 +1,12 @@
 // Starter: Use our registry
 // Sets: {"busyDay":true,"reinvokes":true}
-import { type AdmissionRequest, patched } from '#engine';
+import type { AdmissionRequest, ReviewResponse } from '#engine';
+import { patched } from '#engine';
 
 // Replaces each image's registry, or adds one.
-export function review({ object }: AdmissionRequest) {
+export function review({
+  object,
+}: AdmissionRequest): ReviewResponse {
   const patch = patched(object, ({ spec }) => {
     const host = /^([^/]*[.:][^/]*\/|localhost\/)?/;
     const { containers, initContainers = [] } = spec;

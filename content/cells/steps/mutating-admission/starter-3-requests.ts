@@ -1,9 +1,12 @@
 // Starter: Set default requests
 // Sets: {"busyDay":true,"reinvokes":true}
-import { type AdmissionRequest, patched } from '#engine';
+import type { AdmissionRequest, ReviewResponse } from '#engine';
+import { patched } from '#engine';
 
 // Fills in the requests that a container lacks.
-export function review({ object }: AdmissionRequest) {
+export function review({
+  object,
+}: AdmissionRequest): ReviewResponse {
   const patch = patched(object, ({ spec }) => {
     const { containers, initContainers = [] } = spec;
     for (const c of [...initContainers, ...containers]) {

@@ -58,7 +58,7 @@ function showText(cell: Cell, text: string, isSubmission: boolean): void {
   cell.text.value = text;
   cell.running.value = cell.result.value = cell.status.value = undefined;
   // With the same editor, Undo would bring the other text back.
-  cell.createEditor.value = cell.editor.value = undefined;
+  cell.closeEditors();
   cell.calls.value = cell.checks.value = [];
   cell.notices.byName.value = {};
 }

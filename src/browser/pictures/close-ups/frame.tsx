@@ -7,6 +7,7 @@ import { ClockBar } from '../clock/clock-bar.tsx';
 import { EmbedTop } from './embed-top.tsx';
 import type { Actions, FrameProps } from './frame-props.ts';
 import { ControlsContext } from './kit/controls.tsx';
+import { hasParser } from './places/tokens.ts';
 import { doubtsIn, settingsIn } from './settings.ts';
 import { Caption, Stage } from './stage.tsx';
 
@@ -53,7 +54,7 @@ function WithSettings({
 }: ControlsProps & { children: ComponentChildren }): ComponentChildren {
   const found = useMemo(
     () => ({ settings: settingsIn(program, closeUp.settings), doubts: doubtsIn(program, closeUp.settings) }),
-    [program, closeUp],
+    [program, closeUp, hasParser()],
   );
   return <ControlsContext.Provider value={{ ...found, set }}>{children}</ControlsContext.Provider>;
 }

@@ -6,6 +6,7 @@ import {
   orUnsure,
   type Place,
   type Places,
+  type Range,
   type Setting,
   type Settings,
   Unsure,
@@ -83,20 +84,30 @@ export function hasEditedCode(
 export const isSameSetting = (a: Setting | undefined, b: Setting | undefined): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
-/** The parts of a file's lines that hold settings. Lines count from 1, and offsets from 0. */
-export function spansIn(
-  text: string,
-  file: string | undefined,
-  places: Places = constantsIn(text),
-): { line: number; from: number; to: number }[] {
+/** A part of a line. Lines count from 1, and offsets from 0. */
+interface Span {
+  readonly line: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The parts of a file's lines that hold settings. */
+export function spansIn(text: string, file: string | undefined, places: Places = constantsIn(text)): Span[] {
   const content = fileIn(text, file) ?? '';
-  const spans = Object.values(places).flatMap((place) => {
-    const [start, end] = (place.file === file && foundIn(text, place)?.range) || [0, 0];
-    return [...content.slice(start, end).matchAll(/\S.*/g)].map(({ 0: part, index }) => {
-      const before = content.slice(0, start + index).split('\n');
-      const from = before.at(-1)?.length ?? 0;
-      return { line: before.length, from, to: from + part.length };
+  return Object.values(places)
+    .flatMap((place) => spansOf(content, (place.file === file && foundIn(text, place)?.range) || [0, 0]))
+    .sort((a, b) => a.line - b.line || a.from - b.from);
+}
+
+/** A range of a file, line by line, without indentation. */
+export function spansOf(content: string, [start, end]: Range): Span[] {
+  const before = content.slice(0, start).split('\n');
+  return content
+    .slice(start, end)
+    .split('\n')
+    .flatMap((part, index) => {
+      const column = index === 0 ? (before.at(-1)?.length ?? 0) : 0;
+      const from = column + part.search(/\S/);
+      return from < column ? [] : [{ line: before.length + index, from, to: column + part.length }];
     });
-  });
-  return spans.sort((a, b) => a.line - b.line || a.from - b.from);
 }

@@ -26,6 +26,7 @@ export function ProgramError({
         <span class="whose">{errorWords[kind]}</span>{' '}
         {line !== undefined && (
           <>
+            {file && !isYaml(file) && <span class="visually-hidden">{file.split('/').at(-1)}, </span>}
             <button type="button" class="place" onClick={() => onLine?.(line, column, file)}>
               {file && isYaml(file) ? `${file}, line` : 'Line'} {line}
             </button>{' '}

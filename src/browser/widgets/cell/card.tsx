@@ -2,45 +2,46 @@
 
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { splitFiles } from '../../../runtime/card-text.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
 import type { Cell } from './cell.ts';
 import type { Colors } from './code-lines.tsx';
-import { EditorPane } from './editor-pane.tsx';
+import { Enlarge } from './enlarge.tsx';
+import { fileHandlers } from './file-handlers.ts';
 import { FileTabs } from './file-tabs.tsx';
 import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
-import { clusterHandlers } from './own-cluster.ts';
 import { PrintedCode } from './printed-code.tsx';
 import { linesInView, type Starter } from './source.ts';
 
 interface Props {
   readonly cell: Cell;
   readonly colors: Colors;
+  /** The address of the reference's entry that the card's task links to. */
+  readonly reference?: string | undefined;
 }
 
 export const loadResultView = () => import('./result.tsx');
 const loadCalls = () => import('./calls.tsx');
 const loadTools = () => import('./tools.tsx');
 
-export function Card({ cell, colors }: Props): VNode {
-  const runButton = useRef<HTMLButtonElement>(null);
+export function Card({ cell, colors, reference }: Props): VNode {
   const hasTools = useSignal(false);
-  const [result, createEditor, status] = [cell.result.value, cell.createEditor.value, cell.status.value];
+  const [result, pane, status] = [cell.result.value, cell.pane.value, cell.status.value];
   const results = usePart(cell, 'the output', loadResultView, !!(result ?? cell.running.value));
   const tools = usePart(cell, 'the tools', loadTools, hasTools.value);
   const calls = usePart(cell, 'the calls', loadCalls, cell.calls.value.length > 0);
   const isSlow = useLasting(cell.running.value !== undefined || status?.tone === 'running');
   const { isVeiled, check } = cell.source;
-  const code = <PrintedCode cell={cell} colors={colors} />;
+  const code = <PrintedCode key={cell.file} cell={cell} colors={colors} />;
   return (
     <>
       <NoticeList notices={cell.notices} />
-      <div class={`text ${cell.isForeign.value ? 'foreign' : ''}`} {...clusterHandlers(cell)}>
+      <div class={`text ${cell.isForeign.value ? 'foreign' : ''}`} {...fileHandlers(cell)}>
         {!isVeiled && <FileTabs cell={cell} />}
-        {createEditor ? (
-          <EditorPane cell={cell} createEditor={createEditor} onLeave={() => runButton.current?.focus()} />
+        {pane ? (
+          pane.view
         ) : isVeiled ? (
           <details class="veil">
             <summary>Show the program (it gives the answer away)</summary>
@@ -55,7 +56,6 @@ export function Card({ cell, colors }: Props): VNode {
       {calls && <calls.Calls cell={cell} />}
       <div class="go">
         <button
-          ref={runButton}
           type="button"
           class="run main-button"
           data-action="run"
@@ -73,6 +73,12 @@ export function Card({ cell, colors }: Props): VNode {
         >
           Tools
         </button>
+        <Enlarge />
+        {reference && (
+          <a class="reference" href={reference}>
+            Reference
+          </a>
+        )}
         {cell.running.value && isSlow && (
           <button type="button" class="stop" onClick={() => cell.running.value?.abort()}>
             Stop

@@ -40,7 +40,8 @@ export class CellElement extends HTMLElement {
     if (isStepProgram(source)) cell.store.cardFiles.value = yamlFilesOf(cell.program.files);
     const card = this.querySelector('.card') as HTMLElement;
     card.replaceChildren();
-    render(<Card cell={cell} colors={colors} />, card);
+    const reference = this.querySelector<HTMLAnchorElement>('.change a[href*="reference/"]')?.href;
+    render(<Card cell={cell} colors={colors} reference={reference} />, card);
 
     this.#onPress('change', () => makeSuggestedChange(cell));
     computed(() => hasSuggestedChange(source, cell.text.value)).subscribe((isDone) =>

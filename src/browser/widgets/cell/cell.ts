@@ -21,7 +21,8 @@ import type { Part } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Trigger } from '../../state/run/run.ts';
 import type { Reason } from '../../state/saved-work/revision.ts';
-import type { Editor, EditorModule, LineRange, Problem, Span } from '../editor/editor.ts';
+import type { Editor, LineRange, Problem, Span } from '../editor/editor.ts';
+import type { Opening, Pane } from './editor-pane.tsx';
 import { Notices } from './notices.tsx';
 import type { SavedText } from './saved-text.ts';
 import { type CellSource, fileNameOf, firstFileOf, linesInView, programWith } from './source.ts';
@@ -71,6 +72,9 @@ const PAUSE_MS = 250;
 const QUICK_PAUSE_MS = 80;
 const QUICK_RUN_MS = 100;
 
+/** Preact draws in a microtask, so one task later the card is up to date. */
+const drawn = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
+
 export class Cell {
   readonly source: CellSource;
   readonly store: PageStore;
@@ -118,13 +122,17 @@ export class Cell {
   readonly panel = signal<ComponentChildren>(undefined);
   readonly classButtons = signal<ComponentChildren>(undefined);
   readonly saved = signal<SavedText | undefined>(undefined);
-  /** Creates the editor. The card calls it once this is set, and puts the editor into `editor`. */
-  readonly createEditor = signal<EditorModule['createEditor'] | undefined>(undefined);
+  /** The open file's editor, once it has loaded. The card draws the pane, which sets `editor`. */
+  readonly pane = signal<Pane | undefined>(undefined);
   readonly editor = signal<Editor | undefined>(undefined);
   /** The same for the last run, even after it has ended. The next run aborts it, to stop what still listens. */
   lastRun: AbortController | undefined;
-  /** Where the editor puts its cursor when it opens, as an offset in the text. */
-  cursor: number | undefined;
+  opening: Opening | undefined;
+  /** Resolves when the mouse button is up. Until then, the printed code stays. */
+  released: Promise<void> | undefined;
+  /** How far each file is scrolled. */
+  readonly scrollTops = new Map<string, number>();
+  readonly #panes = new Map<string | undefined, Pane>();
   readonly #runner: Runner;
   #saving: Promise<SavedText | undefined> | undefined;
   #lastRunMs = Number.POSITIVE_INFINITY;
@@ -156,7 +164,10 @@ export class Cell {
     this.text.value = source.original;
     this.pickedTab.value = source.tab;
     // Each file gets an editor of its own, because YAML and TypeScript may need different ones.
-    this.tab.subscribe(() => (this.createEditor.value = this.editor.value = undefined));
+    this.tab.subscribe((tab) => {
+      this.opening = this.editor.value = undefined;
+      this.pane.value = this.#panes.get(tab);
+    });
     for (const [path, text] of Object.entries(programWith(source, source.original).files))
       store.runtimes.rememberTypes(text, source.types?.[path]);
   }
@@ -296,7 +307,7 @@ export class Cell {
     this.pickedTab.value = fileNameOf(file);
     const [first, last] = this.inView.peek();
     if (line !== undefined && (line < first || line > last)) this.isUnfolded.value = true;
-    if (!this.editor.peek()) await this.loadEditor();
+    if (!this.editor.peek()) await (this.pane.peek() ? drawn() : this.loadEditor());
     const editor = this.editor.peek();
     editor?.focus();
     if (line !== undefined) editor?.reveal(line, column);
@@ -305,12 +316,16 @@ export class Cell {
 
   /** Fetches the editor and the parser. If that fails, the click that needs them says so. */
   warmEditor(): void {
-    void Promise.allSettled([this.#editorModule(), this.store.runtimes.warmParser()]);
+    void Promise.allSettled([this.#loadPane(), this.store.runtimes.warmParser()]);
   }
 
-  async #editorModule(): Promise<EditorModule> {
+  async #loadPane(): Promise<() => Pane> {
     const { editorKind, loadEditor } = await import('../editor/load-editor.ts');
-    return loadEditor(editorKind(this.edited));
+    const [{ createEditor }, { createPane }] = await Promise.all([
+      loadEditor(editorKind(this.edited)),
+      import('./editor-pane.tsx'),
+    ]);
+    return () => createPane(this, createEditor);
   }
 
   /** Loads the editor that the reader has chosen, and waits until the card has drawn it. */
@@ -318,11 +333,22 @@ export class Cell {
     this.say('Loading the editor…', 'running');
     const [keeping, tab] = [this.keep(), this.tab.peek()];
     // Without a network both fail. The editor fails last, so the card names what the reader asked for.
-    const module = await this.load('the editor', () => this.#editorModule().finally(() => keeping));
-    if (!module) return;
-    if (tab === this.tab.peek()) this.createEditor.value = module.createEditor;
-    this.status.value = undefined;
-    // Preact draws in a microtask, so one task later the editor is there.
-    await new Promise((resolve) => setTimeout(resolve));
+    const createPane = await this.load('the editor', () => this.#loadPane().finally(() => keeping));
+    if (!createPane) return;
+    void this.store.runtimes.warmParser().catch(console.warn);
+    await this.released;
+    if (tab === this.tab.peek()) {
+      this.#panes.get(tab)?.dispose();
+      this.#panes.set(tab, (this.pane.value = createPane()));
+    }
+    if (this.status.peek()?.tone === 'running' && !this.running.peek()) this.status.value = undefined;
+    await drawn();
+  }
+
+  /** Forgets the editors, along with what they could undo. */
+  closeEditors(): void {
+    this.pane.value = this.editor.value = undefined;
+    for (const pane of this.#panes.values()) pane.dispose();
+    this.#panes.clear();
   }
 }

@@ -1,21 +1,34 @@
-/** Where a click in printed code is, as an offset in the program's text. */
+/**
+ * Where a click or a selection in printed code is, as offsets in the program's text. The code has one `.line` for each
+ * line of the text, including those that are folded away.
+ */
 
-/** @param code has one `.line` for each line of the text, including those that are folded away */
 export function offsetAt(code: Element, text: string, { target, clientX, clientY }: MouseEvent): number {
-  const all = [...code.querySelectorAll('.line')];
   const line =
     (target as Element).closest('.line') ??
-    all.findLast((each) => each.getClientRects().length > 0 && each.getBoundingClientRect().top <= clientY);
+    [...code.querySelectorAll('.line')].findLast(
+      (each) => each.getClientRects().length > 0 && each.getBoundingClientRect().top <= clientY,
+    );
   if (!line) return -1;
-  const lines = text.split('\n');
-  const index = all.indexOf(line);
-  const start = lines.slice(0, index).reduce((sum, each) => sum + each.length + 1, 0);
   const caret = caretAt(clientX, clientY);
-  if (!caret || !line.contains(caret[0])) return start + (lines[index]?.length ?? 0);
+  return caret && line.contains(caret[0])
+    ? offsetOf(code, text, ...caret)
+    : offsetOf(code, text, line, line.childNodes.length);
+}
+
+/** Undefined unless the selection starts in the code. It may end anywhere on the page. */
+export function selectedOffsets(code: Element, text: string): [anchor: number, head: number] | undefined {
+  const { anchorNode, anchorOffset = 0, focusNode, focusOffset = 0, isCollapsed } = getSelection() ?? {};
+  if (isCollapsed || !anchorNode || !focusNode || !code.contains(anchorNode)) return undefined;
+  return [offsetOf(code, text, anchorNode, anchorOffset), offsetOf(code, text, focusNode, focusOffset)];
+}
+
+/** Lines wrap with invisible elements, so the code's text is the program's. */
+function offsetOf(code: Element, text: string, node: Node, offset: number): number {
   const before = document.createRange();
-  before.setStart(line, 0);
-  before.setEnd(...caret);
-  return start + before.toString().length;
+  before.setStart(code, 0);
+  before.setEnd(node, offset);
+  return Math.min(text.length, before.toString().length);
 }
 
 /** Firefox only has the first of these two functions, and Safari only the second. */

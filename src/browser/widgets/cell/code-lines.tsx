@@ -20,6 +20,9 @@ export function colorsIn(code: Element): Colors {
   );
 }
 
+/** A part of a line that's drawn with this class, in place of its colors. */
+type Mark = Span & { readonly class: string };
+
 interface Props {
   readonly lines: readonly string[];
   readonly original: string;
@@ -27,7 +30,7 @@ interface Props {
   readonly colors: Colors;
   /** The numbers of the lines that have errors, counted from 1. */
   readonly wrong: readonly number[];
-  readonly settings: readonly Span[];
+  readonly marks: readonly Mark[];
   /** The other lines are only printed. */
   readonly inView: LineRange;
 }
@@ -38,7 +41,7 @@ export function CodeLines({
   language,
   colors,
   wrong,
-  settings,
+  marks,
   inView: [first, last],
 }: Props): VNode {
   const bookLines = original.split('\n');
@@ -49,7 +52,7 @@ export function CodeLines({
         text={text}
         colors={colors}
         was={bookLines[index] ?? ''}
-        settings={settings.filter(({ line }) => line === index + 1)}
+        marks={marks.filter(({ line }) => line === index + 1)}
         isWrong={wrong.includes(index + 1)}
       />
       {index < first - 1 && '\n'}
@@ -76,12 +79,12 @@ interface LineProps {
   readonly colors: Colors;
   /** The book's line in this place. */
   readonly was: string;
-  readonly settings: readonly Span[];
+  readonly marks: readonly Mark[];
   readonly isWrong: boolean;
 }
 
 /** A slider changes one line many times a second, so the others aren't drawn again. */
-function Line({ text, colors, was, settings, isWrong }: LineProps): VNode {
+function Line({ text, colors, was, marks, isWrong }: LineProps): VNode {
   return useMemo(() => {
     let tokens = colors.get(text);
     const classes = [lineClasses(text), !tokens && 'own', isWrong && 'wrong'];
@@ -89,15 +92,15 @@ function Line({ text, colors, was, settings, isWrong }: LineProps): VNode {
       const { from, to, insert } = smallestEdit(was, text);
       tokens = spliced(colors.get(was) ?? [{ text: was }], from, to, { text: insert });
     }
-    for (const { from, to } of settings) {
-      tokens = spliced(tokens, from, to, { text: text.slice(from, to), class: 'setting' });
+    for (const { from, to, class: name } of marks) {
+      tokens = spliced(tokens, from, to, { text: text.slice(from, to), class: name });
     }
     return (
       <span class={classes.filter(Boolean).join(' ')}>
         <CodeText line={tokens} />
       </span>
     );
-  }, [text, was, JSON.stringify(settings), isWrong]);
+  }, [text, was, JSON.stringify(marks), isWrong]);
 }
 
 /** A line's tokens, with one token in the place of the text between two offsets. */

@@ -1,60 +1,67 @@
-/** Puts an editor into a card, and keeps it in step with the cell's text and errors. */
-import { effect } from '@preact/signals';
+/**
+ * Puts an editor into a card, and keeps it in step with the cell's text and errors. While another tab is open, the
+ * editor is only taken out of the page, so it keeps its undo history and its cursor.
+ */
+import { effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { EditorModule } from '../editor/editor.ts';
-import type { Cell } from './cell.ts';
+import type { Editor, EditorModule, LineRange, Problem, Span } from '../editor/editor.ts';
+import { withTypeAdvice } from './type-advice.ts';
 
-interface Props {
-  readonly cell: Cell;
-  readonly createEditor: EditorModule['createEditor'];
-  /** The reader has pressed Escape. */
-  onLeave(): void;
+/** The file's text at the click that loads its editor, and the field that has the selection until then. */
+export interface Opening {
+  readonly text: string;
+  readonly field: HTMLTextAreaElement;
 }
 
-export function EditorPane({ cell, createEditor, onLeave }: Props): VNode {
+/** The part of a `Cell` that an editor needs. */
+interface EditedCell {
+  readonly file: string;
+  readonly openText: ReadonlySignal<string>;
+  readonly inView: ReadonlySignal<LineRange>;
+  readonly settings: ReadonlySignal<readonly Span[]>;
+  readonly errors: readonly Problem[];
+  readonly scrollTops: ReadonlyMap<string, number>;
+  readonly editor: Signal<Editor | undefined>;
+  readonly typeProblem: Signal<Problem | undefined>;
+  opening: Opening | undefined;
+  type(content: string): void;
+  run(): Promise<void>;
+}
+
+/** One tab's editor. */
+export interface Pane {
+  readonly view: VNode;
+  dispose(): void;
+}
+
+type CreateEditor = EditorModule['createEditor'];
+
+export function createPane(cell: EditedCell, createEditor: CreateEditor): Pane {
+  let kept: FileEditor | undefined;
+  const show = (parent: HTMLElement): (() => void) => {
+    // An exercise in YAML gets another file if its text becomes a program.
+    if (kept?.file !== cell.file) {
+      kept?.editor.dispose();
+      kept = new FileEditor(cell, createEditor, parent);
+    }
+    return kept.show(parent);
+  };
+  return {
+    view: <PaneView key={cell.file} cell={cell} show={show} />,
+    dispose: () => kept?.editor.dispose(),
+  };
+}
+
+function PaneView({
+  cell,
+  show,
+}: {
+  readonly cell: EditedCell;
+  show(parent: HTMLElement): () => void;
+}): VNode {
   const parent = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    let isShowing = false;
-    const { scrollX, scrollY } = window;
-    const editor = createEditor({
-      parent: parent.current as HTMLElement,
-      file: cell.file,
-      value: cell.openText.peek(),
-      label: `Editor for ${cell.file}`,
-      // An editor can't be changed while it reports a change, and a new text may fold or color it.
-      onChange: () => isShowing || queueMicrotask(() => cell.type(editor.value)),
-      onTypeProblem: (problem) => (cell.typeProblem.value = problem),
-      onRun: () => void cell.run(),
-      onLeave,
-    });
-    cell.editor.value = editor;
-    const stops = [
-      cell.openText.subscribe((text) => {
-        isShowing = true;
-        if (editor.value !== text) editor.setValue(text);
-        isShowing = false;
-      }),
-      // After the text, because these count its lines.
-      effect(() => editor.showOnly(cell.inView.value)),
-      effect(() => editor.highlight(cell.settings.value)),
-      effect(() => editor.mark(cell.errors)),
-    ];
-    // At once, so that no key gets lost.
-    const before = cell.openText
-      .peek()
-      .slice(0, cell.cursor ?? 0)
-      .split('\n');
-    editor.reveal(Math.max(cell.inView.peek()[0], before.length), (before.at(-1)?.length ?? 0) + 1);
-    scrollTo(scrollX, scrollY);
-    void cell.store.runtimes.warmParser().catch(console.warn);
-    return () => {
-      for (const stop of stops) stop();
-      editor.dispose();
-      cell.typeProblem.value = undefined;
-      parent.current?.replaceChildren();
-    };
-  }, [createEditor, cell.file]);
+  useLayoutEffect(() => show(parent.current as HTMLElement), [show, cell.file]);
   return (
     <div
       ref={parent}
@@ -65,8 +72,84 @@ export function EditorPane({ cell, createEditor, onLeave }: Props): VNode {
   );
 }
 
+class FileEditor {
+  readonly file: string;
+  readonly editor: Editor;
+  readonly #cell: EditedCell;
+  readonly #element = document.createElement('div');
+  readonly #typeProblem = signal<Problem | undefined>(undefined);
+  #isNew = true;
+  #isBeingSet = false;
+
+  constructor(cell: EditedCell, createEditor: CreateEditor, parent: HTMLElement) {
+    this.#cell = cell;
+    this.file = cell.file;
+    parent.append(this.#element);
+    const { scrollX, scrollY } = window;
+    this.editor = createEditor({
+      parent: this.#element,
+      file: cell.file,
+      // The keys that came before the editor can be undone, too.
+      value: cell.opening?.text ?? cell.openText.peek(),
+      label: `Editor for ${cell.file}`,
+      // An editor can't be changed while it reports a change, and a new text may fold or color it.
+      onChange: () => this.#isBeingSet || queueMicrotask(() => cell.type(this.editor.value)),
+      onTypeProblem: (problem) => (this.#typeProblem.value = withTypeAdvice(problem, this.editor.value)),
+      onRun: () => void cell.run(),
+      onLeave: () => this.#element.closest('.card')?.querySelector<HTMLElement>('.run')?.focus(),
+    });
+    scrollTo(scrollX, scrollY);
+  }
+
+  /** Returns the function that hides it again. */
+  show(parent: HTMLElement): () => void {
+    const [cell, { editor }] = [this.#cell, this];
+    if (!this.#isNew) parent.append(this.#element);
+    cell.editor.value = editor;
+    const stops = [
+      cell.openText.subscribe((text) => {
+        if (cell.file !== this.file || editor.value === text) return;
+        this.#isBeingSet = true;
+        editor.setValue(text);
+        this.#isBeingSet = false;
+      }),
+      // After the text, because these count its lines.
+      this.#whileOpen(cell.inView, editor.showOnly),
+      this.#whileOpen(cell.settings, editor.highlight),
+      effect(() => void (cell.file === this.file && editor.mark(cell.errors))),
+      this.#typeProblem.subscribe((problem) => (cell.typeProblem.value = problem)),
+    ];
+    const scroller = this.#element.querySelector('.cm-scroller');
+    if (scroller) scroller.scrollTop = cell.scrollTops.get(this.file) ?? 0;
+    if (this.#isNew) this.#takeOver();
+    this.#isNew = false;
+    return () => {
+      for (const stop of stops) stop();
+      cell.typeProblem.value = undefined;
+      this.#element.remove();
+    };
+  }
+
+  /** The signals change to the next tab's values before this editor is hidden. */
+  #whileOpen<Value>(source: { readonly value: Value }, use: (value: Value) => void): () => void {
+    return effect(() => void (this.#cell.file === this.file && use(source.value)));
+  }
+
+  /** Takes the focus and the selection from the printed code at once, so that no key gets lost. */
+  #takeOver(): void {
+    const { opening, inView } = this.#cell;
+    const { scrollX, scrollY } = window;
+    const { selectionStart = 0, selectionEnd = 0, selectionDirection } = opening?.field ?? {};
+    if (!opening) this.editor.reveal(inView.peek()[0], 1);
+    else if (selectionDirection === 'backward') this.editor.select(selectionEnd, selectionStart);
+    else this.editor.select(selectionStart, selectionEnd);
+    this.#cell.opening = undefined;
+    scrollTo(scrollX, scrollY);
+  }
+}
+
 /** Select All leaves out the folded lines, so a pasted program would otherwise end up between them. */
-function pasteWholeProgram(event: ClipboardEvent, cell: Cell): void {
+function pasteWholeProgram(event: ClipboardEvent, cell: EditedCell): void {
   const text = event.clipboardData?.getData('text/plain') ?? '';
   const [first, last] = cell.inView.peek();
   const isFolded = last - first + 1 < cell.openText.peek().split('\n').length;

@@ -3,6 +3,7 @@
 import type { TraceEvent } from '#engine';
 import type { Check } from '../../../explain/exercise/checks.ts';
 import { callsOf } from '../../../explain/questions/calls.ts';
+import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
 import { fileIn, isYaml } from '../../../runtime/card-text.ts';
 import { settingsIn } from '../../pictures/close-ups/settings.ts';
@@ -51,7 +52,10 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     wasAskedFor,
     // The real sentence takes this line's place, so nothing below it moves.
     sentence: writtenSentence(cell, run) ?? (isCompared ? COMPARING : undefined),
-    note: hasError && !hasCluster ? `The picture and kubectl still show ${before}.` : swappedWords(swapped),
+    note:
+      (hasError || hasBrokenYaml(run.events)) && !hasCluster
+        ? `The picture and kubectl still show ${before}.`
+        : swappedWords(swapped),
   };
   const isOwnEdit = run.trigger !== 'control' && code !== cell.source.original && !cell.isForeign.peek();
   const isWorthSaving = isOwnEdit && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;

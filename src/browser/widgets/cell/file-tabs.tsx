@@ -18,6 +18,11 @@ export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
     cell.pickedTab.value = names[index];
     (currentTarget as HTMLElement).querySelectorAll('button')[index]?.focus();
   };
+  const pick = (name: string, event: MouseEvent): void => {
+    cell.pickedTab.value = name;
+    // After a click, Ctrl+Z is for that file. A tap mustn't open the keyboard.
+    if (event.detail > 0 && cell.pane.peek() && !matchMedia('(pointer: coarse)').matches) void cell.edit();
+  };
   return (
     <div class="file-tabs" role="tablist" aria-label="Files" onKeyDown={move}>
       {names.map((name) => (
@@ -29,7 +34,7 @@ export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
           aria-selected={name === open}
           tabIndex={name === open ? 0 : -1}
           title={files[name] === originals[name] ? undefined : 'Changed'}
-          onClick={() => (cell.pickedTab.value = name)}
+          onClick={(event) => pick(name, event)}
         >
           {name}
         </button>

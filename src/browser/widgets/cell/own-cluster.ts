@@ -1,5 +1,4 @@
 /** A card with a cluster.yaml takes what's pasted or dropped before its editor can, so passwords in it are never saved. */
-import type { HTMLAttributes } from 'preact';
 import { fileIn } from '../../../runtime/card-text.ts';
 import type { Cell } from './cell.ts';
 
@@ -9,27 +8,20 @@ export const CLUSTER_FILE = 'cluster.yaml';
 const LIST = /^(?:items:\s*\n\s*- |\s*"items": *\[)/m;
 const MAY_HAVE_SECRETS = /\b(?:env|command|args)\W*:|last-applied/;
 
-export function clusterHandlers(cell: Cell): HTMLAttributes<HTMLDivElement> {
-  if (fileIn(cell.text.value, CLUSTER_FILE) === undefined) return {};
-  const take = (event: Event, data: DataTransfer | null): void => {
-    const text = data?.getData('text/plain') ?? '';
-    const file = text === '' || event.type === 'drop' ? data?.files[0] : undefined;
-    const isOpen = cell.tab.peek() === CLUSTER_FILE;
-    const isExport = LIST.test(text) && (!isOpen || /kind\W+Node\b/.test(text));
-    if (!file && !isExport && !(isOpen && MAY_HAVE_SECRETS.test(text))) return;
-    event.preventDefault();
-    event.stopPropagation();
-    void cell
-      .load('the reader of exports', () => import('./read-cluster.ts'))
-      .then((module) =>
-        file || isExport
-          ? module?.readCluster(cell, CLUSTER_FILE, file ?? new Blob([text]))
-          : module?.pasteCleaned(cell, text),
-      );
-  };
-  return {
-    onPasteCapture: (event) => take(event, event.clipboardData),
-    onDropCapture: (event) => take(event, event.dataTransfer),
-    onDragOver: (event) => event.dataTransfer?.types.includes('Files') && event.preventDefault(),
-  };
+export function takeCluster(cell: Cell, event: Event, data: DataTransfer | null): void {
+  if (fileIn(cell.text.value, CLUSTER_FILE) === undefined) return;
+  const text = data?.getData('text/plain') ?? '';
+  const file = text === '' || event.type === 'drop' ? data?.files[0] : undefined;
+  const isOpen = cell.tab.peek() === CLUSTER_FILE;
+  const isExport = LIST.test(text) && (!isOpen || /kind\W+Node\b/.test(text));
+  if (!file && !isExport && !(isOpen && MAY_HAVE_SECRETS.test(text))) return;
+  event.preventDefault();
+  event.stopPropagation();
+  void cell
+    .load('the reader of exports', () => import('./read-cluster.ts'))
+    .then((module) =>
+      file || isExport
+        ? module?.readCluster(cell, CLUSTER_FILE, file ?? new Blob([text]))
+        : module?.pasteCleaned(cell, text),
+    );
 }

@@ -1,13 +1,14 @@
 /**
- * A program's code until its editor has loaded. A click or a key loads the editor, and what the reader types in the
- * meantime goes into an unseen text field. That field also opens a phone's keyboard, which only a tap can do.
+ * A program's code until its editor has loaded. A click or a key loads the editor. In the meantime, an unseen text
+ * field has the selection and takes the keys. That field also opens a phone's keyboard, which only a tap can do.
  */
 
 import type { VNode } from 'preact';
-import { useMemo, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { fileIn, isYaml } from '../../../runtime/card-text.ts';
+import { spansOf } from '../../pictures/close-ups/settings.ts';
 import type { Cell } from './cell.ts';
-import { offsetAt } from './click-offset.ts';
+import { offsetAt, selectedOffsets } from './click-offset.ts';
 import { CodeLines, type Colors } from './code-lines.tsx';
 
 interface Props {
@@ -22,6 +23,8 @@ const MODIFIERS = /^(?:Tab|Shift|Control|Alt|Meta|Escape|CapsLock)$/;
 export function PrintedCode({ cell, colors }: Props): VNode {
   const field = useRef<HTMLTextAreaElement>(null);
   const isOpening = useRef(false);
+  const hasSelected = useRef(false);
+  const [selected, setSelected] = useState<readonly [number, number]>([0, 0]);
   const text = cell.openText.value;
   const lines = text.split('\n', cell.tab.value ? YAML_LINES_MAX : undefined);
   const inView = cell.inView.value;
@@ -35,39 +38,77 @@ export function PrintedCode({ cell, colors }: Props): VNode {
         language={isYaml(cell.file) ? 'yaml' : 'ts'}
         colors={colors}
         wrong={wrong}
-        settings={settings}
+        marks={[
+          ...settings.map((span) => ({ ...span, class: 'setting' })),
+          ...spansOf(text, selected).map((span) => ({ ...span, class: 'selected' })),
+        ]}
         inView={inView}
       />
     ),
-    [text, settings, inView, colors, wrong.join()],
+    [text, settings, inView, colors, wrong.join(), selected.join()],
   );
+  useLayoutEffect(() => {
+    const top = cell.scrollTops.get(cell.file);
+    if (top) field.current?.previousElementSibling?.scrollTo(0, top);
+  }, []);
 
-  const noteCursor = (): void => {
-    cell.cursor = field.current?.selectionEnd;
-  };
+  const showSelection = (): void =>
+    setSelected([field.current?.selectionStart ?? 0, field.current?.selectionEnd ?? 0]);
   const open = (): void => {
-    noteCursor();
-    if (isOpening.current) return;
+    if (isOpening.current || !field.current) return;
     isOpening.current = true;
+    cell.opening = { text, field: field.current };
     void cell.loadEditor().finally(() => {
       isOpening.current = false;
     });
   };
-  const moveTo = (offset: number): void => field.current?.setSelectionRange(offset, offset);
-  const firstInView = lines.slice(0, inView[0] - 1).reduce((sum, line) => sum + line.length + 1, 0);
-
-  const onClick = (event: MouseEvent): void => {
-    if (getSelection()?.isCollapsed === false) return;
-    const offset = offsetAt(event.currentTarget as Element, text, event);
+  /** The folded lines can't be selected, or the next key would delete them. */
+  const select = (anchor: number, head = anchor): void => {
+    const start = lines.slice(0, inView[0] - 1).reduce((sum, line) => sum + line.length + 1, 0);
+    const end = text.split('\n', inView[1]).join('\n').length;
+    const [from = 0, to = 0] = [anchor, head].map((at) => Math.min(end, Math.max(start, at)));
+    field.current?.setSelectionRange(
+      Math.min(from, to),
+      Math.max(from, to),
+      to < from ? 'backward' : 'forward',
+    );
+    showSelection();
+  };
+  const openAt = (anchor: number, head?: number): void => {
+    getSelection()?.removeAllRanges();
     field.current?.focus({ preventScroll: true });
-    moveTo(Math.max(firstInView, offset));
+    select(anchor, head);
     open();
   };
+
+  // A drag may end outside the code, so there's no click.
+  const onMouseDown = ({ button, currentTarget }: MouseEvent): void => {
+    if (button !== 0) return;
+    cell.released = new Promise((resolve) => {
+      const listening = new AbortController();
+      const release = (): void => {
+        listening.abort();
+        const offsets = selectedOffsets(currentTarget as Element, text);
+        hasSelected.current = offsets !== undefined;
+        if (offsets) openAt(...offsets);
+        // The click comes first.
+        setTimeout(resolve);
+      };
+      for (const name of ['mouseup', 'dragend']) addEventListener(name, release, listening);
+    });
+  };
+  const onClick = (event: MouseEvent): void => {
+    if (hasSelected.current) return;
+    const offset = offsetAt(event.currentTarget as Element, text, event);
+    openAt(event.shiftKey && isOpening.current ? selected[0] : offset, offset);
+  };
   const onKeyDown = (event: KeyboardEvent): void => {
-    const isRun = event.key === 'Enter' && (event.shiftKey || event.ctrlKey || event.metaKey);
-    if (MODIFIERS.test(event.key) || isRun) return;
+    const { key, shiftKey, ctrlKey, metaKey } = event;
+    if (MODIFIERS.test(key) || (key === 'Enter' && (shiftKey || ctrlKey || metaKey))) return;
+    const selectsAll = key === 'a' && (ctrlKey || metaKey);
+    if (selectsAll) select(0, text.length);
     // After Tab, Enter only opens the editor.
-    if (event.key === 'Enter' && !isOpening.current) event.preventDefault();
+    if (selectsAll || (key === 'Enter' && !isOpening.current)) event.preventDefault();
     open();
   };
   return (
@@ -75,6 +116,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
     <div
       class="code"
       data-part="code"
+      onMouseDown={onMouseDown}
       onClick={onClick}
       onPointerEnter={({ pointerType }) => pointerType === 'mouse' && cell.warmEditor()}
     >
@@ -86,11 +128,11 @@ export function PrintedCode({ cell, colors }: Props): VNode {
         autoCorrect="off"
         spellcheck={false}
         value={text}
-        onFocus={() => isOpening.current || moveTo(firstInView)}
+        onFocus={() => isOpening.current || select(0)}
         onKeyDown={onKeyDown}
-        onKeyUp={noteCursor}
+        onKeyUp={showSelection}
         onInput={({ currentTarget }) => {
-          noteCursor();
+          showSelection();
           cell.type(currentTarget.value);
         }}
       />

@@ -84,7 +84,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       )}
       {!isWithout &&
         result.problems?.map(({ file, line, column, message }) => (
-          <p key={`${file} ${line} ${message}`} class="type-problem">
+          <p key={`${file} ${line} ${message}`} class="type-problem" role="alert">
             <button type="button" onClick={() => void cell.edit(line, column, file)}>
               {file}, line {line}
             </button>{' '}

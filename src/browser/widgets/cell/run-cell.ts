@@ -1,5 +1,6 @@
 /** Runs a card's program through the store, and puts the result on the card. */
 import { batch } from '@preact/signals';
+import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import { splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
@@ -144,7 +145,8 @@ function statusOf(run: PageRun, byReader: boolean): Parameters<Cell['say']> {
   if (status === 'stopped')
     return [byReader ? 'Stopped' : 'Stopped because you ran another program', 'failed'];
   if (status === 'failed') return [longerMsOf(run) ? 'Took too long' : 'Stopped with an error', 'failed'];
-  if (cell?.original && outputs.some(({ kind }) => kind === 'error')) return ['Ran into an error', 'failed'];
+  if (cell?.original && (outputs.some(({ kind }) => kind === 'error') || hasBrokenYaml(run.events)))
+    return ['Ran into an error', 'failed'];
   if (cell?.original && !from && outputs.some((output) => 'text' in output && REJECTED.test(output.text)))
     return ['A request was rejected', 'done'];
   return [cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran', 'done'];

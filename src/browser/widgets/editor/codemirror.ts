@@ -96,6 +96,10 @@ export function createEditor(options: EditorOptions): Editor {
       });
       view.focus();
     },
+    select(anchor, head) {
+      view.dispatch({ selection: { anchor, head } });
+      view.focus();
+    },
     mark: (list) => view.dispatch({ effects: wrongLines.effect.of(list) }),
     showOnly: (lines) => view.dispatch({ effects: inView.effect.of(lines) }),
     highlight: (spans) => view.dispatch({ effects: settings.effect.of(spans) }),

@@ -11,6 +11,8 @@ export interface Editor {
   focus(): void;
   /** Puts the cursor on a line and column, both from 1, and shows it. */
   reveal(line: number, column: number): void;
+  /** Selects the text between two offsets, and takes the focus. The cursor is at `head`. */
+  select(anchor: number, head: number): void;
   /** Marks the lines that have problems, without moving any. An empty list clears them. */
   mark(problems: readonly Problem[]): void;
   /** Hides the other lines, and keeps the cursor out of them. */

@@ -84,6 +84,15 @@ export function createEditor(options: EditorOptions): Editor {
   editor.onDidContentSizeChange(fit);
   fit();
   model.onDidChangeContent(() => options.onChange(model.getValue()));
+  // If the first click of a double click has loaded the editor, Monaco takes the second for a single one.
+  editor.getDomNode()?.addEventListener('dblclick', () => {
+    const [cursor, isEmpty] = [editor.getPosition(), editor.getSelection()?.isEmpty()];
+    const word = cursor && isEmpty && model.getWordAtPosition(cursor);
+    if (word)
+      editor.setSelection(
+        new monaco.Range(cursor.lineNumber, word.startColumn, cursor.lineNumber, word.endColumn),
+      );
+  });
   // Actions, because a command belongs to whichever editor was made last.
   editor.addAction({
     id: 'one-pod.run',
@@ -117,6 +126,12 @@ export function createEditor(options: EditorOptions): Editor {
     focus: () => editor.focus(),
     reveal(line, column) {
       editor.setPosition({ lineNumber: line, column });
+      editor.focus();
+    },
+    select(anchor, head) {
+      editor.setSelection(
+        monaco.Selection.fromPositions(model.getPositionAt(anchor), model.getPositionAt(head)),
+      );
       editor.focus();
     },
     mark(problems) {

@@ -16,22 +16,23 @@ export const yamlColors: Highlighter = tagHighlighter([
 /** In a list, the next line starts below the item's first key. */
 const INDENTATION = /^ *(?:- +(?=[^\s:]+:(?: |$)))?/;
 
-/**
- * The language's own indentation guesses from the syntax tree, which is broken while you type. It also adds spaces after
- * `key:`, where people add their own.
- */
-const sameIndentation = indentService.of((context, position) => {
+/** A key without a value, or with a `|` or `>`, whose value follows on the next lines. */
+const OPENS_BLOCK = /^[^#]*:(?: +[|>][+-]?| +&\S+)? *(?: #.*)?$/;
+
+/** The language's own indentation guesses from the syntax tree, which is broken while you type. */
+const indentation = indentService.of((context, position) => {
   const { doc } = context.state;
   const above =
     context.simulatedBreak === null
       ? doc.lineAt(Math.max(0, doc.lineAt(position).from - 1))
       : context.lineAt(position, -1);
-  return INDENTATION.exec(above.text)?.[0].length ?? 0;
+  const isDeeper = context.simulatedBreak !== null && OPENS_BLOCK.test(above.text);
+  return (INDENTATION.exec(above.text)?.[0].length ?? 0) + (isDeeper ? 2 : 0);
 });
 
-export const yamlSupport = (): Extension => [sameIndentation, yaml(), syntaxHighlighting(yamlColors)];
+export const yamlSupport = (): Extension => [indentation, yaml(), syntaxHighlighting(yamlColors)];
 
-/** YAML that also knows Kubernetes' fields. Those load when the editor first gets the focus, and typing doesn't wait for them. */
+/** YAML that also knows Kubernetes' fields. Those load when the editor first gets the focus or the pointer, and typing doesn't wait for them. */
 export function manifestSupport(): Extension {
   const fields = new Compartment();
   const load = async (view: EditorView): Promise<void> => {
@@ -40,6 +41,7 @@ export function manifestSupport(): Extension {
   };
   const loader = EditorView.domEventObservers({
     focus: (_event, view) => void load(view).catch(console.warn),
+    pointerenter: (_event, view) => void load(view).catch(console.warn),
   });
   return [yamlSupport(), fields.of(loader)];
 }

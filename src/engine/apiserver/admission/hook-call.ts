@@ -56,11 +56,24 @@ async function call(
     );
   }
   const error = errorOf(outcome.value);
-  if (!error) return deepCopy(outcome.value as ReviewResponse);
-  const advice = `return { allowed: true } or { allowed: false, status: { message: '…' } }, with a patch if you like`;
-  host.readerError(hook.name, new TypeError(`review returned ${describe(outcome.value)}: ${advice}`));
-  throw new CallFailed(error);
+  const ignored = error ? undefined : ignoredField(outcome.value as ReviewResponse);
+  if (error || ignored) {
+    const { whyIgnored, whyUnreadable } = await sim.load(loadAdvice);
+    host.readerError(hook.name, new TypeError(ignored ? whyIgnored(ignored) : whyUnreadable(outcome.value)));
+  }
+  if (error) throw new CallFailed(error);
+  return deepCopy(outcome.value as ReviewResponse);
 }
+
+const loadAdvice = () => import('./response-advice.ts');
+
+const FIELD = /^(?:uid|allowed|patch|patchType|status|warnings|auditAnnotations)$/;
+
+/** Like Go, the API server skips a field that it doesn't know. For a misplaced reason, its refusal already says so. */
+const ignoredField = (response: ReviewResponse): string | undefined =>
+  Object.keys(response).find(
+    (key) => !FIELD.test(key) && (response.allowed || !/^(?:message|reason)$/.test(key)),
+  );
 
 /** Describes what's wrong with a hook's response, worded like Go's JSON decoder. */
 function errorOf(value: unknown): string | undefined {
@@ -71,16 +84,17 @@ function errorOf(value: unknown): string | undefined {
   if (typeof value !== 'object' || Array.isArray(value)) {
     return unreadable(value, 'struct field AdmissionReview.response', 'v1.AdmissionResponse');
   }
-  const { allowed, patch } = value as Record<string, unknown>;
+  const { allowed, patch, status, warnings } = value as Record<string, unknown>;
   if (allowed !== undefined && typeof allowed !== 'boolean') {
     return unreadable(allowed, 'struct field AdmissionResponse.response.allowed', 'bool');
   }
+  if (typeof (status ?? {}) !== 'object')
+    return unreadable(status, 'struct field AdmissionResponse.response.status', 'v1.Status');
+  if (!Array.isArray(warnings ?? []))
+    return unreadable(warnings, 'struct field AdmissionResponse.response.warnings', '[]string');
   if (patch === undefined || Array.isArray(patch)) return undefined;
   return `received undecodable patch in webhook response: json: cannot unmarshal ${jsonKind(patch)} into Go value of type jsonpatch.Patch`;
 }
-
-const describe = (value: unknown): string =>
-  typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value);
 
 function thrownText(error: unknown): string {
   if (!(error instanceof Error)) return `threw ${jsonKind(error)}`;

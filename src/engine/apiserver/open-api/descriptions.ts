@@ -26,7 +26,7 @@ const ownDescriptions: Readonly<Record<string, string>> = {
 const capitalized = (word = ''): string => word.charAt(0).toUpperCase() + word.slice(1);
 
 /** The class for `io.k8s.api.core.v1.Pod` is `V1Pod`. If two groups use a name, it starts with the group: `CoreV1Event`. */
-function descriptionsOf(type: string): Readonly<Record<string, string>> {
+export function descriptionsOf(type: string): Readonly<Record<string, string>> {
   const [kind = '', version, group] = type.split('.').reverse();
   const name = capitalized(version) + kind;
   return descriptions[capitalized(group) + name] ?? descriptions[name] ?? { '': ownDescriptions[kind] ?? '' };

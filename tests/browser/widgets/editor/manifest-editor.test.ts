@@ -2,7 +2,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { suggestionsAt } from '../../../../src/browser/widgets/editor/manifest/completions.ts';
+import { fieldNameAt, suggestionsAt } from '../../../../src/browser/widgets/editor/manifest/completions.ts';
+import { descriptionOf } from '../../../../src/browser/widgets/editor/manifest/descriptions.ts';
 import { mistakesIn } from '../../../../src/browser/widgets/editor/manifest/mistakes.ts';
 
 const pod = `apiVersion: v1
@@ -131,3 +132,17 @@ test.each([`${pod}    # rea|`, `${pod}    args:\n    - rea|`, `${pod}    working
   'nothing is completed in comments and free text: %#',
   async (text) => expect(await suggested(text)).toEqual([]),
 );
+
+test.each([
+  [pod, 'image', /^Container image name/],
+  [`${pod}---\n${pod}    resources: {}`, 'resources', /compute resource requirements/],
+  [
+    'apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleBinding\nsubjects:\n- name: a',
+    'name',
+    /^Name of the object/,
+  ],
+])('a field is explained as by kubectl explain: %#', (file, name, words) => {
+  const field = fieldNameAt(file, file.lastIndexOf(`${name}:`) + 1);
+  expect(field && file.slice(field.from, field.to)).toBe(name);
+  expect(field && descriptionOf(field)).toMatch(words);
+});

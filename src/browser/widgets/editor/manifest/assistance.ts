@@ -1,4 +1,4 @@
-/** Connects the completions and the mistakes of manifests to CodeMirror. It loads on demand. */
+/** Connects the completions, the descriptions and the mistakes of manifests to CodeMirror. It loads on demand. */
 import {
   acceptCompletion,
   autocompletion,
@@ -8,10 +8,11 @@ import {
 } from '@codemirror/autocomplete';
 import { type Diagnostic, forEachDiagnostic, linter, setDiagnosticsEffect } from '@codemirror/lint';
 import { type EditorState, type Extension, Prec, type Transaction } from '@codemirror/state';
-import { EditorView, keymap } from '@codemirror/view';
+import { EditorView, hoverTooltip, keymap, type Tooltip } from '@codemirror/view';
 import { problemsBelowLines } from '../codemirror-problems.ts';
 import type { Problem } from '../editor.ts';
-import { suggestionsAt } from './completions.ts';
+import { fieldNameAt, suggestionsAt } from './completions.ts';
+import { type Field, typeWords } from './documents.ts';
 import { mistakesIn } from './mistakes.ts';
 
 /** While someone types, half a word isn't a mistake yet. */
@@ -20,9 +21,31 @@ const REST_MS = 700;
 async function complete(context: CompletionContext): Promise<CompletionResult | null> {
   const { from = context.pos, text = '' } = context.matchBefore(/\w[\w./-]*/) ?? {};
   if (!text && !context.explicit) return null;
-  const options = await suggestionsAt(context.state.doc.toString(), from, context.pos);
+  const suggestions = await suggestionsAt(context.state.doc.toString(), from, context.pos);
+  const options = suggestions.map(({ field, ...option }) => ({
+    ...option,
+    ...(field && { info: () => help(field) }),
+  }));
   // After a whole value, Enter should start a new line.
   return options.some(({ label, detail }) => label === text && !detail) ? null : { from, options };
+}
+
+/** Null if the field has no description, or if the descriptions can't be loaded. */
+async function help(field: Field): Promise<HTMLElement | null> {
+  const text = (await import('./descriptions.ts').catch(() => undefined))?.descriptionOf(field);
+  const type = field.struct.fields.get(field.name)?.type;
+  if (!text || !type) return null;
+  const [element, name] = [document.createElement('div'), document.createElement('b')];
+  element.className = 'field-help';
+  name.textContent = field.name;
+  element.append(name, ` (${typeWords(type)})\n${text}`);
+  return element;
+}
+
+async function hover({ state }: EditorView, offset: number): Promise<Tooltip | null> {
+  const field = fieldNameAt(state.doc.toString(), offset);
+  const dom = field && (await help(field));
+  return dom ? { pos: field.from, end: field.to, create: () => ({ dom }) } : null;
 }
 
 const isChoosing = (state: EditorState): boolean => completionStatus(state) === 'active';
@@ -63,12 +86,24 @@ const look = EditorView.baseTheme({
     textDecoration: 'underline wavy var(--mistake)',
     textUnderlineOffset: '3px',
   },
-  '&.cm-editor .cm-tooltip.cm-tooltip-autocomplete': {
-    overflow: 'hidden',
+  '&.cm-editor .cm-tooltip': {
     border: '1px solid var(--list-edge)',
     borderRadius: '6px',
     background: 'var(--list)',
-    '& > ul': { fontFamily: 'var(--mono)', maxHeight: '12em' },
+  },
+  '&.cm-editor .cm-tooltip.cm-completionInfo': { padding: '0' },
+  '.field-help': {
+    boxSizing: 'border-box',
+    maxWidth: 'min(20rem, 90vw)',
+    maxHeight: '12rem',
+    overflowY: 'auto',
+    padding: '0.3rem 0.6rem',
+    font: '400 var(--size-small) / 1.4 var(--sans)',
+    whiteSpace: 'pre-line',
+    overflowWrap: 'anywhere',
+  },
+  '&.cm-editor .cm-tooltip.cm-tooltip-autocomplete': {
+    '& > ul': { borderRadius: '5px', fontFamily: 'var(--mono)', maxHeight: '12em' },
     '& > ul > li': { padding: '0.2rem 0.6rem' },
     '& > ul > li[aria-selected]': {
       background: 'color-mix(in oklch, currentcolor 16%, transparent)',
@@ -81,6 +116,7 @@ const look = EditorView.baseTheme({
 
 export const assistance = (): Extension => [
   autocompletion({ override: [complete], icons: false }),
+  hoverTooltip(hover, { hideOnChange: true }),
   Prec.highest(keymap.of([{ key: 'Tab', run: acceptCompletion }])),
   linter(diagnose, {
     delay: REST_MS,

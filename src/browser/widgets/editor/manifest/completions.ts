@@ -1,7 +1,7 @@
 /** The fields or values that fit at a place in a file of manifests. */
-import { isMap, type YAMLMap } from 'yaml';
+import { isMap, isNode, type YAMLMap } from 'yaml';
 import type { GoType } from '../../../../engine/api/go-types/go-types.ts';
-import { type Manifest, manifestsIn, textOf, typedNodes, typeWords } from './documents.ts';
+import { type Field, type Manifest, manifestsIn, textOf, typedNodes, typeWords } from './documents.ts';
 import { kinds, loadChoices, typeOfKind } from './schema.ts';
 
 export interface Suggestion {
@@ -10,6 +10,7 @@ export interface Suggestion {
   readonly detail?: string;
   /** What's typed for it, if that's more than the label. */
   readonly apply?: string;
+  readonly field?: Field | undefined;
 }
 
 /** Takes the place of the word that's being typed, so that it can be found in the parsed document. */
@@ -26,8 +27,9 @@ export async function suggestionsAt(file: string, from: number, to: number): Pro
   const fields = mayBeKey ? fieldsAt(manifestWith(hasColon ? CURSOR : `${CURSOR}: `)) : [];
   if (fields.length === 0) return valuesAt(manifestWith(CURSOR));
   const isInBraces = /[{,] *$/.test(line);
-  return fields.map(([label, type]) => ({
+  return fields.map(([label, type, field]) => ({
     label,
+    field,
     detail: type ? typeWords(type) : 'text',
     apply: hasColon ? label : `${label}:${isInBraces ? ' ' : afterColon(type, line.length)}`,
   }));
@@ -43,7 +45,7 @@ function afterColon(type: GoType | undefined, column: number): string {
 const keysOf = (map: YAMLMap): string[] => map.items.map(({ key }) => textOf(key));
 
 /** The fields that the map with the cursor doesn't have yet. */
-function fieldsAt(manifest: Manifest | undefined): (readonly [name: string, type?: GoType])[] {
+function fieldsAt(manifest: Manifest | undefined): (readonly [name: string, type?: GoType, field?: Field])[] {
   const top = manifest?.document.contents;
   if (!manifest || !isMap(top)) return [];
   const root = typeOfKind(manifest);
@@ -53,9 +55,28 @@ function fieldsAt(manifest: Manifest | undefined): (readonly [name: string, type
       : [];
   for (const { node, type } of typedNodes(top, root)) {
     if (type.kind !== 'struct' || !isMap(node) || !keysOf(node).includes(CURSOR)) continue;
-    return [...type.fields].flatMap(([name, field]) => (node.has(name) ? [] : [[name, field.type]]));
+    return [...type.fields].flatMap(([name, field]) =>
+      node.has(name) ? [] : [[name, field.type, { apiVersion: manifest.apiVersion, struct: type, name }]],
+    );
   }
   return [];
+}
+
+/** The field whose name is at this offset, and where that name is. */
+export function fieldNameAt(file: string, at: number): (Field & { from: number; to: number }) | undefined {
+  const manifest = manifestsIn(file).findLast(({ offset }) => offset <= at);
+  const root = manifest && typeOfKind(manifest);
+  if (!root) return undefined;
+  for (const { node, type } of typedNodes(manifest.document.contents, root)) {
+    if (type.kind !== 'struct' || !isMap(node)) continue;
+    for (const { key } of node.items) {
+      const [from = 0, to = -1] = ((isNode(key) && key.range) || []).map((each) => each + manifest.offset);
+      const name = textOf(key);
+      if (from <= at && at <= to && type.fields.has(name))
+        return { apiVersion: manifest.apiVersion, struct: type, name, from, to };
+    }
+  }
+  return undefined;
 }
 
 async function valuesAt(manifest: Manifest | undefined): Promise<Suggestion[]> {

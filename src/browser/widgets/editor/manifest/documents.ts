@@ -33,6 +33,13 @@ export function manifestsIn(file: string): Manifest[] {
 
 export const textOf = (node: unknown): string => (isScalar(node) ? String(node.value ?? '') : '');
 
+/** A field of a built-in kind. */
+export interface Field {
+  readonly apiVersion: string;
+  readonly struct: GoStruct;
+  readonly name: string;
+}
+
 export interface TypedNode {
   readonly node: Node;
   readonly type: GoType;

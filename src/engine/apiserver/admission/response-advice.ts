@@ -1,0 +1,27 @@
+/** Says what's wrong with the answer of a reader's hook, and what to return instead. It loads on demand. */
+import { nearest } from '../../api/validation/spelling.ts';
+
+const FIELDS = ['allowed', 'patch', 'status', 'warnings', 'auditAnnotations'];
+const USUAL =
+  "return { allowed: true } or { allowed: false, status: { message: '…' } }, with a patch if you like";
+
+/** For an answer that the API server can't read. */
+export function whyUnreadable(answer: unknown): string {
+  const { patch, warnings, status } = Object(answer);
+  if (typeof patch === 'string')
+    return 'review returned its patch as a string. A webhook’s server encodes the patch as base64, but here that’s done for you. Return the list of operations itself, or patched(object, …)';
+  if (typeof warnings === 'string')
+    return `warnings is a list. Return warnings: [${JSON.stringify(warnings)}]`;
+  if (typeof status === 'string')
+    return `status has fields. Return status: { message: ${JSON.stringify(status)} }`;
+  const shown = typeof answer === 'object' && answer !== null ? JSON.stringify(answer) : String(answer);
+  return `review returned ${shown}: ${USUAL}`;
+}
+
+/** For a field that the API server ignores. */
+export function whyIgnored(field: string): string {
+  const meant =
+    FIELDS.find((each) => field.startsWith(each) || each.startsWith(field)) ?? nearest(field, FIELDS);
+  const advice = meant ? `Did you mean “${meant}”?` : `An answer can have ${FIELDS.join(', ')}.`;
+  return `review returned “${field}”, which the API server ignores. ${advice}`;
+}

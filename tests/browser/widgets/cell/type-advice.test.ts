@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { withTypeAdvice } from '../../../../src/browser/widgets/cell/type-advice.ts';
+
+const problem = { line: 2, column: 1, message: "Property 'template' does not exist on type 'PodSpec'." };
+
+test('a hook that reads a Deployment’s field is told which types to write', () => {
+  const program = 'function review({ object }: AdmissionRequest) {}\nconst webhook: MutatingHook = {};';
+  expect(withTypeAdvice(problem, program)?.message).toContain(
+    'write AdmissionRequest<Deployment> and MutatingHook<Deployment>',
+  );
+  expect(withTypeAdvice(problem, program.replace('Request', 'Request<Job>'))).toBe(problem);
+});
