@@ -147,3 +147,20 @@ describe('an extender without a kubeconfig', () => {
     expect(extender.log.filter(({ msg }) => /restarting|server error/.test(msg))).toEqual([]);
   });
 });
+
+test('--config keeps a configuration’s weights, and gives its weight to the plugin', async () => {
+  const fit = { name: 'NodeResourcesFit', weight: 9 };
+  const extender = await startService('extender points.ts --config mine.yaml', {
+    'points.ts': "export const Points = { name: 'Points', score: () => 1 };",
+    'mine.yaml': JSON.stringify({
+      apiVersion: 'kubescheduler.config.k8s.io/v1',
+      kind: 'KubeSchedulerConfiguration',
+      profiles: [{ plugins: { score: { enabled: [fit, { name: 'Points', weight: 4 }] } } }],
+    }),
+  });
+  await extender.stop();
+  expect(objectsIn(extender.printed)[0]).toMatchObject({
+    profiles: [{ schedulerName: 'points', plugins: { score: { enabled: [fit] } } }],
+    extenders: [{ weight: 4 }],
+  });
+});

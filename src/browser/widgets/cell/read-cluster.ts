@@ -55,8 +55,9 @@ export async function readCluster(cell: Cell, name: string, file: Blob): Promise
 export async function pasteCleaned(cell: Cell, pasted: string): Promise<void> {
   try {
     const { text, removed } = withoutEnv(pasted);
-    (await cell.edit())?.insert(text);
-    if (removed.length === 0) return;
+    const editor = await cell.edit();
+    editor?.insert(text);
+    if (!editor || removed.length === 0) return;
     cell.notices.show('cluster', {
       tone: 'plain',
       words: `Pasted without ${listed(removed)}, which can hold passwords. Everything else is saved, and goes into links.`,
