@@ -14,7 +14,6 @@ export const hostLocal: CniPlugin = {
     const [base = '', bits] = (ipam?.subnet ?? ipam?.ranges?.[0]?.[0]?.subnet ?? '').split('/');
     const gateway = parseAddress(base) + 1;
     const last = gateway + (-1 >>> Number(bits)) - 2;
-    // region: next-address
     let next = parseAddress(leases.get(LAST_RESERVED) ?? base);
     for (let tried = gateway; tried < last; tried++) {
       next = next > gateway && next < last ? next + 1 : gateway + 1;
@@ -27,7 +26,6 @@ export const hostLocal: CniPlugin = {
         routes: ipam?.routes ?? [],
       };
     }
-    // endregion
     throw new Error(
       `failed to allocate for range 0: no IP addresses available in range set: ${formatAddress(gateway)}-${formatAddress(last)}`,
     );

@@ -12,7 +12,6 @@ import { identityOf, type Node, sandboxById, type Task } from './tasks/task.ts';
 /** How long CreateContainer takes. This is the median on the real cluster that we recorded. */
 const CREATE_CONTAINER_MICROS = millis(19);
 
-// region: create-container
 export async function createContainer(
   node: Node,
   { podSandboxId, config }: CriRequest<'CreateContainer'>,
@@ -44,7 +43,6 @@ export async function createContainer(
   });
   return { containerId: id };
 }
-// endregion
 
 const summaryOf = ({ settings: { entrypoint = [], cmd = [] }, layers }: RegistryImage) => ({
   entrypoint,

@@ -99,7 +99,6 @@ export class Cgroup {
     return Number.isFinite(coresMax) ? coresMax * (this.#sim.now - this.#busySince) : coresMax;
   }
 
-  // region: charge
   /** Counts memory that a process takes or gives back. Beyond a limit, the kernel kills a process, or all of them. */
   charge(bytes: number): void {
     for (const cgroup of this.#lineage) {
@@ -113,7 +112,6 @@ export class Cgroup {
     for (const cgroup of this.#lineage) cgroup.#count(victims.length, asGroup);
     for (const victim of victims) victim.killForMemory();
   }
-  // endregion
 
   /** What's in its folder under /sys/fs/cgroup. */
   files(): (readonly [string, FileNode])[] {

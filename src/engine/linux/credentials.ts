@@ -65,7 +65,6 @@ export class BadSystemCall extends Error {
   override readonly name = 'BadSystemCall';
 }
 
-// region: permit
 export const isCapable = ({ capabilities, hostId }: User, capability: string): boolean =>
   capabilities.includes(`CAP_${capability}`) && (hostId === undefined || !machineWide.includes(capability));
 
@@ -77,7 +76,6 @@ export function permit(user: User, call: string, capability?: string, args: read
   if (user.seccomp) filter(user.seccomp, call, args);
   if (capability && !isCapable(user, capability)) throw new Errno('EPERM');
 }
-// endregion
 
 function filter(profile: SeccompProfile, call: string, args: readonly number[]): void {
   const { action, errnoRet = 1 } = profile.syscalls?.find((rule) => applies(rule, call, args)) ?? {

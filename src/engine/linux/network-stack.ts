@@ -105,7 +105,6 @@ export type Arrival = NetworkStack | 'outside' | 'no network' | 'unreachable' | 
 
 const HOPS_MAX = 64;
 
-// region: follow
 /** @param neighbor who has an address on the network between the nodes */
 export function follow(from: NetworkStack, address: string, neighbor: (address: string) => Arrival): Arrival {
   let here = from;
@@ -121,4 +120,3 @@ export function follow(from: NetworkStack, address: string, neighbor: (address: 
   }
   return 'unreachable';
 }
-// endregion

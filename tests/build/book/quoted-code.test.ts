@@ -24,10 +24,6 @@ const otherCases: Readonly<Record<string, string>> = {
     'managedFields are worked out when somebody looks at them (docs/decisions/003)',
   'src/engine/apiserver/validation/pods/pod-update.ts#frozen': "nobody changes the Pod's spec",
   'src/engine/kubectl/clientcmd/in-cluster.ts#in-cluster': 'kubectl runs outside of the cluster',
-  'src/engine/linux/cgroup.ts#charge': 'nginx only runs when something looks at it (docs/decisions/083)',
-  'src/engine/linux/credentials.ts#permit': 'nginx only runs when something looks at it (docs/decisions/083)',
-  'src/engine/linux/network-stack.ts#follow': 'nothing connects to the Pod',
-  'src/engine/kubelet/volumes/mount-retries.ts#retry': 'every volume can be mounted',
   'src/engine/etcd/members/raft-node.ts#ready': 'a single etcd member runs without Raft',
   'src/engine/raft/leadership.ts#commit': 'a single etcd member runs without Raft',
   'src/engine/wire/certificates/certificate.ts#refusal':

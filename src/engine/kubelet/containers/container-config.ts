@@ -106,7 +106,6 @@ const isLinkedTo =
     objectKey(service) !== 'default/kubernetes' &&
     (service.spec?.clusterIP ?? 'None') !== 'None';
 
-// region: environment
 /** The container's own variables override generated ones like `WEB_SERVICE_HOST`. */
 function environmentOf(
   own: ContainerConfig['envs'],
@@ -114,7 +113,6 @@ function environmentOf(
 ): ContainerConfig['envs'] {
   return [...own, ...ofServices.filter(({ key }) => !own.some((variable) => variable.key === key))];
 }
-// endregion
 
 const maskedPaths = [
   '/proc/asound',

@@ -5,7 +5,6 @@ import { micros, millis, seconds } from '../../sim/time.ts';
 /** How often syncPod checks whether the volumes are mounted (`podAttachAndMountRetryInterval`). */
 const POLL_MICROS = millis(300);
 
-// region: retry
 const FIRST_WAIT = millis(500);
 const LONGEST_WAIT = seconds(122);
 
@@ -21,4 +20,3 @@ export async function retry(
     wait = Math.min(wait * 2, LONGEST_WAIT);
   } while (!(await mount()));
 }
-// endregion
