@@ -113,7 +113,10 @@ test('a CronJob’s Job has its template, and only a workload has a Pod template
 
 test('a field is only left out if it’s there, belongs to the kind, and got the object refused', () => {
   const without = (exported: object, field: string) =>
-    withoutAssignedField(exported as KubeObject, { details: { causes: [{ field }] } } as ApiStatus);
+    withoutAssignedField(
+      exported as KubeObject,
+      { details: { causes: [{ field }] } } as unknown as ApiStatus,
+    );
   const ports = [80, 81].map((port) => ({ port, nodePort: port }));
   expect(without(service('a', { ports, clusterIP: 'x' }), 'spec.ports[10].nodePort')).toEqual({
     object: service('a', { ports: [{ port: 80 }, { port: 81 }], clusterIP: 'x' }),
