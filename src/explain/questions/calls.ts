@@ -88,7 +88,11 @@ function admissionCalls({ events }: Run): UnnumberedCall[] {
   const names = new Map<number, string>();
   const lastCalls = new Map<string, UnnumberedCall>();
   const kinds = ['hook.called', 'admission.mutated', 'admission.validated', 'admission.failed'] as const;
-  for (const event of ofKind(events, 'object.decoded', ...kinds)) {
+  for (const event of ofKind(events, 'request.received', 'object.decoded', ...kinds)) {
+    if (event.kind === 'request.received') {
+      if (event.data.name) names.set(event.data.request, event.data.name);
+      continue;
+    }
     if (event.kind === 'object.decoded') {
       const { name, generateName } = (event.data.object as Partial<KubeObject> | null)?.metadata ?? {};
       names.set(event.data.request, name ?? `${generateName ?? ''}…`);
@@ -96,7 +100,7 @@ function admissionCalls({ events }: Run): UnnumberedCall[] {
     }
     const { request, hook } = event.data;
     if (hook === undefined || hook === OTHER_WEBHOOK) continue;
-    const object = names.get(request) ?? (event.kind === 'hook.called' ? reviewedName(event) : 'request');
+    const object = names.get(request) ?? 'request';
     const call = { callee: hook, object, input: object, event: event.id, result: 'allowed' };
     const key = `${request} ${hook}`;
     if (event.kind === 'hook.called') {
@@ -113,8 +117,6 @@ function admissionCalls({ events }: Run): UnnumberedCall[] {
   const start = ofKind(events, 'trial.started').find(({ data }) => data.wanted === 'objects')?.id ?? 0;
   return calls.filter(({ object, event }) => object !== 'nginx' || event > start);
 }
-
-const reviewedName = ({ data }: TraceEvent<'hook.called'>): string => (data.review as { name: string }).name;
 
 function resultIn({
   kind,

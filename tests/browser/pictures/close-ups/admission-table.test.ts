@@ -76,6 +76,7 @@ test('a policy about deletions says what it waits for, and offers that request',
   expect(text).toContain('Request create delete p didn’t run on any of these. It waits for DELETE of pods.');
   const deleted = await tableFor(files, { busyDay: true, request: 'delete' });
   expect(deleted.caption).toMatch(/^1 denied, 1 allowed\./);
+  expect(deleted.scene.calls?.at(0)).toMatchObject({ object: 'a', result: 'rejected' });
   expect(deleted.open('Pod a (delete)').text).toMatch(/name: a read.*was false/);
 });
 
