@@ -8,7 +8,7 @@ function newRealm() {
   const exports = run(
     'class Status {}; const order = [{ weight: 1 }]; const allow = () => {}; [Status, order, allow]',
   );
-  return { run, restore: snapshot([realm, ...(exports as unknown[])]) };
+  return { run, ...snapshot([realm, ...(exports as unknown[])]) };
 }
 
 test.each([
@@ -25,9 +25,12 @@ test.each([
   'order.pop()?.weight',
   'order[0].weight++',
 ])('a second run has the result of the first: %s', (code) => {
-  const { run, restore } = newRealm();
+  const { run, prepare, restore } = newRealm();
   const first = run(code);
   expect(run(code)).not.toBe(first);
+  expect(restore()).toBe(true);
+  expect(run(code)).toBe(first);
+  prepare();
   expect(restore()).toBe(true);
   expect(run(code)).toBe(first);
 });
@@ -37,7 +40,9 @@ test.each([
   'Object.defineProperty(globalThis, "n", { value: 1 })',
   'Object.setPrototypeOf(Status.prototype, null)',
 ])('a realm can’t be restored after %s', (code) => {
-  const { run, restore } = newRealm();
+  const { run, prepare, restore } = newRealm();
   run(code);
+  expect(restore()).toBe(false);
+  prepare();
   expect(restore()).toBe(false);
 });

@@ -15,11 +15,15 @@ interface Saved {
   readonly properties: ReadonlyMap<PropertyKey, PropertyDescriptor>;
 }
 
-/**
- * Saves the properties of the roots, and of every object and class that their properties lead to.
- * @returns a function that restores them. It returns false if that's impossible, as after `Object.freeze(Math)`.
- */
-export function snapshot(roots: readonly unknown[]): () => boolean {
+export interface Snapshot {
+  /** Finds what has changed, so that `restore` needn't search. No program may run between the two. */
+  prepare(): void;
+  /** Returns false if that's impossible, as after `Object.freeze(Math)`. */
+  restore(): boolean;
+}
+
+/** Saves the properties of the roots, and of every object and class that their properties lead to. */
+export function snapshot(roots: readonly unknown[]): Snapshot {
   const found = new Set(roots.filter((root): root is object => Object(root) === root));
   const saved: Saved[] = [];
   for (const object of found) {
@@ -29,14 +33,35 @@ export function snapshot(roots: readonly unknown[]): () => boolean {
     if (prototype) found.add(prototype);
     for (const { value } of properties.values()) if (isObjectOrClass(value)) found.add(value);
   }
-  return () => {
-    try {
-      for (const each of saved) if (!restore(each)) return false;
-      return true;
-    } catch {
-      return false;
-    }
+  let suspects = saved;
+  return {
+    prepare() {
+      try {
+        const changed: Saved[] = [];
+        for (const each of saved) if (hasChanged(each)) changed[changed.length] = each;
+        suspects = changed;
+      } catch {
+        // `restore` looks at everything, and fails in the same way.
+      }
+    },
+    restore() {
+      const list = suspects;
+      suspects = saved;
+      try {
+        for (const each of list) if (!restore(each)) return false;
+        return true;
+      } catch {
+        return false;
+      }
+    },
   };
+}
+
+function hasChanged({ object, prototype, wasExtensible, properties }: Saved): boolean {
+  if (getPrototypeOf(object) !== prototype || isExtensible(object) !== wasExtensible) return true;
+  for (const [key, before] of properties) if (!isSame(before, descriptorOf(object, key))) return true;
+  for (const key of ownKeys(object)) if (!properties.has(key)) return true;
+  return false;
 }
 
 const descriptorOf = (object: object, key: PropertyKey): PropertyDescriptor =>

@@ -8,7 +8,7 @@ import { forbidGlobals } from '../host/forbidden-globals.ts';
 import type { Activity } from '../run/run-state.ts';
 import { CELL_SCHEME, CHUNK_LOADER, type FrameToWorker, type WorkerToFrame } from './messages.ts';
 import { type ImportModule, PROGRAM_PREFIX, type ScriptScope, scriptLoader } from './scripts/load-script.ts';
-import { snapshot } from './snapshot.ts';
+import { type Snapshot, snapshot } from './snapshot.ts';
 
 /**
  * The names of the engine's public exports, which the build puts in. Its bundle also exports what its parts share.
@@ -29,7 +29,8 @@ let chunksLoading = 0;
 let wanted = false;
 let engine: typeof import('#engine');
 /** Puts the globals and the engine's exports back as they were before the first program. */
-let restore: (() => boolean) | undefined;
+let shared: Snapshot | undefined;
+let preparing: ReturnType<typeof setTimeout> | undefined;
 let files: Record<string, string> = {};
 
 interface Waiting {
@@ -39,6 +40,10 @@ interface Waiting {
 
 /** How often the worker runs the headline command to warm up. It would take about 30 to halve a run's time again. */
 const REHEARSALS = 2;
+/** Right after a program's end, the page may ask for more of its trace. */
+const PAGE_ASKS_MS = 20;
+/** The real one, saved before `forbidGlobals` replaces it. */
+const { setTimeout } = globalThis;
 
 self.addEventListener('message', (event: MessageEvent<FrameToWorker>) => receive(event.data));
 self.addEventListener('error', (event) => cellHost?.fail(event.error ?? event.message));
@@ -53,7 +58,7 @@ function receive(message: FrameToWorker): void {
       wanted = true;
       return;
     case 'run':
-      if (message.reusesWorker) restore ??= snapshot(sharedObjects());
+      if (message.reusesWorker) shared ??= snapshot(sharedObjects());
       post({ type: 'started' });
       files = message.files;
       cellHost = connect();
@@ -66,7 +71,10 @@ function receive(message: FrameToWorker): void {
       });
       return;
     case 'reset':
-      cellHost?.release().then((isIdle) => post({ type: 'reset', isClean: isIdle && restore?.() === true }));
+      clearTimeout(preparing);
+      cellHost
+        ?.release()
+        .then((isIdle) => post({ type: 'reset', isClean: isIdle && shared?.restore() === true }));
       return;
     case 'command':
       cellHost?.command(message.id, message.request);
@@ -121,12 +129,16 @@ function connect(): CellHost {
       const file = script.startsWith(CELL_SCHEME) ? script.slice(CELL_SCHEME.length) : files[script];
       return file && loadsScripts ? { file, lines: 0, columns: PROGRAM_PREFIX.length } : file;
     },
-    post: (message) =>
+    post(message) {
       post(
         message.type === 'trace' || message.type === 'answer'
           ? { type: 'trace', json: JSON.stringify(message) }
           : { type: 'message', message },
-      ),
+      );
+      // The search takes milliseconds, which the next move of a control shouldn't wait for.
+      if (message.type === 'ended' && message.exitCode === 0 && shared)
+        preparing = setTimeout(shared.prepare, PAGE_ASKS_MS);
+    },
     now: () => performance.now(),
   });
 }
