@@ -92,6 +92,11 @@ const look = EditorView.baseTheme({
     background: 'var(--list)',
   },
   '&.cm-editor .cm-tooltip.cm-completionInfo': { padding: '0' },
+  // On a phone, the description is below the chosen line. If the list opens upward, that would cover the cursor.
+  '.cm-tooltip-above .cm-completionInfo[class*="-narrow"]': {
+    top: 'auto !important',
+    bottom: '100% !important',
+  },
   '.field-help': {
     boxSizing: 'border-box',
     maxWidth: 'min(20rem, 90vw)',
