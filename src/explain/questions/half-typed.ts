@@ -6,9 +6,11 @@ import type { Output } from '../../runtime/protocol.ts';
 export const isHalfTyped = (outputs: readonly Output[], events: readonly TraceEvent[]): boolean =>
   hasBrokenYaml(events) ||
   (outputs.some((output) => output.kind === 'error' && output.error.name !== 'RangeError') &&
-    !webhookWorksForSome(events) &&
-    // Next to a pasted file that can't be read, the last run's verdict would look like a pass.
-    !events.some(({ kind, data }) => kind === 'trial.failed' && !data.wasRead));
+    !webhookWorksForSome(events));
+
+/** Next to a file of policies or objects that can't be read, the last run's verdict would look like a pass. */
+export const hasUnreadableFile = (events: readonly TraceEvent[]): boolean =>
+  events.some(({ kind, data }) => kind === 'trial.failed' && !data.wasRead);
 
 /** The file isn't YAML, has no known kind, or has a word where fields or a list belong, as in `resources: req`. */
 const BROKEN =

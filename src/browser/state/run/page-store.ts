@@ -7,7 +7,7 @@
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Completions } from '#engine';
-import { isHalfTyped } from '../../../explain/questions/half-typed.ts';
+import { hasUnreadableFile, isHalfTyped } from '../../../explain/questions/half-typed.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
   type CommandResult,
@@ -104,7 +104,8 @@ export class PageStore {
     const unsubscribe = live.state.subscribe(({ status, clusters, outputs, events }) => {
       if (clusters === 0 || this.#latest.peek() !== live || this.#shown.peek() === live) return;
       const isCutShort = status === 'failed' || status === 'stopped';
-      if (request.trigger === 'typing' && (isCutShort || isHalfTyped(outputs, events))) return;
+      const mayKeepLastRun = request.trigger === 'typing' && !hasUnreadableFile(events);
+      if (mayKeepLastRun && (isCutShort || isHalfTyped(outputs, events))) return;
       before?.kill();
       this.#shown.value = live;
       this.#without.value = undefined;

@@ -125,6 +125,13 @@ test.each([
   expect(state.label.value?.words).toBe(label);
 });
 
+test('a pasted file that can’t be read takes the last run’s place', async () => {
+  const { state, edit } = await stepWith(admission as CloseUp);
+  const day = withSettings(state.original, { busyDay: true }, admission.settings);
+  await edit(day.replace('kind: Service', 'kind: Service: x'), { trigger: 'typing' });
+  expect(state.scene.value.facts).toMatchObject({ table: { failure: { file: 'objects.yaml' } } });
+});
+
 const twoPods = `import { Cluster } from '#engine';
 const cluster = new Cluster();
 for (const name of ['web-a', 'web-b']) await cluster.kubectl(\`run \${name} --image nginx\`);
