@@ -56,10 +56,10 @@ export function cueAt(line: number, part: Part): HTMLElement | 'start' | 'end' {
   if (part.key !== OPENING.key && part.key !== ENDING.key) return 'end';
   const isOpening = part.key === OPENING.key;
   const tryIt = topOf(document.getElementById('try-it'));
-  const cues = all('main [data-cue]:not(.what-if *)').filter(
-    (cue) => topOf(cue.nextElementSibling) < tryIt === isOpening,
-  );
-  if (bottomOf(cues.at(-1)?.nextElementSibling) < line) return 'end';
+  const own = all('main [data-cue]:not(.what-if *)');
+  const cues = own.filter((cue) => topOf(cue.nextElementSibling) < tryIt === isOpening);
+  // If the ending has cues too, the last stops wait for those.
+  if (bottomOf(own.at(-1)?.nextElementSibling) < line) return 'end';
   const reached = cues.filter(hasReached);
   return reached.at(scrollY < AT_THE_TOP ? 0 : -1) ?? (isOpening ? 'start' : 'end');
 }
