@@ -1,12 +1,12 @@
 /** A setting is a value in a card's files that a control shows and changes. Its `Place` knows where that value is. */
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
+import { type Span, spansOf } from '../../base/code/spans.ts';
 import { constantsIn } from './places/constants.ts';
 import {
   type Found,
   orUnsure,
   type Place,
   type Places,
-  type Range,
   type Setting,
   type Settings,
   Unsure,
@@ -84,30 +84,10 @@ export function hasEditedCode(
 export const isSameSetting = (a: Setting | undefined, b: Setting | undefined): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
-/** A part of a line. Lines count from 1, and offsets from 0. */
-interface Span {
-  readonly line: number;
-  readonly from: number;
-  readonly to: number;
-}
-
 /** The parts of a file's lines that hold settings. */
 export function spansIn(text: string, file: string | undefined, places: Places = constantsIn(text)): Span[] {
   const content = fileIn(text, file) ?? '';
   return Object.values(places)
     .flatMap((place) => spansOf(content, (place.file === file && foundIn(text, place)?.range) || [0, 0]))
     .sort((a, b) => a.line - b.line || a.from - b.from);
-}
-
-/** A range of a file, line by line, without indentation. */
-export function spansOf(content: string, [start, end]: Range): Span[] {
-  const before = content.slice(0, start).split('\n');
-  return content
-    .slice(start, end)
-    .split('\n')
-    .flatMap((part, index) => {
-      const column = index === 0 ? (before.at(-1)?.length ?? 0) : 0;
-      const from = column + part.search(/\S/);
-      return from < column ? [] : [{ line: before.length + index, from, to: column + part.length }];
-    });
 }

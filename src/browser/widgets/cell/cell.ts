@@ -10,18 +10,13 @@ import type { Call } from '../../../explain/questions/calls.ts';
 import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Output, Program } from '../../../runtime/protocol.ts';
-import {
-  differsOnlyInSettings,
-  type Places,
-  settingsIn,
-  spansIn,
-  withSettings,
-} from '../../pictures/close-ups/settings.ts';
+import type { Places } from '../../pictures/close-ups/settings.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Trigger } from '../../state/run/run.ts';
 import type { Reason } from '../../state/saved-work/revision.ts';
 import type { Editor, LineRange, Problem, Span } from '../editor/editor.ts';
+import type { CardControls } from './card-controls.ts';
 import type { Opening, Pane } from './editor-pane.tsx';
 import { Notices } from './notices.tsx';
 import type { SavedText } from './saved-text.ts';
@@ -84,8 +79,10 @@ export class Cell {
   readonly text = signal('');
   /** The name of the tab that was picked last. */
   readonly pickedTab = signal<string | undefined>(undefined);
-  /** Where the picture's controls write their values. A step's close-up sets this when it has loaded. */
-  readonly places = signal<Places | undefined>({});
+  /** A step's close-up sets this when it has loaded. */
+  readonly controls = signal<CardControls | undefined>(undefined);
+  /** Where the picture's controls write their values. */
+  readonly places: ReadonlySignal<Places | undefined> = computed(() => this.controls.value?.places ?? {});
   /** The text came from a link, and the reader hasn't changed it yet. It isn't saved. */
   readonly isForeign = signal(false);
   /** The text began as a link's, and the reader hasn't pressed Run since. Until then, it doesn't run by itself. */
@@ -152,8 +149,8 @@ export class Cell {
   );
 
   /** The values in the open file that are controls in the step's picture. */
-  readonly settings: ReadonlySignal<readonly Span[]> = computed(() =>
-    spansIn(this.text.value, this.tab.value, this.places.value),
+  readonly settings: ReadonlySignal<readonly Span[]> = computed(
+    () => this.controls.value?.spansIn(this.text.value, this.tab.value) ?? [],
   );
 
   constructor(source: CellSource, store: PageStore, runner: Runner, step = 0) {
@@ -184,7 +181,7 @@ export class Cell {
 
   /** Whether the picture's controls could have made this text from the book's. */
   hasOnlyOtherSettings(text = this.text.peek()): boolean {
-    return differsOnlyInSettings(text, this.source.original, this.places.value);
+    return this.controls.value?.couldMake(text, this.source.original) ?? text === this.source.original;
   }
 
   get program(): Program {
@@ -274,10 +271,7 @@ export class Cell {
   /** Like `write`, for a change that the reader didn't type. If it leaves the open file alone, a changed file opens. */
   async change(text: string, reason: Reason): Promise<void> {
     const tabs = [this.tab.peek(), ...Object.keys(splitFiles(text).others), undefined];
-    const quiet = Object.fromEntries(
-      Object.entries(this.places.peek() ?? {}).filter(([, { keepsTab }]) => keepsTab),
-    );
-    const before = withSettings(this.text.peek(), settingsIn(text, quiet), quiet);
+    const before = this.controls.peek()?.withQuietSettings(this.text.peek(), text) ?? this.text.peek();
     const changed = tabs.filter((tab) => fileIn(text, tab) !== fileIn(before, tab));
     if (changed.length > 0) this.pickedTab.value = changed[0];
     await this.write(text, reason);

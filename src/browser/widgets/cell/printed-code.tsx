@@ -6,7 +6,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { fileIn, isYaml } from '../../../runtime/card-text.ts';
-import { spansOf } from '../../pictures/close-ups/settings.ts';
+import { spansOf } from '../../base/code/spans.ts';
 import type { Cell } from './cell.ts';
 import { offsetAt, selectedOffsets } from './click-offset.ts';
 import { CodeLines, type Colors } from './code-lines.tsx';

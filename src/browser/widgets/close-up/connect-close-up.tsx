@@ -10,6 +10,7 @@ import { ENDING } from '../../pictures/close-ups/shown-run.ts';
 import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import { StepTop } from '../../pictures/close-ups/step-top.tsx';
 import { readMarker } from '../../state/saved-work/marker.ts';
+import { CardControls } from '../cell/card-controls.ts';
 import type { Cell } from '../cell/cell.ts';
 import { programWith } from '../cell/source.ts';
 import { bookRequest } from './book-request.ts';
@@ -31,7 +32,7 @@ export async function connectCloseUp(element: HTMLElement, cell: Cell): Promise<
   const closeUp = await loadCloseUp(name);
   if (!closeUp) return;
   const { store } = cell;
-  cell.places.value = closeUp.settings;
+  cell.controls.value = new CardControls(closeUp.settings);
   const runs = runsOfPage(closeUp, cell, JSON.parse(scene), JSON.parse(whatIfs));
   const step = {
     title,

@@ -1,3 +1,5 @@
+import type { Span } from '../../base/code/spans.ts';
+
 /**
  * What a cell needs of an editor. Monaco implements it for mouse and keyboard, CodeMirror for touch; both pass
  * tests/e2e/editor.spec.ts.
@@ -29,12 +31,7 @@ export interface Editor {
 /** Both count from 1, and both are included. */
 export type LineRange = readonly [first: number, last: number];
 
-/** A part of a line. The line counts from 1, and the offsets from 0. */
-export interface Span {
-  readonly line: number;
-  readonly from: number;
-  readonly to: number;
-}
+export type { Span };
 
 export interface Problem {
   readonly line: number;
