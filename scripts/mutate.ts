@@ -55,6 +55,8 @@ const options = {
   incremental: true,
   incrementalFile: `${name}.results.json`,
   concurrency: 1,
+  // The kept thread grows with each run.
+  maxTestRunnerReuse: 150,
   testRunnerNodeArgs: ['--min-semi-space-size=64'],
   // A mutant that times out counts as caught, so a busy machine needs room.
   timeoutMS: 30_000,
