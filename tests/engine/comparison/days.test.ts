@@ -178,6 +178,8 @@ test.for<[string, string, number]>([
   ],
   ['cluster', `# cpu: 1\nstatus: {allocatable: {cpu: x}}\nkind: Node\nmetadata: {name: a}`, 2],
   ['config', `# The profile\n${HEAD}profile: []`, 4],
+  ['config', `${HEAD}${'#\n'.repeat(9)}profiles:\n- plugins: {nope: {}}`, 13],
+  ['config', `${HEAD}${'#\n'.repeat(9)}parallelism: 1\nparallelism: 2`, 13],
   ['config', `kind: Namespace\n---\n${HEAD}parallelism: 1\nparallelism: 2`, 6],
 ])('a mistake in the %s is on its line', async ([option, text, line]) => {
   host.files = { 'other.yaml': 'a: b', 'mine.yaml': text };
@@ -185,4 +187,35 @@ test.for<[string, string, number]>([
   await expect(compare(options)).rejects.toMatchObject({ file: 'mine.yaml', line });
   host.files = {};
   await expect(compare(options)).rejects.not.toHaveProperty('file');
+});
+
+test('a configuration can be an object, and one that changes nothing counts as none', () => {
+  expect(new Rule({ config: { percentageOfNodesToScore: 50 } }).isConfigured).toBe(true);
+  expect(new Rule({ config: `# Mine\n---\n${HEAD}` }).options).toEqual({ plugins: [] });
+});
+
+test('a plugin that `create` makes gets credit for a hook that the trace doesn’t show', async () => {
+  const create = () => ({ name: 'Mine', preEnqueue: () => undefined });
+  const { days } = await compare({
+    scheduler: { plugins: [{ plugin: { name: 'Mine', defaultArgs: {}, create } }] },
+  });
+  expect(days[0]?.with.hasPluginActed).toBe(true);
+});
+
+test('a profile that only a DaemonSet’s Pod names is unused', async () => {
+  const daemon = pod('logs', { nodeName: 'a1', schedulerName: 'b' }, ownedBy('DaemonSet', 'logs'));
+  const config = `${HEAD}profiles: [{schedulerName: a}, {schedulerName: b}]`;
+  host.note = vi.fn();
+  expect((await compare({ scheduler: { config } }, [...small, daemon])).unusedProfiles).toEqual(['b']);
+});
+
+test('a large cluster only has the attempts of its first days', async () => {
+  let trace: Trace | undefined;
+  host.traceCreated = (created) => void (trace = created);
+  // Gated Pods count, and take no time.
+  const template = { spec: { containers: containers(1), schedulingGates: [{ name: 'a' }] } };
+  const gated = { kind: 'Deployment', metadata: { name: 'web' }, spec: { replicas: 150, template } };
+  const nodes = Array.from({ length: 100 }, (_, at) => node(`a${at}`));
+  await compare({ days: 3, interval: '0s', cluster: JSON.stringify([gated, ...nodes]) });
+  expect(trace?.ofKind('comparison.day').map(({ data }) => 'attempts' in data)).toEqual([true, true, false]);
 });

@@ -25,6 +25,11 @@ test.for<[string, object[], string]>([
   ['a StatefulSet counts from 0', [owner('StatefulSet', 'db', { replicas: 2 })], 'db-0 db-1'],
   ['a Job has its parallelism', [owner('Job', 'job', { parallelism: 2 })], 'job-1 job-2'],
   ['no replicas, no Pods', [owner('Deployment', 'web', { replicas: 0 }), pod('a')], 'a'],
+  [
+    'two owners with one name share its numbers',
+    [owner('Deployment', 'web'), owner('Job', 'web')],
+    'web-1 web-2',
+  ],
   ['a bare Pod keeps its name', [pod('web-1'), owner('Deployment', 'web')], 'web-1 web-2'],
   [
     'an owner whose Pods are there makes no more',
