@@ -18,6 +18,7 @@ const isolates = new URL(self.location.href).searchParams.has('isolated');
 const hasClass = self.hasClass === true;
 const isLocal = /^(?:(?:.*\.)?localhost|127(?:\.\d+){3}|\[::1\])$/.test(new URL(root).hostname);
 const LOCAL_CHECK_MS = 500;
+const ASK_AGAIN_MS = 5_000;
 const AT_ONCE = 4;
 const TRIES = 4;
 /**
@@ -27,9 +28,9 @@ const TRIES = 4;
 const PAUSES = [15 * 60_000, 24 * 3_600_000];
 
 self.addEventListener('install', (event) => {
-  // The Lab is waiting for its headers, and a class for the pages that fit its server. Saving can come later.
-  const isUrgent = isolates || (hasClass && self.registration.active);
-  event.waitUntil(isUrgent ? self.skipWaiting() : save());
+  if (hasClass && self.registration.active) event.waitUntil(replaceAtOnce());
+  // The Lab is waiting for its headers, so its worker starts at once, without saving anything.
+  else event.waitUntil(isolates ? self.skipWaiting() : save());
 });
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('message', (event) => {
@@ -267,9 +268,20 @@ function isolated(response) {
 
 // New versions
 
+/** The open pages that came from the version before a class's. */
+let outdated = [];
+
+/** A class needs the pages that fit its server, so saving them comes later. */
+async function replaceAtOnce() {
+  // Without its own files, the older worker asks the server. So a reload helps even while that worker is still active.
+  await tidy();
+  outdated = await openPages();
+  // If the older worker is busy at this moment, Chrome leaves it active for minutes, unless it's asked again.
+  setTimeout(() => self.skipWaiting(), ASK_AGAIN_MS);
+  await self.skipWaiting();
+}
+
 async function activate() {
-  // Until this worker claims the others, these are the pages that came from the worker before it.
-  const outdated = hasClass ? await self.clients.matchAll({ type: 'window' }) : [];
   await tidy();
   await self.clients.claim();
   // A page only loads once this worker is active, so waiting for it here would never end.

@@ -75,12 +75,14 @@ export class WorkerHost {
   }
 
   /** Starts the service worker of these files, as the browser does for each new version. */
-  async install(files: Readonly<Record<string, string>>): Promise<void> {
+  async install(files: Readonly<Record<string, string>>, { staysWaiting = false } = {}): Promise<void> {
+    const older = this.#listeners;
     this.#files = files;
     this.#listeners = new Map();
     runInNewContext(files['service-worker.js'] ?? '', this.#surroundings());
     await this.#send('install', {});
-    await this.#send('activate', {});
+    if (staysWaiting) this.#listeners = older;
+    else await this.#send('activate', {});
     this.#hasWorker = true;
   }
 
@@ -130,14 +132,14 @@ export class WorkerHost {
     const self = {
       location: new URL('service-worker.js', this.#root),
       clients: {
-        matchAll: async ({ includeUncontrolled = false }) =>
-          [{ id: 'this tab', url: this.#root }, ...this.otherTabs.map((url) => ({ id: url, url }))]
-            .filter(() => includeUncontrolled || this.#hasWorker)
-            .map((tab) => ({
+        matchAll: async () =>
+          [{ id: 'this tab', url: this.#root }, ...this.otherTabs.map((url) => ({ id: url, url }))].map(
+            (tab) => ({
               ...tab,
               postMessage: () => {},
               navigate: async (url: string) => void this.navigated.push(url),
-            })),
+            }),
+          ),
         claim: async () => {},
       },
       registration: { active: this.#hasWorker, unregister: async () => void (this.isRegistered = false) },

@@ -225,14 +225,22 @@ async function fromClass(files: Readonly<Record<string, string>>): Promise<Recor
 
 test('a class’s edition replaces the saved one at once, and reloads the open pages', async () => {
   await browser.install(book);
-  browser.otherTabs = ['https://example.org/book/class/#key=a'];
+  browser.otherTabs = ['https://example.org/book/?step=1#projector'];
   const newer = await built({ 'index.html': text('Newer') });
   await browser.install(await fromClass(newer));
   expect(browser.hasSkippedWaiting).toBe(true);
   expect(browser.navigated).toEqual([
     'https://example.org/book/',
-    `https://example.org/book/class/?reloaded=${browser.now}#key=a`,
+    `https://example.org/book/?step=1&reloaded=${browser.now}#projector`,
   ]);
+  expect(await titleAt(browser, '')).toBe('Newer');
+});
+
+test('a reload shows the class’s edition even if the browser keeps the older worker active', async () => {
+  await browser.install(book);
+  await browser.install(await fromClass(await built({ 'index.html': text('Newer') })), {
+    staysWaiting: true,
+  });
   expect(await titleAt(browser, '')).toBe('Newer');
 });
 
