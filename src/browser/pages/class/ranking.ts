@@ -30,6 +30,7 @@ export interface RankingOptions {
 export interface Baseline {
   readonly clusters: readonly (ContestCluster & { readonly comparison: Comparison })[];
   readonly isBooksCluster: boolean;
+  /** The mean time of a cluster. A plugin may take as long. */
   readonly tookMs: number;
 }
 
@@ -130,7 +131,7 @@ export class Ranking {
     this.baseline.value = {
       clusters: wanted.map((cluster, at) => ({ ...cluster, comparison: results[at] as Comparison })),
       isBooksCluster: own === contestCluster(undefined, original),
-      tookMs: performance.now() - startedAt,
+      tookMs: (performance.now() - startedAt) / wanted.length,
     };
     return this.baseline.peek();
   }
