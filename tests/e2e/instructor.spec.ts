@@ -92,7 +92,7 @@ for (const height of [720, 1080])
       expect(new Set(heights).size, 'no line wraps').toBe(1);
     }
     await page.keyboard.press('w');
-    await expect.poll(() => codeOf(shown)).toContain("node.name === 'node-3'");
+    await expect(page.locator('#picture pre')).toContainText("node.name === 'node-3'");
     await page.keyboard.press('f');
     await expect(shown.getByRole('tab', { selected: true })).toHaveText('cluster.yaml');
     await lines.last().scrollIntoViewIfNeeded();
