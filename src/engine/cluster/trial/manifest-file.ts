@@ -56,6 +56,19 @@ function manifestOf(value: unknown, document: Document, prefix: string): Manifes
   };
   if (typeof apiVersion !== 'string' || typeof kind !== 'string')
     throw errorIn(manifest, '', 'A Kubernetes object needs an `apiVersion` and a `kind`.');
+  const { name, generateName, namespace } = manifest.object.metadata;
+  if (typeof (name ?? generateName) !== 'string' || typeof (namespace ?? '') !== 'string')
+    throw errorIn(
+      manifest,
+      'metadata',
+      `This ${kind} needs a \`metadata.name\`. Names and namespaces must be strings.`,
+    );
+  return manifest;
+}
+
+/** Throws a FileError for another tool's policy. Among the objects to send, it's just a custom resource. */
+export function refuseForeignPolicy(manifest: Manifest): void {
+  const { apiVersion, kind } = manifest.object;
   const tool = /kyverno\.io\//.test(apiVersion)
     ? 'Kyverno'
     : /gatekeeper\.sh\//.test(apiVersion) && 'Gatekeeper';
@@ -65,14 +78,6 @@ function manifestOf(value: unknown, document: Document, prefix: string): Manifes
       'apiVersion',
       `This ${kind} is for ${tool}, which isn't part of Kubernetes and doesn't run here. Paste a ValidatingAdmissionPolicy or a MutatingAdmissionPolicy. If your rule is in CEL, you can copy its expressions into one.`,
     );
-  const { name, generateName, namespace } = manifest.object.metadata;
-  if (typeof (name ?? generateName) !== 'string' || typeof (namespace ?? '') !== 'string')
-    throw errorIn(
-      manifest,
-      'metadata',
-      `This ${kind} needs a \`metadata.name\`. Names and namespaces must be strings.`,
-    );
-  return manifest;
 }
 
 /** An exported object has these fields from the cluster that it came from. */

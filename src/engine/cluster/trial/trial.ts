@@ -7,7 +7,7 @@ import { Assumptions } from './assumptions.ts';
 import type { Trial } from './attempt.ts';
 import { createEach } from './create-each.ts';
 import { installPolicies, isPolicy } from './install-policies.ts';
-import { type Manifest, manifestsIn } from './manifest-file.ts';
+import { type Manifest, manifestsIn, refuseForeignPolicy } from './manifest-file.ts';
 import { requestEach } from './request-each.ts';
 import { rulesOf, summaryOf } from './rules.ts';
 import { type SendOptions, TRIAL_REQUESTS } from './send-options.ts';
@@ -53,6 +53,7 @@ export async function tryFile(
 
 function read(file: string, wanted: Wanted): Manifest[] {
   const manifests = manifestsIn(file, readFile(file));
+  if (wanted === 'policies') for (const manifest of manifests) refuseForeignPolicy(manifest);
   if (wanted === 'policies' && !manifests.some(isPolicy))
     throw new FileError(
       file,

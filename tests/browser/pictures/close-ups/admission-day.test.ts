@@ -239,7 +239,7 @@ spec:
   test.each([
     [/compile/, 11, policy("true &&\n      object.kind === 'a'")],
     [/unknown field/, 11, policy('true', 'failurePolice: Fail')],
-    [/Kyverno/, 13, `${policy('true')}apiVersion: kyverno.io/v1\nkind: ClusterPolicy`],
+    [/Kyverno/, 13, `${policy('true')}apiVersion: kyverno.io/v1\nkind: ClusterPolicy\nmetadata: {name: a}`],
     [/Gatekeeper/, 1, 'apiVersion: templates.gatekeeper.sh/v1\nkind: ConstraintTemplate'],
     [/isn't valid YAML/, 14, `${policy('true')}a: 1\nb: c: d`],
     [/has no ValidatingAdmissionPolicy/, 1, '# Empty'],

@@ -1,7 +1,11 @@
 /** How a file becomes objects, and on which line a field or a part of an expression is. */
 import { expect, test } from 'vitest';
 import { celIssuesIn } from '../../../../src/engine/cluster/trial/cel-issues.ts';
-import { type Manifest, manifestsIn } from '../../../../src/engine/cluster/trial/manifest-file.ts';
+import {
+  type Manifest,
+  manifestsIn,
+  refuseForeignPolicy,
+} from '../../../../src/engine/cluster/trial/manifest-file.ts';
 
 const HEAD = 'apiVersion: v1\nkind: Pod\n';
 const POD = `${HEAD}metadata: {name: a}\n`;
@@ -27,11 +31,19 @@ test.for<[string, string, number]>([
   ['needs an `apiVersion` and a `kind`', `${POD}---\napiVersion: v1`, 5],
   ['needs a `metadata.name`', `${HEAD}metadata: {name: 7}`, 3],
   ['must be strings', `${HEAD}metadata: {name: a, namespace: 7}`, 3],
-  ['is for Kyverno', 'kind: ClusterPolicy\napiVersion: kyverno.io/v1', 2],
-  ['is for Gatekeeper', 'kind: ConstraintTemplate\napiVersion: templates.gatekeeper.sh/v1', 2],
 ])('a file is refused with “%s” (%#)', ([words, text, line]) => {
   expect(() => manifestsIn('a.yaml', text)).toThrow(
     expect.objectContaining({ file: 'a.yaml', line, message: expect.stringContaining(words) }),
+  );
+});
+
+test.for([
+  ['Kyverno', 'kind: ClusterPolicy\napiVersion: kyverno.io/v1'],
+  ['Gatekeeper', 'kind: ConstraintTemplate\napiVersion: templates.gatekeeper.sh/v1'],
+])('%s’s policy can be read as an object, and is refused as a policy', ([tool, text]) => {
+  const manifests = manifestsIn('a.yaml', `${text}\nmetadata: {name: a}`);
+  expect(() => manifests.map(refuseForeignPolicy)).toThrow(
+    expect.objectContaining({ line: 2, message: expect.stringContaining(`is for ${tool}`) }),
   );
 });
 
