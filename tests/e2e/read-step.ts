@@ -55,7 +55,8 @@ export async function readStep(): Promise<string[]> {
 
   const still = new DOMParser().parseFromString(textOf('one-pod-close-up noscript'), 'text/html');
   const lastCaption = still.querySelector('.close-up-caption')?.textContent.trim();
-  await expect('The ending has the caption', () => textOf('#picture .close-up-caption'), lastCaption);
+  if (!document.querySelector('[data-cue] + .step-ending'))
+    await expect('The ending has the caption', () => textOf('#picture .close-up-caption'), lastCaption);
   await expect(
     'Saved programs',
     () => JSON.parse(localStorage.getItem('one-pod.kept') ?? '{}').texts?.length ?? 0,

@@ -16,6 +16,8 @@ export const stepFrontmatter = z.strictObject({
   answer: z.string().regex(/\.$/).max(80),
   /** Follows the answer at the end of the step, and says what the Pod still lacks. */
   afterward: z.string().min(1).optional(),
+  /** The picture's stop next to the ending, if its last one is ahead of what the ending says. */
+  endingStop: z.string().min(1).optional(),
   /** Its line in a table of contents. */
   contents: z.string().regex(/[?.]$/).max(100),
   /** What happens next: the link to the step after it. */

@@ -2,11 +2,19 @@
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { needsNode } from '../../../runtime/needs-node.ts';
+import { narrow } from '../../base/dom/narrow.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';
 import type { Cell, Result } from './cell.ts';
-import { fileNameOf, firstFileOf } from './source.ts';
+import {
+  changedLines,
+  fileNameOf,
+  firstFileOf,
+  hasSuggestedChange,
+  isStepProgram,
+  suggestedText,
+} from './source.ts';
 
 const sides: readonly (readonly [Side, string])[] = [
   ['yours', 'With your change'],
@@ -33,11 +41,11 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   );
 
   useEffect(() => {
-    if (result.wasAskedFor && element.current) bringIntoView(element.current);
+    if (result.wasAskedFor && element.current) bringIntoView(element.current, cell);
   }, [result.run]);
   // The comparison makes the result taller, but the reader may have moved on by the time it arrives.
   useEffect(() => {
-    if (without && element.current && startsInView(element.current)) bringIntoView(element.current);
+    if (without && element.current && startsInView(element.current)) bringIntoView(element.current, cell);
   }, [without]);
 
   const output = useMemo(
@@ -107,8 +115,21 @@ function startsInView(result: HTMLElement): boolean {
 }
 
 /** Scrolls as little as possible. If the result doesn't fit, its start wins, unless there's an error further down. */
-function bringIntoView(result: HTMLElement): void {
+function bringIntoView(result: HTMLElement, cell: Cell): void {
   const runButton = result.closest('one-pod-cell')?.querySelector('.go');
-  for (const part of [result, runButton, result.querySelector('.error[role="alert"]')])
+  for (const part of [result, runButton, suggestedLine(cell), result.querySelector('.error[role="alert"]')])
     part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+}
+
+/** On a narrow screen, the pinned picture shows the result, and mustn't cover the line that "Make this change" changed. */
+function suggestedLine({ source, text }: Cell): Element | undefined {
+  const card = document.getElementById(source.key);
+  if (!card || !narrow.matches || !isStepProgram(source) || !hasSuggestedChange(source, text.peek()))
+    return undefined;
+  const suggested = suggestedText(source);
+  const [number = 0] = changedLines(source.original, suggested);
+  const wanted = suggested.split('\n')[number - 1]?.replace(/\s/g, '');
+  return [...card.querySelectorAll('.line, .cm-line, .view-line')].find(
+    (line) => line.textContent.replace(/\s/g, '') === wanted,
+  );
 }

@@ -58,8 +58,9 @@ export function cueAt(line: number, part: Part): HTMLElement | 'start' | 'end' {
   const tryIt = topOf(document.getElementById('try-it'));
   const own = all('main [data-cue]:not(.what-if *)');
   const cues = own.filter((cue) => topOf(cue.nextElementSibling) < tryIt === isOpening);
+  const reached = cues.filter(hasReached);
+  if (!isOpening) return reached.at(-1) ?? cues[0] ?? 'end';
   // If the ending has cues too, the last stops wait for those.
   if (bottomOf(own.at(-1)?.nextElementSibling) < line) return 'end';
-  const reached = cues.filter(hasReached);
-  return reached.at(scrollY < AT_THE_TOP ? 0 : -1) ?? (isOpening ? 'start' : 'end');
+  return reached.at(scrollY < AT_THE_TOP ? 0 : -1) ?? 'start';
 }

@@ -1,5 +1,6 @@
 /** Names the run that a step's picture shows, and picks the way back from it. */
 import type { Label } from '../../pictures/close-ups/close-up-state.ts';
+import { ENDING } from '../../pictures/close-ups/shown-run.ts';
 import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import { BOOK_RUN } from '../../pictures/close-ups/step-top.tsx';
 import type { Cell } from '../cell/cell.ts';
@@ -13,6 +14,8 @@ export function nameOfRun(runs: StepRuns, cell: Cell): Label {
   if (part.kind === 'more')
     return { words: `Showing ${isChanged ? 'your edited ' : ''}${fileNameOf(part.key)}.` };
   if (part.kind === 'card') return nameOfCardsRun(cell, state.program.value);
+  if (part.key === ENDING.key && runs.card.program.value !== runs.card.original)
+    return { words: 'Showing the book’s run. Yours is in the card.' };
 
   const base = whatIf ? `“${whatIf.button}”` : 'the text’s run';
   if (isChanged)
@@ -30,9 +33,8 @@ function nameOfCardsRun(cell: Cell, drawn: string): Label {
   const { original } = cell.source;
   const label = cell.resetLabel;
   const action = label && !cell.isForeign.value ? { label, press: () => void cell.reset() } : undefined;
-  const [text, isTyped] = [cell.text.value, cell.editor.value !== undefined];
-  if (drawn === original && text !== original && (cell.waitsForRun || !isTyped))
-    return { words: 'Showing the book’s run, until the card’s program has run.' };
+  if (drawn === original && cell.text.value !== original && cell.waitsForRun)
+    return { words: 'Showing the book’s run. Press Run to see the card’s.' };
   if (drawn === original) return action ? { words: 'Showing the book’s program.', action } : BOOK_RUN;
   return { words: cell.isForeign.value ? 'Showing the code in the card.' : 'Showing your changes.', action };
 }

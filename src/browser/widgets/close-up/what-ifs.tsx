@@ -10,6 +10,9 @@ import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 export function connectWhatIfs(runs: StepRuns, { clock }: Playback, showCue: () => void): void {
   for (const [index, whatIf] of [...document.querySelectorAll('.what-if')].entries())
     whatIf.querySelector('button')?.addEventListener('click', async () => {
+      // The answer has just appeared, and may be under a pinned picture or below the screen.
+      for (const part of [whatIf.querySelector('.told > :not([hidden])'), whatIf.querySelector('.ask')])
+        part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
       const before = runs.state.peek();
       runs.used.value = whatIfPart(index);
       const state = runs.state.peek();
