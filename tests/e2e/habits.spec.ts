@@ -56,21 +56,23 @@ test('a double click, a drag and Ctrl+A keep their selection while the editor lo
   await expect.poll(() => codeOf(card)).toBe(original.replace('--image nginx', '--image redis'));
 
   await keyboard.press('ControlOrMeta+A');
-  await expect(card.locator('.selected').last()).toContainText('get pods');
+  await expect(card.locator('.selected')).toHaveCount(
+    await card.locator('.line:visible', { hasText: /\S/ }).count(),
+  );
 
   // The editor arrives in the middle of this drag.
-  const pods = await placeOf(card, 'pods');
-  await mouse.move(pods.left, pods.y);
+  const name = await placeOf(card, 'redis');
+  await mouse.move(name.left, name.y);
   await mouse.down();
-  await mouse.move(pods.right, pods.y, { steps: 3 });
+  await mouse.move(name.right, name.y, { steps: 3 });
   const arrived = page.waitForResponse(/editor-pane/);
   release();
   await arrived;
   await mouse.up();
-  await keyboard.type('no');
+  await keyboard.type('busy');
   await expect(editorOf(card).locator(':focus')).toBeAttached();
-  await keyboard.type('des');
-  await expect.poll(() => codeOf(card)).toContain("'get nodes'");
+  await keyboard.type('box');
+  await expect.poll(() => codeOf(card)).toContain("--image busybox'");
   await expect(async () => {
     await keyboard.press('ControlOrMeta+Z');
     expect(await codeOf(card)).toBe(original);

@@ -13,6 +13,8 @@ export const launchWebKit = driver && xvfb ? () => start({ driver, xvfb }) : und
 const STARTS_MS = 20_000;
 /** WebDriver's code for the key. */
 const ENTER = '\uE007';
+/** The pointer starts the editor's download. If that held up the first click, the driver would send two single ones. */
+const SETTLE = { type: 'pause', duration: 3_000 };
 const CLICK = [
   { type: 'pointerDown', button: 0 },
   { type: 'pointerUp', button: 0 },
@@ -41,7 +43,7 @@ async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBro
     newPage: async () => ({
       mouse: {
         click: (x, y) => perform('pointer', [{ type: 'pointerMove', x, y }, ...CLICK]),
-        dblclick: (x, y) => perform('pointer', [{ type: 'pointerMove', x, y }, ...CLICK, ...CLICK]),
+        dblclick: (x, y) => perform('pointer', [{ type: 'pointerMove', x, y }, SETTLE, ...CLICK, ...CLICK]),
       },
       keyboard: {
         type: (text) =>

@@ -105,7 +105,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, shiftKey, ctrlKey, metaKey } = event;
     if (MODIFIERS.test(key) || (key === 'Enter' && (shiftKey || ctrlKey || metaKey))) return;
-    const selectsAll = key === 'a' && (ctrlKey || metaKey);
+    const selectsAll = /^a$/i.test(key) && (ctrlKey || metaKey);
     if (selectsAll) select(0, text.length);
     // After Tab, Enter only opens the editor.
     if (selectsAll || (key === 'Enter' && !isOpening.current)) event.preventDefault();
