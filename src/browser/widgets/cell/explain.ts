@@ -10,7 +10,7 @@ import { settingsIn } from '../../pictures/close-ups/settings.ts';
 import { printed } from '../../state/change/printed.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
-import type { PageRun } from '../../state/run/run.ts';
+import { longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Cell, Result } from './cell.ts';
 import { explainMistakes } from './mistakes.ts';
 import { suggestedText, tabsOf } from './source.ts';
@@ -29,6 +29,21 @@ export const checksOf = async (file: string): Promise<Check> =>
 /** The book's run has one Pod, so a comparison with a busy day would only say that there are more. */
 const isComparable = ({ cell }: PageRun, { places }: Cell): boolean =>
   cell?.original !== undefined && !settingsIn(cell.code, places.peek())['busyDay'];
+
+/** How kubectl begins when the API server says no. */
+const REJECTED = /^(?:Error from server|The \w+ ".*" is invalid)/m;
+
+export function statusOf(run: PageRun, byReader: boolean): Parameters<Cell['say']> {
+  const { status, cell, from, outputs } = run;
+  if (status === 'stopped')
+    return [byReader ? 'Stopped' : 'Stopped because you ran another program', 'failed'];
+  if (status === 'failed') return [longerMsOf(run) ? 'Took too long' : 'Stopped with an error', 'failed'];
+  if (cell?.original && (outputs.some(({ kind }) => kind === 'error') || hasBrokenYaml(run.events)))
+    return ['Ran into an error', 'failed'];
+  if (cell?.original && !from && outputs.some((output) => 'text' in output && REJECTED.test(output.text)))
+    return ['A request was rejected', 'done'];
+  return [cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran', 'done'];
+}
 
 export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void {
   const { id, exitCode = 0, swapped } = run;

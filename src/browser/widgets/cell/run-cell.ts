@@ -1,13 +1,12 @@
 /** Runs a card's program through the store, and puts the result on the card. */
 import { batch } from '@preact/signals';
-import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import { splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
 import { timeWords } from '../../../runtime/time-words.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
-import { longerMsOf, type PageRun, type RunRequest } from '../../state/run/run.ts';
+import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell, RunOptions } from './cell.ts';
 import { CLUSTER_FILE } from './own-cluster.ts';
 import { fileNameOf, isStepProgram, programWith, suggestedText, yamlOf } from './source.ts';
@@ -33,7 +32,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
   if (run && explain) {
     const wasAskedFor = run.trigger === 'button';
     batch(() => {
-      cell.say(...statusOf(run, running.signal.aborted || cell.store.latest.peek()?.id === run.id));
+      cell.say(...explain.statusOf(run, running.signal.aborted || cell.store.latest.peek()?.id === run.id));
       // The next move of a control has stopped this run, so its result would only flicker.
       if (run.trigger === 'control' && run.status === 'stopped' && !running.signal.aborted) return;
       explain.showResult(cell, run, wasAskedFor);
@@ -136,21 +135,6 @@ const canFork = ({ source, program, text }: Cell): boolean =>
   !needsNode(program.files) &&
   !source.yaml &&
   JSON.stringify(splitFiles(text.peek()).others) === JSON.stringify(splitFiles(source.original).others);
-
-/** How kubectl begins when the API server says no. */
-const REJECTED = /^(?:Error from server|The \w+ ".*" is invalid)/m;
-
-function statusOf(run: PageRun, byReader: boolean): Parameters<Cell['say']> {
-  const { status, cell, from, outputs } = run;
-  if (status === 'stopped')
-    return [byReader ? 'Stopped' : 'Stopped because you ran another program', 'failed'];
-  if (status === 'failed') return [longerMsOf(run) ? 'Took too long' : 'Stopped with an error', 'failed'];
-  if (cell?.original && (outputs.some(({ kind }) => kind === 'error') || hasBrokenYaml(run.events)))
-    return ['Ran into an error', 'failed'];
-  if (cell?.original && !from && outputs.some((output) => 'text' in output && REJECTED.test(output.text)))
-    return ['A request was rejected', 'done'];
-  return [cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran', 'done'];
-}
 
 /** Loads what the first run needs. A WebContainer has to wait until the program runs. */
 export async function warmCell({ source, store, program, text }: Cell): Promise<void> {
