@@ -27,7 +27,7 @@ async function submit(page: Page, text: string): Promise<void> {
   await expect(cardOf(page)).toContainText('Your instructor has this version');
 }
 
-test('a starter goes out, three plugins come back, and the best is projected', async () => {
+test('a starter goes out, three plugins come back, and they’re ranked and projected', async () => {
   test.setTimeout(600_000);
   const said = await room.start([process.execPath, 'serve.mjs', '--port', '0', '--class'], /#key=[\w-]+\n/, {
     cwd: workshop.folder,
@@ -104,7 +104,8 @@ test('a starter goes out, three plugins come back, and the best is projected', a
   const projector = await opening;
   await press(view, 'Run the finale');
   await expect(view.getByText('Ran 3 of 3')).toBeVisible({ timeout: 60_000 });
-  const ranked = [/^1<b>Ada<\/b>\$80\.70/, /^2Kim\$\d+\.\d\d/, /^The default scheduler\$124\.80/];
+  // Ada's plugin names the book's nodes, so the starter beats it.
+  const ranked = [/^1Kim\$77\.25/, /^2<b>Ada<\/b>\$80\.70/, /^The default scheduler\$124\.80/];
   await expect(rows).toHaveText([...ranked, /^SamIt took too long/]);
   await expect(projector.getByRole('row')).toHaveText(ranked);
   await expect(projector.getByRole('main')).not.toContainText('Sam');
