@@ -22,7 +22,7 @@ import { surroundings } from './src/cli/surroundings.ts';
  */
 const groups = Object.entries({
   // Without time-words.ts here, the title page would download all of `store` for that one function.
-  base: /preload-helper|node_modules\/@?preact\/|runtime\/time-words\.ts$|browser\/(?:base\/dom\/first-interaction|state\/saved-work\/used-solutions)\.ts$/,
+  base: /preload-helper|node_modules\/@?preact\/|runtime\/time-words\.ts$|browser\/(?:base\/dom\/(?:first-interaction|narrow)|state\/saved-work\/used-solutions)\.ts$/,
   store: /browser\/state\/run\/store-of\.ts$/,
   card: /browser\/widgets\/cell\/cell-element\.tsx$/,
   // Without this group, the Playground would download all of `result` for these small files.
