@@ -148,6 +148,12 @@ test.for<[string, string, Options, string]>([
     { own: [2, 5] },
     'There’s no clear gain, and auth and cart lack a node, and it raises “waste” from 2 to 5.',
   ],
+  [
+    '0202',
+    '013p',
+    { own: [2, 5] },
+    'There’s no clear gain, and cart lacks a node, and it raises “waste” from 2 to 5.',
+  ],
   ['0202', 'p2pp', {}, 'There’s no clear gain, and cart and auth lack a node.'],
   ['0202', 'p202 0202', {}, 'There’s no clear gain, and auth often lacks a node.'],
   ['0202', 'p2p2 p202 p202', {}, 'There’s no clear gain, and auth and cart often lack a node.'],

@@ -23,7 +23,11 @@ const owner = (kind: string, name: string, spec = {}, metadata = {}, podSpec = {
 test.for<[string, object[], string]>([
   ['a Deployment has one Pod by default', [owner('Deployment', 'web')], 'web-1'],
   ['a StatefulSet counts from 0', [owner('StatefulSet', 'db', { replicas: 2 })], 'db-0 db-1'],
-  ['a Job has its parallelism', [owner('Job', 'job', { parallelism: 2 })], 'job-1 job-2'],
+  [
+    'a Job has its parallelism',
+    [owner('Job', 'job', { parallelism: 2 }, { annotations: { a: 'b' } })],
+    'job-1 job-2',
+  ],
   ['no replicas, no Pods', [owner('Deployment', 'web', { replicas: 0 }), pod('a')], 'a'],
   [
     'two owners with one name share its numbers',
@@ -155,8 +159,8 @@ test('Pods, nodes and Services get the API server’s defaults', () => {
   const workload = read(
     { kind: 'Node', metadata: { name: 'a1' }, status: { capacity: { cpu: 4 } } },
     node('a2', {}, {}, { allocatable: { pods: 3 } }),
-    priorityClass('polite', { value: 9, preemptionPolicy: 'Never' }),
     priorityClass('usual', { value: 5, globalDefault: true }),
+    priorityClass('polite', { value: 9, preemptionPolicy: 'Never' }),
     { kind: 'Service', metadata: { name: 'web' }, spec: { selector: { app: 'web' } } },
     pod('a', { priorityClassName: 'polite' }),
     pod('b', { containers: [{ name: 'c', resources: { limits: { cpu: 2 } } }] }),
