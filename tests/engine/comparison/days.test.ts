@@ -196,9 +196,8 @@ test('a configuration can be an object, and one that changes nothing counts as n
 
 test('a plugin that `create` makes gets credit for a hook that the trace doesn’t show', async () => {
   const create = () => ({ name: 'Mine', preEnqueue: () => undefined });
-  const { days } = await compare({
-    scheduler: { plugins: [{ plugin: { name: 'Mine', defaultArgs: {}, create } }] },
-  });
+  const plugin = { name: 'Mine', defaultArgs: {}, create };
+  const { days } = await compare({ scheduler: { plugins: [{ plugin }] } });
   expect(days[0]?.with.hasPluginActed).toBe(true);
 });
 
