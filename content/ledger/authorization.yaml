@@ -1,4 +1,6 @@
 claims:
+  always-allow:
+    - { ledger: c10 }
   jane-lists:
     - { cell: steps/authorization.ts, holds: Running }
     - { recording: api/auth.json, at: forbidden-list, holds: cannot list resource }

@@ -1,4 +1,6 @@
 claims:
+  event-follows:
+    - { ledger: m10 }
   in-its-own-memory:
     - { source: pkg/scheduler/schedule_one.go, function: Scheduler.assume }
     - { recording: scheduler/cycle-order.json, at: [cycle.10, cycle.11, cycle.12], holds: [PreBind, Bind, PostBind] }

@@ -1,4 +1,6 @@
 claims:
+  one-shim:
+    - { ledger: m24 }
   own-args:
     - { cell: steps/create-container.ts, whatIf: Set args, holds: /docker-entrypoint.sh nginx -v }
   args:

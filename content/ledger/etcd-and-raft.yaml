@@ -1,4 +1,6 @@
 claims:
+  event-lease:
+    - { ledger: m08 }
   the-key:
     - { recording: story/nginx.json, at: e0004, holds: /registry/pods/default/nginx }
   overlap:

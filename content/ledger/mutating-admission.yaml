@@ -1,4 +1,7 @@
 claims:
+  limits-request:
+    - { ledger: c04 }
+    - { ledger: m03 }
   compiled-order:
     - { recording: story/nginx.json, at: setup.admissionOrder, holds: [NamespaceLifecycle, LimitRanger, ServiceAccount, MutatingAdmissionWebhook] }
     - { source: pkg/kubeapiserver/options/plugins.go, function: AllOrderedPlugins }

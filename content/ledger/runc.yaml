@@ -1,4 +1,7 @@
 claims:
+  recorded-order:
+    - { ledger: c37 }
+    - { ledger: m25 }
   two-commands:
     - { recording: story/runc.json, at: createAndStart, holds: ['runc create', 'runc start', 'exec FIFO'] }
   typo:

@@ -1,4 +1,7 @@
 claims:
+  only-the-difference:
+    - { ledger: c43 }
+    - { ledger: m29 }
   loads:
     - { cell: steps/status-patch.ts, whatIf: Slow nginx down, holds: [1/1, connection refused] }
   probed:

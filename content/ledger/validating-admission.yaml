@@ -1,4 +1,6 @@
 claims:
+  quota-last:
+    - { ledger: c07 }
   pods-come-later:
     - { source: pkg/controller/controller_utils.go, function: RealPodControl.createPods }
   nginx-passes:
