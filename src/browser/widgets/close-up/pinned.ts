@@ -63,8 +63,11 @@ export function pinPicture(place: HTMLElement, runs: StepRuns, store: PageStore)
     if (isCovered && box.height < innerHeight - picture.bottom && picture.top < box.bottom)
       scrollBy(0, box.top - picture.bottom - 8);
   };
-  for (const type of ['keyup', 'input'])
-    document.addEventListener(type, () => requestAnimationFrame(uncoverFocus));
+  document.addEventListener('input', () => requestAnimationFrame(uncoverFocus));
+  // Outside an editor, the other keys scroll, and may well take the focus out of view.
+  document.addEventListener('keyup', ({ key, target }) => {
+    if (key === 'Tab' || (target as HTMLElement).isContentEditable) uncoverFocus();
+  });
 
   hideHeaderWhileReading(store);
   return close;

@@ -13,7 +13,7 @@ export function nameOfRun(runs: StepRuns, cell: Cell): Label {
   const isChanged = state.program.value !== state.original;
   if (part.kind === 'more')
     return { words: `Showing ${isChanged ? 'your edited ' : ''}${fileNameOf(part.key)}.` };
-  if (part.kind === 'card') return nameOfCardsRun(cell, state.program.value);
+  if (part.kind === 'card') return nameOfCardsRun(cell, state.program.value, state.hasRun.value);
   if (part.key === ENDING.key && runs.card.program.value !== runs.card.original)
     return { words: 'Showing the book’s run. Yours is in the card.' };
 
@@ -29,12 +29,14 @@ export function nameOfRun(runs: StepRuns, cell: Cell): Label {
   return whatIf || action ? { words: `Showing ${base}.`, action } : BOOK_RUN;
 }
 
-function nameOfCardsRun(cell: Cell, drawn: string): Label {
+function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): Label {
   const { original } = cell.source;
   const label = cell.resetLabel;
   const action = label && !cell.isForeign.value ? { label, press: () => void cell.reset() } : undefined;
   if (drawn === original && cell.text.value !== original && cell.waitsForRun)
     return { words: 'Showing the book’s run. Press Run to see the card’s.' };
+  if (drawn === original && hasRun && cell.seed.value !== undefined)
+    return { words: `Showing the book’s program with seed ${cell.seed.value}.`, action };
   if (drawn === original) return action ? { words: 'Showing the book’s program.', action } : BOOK_RUN;
   return { words: cell.isForeign.value ? 'Showing the code in the card.' : 'Showing your changes.', action };
 }
