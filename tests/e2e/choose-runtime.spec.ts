@@ -119,6 +119,8 @@ test.describe('on a host that can’t send the headers', () => {
     await card.getByRole('button', { name: 'Remove the service worker' }).click();
     await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
     expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
+    // The page is still loading parts that it may need later.
+    await page.close();
     await Promise.all([host.close(), standIn.close()]);
   });
 });

@@ -56,7 +56,7 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
         await expect(goal).toContainText('Done');
         expect(await overflow(page)).toBe(0);
         await card.getByRole('button', { name: 'Reset', exact: true }).click();
-        await expect(goal).toContainText('Goal');
+        await expect(closeUp).toContainText('Showing the book’s program.');
         await page.setViewportSize({ width: 390, height: 800 });
       }
     },
