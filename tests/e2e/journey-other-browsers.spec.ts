@@ -49,8 +49,12 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
     });
 
     test('a double click in step 19 selects the word that’s typed over', async () => {
-      await open('4-node/image-pull/');
-      await reader.typeOver('--image nginx', 'redis');
+      // WebKit's driver waits for the page between the clicks, so on a busy machine it may send two single ones.
+      await expect(async () => {
+        await open('4-node/image-pull/');
+        expect(await reader.doubleClick('--image nginx'), 'the page got a double click').toBe(true);
+      }).toPass({ timeout: 150_000 });
+      await page.keyboard.type('redis');
       await reader.sees('.cm-line', "run nginx --image redis'");
     });
 
@@ -82,7 +86,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
 
     test('a page that’s left while it saves doesn’t block the next page’s editor', async () => {
       await open('3-handoff/bind/');
-      await reader.typeAfter("name: 'Yours'", ' // typed');
+      await reader.typeAfter('async function bind(', ' // typed');
       const saveOnLeaving = async (): Promise<void> => {
         const { cell } = document.querySelector('one-pod-cell[data-file^="steps/"]') as CellElement;
         await cell.keep();

@@ -46,8 +46,8 @@ export class Reader {
     await this.#page.keyboard.type('\n');
   }
 
-  /** Double-clicks the word that ends `anchor` in a step's program, before its editor has loaded, and types over it. */
-  async typeOver(anchor: string, text: string): Promise<void> {
+  /** Double-clicks the word that ends `anchor` in a step's program, before its editor has loaded. False if it came as two clicks. */
+  async doubleClick(anchor: string): Promise<boolean> {
     const endOfAnchor = (wanted: string): { x: number; y: number } | null => {
       const lines = document.querySelectorAll('one-pod-cell[data-file^="steps/"] .code:has(textarea) .line');
       const line = [...lines].find((each) => each.textContent.includes(wanted));
@@ -64,8 +64,11 @@ export class Reader {
     };
     await expect.poll(() => this.#page.evaluate(endOfAnchor, anchor), anchor).not.toBeNull();
     const end = await this.#page.evaluate(endOfAnchor, anchor);
+    const countClicks = (): void =>
+      addEventListener('mousedown', ({ detail }) => (document.body.dataset['clicks'] = `${detail}`), true);
+    await this.#page.evaluate(countClicks, undefined);
     if (end) await this.#page.mouse.dblclick(end.x, end.y);
-    await this.#page.keyboard.type(text);
+    return this.#page.evaluate(() => document.body.dataset['clicks'] === '2', undefined);
   }
 
   /** Clicks at the end of the line that has `anchor` in a step's program, and types there. */
