@@ -32,7 +32,7 @@ for (const editor of ['monaco', 'codemirror'] as const)
     const { card, closeUp, caption } = await open(page);
     await clickBeforeZero(card);
     const placeOf = async (part: Locator) => (await part.boundingBox()) ?? { x: Number.NaN, y: Number.NaN };
-    const before = await placeOf(card.locator('.setting').first());
+    const before = await placeOf(card.locator('.setting').last());
     const foot = await placeOf(card.locator('.fold'));
     await page.keyboard.type('node.name === ');
     await expect(outputOf(card)).toContainText('whole number');
@@ -42,7 +42,7 @@ for (const editor of ['monaco', 'codemirror'] as const)
     await expect(editorOf(card).locator(':focus')).toBeAttached();
     // Monaco replaces a line's elements when its colors arrive.
     await expect(async () => {
-      const after = await placeOf(card.locator('.setting').first());
+      const after = await placeOf(card.locator('.setting').last());
       expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(2);
     }).toPass();
     expect(await placeOf(card.locator('.fold'))).toEqual(foot);
