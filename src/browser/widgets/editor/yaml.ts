@@ -19,21 +19,31 @@ const INDENTATION = /^ *(?:- +(?=[^\s:]+:(?: |$)))?/;
 /** A key without a value, or with a `|` or `>`, whose value follows on the next lines. */
 const OPENS_BLOCK = /^[^#]*:(?: +[|>][+-]?| +&\S+)? *(?: #.*)?$/;
 
-/** The language's own indentation guesses from the syntax tree, which is broken while you type. */
-const indentation = indentService.of((context, position) => {
-  const { doc } = context.state;
-  const above =
-    context.simulatedBreak === null
-      ? doc.lineAt(Math.max(0, doc.lineAt(position).from - 1))
-      : context.lineAt(position, -1);
-  const isDeeper = context.simulatedBreak !== null && OPENS_BLOCK.test(above.text);
-  return (INDENTATION.exec(above.text)?.[0].length ?? 0) + (isDeeper ? 2 : 0);
-});
+export interface YamlOptions {
+  /** Enter after `key:` adds two spaces. In the terminal's vi and nano, people type those themselves. */
+  readonly indentsBlocks?: boolean;
+}
 
-export const yamlSupport = (): Extension => [indentation, yaml(), syntaxHighlighting(yamlColors)];
+/** The language's own indentation guesses from the syntax tree, which is broken while you type. */
+const indentation = ({ indentsBlocks = true }: YamlOptions): Extension =>
+  indentService.of((context, position) => {
+    const { doc } = context.state;
+    const above =
+      context.simulatedBreak === null
+        ? doc.lineAt(Math.max(0, doc.lineAt(position).from - 1))
+        : context.lineAt(position, -1);
+    const isDeeper = indentsBlocks && context.simulatedBreak !== null && OPENS_BLOCK.test(above.text);
+    return (INDENTATION.exec(above.text)?.[0].length ?? 0) + (isDeeper ? 2 : 0);
+  });
+
+export const yamlSupport = (options: YamlOptions = {}): Extension => [
+  indentation(options),
+  yaml(),
+  syntaxHighlighting(yamlColors),
+];
 
 /** YAML that also knows Kubernetes' fields. Those load when the editor first gets the focus or the pointer, and typing doesn't wait for them. */
-export function manifestSupport(): Extension {
+export function manifestSupport(options?: YamlOptions): Extension {
   const fields = new Compartment();
   const load = async (view: EditorView): Promise<void> => {
     const { assistance } = await import('./manifest/assistance.ts');
@@ -43,5 +53,5 @@ export function manifestSupport(): Extension {
     focus: (_event, view) => void load(view).catch(console.warn),
     pointerenter: (_event, view) => void load(view).catch(console.warn),
   });
-  return [yamlSupport(), fields.of(loader)];
+  return [yamlSupport(options), fields.of(loader)];
 }

@@ -47,7 +47,7 @@ export function openFileEditor(
         press('Mod-Enter', confirm),
         press('Mod-s', () => file.saveAndClose()),
       ]),
-      isYaml(file) ? manifestSupport() : [],
+      isYaml(file) ? manifestSupport({ indentsBlocks: false }) : [],
       history(),
       lineNumbers(),
       drawSelection(),
