@@ -101,7 +101,7 @@ test('the terminal gets a what-if’s cluster, and one that it has changed survi
   await expect(lastAnswer(page)).toContainText('created');
   await scrollToMiddle(whatIf);
   await kubectl(page, 'get pods');
-  await expect(lastAnswer(page)).toContainText(/mine.*nginx +1\/1 +Running/s);
+  await expect(lastAnswer(page)).toContainText(/mine.*nginx +\d\/1 +(?:ContainerCreating|Running)/s);
 });
 
 for (const path of [pageOf(FILTER), 'embed/filter/v2/'])

@@ -1,13 +1,14 @@
 /** Brings a still close-up to life: it draws from its state, and its controls and clock work. */
 
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
-import { type ComponentChildren, render, type VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { BUSY_DAY, VIEW } from './close-up.ts';
 import type { CloseUpState } from './close-up-state.ts';
 import { Frame } from './frame.tsx';
 import type { Actions } from './frame-props.ts';
 import { createPlayback, type Playback } from './playback.ts';
 import type { Settings } from './settings.ts';
+import { takeOver } from './take-over.ts';
 
 export interface LiveCloseUp {
   /** On a step's page, this changes as the reader scrolls. */
@@ -60,8 +61,7 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
       />
     );
   };
-  // Preact takes over the still picture's elements, so the focus stays, and so does a press that's under way.
-  render(<Live />, figure);
+  takeOver(<Live />, figure);
   effect(() => {
     figure.ariaBusy = live.state.value.isPending.value ? 'true' : null;
   });

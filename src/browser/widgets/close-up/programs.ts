@@ -1,6 +1,7 @@
 /** The programs that a step's picture draws: its card's, the copies in its text, and those of other cards. */
 import { computed } from '@preact/signals';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import { idle } from '../../base/dom/first-interaction.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import type { StepProgram } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
@@ -31,7 +32,9 @@ export function runsOfPage(
       // A copy is sure to have a cluster, so it can take over the worker in which the engine is warmest.
       store.end();
       void store.runtimes.warmParts(source.key);
-      return store.start({ ...bookRequest(source, text, key), trigger: 'control', timeoutMs });
+      await store.start({ ...bookRequest(source, text, key), trigger: 'control', timeoutMs });
+      // The reader may be offline by the time they move the next control.
+      void idle().then(() => Promise.allSettled([store.runtimes.warmEngine()]));
     },
   });
 }

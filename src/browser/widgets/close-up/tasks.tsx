@@ -9,6 +9,7 @@ import type { Playback } from '../../pictures/close-ups/playback.ts';
 import { meetsGoal } from '../../pictures/close-ups/scene.ts';
 import { type Setting, settingsIn } from '../../pictures/close-ups/settings.ts';
 import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
+import { takeOver } from '../../pictures/close-ups/take-over.ts';
 import type { Cell } from '../cell/cell.ts';
 import { hasSuggestedChange } from '../cell/source.ts';
 import { TaskTabs } from './task-tabs.tsx';
@@ -95,7 +96,7 @@ export function showTasks(
       </>
     );
   }
-  render(<Tasks />, element);
+  takeOver(<Tasks />, element);
 
   const CardControls = (): VNode | null =>
     isNarrow.value ? <Controls closeUp={closeUp} program={card.program.value} set={set} /> : null;
