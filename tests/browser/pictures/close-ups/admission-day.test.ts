@@ -240,7 +240,11 @@ spec:
     [/compile/, 11, policy("true &&\n      object.kind === 'a'")],
     [/unknown field/, 11, policy('true', 'failurePolice: Fail')],
     [/Kyverno/, 13, `${policy('true')}apiVersion: kyverno.io/v1\nkind: ClusterPolicy\nmetadata: {name: a}`],
-    [/Gatekeeper/, 1, 'apiVersion: templates.gatekeeper.sh/v1\nkind: ConstraintTemplate'],
+    [
+      /Gatekeeper/,
+      1,
+      'apiVersion: templates.gatekeeper.sh/v1\nkind: ConstraintTemplate\nmetadata: {name: a}',
+    ],
     [/isn't valid YAML/, 14, `${policy('true')}a: 1\nb: c: d`],
     [/has no ValidatingAdmissionPolicy/, 1, '# Empty'],
     [/more than 500 objects/, 1, service().repeat(501)],
