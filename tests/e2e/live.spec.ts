@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { cell, codeOf, editorOf, openEditor, outputOf, rewrite, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { clockOf, closeUpOf, goalOf, setControl } from './close-up-controls.ts';
+import { clockOf, closeUpOf, goalOf, scrollToMiddle, setControl } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { score } from './run-column.ts';
 
@@ -30,9 +30,10 @@ for (const editor of ['monaco', 'codemirror'] as const)
     await chooseEditor(page, editor);
     const release = await holdBack(page, /monaco|codemirror/);
     const { card, closeUp, caption } = await open(page);
+    await scrollToMiddle(card.locator('.code'));
     await clickBeforeZero(card);
     const placeOf = async (part: Locator) => (await part.boundingBox()) ?? { x: Number.NaN, y: Number.NaN };
-    const before = await placeOf(card.locator('.setting').last());
+    const before = await placeOf(card.locator('.setting:visible').last());
     const foot = await placeOf(card.locator('.fold'));
     await page.keyboard.type('node.name === ');
     await expect(outputOf(card)).toContainText('whole number');
@@ -42,7 +43,7 @@ for (const editor of ['monaco', 'codemirror'] as const)
     await expect(editorOf(card).locator(':focus')).toBeAttached();
     // Monaco replaces a line's elements when its colors arrive.
     await expect(async () => {
-      const after = await placeOf(card.locator('.setting').last());
+      const after = await placeOf(card.locator('.setting:visible').last());
       expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(2);
     }).toPass();
     expect(await placeOf(card.locator('.fold'))).toEqual(foot);
