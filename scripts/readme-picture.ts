@@ -27,7 +27,6 @@ const page = await browser.newPage({
 await page.goto(`${server.url}3-handoff/score/`);
 const card = page.locator('one-pod-cell[data-file="steps/score.ts"]');
 await card.getByRole('button', { name: 'Pack tightly' }).click();
-await page.getByRole('switch', { name: 'Busy day' }).check();
 await page.locator('figure [data-days="30"]').first().waitFor();
 await card.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
 await page.mouse.move(0, 0);
