@@ -9,7 +9,7 @@ import { asController, jobOf, templateOf } from './workloads.ts';
 interface Workload {
   readonly manifest: Manifest;
   readonly stored: KubeObject;
-  /** The id of its `manifest.tried`. */
+  /** The id of the trace event `manifest.tried` for this object. */
   readonly id: number;
   readonly hasNewTemplate: boolean;
 }

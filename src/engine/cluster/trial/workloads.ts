@@ -39,7 +39,7 @@ function metadataFor({ apiVersion, kind, metadata }: KubeObject, suffix: string)
   return { name: `${name}-${suffix}`, namespace, ownerReferences };
 }
 
-/** @param workload as it's stored */
+/** A Pod from a workload's template. Pass the workload as the API server has stored it. */
 export function podOf(workload: KubeObject): KubeObject {
   const { metadata, spec } = templateOf(workload) ?? {};
   const claims: KubeObject[] = Object(workload).spec.volumeClaimTemplates ?? [];

@@ -4,7 +4,7 @@ export interface ProbeUrl {
   readonly scheme: string;
   readonly host: string;
   readonly port: number;
-  /** With its query and fragment. */
+  /** The path that the probe requests, with its query and fragment. */
   readonly path: string;
 }
 
