@@ -85,6 +85,10 @@ test('a double click selects its word if the editor arrives between the clicks',
   await page.mouse.click(right - 10, y);
   await expect(editorOf(card).locator(':focus')).toBeAttached();
   await page.mouse.down({ clickCount: 2 });
+  // A new editor draws its lines again when their colors arrive.
+  await card.locator('.view-line', { hasText: 'image nginx' }).evaluate((line) => {
+    line.replaceChildren(...line.cloneNode(true).childNodes);
+  });
   await page.mouse.up({ clickCount: 2 });
   await page.keyboard.type('redis');
   await expect.poll(() => codeOf(card)).toContain("--image redis'");

@@ -85,9 +85,10 @@ export function createEditor(options: EditorOptions): Editor {
   fit();
   model.onDidChangeContent(() => options.onChange(model.getValue()));
   // If the first click of a double click has loaded the editor, Monaco takes the second for a single one.
-  editor.getDomNode()?.addEventListener('dblclick', () => {
+  // There's no `dblclick` event if Monaco colors the line while the button is down.
+  editor.getDomNode()?.addEventListener('mouseup', ({ detail }) => {
     const [cursor, isEmpty] = [editor.getPosition(), editor.getSelection()?.isEmpty()];
-    const word = cursor && isEmpty && model.getWordAtPosition(cursor);
+    const word = detail === 2 && cursor && isEmpty && model.getWordAtPosition(cursor);
     if (word)
       editor.setSelection(
         new monaco.Range(cursor.lineNumber, word.startColumn, cursor.lineNumber, word.endColumn),
