@@ -1,8 +1,8 @@
 /** What a phone needs: fields that don't zoom or autocorrect, room above the keyboard, and copying during the tap. */
 import type { Locator, Page } from '@playwright/test';
 import { cell, openEditor, runBy, use } from './cell-card.ts';
-import { closeUpOf } from './close-up-controls.ts';
-import { expect, test } from './fixtures.ts';
+import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
+import { expect, holdBack, test } from './fixtures.ts';
 import { score } from './run-column.ts';
 import { terminalOf } from './terminal.ts';
 
@@ -68,6 +68,22 @@ test('the line being edited stays above the keyboard', async ({ page }) => {
   await expect
     .poll(() => isUncovered(card.locator('.cm-line', { hasText: 'Further down' }), ABOVE_KEYBOARD))
     .toBe(true);
+});
+
+test('the card has its controls before the picture’s code arrives, so the program doesn’t move', async ({
+  page,
+}) => {
+  const release = await holdBack(page, /connect-close-up/);
+  await page.goto(score);
+  const controls = page.locator('.card-controls');
+  const favorite = controls.getByRole('slider', { name: 'Favorite' });
+  await favorite.press('End');
+  await page.evaluate(() => document.fonts.ready);
+  const before = await controls.boundingBox();
+  release();
+  await expect(await liveCloseUp(page)).toContainText('Showing your changes.');
+  await expect(favorite).toHaveAttribute('aria-valuetext', 'node-3');
+  expect((await controls.boundingBox())?.height).toBe(before?.height);
 });
 
 for (const path of [score, '2-gate/mutating-admission/'])

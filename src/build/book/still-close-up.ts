@@ -5,7 +5,7 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
-import { Frame } from '../../browser/pictures/close-ups/frame.tsx';
+import { Controls, Frame } from '../../browser/pictures/close-ups/frame.tsx';
 import { type Scene, sceneOf, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
 import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { type EmbedVersion, programOfFragment } from '../../browser/pictures/close-ups/share/embed-link.ts';
@@ -56,6 +56,12 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
   const top = embed ? undefined : h(StepTop, { name: BOOK_RUN, scene });
   const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: text, program: text }));
   return { start, ending, scene, ground: closeUp.ground, file: closeUp.program, program };
+}
+
+/** The controls that a step's card has in a narrow window, as HTML. */
+export async function stillControls(step: string): Promise<string> {
+  const closeUp = await closeUpOf(step);
+  return renderToString(h(Controls, { closeUp, program: readCardText(closeUp.program) }));
 }
 
 async function closeUpOf(step: string, embed?: EmbedVersion): Promise<CloseUp> {

@@ -1,6 +1,6 @@
 /** Shows one task at a time at the top of a step's card. On a phone, the picture's controls are there too. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import { render, type VNode } from 'preact';
+import type { VNode } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { narrow } from '../../base/dom/narrow.ts';
 import { Controls } from '../../pictures/close-ups/frame.tsx';
@@ -98,7 +98,9 @@ export function showTasks(
   }
   takeOver(<Tasks />, element);
 
-  const CardControls = (): VNode | null =>
-    isNarrow.value ? <Controls closeUp={closeUp} program={card.program.value} set={set} /> : null;
-  render(<CardControls />, document.querySelector('.card-controls') as HTMLElement);
+  // A wide window hides these controls, so there they needn't follow the card.
+  const CardControls = (): VNode => (
+    <Controls closeUp={closeUp} program={isNarrow.value ? card.program.value : card.original} set={set} />
+  );
+  takeOver(<CardControls />, document.querySelector('.card-controls') as HTMLElement);
 }
