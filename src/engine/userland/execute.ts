@@ -24,7 +24,7 @@ import * as text from './commands/text.ts';
 import * as workloads from './commands/workloads.ts';
 import { UnknownOption, UsageError } from './options.ts';
 import { printf } from './printf.ts';
-import { NotExecutable, type Program } from './program.ts';
+import { isBusybox, NotExecutable, type Program } from './program.ts';
 import { appOf } from './servers/apps.ts';
 import { databaseClients } from './servers/database-clients.ts';
 import { databaseOf, redisCli, redisServer } from './servers/databases.ts';
@@ -114,13 +114,13 @@ export async function execute(process: LinuxProcess): Promise<number> {
   const [name = '', ...args] = process.argv;
   const path = locate(process, name);
   if (path === undefined) {
-    if (!process.group.mayHave(name)) throw new NotExecutable('ENOENT');
+    if (!process.group.mayHave(name)) throw new NotExecutable('ENOENT', name);
     return standIn(process, args, 'may be');
   }
   const { node, path: real } = process.files.find(path);
-  if (node.kind !== 'file' || (node.mode & 0o111) === 0) throw new NotExecutable('EACCES');
+  if (node.kind !== 'file' || (node.mode & 0o111) === 0) throw new NotExecutable('EACCES', name);
   const refused = errnoOf(() => permit(process.user, 'execve'));
-  if (refused) throw new NotExecutable(refused.code);
+  if (refused) throw new NotExecutable(refused.code, name);
   if (isScript(node)) return runScript(process, node.text, [name.includes('/') ? name : path, ...args]);
   const base = path.split('/').pop() ?? '';
   const program = programs[base] ?? programs[real.split('/').pop() ?? ''] ?? databaseOf(base);
@@ -136,8 +136,9 @@ function runScript(process: LinuxProcess, script: string, argv: readonly string[
   const path = process.path(interpreter);
   const node = nodeAt(process.files.root, path);
   if (!node && !(interpreter.startsWith('/') && process.group.mayHave(path)))
-    throw new NotExecutable('ENOENT');
-  if (node && (node.kind !== 'file' || (node.mode & 0o111) === 0)) throw new NotExecutable('EACCES');
+    throw new NotExecutable('ENOENT', process.name);
+  if (node && (node.kind !== 'file' || (node.mode & 0o111) === 0))
+    throw new NotExecutable('EACCES', process.name);
   const name = baseName(path);
   if (!node && !locate(process, name))
     process.notSimulated(
@@ -201,6 +202,7 @@ function standInEntrypoint(process: LinuxProcess, args: readonly string[]): Prom
 
 async function attempt(process: LinuxProcess, program: Program, args: readonly string[]): Promise<number> {
   noteFlags(process, args);
+  const caller = baseName(process.name);
   try {
     return await program(process, args);
   } catch (error) {
@@ -212,11 +214,17 @@ async function attempt(process: LinuxProcess, program: Program, args: readonly s
     if (!(error instanceof UsageError || error instanceof Errno || error instanceof ConnectionError))
       throw error;
     if (error instanceof UnknownOption) noteFlag(process, error.flag);
-    // What another program was to run: `env nope`, `timeout 5 nope`.
-    const missing = error instanceof NotExecutable;
-    return process.fail(
-      `${process.name}: ${missing ? "can't execute: " : ''}${error.message}`,
-      missing ? 127 : 1,
-    );
+    if (!(error instanceof NotExecutable)) return process.fail(`${process.name}: ${error.message}`, 1);
+    const what = couldNotRun(caller, error.program.replace('\r', '\\r'), isBusybox(process));
+    return process.fail(`${caller}: ${what}: ${error.message}`, error.code === 'ENOENT' ? 127 : 126);
   }
+}
+
+/** How a program names another one that it was to run, as in `timeout 5 nope`. */
+function couldNotRun(caller: string, program: string, isInBusybox: boolean): string {
+  if (caller === 'xargs') return program;
+  if (isInBusybox) return `can't execute '${program}'`;
+  if (caller === 'env' || caller === 'nice') return `'${program}'`;
+  if (caller === 'nsenter' || caller === 'unshare') return `failed to execute ${program}`;
+  return `failed to run command '${program}'`;
 }

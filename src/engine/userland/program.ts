@@ -10,7 +10,14 @@ import { UsageError } from './options.ts';
 export type Program = (process: LinuxProcess, args: readonly string[]) => number | Promise<number>;
 
 /** A process names a program that isn't there, or that it may not execute. */
-export class NotExecutable extends Errno {}
+export class NotExecutable extends Errno {
+  readonly program: string;
+
+  constructor(code: Errno['code'], program: string) {
+    super(code);
+    this.program = program;
+  }
+}
 
 /** Calls `each` for each operand. An operand that can't be used is reported, and makes the exit status 1. */
 export async function forEachOperand(

@@ -73,6 +73,17 @@ describe('a mount inside a read-only mount', () => {
   });
 });
 
+test.each([
+  ['debian', 'timeout 5 nope', 127, "timeout: failed to run command 'nope': No such file or directory"],
+  ['debian', 'timeout 5 /etc/passwd', 126, "timeout: failed to run command '/etc/passwd': Permission denied"],
+  ['debian', 'nice nope', 127, "nice: 'nope': No such file or directory"],
+  ['debian', 'env nope', 127, "env: 'nope': No such file or directory"],
+  ['alpine', 'timeout 5 nope', 127, "timeout: can't execute 'nope': No such file or directory"],
+])('in %s, `%s` names the program that it can’t run', async (image, line, exitCode, log) => {
+  const pods = await runOnce({ image, command: line.split(' ') }, {});
+  expect([endOf(pods)?.exitCode, await pods.kubectl('logs a')]).toEqual([exitCode, log]);
+});
+
 describe("a script's first line", () => {
   const runScript = (image: string, script: string, command = ['/s/run']) =>
     runOnce({ image, command, volumeMounts: [files('/s')] }, { run: script });

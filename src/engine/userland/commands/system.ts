@@ -12,7 +12,6 @@ import {
   forEachOperand,
   isBusybox,
   joined,
-  NotExecutable,
   type Program,
   reportErrno,
   userName,
@@ -60,11 +59,7 @@ export const env: Program = async (process, args) => {
   if (rest.length === 0) return process.finish(joined([...environment].map((pair) => pair.join('='))));
   process.environment.clear();
   for (const [name, value] of environment) process.environment.set(name, value);
-  return process.exec(rest).catch((error: unknown) => {
-    if (!(error instanceof NotExecutable)) throw error;
-    const what = isBusybox(process) ? `can't execute '${rest[0]}'` : `'${rest[0]?.replace('\r', '\\r')}'`;
-    return process.fail(`env: ${what}: ${error.message}`, error.code === 'ENOENT' ? 127 : 126);
-  });
+  return process.exec(rest);
 };
 
 export const printenv: Program = async (process, args) => {
