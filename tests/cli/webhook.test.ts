@@ -64,6 +64,7 @@ describe('a hook that misbehaves', () => {
     const review = async ({ name, userInfo }) => {
       if (name === 'throws') throw new Error('no database');
       if (name === 'returns nothing') return;
+      if (name === 'misspells') return { allowed: true, patches: [] };
       if (name === 'never answers') await new Promise(() => {});
       if (name === 'exits') process.exit(3);
       while (name === 'loops');
@@ -95,6 +96,14 @@ describe('a hook that misbehaves', () => {
 
   test("gets the fields that Go leaves out, and can't patch if it's validating", async () => {
     expect(await ask('fail')).toEqual({ uid: 'u', allowed: true, warnings: ['["",[]]'] });
+  });
+
+  test('misspells a field: the answer warns about it', async () => {
+    expect(await ask('fail', { name: 'misspells' })).toEqual({
+      uid: 'u',
+      allowed: true,
+      warnings: [expect.stringMatching(/^fail.example.com: .*“patches”.*Did you mean “patch”/)],
+    });
   });
 
   test.each([

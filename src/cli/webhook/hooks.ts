@@ -1,6 +1,8 @@
 /** Finds the hooks in a program, and calls them as the book's API server does. */
 import type { AdmissionRequest, KubeObject, MutatingHook, ReviewResponse } from '#engine';
 import { deepFreeze } from '../../engine/api/object.ts';
+import { ignoredField } from '../../engine/apiserver/admission/hook-call.ts';
+import { whyIgnored } from '../../engine/apiserver/admission/response-advice.ts';
 import type { ProgramRun } from '../program.ts';
 import { isObject, isStringList } from '../service/json.ts';
 import { UserError } from '../user-error.ts';
@@ -111,7 +113,11 @@ export async function callHook(
     throw new UserError(
       `review returned ${JSON.stringify(response)?.slice(0, 200)}. Return { allowed: true }, or { allowed: false, status: { message: '…' } }. A patch and warnings must be arrays.`,
     );
-  const { allowed, patch, status, warnings, auditAnnotations } = response;
+  const { allowed, patch, status, auditAnnotations } = response;
+  const ignored = ignoredField(response);
+  const warnings = ignored
+    ? [...(response.warnings ?? []), `${settings.name}: ${whyIgnored(ignored)}`]
+    : response.warnings;
   if (!allowed) return { allowed: false, status, warnings, auditAnnotations };
   if (!settings.mutates || !patch?.length) return { allowed, warnings, auditAnnotations };
   const encoded = Buffer.from(JSON.stringify(patch)).toString('base64');

@@ -70,7 +70,7 @@ const loadAdvice = () => import('./response-advice.ts');
 const FIELD = /^(?:uid|allowed|patch|patchType|status|warnings|auditAnnotations)$/;
 
 /** Like Go, the API server skips a field that it doesn't know. For a misplaced reason, its refusal already says so. */
-const ignoredField = (response: ReviewResponse): string | undefined =>
+export const ignoredField = (response: ReviewResponse): string | undefined =>
   Object.keys(response).find(
     (key) => !FIELD.test(key) && (response.allowed || !/^(?:message|reason)$/.test(key)),
   );
