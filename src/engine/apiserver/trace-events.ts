@@ -103,6 +103,8 @@ export interface ApiServerEvents {
     readonly expression?: string;
     /** The fields that this expression read. Without one, it's the fields that the whole policy read. */
     readonly reads?: readonly FieldRead[];
+    /** The operation of a mutating policy's JSON patch that couldn't be applied. */
+    readonly unapplied?: PatchOperation;
   };
   'admission.mutated': {
     readonly request: RequestId;

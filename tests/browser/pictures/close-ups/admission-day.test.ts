@@ -265,6 +265,21 @@ spec:
   );
 });
 
+test('a mutating policy’s failed patch names the policy, the field and the value', async () => {
+  const { text } = await pasted(`apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata: { name: p }
+spec:
+  reinvocationPolicy: Never
+  matchConstraints:
+    resourceRules: [{ apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [services] }]
+  mutations:
+  - patchType: JSONPatch
+    jsonPatch: { expression: '[JSONPatch{op: "add", path: "/metadata/labels/team", value: "web"}]' }
+`);
+  expect(text).toContain('failed in p: add /metadata/labels/team with the value "web"');
+});
+
 describe('a webhook', { tags: ['slow'] }, () => {
   const adding = (path: string): string =>
     `{ allowed: true, patch: [{ op: 'add', path: '${path}', value: 'x' }] }`;

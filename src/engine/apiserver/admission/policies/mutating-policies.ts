@@ -4,6 +4,7 @@
  * policy/generic/policy_dispatcher.go, 1.36.4.
  */
 import { type DeepReadonly, deepCopy, deepEqual, deepFreeze, type KubeObject } from '../../../api/object.ts';
+import type { PatchOperation } from '../../../api/patch/json-patch.ts';
 import { StatusError } from '../../../api/status.ts';
 import {
   type AdmissionAttributes,
@@ -28,6 +29,7 @@ interface PolicyError {
   readonly message: string;
   /** Configuration errors don't have a reason. */
   readonly reason?: 'Invalid';
+  readonly unapplied?: PatchOperation | undefined;
 }
 
 /** Runs the mutating policies for one request, and tracks which of them must run again. */
@@ -60,8 +62,13 @@ export class MutatingPolicyRound {
       }
     }
     this.#output = current.object;
-    for (const { invocation, message } of errors)
-      traceEvaluation(invocation.policy, { result: 'failed', message }, current, context);
+    for (const { invocation, message, unapplied } of errors)
+      traceEvaluation(
+        invocation.policy,
+        { result: 'failed', message, ...(unapplied && { unapplied }) },
+        current,
+        context,
+      );
     const fatal = errors.filter(({ invocation }) => invocation.policy.spec.failurePolicy !== 'Ignore');
     if (fatal.length > 0) throw denial(fatal, attributes, context);
     return current;
@@ -76,7 +83,8 @@ export class MutatingPolicyRound {
   ): AdmissionAttributes {
     const { policy } = invocation;
     const compiled = compiledPolicy(policy);
-    const fail = (message: string): void => void errors.push({ invocation, message, reason: 'Invalid' });
+    const fail = (message: string, unapplied?: PatchOperation): void =>
+      void errors.push({ invocation, message, reason: 'Invalid', unapplied });
     const { matches, error, unmet } = conditionsHold(compiled, attributes, context, params);
     if (error !== undefined) fail(error);
     if (unmet) traceEvaluation(policy, { result: 'not matched', ...unmet }, attributes, context);
@@ -98,7 +106,7 @@ export class MutatingPolicyRound {
             context,
           );
         if (!(error instanceof MutationFailed || error instanceof OutOfBudget)) throw error;
-        fail(error.message);
+        fail(error.message, error instanceof MutationFailed ? error.unapplied : undefined);
       }
     }
     if (errors.at(-1)?.invocation !== invocation)

@@ -37,7 +37,14 @@ export interface CompiledMutation {
 type ObjectKind = Pick<ExpectedKind, 'group' | 'kind'>;
 
 /** A mutation failed. The policy's failurePolicy decides whether the request fails, too. */
-export class MutationFailed extends Error {}
+export class MutationFailed extends Error {
+  readonly unapplied: PatchOperation | undefined;
+
+  constructor(message: string, unapplied?: PatchOperation) {
+    super(message);
+    this.unapplied = unapplied;
+  }
+}
 
 export function compileMutation(compiler: PolicyCompiler, mutation: Mutation): CompiledMutation {
   const isPatch = mutation.patchType === 'JSONPatch';
@@ -118,7 +125,7 @@ function patched(object: KubeObject, value: CelValue): unknown {
       const why = patchError(document, operation);
       // A `test` that finds another value cancels the whole patch. One whose path is missing is an error.
       if (why.endsWith('test failed')) return object;
-      throw new MutationFailed(`JSON Patch: ${why}`);
+      throw new MutationFailed(`JSON Patch: ${why}`, operation);
     }
   }
   return document;

@@ -140,8 +140,10 @@ function rowOf(title: string, admission: Admission): Row {
 }
 
 function answerOf({ result, by, message = '' }: RuleVerdict, { events }: Admission): RowAnswer {
-  const { operation } =
-    ofKind(events, 'admission.failed').find(({ data }) => data.hook === by)?.data.unapplied ?? {};
+  const operation =
+    ofKind(events, 'admission.failed').find(({ data }) => data.hook === by)?.data.unapplied?.operation ??
+    ofKind(events, 'policy.evaluated').find(({ data }) => data.policy === by && data.message === message)
+      ?.data.unapplied;
   if (operation) {
     const value = 'value' in operation ? ` with the value ${JSON.stringify(operation.value)}` : '';
     return { result, by, words: `${operation.op} ${operation.path}${value}: ${shortReason(message)}` };
