@@ -1,7 +1,7 @@
 /** What people do in any editor, with real keys and clicks, on a page whose editor hasn't loaded yet. */
 import type { Locator, Page } from '@playwright/test';
 import { cell, codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
-import { closeUpOf } from './close-up-controls.ts';
+import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';
 
 const [pull, defaults, webhook] = ['image-pull', 'defaulting-and-validation', 'mutating-admission'].map(
@@ -92,6 +92,20 @@ test('a double click selects its word if the editor arrives between the clicks',
   await page.mouse.up({ clickCount: 2 });
   await page.keyboard.type('redis');
   await expect.poll(() => codeOf(card)).toContain("--image redis'");
+});
+
+test('keys that come before the editor don’t scroll the page', async ({ page }) => {
+  await holdEditors(page);
+  const card = await open(page, 'steps/score.ts');
+  await liveCloseUp(page);
+  const line = card.locator('.code .line:visible').first();
+  await line.evaluate((element) => element.scrollIntoView({ block: 'end' }));
+  await line.click();
+  const scrolled = (): Promise<number> => page.evaluate(() => scrollY);
+  const before = await scrolled();
+  await page.keyboard.type('here');
+  await expect(line).toContainText('here');
+  expect(await scrolled()).toBe(before);
 });
 
 test('YAML explains, indents, keeps the picture and its undo, and takes a file', async ({ page }) => {

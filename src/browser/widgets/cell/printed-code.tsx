@@ -25,6 +25,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   const isOpening = useRef(false);
   const hasSelected = useRef(false);
   const [selected, setSelected] = useState<readonly [number, number]>([0, 0]);
+  const [clickedAt, setClickedAt] = useState<number>();
   const text = cell.openText.value;
   const lines = text.split('\n', cell.tab.value ? YAML_LINES_MAX : undefined);
   const inView = cell.inView.value;
@@ -82,8 +83,11 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   };
 
   // A drag may end outside the code, so there's no click.
-  const onMouseDown = ({ button, currentTarget }: MouseEvent): void => {
+  const onMouseDown = ({ button, clientY, currentTarget }: MouseEvent): void => {
     if (button !== 0) return;
+    // The browser keeps the field's cursor in view, so the field shrinks to the line that was clicked.
+    const { top } = (currentTarget as Element).getBoundingClientRect();
+    setClickedAt(clientY - top);
     cell.released = new Promise((resolve) => {
       const listening = new AbortController();
       const release = (): void => {
@@ -127,6 +131,9 @@ export function PrintedCode({ cell, colors }: Props): VNode {
         autocapitalize="off"
         autoCorrect="off"
         spellcheck={false}
+        style={
+          clickedAt === undefined ? {} : { insetBlockStart: `calc(${clickedAt}px - 0.5lh)`, blockSize: '1lh' }
+        }
         value={text}
         onFocus={() => isOpening.current || select(0)}
         onKeyDown={onKeyDown}
