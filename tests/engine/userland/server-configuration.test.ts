@@ -56,6 +56,18 @@ test('nginx picks a location, and answers as it says', async () => {
   expect(await curl('localhost/api/a.php')).toContain('403 Forbidden');
 });
 
+test('nginx finds a server by any of its names, and redirects to its own scheme and port', async () => {
+  const { curl } = await withNginx(`
+    server { location =/healthz { return 200 ok; } }
+    server { server_name a.example; server_name .B.example; return 200 b; }
+    server { listen 8080; return 302 /new; }
+    server { listen 443 ssl; ssl_certificate a.crt; return 302 /new; }`);
+  expect(await curl('0.0.0.0/healthz')).toBe('ok');
+  expect(await curl('-H Host:b.example localhost')).toBe('b');
+  expect(await curl('-i -H Host:shop localhost:8080')).toContain('Location: http://shop:8080/new');
+  expect(await curl('-ik https://localhost')).toContain('Location: https://localhost/new');
+});
+
 test.each([
   [
     'server { location / { proxy_pass http://nope; } }',
@@ -70,6 +82,15 @@ test.each([
   ['location / {}', '"location" directive is not allowed here'],
   ['server { proxy_pass http://api; }', '"proxy_pass" directive is not allowed here'],
   ['server { root /a;\n root /b; }', '"root" directive is duplicate in /etc/nginx/conf.d/site.conf:2'],
+  [
+    'server { listen 80\n location / {} }',
+    'directive "listen" is not terminated by ";" in /etc/nginx/conf.d/site.conf:2',
+  ],
+  ['server { location /; }', 'directive "location" has no opening "{"'],
+  ['server { return 200 hello world; }', 'invalid number of arguments in "return" directive'],
+  ['server { listen $PORT; }', 'host not found in "$PORT" of the "listen" directive'],
+  ['server { location = / {} location =/ {} }', 'duplicate location "/"'],
+  ['sendfile yes;', 'invalid value "yes" in "sendfile" directive'],
   ['server { listen 10.9.9.9:80; }', 'bind() to 10.9.9.9:80 failed (99: Cannot assign requested address)'],
 ])("nginx doesn't start with %s", async (configuration, message) => {
   const { cluster } = await withNginx(configuration);

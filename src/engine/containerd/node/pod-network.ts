@@ -8,6 +8,7 @@ import {
   type Connection,
   ConnectionError,
   type Listener,
+  LOOPBACK,
   type NetworkNamespace,
   type ServiceRoute,
 } from '../../linux/network.ts';
@@ -139,7 +140,8 @@ export function podNetwork(
         (await allows({ to: server, port: 53, protocol: 'UDP' })) &&
         (await serviceNetworkOf(sim))?.answersDns(server, nodeNameOf(node)) !== false,
     }),
-    connect: async (target, port, wait) => {
+    connect: async (written, port, wait) => {
+      const target = written === '0.0.0.0' ? LOOPBACK : written;
       if (own?.network && stackOf(node, own).owns(target)) return open(target, port, wait);
       const services = await serviceNetworkOf(sim);
       const other = target.startsWith('127.') ? node : nodesOf(sim).get(target);

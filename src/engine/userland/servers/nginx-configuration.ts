@@ -141,9 +141,12 @@ function readBlock(tokens: Token[], path: string, inner: boolean): Directive[] {
     }
     const [name, ...values] = words;
     if (!name) throw new ConfigurationError(`unexpected "${token.text}" in ${path}:${token.line}`);
+    const texts = values.map(({ text }) => text);
+    // A location's modifier needs no space after it.
+    const joined = name.text === 'location' && texts.length === 1 && /^(=|~\*?)(.+)/.exec(`${texts}`);
     const directive = {
       name: name.text,
-      values: values.map(({ text }) => text),
+      values: joined ? joined.slice(1) : texts,
       place: `${path}:${token.line}`,
     };
     directives.push(token.text === '{' ? { ...directive, block: readBlock(tokens, path, true) } : directive);

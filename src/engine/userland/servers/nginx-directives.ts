@@ -22,6 +22,16 @@ const single =
     ' ',
   );
 
+/** The least and the most values of other directives. */
+const counts: readonly (readonly [RegExp, number, number])[] = [
+  [/^(gzip|sendfile|tcp_no.*|worker_connections)$/, 1, 1],
+  [/^(location|return|user|keepalive_timeout)$/, 1, 2],
+  [/^(listen|server_name|index|access_log)$/, 1, Number.POSITIVE_INFINITY],
+  [/^proxy_set_header$/, 2, 2],
+  [/^add_header$/, 2, 3],
+  [/^(try_files|error_page)$/, 2, Number.POSITIVE_INFINITY],
+];
+
 export const simulatedDirectives: readonly string[] = [
   ...single,
   ...'access_log add_header error_page events http include index listen location proxy_set_header return server server_name try_files upstream'.split(
@@ -31,7 +41,7 @@ export const simulatedDirectives: readonly string[] = [
 
 /** Directives that tune nginx, or that only choose its files. Short requests get the same answers without them. */
 const HARMLESS =
-  /^(user|error_log|types|use|multi_accept|charset|sendfile|gzip.*|tcp_no.*|keepalive.*|worker_.*|.*_temp_path|.*_hash_.*|.*_buffer.*|proxy_(http_version|send_timeout|redirect))$/;
+  /^(user|error_log|types|use|multi_accept|charset|sendfile|gzip(_.*)?|tcp_no(delay|push)|keepalive(_timeout|_requests)?|worker_(connections|rlimit_nofile)|.*_temp_path|.*_hash_.*|.*_buffer.*|proxy_(http_version|send_timeout|redirect))$/;
 
 /** The blocks in which a directive may appear. The first match counts. */
 const contexts: readonly (readonly [RegExp, string])[] = [
@@ -94,12 +104,24 @@ function mistakeIn(directive: Directive, block: readonly Directive[], context: s
   const { name, values } = directive;
   const allowed = contexts.find(([names]) => names.test(name))?.[1].split(' ');
   if (!allowed?.includes(context)) return `"${name}" directive is not allowed here`;
-  if (single.includes(name) && values.length !== 1)
+  const opens = name === 'server' ? context === 'http' : /^(events|http|location|types|upstream)$/.test(name);
+  if (opens !== (directive.block !== undefined))
+    return `directive "${name}" ${opens ? 'has no opening "{"' : 'is not terminated by ";"'}`;
+  const [, least = 0, most = values.length] = single.includes(name)
+    ? [name, 1, 1]
+    : (counts.find(([names]) => names.test(name)) ?? []);
+  if (values.length < least || values.length > most)
     return `invalid number of arguments in "${name}" directive`;
+  const [first = ''] = values;
+  if (name === 'listen' && (/^\$/.test(first) || Number(first) > 65_535))
+    return `${first.startsWith('$') ? 'host not found' : 'invalid port'} in "${first}" of the "listen" directive`;
+  const isSame = (other: Directive): boolean => `${other.values}` === `${values}`;
+  if (name === 'location' && !/^[~@]/.test(first) && named(block, name).find(isSame) !== directive)
+    return `duplicate location "${values.at(-1)}"`;
   if ([...single, 'events', 'http', 'user'].includes(name) && named(block, name)[0] !== directive)
     return `"${name}" directive is duplicate`;
-  if (name === 'daemon' && !/^(on|off)$/i.test(`${values}`))
-    return `invalid value "${values}" in "daemon" directive, it must be "on" or "off"`;
+  if (/^(daemon|gzip|sendfile|tcp_no.*)$/.test(name) && !/^(on|off)$/i.test(first))
+    return `invalid value "${first}" in "${name}" directive, it must be "on" or "off"`;
   return undefined;
 }
 

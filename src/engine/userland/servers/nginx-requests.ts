@@ -109,11 +109,8 @@ async function handle(exchange: Exchange, first: string): Promise<[Scope, Locati
 function scopeOf(exchange: Exchange, target: string, uri: string): Scope {
   const { process, configuration, port, request } = exchange;
   const host = (request.headers.host ?? '').replace(/:\d+$/, '').toLowerCase();
-  const server =
-    serverFor(
-      configuration.servers.filter((each) => each.port === port),
-      host,
-    )?.block ?? [];
+  const servers = configuration.servers.filter((each) => each.port === port);
+  const server = serverFor(servers, host)?.block ?? [];
   // A `return` in the server comes before all locations.
   const locations = valuesOf(server, 'return') ? [] : locationsFor(server, target);
   const blocks = [...locations.map(({ block = [] }) => block), server, configuration.http];
@@ -130,7 +127,7 @@ function scopeOf(exchange: Exchange, target: string, uri: string): Scope {
     remote_addr: request.client,
     request_method: request.method,
     request_uri: request.path,
-    scheme: 'http',
+    scheme: servers.some(({ parameters }) => parameters.includes('ssl')) ? 'https' : 'http',
     server_addr: process.network.address,
     server_port: String(port),
     uri,
@@ -142,10 +139,14 @@ function scopeOf(exchange: Exchange, target: string, uri: string): Scope {
 
 function serverFor(servers: readonly NginxServer[], host: string): NginxServer | undefined {
   const withName = (test: (name: string) => boolean): NginxServer | undefined =>
-    servers.find(({ block }) => valuesOf(block, 'server_name')?.some(test));
+    servers.find(({ block }) =>
+      named(block, 'server_name').some(({ values }) => values.some((name) => test(name.toLowerCase()))),
+    );
   return (
     withName((name) => name === host) ??
-    withName((name) => /^\*?\./.test(name) && host.endsWith(name.replace('*', ''))) ??
+    withName(
+      (name) => /^\*?\./.test(name) && `${name[0] === '.' ? '.' : ''}${host}`.endsWith(name.replace('*', '')),
+    ) ??
     servers.find(({ parameters }) => parameters.some((each) => each.startsWith('default'))) ??
     servers[0]
   );
@@ -180,10 +181,15 @@ function returned(scope: Scope): LocationResponse | undefined {
   return { status, body: text ?? '', headers: { 'Content-Type': defaultType(scope) } };
 }
 
-const redirect = ({ request }: Scope, status: number, to: string): LocationResponse => ({
-  status,
-  headers: { Location: to.startsWith('/') ? `http://${request.headers.host}${to}` : to },
-});
+/** nginx names the port that it listens on, even if the client asked a Service for another. */
+function redirect(
+  { port, variables: { scheme, host } }: Scope,
+  status: number,
+  to: string,
+): LocationResponse {
+  const origin = `${scheme}://${host}${port === (scheme === 'https' ? 443 : 80) ? '' : `:${port}`}`;
+  return { status, headers: { Location: to.startsWith('/') ? origin + to : to } };
+}
 
 async function proxied(scope: Scope): Promise<LocationResponse | undefined> {
   const { process, configuration, request, location, wait, inherited } = scope;
