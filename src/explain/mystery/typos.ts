@@ -7,7 +7,7 @@ import { type Ran, runLine } from './run.ts';
 
 /** What kubectl, ssh and the shell say to a line that they don't understand. */
 const NOT_UNDERSTOOD =
-  /unknown (command|flag|shorthand flag)|doesn't have a resource type|not a known verb|you must specify|Could not resolve hostname|executable file not found|syntax error|isn't simulated on this page|^sh: .*not found$/im;
+  /unknown (command|flag|shorthand flag)|doesn't have a resource type|not a known verb|you must specify|Could not resolve hostname|executable file not found|syntax error|isn't simulated on this page|^\S*sh: .*not found$/im;
 const NO_SUCH_OBJECT = '(NotFound)';
 
 const isMistyped = ({ output }: Ran): boolean =>

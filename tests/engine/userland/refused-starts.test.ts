@@ -18,6 +18,17 @@ test.each([
   ['nginx', ['nginx', '-g', 'daemon of;'], 1, 'it must be "on" or "off" in command line'],
   ['nginx', ['nginx', '-g', 'listen 81;'], 1, '"listen" directive is not allowed here in command line'],
   ['nginx', ['nginx', '-g', 'pid /tmp/a;'], 1, '"pid" directive is duplicate in /etc/nginx/nginx.conf:6'],
+  ['nginx', ['sh', '-c'], 2, 'sh: 0: -c requires an argument'],
+  ['nginx', ['bash', '-c'], 2, 'bash: -c: option requires an argument'],
+  ['nginx', ['bash', '-c echo hi'], 2, 'bash: - : invalid option'],
+  ['nginx', ['sh', 'echo hi'], 2, 'sh: 0: cannot open echo hi: No such file'],
+  ['nginx', ['bash', 'echo hi'], 127, 'bash: echo hi: No such file or directory'],
+  ['nginx', ['bash', 'sleep', '5'], 126, '/usr/bin/sleep: /usr/bin/sleep: cannot execute binary file'],
+  ['busybox', ['sh', 'pwd'], 2, "sh: can't open 'pwd': No such file or directory"],
+  ['nginx', ['/bin/sh', '-c', 'nope'], 127, '/bin/sh: 1: nope: not found'],
+  ['nginx', ['sh', '-c', 'exec nope'], 127, 'sh: 1: exec: nope: not found'],
+  ['nginx', ['bash', '-Eeuo', 'pipefail', '-c', 'nope'], 127, 'bash: line 1: nope: command not found'],
+  ['nginx', ['bash', '-c', './a.sh'], 127, 'bash: line 1: ./a.sh: No such file or directory'],
 ])('%s with the arguments %j', async (image, args, exitCode, message) => {
   const pods = await started({ image, args });
   expect((await pods.kubectl('logs web')).slice(-message.length)).toBe(message);
@@ -33,6 +44,8 @@ test.each([
   [{ args: ['date'], env: [{ name: 'TZ', value: 'UTC' }] }, undefined],
   [{ args: ['date', '-u', '+%T %%'], env: [{ name: 'TZ', value: 'EST5' }] }, undefined],
   [{ args: ['date', '+%V'] }, '%V in the arguments of date'],
+  [{ args: ['bash', '-c', '</dev/tcp/localhost/80'] }, '/dev/tcp'],
+  [{ args: ['nginx', '-t', '-g', 'worker_procesess 2;'] }, 'the directive worker_procesess'],
   [limited('200Mi'), 'a CPU limit of 200Mi'],
   [limited('100Mi'), undefined],
 ])('%j gets a note about %s', async (container, topic) => {

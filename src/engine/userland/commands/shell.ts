@@ -1,7 +1,9 @@
 /** `sh`, `bash` and the other names of a shell: a command line, a script, or what somebody types. */
+import { errnoOf } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { isBusybox, type Program, userName } from '../program.ts';
 import { builtins } from '../shell/builtins.ts';
+import { cannotOpen, cannotRun, optionMistake } from '../shell/complaints.ts';
 import { readCommandLine } from '../shell/parser.ts';
 import { Shell } from '../shell/shell.ts';
 import { Leave } from '../shell/state.ts';
@@ -10,15 +12,22 @@ import type { Dialect } from '../shell/syntax.ts';
 export const shell: Program = async (process, args) => {
   // `-euo pipefail` is followed by the name of an option.
   const end = args.findIndex(
-    (argument, at) => !/^--?[a-z]+$/.test(argument) && !/^-[a-z]*o$/.test(args[at - 1] ?? ''),
+    (argument, at) => !/^--?[a-z]+$/i.test(argument) && !/^-[a-z]*o$/i.test(args[at - 1] ?? ''),
   );
   const options = (end < 0 ? args : args.slice(0, end)).filter((option) => !option.startsWith('--'));
   const [first, ...rest] = end < 0 ? [] : args.slice(/^--?$/.test(args[end] ?? '') ? end + 1 : end);
   const name = process.name.split('/').pop() ?? 'sh';
   const isCommand = options.some((option) => /^-.*c/.test(option));
-  const script =
-    isCommand || first === undefined ? first : process.files.read(process.path(first), process.user);
-  const runner = new Shell(process, (isCommand ? rest[0] : first) ?? name, dialectOf(process, name));
+  const dialect = dialectOf(process, name);
+  const mistake = optionMistake(dialect, args[end], isCommand && first === undefined);
+  if (mistake) return process.fail(`${process.name}: ${mistake}`, 2);
+  let script = first;
+  if (!isCommand && first !== undefined) {
+    const error = errnoOf(() => (script = process.files.read(process.path(first), process.user)));
+    if (error) return cannotOpen(process, dialect, first, error.message);
+  }
+  const own = (isCommand ? rest[0] : first) ?? process.name;
+  const runner = new Shell(process, own, dialect, cannotRun(dialect, script));
   await builtins.set?.(runner, [...options, '--', ...rest.slice(Number(isCommand))]);
   if (script === undefined) return interact(process, runner, name);
   return runner.runScript(script, isCommand);

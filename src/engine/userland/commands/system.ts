@@ -40,7 +40,8 @@ export const sleep: Program = async (process, args) => {
   let total = 0;
   for (const text of args) {
     const span = parseSeconds(text);
-    if (span === undefined) return process.fail(`sleep: invalid number '${text}'`);
+    if (span === undefined)
+      return process.fail(`sleep: invalid ${isBusybox(process) ? 'number' : 'time interval'} '${text}'`);
     total += span;
   }
   await process.sleep(micros(Math.round(total * 1_000_000)));

@@ -11,6 +11,7 @@ import { NotExecutable } from '../program.ts';
 import { calculate } from './arrays.ts';
 import { assign } from './assignments.ts';
 import { builtins } from './builtins.ts';
+import { type CannotRun, cannotRun } from './complaints.ts';
 import { runTest } from './conditions.ts';
 import { expandPattern, expandText, expandWords } from './expansion.ts';
 import { lastCommands } from './last-commands.ts';
@@ -36,6 +37,7 @@ export class Shell implements ShellState {
   /** The status of the last `$(…)` in this command. It counts if there's nothing else to run. */
   #substituted = 0;
   readonly #name: string;
+  readonly #cannotRun: CannotRun;
   readonly #pending: string[] = [];
   /** Each of these brings back a variable that the current function has hidden. */
   #locals: (() => void)[] | undefined;
@@ -46,10 +48,16 @@ export class Shell implements ShellState {
   /** How many calls of functions are in progress. */
   #depth = 0;
 
-  constructor(process: LinuxProcess, name: string, dialect: Dialect = 'bash') {
+  constructor(
+    process: LinuxProcess,
+    name: string,
+    dialect: Dialect = 'bash',
+    words: CannotRun = cannotRun('ash'),
+  ) {
     this.process = process;
     this.dialect = dialect;
     this.#name = name;
+    this.#cannotRun = words;
   }
 
   get(name: string): string | undefined {
@@ -330,17 +338,16 @@ export class Shell implements ShellState {
 
   /** Runs a program. One that isn't there is an error of the shell. */
   runProgram(process: LinuxProcess): Promise<number> {
-    return this.#orNotFound(process, () => process.run());
+    return this.#orNotFound(process, () => process.run(), process === this.process);
   }
 
-  async #orNotFound(process: LinuxProcess, body: () => Promise<number>): Promise<number> {
+  async #orNotFound(process: LinuxProcess, body: () => Promise<number>, isExec = false): Promise<number> {
     try {
       return await body();
     } catch (error) {
       if (!(error instanceof NotExecutable)) throw error;
-      const missing = error.code === 'ENOENT';
-      await this.process.complain(`${this.#name}: ${process.name}: ${missing ? 'not found' : error.message}`);
-      return missing ? 127 : 126;
+      await this.process.complain(`${this.#name}: ${this.#cannotRun(process.name, error, isExec)}`);
+      return error.code === 'ENOENT' ? 127 : 126;
     }
   }
 
@@ -409,7 +416,7 @@ export class Shell implements ShellState {
   }
 
   #clone(descriptors: Descriptors): Shell {
-    const shell = new Shell(this.process.fork(descriptors), this.#name, this.dialect);
+    const shell = new Shell(this.process.fork(descriptors), this.#name, this.dialect, this.#cannotRun);
     for (const [name, body] of this.functions) shell.functions.set(name, body);
     for (const [name, value] of this.variables) shell.variables.set(name, value);
     for (const option of this.options) shell.options.add(option);
@@ -454,6 +461,8 @@ export class Shell implements ShellState {
       return;
     }
     const path = process.path(text);
+    if (this.dialect === 'bash' && path.startsWith('/dev/tcp/'))
+      process.notSimulated("bash's /dev/tcp", 'A real bash opens a connection.');
     try {
       if (operator === '<') {
         process.input = new LineReader(files.open(path, user));

@@ -1,0 +1,35 @@
+/** What each shell says if it can't start a script or a program. Source: dash 0.5, bash 5.2, busybox's ash. */
+import type { Errno } from '../../linux/errno.ts';
+import type { LinuxProcess } from '../../linux/process.ts';
+import type { Dialect } from './syntax.ts';
+
+/** @param next the argument after the valid options, such as `-c echo hi` in one piece */
+export function optionMistake(dialect: Dialect, next = '', lacksCommand = false): string | undefined {
+  if (lacksCommand)
+    return `${{ ash: '-c', bash: '-c: option', dash: '0: -c' }[dialect]} requires an argument`;
+  const [, other] = /^-[a-z]*([^a-z-])/i.exec(next) ?? [];
+  if (dialect === 'bash') return other && `-${other}: invalid option`;
+  return other && `${dialect === 'dash' ? '0: Illegal' : 'illegal'} option -${other}`;
+}
+
+export function cannotOpen(sh: LinuxProcess, dialect: Dialect, file: string, why: string): Promise<number> {
+  const [short, path] = [why.replace(' or directory', ''), `/usr/bin/${file}`];
+  if (dialect === 'ash') return sh.fail(`${sh.name}: can't open '${file}': ${why}`, 2);
+  if (dialect === 'dash') return sh.fail(`${sh.name}: 0: cannot open ${file}: ${short}`, 2);
+  // bash also looks for its script among the programs.
+  if (/^\w+$/.test(file) && sh.files.exists(path))
+    return sh.fail(`${path}: ${path}: cannot execute binary file`, 126);
+  return sh.fail(`${sh.name}: ${file}: ${why}`, why.startsWith('No such') ? 127 : 126);
+}
+
+export type CannotRun = (program: string, error: Errno, isExec: boolean) => string;
+
+/** The parser doesn't count lines, so only a script of one line gets a line number. */
+export function cannotRun(dialect: Dialect, script?: string): CannotRun {
+  const line = script && /^.*\n?$/.test(script) ? { ash: '', bash: 'line 1: ', dash: '1: ' }[dialect] : '';
+  return (program, { code, message }, isExec) => {
+    const inBash = program.includes('/') ? message : 'command not found';
+    const missing = dialect === 'bash' && !isExec ? inBash : 'not found';
+    return `${line}${isExec ? 'exec: ' : ''}${program}: ${code === 'ENOENT' ? missing : message}`;
+  };
+}
