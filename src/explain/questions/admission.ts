@@ -115,9 +115,9 @@ export function admissionsOf(run: Run): Admission[] {
     let origin: Admission | undefined = admission;
     if (trial?.data.workload) origin = rows.get(trial.data.workload);
     else if (isOwn(write)) rows.set(trial?.id ?? received.id, admission);
-    // A controller whose name is taken tries again.
-    else origin = status === 409 ? undefined : origins.get(`${owner?.kind} ${namespace}/${owner?.name}`);
-    if (!origin) continue;
+    else origin = origins.get(`${owner?.kind} ${namespace}/${owner?.name}`);
+    // A controller tries again after a conflict.
+    if (!origin || (!isOwn(write) && status === 409 && !admission.isAccepted)) continue;
     if (origin !== admission) addDependent(origin, admission);
     if (status >= 400 || (operation !== 'create' && operation !== 'update')) continue;
     const key = `${kind} ${namespace}/${name}`;
@@ -135,8 +135,12 @@ export function admissionsOf(run: Run): Admission[] {
 }
 
 function addDependent(origin: Admission, admission: Admission): void {
-  if (admission.kind !== 'Pod' && !isNotable(admission)) return;
-  if (!origin.dependent || weightOf(admission) > weightOf(origin.dependent)) origin.dependent = admission;
+  const { dependent } = origin;
+  const isPod = admission.kind === 'Pod';
+  if (!isPod && !isNotable(admission) && weightOf(admission) <= weightOf(origin)) return;
+  const isFirstPod = isPod && dependent?.kind !== 'Pod' && admission.result === 'allowed';
+  if (!dependent || weightOf(admission) > weightOf(dependent) || (isFirstPod && !isNotable(dependent)))
+    origin.dependent = admission;
 }
 
 const templateOf = ({ sent }: Admission): string => JSON.stringify(Object(sent).spec?.template);
@@ -162,11 +166,8 @@ const unsent = ({ object, namespace, operation, refusal }: Tried): Admission => 
 });
 
 /** @param hasValidating the reader has a validating rule, which only sees a valid object */
-export function admissionOf(
-  { received, events, mark }: Write,
-  tried?: Tried,
-  hasValidating = false,
-): Admission {
+export function admissionOf(write: Write, tried?: Tried, hasValidating = false): Admission {
+  const { received, events, mark } = write;
   const { method, path, resource, name } = received.data;
   const sent = tried?.object ?? mark?.data.object ?? decodedIn(events);
   const last = ofKind(events, 'object.defaulted', 'hook.called', 'admission.mutated', 'policy.evaluated').at(
@@ -174,8 +175,10 @@ export function admissionOf(
   );
   const object: Admission['object'] =
     Object(last?.kind === 'hook.called' ? last.data.review : last?.data).object ?? sent;
-  const { status = 500, message, warnings = [] } = ofKind(events, 'response.sent')[0]?.data ?? {};
-  const isAccepted = tried ? tried.refusal === undefined : status < 400;
+  const { status = 500, reason, message, warnings = [] } = ofKind(events, 'response.sent')[0]?.data ?? {};
+  // An exported Pod may have the name that its StatefulSet wants. That only shows after admission.
+  const isTaken = reason === 'AlreadyExists' && !isOwn(write);
+  const isAccepted = tried ? tried.refusal === undefined : status < 400 || isTaken;
   const all = events.flatMap(verdictsIn).filter(({ by }) => by !== OTHER_WEBHOOK);
   for (const warning of warnings) {
     if (warning.startsWith('Validation failed for') || all.some((each) => each.message === warning)) continue;

@@ -30,6 +30,12 @@ export async function prepare({ sender, assumptions, options }: Trial, manifest:
   return true;
 }
 
+/** The API server may have generated the name. */
+export const named = (manifest: Manifest, { metadata: { name = '' } }: KubeObject): Manifest => ({
+  ...manifest,
+  object: { ...manifest.object, metadata: { ...manifest.object.metadata, name } },
+});
+
 /** A chart's own webhook has no server here, so it would fail every request that it covers. Says so, if it's one. */
 export function isUnservedWebhook({ sender }: Trial, manifest: Manifest): boolean {
   const { object } = manifest;

@@ -1,6 +1,6 @@
 /** Creates a file's objects, and waits for their Pods. A second copy of an object is an update. */
 import { deepEqual, type KubeObject } from '../../api/object.ts';
-import { isUnservedWebhook, prepare, type Trial, tryTemplate } from './attempt.ts';
+import { isUnservedWebhook, named, prepare, type Trial, tryTemplate } from './attempt.ts';
 import { FirstPods } from './first-pods.ts';
 import type { Manifest } from './manifest-file.ts';
 import { manifestName, type Reply } from './sender.ts';
@@ -34,7 +34,7 @@ export async function createEach(trial: Trial, manifests: readonly Manifest[]): 
       // The Pods of a workload's first version must be sent before its update is.
       await settle(before?.metadata.uid);
       const answer = await (before ? update : create)(trial, manifest);
-      const id = sender.report(manifest, answer);
+      const id = sender.report(answer.body ? named(manifest, answer.body) : manifest, answer);
       if (answer.refusal) continue;
       sender.adopt(manifest);
       const stored = answer.body ?? sender.stored(manifest);

@@ -1,7 +1,7 @@
 /** Sends a request such as a deletion for each of a file's objects, which are stored first without asking the rules. */
 import type { ApiRequest } from '../../api/client/client.ts';
 import { deepEqual, type KubeObject } from '../../api/object.ts';
-import { isUnservedWebhook, prepare, type Trial, tryTemplate } from './attempt.ts';
+import { isUnservedWebhook, named, prepare, type Trial, tryTemplate } from './attempt.ts';
 import { isFoundation } from './install-policies.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { TrialRequest } from './send-options.ts';
@@ -64,12 +64,6 @@ function copiesIn(manifests: readonly Manifest[]): Copies[] {
   }
   return [...copies.values()];
 }
-
-/** The API server may have generated the name. */
-const named = (manifest: Manifest, { metadata: { name = '' } }: KubeObject): Manifest => ({
-  ...manifest,
-  object: { ...manifest.object, metadata: { ...manifest.object.metadata, name } },
-});
 
 async function updateWith(trial: Trial, copies: readonly Manifest[], stored: KubeObject): Promise<void> {
   const { sender, options } = trial;

@@ -11,7 +11,7 @@ import { type Manifest, manifestsIn, refuseForeignPolicy } from './manifest-file
 import { requestEach } from './request-each.ts';
 import { rulesOf, summaryOf } from './rules.ts';
 import { type SendOptions, TRIAL_REQUESTS } from './send-options.ts';
-import { Sender } from './sender.ts';
+import { manifestName, Sender } from './sender.ts';
 
 type Wanted = 'policies' | 'objects';
 
@@ -77,7 +77,11 @@ async function run(
     const words =
       "This file has a policy, but no objects to try it on. Add some below a line with ---, or paste the policy into step 9's policy.yaml.";
     sender.note({ file }, 1, words, true);
-  }
+  } else if (wanted === 'objects')
+    for (const policy of manifests.filter(isPolicy)) {
+      const words = `${manifestName(policy.object)} in ${file} is a policy, so it runs as one of your rules and isn't tested itself.`;
+      sender.note(policy, policy.lineOf(), words);
+    }
   sender.emit('trial.started', 9, { file, wanted, rules: rulesOf(sender.parts).map(summaryOf) });
   await assumptions.labelNamespace(objects);
   await (request === 'create' ? createEach(trial, objects) : requestEach(trial, objects, request));

@@ -322,3 +322,33 @@ test('a policy that denies everything denies each object that gets to it', async
   });
   await fc.assert(property, { seed: 1, numRuns: 10 * Number(process.env['SOAK'] ?? 1) });
 });
+
+test('a workload has its Pods’ result if an exported Pod has their name, or if its own name is generated', async () => {
+  const { rows } = await trial(
+    [denyPods, binding({ validationActions: ['Warn', 'Audit'] })],
+    [
+      pod('db-0', {}, foreign('StatefulSet', 'db')),
+      workload('StatefulSet', 'db'),
+      { ...job('migrate'), metadata: { generateName: 'migrate-' } },
+    ],
+  );
+  expect(rows).toEqual([
+    'Pod db-0: warned',
+    'StatefulSet db: warned',
+    expect.stringMatching(/^Job migrate-\w{5}: warned$/),
+  ]);
+});
+
+test.for([
+  ['jobs', 'Job'],
+  ['jobs pods', 'Pod'],
+])('a rule that allows %s gives a CronJob the result of its %s', async ([resources = '', kind]) => {
+  const { rows, admissions } = await trial(policy('true', rule(resources)), [cronJob('a')]);
+  expect([rows, admissions[0]?.dependent?.kind]).toEqual([['CronJob a: allowed'], kind]);
+});
+
+test('a policy among the objects gets a note instead of a row', async () => {
+  const { rows, notes } = await trial([], [denyAll, binding(), service('a')]);
+  expect(rows).toEqual(['Service a: denied']);
+  expect(notes).toEqual([expect.stringMatching(/^p in objects.yaml is a policy/)]);
+});
