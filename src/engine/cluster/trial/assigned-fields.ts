@@ -28,7 +28,11 @@ const assignedFields: readonly AssignedField[] = [
     paths: ['spec preemptionPolicy'],
   },
   { kind: 'Pod', refused: /forbidden: pod rejected: Pod(?:'s)? Overhead/, paths: ['spec overhead'] },
-  { kind: 'Pod', refused: /^spec\.ephemeralContainers$/, paths: ['spec ephemeralContainers'] },
+  {
+    kind: 'Pod',
+    refused: /^spec\.ephemeralContainers$|pod updates may not change/,
+    paths: ['spec ephemeralContainers'],
+  },
   {
     kind: 'Job',
     refused: /^spec\.(?:selector|template\.metadata\.labels)/,

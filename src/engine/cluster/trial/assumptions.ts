@@ -24,7 +24,7 @@ export class Assumptions {
   async provideFor(manifest: Manifest): Promise<void> {
     const { object } = manifest;
     // By convention, a kind such as ClusterIssuer has no namespace.
-    await this.define(object, manifest, !!object.metadata.namespace || !object.kind.startsWith('Cluster'));
+    await this.define(object, manifest, !!object.metadata.namespace || !/^Cluster[A-Z]/.test(object.kind));
     const { namespace } = this.#sender.placeOf(manifest);
     if (!namespace) return;
     await this.#need(manifest, 'namespace', {
@@ -102,6 +102,7 @@ export class Assumptions {
       plural,
       scope = isNamespaced ? 'Namespaced' : 'Cluster',
       subresources,
+      apiVersions,
     } = this.#namedByRules(group, kind);
     const others = this.#manifests.flatMap(({ object }) =>
       object.kind === kind && object.apiVersion.startsWith(`${group}/`)
@@ -109,7 +110,7 @@ export class Assumptions {
         : [],
     );
     const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
-    const versions = [...new Set([version, ...others])].map((name) => ({
+    const versions = [...new Set([version, ...others, ...apiVersions])].map((name) => ({
       name,
       served: true,
       storage: name === version,
@@ -123,28 +124,27 @@ export class Assumptions {
       spec: { group, names: { kind, plural }, scope, versions },
     };
     const parts = subresources.length > 0 ? ` with ${subresources.join(' and ')}, and` : '';
-    const words = `${kind} has no CustomResourceDefinition, so we assumed ${scope === 'Cluster' ? 'a cluster-scoped' : 'a namespaced'} one${parts} without a schema or defaults.`;
+    const isWidened = apiVersions.some((name) => name !== version && !others.includes(name));
+    const served = isWidened ? ` in ${versions.map(({ name }) => name).join(' and ')}` : '';
+    const words = `${kind} has no CustomResourceDefinition, so we assumed ${scope === 'Cluster' ? 'a cluster-scoped' : 'a namespaced'} one${served}${parts} without a schema or defaults.`;
     await sender.assume(manifest, definition, words);
   }
 
-  /** The rules may know a kind's irregular plural, its scope and its subresources. */
+  /** The rules may know a kind's irregular plural, its scope, its subresources and its other versions. */
   #namedByRules(
     group: string,
     kind: string,
-  ): { plural: string; scope: string | undefined; subresources: string[] } {
+  ): { plural: string; scope: string | undefined; subresources: string[]; apiVersions: string[] } {
     const singular = kind.toLowerCase();
     const regular = `${singular.replace(/(?<![aeiou])y$/, 'ie').replace(/(?:s|x|ch|sh)$/, '$&e')}s`;
     const named = resourceRulesOf(rulesOf(this.#sender.parts))
       .filter(({ apiGroups = ['*'] }) => apiGroups.includes(group) || apiGroups.includes('*'))
-      .flatMap(({ resources, scope, apiGroups }) =>
+      .flatMap(({ resources, scope, apiGroups, apiVersions = [] }) =>
         resources.map((each) => {
           const [plural = '', subresource] = each.split('/');
-          // A rule about every kind of every group says nothing about this kind's scope.
-          return {
-            plural,
-            subresource,
-            scope: plural !== '*' || apiGroups?.includes(group) ? scope : undefined,
-          };
+          // A rule about every kind of every group says nothing about this kind.
+          const isAboutIt = plural !== '*' || apiGroups?.includes(group);
+          return { plural, subresource, ...(isAboutIt && { scope, apiVersions }) };
         }),
       )
       .filter(({ plural }) => ['*', regular, singular, `${singular}s`, `${singular}es`].includes(plural));
@@ -154,6 +154,7 @@ export class Assumptions {
       subresources: Object.keys(SUBRESOURCES).filter((name) =>
         named.some(({ subresource }) => subresource === name || subresource === '*'),
       ),
+      apiVersions: named.flatMap(({ apiVersions = [] }) => apiVersions).filter((each) => each !== '*'),
     };
   }
 

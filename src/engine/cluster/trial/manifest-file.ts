@@ -81,7 +81,15 @@ export function refuseForeignPolicy(manifest: Manifest): void {
 }
 
 /** An exported object has these fields from the cluster that it came from. */
-const SET_BY_SERVER = ['uid', 'resourceVersion', 'creationTimestamp', 'generation', 'managedFields'];
+const SET_BY_SERVER = [
+  'uid',
+  'resourceVersion',
+  'creationTimestamp',
+  'deletionTimestamp',
+  'deletionGracePeriodSeconds',
+  'generation',
+  'managedFields',
+];
 
 function lineIn({ text, firstLine }: Document, field: string, before: string | undefined): number {
   const tree = parseDocument(text, { uniqueKeys: false });

@@ -143,8 +143,30 @@ export class Sender {
       if (operation === 'update') this.adopt({ ...manifest, object: without.object });
       return this.write({ ...manifest, object: without.object }, operation, who, isDryRun);
     }
-    if (!answer.refusal && object.kind === 'CustomResourceDefinition') await this.parts.sim.sleep('100ms');
+    if (!answer.refusal && object.kind === 'CustomResourceDefinition') {
+      await this.#skipConversionWebhook(manifest);
+      await this.parts.sim.sleep('100ms');
+    }
     return answer;
+  }
+
+  /** A chart's conversion webhook has no server here, so it would fail every object in another version. */
+  async #skipConversionWebhook(manifest: Manifest): Promise<void> {
+    const { object } = manifest;
+    if (
+      Object(object).spec?.conversion?.strategy !== 'Webhook' ||
+      this.parts.options.admission?.servers?.length
+    )
+      return;
+    const request: ApiRequest = {
+      method: 'PATCH',
+      path: this.placeOf(manifest).path,
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: { spec: { conversion: { strategy: 'None', webhook: null } } },
+    };
+    await this.send(object, request, 'assumed', 'update');
+    const words = `The conversion webhook of ${manifestName(object)} doesn't run here, so its objects keep their fields in every version.`;
+    this.note(manifest, manifest.lineOf(), words);
   }
 
   /** Stores the object without asking the rules. */

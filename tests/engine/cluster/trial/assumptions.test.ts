@@ -82,6 +82,7 @@ test.for<[string, object, string]>([
   ['Proxy', rule('*'), 'proxies Namespaced'],
   ['Gateway', rule('*'), 'gateways Namespaced'],
   ['Mesh', rule('*'), 'meshes Namespaced'],
+  ['Cluster', rule('*'), 'clusters Namespaced'],
   ['Shelf', rule('*', '*', { scope: 'Cluster' }), 'shelfs Namespaced'],
   ['Hero', rule('pods heroes'), 'heroes Namespaced'],
   ['Widget', rule('*', '*', { scope: 'Cluster', apiGroups: ['example.com'] }), 'widgets Cluster'],
@@ -90,6 +91,31 @@ test.for<[string, object, string]>([
   const { cluster } = await trial(policy('true', named), [object(`${kind} example.com/v1`, 'a')]);
   const { stdout } = await cluster.kubectl("get crd -o jsonpath='{..spec.names.plural} {..spec.scope}'");
   expect(stdout).toBe(expected);
+});
+
+test('an assumed definition also has the version that the rule names', async () => {
+  const { rows, notes } = await trial(policy('false', rule('routes', '*', { apiVersions: ['v1'] })), [
+    object('Route a.com/v1beta1', 'a'),
+  ]);
+  expect(rows).toEqual(['Route a: denied']);
+  expect(notes[0]).toContain('a namespaced one in v1beta1 and v1 without');
+});
+
+test.for(['create', 'delete'] as const)('a chart’s conversion webhook isn’t called (%s)', async (request) => {
+  const { spec, ...rest } = Object(definition('a.com', 'Cat', 'cats'));
+  const clientConfig = { service: { name: 'hook', namespace: 'default' } };
+  const conversion = { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } };
+  const versions = [...spec.versions, { ...spec.versions[0], name: 'v2', storage: false }];
+  const { admissions, notes } = await trial(
+    policy('true', rule('cats', '*', { apiVersions: ['v1'] })),
+    [{ ...rest, spec: { ...spec, conversion, versions } }, object('Cat a.com/v2', 'a')],
+    { request },
+  );
+  expect(admissions.find(({ kind }) => kind === 'Cat')).toMatchObject({
+    result: 'allowed',
+    isAccepted: true,
+  });
+  expect(notes.join()).toContain("The conversion webhook of cats.a.com doesn't run here");
 });
 
 const withParams = policy('params.max > 1', rule('pods'), {

@@ -203,3 +203,15 @@ test('an exported Job can be updated, although it has another selector here', as
   });
   expect(rows).toEqual(['Job a (update): denied']);
 });
+
+test('an exported Pod can be updated if it was being deleted or debugged', async () => {
+  const { rows } = await trial(
+    policy('false'),
+    [
+      pod('a', {}, { deletionTimestamp: '2026-01-01T00:00:00Z', deletionGracePeriodSeconds: 30 }),
+      pod('b', { ephemeralContainers: [{ name: 'debugger', image: 'busybox' }] }),
+    ],
+    { request: 'update' },
+  );
+  expect(rows).toEqual(['Pod a (update): denied', 'Pod b (update): denied']);
+});
