@@ -18,6 +18,8 @@ export interface Rule {
   /** The `matchResources` of a policy's bindings. */
   readonly bindings: readonly MatchResources[];
   readonly conditions: readonly string[];
+  /** Each of its bindings skips a request for which it finds no params. */
+  readonly needsParams?: boolean;
   /** Its expressions or its code. */
   readonly source: string;
 }
@@ -36,6 +38,11 @@ export const rulesOf = ({ server, options }: ClusterParts): Rule[] =>
           spec.policyName === name ? (spec.matchResources ?? {}) : [],
         ),
         conditions: (spec.matchConditions ?? []).map(({ expression }) => expression),
+        needsParams:
+          spec.paramKind !== undefined &&
+          bindings.every(
+            ({ spec }) => spec.policyName !== name || spec.paramRef?.parameterNotFoundAction === 'Allow',
+          ),
         source: JSON.stringify(spec),
       }));
     const hooks = (options.admission?.[phase] ?? []).map((hook) => ({
@@ -53,11 +60,12 @@ export const resourceRulesOf = (rules: readonly Rule[]): NamedRule[] =>
   rules.flatMap(({ match }) => match.resourceRules ?? []);
 
 export function summaryOf(rule: Rule): TrialRule {
-  const { name, isValidating, match, bindings, conditions, source } = rule;
+  const { name, isValidating, match, bindings, conditions, needsParams, source } = rule;
   const ofBindings = bindings.map((each) => limitsOf(each, 'only ').join(', '));
   const limits = [
     ...limitsOf(match, ''),
     ofBindings.includes('') ? '' : ofBindings.join(', or '),
+    needsParams ? 'if its binding finds params' : '',
     ...conditions.map((expression) => `if \`${expression.trim().replace(/\s+/g, ' ')}\``),
   ];
   return {
@@ -106,12 +114,15 @@ function limitsOf(match: MatchResources, prefix: string): string[] {
   ].flatMap(([before, words]) => (words ? `${before}${words}` : []));
 }
 
-function ruleWords({ operations, apiGroups = ['*'], resources, resourceNames = [] }: NamedRule): string {
+function ruleWords(rule: NamedRule): string {
+  const { operations, apiGroups = ['*'], apiVersions = ['*'], resources, resourceNames = [], scope } = rule;
   const groups = apiGroups.filter((group) => group !== '' && group !== '*');
   return [
     `${operations.includes('*') ? 'any operation' : operations.join(' or ')} of \`${resources.join(', ')}\``,
     groups.length > 0 && `in the API group \`${groups.join(', ')}\``,
     apiGroups.join() === '' && 'in the core API group',
+    !apiVersions.some((each) => each === '*' || each === 'v1') && `in version \`${apiVersions.join(', ')}\``,
+    scope && scope !== '*' && `with the scope \`${scope}\``,
     resourceNames.length > 0 && `named \`${resourceNames.join(', ')}\``,
   ]
     .filter(Boolean)

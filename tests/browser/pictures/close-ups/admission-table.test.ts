@@ -11,6 +11,7 @@ import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import {
   binding,
   fileOf,
+  object,
   pod,
   policy,
   rule,
@@ -78,6 +79,19 @@ test('a policy about deletions says what it waits for, and offers that request',
   expect(deleted.caption).toMatch(/^1 denied, 1 allowed\./);
   expect(deleted.scene.calls?.at(0)).toMatchObject({ object: 'a', result: 'rejected' });
   expect(deleted.open('Pod a (delete)').text).toMatch(/name: a read.*was false/);
+});
+
+test('a policy says that it waits for params, and isn’t said to wait if nothing was tested', async () => {
+  const { text, caption } = await tableFor({
+    'policy.yaml': fileOf(
+      policy('false', rule('pods', 'CREATE'), { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }),
+      binding({ paramRef: { name: 'c', parameterNotFoundAction: 'Allow' } }),
+      object('ConfigMap', 'c'),
+    ),
+    'objects.yaml': fileOf(pod('bad', { containers: [] })),
+  });
+  expect(text).toContain('It waits for CREATE of pods, if its binding finds params.');
+  expect(caption).toBe('1 not tested. Select a row to see why.');
 });
 
 test.each([closeUp, mutating])(

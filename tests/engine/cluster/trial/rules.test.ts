@@ -55,6 +55,11 @@ test.for<[object, object, string]>([
     'CREATE of `pods`, with the labels `a=b`, or only CREATE of `pods`',
   ],
   [pods, { bindings: [labeled('b'), {}] }, 'CREATE of `pods`'],
+  [
+    { resourceRules: [rule('*', 'CREATE', { apiVersions: ['v1beta1'], scope: 'Cluster' })] },
+    {},
+    'CREATE of `*` in version `v1beta1` with the scope `Cluster`',
+  ],
   [pods, { conditions: [' a\n'] }, 'CREATE of `pods`, if `a`'],
 ])('a rule says what it waits for (%#)', ([match, more, words]) => {
   expect(summaryWith(match, more).waitsFor).toBe(words);

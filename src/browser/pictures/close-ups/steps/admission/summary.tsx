@@ -12,7 +12,9 @@ export function tableStops({ rows, open, failure, waiting }: Table): Stop[] {
   const counts = countsOf(rows)
     .map(({ words }) => words)
     .join(', ');
-  const isIdle = waiting.length > 0 && rows.every(({ result }) => result.startsWith('not '));
+  const tested = rows.filter(({ result }) => result !== 'not tested');
+  const isIdle =
+    waiting.length > 0 && tested.length > 0 && tested.every(({ result }) => result === 'not matched');
   const ending = isIdle ? 'Your rule waits for another request.' : 'Select a row to see why.';
   const stops: Stop[] = [
     { name: 'Requests', caption: `The API server gets ${counted(rows.length, 'request')}.` },
