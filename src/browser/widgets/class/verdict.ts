@@ -46,10 +46,14 @@ export function goalVerdict(step: string, closeUp: CloseUp, run: PageRun): TaskV
     const task = goalKey(step, index + 1);
     if (meetsGoal(goal, scene)) return { task, verdict: `Reached goal ${index + 1}.` };
     const hint = scene.facts === undefined ? undefined : goal.hint?.(scene.facts);
-    if (hint) return { task, verdict: errorIn(run) ?? hint };
+    if (hint) return { task, verdict: errorIn(run) ?? withoutDays(hint) };
   }
   return { task: '', verdict: errorIn(run) ?? 'Not close to a goal yet.' };
 }
+
+/** A busy day's hint counts good days, and names the first bad one. Those numbers differ between people with the same problem. */
+const withoutDays = (hint: string): string =>
+  hint.replace(/^\d+ days? so far\. On day \d+,/, 'On a busy day,');
 
 /** Without its line, so that the same mistake has the same words for everyone. */
 function errorIn(run: PageRun): string | undefined {
