@@ -3,12 +3,15 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { meanBillOf, totalOf } from '../../../explain/questions/bill.ts';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
-import type { PageRun } from '../../state/run/run.ts';
+import { firstError, type PageRun } from '../../state/run/run.ts';
 import { BILL_RULES, inDollars, partsInWords } from './bill-words.ts';
 
 export function OwnBill({ run }: { readonly run: ReadonlySignal<PageRun | undefined> }): VNode {
   const comparison = run.value && comparisonOf(run.value);
-  if (comparison?.repeats === undefined) return <p class="class-bill">Run the busy day to see your bill.</p>;
+  if (comparison?.repeats === undefined) {
+    const advice = firstError(run.value) ? 'Fix the error' : 'Run the busy day';
+    return <p class="class-bill">{advice} to see your bill.</p>;
+  }
   const bill = meanBillOf(comparison, 'with');
   const standard = totalOf(meanBillOf(comparison, 'without'));
   return (
