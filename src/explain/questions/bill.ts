@@ -1,6 +1,6 @@
 /**
  * What a busy day costs: the prices of the nodes in use, plus fines. A Pod without a node costs more than its node and its
- * app's fine together, so refusing a Pod never pays.
+ * app's fine together, so refusing a Pod only pays if that makes room for others.
  */
 import type { Comparison, DayOutcome } from '#engine';
 import {
