@@ -79,21 +79,28 @@ function plainText(pasted: string): string {
 export function documentsIn(text: string): Omit<PastedDocument, 'value'>[] {
   let nextLine = 1;
   return text.split(/^---(?=\s|$)/m).flatMap((between, index) =>
-    (/^\s*\{\s*"/.test(between) ? jsonObjects(between) : yamlObjects(between)).map((part, at) => {
-      const firstLine = nextLine;
-      nextLine += part.split('\n').length - 1;
-      return { separator: index > 0 && at === 0 ? '---' : '', text: part, firstLine } as const;
-    }),
+    jsonObjects(between)
+      .flatMap(yamlObjects)
+      .map((part, at) => {
+        const firstLine = nextLine;
+        nextLine += part.split('\n').length - 1;
+        return { separator: index > 0 && at === 0 ? '---' : '', text: part, firstLine } as const;
+      }),
   );
 }
 
+/** YAML's parser would ignore an object that follows one in JSON. */
 function jsonObjects(text: string): string[] {
-  if (jsonIfValid(text) !== undefined) return [text];
   const parts: string[] = [];
   let from = 0;
+  let start = /^(?:\s|#.*\n)*(?=\{\s*")/.exec(text)?.[0].length;
+  if (start === undefined || jsonIfValid(text) !== undefined) return [text];
   try {
-    for (let end = jsonValueEnd(text, 0); /^\s*\{/.test(text.slice(end)); end = jsonValueEnd(text, from)) {
-      const start = text.indexOf('{', end);
+    for (;;) {
+      const end = jsonValueEnd(text, start);
+      const gap = /^(?:[\s,]|#.*\n)*(?=\{|apiVersion:|kind:)/.exec(text.slice(end))?.[0];
+      if (gap === undefined) break;
+      start = end + gap.length;
       parts.push(text.slice(from, start));
       from = start;
     }
@@ -107,7 +114,10 @@ function jsonObjects(text: string): string[] {
 function yamlObjects(text: string): string[] {
   const starts = [0];
   let keys: string[] = [];
-  for (const { 1: key = '', index } of text.matchAll(/^(apiVersion|kind|metadata|items) *:/gm)) {
+  const indent = /^( *)[^\s#]/m.exec(text)?.[1] ?? '';
+  for (const { 1: key = '', index } of text.matchAll(
+    RegExp(`^${indent}(apiVersion|kind|metadata|items) *:`, 'gm'),
+  )) {
     const isWhole = keys.includes('kind') && (keys.includes('metadata') || keys.includes('items'));
     if (isWhole && (key === 'metadata' ? keys[0] === key : keys.includes(key))) {
       starts.push(index);

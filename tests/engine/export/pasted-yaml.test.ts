@@ -44,6 +44,9 @@ describe.each(Object.entries(readers))('%s', (_, read) => {
     ['a directive and an end mark', `%YAML 1.1\n---\n${a}\n...\n`, { a: 3 }],
     ['a missing ---', `${a}\n${b}`, { a: 1, b: 9 }],
     ['a missing --- before kind', `${a}\n${b.replace(/(.*)\n(.*)/, '$2\n$1')}`, { a: 1, b: 9 }],
+    ['a missing --- in indented text', `${a}\n${b}`.replace(/^/gm, '    '), { a: 1, b: 9 }],
+    ['JSON objects with comments and a comma', `# A\n${json('a')},\n# B\n${json('b')}`, { a: 2, b: 4 }],
+    ['YAML after JSON', `${json('a')}\n${b}`, { a: 1, b: 2 }],
     ['two JSON objects', `${json('a')}\n${json('b')}`, { a: 1, b: 2 }],
     ['two JSON objects in a fence', fenced(`${json('a')}\n${json('b')}`, 'json'), { a: 2, b: 3 }],
     [
