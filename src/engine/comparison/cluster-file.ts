@@ -67,7 +67,7 @@ const kinds: Kinds = new Map(
     ReplicaSet: owner,
     StatefulSet: owner,
     DaemonSet: { spec: { selector: labelSelector, template } },
-    Job: { spec: { parallelism: 'number', template } },
+    Job: { spec: { parallelism: 'number', template }, status: texts('completionTime') },
     Namespace: {},
     Service: exported('Service'),
     PriorityClass: exported('PriorityClass'),
@@ -141,9 +141,10 @@ export class ClusterFile implements ObjectSink {
     }
   }
 
-  #keep(object: KubeObject & { status?: { phase?: string } }, line: number): void {
+  #keep(object: KubeObject & { status?: { phase?: string; completionTime?: string } }, line: number): void {
     const { kind, metadata, status } = object;
-    if (status?.phase === 'Succeeded' || status?.phase === 'Failed' || metadata.deletionTimestamp) return;
+    const hasEnded = status?.phase === 'Succeeded' || status?.phase === 'Failed' || status?.completionTime;
+    if (hasEnded || metadata.deletionTimestamp) return;
     const name = `${kind} ${metadata.namespace ?? 'default'}/${metadata.name}`;
     if (this.#names.has(name))
       throw new ClusterFileError(

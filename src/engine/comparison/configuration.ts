@@ -3,8 +3,9 @@ import { isJsonObject } from '../api/object.ts';
 import { itemsOf, PasteError, readPasted } from '../export/pasted-yaml.ts';
 import { API_VERSION } from '../scheduler/configuration/configuration.ts';
 
-const KIND = /\bkind["']?: *["']?KubeSchedulerConfiguration\b/;
-const OLD_VERSION = /^[^#\n]*kubescheduler\.config\.k8s\.io\/(v1(?:alpha|beta)\d)/m;
+/** In a quoted string, the line may follow a `\n`. */
+const KIND = /(?:\b|\\n)kind\\?["']?:[\s\\]*["']?KubeSchedulerConfiguration\b/;
+const OLD_VERSION = /^[^#\n]*(?:kubescheduler\.config\.k8s\.io|componentconfig)\/(v1(?:alpha|beta)\d)/m;
 
 /**
  * Its text, after enough empty lines to keep the file's line numbers. It's empty if the file has only comments. Throws
@@ -12,7 +13,7 @@ const OLD_VERSION = /^[^#\n]*kubescheduler\.config\.k8s\.io\/(v1(?:alpha|beta)\d
  */
 export function configurationIn(pasted: string): string {
   const documents = readPasted(pasted).filter(({ value }) => value !== null);
-  const document = documents.find(({ text }) => KIND.test(text)) ?? documents[0];
+  const document = documents.find(({ value }) => KIND.test(JSON.stringify(value))) ?? documents[0];
   if (!document) return '';
   const inner = itemsOf(document.value)
     .flatMap(({ value }) =>

@@ -249,7 +249,24 @@ test('a profile that no Pod names is reported, and can be tried on all of them',
   expect(notes[0]).toBe("No Pod's schedulerName is tight, so that profile places nothing.");
 });
 
+test.for([
+  `kind: ServiceAccount\n---\nkind: ConfigMap\ndata:\n  config.yaml: ${JSON.stringify(twoProfiles)}`,
+  `# Has the kind: KubeSchedulerConfiguration\n${inConfigMap(twoProfiles)}`,
+])('a configuration is found among other objects (%#)', async (config) => {
+  const { unusedProfiles } = await compare([node('a1'), pod('a')], { scheduler: { config } });
+  expect(unusedProfiles).toEqual(['tight']);
+});
+
+test('a Job that has completed makes no Pods', async () => {
+  const spec = { template: { spec: { containers: [{ name: 'a' }] } } };
+  const job = (name: string, status: object) => ({ kind: 'Job', metadata: { name }, spec, status });
+  const jobs = [job('done', { completionTime: '2026-01-01T00:00:00Z' }), job('next', {})];
+  const { pods } = await compare([node('a1'), ...jobs]);
+  expect(pods.map(({ app }) => app)).toEqual(['next']);
+});
+
 test.for<[string, string, number]>([
+  ['no longer reads `v1alpha1`', head.replace(/kubescheduler\S+/, 'componentconfig/v1alpha1'), 1],
   ['no longer reads `v1beta3`', `# Mine\n${head.replace('/v1', '/v1beta3')}`, 2],
   ['no longer reads `v1beta1`', inConfigMap(head.replace('/v1', '/v1beta1')), 7],
   ['unknown field', inConfigMap(`${head}profile: []\n`), 9],
