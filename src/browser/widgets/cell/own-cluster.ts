@@ -6,7 +6,7 @@ export const CLUSTER_FILE = 'cluster.yaml';
 
 /** kubectl prints a List, in YAML or JSON. One that was cut off still starts like one. */
 const LIST = /^(?:items:\s*\n\s*- |\s*"items": *\[)/m;
-const MAY_HAVE_SECRETS = /\b(?:env|command|args)\W*:|last-applied/;
+const MAY_HAVE_SECRETS = /(env\w*|command|args)\W*:|last-applied/i;
 
 export function takeCluster(cell: Cell, event: Event, data: DataTransfer | null): void {
   if (fileIn(cell.text.value, CLUSTER_FILE) === undefined) return;
