@@ -32,6 +32,7 @@ test.for([
   ['probe:\n  exec:\n    command: [pw]\n  periodSeconds: 1', 'probe:\n  exec:\n    {}\n  periodSeconds: 1'],
   ['labels: { env: prod, command: a }\nargs: [pw]', 'labels: { env: prod, command: a }'],
   ['env: prod', 'env: prod'],
+  ['# Mine\n---\nname: a\nargs: [pw]\n---\n', '# Mine\n---\nname: a\n---\n'],
   ['- args:\n      - pw\n      name: a\n    os: b', '- name: a\n    os: b'],
   ['name: a\n    args: [pw]\n    image: b\n', 'name: a\n    image: b\n'],
   [

@@ -75,11 +75,11 @@ function cleaned(own: string, removed: Set<string>): string {
 
 /** A selection can start deep inside an object. Each line that leaves the map or list at its start begins a part. */
 function partsOf(text: string): string[] {
-  const starts: number[] = [];
+  const starts = [0];
   let least = Number.POSITIVE_INFINITY;
   for (const { 1: indent = '', 2: dash, index } of text.matchAll(/^( *)(?:(- )|[^\s#])/gm)) {
     const depth = indent.length + (dash ? 0.5 : 0);
-    if (depth < least) starts.push(starts.length > 0 ? index : 0);
+    if (depth < least && Number.isFinite(least)) starts.push(index);
     least = Math.min(least, depth);
   }
   return starts.map((start, at) => text.slice(start, starts[at + 1]));
