@@ -112,11 +112,13 @@ function jsonObjects(text: string): string[] {
 
 /** An object that has its kind and its metadata is over when one of its first keys comes again. */
 function yamlObjects(text: string): string[] {
+  const [, indent = '', first] = /^( *)([^\s#])/m.exec(text) ?? [];
+  // Inside one object, there would be a comma between `}` and `{`.
+  if (first === '{') return text.split(/(?<=\}\n)(?=\s*\{)/);
   const starts = [0];
   let keys: string[] = [];
-  const indent = /^( *)[^\s#]/m.exec(text)?.[1] ?? '';
   for (const { 1: key = '', index } of text.matchAll(
-    RegExp(`^${indent}(apiVersion|kind|metadata|items) *:`, 'gm'),
+    RegExp(`^${indent}["']?(apiVersion|kind|metadata|items)["']? *:`, 'gm'),
   )) {
     const isWhole = keys.includes('kind') && (keys.includes('metadata') || keys.includes('items'));
     if (isWhole && (key === 'metadata' ? keys[0] === key : keys.includes(key))) {

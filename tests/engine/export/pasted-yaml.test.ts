@@ -45,6 +45,12 @@ describe.each(Object.entries(readers))('%s', (_, read) => {
     ['a missing ---', `${a}\n${b}`, { a: 1, b: 9 }],
     ['a missing --- before kind', `${a}\n${b.replace(/(.*)\n(.*)/, '$2\n$1')}`, { a: 1, b: 9 }],
     ['a missing --- in indented text', `${a}\n${b}`.replace(/^/gm, '    '), { a: 1, b: 9 }],
+    ['a missing --- between quoted keys', `${a}\n${b}`.replace(/^(\w+):/gm, '"$1":'), { a: 1, b: 9 }],
+    [
+      'a missing --- between objects in braces',
+      `${json('a')}\n${json('b')}`.replace(/"(\w+)":/g, '$1: '),
+      { a: 1, b: 2 },
+    ],
     ['JSON objects with comments and a comma', `# A\n${json('a')},\n# B\n${json('b')}`, { a: 2, b: 4 }],
     ['YAML after JSON', `${json('a')}\n${b}`, { a: 1, b: 2 }],
     ['two JSON objects', `${json('a')}\n${json('b')}`, { a: 1, b: 2 }],
