@@ -52,11 +52,16 @@ test('describe shows a typo in the command, the image or the name of a ConfigMap
 
 test('logs, exec, attach, cp and port-forward reach the container', async ({ page }) => {
   const talker = runWith('talker', { command: ['sh', '-c', 'echo early; sleep 5; echo late'] });
-  expect(await type(page, runWith('web', {}), talker, 'sleep 3', 'kubectl logs -f talker')).toMatch(
-    /early\s+late/,
+  // Between two lines, the cluster's clock runs on, and the container could end before `attach`.
+  const talk = [
+    'kubectl logs -f talker',
+    'sleep 2',
+    'kubectl logs talker --previous',
+    'kubectl attach talker',
+  ];
+  expect(await type(page, runWith('web', {}), talker, 'sleep 3', ...talk)).toMatch(
+    /early\s+late\s*early\s+late\s*All commands.*late/s,
   );
-  expect(await type(page, 'sleep 2', 'kubectl logs talker --previous')).toMatch(/early\s+late/);
-  expect(await type(page, 'kubectl attach talker')).toContain('late');
   expect(await type(page, 'kubectl exec web -- nope')).toContain('executable file not found');
   const home = '/usr/share/nginx/html/index.html';
   expect(
