@@ -61,6 +61,9 @@ function placed(all: readonly CellError[], places: Places = 'columns'): CellErro
   }));
 }
 
+/** As on the page, the limit starts over while the cluster's clock moves. Only a clock that's silent for 1.5 s means a loop. */
+const untilTheClockIsSilent = { timeoutMs: 2_000, patienceMs: 60_000 };
+
 export const contract: ContractCase[] = [
   {
     name: 'shows what the program prints and displays, in order, and ends with 0',
@@ -311,16 +314,16 @@ export const contract: ContractCase[] = [
         'const Loops: ScorePlugin = { name: "Loops", score() { for (;;) {} } };',
         "await new Cluster(Loops).kubectl('run nginx');",
       ),
-      timeoutMs: 500,
+      ...untilTheClockIsSilent,
     },
     {
       name: 'TimedOut',
-      message: 'Stopped after 0.5 s: Loops never returned.',
+      message: 'Stopped after 2 s: Loops never returned.',
       file: 'cell.ts',
       line: 2,
       column: 45,
       hint: 'Look for a loop that never ends in Loops.',
-      longerMs: 3_000,
+      longerMs: 12_000,
     },
     124,
   ),
@@ -355,14 +358,14 @@ export const contract: ContractCase[] = [
         'const plugin = { name: "Late", score() { if (calls++) for (;;) {} return 1; } };',
         "await new Cluster(plugin).kubectl('run first');",
       ),
-      timeoutMs: 500,
+      ...untilTheClockIsSilent,
       kubectl: ['run second', 'get pods'],
     },
     check(result) {
       expect(result.exit).toBe(0);
       expect(result.commands[0]).toEqual({
         stdout: '',
-        stderr: 'Stopped after 0.5 s: Late never returned.\n',
+        stderr: 'Stopped after 2 s: Late never returned.\n',
         exitCode: 124,
       });
       expect(result.commands[1]?.exitCode).toBe(143);

@@ -21,6 +21,7 @@ export interface RunRequest {
   /** Where the types of the files are, as the pages of the book say it. */
   types?: Record<string, string>;
   timeoutMs?: number;
+  patienceMs?: number;
   /** Lines for the prompt, one after the other, as soon as the run is started. */
   kubectl?: string[];
   /** Ends the run this long after its first output. */
@@ -82,6 +83,7 @@ globalThis.runtimePage = {
     entry = 'cell.ts',
     types = {},
     timeoutMs = 5_000,
+    patienceMs = 0,
     kubectl = [],
     killAfterOutputMs,
     killAtOnce,
@@ -98,6 +100,7 @@ globalThis.runtimePage = {
       { files, entry },
       {
         timeoutMs,
+        patienceMs,
         onMessage(message) {
           messages.push(message);
           if (message.type !== 'output' || firstOutputMs !== undefined) return;
