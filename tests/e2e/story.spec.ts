@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { cell } from './cell-card.ts';
-import { expect, overflow, phone, test, violations } from './fixtures.ts';
+import { expect, holdBack, overflow, phone, test, violations } from './fixtures.ts';
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
 
@@ -31,6 +31,17 @@ spec:
   serviceAccountName: shop
   containers: [{name: shop, image: nginx}]
 `;
+
+test('a command and a press count before the page’s script has come', async ({ page }) => {
+  const release = await holdBack(page, /_astro\/.*\.js/);
+  await page.goto('', { waitUntil: 'commit' });
+  await expect(scene(page, 'poster')).toBeAttached();
+  await page.getByRole('textbox').fill('kubectl run early --image nginx');
+  await button(page, 'Follow it').click();
+  release();
+  await at(page, 'send');
+  await expect(scene(page, 'store')).toContainText('early');
+});
 
 test('the examples and both switches play without the engine, by keyboard and by scrolling', async ({
   page,

@@ -1,6 +1,6 @@
 /** The command and the examples on the first screen. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { StoryInput } from '../../../explain/story/input.ts';
 import { exampleOf, examples, switchNames } from './examples.ts';
 import type { StoryLink } from './link.ts';
@@ -72,7 +72,7 @@ function Command({ page }: PageProps): ComponentChildren {
   const command = (premise.interventions?.length && premise.input.command) || telling.story.value.command;
   const [typed, setTyped] = useState(command);
   const field = useRef<HTMLTextAreaElement>(null);
-  useEffect(() => setTyped(command), [premise]);
+  useLayoutEffect(() => setTyped(command), [premise]);
   const run = (event: Event): void => {
     event.preventDefault();
     const line = field.current?.value.trim() || command;

@@ -7,6 +7,7 @@ import { type ComponentChild, render } from 'preact';
 import type { Story } from '../../../explain/story/story.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Dialogs, runFiles } from './dialogs.tsx';
+import { takeEarlyInput } from './early-input.ts';
 import { Poster, Unreached } from './ending.tsx';
 import { FirstScreen } from './first-screen.tsx';
 import { follow, pageOf, type StoryPage } from './page.ts';
@@ -55,6 +56,7 @@ export class StoryElement extends HTMLElement {
           .then(({ warmUp }) => warmUp(this))
           .catch(console.warn),
     });
+    const repeatInput = takeEarlyInput(this.querySelector('[data-part="first-screen"]') as HTMLElement);
     this.#draw(page, sections);
     signal.addEventListener(
       'abort',
@@ -71,6 +73,7 @@ export class StoryElement extends HTMLElement {
       effect(() => void (hasBegun.value && page.warmUp())),
     );
     this.#listen(page, signal);
+    repeatInput();
     void openLink(page);
   }
 
