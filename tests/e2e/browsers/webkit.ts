@@ -55,7 +55,13 @@ async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBro
             ]),
           ),
       },
-      goto: (url) => command(`${session}/url`, { url }),
+      async goto(url) {
+        await command(`${session}/url`, { url });
+        // The driver may answer before the page's modules have run.
+        const script = `const [done] = arguments;
+          document.readyState === 'complete' ? done() : addEventListener('load', () => done());`;
+        await command(`${session}/execute/async`, { script, args: [] });
+      },
       async evaluate(work, argument) {
         const script = `const [argument, done] = arguments;
           Promise.resolve().then(() => (${work})(argument)).then(
