@@ -16,6 +16,7 @@ import { BOOK_RUN, StepTop } from '../../browser/pictures/close-ups/step-top.tsx
 import type { Run } from '../../explain/questions/run.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
 import { fileOfCell, readCardText } from './card-files.ts';
+import { drawn } from './drawn.ts';
 import type { BookStep } from './steps.ts';
 import { whatIfsIn } from './what-ifs.ts';
 
@@ -61,7 +62,7 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
 /** The controls that a step's card has in a narrow window, as HTML. */
 export async function stillControls(step: string): Promise<string> {
   const closeUp = await closeUpOf(step);
-  return renderToString(h(Controls, { closeUp, program: readCardText(closeUp.program) }));
+  return drawn(Controls, { closeUp, program: readCardText(closeUp.program) });
 }
 
 async function closeUpOf(step: string, embed?: EmbedVersion): Promise<CloseUp> {

@@ -3,7 +3,7 @@ import { isJsonObject } from '../api/object.ts';
 import { itemsOf, PasteError, readPasted } from '../export/pasted-yaml.ts';
 import { API_VERSION } from '../scheduler/configuration/configuration.ts';
 
-/** In a quoted string, the line may follow a `\n`. */
+/** Matches a KubeSchedulerConfiguration's `kind`, also in a ConfigMap's quoted data, where it may follow `\n`. */
 const KIND = /(?:\b|\\n)kind\\?["']?:[\s\\]*["']?KubeSchedulerConfiguration\b/;
 const OLD_VERSION = /^[^#\n]*(?:kubescheduler\.config\.k8s\.io|componentconfig)\/(v1(?:alpha|beta)\d)/m;
 

@@ -51,7 +51,7 @@ export function goalVerdict(step: string, closeUp: CloseUp, run: PageRun): TaskV
   return { task: '', verdict: errorIn(run) ?? 'Not close to a goal yet.' };
 }
 
-/** A busy day's hint counts good days, and names the first bad one. Those numbers differ between people with the same problem. */
+/** Removes the day numbers from a scheduling goal's hint, so that plugins with the same problem get the same verdict. */
 const withoutDays = (hint: string): string =>
   hint.replace(/^\d+ days? so far\. On day \d+,/, 'On a busy day,');
 

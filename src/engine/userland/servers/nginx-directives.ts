@@ -22,7 +22,7 @@ const single =
     ' ',
   );
 
-/** The least and the most values of other directives. */
+/** The minimum and maximum number of arguments, for nginx directives that aren't in `single`. */
 const counts: readonly (readonly [RegExp, number, number])[] = [
   [/^(gzip|sendfile|tcp_no.*|worker_connections)$/, 1, 1],
   [/^(location|return|user|keepalive_timeout)$/, 1, 2],

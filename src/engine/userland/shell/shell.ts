@@ -1,6 +1,6 @@
 /**
  * Runs a shell script. Programs run in processes of their own; builtins run in the shell.
- * Source: POSIX.1-2024, XCU 2.9; messages as busybox's ash prints them.
+ * Source: POSIX.1-2024, XCU 2.9; messages as busybox's ash prints them, except for those in complaints.ts.
  */
 
 import { Errno } from '../../linux/files.ts';

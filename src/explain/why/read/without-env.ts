@@ -73,7 +73,7 @@ function cleaned(own: string, removed: Set<string>): string {
   return own;
 }
 
-/** A selection can start deep inside an object. Each line that leaves the map or list at its start begins a part. */
+/** Splits a YAML fragment at each line that's indented less than all lines before it, so that each part parses. */
 function partsOf(text: string): string[] {
   const starts = [0];
   let least = Number.POSITIVE_INFINITY;
@@ -119,7 +119,7 @@ function cut(document: Document, text: string, removed: Set<string>): string {
   return kept + text.slice(end);
 }
 
-/** @param field the name of the map that has the pair */
+/** The name to report if this key has to be removed. `field` is its parent's key, such as `annotations`. */
 function nameToRemove({ key, value }: Pair, field: string): string | undefined {
   const name = isScalar(key) ? String(key.value) : '';
   const scalar = isScalar(value) ? value.value : null;
