@@ -112,12 +112,6 @@ test('YAML explains, indents, keeps the picture and its undo, and takes a file',
   await page.setViewportSize({ width: 1024, height: 768 });
   const card = await open(page, defaults);
   const [closeUp, original, { keyboard }] = [await closeUpOf(page), await codeOf(card), page];
-  await card.getByRole('button', { name: 'Enlarge' }).click();
-  const [box, picture] = [await card.boundingBox(), await closeUp.boundingBox()];
-  expect(box?.width).toBeGreaterThanOrEqual(512);
-  expect(box?.height).toBeGreaterThan(660);
-  expect(picture?.x).toBeGreaterThanOrEqual(Math.floor((box?.x ?? 0) + (box?.width ?? 0)));
-
   await card.getByRole('tab', { name: 'pod.yaml' }).click();
   await card.locator('.line', { hasText: 'image:' }).click();
   await expect(editorOf(card).locator(':focus')).toBeAttached();

@@ -7,7 +7,6 @@ import { splitFiles } from '../../../runtime/card-text.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
 import type { Cell } from './cell.ts';
 import type { Colors } from './code-lines.tsx';
-import { Enlarge } from './enlarge.tsx';
 import { fileHandlers } from './file-handlers.ts';
 import { FileTabs } from './file-tabs.tsx';
 import { RuntimeMenu } from './node/runtime-menu.tsx';
@@ -73,7 +72,6 @@ export function Card({ cell, colors, reference }: Props): VNode {
         >
           Tools
         </button>
-        <Enlarge />
         {reference && (
           <a class="reference" href={reference}>
             Reference
