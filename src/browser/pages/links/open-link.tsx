@@ -15,6 +15,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
+import { FROM_LINK, isForeign, OWN } from '../../widgets/cell/origin.ts';
 import { fileNameOf, isStepProgram, tabsOf } from '../../widgets/cell/source.ts';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import { decodeLink, type Link, LinkError, type Place } from '../../widgets/permalink/link.ts';
@@ -43,21 +44,21 @@ async function show(cell: Cell, link: Link): Promise<void> {
   const code = link.code ?? (await formerOpening(cell, link));
   if (code !== undefined && code !== cell.text.value) {
     cell.cancelRerun();
-    cell.isForeign.value = cell.waitsForRun = true;
+    cell.origin.value = FROM_LINK;
     cell.text.value = code;
     // The card opens on the first file that differs from the book's, so the reader sees what Run would run.
     const [linked, book] = [tabsOf(cell.source, code), tabsOf(cell.source, cell.source.original)];
     cell.pickedTab.value = Object.keys(linked).find((name) => linked[name] !== book[name]);
   }
   const giveBack = (): void => {
-    cell.isForeign.value = cell.waitsForRun = false;
+    cell.origin.value = OWN;
     cell.text.value = own ?? cell.source.original;
   };
   cell.notices.show('link', {
     tone: 'warning',
     words: wordsOf(link, own !== undefined),
     actions: [
-      ...(cell.isForeign.value
+      ...(isForeign(cell.origin.value)
         ? [{ label: own === undefined ? 'Show the book’s program' : 'Show my own program', press: giveBack }]
         : []),
       ...(link.runtime === 'webcontainer' && offersWebContainer

@@ -7,6 +7,7 @@ import { getJson } from '../../state/class/ask-server.ts';
 import { savedKey } from '../../state/class/instructor-key.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
+import { type Origin, OWN, SUBMITTED } from '../../widgets/cell/origin.ts';
 import { isStepProgram, tabsOf } from '../../widgets/cell/source.ts';
 import { CONTEST_CELL, contestCluster, contestEntry } from '../../widgets/class/contest.ts';
 import { withOwnFiles } from '../../widgets/class/sent-files.ts';
@@ -26,7 +27,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   const { key, original, tab } = cell.source;
   const whole = withOwnFiles(submission.text, saved?.text ?? original);
   const text = key === CONTEST_CELL ? contestEntry(whole, contestCluster(saved?.text, original)) : whole;
-  showText(cell, text, true);
+  showText(cell, text, SUBMITTED);
   const [sent, book] = [tabsOf(cell.source, submission.text), tabsOf(cell.source, original)];
   cell.pickedTab.value =
     [tab, ...Object.keys(sent)].find((name) => name && name in sent && sent[name] !== book[name]) ?? tab;
@@ -34,7 +35,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   // Until this code has run, the picture is about someone else's.
   const picture = document.querySelector('one-pod-close-up');
   const unsubscribe = cell.store.run.subscribe((run) =>
-    picture?.toggleAttribute('inert', cell.waitsForRun || run?.cell?.key !== key),
+    picture?.toggleAttribute('inert', cell.origin.peek().waitsForRun || run?.cell?.key !== key),
   );
   const name = submission.name || `participant ${submission.participant}`;
   return openProjector([card], 0, {
@@ -43,18 +44,18 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
     onLeave() {
       unsubscribe();
       picture?.removeAttribute('inert');
-      showText(cell, saved?.text ?? original, false);
+      showText(cell, saved?.text ?? original, OWN);
       if (isStepProgram(cell.source) && !location.hash.startsWith('#submission/'))
         void cell.run({ trigger: 'typing' });
     },
   });
 }
 
-function showText(cell: Cell, text: string, isSubmission: boolean): void {
+function showText(cell: Cell, text: string, origin: Origin): void {
   cell.cancelRerun();
   cell.lastRun?.abort();
   cell.store.end();
-  cell.isSubmission.value = cell.isForeign.value = cell.waitsForRun = isSubmission;
+  cell.origin.value = origin;
   cell.text.value = text;
   cell.running.value = cell.result.value = cell.status.value = undefined;
   // With the same editor, Undo would bring the other text back.

@@ -7,6 +7,7 @@ import { instantOf } from '../../pictures/world/story/timeline.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { Card } from '../../widgets/cell/card.tsx';
 import { Cell } from '../../widgets/cell/cell.ts';
+import { afterEdit, FROM_LINK } from '../../widgets/cell/origin.ts';
 import { colorsOf } from '../../widgets/cell/own-card.tsx';
 import type { SwitchName } from './examples.ts';
 import type { PageProps, StoryPage } from './page.ts';
@@ -32,7 +33,7 @@ class SwitchCell extends Cell {
   override async write(...[text, reason]: Parameters<Cell['write']>): Promise<void> {
     const draft = this.#page.drafts[this.#name];
     draft.set(`${text}\n`);
-    this.isForeign.value = false;
+    this.origin.value = afterEdit(this.origin.peek());
     const words = 'Couldn’t save your changes in this browser.';
     this.notices.show('storage', draft.isSaved.peek() ? undefined : { tone: 'warning', words });
     await super.write(text, reason);
@@ -94,8 +95,8 @@ export function ProgramCard({ page, name, source }: Props): ComponentChildren {
     const created = new SwitchCell(page, name, element.current as Element);
     created.text.value = source.replace(/\n$/, '');
     // A program that's neither the reader's nor the book's came with a link.
-    const isForeign = ![page.drafts[name].text.peek(), page.telling.originals[name]].includes(source);
-    created.isForeign.value = created.waitsForRun = isForeign;
+    if (![page.drafts[name].text.peek(), page.telling.originals[name]].includes(source))
+      created.origin.value = FROM_LINK;
     setCell(created);
     return created.follow();
   }, []);

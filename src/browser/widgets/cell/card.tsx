@@ -11,6 +11,7 @@ import { fileHandlers } from './file-handlers.ts';
 import { FileTabs } from './file-tabs.tsx';
 import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
+import { isForeign } from './origin.ts';
 import { PrintedCode } from './printed-code.tsx';
 import { linesInView, type Starter } from './source.ts';
 
@@ -37,7 +38,7 @@ export function Card({ cell, colors, reference }: Props): VNode {
   return (
     <>
       <NoticeList notices={cell.notices} />
-      <div class={`text ${cell.isForeign.value ? 'foreign' : ''}`} {...fileHandlers(cell)}>
+      <div class={`text ${isForeign(cell.origin.value) ? 'foreign' : ''}`} {...fileHandlers(cell)}>
         {!isVeiled && <FileTabs cell={cell} />}
         {pane ? (
           pane.view
@@ -87,7 +88,7 @@ export function Card({ cell, colors, reference }: Props): VNode {
         </span>
         {cell.running.value && isSlow && <span class="simulated">{cell.progress}</span>}
         {check && cell.isSolved.value && <span class="solved">✓ solved</span>}
-        {!cell.isSubmission.value && <RuntimeMenu cell={cell} />}
+        {cell.origin.value.kind !== 'submission' && <RuntimeMenu cell={cell} />}
         {cell.classButtons.value && <div class="class-buttons">{cell.classButtons.value}</div>}
       </div>
       {hasTools.value && tools && <tools.Tools cell={cell} />}

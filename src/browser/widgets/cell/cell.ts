@@ -19,6 +19,7 @@ import type { Editor, LineRange, Problem, Span } from '../editor/editor.ts';
 import type { CardControls } from './card-controls.ts';
 import type { Opening, Pane } from './editor-pane.tsx';
 import { Notices } from './notices.tsx';
+import { afterRun, type Origin, OWN } from './origin.ts';
 import type { SavedText } from './saved-text.ts';
 import { type CellSource, fileNameOf, firstFileOf, linesInView, programWith } from './source.ts';
 
@@ -83,14 +84,9 @@ export class Cell {
   readonly controls = signal<CardControls | undefined>(undefined);
   /** Where the picture's controls write their values. */
   readonly places: ReadonlySignal<Places | undefined> = computed(() => this.controls.value?.places ?? {});
-  /** The text came from a link, and the reader hasn't changed it yet. It isn't saved. */
-  readonly isForeign = signal(false);
-  /** The text began as a link's, and the reader hasn't pressed Run since. Until then, it doesn't run by itself. */
-  waitsForRun = false;
+  readonly origin = signal<Origin>(OWN);
   /** The longer time limit that the reader has asked for. It also applies to their next edits. */
   grantedMs: number | undefined;
-  /** The text is a participant's, on the instructor's projector. Even after an edit, it isn't saved, and only runs in the sandbox. */
-  readonly isSubmission = signal(false);
   readonly isUnfolded = signal(false);
   /** Undefined is the book's seed. */
   readonly seed = signal<number | undefined>(undefined);
@@ -205,7 +201,7 @@ export class Cell {
   async run(options: RunOptions = {}): Promise<void> {
     this.cancelRerun();
     const { trigger = 'button', timeoutMs = this.grantedMs } = options;
-    if (trigger === 'button') this.waitsForRun = false;
+    if (trigger === 'button') this.allowRuns();
     this.grantedMs = timeoutMs;
     const startedAt = performance.now();
     await this.#runner(this, options);
@@ -214,14 +210,19 @@ export class Cell {
     if (!this.running.peek() && !hasError) this.#lastRunMs = performance.now() - startedAt;
   }
 
+  /** From now on, the text may run by itself, even if it began as someone else's. */
+  allowRuns(): void {
+    this.origin.value = afterRun(this.origin.peek());
+  }
+
   cancelRerun(): void {
     clearTimeout(this.#pause);
   }
 
   #rerunAfterPause(): void {
     this.cancelRerun();
-    if (this.text.peek() === this.source.original) this.waitsForRun = false;
-    if (this.waitsForRun || needsNode(this.program.files)) return;
+    if (this.text.peek() === this.source.original) this.allowRuns();
+    if (this.origin.peek().waitsForRun || needsNode(this.program.files)) return;
     const pauseMs = this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS;
     this.#pause = setTimeout(() => void this.run({ trigger: 'typing' }), pauseMs);
   }
@@ -263,7 +264,7 @@ export class Cell {
   /** Replaces the text, saves it, and runs it after a pause. */
   async write(text: string, reason: Reason): Promise<void> {
     const saved = this.saved.peek() ?? (await this.keep());
-    if (saved && !this.isSubmission.peek()) saved.write(text, reason);
+    if (saved && this.origin.peek().kind !== 'submission') saved.write(text, reason);
     else this.text.value = text;
     this.#rerunAfterPause();
   }
@@ -280,7 +281,8 @@ export class Cell {
   /** What `reset` would do. Undefined if there's nothing to go back to. */
   get resetLabel(): string | undefined {
     const undoable = this.saved.value?.undoable;
-    if (this.isSubmission.value || (!undoable && this.text.value === this.source.original)) return undefined;
+    if (this.origin.value.kind === 'submission' || (!undoable && this.text.value === this.source.original))
+      return undefined;
     return undoable === 'reset' ? 'Undo reset' : undoable ? 'Undo' : 'Reset';
   }
 

@@ -13,7 +13,7 @@ import { loadPlaces } from './load-places.ts';
 /** `score.ts` gets the program, and `policy.yaml` the admission policy that it creates. Returns what to tell the reader. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
   await cell.keep();
-  if (cell.waitsForRun) return 'This program came from a link. Read it, and press Run first.';
+  if (cell.origin.peek().waitsForRun) return 'This program came from a link. Read it, and press Run first.';
   if (fileName === 'policy.yaml') return downloadPolicy(cell, fileName);
   // In older saved work, switching the busy day off would also switch off the webhook's second call.
   const shown = settingsIn(cell.text.peek())['busyDay'] ? "'IfNeeded'" : "'Never'";

@@ -13,6 +13,7 @@ import { changeSentence, exerciseSentence } from '../../state/change/written-sen
 import { longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Cell, Result } from './cell.ts';
 import { explainMistakes } from './mistakes.ts';
+import { isForeign } from './origin.ts';
 import { suggestedText, tabsOf } from './source.ts';
 
 /** A longer output isn't saved, because it would take more room than all of a reader's texts. */
@@ -72,7 +73,8 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
         ? `The picture and kubectl still show ${before}.`
         : swappedWords(swapped),
   };
-  const isOwnEdit = run.trigger !== 'control' && code !== cell.source.original && !cell.isForeign.peek();
+  const isOwnEdit =
+    run.trigger !== 'control' && code !== cell.source.original && !isForeign(cell.origin.peek());
   const isWorthSaving = isOwnEdit && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
   if (isWorthSaving)
     void cell.saved
@@ -160,7 +162,7 @@ export async function checkExercise(cell: Cell, run: PageRun, isAfterCommand = f
   cell.say(isSolved ? 'Solved' : 'Not solved yet', isSolved ? 'solved' : 'failed');
   const hasNews = isAfterCommand ? wasSolved || isSolved : run.cell?.code !== original;
   if (hasNews) revise(cell, shownRun, () => ({ sentence: exerciseSentence(results) }));
-  if (!isSolved || cell.isForeign.peek()) return;
+  if (!isSolved || isForeign(cell.origin.peek())) return;
   cell.isSolved.value = true;
   await (await cell.keep())?.markSolved(cell.step);
 }

@@ -31,7 +31,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const sentence = (isWithout ? result.sentenceWithout : result.sentence) ?? [];
   const isOld = cell.text.value !== result.code;
   const isLasting = useLasting(isOld || cell.running.value !== undefined);
-  const waits = cell.waitsForRun || needsNode(cell.program.files);
+  const waits = cell.origin.value.waitsForRun || needsNode(cell.program.files);
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.ending.value;
   const hasError = outputs.some(({ kind }) => kind === 'error');
   const advice = result.advice && !isWithout && (

@@ -50,7 +50,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
 /** Undefined if the program can't run here. The card says why. */
 async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Promise<PageRun | undefined> {
   const { store } = cell;
-  if (cell.isSubmission.peek()) return startSubmission(cell, wanted);
+  if (cell.origin.peek().kind === 'submission') return startSubmission(cell, wanted);
   const request = requestOf(cell, options);
   const inSandbox =
     !needsNode(request.program.files) && (options.from || store.runtimes.kind.peek() === 'sandbox');

@@ -11,13 +11,14 @@ import {
   revise,
 } from '../../state/saved-work/revision.ts';
 import type { Notice, Notices } from './notices.tsx';
+import { afterEdit, isForeign, type Origin } from './origin.ts';
 import { type CellSource, yamlOf } from './source.ts';
 
 /** The part of a `Cell` that saving needs. */
 interface Saveable {
   readonly source: CellSource;
   readonly text: Signal<string>;
-  readonly isForeign: Signal<boolean>;
+  readonly origin: Signal<Origin>;
   readonly notices: Notices;
 }
 
@@ -74,10 +75,10 @@ export class SavedText {
 
   /** Shows a text and saves it. The old one stays in the history. */
   write(text: string, reason: Reason): void {
-    const { source, isForeign } = this.#cell;
+    const { source, origin } = this.#cell;
     // The first edit makes a text from a link the reader's own, next to what they had.
-    const why = isForeign.value && reason === 'typed' ? 'link' : reason;
-    isForeign.value = false;
+    const why = origin.value.kind === 'link' && reason === 'typed' ? 'link' : reason;
+    origin.value = afterEdit(origin.value);
     this.#cell.text.value = text;
     const change = { cell: source.key, text, reason: why, tab: this.work.tab };
     const revision = revise(this.history.value.at(-1), change, Date.now());
@@ -126,7 +127,8 @@ export class SavedText {
     const before = this.history.value.at(-1);
     this.history.value = mergeHistories(this.history.value, revisions);
     const newest = this.history.value.at(-1);
-    if (!newest || (before && compareRevisions(newest, before) <= 0) || this.#cell.isForeign.value) return;
+    if (!newest || (before && compareRevisions(newest, before) <= 0) || isForeign(this.#cell.origin.value))
+      return;
     this.#cell.text.value = this.text ?? this.#cell.source.original;
     if (before?.tab !== this.work.tab) return;
     this.#cell.notices.show('tab', {

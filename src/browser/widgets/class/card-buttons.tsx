@@ -63,7 +63,8 @@ export function ParticipantButtons({
 export function InstructorButtons({ cell, ownRun }: CardProps): VNode {
   const { key } = cell.source;
   const pack = (text: string): Parcel => {
-    if (cell.waitsForRun) return 'Someone else wrote this program. Read it, and press Run first.';
+    if (cell.origin.peek().waitsForRun)
+      return 'Someone else wrote this program. Read it, and press Run first.';
     const send = async (): Promise<string> =>
       outcomeOf(
         await askServer('POST', 'handouts', savedKey(), { cell: key, text }),

@@ -60,7 +60,7 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
   if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', words: handout.error });
   if (!saved || handout.cell !== cell.source.key || handout.text === cell.text.peek()) return;
   const own = saved.text;
-  cell.waitsForRun = false;
+  cell.allowRuns();
   await cell.change(handout.text, 'restored');
   cell.notices.show('handout', {
     tone: 'plain',

@@ -21,7 +21,7 @@ export async function verdictOf(
 ): Promise<TaskVerdict> {
   const ofThisText = (): PageRun | undefined =>
     ownRun.peek()?.cell?.code === text ? ownRun.peek() : undefined;
-  if (!ofThisText() && !cell.waitsForRun && !needsNode(cell.program.files))
+  if (!ofThisText() && !cell.origin.peek().waitsForRun && !needsNode(cell.program.files))
     await Promise.race([
       cell.run({ trigger: 'typing' }),
       new Promise((done) => setTimeout(done, WAIT_MS_MAX)),

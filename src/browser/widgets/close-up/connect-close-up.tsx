@@ -65,7 +65,7 @@ export async function connectCloseUp(element: HTMLElement, cell: Cell): Promise<
       closeLarge();
       void editCode(runs, cell);
     });
-  const reached = saveGoals(name, runs.card, cell.isForeign);
+  const reached = saveGoals(name, runs.card, cell.origin);
   showTasks(document.querySelector('.tasks') as HTMLElement, cell, runs, playback, reached);
   reached.subscribe((goals) =>
     document.querySelector('.bar [rel="next"]')?.classList.toggle('earned', goals.includes(true)),
@@ -97,11 +97,11 @@ async function editCode(runs: StepRuns, cell: Cell): Promise<void> {
 }
 
 /** The terminal and the map get the cluster of the run that the picture shows. */
-function connectTerminal(runs: StepRuns, { store, source, isSubmission }: Cell): void {
-  store.isLeftBehind = (run) => !isSubmission.peek() && runs.isLeftBehind(run);
+function connectTerminal(runs: StepRuns, { store, source, origin }: Cell): void {
+  store.isLeftBehind = (run) => origin.peek().kind !== 'submission' && runs.isLeftBehind(run);
   store.firstRun = () => {
     const { key, code } = runs.forTerminal;
-    const canRun = !isSubmission.peek() && !needsNode(programWith(source, code).files);
+    const canRun = origin.peek().kind !== 'submission' && !needsNode(programWith(source, code).files);
     return canRun ? bookRequest(source, code, key) : bookRequest(source, source.original, ENDING.key);
   };
 }
@@ -113,7 +113,7 @@ async function showSavedWork(cell: Cell): Promise<void> {
   const { store, text, source } = cell;
   if (
     text.peek() === source.original ||
-    cell.waitsForRun ||
+    cell.origin.peek().waitsForRun ||
     needsNode(cell.program.files) ||
     store.latest.peek()
   )

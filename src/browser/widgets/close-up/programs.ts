@@ -62,9 +62,9 @@ function programOf(cell: Cell, warm: Promise<void>): StepProgram {
       await cell.keep();
       // Code from a link only runs when the reader presses Run, so until then a control starts from the picture's program.
       const isUnseen =
-        cell.waitsForRun && !differsOnlyInSettings(cell.text.peek(), shown, cell.places.peek());
+        cell.origin.peek().waitsForRun && !differsOnlyInSettings(cell.text.peek(), shown, cell.places.peek());
       const text = change(isUnseen ? shown : cell.text.peek());
-      cell.waitsForRun = false;
+      cell.allowRuns();
       if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, reason);
       cell.cancelRerun();
     },

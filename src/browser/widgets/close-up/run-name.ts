@@ -4,6 +4,7 @@ import { ENDING } from '../../pictures/close-ups/shown-run.ts';
 import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import { BOOK_RUN } from '../../pictures/close-ups/step-top.tsx';
 import type { Cell } from '../cell/cell.ts';
+import { isForeign } from '../cell/origin.ts';
 import { changedLines, fileNameOf, tabsOf } from '../cell/source.ts';
 
 export function nameOfRun(runs: StepRuns, cell: Cell): Label {
@@ -32,13 +33,17 @@ export function nameOfRun(runs: StepRuns, cell: Cell): Label {
 function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): Label {
   const { original } = cell.source;
   const label = cell.resetLabel;
-  const action = label && !cell.isForeign.value ? { label, press: () => void cell.reset() } : undefined;
-  if (drawn === original && cell.text.value !== original && cell.waitsForRun)
+  const action =
+    label && !isForeign(cell.origin.value) ? { label, press: () => void cell.reset() } : undefined;
+  if (drawn === original && cell.text.value !== original && cell.origin.value.waitsForRun)
     return { words: 'Showing the book’s run. Press Run to see the card’s.' };
   if (drawn === original && hasRun && cell.seed.value !== undefined)
     return { words: `Showing the book’s program with seed ${cell.seed.value}.`, action };
   if (drawn === original) return action ? { words: 'Showing the book’s program.', action } : BOOK_RUN;
-  return { words: cell.isForeign.value ? 'Showing the code in the card.' : 'Showing your changes.', action };
+  return {
+    words: isForeign(cell.origin.value) ? 'Showing the code in the card.' : 'Showing your changes.',
+    action,
+  };
 }
 
 /** The lines that differ between the book's files and this text, as in a diff. */

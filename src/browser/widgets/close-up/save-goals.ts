@@ -5,18 +5,19 @@ import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import { meetsGoal } from '../../pictures/close-ups/scene.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
+import { isForeign, type Origin } from '../cell/origin.ts';
 
 /** Returns, for each goal, whether it has ever been reached. `name` is the step's, such as `score`. */
 export function saveGoals(
   name: string,
   state: CloseUpState,
-  isForeign: ReadonlySignal<boolean>,
+  origin: ReadonlySignal<Origin>,
 ): ReadonlySignal<readonly boolean[]> {
   const step = Number(document.querySelector('main')?.dataset['step'] ?? 0);
   const { goals } = state.closeUp;
   for (const [index, goal] of goals.entries())
     computed(() => state.isGoalMet.value && meetsGoal(goal, state.scene.value)).subscribe(
-      (isMet) => isMet && !isForeign.peek() && noteSolved(goalKey(name, index + 1), step),
+      (isMet) => isMet && !isForeign(origin.peek()) && noteSolved(goalKey(name, index + 1), step),
     );
   return computed(() =>
     goals.map((_, index) => goalKey(name, index + 1) in pageProgress().marker.value.solved),

@@ -6,6 +6,7 @@ import type { CellRuntime } from '../../../../runtime/protocol.ts';
 import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
 import { type Isolation, isolateByWorker, isolation, stopIsolating } from '../../offline/isolation.ts';
 import type { Cell } from '../cell.ts';
+import { isForeign } from '../origin.ts';
 import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';
 
 export interface ChoicesProps {
@@ -38,7 +39,7 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
     if (kind === current) return;
     chooseRuntime(cell.store, kind);
     // Someone else's code waits for Run.
-    if (!cell.isForeign.peek()) void cell.run();
+    if (!isForeign(cell.origin.peek())) void cell.run();
   };
   const choice = (kind: CellRuntime['kind'], name: string, words: string, isPossible: boolean): VNode => (
     <button
