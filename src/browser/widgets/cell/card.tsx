@@ -1,7 +1,7 @@
 /** A program's card: its code or editor, the buttons, and the result. */
 
 import { useSignal } from '@preact/signals';
-import type { VNode } from 'preact';
+import type { RenderableProps, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { splitFiles } from '../../../runtime/card-text.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
@@ -27,19 +27,40 @@ const loadCalls = () => import('./calls.tsx');
 const loadTools = () => import('./tools.tsx');
 
 export function Card({ cell, colors, reference }: Props): VNode {
-  const hasTools = useSignal(false);
-  const [result, pane, status] = [cell.result.value, cell.pane.value, cell.status.value];
+  const result = cell.result.value;
   const results = usePart(cell, 'the output', loadResultView, !!(result ?? cell.running.value));
-  const tools = usePart(cell, 'the tools', loadTools, hasTools.value);
   const calls = usePart(cell, 'the calls', loadCalls, cell.calls.value.length > 0);
-  const isSlow = useLasting(cell.running.value !== undefined || status?.tone === 'running');
-  const { isVeiled, check } = cell.source;
+  return (
+    <>
+      <CardText cell={cell} colors={colors} />
+      <Starters cell={cell} />
+      {calls && <calls.Calls cell={cell} />}
+      <CardButtons cell={cell} reference={reference} />
+      <TypeProblem cell={cell} />
+      {result && results && <results.ResultView cell={cell} result={result} />}
+      {cell.checks.value.length > 0 && (
+        <ul class="checks" data-part="checks" aria-label="Checks">
+          {cell.checks.value.map(({ passed, words }) => (
+            <li key={words} class={passed ? 'passed' : 'failed'}>
+              {passed ? '✓' : '✗'} {words}
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+/** The notices, the tabs and the open file. Its children follow the tabs. */
+export function CardText({ cell, colors, children }: RenderableProps<Props>): VNode {
+  const [pane, { isVeiled }] = [cell.pane.value, cell.source];
   const code = <PrintedCode key={cell.file} cell={cell} colors={colors} />;
   return (
     <>
       <NoticeList notices={cell.notices} />
       <div class={`text ${isForeign(cell.origin.value) ? 'foreign' : ''}`} {...fileHandlers(cell)}>
         {!isVeiled && <FileTabs cell={cell} />}
+        {children}
         {pane ? (
           pane.view
         ) : isVeiled ? (
@@ -52,8 +73,18 @@ export function Card({ cell, colors, reference }: Props): VNode {
         )}
         <Fold cell={cell} />
       </div>
-      <Starters cell={cell} />
-      {calls && <calls.Calls cell={cell} />}
+    </>
+  );
+}
+
+/** The row with Run, and what its buttons open. Its children follow Tools. */
+export function CardButtons({ cell, reference, children }: RenderableProps<Omit<Props, 'colors'>>): VNode {
+  const hasTools = useSignal(false);
+  const [status, { check }] = [cell.status.value, cell.source];
+  const tools = usePart(cell, 'the tools', loadTools, hasTools.value);
+  const isSlow = useLasting(cell.running.value !== undefined || status?.tone === 'running');
+  return (
+    <>
       <div class="go">
         <button
           type="button"
@@ -73,6 +104,7 @@ export function Card({ cell, colors, reference }: Props): VNode {
         >
           Tools
         </button>
+        {children}
         {reference && (
           <a class="reference" href={reference}>
             Reference
@@ -93,17 +125,6 @@ export function Card({ cell, colors, reference }: Props): VNode {
       </div>
       {hasTools.value && tools && <tools.Tools cell={cell} />}
       {cell.panel.value && <div class="panel">{cell.panel.value}</div>}
-      <TypeProblem cell={cell} />
-      {result && results && <results.ResultView cell={cell} result={result} />}
-      {cell.checks.value.length > 0 && (
-        <ul class="checks" data-part="checks" aria-label="Checks">
-          {cell.checks.value.map(({ passed, words }) => (
-            <li key={words} class={passed ? 'passed' : 'failed'}>
-              {passed ? '✓' : '✗'} {words}
-            </li>
-          ))}
-        </ul>
-      )}
     </>
   );
 }

@@ -3,7 +3,7 @@
  * creates its `Cell`, and replaces the still card with a live one.
  */
 import { computed, effect } from '@preact/signals';
-import { render } from 'preact';
+import { render, type VNode } from 'preact';
 import { joinFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { reveal } from '../../base/dom/reveal.ts';
@@ -40,8 +40,7 @@ export class CellElement extends HTMLElement {
     if (isStepProgram(source)) cell.store.cardFiles.value = yamlFilesOf(cell.program.files);
     const card = this.querySelector('.card') as HTMLElement;
     card.replaceChildren();
-    const reference = this.querySelector<HTMLAnchorElement>('.change a[href*="reference/"]')?.href;
-    render(<Card cell={cell} colors={colors} reference={reference} />, card);
+    render(this.view(colors), card);
 
     this.#onPress('change', () => makeSuggestedChange(cell));
     computed(() => hasSuggestedChange(source, cell.text.value)).subscribe((isDone) =>
@@ -71,6 +70,12 @@ export class CellElement extends HTMLElement {
     void Promise.allSettled([restoring, whileReading()]).then(() =>
       Promise.allSettled([warmCell(cell), loadResultView()]),
     );
+  }
+
+  /** A workbench arranges the same parts differently. */
+  protected view(colors: Colors): VNode {
+    const reference = this.querySelector<HTMLAnchorElement>('.change a[href*="reference/"]')?.href;
+    return <Card cell={this.cell} colors={colors} reference={reference} />;
   }
 
   /** The code stays where it is on the screen, because the reader may be typing in it. */
