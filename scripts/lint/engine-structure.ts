@@ -45,7 +45,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   containerd: [...ground, 'linux', 'userland', 'cni', 'runc'],
   history: ground,
   // Reads what a reader pasted, such as the output of `kubectl get -o yaml` on a real cluster.
-  export: ['api', 'plugin-api', 'kubectl'],
+  export: ['sim', 'api', 'plugin-api', 'kubectl'],
   // Runs the scheduler without the other components.
   comparison: [...ground, 'plugin-api', 'export', 'scheduler'],
   // Puts the components together.

@@ -100,6 +100,8 @@ const moved: Readonly<Record<string, string>> = {
   'cluster-on-demand.ts': 'cluster/on-demand.ts',
   'cluster.ts': 'cluster/cluster.ts',
   'cluster/concerns-controllers.ts': 'cluster/controllers.ts',
+  'comparison/cluster-file.ts': 'export/cluster-file.ts',
+  'comparison/owners.ts': 'export/owners.ts',
   'containerd/accidents.ts': 'containerd/tasks/container-faults.ts',
   'containerd/container-setup.ts': 'containerd/start-container.ts',
   'containerd/cri.ts': 'api/types/cri-v1.ts',

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import type { Resource } from '../../engine/export/fields.ts';
 import { printable } from '../../explain/why/answer-text.ts';
 import type { ClusterExport } from '../../explain/why/cluster-export.ts';
-import { readExport } from '../../explain/why/read/read-export.ts';
+import { readCluster } from '../../explain/why/read-file.ts';
 import { UserError } from '../user-error.ts';
 
 const namespaced: readonly Resource[] = ['pods', 'events', 'persistentvolumeclaims', 'poddisruptionbudgets'];
@@ -59,7 +59,7 @@ async function get(args: readonly string[]): Promise<Listing> {
   const child = spawn('kubectl', ['get', ...args, '-o', 'json'], { stdio: ['inherit', 'pipe', 'pipe'] });
   try {
     const [cluster, stderr, [exitCode]] = await Promise.all([
-      readExport(child.stdout),
+      readCluster(child.stdout),
       relay(child.stderr),
       once(child, 'close'),
     ]);

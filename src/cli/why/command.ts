@@ -6,7 +6,7 @@ import { Analysis, type ListedPod } from '../../explain/why/analysis.ts';
 import { answerText, plain, wrapped } from '../../explain/why/answer-text.ts';
 import { ClusterExport } from '../../explain/why/cluster-export.ts';
 import { limits } from '../../explain/why/limits.ts';
-import { readFile } from '../../explain/why/read/read-export.ts';
+import { readFile } from '../../explain/why/read-file.ts';
 import { count, series } from '../../explain/words.ts';
 import { surroundings } from '../surroundings.ts';
 import { UsageError, UserError } from '../user-error.ts';

@@ -1,8 +1,9 @@
 /** Puts an error about a text on its line, if the text is one of the program's files. */
+
+import { ClusterFileError } from '../export/cluster-file.ts';
 import { PasteError } from '../export/pasted-yaml.ts';
 import { FileError } from '../sim/file-error.ts';
 import { host } from '../sim/host.ts';
-import { ClusterFileError } from './cluster-file.ts';
 
 export function fromFile<T>(text: unknown, read: () => T): T {
   try {

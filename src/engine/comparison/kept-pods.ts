@@ -4,12 +4,12 @@
  */
 import type { Pod } from '../api/generated/core-v1.ts';
 import { deepFreeze, objectKey } from '../api/object.ts';
+import { isFixed } from '../export/owners.ts';
 import { CycleState, type Handle } from '../plugin-api/scheduling/framework.ts';
 import { SchedulerCache } from '../scheduler/cache/cache.ts';
 import { Framework } from '../scheduler/framework/framework-runtime.ts';
 import { defaultProfiles } from '../scheduler/framework/profile.ts';
 import { Simulation } from '../sim/simulation.ts';
-import { isFixed } from './owners.ts';
 import type { Workload } from './workload.ts';
 
 /** Above every PriorityClass, so that nothing preempts a Pod that couldn't come back. */

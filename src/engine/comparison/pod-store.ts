@@ -3,9 +3,9 @@ import type { ApiRequest, ApiResponse, Transport, Watch } from '../api/client/cl
 import type { Pod } from '../api/generated/core-v1.ts';
 import { deepFreeze, type KubeObject, objectKey, type WatchEvent } from '../api/object.ts';
 import { notFound } from '../api/status.ts';
+import { isFixed, ownerOf } from '../export/owners.ts';
 import { Channel } from '../sim/channel.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { isFixed, ownerOf } from './owners.ts';
 
 const ok = (body: unknown): ApiResponse => ({ status: 200, headers: {}, body });
 

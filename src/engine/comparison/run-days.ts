@@ -11,13 +11,14 @@ import {
   string,
 } from '../api/validation/shapes.ts';
 import type { Displayable } from '../display/display.ts';
+import { readClusterFile } from '../export/cluster-file.ts';
+import { appOf, checksum, isFixed } from '../export/owners.ts';
 import { NodeInfo, podInfoOf } from '../plugin-api/scheduling/node-info.ts';
 import { host } from '../sim/host.ts';
 import { Simulation } from '../sim/simulation.ts';
 import { parseDuration } from '../sim/time.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { Trace } from '../trace/trace.ts';
-import { readClusterFile } from './cluster-file.ts';
 import type { ComparedDay, Comparison, ComparisonOptions, DayOutcome } from './comparison.ts';
 import { figuresOf } from './figures.ts';
 import { fromFile } from './from-file.ts';
@@ -25,7 +26,6 @@ import { withKeptPods } from './kept-pods.ts';
 import { knownDays } from './known-days.ts';
 import { notesOn } from './notes.ts';
 import { planDay, type ScheduledDay, scheduleDay } from './one-day.ts';
-import { appOf, checksum, isFixed } from './owners.ts';
 import { Rule } from './rule.ts';
 import { countsOf, findingsOf } from './summary.ts';
 import { type Workload, workloadOf } from './workload.ts';

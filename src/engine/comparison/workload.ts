@@ -3,10 +3,8 @@
 import type { Node, Pod } from '../api/generated/core-v1.ts';
 import { deepCopy, deepFreeze, type KubeObject, objectKey } from '../api/object.ts';
 import type { PriorityClass } from '../api/types/scheduling-v1.ts';
+import { type ClusterFile, ClusterFileError } from '../export/cluster-file.ts';
 import { setDefaults } from '../export/defaults.ts';
-import { type ClusterFile, ClusterFileError } from './cluster-file.ts';
-import { Disks } from './disks.ts';
-import { zoneOf } from './figures.ts';
 import {
   appOf,
   inNamespace,
@@ -16,7 +14,9 @@ import {
   type Owner,
   ownerOf,
   podsOf,
-} from './owners.ts';
+} from '../export/owners.ts';
+import { Disks } from './disks.ts';
+import { zoneOf } from './figures.ts';
 
 export interface Workload {
   readonly nodes: readonly Node[];

@@ -14,7 +14,7 @@ import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
 import { setDefaults } from '../../engine/export/defaults.ts';
 import { type Kinds, type Resource, readKinds } from '../../engine/export/fields.ts';
 import { FieldError, InputError, pick } from '../../engine/export/shape.ts';
-import { type ReadConfiguration, readConfiguration } from './read/configuration.ts';
+import { type ReadConfiguration, readConfiguration } from './configuration.ts';
 
 interface Types {
   pods: Pod;

@@ -19,9 +19,9 @@ import { Simulation } from '../../engine/sim/simulation.ts';
 import { Trace } from '../../engine/trace/trace.ts';
 import type { Change } from './answer.ts';
 import type { ClusterExport, Stored } from './cluster-export.ts';
+import { defaultProfile } from './configuration.ts';
 import { groupBy } from './group-by.ts';
 import { hasFinished, priorityOf, schedulerNameOf } from './pods.ts';
-import { defaultProfile } from './read/configuration.ts';
 
 /** The result of PreFilter and Filter. */
 export interface Attempt {

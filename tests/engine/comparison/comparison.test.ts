@@ -9,12 +9,13 @@ import {
   host,
   Status,
 } from '#engine';
-import { readClusterFile } from '../../../src/engine/comparison/cluster-file.ts';
 import { seriesOf, verdictOf } from '../../../src/engine/comparison/figures.ts';
+import { clusterYamlOf } from '../../../src/engine/comparison/from-export.ts';
 import { planDay } from '../../../src/engine/comparison/one-day.ts';
 import { ruleNameOf } from '../../../src/engine/comparison/summary.ts';
 import { workloadOf } from '../../../src/engine/comparison/workload.ts';
-import { clusterYamlOf } from '../../../src/explain/why/read/cluster-yaml.ts';
+import { readClusterFile } from '../../../src/engine/export/cluster-file.ts';
+import { decodedChunks } from '../../../src/runtime/bridge/decoded-text.ts';
 import { cloudExport } from './clusters.ts';
 
 const book = readFileSync('content/cells/steps/score/cluster.yaml', 'utf8');
@@ -127,7 +128,7 @@ test('in an export, an app is an owner, and a DaemonSet’s Pods stay', async ()
 
 test.each([30, 90])('a pasted export of %i Pods keeps only what scheduling needs', async (count) => {
   const cluster = cloudExport(6, count);
-  const { yaml } = await clusterYamlOf([Buffer.from(`\ufeff${cluster}`, 'utf16le')]);
+  const { yaml } = await clusterYamlOf(decodedChunks([Buffer.from(`\ufeff${cluster}`, 'utf16le')]));
   expect(yaml).not.toContain('private');
   const podsIn = async (text: string): Promise<string[]> =>
     (await compare({ cluster: text, days: 1 })).pods.map(({ key: _, ...pod }) => JSON.stringify(pod)).sort();

@@ -3,17 +3,17 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type ComparisonOptions, compareSchedulers, host, type NodeInfo, type ReadonlyPod } from '#engine';
 import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
-import { readClusterFile } from '../../../src/engine/comparison/cluster-file.ts';
+import { clusterYamlOf } from '../../../src/engine/comparison/from-export.ts';
 import { KNOWN_DAYS_FILE, knownDaysText } from '../../../src/engine/comparison/known-days.ts';
 import { membersOf } from '../../../src/engine/comparison/members.ts';
 import { planDay } from '../../../src/engine/comparison/one-day.ts';
 import { workloadOf } from '../../../src/engine/comparison/workload.ts';
-import { clusterYamlOf } from '../../../src/explain/why/read/cluster-yaml.ts';
+import { readClusterFile } from '../../../src/engine/export/cluster-file.ts';
 import { runText } from '../../content/run-cell.ts';
 import { containers, fileOf, node, ownedBy, pod, ZONE } from './objects.ts';
 
 const exported = async (items: readonly object[]): Promise<string> =>
-  (await clusterYamlOf([Buffer.from(toYaml({ apiVersion: 'v1', items, kind: 'List' }))])).yaml;
+  (await clusterYamlOf([toYaml({ apiVersion: 'v1', items, kind: 'List' })])).yaml;
 
 async function compare(cluster: string | readonly object[], options: Partial<ComparisonOptions> = {}) {
   const text = typeof cluster === 'string' ? cluster : fileOf(cluster);

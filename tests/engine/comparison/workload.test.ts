@@ -1,9 +1,9 @@
 /** What the scheduler gets from a cluster file, before any day runs. */
 import { expect, test } from 'vitest';
-import { readClusterFile } from '../../../src/engine/comparison/cluster-file.ts';
 import { withKeptPods } from '../../../src/engine/comparison/kept-pods.ts';
-import { appOf } from '../../../src/engine/comparison/owners.ts';
 import { type Workload, workloadOf } from '../../../src/engine/comparison/workload.ts';
+import { readClusterFile } from '../../../src/engine/export/cluster-file.ts';
+import { appOf } from '../../../src/engine/export/owners.ts';
 import { containers, fileOf, node, ownedBy, pod, ZONE } from './objects.ts';
 
 const read = (...objects: object[]): Workload => workloadOf(readClusterFile(fileOf(objects)));

@@ -1,7 +1,7 @@
 /** The story, objects.yaml and cluster.yaml find the same objects in a text, or refuse it with the same words. */
 import { describe, expect, test } from 'vitest';
 import { manifestsIn } from '../../../src/engine/cluster/trial/manifest-file.ts';
-import { readClusterFile } from '../../../src/engine/comparison/cluster-file.ts';
+import { readClusterFile } from '../../../src/engine/export/cluster-file.ts';
 import { adapted } from '../../../src/explain/manifest/adapt.ts';
 import { lineOf } from '../../../src/explain/manifest/lines.ts';
 import { readManifest } from '../../../src/explain/manifest/read.ts';

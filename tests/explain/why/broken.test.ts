@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
 import { answerText } from '../../../src/explain/why/answer-text.ts';
 import { ClusterExport } from '../../../src/explain/why/cluster-export.ts';
-import { DescribedObjects } from '../../../src/explain/why/read/described-objects.ts';
+import { DescribedObjects } from '../../../src/explain/why/described/described-objects.ts';
 
 interface Parts {
   readonly head: string;

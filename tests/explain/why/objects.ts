@@ -4,7 +4,7 @@ import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
 import type { Node, NodeSpec, Pod, PodSpec } from '../../../src/engine/api/generated/core-v1.ts';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
 import type { Answer } from '../../../src/explain/why/answer.ts';
-import { readFile } from '../../../src/explain/why/read/read-export.ts';
+import { readFile } from '../../../src/explain/why/read-file.ts';
 
 export const node = (name: string, labels: Record<string, string> = {}, spec: NodeSpec = {}): Node => ({
   apiVersion: 'v1',

@@ -6,7 +6,7 @@ import { readKinds } from '../../../src/engine/export/fields.ts';
 import { isDash, readKubectlYaml } from '../../../src/engine/export/kubectl-yaml.ts';
 import { pick } from '../../../src/engine/export/shape.ts';
 import type { ClusterExport } from '../../../src/explain/why/cluster-export.ts';
-import { readExport } from '../../../src/explain/why/read/read-export.ts';
+import { readCluster } from '../../../src/explain/why/read-file.ts';
 import { EXPORTED } from '../../../src/explain/why/words.ts';
 import { cases } from '../../soak.ts';
 import { largeExport, SECRET } from './large-export.ts';
@@ -58,7 +58,7 @@ test("it doesn't matter where the chunks end", async () => {
     ['kind: List\n---', yamlOf(objects).replaceAll('\n', '\r\n')],
   ]) {
     const bytes = [...Buffer.from(text ?? '')].map((byte) => Uint8Array.of(byte));
-    expect(contents(await readExport([Buffer.from(head + padding), ...bytes]))).toMatchObject(
+    expect(contents(await readCluster([Buffer.from(head + padding), ...bytes]))).toMatchObject(
       objects.toReversed(),
     );
   }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readPasted } from '../../../src/engine/export/pasted-yaml.ts';
-import { withoutEnv } from '../../../src/explain/why/read/without-env.ts';
+import { withoutEnv } from '../../../src/explain/why/without-env.ts';
 
 /** The output of `kubectl get deploy mail -o yaml`. */
 const exported = readFileSync('tests/explain/why/deployment-with-env.yaml', 'utf8');

@@ -5,7 +5,7 @@ import { Analysis, type ListedPod } from '../../../explain/why/analysis.ts';
 import type { Answer } from '../../../explain/why/answer.ts';
 import { ClusterExport } from '../../../explain/why/cluster-export.ts';
 import { FILE_MEGABYTES_MAX } from '../../../explain/why/limits.ts';
-import { readFile } from '../../../explain/why/read/read-export.ts';
+import { readFile } from '../../../explain/why/read-file.ts';
 import { exampleCluster } from './example.ts';
 
 export interface Overview {

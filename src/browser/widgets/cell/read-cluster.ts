@@ -1,9 +1,11 @@
 /** Puts what the reader brings from their own cluster into a card's file, without the fields that hold passwords. */
 
+import { clusterYamlOf } from '../../../engine/comparison/from-export.ts';
 import { listed } from '../../../engine/display/listed.ts';
+import { REMOVED_FIELDS } from '../../../engine/export/cluster-yaml.ts';
 import { InputError } from '../../../engine/export/shape.ts';
-import { clusterYamlOf, REMOVED_FIELDS } from '../../../explain/why/read/cluster-yaml.ts';
-import { withoutEnv } from '../../../explain/why/read/without-env.ts';
+import { withoutEnv } from '../../../explain/why/without-env.ts';
+import { decodedChunks } from '../../../runtime/bridge/decoded-text.ts';
 import { withFile } from '../../../runtime/card-text.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { withSettings } from '../../pictures/close-ups/settings.ts';
@@ -31,7 +33,7 @@ export async function readCluster(cell: Cell, name: string, file: Blob): Promise
   }
   try {
     if (file.size > MEGABYTES_MAX * 1e6) throw new InputError(`It’s larger than ${MEGABYTES_MAX} MB.`);
-    const { yaml, nodes, pods } = await clusterYamlOf(chunks(), pause);
+    const { yaml, nodes, pods } = await clusterYamlOf(decodedChunks(chunks()), pause);
     await pause();
     await cell.keep();
     const text = withSettings(withFile(cell.text.peek(), name, yaml), { busyDay: true }, cell.places.peek());

@@ -10,10 +10,10 @@ import {
   visit,
   type YAMLMap,
 } from 'yaml';
-import { documentsIn } from '../../../engine/export/pasted-yaml.ts';
-import { InputError } from '../../../engine/export/shape.ts';
-import { unwrapped } from '../../../engine/export/wrappers.ts';
-import { cleanLine, insideFences, isNoise } from './pasted-text.ts';
+import { cleanLine, insideFences, isNoise } from '../../engine/export/pasted-text.ts';
+import { documentsIn } from '../../engine/export/pasted-yaml.ts';
+import { InputError } from '../../engine/export/shape.ts';
+import { unwrapped } from '../../engine/export/wrappers.ts';
 
 const CHARACTERS_MAX = 500_000;
 /** The keys of these maps are the reader's own, such as the label `env`. */

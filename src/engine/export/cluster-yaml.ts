@@ -1,21 +1,9 @@
 /** Turns an export into a busy day's cluster.yaml, which has only the fields that scheduling needs. */
-import type { KubeObject, Node, Pod } from '#engine';
-import { toYaml } from '../../../engine/api/encoding/yaml.ts';
-import { ClusterFile } from '../../../engine/comparison/cluster-file.ts';
-import {
-  appOf,
-  daemonNodes,
-  inNamespace,
-  LISTED_PODS,
-  OWNER_KINDS,
-  ownerOf,
-} from '../../../engine/comparison/owners.ts';
-import { workloadOf } from '../../../engine/comparison/workload.ts';
-import type { Kinds } from '../../../engine/export/fields.ts';
-import { InputError } from '../../../engine/export/shape.ts';
-import { nameOf } from '../../questions/run.ts';
-import { ClusterExport } from '../cluster-export.ts';
-import { readExport } from './read-export.ts';
+import { toYaml } from '../api/encoding/yaml.ts';
+import type { Node, Pod } from '../api/generated/core-v1.ts';
+import type { KubeObject } from '../api/object.ts';
+import type { ClusterFile } from './cluster-file.ts';
+import { appOf, daemonNodes, inNamespace, LISTED_PODS, OWNER_KINDS, ownerOf } from './owners.ts';
 
 export const REMOVED_FIELDS = 'env, command, args, images, annotations and the details of volumes';
 
@@ -24,29 +12,12 @@ const HEADER = `# From an export, with only what scheduling needs. It has no
 # What you add here reaches your plugin.
 `;
 
-class SchedulingExport extends ClusterExport {
-  readonly file = new ClusterFile('needed');
-  override readonly kinds: Kinds = this.file.kinds;
-
-  override add(value: unknown, itemKind?: string): void {
-    this.file.add(value, itemKind);
-  }
-}
-
-/**
- * Throws an InputError if a comparison couldn't use the export. It stops reading once the cluster is too large.
- * @param pause is awaited between the steps that take long
- */
-export async function clusterYamlOf(
-  chunks: Parameters<typeof readExport>[0],
-  pause: () => Promise<unknown> = async () => {},
-): Promise<{ yaml: string; nodes: number; pods: number }> {
-  const exported = new SchedulingExport();
-  await readExport(chunks, exported);
-  if (exported.isCutOff) throw new InputError('The list ends too early. Was the file cut off?');
-  const { file } = exported;
-  await pause();
-  const { nodes, pods } = workloadOf(file);
+/** @param pause is awaited between the steps that take long */
+export async function shortYamlOf(
+  file: ClusterFile,
+  nodes: readonly Node[],
+  pause: () => Promise<unknown>,
+): Promise<string> {
   const apps = groupsOf(file.ofKind<Pod>('Pod'), appOf);
   // An owner's Pods already stand for it.
   const isCovered = (object: KubeObject): boolean =>
@@ -58,7 +29,7 @@ export async function clusterYamlOf(
     if (index % 20 === 0) await pause();
     documents.push(...shortened(app, replicas, nodes).map((object) => toYaml(object)));
   }
-  return { yaml: HEADER + documents.join('---\n').trimEnd(), nodes: nodes.length, pods: pods.length };
+  return HEADER + documents.join('---\n').trimEnd();
 }
 
 function groupsOf(pods: readonly Pod[], keyOf: (pod: Pod) => string): Map<string, Pod[]> {
@@ -92,7 +63,7 @@ function shortened(app: string, all: readonly Pod[], nodes: readonly Node[]): ob
     apiVersion: 'apps/v1',
     kind: isDaemon ? 'DaemonSet' : 'Deployment',
     metadata: {
-      name: nameOf(app),
+      name: app.slice(app.indexOf('/') + 1),
       namespace: first.metadata.namespace ?? 'default',
       ...(!needsNoList && { annotations: { [LISTED_PODS]: `${lines.join('\n')}\n` } }),
     },

@@ -1,6 +1,7 @@
 /** Turns the output of `kubectl describe pod` and `kubectl describe node` back into objects, as far as it shows them. */
 
 import { indentOf } from '../../../engine/export/kubectl-yaml.ts';
+import { plainLine } from '../../../engine/export/pasted-text.ts';
 import type { ClusterExport } from '../cluster-export.ts';
 import { showsNode } from '../from-events.ts';
 import { groupBy } from '../group-by.ts';
@@ -8,7 +9,6 @@ import { assignmentIn } from '../messages/events.ts';
 import { UNNAMED } from '../pods.ts';
 import { Description } from './description.ts';
 import { type EventRow, eventRows, quotedEvents } from './event-rows.ts';
-import { plainLine } from './pasted-text.ts';
 import { asOneLine, unwrap } from './wrapped-lines.ts';
 
 /** A century, in seconds. */

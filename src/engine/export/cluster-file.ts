@@ -1,11 +1,11 @@
 /** Reads a comparison's cluster file, and checks the fields that scheduling needs. An export keeps only those. */
 
 import { isJsonObject, type KubeObject } from '../api/object.ts';
-import { type Kinds, labelSelector, readKinds, requirements, texts } from '../export/fields.ts';
-import { allFields } from '../export/kubectl-yaml.ts';
-import { PasteError, parseYamlOrJson, readPasted } from '../export/pasted-yaml.ts';
-import { FieldError, type Fields, InputError, pick, type Shape } from '../export/shape.ts';
-import { type ObjectSink, YamlObjects } from '../export/yaml-objects.ts';
+import { type Kinds, labelSelector, readKinds, requirements, texts } from './fields.ts';
+import { allFields } from './kubectl-yaml.ts';
+import { PasteError, parseYamlOrJson, readPasted } from './pasted-yaml.ts';
+import { FieldError, type Fields, InputError, pick, type Shape } from './shape.ts';
+import { type ObjectSink, YamlObjects } from './yaml-objects.ts';
 
 export const NODES_MAX = 200;
 export const PODS_MAX = 5_000;

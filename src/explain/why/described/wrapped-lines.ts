@@ -1,10 +1,9 @@
 /** Joins lines that were wrapped. A terminal breaks them at a fixed column, and an editor breaks them between words. */
 
 import { indentOf } from '../../../engine/export/kubectl-yaml.ts';
+import { WIDTH_MIN, widthOf } from '../../../engine/export/pasted-text.ts';
 import { isEventRow } from './event-rows.ts';
 
-/** Shorter lines weren't wrapped. */
-const WIDTH_MIN = 40;
 /** Text after this many characters isn't the rest of a line, but something else, such as a log. */
 const LENGTH_MAX = 20_000;
 
@@ -21,8 +20,6 @@ const isWord = (text: string): boolean => words.has(text.toLowerCase().replace(/
 const isField = (line: string): boolean => /^\s*[A-Z][\w -]*:(?:\s|$)/.test(line);
 const isHeading = (line: string): boolean =>
   /^\s*(?:Type +Reason|LAST SEEN|NAMESPACE|NAME )|^ {2,}-{4}/.test(line);
-const widthOf = (lines: readonly string[]): number =>
-  lines.reduce((most, { length }) => Math.max(most, length), 0);
 
 /** For a description or a table of events, whose outermost lines aren't indented. */
 export function unwrap(lines: readonly string[]): string[] {
@@ -62,17 +59,4 @@ function gapBetween(before: string, after: string, isFull: boolean): string {
   const isBetweenWords =
     /[,:]$/.test(end) || isWord(end.replace(/\.$/, '')) || (isWord(start) && /[\d.}]$/.test(end));
   return isFull && !isBetweenWords ? '' : ' ';
-}
-
-/** In YAML, the rest of a line that a terminal broke is neither indented nor a key. */
-export function unwrapYaml(lines: readonly string[]): string[] {
-  const width = widthOf(lines);
-  const joined: string[] = [];
-  for (const [index, line] of lines.entries()) {
-    const isRest =
-      /^ ?\S/.test(line) && !/^ ?(?:-(?: |--|$)|\.\.\.|[#\]}]|["']?[\w-]+["']? *:(?: |$))/.test(line);
-    if (isRest && width >= WIDTH_MIN && lines[index - 1]?.length === width) joined[joined.length - 1] += line;
-    else joined.push(line);
-  }
-  return joined;
 }

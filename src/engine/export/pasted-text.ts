@@ -51,3 +51,21 @@ export function insideFences(lines: readonly string[]): readonly string[] {
     return isInside && !isFence(line) ? line : '';
   });
 }
+
+/** Shorter lines weren't wrapped. */
+export const WIDTH_MIN = 40;
+export const widthOf = (lines: readonly string[]): number =>
+  lines.reduce((most, { length }) => Math.max(most, length), 0);
+
+/** In YAML, the rest of a line that a terminal broke is neither indented nor a key. */
+export function unwrapYaml(lines: readonly string[]): string[] {
+  const width = widthOf(lines);
+  const joined: string[] = [];
+  for (const [index, line] of lines.entries()) {
+    const isRest =
+      /^ ?\S/.test(line) && !/^ ?(?:-(?: |--|$)|\.\.\.|[#\]}]|["']?[\w-]+["']? *:(?: |$))/.test(line);
+    if (isRest && width >= WIDTH_MIN && lines[index - 1]?.length === width) joined[joined.length - 1] += line;
+    else joined.push(line);
+  }
+  return joined;
+}

@@ -1,14 +1,14 @@
 /** Splits JSON into the items of its Lists. A large cluster's export is longer than a JavaScript string can be. */
 
-import { InputError } from '../../../engine/export/shape.ts';
-import type { ClusterExport } from '../cluster-export.ts';
+import { InputError } from './shape.ts';
+import type { ObjectSink } from './yaml-objects.ts';
 
 const [QUOTE, BACKSLASH, OPEN_LIST, CLOSE_LIST, OPEN_MAP, CLOSE_MAP] = [34, 92, 91, 93, 123, 125];
 /** A List's items are inside an object and an array. */
 const ITEM_DEPTH = 2;
 
 export class JsonObjects {
-  readonly #cluster: ClusterExport;
+  readonly #cluster: ObjectSink;
   #depth = 0;
   #inString = false;
   #escaped = false;
@@ -20,7 +20,7 @@ export class JsonObjects {
   /** The API server leaves `kind` out of the items of a PodList. */
   #itemKind: string | undefined;
 
-  constructor(cluster: ClusterExport) {
+  constructor(cluster: ObjectSink) {
     this.#cluster = cluster;
   }
 

@@ -1,0 +1,78 @@
+/** Reads what kubectl printed, piece by piece, since a large cluster's export doesn't fit in one string. */
+import { JsonObjects } from './json-objects.ts';
+import { cleanLine, insideFences, isNoise, unwrapYaml } from './pasted-text.ts';
+import { InputError } from './shape.ts';
+import { type ObjectSink, YamlObjects } from './yaml-objects.ts';
+
+export type Pieces = AsyncIterable<string> | Iterable<string>;
+
+interface LineReader {
+  line(line: string): void;
+  end(): void;
+}
+
+interface Reader {
+  write(text: string): void;
+  end(): void;
+}
+
+/** The format is chosen after this many characters. */
+const HEAD_LENGTH = 100_000;
+/** The API server doesn't accept a whole object of this size. */
+const LINE_LENGTH_MAX = 4_000_000;
+
+/**
+ * Throws an InputError if the text has a mistake.
+ * @param other gets a text that's neither YAML nor JSON, such as the output of `kubectl describe`
+ */
+export async function readExport(pieces: Pieces, cluster: ObjectSink, other?: LineReader): Promise<void> {
+  let head = '';
+  let reader: Reader | undefined;
+  for await (const text of pieces) {
+    if (reader) reader.write(text);
+    else if ((head += text).length > HEAD_LENGTH) reader = startReading(head, cluster, other);
+  }
+  (reader ?? startReading(head, cluster, other)).end();
+}
+
+function startReading(head: string, cluster: ObjectSink, other?: LineReader): Reader {
+  if (head.includes('\0')) throw new InputError("It isn't a text file. If it's compressed, unpack it first.");
+  const isLarge = head.length > HEAD_LENGTH;
+  // Text that's pasted is short. A large file goes on after `head`, so its lines stay as they are.
+  const pasted = isLarge ? undefined : head.split(/\r*\n|\r/).map(cleanLine);
+  const lines = pasted ?? head.split('\n');
+  const text = lines.join('\n');
+  const code = pasted ? insideFences(pasted) : lines;
+  const content = code.slice(code.findIndex((line) => line.trim() !== '' && !isNoise(line))).join('\n');
+  const started = (reader: Reader, start: string): Reader => {
+    reader.write(start);
+    return reader;
+  };
+  if (/^[\s[]*\{\s*"/.test(content)) return started(new JsonObjects(cluster), content);
+  const isDescription =
+    /^\s*Name:\s|\nName:\s/.test(text) ||
+    !/^[ -]*["']?(?:apiVersion|kind|items)["']? *:|[{,] *"?kind"?:/m.test(text);
+  if (isDescription && other) return started(byLine(other), text);
+  if (isDescription)
+    throw new InputError("It isn't the output of `kubectl get` with `-o yaml` or `-o json`.");
+  const yaml = pasted ? unwrapYaml(code.map((line) => (isNoise(line) ? '' : line))).join('\n') : head;
+  return started(byLine(new YamlObjects(cluster, isLarge)), yaml);
+}
+
+function byLine(objects: LineReader): Reader {
+  let rest = '';
+  const write = (text: string): void => {
+    const lines = (rest + text).replace(/\r+\n|\r(?=[^\r])/g, '\n').split('\n');
+    rest = lines.pop() ?? '';
+    if (rest.length > LINE_LENGTH_MAX)
+      throw new InputError('One of its lines is too long to be from kubectl.');
+    for (const line of lines) objects.line(isNoise(line) ? '' : line);
+  };
+  return {
+    write,
+    end() {
+      if (rest !== '') write('\n');
+      objects.end();
+    },
+  };
+}

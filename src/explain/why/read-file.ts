@@ -1,0 +1,25 @@
+/** Reads a reader's file into a ClusterExport: YAML, JSON, the output of `kubectl describe`, or events. */
+import { readExport } from '../../engine/export/read-export.ts';
+import { InputError } from '../../engine/export/shape.ts';
+import { type Chunks, decodedChunks } from '../../runtime/bridge/decoded-text.ts';
+import { ClusterExport } from './cluster-export.ts';
+import { DescribedObjects } from './described/described-objects.ts';
+
+/** Throws an InputError if the text isn't in any of the formats. */
+export async function readCluster(chunks: Chunks, cluster = new ClusterExport()): Promise<ClusterExport> {
+  await readExport(decodedChunks(chunks), cluster, new DescribedObjects(cluster));
+  return cluster;
+}
+
+/** The same for a file, which has to contain something useful. Errors start with its name. */
+export async function readFile(name: string, chunks: Chunks): Promise<ClusterExport> {
+  try {
+    const cluster = await readCluster(chunks);
+    if (!cluster.isEmpty) return cluster;
+    throw new InputError(
+      "It doesn't contain any Pods or nodes. Use the output of `kubectl get` with `-o yaml`, or of `kubectl describe pod`, or a Pod's events.",
+    );
+  } catch (error) {
+    throw error instanceof InputError ? new InputError(`Couldn't read ${name}. ${error.message}`) : error;
+  }
+}
