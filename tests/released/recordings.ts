@@ -25,7 +25,8 @@ interface Release {
   readonly name: string;
   /**
    * Each step's program with a comment added, with its last what-if's settings if the release had those, and with its
-   * last goal solved. The last text is an exercise in YAML.
+   * last goal solved. Since b203642b, a step with a busy day has two more before that goal: its first starter, and its
+   * first goal with an edit in the busy day's YAML. The last text is an exercise in YAML.
    */
   readonly workFile: string;
   /** A permalink for each of those texts, in the same order. Links to unchanged programs come after them. */
@@ -52,7 +53,7 @@ function readRelease(name: string, embedVersion: EmbedVersion): Release {
 }
 
 const first = readRelease('43a60b4a', 2);
-export const releases: readonly Release[] = [first, readRelease('01fe6871', 3)];
+export const releases: readonly Release[] = [first, readRelease('01fe6871', 3), readRelease('b203642b', 3)];
 
 /** The first saved text of a program, which has that release's default settings. */
 export const recordedProgram = (cell: string, { workFile }: Release = first): string =>

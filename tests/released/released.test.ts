@@ -32,5 +32,6 @@ test('no list was edited or deleted', () => {
     '3221cb0f.txt': '1156f7f17e1e6fc3',
     '43a60b4a.txt': 'b7eba2e9b8771cf9',
     '01fe6871.txt': '9b20b4f768eda956',
+    'b203642b.txt': '9086ccf40d199472',
   });
 });
