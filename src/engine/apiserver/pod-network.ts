@@ -6,8 +6,12 @@ interface HttpAnswer {
   readonly body: string;
 }
 
-/** Sends HTTP requests to Pods, for the `proxy` subresources. A request fails if nothing is listening. */
+/** Reaches Pods, for webhooks and the `proxy` subresources. Both methods fail if nothing is listening. */
 interface PodNetwork {
+  connect(target: {
+    readonly address: string;
+    readonly port: number;
+  }): Promise<{ readonly http?: unknown; readonly tls?: unknown }>;
   request(
     target: { readonly address: string; readonly port: number },
     request: {

@@ -94,6 +94,12 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
     const pod = found && pods.get(podKey(found.sandbox.config));
     return pod ? [{ ...pod, status: { podIP } }] : [];
   };
+  const connect: ClusterNetwork['connect'] = async ({ address, port }) => {
+    const found = sandboxAt(sim, address);
+    if (!found) throw new ConnectionError('unreachable');
+    const { url } = portForward(found.node, found.sandbox);
+    return openUrl(portForwardUrls(sim), url)(port, true);
+  };
   return {
     lookUp: (name, type, upstream) =>
       lookUp({ ...records, namespaces: policies.namespaces, upstream }, name, type),
@@ -147,12 +153,9 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
       if (!etcdMachines().includes(host)) return undefined;
       return (await sim.load(() => import('./etcd-machines.ts'))).sshToMember(sim, host, line);
     },
-    async request({ address, port }, request, wait) {
-      const found = sandboxAt(sim, address);
-      if (!found) throw new ConnectionError('unreachable');
-      const { url } = portForward(found.node, found.sandbox);
-      const open = openUrl(portForwardUrls(sim), url);
-      const { http } = await open(port, true);
+    connect,
+    async request(target, request, wait) {
+      const { http } = await connect(target);
       if (!http) throw new ConnectionError('refused');
       return http(request, wait);
     },

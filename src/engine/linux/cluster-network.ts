@@ -1,7 +1,7 @@
 /** The network of the whole cluster, whose code loads when it's first used. */
 import { type PerSimulation, perSimulation } from '../sim/per-simulation.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import type { HttpRequest, HttpResponse, ServiceNetwork } from './network.ts';
+import type { HttpRequest, HttpResponse, Listener, ServiceNetwork } from './network.ts';
 import type { SshClient } from './ssh-client.ts';
 import type { Wait } from './streams.ts';
 
@@ -21,6 +21,8 @@ export interface ClusterNetwork extends ServiceNetwork {
     line: string,
     client: SshClient,
   ): Promise<{ stdout: string; stderr: string; exitCode: number } | undefined>;
+  /** Finds the server on a Pod's port. Rejects with a ConnectionError if there's none. */
+  connect(target: { readonly address: string; readonly port: number }): Promise<Listener>;
   /** Sends a request to a server in a Pod. Rejects with a ConnectionError if the connection fails. */
   request(
     target: { readonly address: string; readonly port: number },

@@ -7,8 +7,11 @@ import { callLocalServer, failureWords, isReachable, readBody } from '../../api/
 import { goQuote } from '../../api/encoding/go-quote.ts';
 import type { WebhookClientConfig } from '../../api/generated/apiextensions-v1.ts';
 import type { Pod, Service } from '../../api/generated/core-v1.ts';
+import type { Endpoints } from '../../api/generated/endpoints-v1.ts';
 import { selectorFromSet } from '../../api/selectors.ts';
 import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';
+import { notesOf, notSimulated } from '../../sim/notes.ts';
+import { podNetwork } from '../pod-network.ts';
 import { callReaderCode } from './webhook.ts';
 import type { WebhookAnswer, WebhookServer } from './webhook-server.ts';
 
@@ -45,6 +48,8 @@ export async function postReview<Review>(
     return 'failure' in answer ? fail(failureWords(url, answer) ?? 'context deadline exceeded') : answer;
   }
   const found = servers.find((each) => each.address === address);
+  const podFailure = backend && !found && (await callPod(server, backend, port, name));
+  if (podFailure) fail(podFailure);
   if (!found || (backend && !isServed(backend, server)))
     return fail(unreachable(backend ? `${backend.spec?.clusterIP}:${port}` : address));
   if (found.caBundle !== undefined && found.caBundle !== caBundle)
@@ -75,6 +80,31 @@ function isServed({ metadata, spec }: Service, server: AdmissionContext['server'
     .list<Pod>('', 'pods', metadata.namespace)
     .filter((pod) => selector.matches(pod.metadata.labels ?? {}))
     .some((pod) => pod.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'));
+}
+
+/** Why the server in a Service's Pod gives no review. Undefined if nothing listens there. */
+async function callPod(
+  server: AdmissionContext['server'],
+  { metadata, spec }: Service,
+  port: number,
+  webhook: string,
+): Promise<string | undefined> {
+  const portName = spec?.ports?.find((each) => each.port === port)?.name;
+  const { subsets = [] } =
+    server.lookup<Endpoints>('', 'endpoints', metadata.namespace ?? '', metadata.name ?? '') ?? {};
+  const [target] = subsets.flatMap(({ addresses = [], ports = [] }) =>
+    ports
+      .filter(({ name }) => name === portName)
+      .flatMap(({ port }) => addresses.map(({ ip }) => ({ address: ip, port }))),
+  );
+  const network = target && (await podNetwork(server.sim).load?.());
+  // A connection that fails is reported as refused.
+  const listener = target && (await network?.connect(target).catch(() => undefined));
+  if (!listener) return undefined;
+  if (listener.http && !listener.tls) return 'http: server gave HTTP response to HTTPS client';
+  const instead = 'Its Pod accepts the connection, but the call fails here.';
+  notesOf(server.sim).add(notSimulated(`the server of the webhook ${webhook}`, instead));
+  return 'EOF';
 }
 
 function unreachable(address: string): string {

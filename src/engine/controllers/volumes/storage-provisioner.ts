@@ -76,6 +76,10 @@ export function startController({ sim, client, watch, queue }: ControllerContext
     record('Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
     const volume = volumeFor(claim, storageClass, provisioner);
     if (volume.spec?.csi) {
+      const fsType = Object.entries(storageClass.parameters ?? {}).find(([name]) =>
+        /fstype$/i.test(name),
+      )?.[1];
+      if (fsType) volume.spec.csi.fsType = fsType;
       const picked = nodes.get(annotations[selectedNode] ?? '');
       const candidates = picked ? [picked] : [...nodes.values()];
       const affinity = affinityFor(storageClass, provisioner, candidates, sim.random('storage-provisioner'));

@@ -4,6 +4,8 @@ export interface ProbeUrl {
   readonly scheme: string;
   readonly host: string;
   readonly port: number;
+  /** The host and the port as they're written. A redirect may leave out the port. */
+  readonly authority: string;
   /** The path that the probe requests, with its query and fragment. */
   readonly path: string;
 }
@@ -15,7 +17,8 @@ export function probeUrl(scheme: string, host: string, port: number, written: st
   const [, , , , path = '', rest = ''] = REFERENCE.exec(written) ?? [];
   const isMalformed = /%(?![\da-f]{2})/i.test(path);
   const target = isMalformed ? escaped(written, /[%?#]/) : escaped(path) + rest;
-  return { scheme: scheme.toLowerCase(), host, port, path: target.replace(/^(?=[^/?#])/, '/') };
+  const authority = `${host}:${port}`;
+  return { scheme: scheme.toLowerCase(), host, port, authority, path: target.replace(/^(?=[^/?#])/, '/') };
 }
 
 const escaped = (path: string, also?: RegExp): string =>
@@ -28,13 +31,20 @@ const escaped = (path: string, also?: RegExp): string =>
 /** Where a response's `Location` leads. */
 export function redirectedUrl(from: ProbeUrl, location: string): ProbeUrl {
   const [, scheme = from.scheme, host, port, path = '', rest = ''] = REFERENCE.exec(location) ?? [];
-  if (host) return { scheme, host, port: Number(port ?? (scheme === 'https' ? 443 : 80)), path: path + rest };
+  const authority = port ? `${host}:${port}` : `${host}`;
+  if (host)
+    return {
+      scheme,
+      host,
+      port: Number(port ?? (scheme === 'https' ? 443 : 80)),
+      authority,
+      path: path + rest,
+    };
   const folder = path.startsWith('/') ? '' : requestPath(from).replace(/[^/?]*(?:\?.*)?$/, '');
   return { ...from, path: folder + path + rest };
 }
 
-export const formatUrl = ({ scheme, host, port, path }: ProbeUrl): string =>
-  `${scheme}://${host}:${port}${path}`;
+export const formatUrl = ({ scheme, authority, path }: ProbeUrl): string => `${scheme}://${authority}${path}`;
 
 /** The fragment isn't sent. */
 export const requestPath = ({ path }: ProbeUrl): string => path.replace(/#.*/s, '').replace(/^\/?/, '/');

@@ -112,7 +112,7 @@ async function get(
   const request = {
     method: 'GET',
     path: requestPath(url),
-    headers: { host: address, 'user-agent': 'kube-probe/1.36', accept: '*/*', ...headers },
+    headers: { host: url.authority, 'user-agent': 'kube-probe/1.36', accept: '*/*', ...headers },
     body: '',
     client: target.podIP.replace(/\d+$/, '1'),
   };

@@ -3,7 +3,13 @@
  * Source: pkg/kubelet/volumemanager/populator (`createVolumeSpec`), pkg/volume/local, 1.36.4.
  */
 
-import type { PersistentVolume, PersistentVolumeClaim, Volume } from '../../api/generated/core-v1.ts';
+import { isDiskDriver } from '../../api/attachable-volumes.ts';
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  PersistentVolumeSpec,
+  Volume,
+} from '../../api/generated/core-v1.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../api/object.ts';
 import { quantityValue } from '../../api/quantities.ts';
 import { StatusError } from '../../api/status.ts';
@@ -56,6 +62,8 @@ export async function setUpClaim(
   if (mode !== 'Block') {
     const folder = makeDirectories(own ? node : diskOf(sim, 'storage'), path);
     place(node, volumePath(pod, volume.name), folder);
+    // mkfs.ext4 leaves this folder on a new disk.
+    if (folder.diskBytes === undefined && isExtDisk(spec)) makeDirectories(folder, 'lost+found', 0o700);
     if (!own) folder.diskBytes = bytes;
     return;
   }
@@ -67,6 +75,10 @@ export async function setUpClaim(
   all.set(String(device.block.minor), device);
   place(node, devicePath(pod, volume.name), device);
 }
+
+/** Drivers format a disk as ext4, unless its class asks for another file system. */
+const isExtDisk = ({ csi }: PersistentVolumeSpec): boolean =>
+  csi !== undefined && isDiskDriver(csi.driver) && (csi.fsType ?? 'ext4').startsWith('ext');
 
 async function boundVolume(
   context: WorkerContext,

@@ -18,6 +18,8 @@ interface Database {
   /** Variables of which one has to be set. */
   readonly needs?: readonly string[];
   readonly refusal?: string;
+  /** Its error if it finds a new disk's `lost+found` where it wants an empty folder. */
+  readonly checkFolder?: (process: LinuxProcess, args: readonly string[]) => string | undefined;
   readonly ready: string;
 }
 
@@ -29,6 +31,11 @@ const databases: Readonly<Record<string, Database>> = {
     needs: ['POSTGRES_PASSWORD', 'POSTGRES_HOST_AUTH_METHOD'],
     refusal:
       'Error: Database is uninitialized and superuser password is not specified.\n       Set POSTGRES_PASSWORD.\n',
+    checkFolder: ({ environment, files }) => {
+      const folder = environment.get('PGDATA') ?? '/var/lib/postgresql/data';
+      if (!files.exists(`${folder}/lost+found`) || files.exists(`${folder}/PG_VERSION`)) return undefined;
+      return `initdb: error: directory "${folder}" exists but is not empty\ninitdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.`;
+    },
     ready: 'LOG:  database system is ready to accept connections\n',
   },
   mysqld: {
@@ -38,6 +45,13 @@ const databases: Readonly<Record<string, Database>> = {
     needs: ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD'],
     refusal:
       '[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n    Set MYSQL_ROOT_PASSWORD.\n',
+    // MySQL 8 ignores the folder.
+    checkFolder: ({ files, group }, args) =>
+      /^5\b/.test(group.image.tag ?? '') &&
+      files.exists('/var/lib/mysql/lost+found') &&
+      !/ignore.db.dir|datadir/.test(`${args}`)
+        ? '[ERROR] --initialize specified but the data directory has files in it. Aborting.'
+        : undefined,
     ready: '[System] [Server] /usr/sbin/mysqld: ready for connections. port: 3306\n',
   },
   mongod: {
@@ -74,6 +88,8 @@ async function serveDatabase(
   const { needs, refusal, ready } = database;
   if (needs && !needs.some((name) => process.environment.get(name)))
     return process.fail((refusal ?? '').trimEnd());
+  const notEmpty = database.checkFolder?.(process, args);
+  if (notEmpty) return process.fail(notEmpty);
   const port = Number(optionOf(args, ...database.portFlags) ?? database.port);
   const addresses = bind(process, port, optionOf(args, ...database.addressFlags));
   noteMemoryNeeds(process);

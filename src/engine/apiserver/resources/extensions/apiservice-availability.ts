@@ -7,6 +7,7 @@ import type { APIService } from '../../../api/generated/apiregistration-v1.ts';
 import type { Service } from '../../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../../api/generated/discovery-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
+import { notesOf, notSimulated } from '../../../sim/notes.ts';
 import type { Server } from '../../request/request-context.ts';
 import type { Condition } from '../kept-condition.ts';
 
@@ -42,6 +43,8 @@ function obstacle(
         `endpointslices for ${what} have no addresses with port name "${portName}"`,
       ];
   }
+  const instead = 'The API server reports a refused connection, even if a Pod listens.';
+  notesOf(server.sim).add(notSimulated(`the server behind the APIService for ${spec?.group}`, instead));
   const address = `${service.spec?.externalName ?? service.spec?.clusterIP}:${port}`;
   const url = `https://${address}/apis/${spec?.group}/${spec?.version}`;
   return [
