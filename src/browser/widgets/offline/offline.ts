@@ -23,6 +23,8 @@ export type OfflineState =
 export const SERVICE_WORKER = new URL(/* @vite-ignore */ '../service-worker.js', import.meta.url);
 
 const OFF = 'one-pod.offline-off';
+/** Firefox ends a service worker 60 s after its last event, even if it's still saving. Any message is a new event. */
+const KEEP_GOING_MS = 20_000;
 
 export const isOff = (): boolean => {
   try {
@@ -52,7 +54,9 @@ export async function followOffline(
   // The reader has asked the worker to add headers. We leave it alone until they remove it.
   const workers = [known?.installing, known?.active];
   if (workers.some((worker) => worker?.scriptURL.endsWith('?isolated'))) return show({ kind: 'off' });
+  let isSaving = true;
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineState>) => {
+    isSaving = data.kind === 'saving';
     // A message can arrive after the reader has removed the book, or after it's saved.
     if (!isOff() && (data.kind !== 'saving' || !known?.waiting)) show(data);
   });
@@ -60,12 +64,18 @@ export async function followOffline(
   try {
     const registration = await serviceWorker.register(SERVICE_WORKER, { updateViaCache: 'none' });
     if (isOff()) return await removeOffline(); // The reader has just removed it, perhaps on another page.
-    const follow = (worker: ServiceWorker | null) =>
+    const follow = (worker: ServiceWorker | null): void => {
+      let isInstalling = true;
       worker?.addEventListener('statechange', () => {
-        if (worker.state === 'redundant' && !registration.active) show({ kind: 'broken off' });
+        if (worker.state === 'redundant' && isInstalling && !isOff()) show({ kind: 'broken off' });
         if (worker.state === 'installed' && registration.active) show({ kind: 'new edition' });
         if (worker.state === 'activated') worker.postMessage('save');
+        isInstalling = false;
       });
+    };
+    setInterval(() => {
+      if (isSaving) (registration.installing ?? registration.active)?.postMessage('keep going');
+    }, KEEP_GOING_MS);
     follow(registration.installing);
     registration.addEventListener('updatefound', () => follow(registration.installing));
     if (registration.waiting) show({ kind: 'new edition' });
