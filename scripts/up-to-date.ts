@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 /** Folders that a build doesn't read. All others count, so a new one does too. */
 const unread =
-  /^(?:\.astro|\.cache|\.ci|\.git|dist|docs\/(?!mysteries\.md$).*|lib|node_modules|test-results|tests\/(?!golden$)[^/]*)$/;
+  /^(?:\.astro|\.cache|\.ci|\.git|dist|docs\/(?!(?:mysteries|runtimes)\.md$).*|lib|node_modules|test-results|tests\/(?!golden$)[^/]*)$/;
 /** Files that a build reads beside the folders; a log that's written there changes nothing. */
 const configuration = /^(?:astro\.config|package|tsconfig|\.env)/;
 /** Settings that a build takes from its surroundings. */

@@ -3,7 +3,7 @@ import type { RefObject, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { outsideImports } from '../../../../runtime/needs-node.ts';
 import type { CellRuntime } from '../../../../runtime/protocol.ts';
-import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
+import { offersWebContainer, untriedNote } from '../../../../runtime/webcontainer/webcontainer-key.ts';
 import { type Isolation, isolateByWorker, isolation, stopIsolating } from '../../offline/isolation.ts';
 import type { Cell } from '../cell.ts';
 import { isForeign } from '../origin.ts';
@@ -58,7 +58,7 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
       {choice(
         'webcontainer',
         'WebContainer',
-        'Adds real Node.js, with npm and HTTP servers. Your browser downloads it from StackBlitz.',
+        `Adds real Node.js, with npm and HTTP servers. Your browser downloads it from StackBlitz. ${untriedNote}`,
         offersWebContainer && crossOriginIsolated,
       )}
       <p>
