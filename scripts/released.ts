@@ -4,10 +4,12 @@
  *
  * `node scripts/released.ts VERSION` writes the list for a new release. It never changes a list that exists.
  */
+
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { builtIns } from '../src/build/book/built-ins.ts';
 import { fileOfCell } from '../src/build/book/card-files.ts';
+import { chapterSlugs } from '../src/build/book/chapters.ts';
 import { movedSources } from '../src/build/book/moved-sources.ts';
 import { publicSurface } from '../src/build/book/public-surface.ts';
 import { retiredPrograms } from '../src/build/book/retired.ts';
@@ -47,7 +49,7 @@ function pages(): string[] {
   const sources = [...pathsIn('src/engine'), ...movedSources('src/engine').map(({ from }) => from)];
   return [
     ...fixed.map((path) => (path === '404.astro' ? '404.html' : path.replace(/\.astro$/, '/'))),
-    ...textsIn('content/chapters').map((name) => `${name}/`),
+    ...chapterSlugs().map((name) => `${name}/`),
     ...bookSteps().map(({ path }) => path),
     ...textsIn('content/workshop').map((name) => (name === 'agenda' ? 'workshop/' : `workshop/${name}/`)),
     'source/',

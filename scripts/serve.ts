@@ -8,12 +8,14 @@
  * Takes the next free port if the port is taken, unless `--strict-port`. The pages get the headers that make a page
  * cross-origin isolated, which WebContainers need; nothing else of the book does. For a room, see `npm run pack`.
  */
+
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { otherPortWarning } from '../src/cli/workshop/greeting.ts';
 import { serve } from '../src/cli/workshop/site-server.ts';
 import { UnfinishedBook } from '../src/cli/workshop/unfinished-book.ts';
+import { site } from '../src/explain/site.ts';
 import { buildBook } from './build-book.ts';
 
 const { values } = parseArgs({
@@ -45,9 +47,9 @@ const { url, port } = await serve({
 });
 if (wanted !== 0 && port !== wanted) console.log(`${otherPortWarning(wanted, port)}\n`);
 if (book) {
-  console.log(`One Pod is being built. You can open ${url} now: each page shows as soon as it's ready.`);
+  console.log(`${site.name} is being built. You can open ${url} now: each page shows as soon as it's ready.`);
   const status = await buildBook((message) => book.hear(message));
   if (status !== 0) process.exit(status);
   book.finish();
 }
-console.log(`One Pod is at ${url}`);
+console.log(`${site.name} is at ${url}`);

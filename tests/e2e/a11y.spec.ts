@@ -1,5 +1,6 @@
 /** What axe finds, and what it cannot: the keyboard. */
 
+import { site } from '../../src/explain/site.ts';
 import { oneThenSoak } from '../soak.ts';
 import { cell, openEditor, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
@@ -127,7 +128,7 @@ test('the header’s links are reached by Tab, in reading order, and show it', a
     'Skip to the text',
     'Skip to the picture',
     'Skip to the terminal (Alt+K)',
-    'One Pod',
+    site.name,
     'Back',
     expect.stringMatching(new RegExp(`14 of ${stepPages.length}\\s*Score`)),
     'Next',

@@ -1,4 +1,5 @@
 /** The instructor's pages, each opened once, and the projector by keys alone. */
+import { site } from '../../src/explain/site.ts';
 import { codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
 import { desktop, expect, overflow, phone, test } from './fixtures.ts';
 import { resultOf } from './run-column.ts';
@@ -129,7 +130,7 @@ test('the projector shows a phase’s opening between two steps, in both directi
   await page.goto('3-handoff/watch-fan-out/#projector');
   await expect(bar).toContainText('program 1 of');
   await page.keyboard.press('ArrowLeft');
-  await expect(bar).toContainText('The scheduler · One Pod · → next');
+  await expect(bar).toContainText(`The scheduler · ${site.name} · → next`);
   await expect(page.getByRole('figure')).toBeVisible();
   await expect(page.getByRole('banner')).toBeHidden();
   await page.keyboard.press('ArrowRight');

@@ -1,6 +1,7 @@
 /** Every page at every width: nothing sticks out, nothing moves, nothing complains; and the ways between them. */
 
 import type { Page } from '@playwright/test';
+import { site } from '../../src/explain/site.ts';
 import { soakUnless } from '../soak.ts';
 import {
   cutOff,
@@ -189,5 +190,5 @@ test('an address that does not exist says so, with the way back', async ({ page,
   consoleErrors.length = 0;
   await expect(page.getByRole('main')).toContainText('NotFound');
   await page.getByRole('link', { name: 'title page' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^One Pod /);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(`${site.name} One second`);
 });

@@ -4,6 +4,7 @@
  * variable font's weight, so the fonts come from packages with fixed weights. It doesn't support `oklch()` either, so
  * the colors repeat the light theme in src/browser/base/styles/tokens.css. Change both together.
  */
+
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
@@ -11,6 +12,7 @@ import { formatRgb } from 'culori';
 import { POSTER_WIDTH } from '../../browser/pictures/world/story/poster.tsx';
 import { posterSvg } from '../../browser/pictures/world/story/poster-file.tsx';
 import { surroundings } from '../../cli/surroundings.ts';
+import { site } from '../../explain/site.ts';
 import { stepTitles } from '../../explain/step-titles.ts';
 import type { Story } from '../../explain/story/story.ts';
 import { BuildCache } from './build-cache.ts';
@@ -91,7 +93,7 @@ function svgOf({ title, steps: told, phase = 0 }: Card): string {
   );
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${HEIGHT}" font-family="Literata" font-weight="600" fill="${ink}">
     <rect width="${WIDTH}" height="${HEIGHT}" fill="${paper}"/>
-    <text x="${MARGIN}" y="108" font-size="34" fill="${accent}">One Pod</text>
+    <text x="${MARGIN}" y="108" font-size="34" fill="${accent}">${escapeHtml(site.name)}</text>
     <text x="${WIDTH - MARGIN}" y="106" text-anchor="end" font-family="${mono}" font-size="24" fill="${soft}">$ kubectl run nginx --image nginx</text>
     <rect x="${MARGIN}" y="134" width="${WIDTH - 2 * MARGIN}" height="1.5" fill="${rule}"/>
     ${text.join('')}${ruler.join('')}

@@ -1,13 +1,23 @@
 /** What an author can get wrong in the MDX of a chapter or a step. Pure, for tests. */
+import { posix } from 'node:path';
+
 const sourceTag = /<EngineSource\s+path="([^"]*)"/g;
 const pageLink = /\]\((\/[^)]*|\.\.?\/[^)]*)\)/g;
+const image = /!\[[^\]]*\]\((?:<([^>]*)>|([^\s)]*))[^)]*\)/g;
 
 /** `file:line: what is wrong, and what to write instead`, for each mistake in one file. */
 export function mistakesIn(file: string, text: string, exists: (path: string) => boolean): string[] {
   return text.split('\n').flatMap((line, at) => {
     const paths = [...line.matchAll(sourceTag)].map(([, path = '']) => mistakeInPath(path, exists));
-    const links = [...line.matchAll(pageLink)].map(([, link = '']) => mistakeInLink(link, exists));
-    return [...paths, ...links].flatMap((mistake) => (mistake ? `${file}:${at + 1}: ${mistake}` : []));
+    const images = [...line.matchAll(image)].map(([, spaced, path = '']) =>
+      mistakeInImage(file, spaced ?? path, exists),
+    );
+    const links = [...line.replace(image, '').matchAll(pageLink)].map(([, link = '']) =>
+      mistakeInLink(link, exists),
+    );
+    return [...paths, ...images, ...links].flatMap((mistake) =>
+      mistake ? `${file}:${at + 1}: ${mistake}` : [],
+    );
   });
 }
 
@@ -15,6 +25,14 @@ function mistakeInPath(path: string, exists: (path: string) => boolean): string 
   if (!path.startsWith('src/engine/'))
     return `"${path}" is not under src/engine/; write the path from the root`;
   return exists(path) ? undefined : `there is no ${path}; name the file or folder that does this step`;
+}
+
+/** The book works offline, so an image is a file next to its text. */
+function mistakeInImage(file: string, path: string, exists: (path: string) => boolean): string | undefined {
+  const folder = posix.dirname(file.replaceAll('\\', '/'));
+  if (/^(?:\w+:|\/)/.test(path)) return `save ${path} in ${folder}, and write ./${posix.basename(path)}`;
+  const found = posix.join(folder, path.replaceAll('%20', ' '));
+  return exists(found) ? undefined : `there's no image ${found}`;
 }
 
 /** Links within the book begin at its root, so that a text can be shown on several pages. */

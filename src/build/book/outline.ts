@@ -1,11 +1,11 @@
 /** The book's outline, read from its text: the prologue, the five phases of the headline run, part two, and the epilogue. */
 
 import { getCollection } from 'astro:content';
-import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
 import { stepTitles } from '../../explain/step-titles.ts';
 import { type ChapterQuestions, chapterQuestions } from './chapter-questions.ts';
 import { mistakesIn } from './chapter-text.ts';
+import { chapterFile, chapterSlugs } from './chapters.ts';
 import type { Opening } from './openings.ts';
 import { readText } from './read-text.ts';
 import { mistakesInHeadings } from './step-headings.ts';
@@ -54,7 +54,7 @@ export function mistakesInFile(file: string): string[] {
 }
 
 function refuseMistakes(all: readonly BookStep[]) {
-  const chapters = readdirSync('content/chapters').map((name) => join('content/chapters', name));
+  const chapters = chapterSlugs().map(chapterFile);
   const mistakes = [...chapters, ...all.map(({ file }) => file)].flatMap(mistakesInFile);
   const wrong = stepTitles.find(({ number }, at) => all[at]?.number !== number);
   if (wrong || all.length !== stepTitles.length)

@@ -1,6 +1,4 @@
-/** Where cells, exercises, claims and beliefs stand in the book: what the instructor's pages name and link to. */
-import { readdirSync } from 'node:fs';
-import { basename } from 'node:path';
+import { chapterSlugs } from './chapters.ts';
 import { type PlacedCell as CellInText, cellsOnPage } from './placed-cells.ts';
 import { sectionsOf } from './sections.ts';
 import { allowsDrafts, bookSteps } from './steps.ts';
@@ -27,8 +25,7 @@ export const placedThings = untilFilesChange((): PlacedThings => {
   const claims = new Set<string>();
   const beliefs = new Map<string, string>();
   const all = bookSteps();
-  for (const name of readdirSync('content/chapters').sort()) {
-    const slug = basename(name, '.mdx');
+  for (const slug of chapterSlugs()) {
     const steps = all.filter(({ path }) => path.startsWith(`${slug}/`));
     for (const { name: section, title, path, text } of sectionsOf({ slug, title: slug, steps })) {
       for (const cell of cellsInDraft(section, text)) cells.set(cell.file, { ...cell, section: title, path });

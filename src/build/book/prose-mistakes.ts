@@ -3,10 +3,11 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { spellCheckDocument } from 'cspell-lib';
 import { sectionOf } from './claim-paragraphs.ts';
-import { evidenceOf, ledgerOf } from './claims.ts';
+import { evidenceOf } from './claims.ts';
 import { habitIn } from './habits.ts';
 import { claimsIn, type Sentence, sentencesIn } from './prose.ts';
 import { readText } from './read-text.ts';
+import { unproven } from './unproven.ts';
 import { writtenSentences } from './written-text.ts';
 
 const WORDS_MAX = 40;
@@ -26,15 +27,11 @@ export const mistakesInProse = async (file: string): Promise<string[]> => [
   ...(await claimsWithoutEvidence(file)),
 ];
 
-/** The instructor's pages claim nothing by themselves: they link to what the chapters prove. */
-const makesClaims = (file: string): boolean => !/content.workshop/.test(file);
-
 /** The mistakes that are found without running a program. */
 export async function mistakesInWording(file: string): Promise<string[]> {
-  const text = readText(file);
-  const sentences = sentencesIn(text);
+  const sentences = sentencesIn(readText(file));
   return [
-    ...(makesClaims(file) ? unproven(file, text, sentences) : []),
+    ...unproven(file),
     ...sentences
       .filter(({ text }) => text.split(/\s+/).length > WORDS_MAX)
       .map(({ line, text }) => `${file}:${line}: over ${WORDS_MAX} words; make two sentences of it: ${text}`),
@@ -52,32 +49,7 @@ const habits = (file: string, sentences: readonly { line: number; text: string }
     return habit ? [`${file}:${line}: ${habit}: ${text}`] : [];
   });
 
-function unproven(file: string, text: string, sentences: readonly Sentence[]): string[] {
-  const section = sectionOf(file);
-  const ledger = ledgerOf(section);
-  const waivers = Object.values(ledger.waived).flat();
-  const used = new Set<string>();
-  const mistakes: string[] = [];
-  for (const sentence of sentences) {
-    const waiver = waivers.find((beginning) => sentence.text.startsWith(beginning));
-    if (waiver) used.add(waiver);
-    if (waiver || sentence.isTask || sentence.unproven.length === 0) continue;
-    mistakes.push(
-      `${file}:${sentence.line}: no evidence for ${sentence.unproven.join(', ')}; write a <Claim> or waive it: ${sentence.text}`,
-    );
-  }
-  for (const waiver of waivers.filter((each) => !used.has(each)))
-    mistakes.push(
-      `content/ledger/${section}.yaml: no sentence of ${file} begins with "${waiver}"; take it away`,
-    );
-  const claimed = new Set(claimsIn(text).map(({ id }) => id));
-  for (const name of Object.keys(ledger.claims).filter((each) => !claimed.has(each)))
-    mistakes.push(`content/ledger/${section}.yaml: ${file} has no <Claim id="${name}">; take it away`);
-  return mistakes;
-}
-
 export async function claimsWithoutEvidence(file: string): Promise<string[]> {
-  if (!makesClaims(file)) return [];
   const ids = [...new Set(claimsIn(readText(file)).map(({ id }) => id))];
   const looked = await Promise.allSettled(ids.map((id) => evidenceOf(`${sectionOf(file)}/${id}`)));
   return looked.flatMap((each) => (each.status === 'rejected' ? [(each.reason as Error).message] : []));
@@ -104,6 +76,6 @@ async function misspelled(file: string, sentences: readonly Sentence[]): Promise
   );
   return issues.map(
     ({ text: word, offset }) =>
-      `${file}:${document.slice(0, offset).split('\n').length}: no dictionary knows "${word}"; mend it, or add it to content/words.txt`,
+      `${file}:${document.slice(0, offset).split('\n').length}: no dictionary knows "${word}"; fix it, or add it to content/words.txt`,
   );
 }

@@ -1,4 +1,5 @@
 /** The texts that the book is made of, in the order in which they are read. */
+import { chapterFile } from './chapters.ts';
 import { sectionOf } from './claim-paragraphs.ts';
 import type { Chapter } from './outline.ts';
 import { readText } from './read-text.ts';
@@ -30,7 +31,7 @@ export const storySection = (): Section => ({
 
 /** The chapter's own text, and after it that of each of its steps. */
 export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title' | 'steps'>): Section[] {
-  const file = `content/chapters/${slug}.mdx`;
+  const file = chapterFile(slug);
   return [
     { name: sectionOf(slug), title, path: `${slug}/`, text: readText(file), file },
     ...steps.map((step) => ({

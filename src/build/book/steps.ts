@@ -1,9 +1,11 @@
 /** The texts of the steps: `content/steps/score.mdx` is the page `3-handoff/score/`, and its evidence `content/ledger/score.yaml`. */
+
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { z } from 'astro/zod';
-import { parse, parseDocument } from 'yaml';
+import { parse } from 'yaml';
 import { type StepTitle, stepTitles } from '../../explain/step-titles.ts';
+import { chapterSlugs, frontmatterOf } from './chapters.ts';
 import { readText } from './read-text.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
@@ -54,7 +56,7 @@ const searchesFile = 'content/searches.yaml';
 
 /** The steps in their order. Throws an Error with the file and what's wrong in its frontmatter. */
 export const bookSteps = untilFilesChange((): readonly BookStep[] => {
-  const chapters = readdirSync('content/chapters').map((name) => basename(name, '.mdx'));
+  const chapters = chapterSlugs();
   const searches = parse(readText(searchesFile)) as Readonly<Record<string, string[]>>;
   const all = readdirSync(folder)
     .filter((name) => name.endsWith('.mdx'))
@@ -78,7 +80,7 @@ function stepIn(
 ): BookStep {
   const text = readText(file);
   const name = basename(file, '.mdx');
-  const written = parseDocument(/^---\n([\s\S]*?)\n---\n/.exec(text)?.[1] ?? '').toJS();
+  const written = frontmatterOf(text);
   const { data = draftFrontmatter(name, written), error } = stepFrontmatter.safeParse(written);
   const info = stepTitles[data.number - 1] ?? { ...(stepTitles.at(-1) as StepTitle), title: name };
   const mistakes = error?.issues.map(({ path, message }) => `${file}: ${path.join('.')}: ${message}`) ?? [];

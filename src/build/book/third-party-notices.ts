@@ -68,7 +68,7 @@ export function thirdPartyNotices(): AstroIntegration {
 }
 
 const line = `\n\n${'-'.repeat(80)}\n\n`;
-const opening = `One Pod contains the following works of others, under their licenses.${line}`;
+const opening = `This book contains the following works of others, under their licenses.${line}`;
 
 /** The folders of the packages that these modules belong to, by name. A package within another's folder is its own. */
 export function packagesOf(modules: Iterable<string>): string[] {

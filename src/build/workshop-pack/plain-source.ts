@@ -2,8 +2,10 @@
  * The engine's source for the workshop pack, where its pages would take up half of the zip. Each folder gets one plain
  * page with all its files, and a file's address leads there. Pages with a program to run stay as they are.
  */
+
 import { readdirSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
+import { site } from '../../explain/site.ts';
 import { escapeHtml } from '../book/escape-html.ts';
 import { readText } from '../book/read-text.ts';
 
@@ -51,7 +53,7 @@ const redirect = (to: string): string =>
 function folderPage(folder: string, content: string): string {
   const top = posix.relative(`/${folder}`, '/') || '.';
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>src/engine/${folder} · One Pod</title><link rel="icon" href="${top}/../icon.svg">
+<title>src/engine/${folder} · ${escapeHtml(site.name)}</title><link rel="icon" href="${top}/../${site.logo ?? 'icon.svg'}">
 <style>html{color-scheme:light dark;font:1rem/1.5 system-ui;margin:1rem}pre{white-space:pre-wrap;overflow-wrap:anywhere}</style>
-<main><a href="${top}/../index.html">One Pod</a><h1>src/engine/${folder}</h1>${content}</main><script src="${top}/mark-line.js"></script>`;
+<main><a href="${top}/../index.html">${escapeHtml(site.name)}</a><h1>src/engine/${folder}</h1>${content}</main><script src="${top}/mark-line.js"></script>`;
 }

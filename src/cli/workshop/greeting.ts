@@ -4,7 +4,7 @@ import type { Reach } from './lan-addresses.ts';
 
 export function greeting(port: number, { only, own, others }: Reach): string {
   const lines = [
-    'One Pod is running. Press Ctrl+C to stop it.',
+    'The book is running. Press Ctrl+C to stop it.',
     only
       ? `It listens on ${only} only, port ${port}.`
       : `It listens on every address of this computer, port ${port}. To choose one, use --host.`,

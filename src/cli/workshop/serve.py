@@ -35,6 +35,7 @@ CONTENT_TYPES = {
     ".txt": "text/plain; charset=utf-8",
     ".wasm": "application/wasm",
     ".webmanifest": "application/manifest+json",
+    ".webp": "image/webp",
     ".woff2": "font/woff2",
     ".xml": "application/xml; charset=utf-8",
 }
@@ -309,7 +310,7 @@ def drawn(rows):
 
 
 def greeting(port, only, own, addresses):
-    lines = ["One Pod is running. Press Ctrl+C to stop it."]
+    lines = ["The book is running. Press Ctrl+C to stop it."]
     if only:
         lines += ["It listens on %s only, port %d." % (only, port)]
     else:

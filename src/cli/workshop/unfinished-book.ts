@@ -67,7 +67,7 @@ const notReady = `<!doctype html>
   <meta charset="utf-8">
   <meta name="viewport" content="width=device-width">
   <meta http-equiv="refresh" content="1">
-  <title>Being built · One Pod</title>
+  <title>Being built</title>
   <style>
     :root { color-scheme: light dark; }
     body { margin: 20vh auto; max-width: 30rem; padding: 0 1.5rem; font: 1.125rem / 1.6 Georgia, serif; }

@@ -28,3 +28,19 @@ test('a link to a page that is not there is told, and so is one that only works 
     "a.mdx:2: ../3-handoff/score/ isn't a page; write /3-handoff/score/ or /glossary/",
   ]);
 });
+
+test.for([
+  ['![Our logo](./acme.png)', undefined],
+  ['![](acme.png "Acme") and [a page](/glossary/)', undefined],
+  ['[![](<our logo.png>)](/glossary/) ![](our%20logo.png)', undefined],
+  ['![](../acme.png)', "there's no image content/acme.png"],
+  [
+    '![](https://acme.example/a.png)',
+    'save https://acme.example/a.png in content/chapters, and write ./a.png',
+  ],
+] as const)('an image is a file next to its text: %s', ([text, mistake]) => {
+  const all = [...files, 'content/chapters/acme.png', 'content/chapters/our logo.png'];
+  expect(mistakesIn('content/chapters/a.mdx', text, (path) => all.includes(path))).toEqual(
+    mistake ? [`content/chapters/a.mdx:1: ${mistake}`] : [],
+  );
+});

@@ -38,7 +38,7 @@ export async function unpackFile(name: string): Promise<string> {
     throw new LinkError(
       'A newer version of the book made this link. Reload the page, or open the link there.',
     );
-  if (name.length > LINK_CHARS_MAX) throw new LinkError('This link is too long. One Pod didn’t make it.');
+  if (name.length > LINK_CHARS_MAX) throw new LinkError('This link is too long. This book didn’t make it.');
   const text = await unpack(name.slice('m1.'.length), MYSTERY_BYTES_MAX, 'mystery');
   if (text === '') throw new LinkError(broken);
   return text;

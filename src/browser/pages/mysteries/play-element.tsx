@@ -1,6 +1,8 @@
 /** `<one-pod-mystery>`: the text of the mystery that the page's address names, and its terminal. */
+
 import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
+import { site } from '../../../explain/site.ts';
 import { followLesson } from '../../state/class/lesson.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { Drawer } from '../../widgets/terminal/drawer.tsx';
@@ -45,7 +47,7 @@ function PlayView({ play, list, steps }: Props): ComponentChildren {
   useLayoutEffect(() => {
     if (!game || !address) return;
     history.replaceState(null, '', hashOf(address));
-    document.title = `${game.variant.title.replaceAll('`', '')} · Mysteries · One Pod`;
+    document.title = `${game.variant.title.replaceAll('`', '')} · Mysteries · ${site.name}`;
   }, [game]);
   return (
     <>

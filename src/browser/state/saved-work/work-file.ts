@@ -25,7 +25,7 @@ export const openWorkFile = async (file: Blob): Promise<Contents> =>
 export function readWorkFile(text: string): Contents {
   const file = parse(text);
   if (!isJsonObject(file) || file['format'] !== FORMAT)
-    throw new Error('One Pod didn’t save this file. Choose one that you made with “Save as a file”.');
+    throw new Error('This book didn’t save this file. Choose one that you made with “Save as a file”.');
   if (file['version'] !== 1 && file['version'] !== VERSION)
     throw new Error(
       `A newer version of the book saved this file (format ${String(file['version'])}, and this page can read ${VERSION}). Open it there.`,
@@ -58,7 +58,7 @@ function parse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new Error('One Pod didn’t save this file, or part of it is missing. Nothing was added.');
+    throw new Error('This book didn’t save this file, or part of it is missing. Nothing was added.');
   }
 }
 

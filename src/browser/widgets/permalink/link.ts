@@ -63,7 +63,7 @@ export async function decodeLink(hash: string): Promise<Link> {
     throw new LinkError(
       'A newer version of the book made this link. Reload the page, or open the link there.',
     );
-  if (hash.length > LINK_CHARS_MAX) throw new LinkError('This link is too long. One Pod didn’t make it.');
+  if (hash.length > LINK_CHARS_MAX) throw new LinkError('This link is too long. This book didn’t make it.');
   // Email programs wrap long lines, and some include the period or bracket after a link.
   const [letters = ''] = /^[\w-]*/.exec(data.replace(/%(?:20|0D|0A)/gi, '')) ?? [];
   // Links of the first release can end in characters that GitHub and others cut off.

@@ -32,8 +32,8 @@ test('a file of version 1 is read for ever', () => {
 test.each([
   ['a picture', '\u0089PNG', 'or part of it is missing'],
   ['a file that is cut off', writeWorkFile(contents).slice(0, -9), 'or part of it is missing'],
-  ['somebody else’s JSON', '{"revisions":[]}', 'One Pod didn’t save this file'],
-  ['an array', '[]', 'One Pod didn’t save this file'],
+  ['somebody else’s JSON', '{"revisions":[]}', 'This book didn’t save this file'],
+  ['an array', '[]', 'This book didn’t save this file'],
   ['a newer file', '{"format":"one-pod work","version":3}', 'A newer version of the book'],
   [
     'a step that is none',

@@ -1,5 +1,7 @@
 /** The poster: the whole story on one sheet, numbered like the scenes. */
+
 import type { ComponentChildren } from 'preact';
+import { CREDIT } from '../../../../explain/site.ts';
 import type { Story } from '../../../../explain/story/story.ts';
 import { shortened } from '../labels.ts';
 import { scriptOf } from './frame.ts';
@@ -100,7 +102,7 @@ export function Poster({
         )}
         <text y={height - 26} font-size="15" fill="var(--ink-soft)">
           <tspan font-weight="600" fill="var(--ink)">
-            One Pod
+            {CREDIT}
           </tspan>
           , drawn from a simulated cluster. The steps and their order are from Saiyam Pathak’s article “What
           Actually Happens When You Run kubectl run nginx”, at blog.kubesimplify.com.

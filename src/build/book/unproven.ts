@@ -1,0 +1,44 @@
+/** Finds the facts that have no evidence, in the texts that ask for that check. */
+import { resolve } from 'node:path';
+import { chapterFile, frontmatterOf } from './chapters.ts';
+import { sectionOf } from './claim-paragraphs.ts';
+import { ledgerOf } from './claims.ts';
+import { claimsIn, sentencesIn } from './prose.ts';
+import { readText } from './read-text.ts';
+import { storySection } from './sections.ts';
+import { bookSteps } from './steps.ts';
+
+/** `file:line: what to do`, for each such fact, and for each entry in the ledger that the text doesn't use. */
+export function unproven(file: string): string[] {
+  if (!needsEvidence(file)) return [];
+  const text = readText(file);
+  const section = sectionOf(file);
+  const ledger = ledgerOf(section);
+  const waivers = Object.values(ledger.waived).flat();
+  const used = new Set<string>();
+  const mistakes: string[] = [];
+  for (const sentence of sentencesIn(text)) {
+    const waiver = waivers.find((beginning) => sentence.text.startsWith(beginning));
+    if (waiver) used.add(waiver);
+    if (waiver || sentence.isTask || sentence.unproven.length === 0) continue;
+    mistakes.push(
+      `${file}:${sentence.line}: no evidence for ${sentence.unproven.join(', ')}; write a <Claim> or waive it: ${sentence.text}`,
+    );
+  }
+  for (const waiver of waivers.filter((each) => !used.has(each)))
+    mistakes.push(
+      `content/ledger/${section}.yaml: no sentence of ${file} begins with "${waiver}"; take it away`,
+    );
+  const claimed = new Set(claimsIn(text).map(({ id }) => id));
+  for (const name of Object.keys(ledger.claims).filter((each) => !claimed.has(each)))
+    mistakes.push(`content/ledger/${section}.yaml: ${file} has no <Claim id="${name}">; take it away`);
+  return mistakes;
+}
+
+/** A chapter's frontmatter decides, for its steps too. The story always needs evidence. */
+function needsEvidence(file: string): boolean {
+  const isThisFile = (other: { readonly file: string }): boolean => resolve(other.file) === resolve(file);
+  if (isThisFile(storySection())) return true;
+  const [chapter] = bookSteps().find(isThisFile)?.path.split('/') ?? [];
+  return frontmatterOf(readText(chapter ? chapterFile(chapter) : file))?.['needsEvidence'] === true;
+}

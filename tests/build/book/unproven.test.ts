@@ -1,0 +1,32 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { chapterFile, frontmatterOf } from '../../../src/build/book/chapters.ts';
+import { readText } from '../../../src/build/book/read-text.ts';
+import { bookSteps } from '../../../src/build/book/steps.ts';
+import { unproven } from '../../../src/build/book/unproven.ts';
+
+function unprovenWith(frontmatter: string): string[] {
+  const folder = mkdtempSync(join(tmpdir(), 'one-pod-chapter-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, '99-our-clusters.mdx');
+  writeFileSync(file, `---\n${frontmatter}\n---\n\nAt Acme, we run 3 clusters.\n`);
+  return unproven(file);
+}
+
+test('a fact only needs evidence in a chapter that asks for it', () => {
+  expect(unprovenWith('title: Acme')).toEqual([]);
+  expect(unprovenWith('needsEvidence: true')).toEqual([expect.stringContaining(':5: no evidence for 3;')]);
+});
+
+test('the book’s own chapters ask for it', () => {
+  const slugs = new Set([
+    '0-prologue',
+    '6-epilogue',
+    ...bookSteps().map(({ path }) => path.split('/')[0] ?? ''),
+  ]);
+  expect([...slugs].filter((slug) => !frontmatterOf(readText(chapterFile(slug)))?.['needsEvidence'])).toEqual(
+    [],
+  );
+});
