@@ -28,6 +28,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'links',
     'story',
     'playground',
+    'workbench',
     'mysteries',
     'lab',
     'service-check',

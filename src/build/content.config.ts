@@ -27,4 +27,7 @@ export const collections = {
   steps: defineCollection({
     loader: glob({ pattern: '*.mdx', base: 'content/steps' }),
   }),
+  workbenches: defineCollection({
+    loader: glob({ pattern: '*.mdx', base: 'content/workbenches' }),
+  }),
 };

@@ -20,7 +20,8 @@ export type LogLevel = 'log' | 'info' | 'warn' | 'error' | 'debug';
 
 /** One thing that a program printed, displayed or threw. */
 export type Output =
-  | { kind: 'log'; level: LogLevel; text: string }
+  /** The last one may only say how many lines were `omitted`. */
+  | { kind: 'log'; level: LogLevel; text: string; omitted?: number }
   | { kind: 'view'; view: View; text: string }
   | { kind: 'error'; error: CellError };
 

@@ -402,10 +402,22 @@ export const contract: ContractCase[] = [
     },
   },
   {
-    name: 'a hundred thousand outputs are cut with a sentence',
-    request: cell('for (let i = 0; i < 1e5; i++) console.log(i);'),
+    name: 'a hundred thousand lines are cut and counted, and what is displayed after them still arrives',
+    request: cell(
+      "import { display } from '#engine';\nfor (let i = 0; i < 1e5; i++) console.log(i);\ndisplay('after');",
+    ),
     check(result) {
-      expect(logs(result)).toHaveLength(1_000);
+      expect(logs(result).slice(999)).toEqual(['999', '… and 99,000 more lines']);
+      expect(outputs(result).at(-2)).toMatchObject({ kind: 'view', text: 'after' });
+      expect(errors(result)).toEqual([]);
+      expect(result.exit).toBe(0);
+    },
+  },
+  {
+    name: 'a hundred thousand outputs are cut with a sentence',
+    request: cell("import { display } from '#engine';\nfor (let i = 0; i < 1e5; i++) display(i);"),
+    check(result) {
+      expect(outputs(result)).toHaveLength(1_001);
       expect(errors(result)).toEqual([
         { name: 'OutputCut', message: 'This is only the first 1000 outputs. Your program has more.' },
       ]);

@@ -20,6 +20,8 @@ export const menu: readonly Use[] = [
   {
     title: 'Try your own code',
     places: [
+      { path: 'workbench/score/', name: 'Scheduler plugin' },
+      { path: 'workbench/mutate/', name: 'Admission hook' },
       { path: 'rehearsal/', name: 'Rehearsal', note: 'Test your manifest' },
       { path: 'playground/', name: 'Playground', note: 'Your own cluster' },
       ...(offersWebContainer ? [{ path: 'lab/', name: 'The Lab', note: 'A shell, with npm' }] : []),

@@ -11,7 +11,13 @@ import { unproven } from './unproven.ts';
 import { writtenSentences } from './written-text.ts';
 
 const WORDS_MAX = 40;
-const folders = ['content/story', 'content/chapters', 'content/steps', 'content/workshop'];
+const folders = [
+  'content/story',
+  'content/chapters',
+  'content/steps',
+  'content/workbenches',
+  'content/workshop',
+];
 
 export const proseFiles = (): string[] =>
   folders.flatMap((folder) =>

@@ -1,4 +1,6 @@
 /** The texts that the book is made of, in the order in which they are read. */
+
+import { workbenches, workbenchPath } from '../../explain/workbenches.ts';
 import { chapterFile } from './chapters.ts';
 import { sectionOf } from './claim-paragraphs.ts';
 import type { Chapter } from './outline.ts';
@@ -28,6 +30,14 @@ export const storySection = (): Section => ({
   text: readText(STORY_FILE),
   file: STORY_FILE,
 });
+
+/** Each workbench's "Use it on your cluster". */
+export const workbenchSections = (): Section[] =>
+  workbenches.map((workbench) => {
+    const file = `content/workbenches/${workbench.name}-workbench.mdx`;
+    const title = `${workbench.title}: ${workbench.label}`;
+    return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file), file };
+  });
 
 /** The chapter's own text, and after it that of each of its steps. */
 export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title' | 'steps'>): Section[] {

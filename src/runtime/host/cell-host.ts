@@ -39,6 +39,8 @@ export interface CellHost {
 /** Output beyond these limits is cut off. Further events stay here until the page asks for them. */
 export const outputLimits = {
   outputs: 1_000,
+  /** Calls of `console`. A plugin makes thousands, and what the program displays afterwards still has to fit. */
+  logs: 1_000,
   textChars: 1_000_000,
   oneTextChars: 50_000,
   events: EVENTS_UNASKED,
@@ -59,7 +61,8 @@ const ENTERINGS_PER_GAP = 200;
 export function startCellHost(options: CellHostOptions): CellHost {
   const { host, locate } = options;
   const post = cloning(options.post);
-  const output = limitOutput((shown) => post({ type: 'output', output: shown }));
+  const show = (shown: Output): void => post({ type: 'output', output: shown });
+  const output = limitOutput(show);
   const trace = new TraceSender(post, options.now);
   const clusters: Cluster[] = [];
   let exitCode = 0;
@@ -79,7 +82,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
   host.entering = entering.enter;
   const simulation = watchSimulation(host, options.now);
   host.clockMoved = progress.clockMoved;
-  redirectConsole(output);
+  const logs = redirectConsole(output);
   useProgramDate(host);
 
   let hasEnded = false;
@@ -137,6 +140,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
       const replacing = clusters.at(-1)?.replaced();
       const names = await replacing?.catch(() => undefined);
       if (names?.length) post({ type: 'swapped', names });
+      logs.end(show);
       trace.end();
       post({ type: 'ended', exitCode });
       hasEnded = true;
@@ -269,7 +273,8 @@ function limitOutput(show: (output: Output) => void): (output: Output) => void {
       return;
     }
     if (outputs > outputLimits.outputs || chars > outputLimits.textChars) return;
-    outputs += 1;
+    // The console has a limit of its own.
+    if (output.kind === 'view') outputs += 1;
     const limited = limitOne(output);
     chars += limited.chars;
     if (outputs > outputLimits.outputs) {
@@ -319,11 +324,23 @@ function shorten(text: string): string {
   return text.length <= limit ? text : `${text.slice(0, limit)}\n… ${text.length - limit} more characters`;
 }
 
-function redirectConsole(output: (output: Output) => void): void {
+/** Past the limit, lines are only counted. `end` says how many those were. */
+function redirectConsole(output: (output: Output) => void): { end(show: (output: Output) => void): void } {
   const levels: LogLevel[] = ['log', 'info', 'warn', 'error', 'debug'];
+  let [calls, omitted] = [0, 0];
   for (const level of levels) {
-    console[level] = (...values: unknown[]) => output({ kind: 'log', level, text: formatArguments(values) });
+    console[level] = (...values: unknown[]) => {
+      const text = formatArguments(values);
+      if (++calls <= outputLimits.logs) output({ kind: 'log', level, text });
+      else omitted += text.split('\n').length;
+    };
   }
+  return {
+    end(show) {
+      const text = `… and ${omitted.toLocaleString('en-US')} more ${omitted === 1 ? 'line' : 'lines'}`;
+      if (omitted > 0) show({ kind: 'log', level: 'info', text, omitted });
+    },
+  };
 }
 
 /**

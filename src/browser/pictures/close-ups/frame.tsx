@@ -46,7 +46,7 @@ type ControlsProps = Pick<FrameProps, 'closeUp' | 'program' | 'isElsewhere'> & {
   readonly set?: Actions['set'] | undefined;
 };
 
-function WithSettings({
+export function WithSettings({
   closeUp,
   program,
   set,

@@ -28,19 +28,7 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
   );
   const { clock } = playback;
   const hasFocus = signal(figure.matches(':focus-within'));
-  const actions: Actions = {
-    set: (name, value) => void live.set({ [name]: value }).then(playback.finish),
-    reset: () => void live.state.peek().reset(),
-    pick(picked) {
-      const state = live.state.peek();
-      const scene = state.scene.peek();
-      const [named, view = scene.view] = picked.split(VIEW);
-      const subject = named || (scene.subject ?? '');
-      state.pick(view ? subject + VIEW + view : subject);
-      // The reader has already watched the day play.
-      if (subject === BUSY_DAY) clock.seek(clock.end.peek());
-    },
-  };
+  const actions = actionsOf(live, playback);
   const Live = (): VNode => {
     const [state, program] = [live.state.value, live.program.value];
     return (
@@ -70,4 +58,21 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
   // The last stop is the one that explains itself.
   addEventListener('beforeprint', () => clock.seek(clock.end.peek()));
   return playback;
+}
+
+export function actionsOf(live: Pick<LiveCloseUp, 'state' | 'set'>, playback: Playback): Actions {
+  const { clock } = playback;
+  return {
+    set: (name, value) => void live.set({ [name]: value }).then(playback.finish),
+    reset: () => void live.state.peek().reset(),
+    pick(picked) {
+      const state = live.state.peek();
+      const scene = state.scene.peek();
+      const [named, view = scene.view] = picked.split(VIEW);
+      const subject = named || (scene.subject ?? '');
+      state.pick(view ? subject + VIEW + view : subject);
+      // The reader has already watched the day play.
+      if (subject === BUSY_DAY) clock.seek(clock.end.peek());
+    },
+  };
 }

@@ -14,16 +14,18 @@ const INTRO_LINES = 3;
 
 export interface OutputProps extends ErrorActions {
   readonly outputs: readonly ProgramOutput[];
+  /** No output is folded away. */
+  readonly isWhole?: boolean;
 }
 
 /** Outputs after the first 20 lines are folded away, except for errors. */
-export function Output({ outputs, ...actions }: OutputProps): VNode {
+export function Output({ outputs, isWhole, ...actions }: OutputProps): VNode {
   const draw = (some: readonly ProgramOutput[]): VNode[] =>
     some.map((output, index) => <OneOutput key={index} output={output} {...actions} />);
   const shown = countShown(outputs);
   const later = outputs.slice(shown);
   const hidden = later.reduce((sum, output) => sum + linesIn(output), 0);
-  if (!isLong(LINES_SHOWN + hidden)) return <>{draw(outputs)}</>;
+  if (isWhole || !isLong(LINES_SHOWN + hidden)) return <>{draw(outputs)}</>;
   return (
     <>
       {draw(outputs.slice(0, shown))}

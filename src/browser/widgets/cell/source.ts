@@ -84,13 +84,13 @@ export const firstFileOf = (source: CellSource, text: string): string =>
 export const tabsOf = (source: CellSource, text: string): Files =>
   programOfText(text, fileNameOf(firstFileOf(source, text))).files;
 
-/** Each step has one such program. Its picture draws the run, and has a control for each of its settings. */
-export const isStepProgram = ({ key }: Pick<CellSource, 'key'>): boolean => key.startsWith('steps/');
+/** Each step has one such program, and a workbench has its step's. Its picture draws the run, and has a control for each of its settings. */
+export const isStepProgram = ({ key }: Pick<CellSource, 'key'>): boolean =>
+  /^(?:steps|workbench)\//.test(key);
 
 /** The lines of the first file that stay in view. Lines that the reader has changed are never folded away. */
 export function linesInView({ original, lines }: CellSource, cardText: string): LineRange {
-  // The Busy day switch changes a program's last line, which shouldn't unfold it.
-  const text = splitFiles(cardText).first.replace(/await busyDay\(\);$/, 'await onePod();');
+  const text = splitFiles(cardText).first;
   const [book, count] = [splitFiles(original).first.split('\n'), text.split('\n').length];
   const [first, last] = lines ?? [1, book.length];
   const head = text.startsWith(`${book.slice(0, first - 1).join('\n')}\n`) ? first - 1 : 0;

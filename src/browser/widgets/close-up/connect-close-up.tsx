@@ -72,8 +72,6 @@ export async function connectCloseUp(element: HTMLElement, cell: Cell): Promise<
   );
   connectTerminal(runs, cell);
   offerNewerProgram(cell);
-  if (closeUp.settings?.['busyDay'])
-    void import('./busy-day-files.ts').then(({ connectBusyDay }) => connectBusyDay(cell), console.warn);
   shareWithCards(cell, runs, playback);
   void showSavedWork(cell);
 

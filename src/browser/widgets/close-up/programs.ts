@@ -54,7 +54,7 @@ const otherPrograms = (): OtherProgram[] =>
   });
 
 /** @param warm resolves when a run no longer has to compete with the one that warms the engine */
-function programOf(cell: Cell, warm: Promise<void>): StepProgram {
+export function programOf(cell: Cell, warm: Promise<void>): StepProgram {
   const { original } = cell.source;
   return {
     original,

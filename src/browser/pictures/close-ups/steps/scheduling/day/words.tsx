@@ -32,7 +32,7 @@ export function dayStops(day: Day, point: ExtensionPoint): Stop[] {
   ];
 }
 
-function resultOf(day: Day, point: ExtensionPoint): string {
+export function resultOf(day: Day, point: ExtensionPoint): string {
   if (day.error) return `Your plugin failed on day ${day.number}, so the comparison stopped there.`;
   if (day.repeats === false) return `${day.sentence} But your plugin doesn’t repeat a day.`;
   if (day.hasMovedPods) return day.sentence;

@@ -1,28 +1,11 @@
-/** The files that only a busy day reads: editing one, trying a profile, and taking the configuration along. */
+/** Trying a profile, and taking the configuration along. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { configurationOf } from '../../../../src/browser/widgets/cell/download-configuration.ts';
-import { isOnlyForBusyDay, withProfile } from '../../../../src/browser/widgets/close-up/busy-day-files.ts';
+import { withProfile } from '../../../../src/browser/pages/workbench/profiles.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { schedulerConfiguration } from '../../../../src/cli/extender/configuration.ts';
-import { splitFiles, withFile } from '../../../../src/runtime/card-text.ts';
-
-test.for([
-  ['mutating-admission', 'objects.yaml'],
-  ['validating-admission', 'objects.yaml'],
-  ['filter', 'cluster.yaml,scheduler.yaml'],
-  ['score', 'cluster.yaml,scheduler.yaml'],
-])('in %s, only the busy day reads %s', async ([step, names]) => {
-  const { settings } = await import(`../../../../src/browser/pictures/close-ups/steps/${step}/settings.ts`);
-  const text = readCardText(`steps/${step}.ts`);
-  const found = (card: string): string =>
-    Object.keys(splitFiles(card).others)
-      .filter((file) => isOnlyForBusyDay(card, file, settings))
-      .join();
-  expect(found(text)).toBe(names);
-  expect(found(withSettings(text, { busyDay: true }, settings))).toBe('');
-});
+import { withFile } from '../../../../src/runtime/card-text.ts';
 
 test('the profile that was tried goes into the download, and from there into the extender’s scheduler', () => {
   const original = readCardText('steps/score.ts');

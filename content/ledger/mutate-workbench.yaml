@@ -1,0 +1,4 @@
+waived:
+  direction:
+    - The one-pod command runs your webhook
+    - Replace MY_IP with

@@ -1,0 +1,4 @@
+waived:
+  direction:
+    - The one-pod command runs
+    - Replace MY_IP with

@@ -1,0 +1,137 @@
+/** Connects a workbench's card to its picture and its report. The page has one run, which is the card's. */
+import { computed, effect } from '@preact/signals';
+import type { VNode } from 'preact';
+import { nameOf } from '../../../explain/questions/run.ts';
+import { lessonKey, type Workbench, workbenchOf } from '../../../explain/workbenches.ts';
+import { needsNode } from '../../../runtime/needs-node.ts';
+import type { Output } from '../../../runtime/protocol.ts';
+import { whileReading } from '../../base/dom/first-interaction.ts';
+import { useLasting } from '../../base/dom/use-lasting.ts';
+import { CloseUpState, type StepProgram } from '../../pictures/close-ups/close-up-state.ts';
+import { repeatEarlyPresses } from '../../pictures/close-ups/early-presses.ts';
+import { actionsOf } from '../../pictures/close-ups/live-close-up.tsx';
+import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
+import { createPlayback } from '../../pictures/close-ups/playback.ts';
+import type { Scene } from '../../pictures/close-ups/scene.ts';
+import { takeOver } from '../../pictures/close-ups/take-over.ts';
+import { Calls } from '../../widgets/cell/calls.tsx';
+import { CardControls } from '../../widgets/cell/card-controls.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import type { CellElement } from '../../widgets/cell/cell-element.tsx';
+import { bookRequest } from '../../widgets/close-up/book-request.ts';
+import { offerNewerProgram } from '../../widgets/close-up/older-program.ts';
+import { programOf } from '../../widgets/close-up/programs.ts';
+import { saveGoals } from '../../widgets/close-up/save-goals.ts';
+import { warmProgram } from '../../widgets/close-up/warm-program.ts';
+import { Findings } from './findings.tsx';
+import { problemsOf } from './problems.tsx';
+import { offerProfiles } from './profiles.ts';
+import { Report } from './report.tsx';
+import { showSide } from './sides.ts';
+import { settledTrouble } from './trouble.ts';
+import { busyDayIn, headlineOf } from './words.ts';
+
+/** A large cluster's days take so long that the headline follows them. */
+const SLOW_DAYS_MS = 2_000;
+
+export async function connectResults(element: CellElement): Promise<void> {
+  const { cell } = element;
+  const { store, source } = cell;
+  const workbench = workbenchOf(source.key) as Workbench;
+  const built: { scene: Scene; outputs: Output[] } = JSON.parse(element.dataset['built'] ?? '');
+  const closeUp = await loadCloseUp(workbench.step);
+  if (!closeUp) return;
+  cell.controls.value = new CardControls(closeUp.settings);
+  const warm = whileReading().then(() => warmProgram(cell));
+  void whileReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
+  const program: StepProgram = { ...programOf(cell, warm), key: source.key };
+  const state = new CloseUpState(closeUp, built.scene, store, program);
+  const playback = createPlayback(closeUp, state.scene);
+  const { clock } = playback;
+  const actions = actionsOf(
+    { state: computed(() => state), set: (settings) => state.set(settings) },
+    playback,
+  );
+  const reached = saveGoals(workbench.step, state, cell.origin);
+  const isSetAside = computed(() => {
+    const run = cell.result.value?.run;
+    return run !== undefined && run > (store.run.value?.id ?? 0);
+  });
+  const trouble = settledTrouble(cell.text, cell.result, isSetAside);
+  const edit = (line?: number, column?: number, file = source.key): void => {
+    showSide('code');
+    void cell.edit(line, column, file);
+  };
+
+  let wholeHeadline = '';
+  function LiveFindings(): VNode {
+    const [scene, isFillingIn] = [playback.scene.value, state.isFillingIn.value];
+    const isSlow = useLasting(isFillingIn, SLOW_DAYS_MS);
+    if (!isFillingIn || isSlow) wholeHeadline = headlineOf(workbench, scene);
+    return (
+      <Findings
+        workbench={workbench}
+        closeUp={state.closeUp}
+        scene={scene}
+        clock={clock}
+        original={source.original}
+        program={state.program.value}
+        label={
+          state.label.value ??
+          (whyWaiting(cell) ? { words: 'Press Run to see what the code does.' } : undefined)
+        }
+        headline={wholeHeadline}
+        trouble={trouble.value}
+        isPending={state.isPending.value}
+        stop={isFillingIn ? () => state.stop() : undefined}
+        wasGoalReached={reached.value.at(-1)}
+        actions={actions}
+        onEdit={(file) => edit(undefined, 1, file)}
+      />
+    );
+  }
+  const LiveReport = (): VNode => (
+    <Report
+      scene={state.scene.value}
+      outputs={cell.result.value?.outputs ?? built.outputs}
+      problems={problemsOf(cell, edit)}
+      calls={<Calls cell={cell} />}
+      whyOld={
+        whyWaiting(cell) ?? (isSetAside.value ? 'None, because this run didn’t get that far.' : undefined)
+      }
+    />
+  );
+
+  // A table has no clock, and the first picture is the build's result.
+  clock.seek(clock.end.peek());
+  playback.scene.subscribe((scene) => busyDayIn(scene).table && clock.seek(clock.end.peek()));
+  cell.callsOf.value ||= source.original;
+  effect(() => {
+    const { calls = [], subject } = state.scene.value;
+    // The scene knows which of the 30 days is in view.
+    if (!isSetAside.value && !state.isFillingIn.value && cell.calls.value !== calls) cell.calls.value = calls;
+    cell.drawnPod.value = subject && nameOf(subject);
+  });
+  const picture = document.getElementById('picture') as HTMLElement;
+  takeOver(<LiveFindings />, picture);
+  takeOver(<LiveReport />, element.querySelector('.report') as HTMLElement);
+  effect(() => void (picture.ariaBusy = state.isPending.value ? 'true' : null));
+  picture.dataset['ready'] = '';
+
+  const canRun = (): boolean => !whyWaiting(cell) && cell.origin.peek().kind !== 'submission';
+  store.firstRun = () => bookRequest(source, canRun() ? cell.text.peek() : source.original);
+  offerNewerProgram(cell);
+  offerProfiles(cell);
+  repeatEarlyPresses(clock);
+  void warm.then(() => store.runtimes.warmParser()).catch(console.warn);
+  await cell.keep();
+  if (cell.text.peek() !== source.original && canRun() && !store.latest.peek())
+    await (store.hasLeftCluster ? store.open() : cell.run({ trigger: 'typing' }));
+}
+
+/** Code from a link, and code that needs Node.js, don't run by themselves. */
+function whyWaiting(cell: Cell): string | undefined {
+  const hasRun = cell.text.value === (cell.result.value?.code ?? cell.source.original);
+  const waits = cell.origin.value.waitsForRun || needsNode(cell.program.files);
+  return waits && !hasRun ? 'None yet. This code waits for you to press Run.' : undefined;
+}

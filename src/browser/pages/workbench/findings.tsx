@@ -1,0 +1,80 @@
+/** A workbench's right side: the finding, the picture with its controls, and the goal. The build draws it too. */
+import type { ComponentChildren, VNode } from 'preact';
+import type { Workbench } from '../../../explain/workbenches.ts';
+import { useLasting } from '../../base/dom/use-lasting.ts';
+import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
+import { BUSY_DAY } from '../../pictures/close-ups/close-up.ts';
+import { Controls, WithSettings } from '../../pictures/close-ups/frame.tsx';
+import type { FrameProps } from '../../pictures/close-ups/frame-props.ts';
+import { GoalRow } from '../../pictures/close-ups/goal.tsx';
+import { ToolButton } from '../../pictures/close-ups/menu.tsx';
+import { Caption, Stage, type StageProps } from '../../pictures/close-ups/stage.tsx';
+import type { Trouble } from './trouble.ts';
+import { busyDayIn, headlineOf, inputFileOf, inputWords } from './words.ts';
+
+interface Props extends FrameProps {
+  readonly workbench: Workbench;
+  /** Takes the finding's place, once the reader has stopped typing. */
+  readonly trouble?: Trouble | undefined;
+  /** The finding of the last whole run, while the next one's days fill in. */
+  readonly headline?: string | undefined;
+  readonly wasGoalReached?: boolean | undefined;
+  readonly onEdit?: (file: string) => void;
+}
+
+export function Findings(props: Props): VNode {
+  const { workbench, closeUp, scene, clock, program, original, label, trouble, isPending, stop, actions } =
+    props;
+  const isWaiting = useLasting(isPending === true && !stop);
+  const canStop = useLasting(stop !== undefined);
+  const { table } = busyDayIn(scene);
+  return (
+    <>
+      <div class="finding" data-failed={trouble ? '' : undefined}>
+        <h2 aria-live="polite">{trouble?.headline ?? props.headline ?? headlineOf(workbench, scene)}</h2>
+        {trouble && <p translate={false}>{trouble.message}</p>}
+      </div>
+      <p class="input-words">
+        {inputWords(workbench, scene, program, original)}{' '}
+        <button type="button" onClick={() => props.onEdit?.(inputFileOf(workbench))}>
+          Paste your {workbench.title === 'Scheduler plugin' ? 'cluster' : 'manifests'}
+        </button>
+      </p>
+      <div class="close-up-picture" data-waiting={isWaiting || undefined}>
+        <WithSettings closeUp={closeUp} program={program} set={actions?.set}>
+          <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick} />
+        </WithSettings>
+        {isWaiting && <b class="close-up-busy">Running…</b>}
+        {canStop && (
+          <button type="button" class="close-up-busy" onClick={stop}>
+            Stop
+          </button>
+        )}
+      </div>
+      <p class="close-up-caption" data-label={label ? '' : undefined}>
+        <span>{label?.words ?? <PictureCaption closeUp={closeUp} scene={scene} clock={clock} />}</span>
+        {label?.action && <ToolButton {...label.action} />}
+      </p>
+      <div class="picture-tools">
+        {scene.facts !== undefined && !table && <ClockBar clock={clock} />}
+        <Controls closeUp={closeUp} program={program} set={actions?.set} isElsewhere={label?.isElsewhere} />
+      </div>
+      <GoalRow
+        goal={closeUp.goals.at(-1)}
+        scene={scene}
+        isAttempt={program !== original}
+        wasReached={props.wasGoalReached}
+        isJudged={!isPending && !label}
+      />
+    </>
+  );
+}
+
+/** A busy day's last caption would repeat the headline. */
+function PictureCaption(props: StageProps): ComponentChildren {
+  const { scene, clock } = props;
+  const { day, table } = busyDayIn(scene);
+  if (scene.subject !== BUSY_DAY || clock.time.value <= clock.end.value - 1) return <Caption {...props} />;
+  if (table) return table.rows.length > 0 && 'Select a row to see why.';
+  return day && !day.error && 'Each dot is a day. Select a Pod to see why it went there.';
+}

@@ -1,0 +1,40 @@
+/** Everything that's wrong with a workbench's program, in one list: its types, its run, and its YAML files. */
+import type { VNode } from 'preact';
+import { Output } from '../../pictures/output/output.tsx';
+import type { Cell, FileProblem } from '../../widgets/cell/cell.ts';
+import { fileNameOf } from '../../widgets/cell/source.ts';
+
+/** Undefined if there are none. */
+export function problemsOf(
+  cell: Cell,
+  onLine: (line: number, column: number, file?: string) => void,
+): VNode | undefined {
+  const { outputs = [], problems = [], advice, code = cell.source.original } = cell.result.value ?? {};
+  const errors = outputs.filter(({ kind }) => kind === 'error');
+  // A program runs without its types, so a type error often names the cause of the run's error.
+  const typeProblem = code === cell.text.value ? cell.typeProblem.value : undefined;
+  const isSyntax = outputs.some((output) => output.kind === 'error' && output.error.name === 'SyntaxError');
+  const listed: FileProblem[] = [
+    ...(typeProblem && !isSyntax ? [{ ...typeProblem, file: fileNameOf(cell.source.key) }] : []),
+    ...problems,
+  ];
+  if (errors.length + listed.length === 0 && !advice) return undefined;
+  return (
+    <div class="problems" data-failed={errors.length > 0 || undefined}>
+      {listed.map(({ file, line, column, message }) => (
+        <p key={`${file} ${line} ${message}`} class="type-problem">
+          <button type="button" onClick={() => onLine(line, column, file)}>
+            {file}, line {line}
+          </button>{' '}
+          {message}
+        </p>
+      ))}
+      <Output outputs={errors} onLine={onLine} onLonger={(timeoutMs) => void cell.run({ timeoutMs })} />
+      {advice && (
+        <p class="advice">
+          {advice.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+        </p>
+      )}
+    </div>
+  );
+}

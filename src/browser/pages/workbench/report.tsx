@@ -1,0 +1,74 @@
+/** What's under a workbench's editor: Problems, Result and Console. All three stay in view. The build draws it too. */
+import type { ComponentChildren, VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { count } from '../../../explain/words.ts';
+import type { Output as ProgramOutput } from '../../../runtime/protocol.ts';
+import type { Scene } from '../../pictures/close-ups/scene.ts';
+import { Output } from '../../pictures/output/output.tsx';
+import { consoleOf, findingsIn } from './console.ts';
+import { outcomesOf } from './words.ts';
+
+interface Props {
+  readonly scene: Scene;
+  readonly outputs: readonly ProgramOutput[];
+  /** Undefined if there are none. */
+  readonly problems?: ComponentChildren;
+  readonly calls?: ComponentChildren;
+  /** Why the scene isn't the result of the code in the editor. */
+  readonly whyOld?: string | undefined;
+}
+
+export function Report({ scene, outputs, problems, calls, whyOld }: Props): VNode {
+  const result = [...outcomesOf(scene), findingsIn(outputs)?.caption].join(' ').trim();
+  return (
+    <>
+      <Part name="Problems">{problems ?? <p class="none">None</p>}</Part>
+      <Part name="Result">
+        {whyOld || !result ? <p class="none">{whyOld ?? 'None'}</p> : <p>{result}</p>}
+      </Part>
+      <Part name="Console">
+        <Console outputs={outputs} />
+        {calls}
+      </Part>
+    </>
+  );
+}
+
+const Part = ({ name, children }: { readonly name: string; readonly children: ComponentChildren }): VNode => (
+  <section aria-label={name} data-part={name.toLowerCase()}>
+    <h2>{name}</h2>
+    <div class="output" tabIndex={0}>
+      {children}
+    </div>
+  </section>
+);
+
+const FIRST_LINES = 3;
+
+function Console({ outputs }: Pick<Props, 'outputs'>): VNode {
+  const [showsAll, setShowsAll] = useState(false);
+  const { printed, lines, omitted } = consoleOf(outputs);
+  if (lines.length === 0)
+    return (
+      <p class="none">
+        What you print with <code>console.log</code> appears here.
+      </p>
+    );
+  const more = lines.length + omitted - FIRST_LINES;
+  return (
+    <div class="console">
+      {more > 0 && (
+        <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
+          {showsAll ? 'Show less' : count(more, 'more line')}
+        </button>
+      )}
+      {showsAll || more <= 0 ? (
+        <Output outputs={printed} isWhole />
+      ) : (
+        <pre class="first-lines" translate={false}>
+          {lines.slice(0, FIRST_LINES).join('\n')}
+        </pre>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,14 @@
+/** A narrow window shows either the code or the result. layout.css reads which from `data-side`. */
+
+const buttons = (): HTMLButtonElement[] => [
+  ...document.querySelectorAll<HTMLButtonElement>('.workbench-sides button'),
+];
+
+export function showSide(side: string): void {
+  document.querySelector('main')?.setAttribute('data-side', side);
+  for (const button of buttons()) button.ariaPressed = `${button.value === side}`;
+}
+
+export function connectSides(): void {
+  for (const button of buttons()) button.addEventListener('click', () => showSide(button.value));
+}

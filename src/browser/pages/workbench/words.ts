@@ -1,0 +1,86 @@
+/** What a workbench says about a run: its finding, and what the run was tried on. */
+
+import { capitalized, count, series } from '../../../explain/words.ts';
+import type { Workbench } from '../../../explain/workbenches.ts';
+import { fileIn } from '../../../runtime/card-text.ts';
+import type { Scene } from '../../pictures/close-ups/scene.ts';
+import type { Row, Table } from '../../pictures/close-ups/steps/admission/rows.ts';
+import type { Day } from '../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import { resultOf } from '../../pictures/close-ups/steps/scheduling/day/words.tsx';
+
+/** A program that the reader has rewritten may have neither. */
+export const busyDayIn = ({ facts }: Scene): { readonly day?: Day; readonly table?: Table } => facts ?? {};
+
+/** What a rule does to a request, and the same as a label for a list of requests. */
+const deeds: readonly (readonly [Row['result'], string, string])[] = [
+  ['denied', 'denies', 'Denied'],
+  ['failed', 'fails on', 'Failed'],
+  ['ignored', 'fails but is ignored on', 'Failed, but let through'],
+  ['changed', 'changes', 'Changed'],
+  ['warned', 'warns about', 'Warned'],
+  ['audited', 'audits', 'Audited'],
+];
+
+export function headlineOf({ name }: Workbench, scene: Scene): string {
+  const { day, table } = busyDayIn(scene);
+  if (day) return resultOf(day, name === 'filter' ? 'filter' : 'score');
+  if (!table) return 'This program runs no busy day.';
+  if (table.failure) return `Couldn’t use ${table.failure.file}.`;
+  const { rows } = table;
+  const countOf = (result: Row['result']): number => rows.filter((row) => row.result === result).length;
+  const done = deeds.flatMap(([result, verb]) => (countOf(result) > 0 ? `${verb} ${countOf(result)}` : []));
+  // The rule may be a webhook, a policy, or PodSecurity. Each row says which.
+  if (done.length > 0)
+    return `Admission ${series(done, 'and', deeds.length)} of ${count(rows.length, 'request')}.`;
+  if (countOf('allowed') > 0) return `Admission denies and changes none of ${count(rows.length, 'request')}.`;
+  return rows.length > 0
+    ? 'Your rule ran on none of the requests.'
+    : 'There are no requests to try your rule on.';
+}
+
+/** The outcome in words, without the numbers that the picture has. */
+export function outcomesOf(scene: Scene): string[] {
+  const { day, table } = busyDayIn(scene);
+  const listed = (label: string, names: readonly string[]): string[] =>
+    names.length > 0 ? [`${label}: ${series(names)}.`] : [];
+  if (table) {
+    const titlesOf = (result: Row['result']): string[] =>
+      table.rows.filter((row) => row.result === result).map(({ title }) => title);
+    return deeds.flatMap(([result, , label]) => listed(label, titlesOf(result)));
+  }
+  if (!day || day.error) return [];
+  // We can't tell whether more of the reader's own figure is better.
+  const judged = day.series.filter(({ figure }) => figure !== 'own');
+  const verdicts = [...new Set(judged.map(({ verdict }) => verdict))];
+  const namesOf = (wanted: string): string[] =>
+    judged.filter(({ verdict }) => verdict === wanted).map(({ name }) => name);
+  return verdicts.flatMap((verdict) => listed(capitalized(verdict), namesOf(verdict)));
+}
+
+/** The file with the nodes and Pods, or with the objects. */
+export const inputFileOf = ({ title }: Workbench): string =>
+  title === 'Scheduler plugin' ? 'cluster.yaml' : 'objects.yaml';
+
+const BOOK_CLUSTER =
+  'There are six nodes in three zones, and each has a price and either an SSD or a hard disk. Every day, 20 Pods arrive in a new order: 10 small web, 5 api, 3 db, and 2 ml that need 6 CPUs each.';
+
+const bookInputs: Readonly<Record<Workbench['name'], string>> = {
+  filter: BOOK_CLUSTER,
+  score: BOOK_CLUSTER,
+  mutate:
+    'The API server gets eight Pods, a Service, and a Deployment that’s then updated. One Pod has an init container, one already has a sidecar, and one is in kube-system.',
+  validate:
+    'The API server gets eight Pods, a Service, two Deployments and an update. Privileged containers hide in a few of them, and the one in kube-system is the network plugin.',
+};
+
+/** Two sentences about what's in the cluster, or among the objects. */
+export function inputWords(workbench: Workbench, scene: Scene, program: string, original: string): string {
+  const file = inputFileOf(workbench);
+  if (fileIn(program, file) === fileIn(original, file)) return bookInputs[workbench.name];
+  const { day, table } = busyDayIn(scene);
+  if (day)
+    return `Your ${file} has ${count(day.loads.with.length, 'node')}. Every day, the scheduler gets ${count(day.arrivals, 'Pod')} in a new order.`;
+  return table
+    ? `The API server gets ${count(table.rows.length, 'request')}. Select one to see what happened to it.`
+    : '';
+}
