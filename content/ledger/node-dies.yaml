@@ -1,6 +1,6 @@
 claims:
   refuses:
-    - { source: staging/src/k8s.io/kubectl/pkg/drain/filters.go, function: Helper.daemonSetFilter and Helper.unreplicatedFilter }
+    - { source: staging/src/k8s.io/kubectl/pkg/drain/filters.go, function: 'Helper.daemonSetFilter, Helper.localStorageFilter and Helper.unreplicatedFilter' }
   cut-off:
     - { cell: steps/node-dies.ts, whatIf: Pull the cable, holds: [NotReady, Terminating] }
     - { recording: life/node-dies.json, at: [a24, a26], holds: [stop, answered] }

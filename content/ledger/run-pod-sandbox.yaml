@@ -1,4 +1,6 @@
 claims:
+  host-network:
+    - { source: pkg/kubelet/kuberuntime/util/util.go, function: NetworkNamespaceForPod }
   pause-c:
     - { source: build/pause/linux/pause.c, function: main }
   what-pause-keeps:

@@ -48,4 +48,4 @@ waived:
   direction:
     - They're still watching
     - In scripts, don't look
-    - Suppose that your server
+    - Many servers need a while
