@@ -50,4 +50,4 @@ waived:
     - The kubelet collects
   direction:
     - On the node itself
-    - Suppose that you just
+    - Say you just

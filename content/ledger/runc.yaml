@@ -63,7 +63,7 @@ waived:
     - Run these commands as root
     - The second one looks up
     - This is where PID 1 waits
-    - Suppose that your Pod's
+    - Your Pod's command has a typo
   said again:
     - Now comes the kubelet's
   comparison:
