@@ -58,7 +58,7 @@ claims:
 waived:
   said again:
     - You can run a plugin by
-    - When nginx starts
+    - It finds eth0 ready
     - Your Pod's sandbox came
   direction:
     - To see them

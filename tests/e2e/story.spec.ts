@@ -255,7 +255,7 @@ test('the first screen leads to code, the story ends with three offers, and a li
   await page.goto('');
   const toCode = page.getByRole('link', { name: 'write a scheduler plugin' });
   await expect(toCode).toBeInViewport();
-  await expect(scene(page, 'onward').getByRole('link')).toHaveText([
+  await expect(scene(page, 'onward').locator('> ul').getByRole('link')).toHaveText([
     /^Read the/,
     /^Write your own plugin/,
     /^Try your manifest/,
@@ -265,6 +265,23 @@ test('the first screen leads to code, the story ends with three offers, and a li
   await expect(page.locator('#phase-1')).toBeInViewport();
   await toCode.click();
   await expect(cell(page, 'steps/score.ts')).toBeInViewport();
+});
+
+test('the short path leads through six steps, and only its readers are offered it', async ({ page }) => {
+  await page.goto('');
+  const questions = page.getByRole('navigation', { name: /^The short path/ }).getByRole('link');
+  const all = await questions.allTextContents();
+  expect(all).toHaveLength(6);
+  await questions.first().click();
+  const onward = page.locator('.step-ending').getByRole('link');
+  await expect(onward).toHaveText([/^Next on the short path: Who answers/, /^Next: .* \(step 23\)/]);
+  for (const question of all) {
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(question);
+    await onward.first().click();
+  }
+  await expect(page).toHaveURL(/8-small\/$/);
+  await page.goto('5-first-breath/pleg/');
+  await expect(onward).toHaveText([/^Next: .* \(step 23\)/]);
 });
 
 test('the poster can be saved, and printed by itself', async ({ page }) => {

@@ -5,7 +5,6 @@ import { sectionOf } from './claim-paragraphs.ts';
 import { ledgerOf } from './claims.ts';
 import { claimsIn, sentencesIn } from './prose.ts';
 import { readText } from './read-text.ts';
-import { storySection } from './sections.ts';
 import { bookSteps } from './steps.ts';
 
 /** `file:line: what to do`, for each such fact, and for each entry in the ledger that the text doesn't use. */
@@ -35,10 +34,12 @@ export function unproven(file: string): string[] {
   return mistakes;
 }
 
-/** A chapter's frontmatter decides, for its steps too. The story always needs evidence. */
+/** A chapter's frontmatter decides, for its steps too. The story and the workbenches always need evidence. */
 function needsEvidence(file: string): boolean {
-  const isThisFile = (other: { readonly file: string }): boolean => resolve(other.file) === resolve(file);
-  if (isThisFile(storySection())) return true;
-  const [chapter] = bookSteps().find(isThisFile)?.path.split('/') ?? [];
+  if (/content.(?:story|workbenches)/.test(file)) return true;
+  const [chapter] =
+    bookSteps()
+      .find((step) => resolve(step.file) === resolve(file))
+      ?.path.split('/') ?? [];
   return frontmatterOf(readText(chapter ? chapterFile(chapter) : file))?.['needsEvidence'] === true;
 }

@@ -33,7 +33,7 @@ export function stops({ cable, failure, packet, hasPause, container, isDeleted }
     { name: 'Cable', caption: 'A network plugin (CNI) adds a veth pair, a virtual cable.', seconds: 1.8 },
     {
       name: 'Address',
-      caption: 'It gives the Pod an address, adds a route to it, and exits.',
+      caption: 'The plugin gives the Pod an address, adds a route to it, and exits.',
       shows: cable.address,
       seconds: 2,
     },
