@@ -1,6 +1,7 @@
 /** The close-ups in a page. What each one draws is tested in tests/browser/pictures/close-ups. */
 import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
+import { workbenchOf } from '../../src/explain/workbenches.ts';
 import { soakUnless } from '../soak.ts';
 import { cell, codeOf, rewrite, run } from './cell-card.ts';
 import {
@@ -63,14 +64,16 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
   );
 
   const edit = solutions[name]?.[1];
-  if (typeof edit === 'function')
+  // A busy day's goal is on the workbench.
+  if (typeof edit === 'function' && !workbenchOf(`steps/${name}.ts`))
     test(`${name}: the second goal is reached by writing code`, async ({ page }) => {
       test.slow();
       await page.goto(path);
       const closeUp = await closeUpOf(page);
       const goal = goalOf(page);
       for (const [setting, value] of solution) await setControl(closeUp, setting, value, 'mouse');
-      await page.getByRole('button', { name: 'Goal 2' }).click();
+      await expect(goal).toContainText('Done');
+      await page.getByRole('button', { name: 'Next: Goal 2' }).click();
       await expect(goal).toContainText('Goal');
       const card = cell(page, `steps/${name}.ts`);
       const { settings } = await import(`../../src/browser/pictures/close-ups/steps/${name}/settings.ts`);
@@ -177,6 +180,6 @@ test('a command at the prompt leaves a close-up of part two its picture and cont
   const closeUp = await closeUpOf(page);
   await kubectl(page, 'get pods');
   await expect(page.locator('.answer[data-exit-code]')).toContainText('Running');
-  await expect(closeUp).toContainText('the run that the text describes');
+  await expect(closeUp.locator('.close-up-name')).toHaveText('');
   await expect(closeUp.locator('.close-up-controls :is(button, input)').first()).toBeEnabled();
 });

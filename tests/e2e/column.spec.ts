@@ -63,12 +63,13 @@ for (const { name, number, path } of bookSteps())
     for (const button of ['Run', 'Make this change']) {
       await runBy(card, () => card.getByRole('button', { name: button, exact: true }).click());
       await expect(closeUp.locator('.close-up-name p')).toHaveText(
-        button === 'Run' ? /the run that the text describes/ : 'Showing your changes.',
+        button === 'Run' ? '' : 'Showing your changes.',
       );
       await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
       await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
     }
-    await expect(card.getByText('Change something:')).toBeHidden();
+    await expect(card.getByRole('button', { name: 'Make this change' })).toBeHidden();
+    await expect(card.locator('.task-bar')).toContainText('Warm-up, done');
     await expect(answerOf(page)).toContainText('With your change');
     await expect(answerOf(page)).toBeInViewport({ ratio: 0.99 });
     await expect(outputOf(card)).toBeInViewport();

@@ -36,7 +36,8 @@ test('goals and answers stay, travel in a work file, and go with Delete all', as
   await expect(goalOf(page)).toContainText('Goal reached earlier:');
   await page.reload();
   await closeUpOf(page);
-  await expect(page.getByRole('button', { name: /^Goal 1\s*, done/ })).toBeVisible();
+  await page.getByRole('button', { name: 'Next: Goal 1' }).click();
+  await expect(goalOf(page)).toContainText('Goal reached earlier:');
 
   await page.goto(questions);
   const right = page.getByRole('radio', { name: /^To containerd/ });

@@ -105,14 +105,13 @@ test('the call that’s playing is lit in the card and in the picture', async ({
   await expect(closeUp.locator('[data-call]')).toHaveText('node-3 → 100');
 });
 
-test('without a value, only its control goes, and the second goal follows the first', async ({ page }) => {
+test('without a value, only its control goes, and the goal still counts', async ({ page }) => {
   const { card, closeUp } = await open(page);
   await rewrite(card, (text) => text.replace(" === 'none'", ".endsWith('3')"));
   await run(card);
   await expect(closeUp.locator('[data-setting]')).toHaveCount(3);
   await setControl(closeUp, 'yourWeight', 4, 'mouse');
-  await card.getByRole('button', { name: 'Goal 2' }).click();
-  await expect(goalOf(page)).toContainText('Goal: On 27 of 30 busy days');
+  await expect(goalOf(page)).toContainText('Done:');
 });
 
 test('a program from a link waits for Run, even after the reader has typed in it', async ({ page }) => {

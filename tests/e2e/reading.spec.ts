@@ -1,4 +1,4 @@
-/** The picture belongs to the text next to it. tests/browser/pictures/close-ups/step-runs.test.ts has the rules without a browser. */
+/** The picture belongs to the text next to it. tests/browser/pictures/close-ups/shown-run.test.ts has the rules without a browser. */
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { cell, codeOf, editorOf, pageOf } from './cell-card.ts';
 import { clockOf, closeUpOf, goalOf, liveCloseUp, scrollToMiddle, setControl } from './close-up-controls.ts';
@@ -54,7 +54,7 @@ test('a control in the text changes a copy, and “Edit the code” only brings 
   await expect(closeUp).toContainText('Showing your changes.');
 });
 
-test('the ending has the book’s run until a control is used, and More dims the picture', async ({ page }) => {
+test('the ending has the book’s run until a control is used', async ({ page }) => {
   await page.goto(pageOf(FILTER));
   const closeUp = await closeUpOf(page);
   await setControl(closeUp, 'isCordoned', true, 'mouse');
@@ -64,26 +64,42 @@ test('the ending has the book’s run until a control is used, and More dims the
   await expect(closeUp).toContainText('1 of 4 nodes passes');
   await page.evaluate(() => scrollBy(0, 40));
   await expect(closeUp).toContainText('3 of 4 nodes pass');
-
-  await scrollToMiddle(page.locator('.exercise').first());
-  await expect(closeUp).toContainText('Showing two-a-node.ts.');
-  await scrollToMiddle(page.locator('details.more').first());
-  await expect(closeUp).toContainText('The picture isn’t about this part of the page.');
   expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
 });
 
-test('a card shows one task, and changing it only undoes the suggested edit', async ({ page }) => {
+test('choosing a task leaves the code alone, a goal names what’s in its way, and ticks survive a reload', async ({
+  page,
+}) => {
   await page.goto(pageOf(FILTER));
-  const [card, closeUp] = [cell(page, FILTER), await closeUpOf(page)];
+  const [card, closeUp, tasks] = [cell(page, FILTER), await closeUpOf(page), page.locator('.tasks')];
+  const [original, stage] = [await codeOf(card), closeUp.locator('.close-up-stage')];
+  const place = await stage.boundingBox();
   await expect(goalOf(page)).toHaveCount(0);
   await card.getByRole('button', { name: 'Make this change' }).click();
-  await expect(closeUp).toContainText('Your plugin ruled out node-3');
-  await setControl(closeUp, 'isCordoned', true, 'mouse');
-  await card.getByRole('button', { name: 'Goal 1' }).click();
+  await expect(tasks).toContainText('Warm-up, done');
+  await expect(closeUp).toContainText('Showing your changes.');
+  expect(await stage.boundingBox()).toEqual(place);
+  const changed = await codeOf(card);
+  await tasks.getByRole('button', { name: 'Next: Goal 1' }).click();
   await expect(card.getByText('Change something:')).toBeHidden();
-  await expect(closeUp).toContainText('2 of 4 nodes pass');
+  await expect(tasks).toContainText('One of your changes may be in this goal’s way.', { timeout: 30_000 });
+  expect(await codeOf(card)).toBe(changed);
+  expect(await violations(page, { part: '.tasks' })).toEqual([]);
+
+  for (const [button, text] of [
+    ['Reset', original],
+    ['Undo reset', changed],
+    ['Reset', original],
+  ] as const) {
+    await tasks.getByRole('button', { name: button, exact: true }).click();
+    await expect.poll(() => codeOf(card)).toBe(text);
+  }
+  await setControl(closeUp, 'isCordoned', true, 'mouse');
   await setControl(closeUp, 'cpu', '1500m', 'mouse');
   await expect(goalOf(page)).toContainText('Done');
+  await page.reload();
+  await closeUpOf(page);
+  await expect(tasks).toContainText('2 of 2 tasks done');
 });
 
 test('the terminal gets a what-if’s cluster, and one that it has changed survives any scrolling', async ({
@@ -153,6 +169,11 @@ test.describe('on a phone', () => {
     await expect(clockOf(closeUp)).toBeInViewport({ ratio: 1 });
     await expect(drawing.locator('> svg')).toHaveAttribute('viewBox', '0 0 360 340');
     expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
+    // On iOS, the text can scroll behind it.
+    const stop = await clockOf(closeUp).getAttribute('aria-valuetext');
+    await scrollToMiddle(cell(page, FILTER));
+    await expect(clockOf(closeUp)).toHaveAttribute('aria-valuetext', stop ?? '');
+    await scrollToMiddle(paragraph);
     await page.getByRole('button', { name: 'Fold away' }).tap();
     await expect(drawing).toBeHidden();
     await expect(closeUp.locator('.close-up-caption')).toBeInViewport({ ratio: 1 });

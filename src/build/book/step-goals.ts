@@ -1,7 +1,7 @@
 /** Each step's goals with their answers, for the class view and the solutions page. */
 import { basename } from 'node:path';
 import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
-import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
+import { type Settings, withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { goalKey } from '../../explain/progress-keys.ts';
 import { isYaml, programOfText } from '../../runtime/card-text.ts';
 import { readCardText } from './card-files.ts';
@@ -35,6 +35,15 @@ export async function goalsOf(step: string): Promise<StepGoal[]> {
         code: isYaml(file) ? code : changedParagraphs(before[file] ?? '', code),
       }));
     return { key: goalKey(step, index + 1), text, changes };
+  });
+}
+
+/** For each goal of a step's lesson, the settings that reach it, or null if it takes code. */
+export async function lessonAnswersOf(step: string): Promise<(Settings | null)[]> {
+  const goals = (await loadCloseUp(step))?.goals.filter(({ needsBusyDay }) => !needsBusyDay) ?? [];
+  return goals.map((_, index) => {
+    const solution = solutions[step]?.[index];
+    return typeof solution === 'object' ? solution : null;
   });
 }
 

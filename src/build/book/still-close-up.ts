@@ -12,7 +12,7 @@ import { type EmbedVersion, programOfFragment } from '../../browser/pictures/clo
 import { version2 } from '../../browser/pictures/close-ups/share/version-2.ts';
 import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
 import type { BuiltWhatIf } from '../../browser/pictures/close-ups/step-runs.ts';
-import { BOOK_RUN, StepTop } from '../../browser/pictures/close-ups/step-top.tsx';
+import { StepTop } from '../../browser/pictures/close-ups/step-top.tsx';
 import type { Run } from '../../explain/questions/run.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
 import { fileOfCell, readCardText } from './card-files.ts';
@@ -54,7 +54,7 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
   const clock = createClock(stopsOf(closeUp, scene));
   const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
   clock.load(clock.stops.value, 0);
-  const top = embed ? undefined : h(StepTop, { name: BOOK_RUN, scene });
+  const top = embed ? undefined : h(StepTop, { scene });
   const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: text, program: text }));
   return { start, ending, scene, ground: closeUp.ground, file: closeUp.program, program };
 }

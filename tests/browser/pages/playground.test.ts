@@ -18,7 +18,7 @@ afterEach(() => terminal.close());
 
 function newBench(): Bench {
   terminal = new Terminal(nodeStore().store);
-  terminal.store.firstRun = playgroundRun;
+  terminal.store.startWith({ firstRun: playgroundRun });
   return new Bench(terminal);
 }
 

@@ -20,12 +20,14 @@ export class ColumnElement extends HTMLElement {
     const hasRun = new Promise((resolve) => store.latest.subscribe((run) => run && resolve(run)));
     void Promise.race([whileReading(), hasRun]).then(() => this.#show(store));
     if (opensWith !== 'headline') return;
-    store.firstRun = async () => {
-      const { text, types } = await import('virtual:headline');
-      store.runtimes.rememberTypes(text, types);
-      const program = { files: { 'headline.ts': text }, entry: 'headline.ts' };
-      return { program, trigger: 'page', title: 'the run from the text', timeoutMs: BOOK_RUN_TIMEOUT_MS };
-    };
+    store.startWith({
+      async firstRun() {
+        const { text, types } = await import('virtual:headline');
+        store.runtimes.rememberTypes(text, types);
+        const program = { files: { 'headline.ts': text }, entry: 'headline.ts' };
+        return { program, trigger: 'page', title: 'the run from the text', timeoutMs: BOOK_RUN_TIMEOUT_MS };
+      },
+    });
   }
 
   #coverCloseUp(store: PageStore): void {

@@ -21,7 +21,7 @@ export class PlaygroundElement extends HTMLElement {
     if (!location.hash && hasProgram && !(MANIFEST_NAME in keptFiles(browserStorage()))) reveal(program);
     const store = storeOf(this);
     const brought = broughtManifest();
-    store.firstRun = () => playgroundRun(brought);
+    store.startWith({ firstRun: () => playgroundRun(brought) });
     store.runtimes.rememberTypes(playgroundRun(brought).program.files['cluster.ts'] ?? '', '');
     // After a reload, the map shows the cluster that the next command will talk to.
     if (sessionShelf(location.pathname).read() && store.runtimes.kind.peek() === 'sandbox') void store.open();

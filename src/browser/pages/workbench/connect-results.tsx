@@ -84,6 +84,7 @@ export async function connectResults(element: CellElement): Promise<void> {
         trouble={trouble.value}
         isPending={state.isPending.value}
         stop={isFillingIn ? () => state.stop() : undefined}
+        isJudged={state.judgedText.value !== undefined}
         wasGoalReached={reached.value.at(-1)}
         actions={actions}
         onEdit={(file) => edit(undefined, 1, file)}
@@ -119,7 +120,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   picture.dataset['ready'] = '';
 
   const canRun = (): boolean => !whyWaiting(cell) && cell.origin.peek().kind !== 'submission';
-  store.firstRun = () => bookRequest(source, canRun() ? cell.text.peek() : source.original);
+  store.startWith({ firstRun: () => bookRequest(source, canRun() ? cell.text.peek() : source.original) });
   offerNewerProgram(cell);
   offerProfiles(cell);
   repeatEarlyPresses(clock);

@@ -18,6 +18,8 @@ interface Props extends FrameProps {
   readonly trouble?: Trouble | undefined;
   /** The finding of the last whole run, while the next one's days fill in. */
   readonly headline?: string | undefined;
+  /** The scene is from a run that has ended without errors. */
+  readonly isJudged?: boolean;
   readonly wasGoalReached?: boolean | undefined;
   readonly onEdit?: (file: string) => void;
 }
@@ -64,7 +66,7 @@ export function Findings(props: Props): VNode {
         scene={scene}
         isAttempt={program !== original}
         wasReached={props.wasGoalReached}
-        isJudged={!isPending && !label}
+        isJudged={props.isJudged === true && !label}
       />
     </>
   );

@@ -149,12 +149,18 @@ export class CloseUpState {
       : undefined;
   });
 
-  /** Either goal counts. */
-  readonly isGoalMet: ReadonlySignal<boolean> = computed(
-    () =>
-      !this.isPending.value &&
-      !this.label.value?.isElsewhere &&
-      this.closeUp.goals.some((goal) => meetsGoal(goal, this.scene.value)),
+  /** The text of the run in the picture, if tasks can be judged by it. A program that fails earns no tick. */
+  readonly judgedText: ReadonlySignal<string | undefined> = computed(() => {
+    const [run, latest] = [this.#run.value, this.#store.latest.value];
+    const hasWorked = (each?: PageRun): boolean => each?.status === 'done' && !firstError(each);
+    if (!hasWorked(run) || (this.#isOwn(latest) && !hasWorked(latest))) return undefined;
+    return this.isPending.value || this.label.value?.isElsewhere ? undefined : this.program.value;
+  });
+
+  readonly metGoals: ReadonlySignal<readonly boolean[]> = computed(() =>
+    this.closeUp.goals.map(
+      (goal) => this.judgedText.value !== undefined && meetsGoal(goal, this.scene.value),
+    ),
   );
 
   #sceneOf(run: Run, picked: string | undefined): Scene {

@@ -75,6 +75,8 @@ export interface DrawingProps<Facts> {
 
 export interface Goal<Facts> {
   readonly text: string;
+  /** The goal is on the workbench and in embeds, and not in the lesson. */
+  readonly needsBusyDay?: boolean;
   isMet(facts: Facts): boolean;
   /** Follows "Done:", and states only what the run shows. Use a function if there are several ways to meet the goal. */
   readonly finding: string | ((facts: Facts) => string);

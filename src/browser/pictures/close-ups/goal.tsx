@@ -13,9 +13,9 @@ interface Props {
   readonly note?: string | undefined;
   /** The reader has changed something since this goal appeared. */
   readonly isAttempt: boolean;
-  /** In this run or an earlier one. */
+  /** In an earlier run. */
   readonly wasReached?: boolean | undefined;
-  /** False while the picture is still on its way to the result, or shows something else. */
+  /** False while the picture is still on its way to the result, or shows something else, and if the program has failed. */
   readonly isJudged: boolean;
   /** A button. */
   readonly children?: ComponentChildren;
@@ -31,8 +31,7 @@ export function GoalRow({
   children,
 }: Props): ComponentChildren {
   const isMet = isJudged && meetsGoal(goal, scene);
-  // The check mark waits for a picture that's still on its way to the goal.
-  const isReached = isMet || (wasReached === true && (isJudged || !meetsGoal(goal, scene)));
+  const isReached = isMet || wasReached;
   const hasHint = isJudged && isAttempt && !isMet && scene.facts !== undefined;
   const small = note ?? (hasHint ? goal?.hint?.(scene.facts) : undefined);
   return (

@@ -13,8 +13,6 @@ import { takeOver } from './take-over.ts';
 export interface LiveCloseUp {
   /** On a step's page, this changes as the reader scrolls. */
   readonly state: ReadonlySignal<CloseUpState>;
-  /** The text whose settings the controls show. */
-  readonly program: ReadonlySignal<string>;
   set(settings: Settings): Promise<void>;
   /** The top row of a step's close-up. */
   top?(actions: Actions): ComponentChildren;
@@ -30,7 +28,7 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
   const hasFocus = signal(figure.matches(':focus-within'));
   const actions = actionsOf(live, playback);
   const Live = (): VNode => {
-    const [state, program] = [live.state.value, live.program.value];
+    const state = live.state.value;
     return (
       <Frame
         closeUp={closeUp}
@@ -38,9 +36,9 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
         clock={clock}
         top={live.top?.(actions)}
         original={state.original}
-        program={program}
+        program={state.program.value}
         label={state.label.value}
-        isElsewhere={state.label.value?.isElsewhere || program !== state.program.value}
+        isElsewhere={state.label.value?.isElsewhere}
         stop={state.isFillingIn.value ? () => state.stop() : undefined}
         isPending={state.isPending.value}
         isReplaying={!playback.hasEnded.value}

@@ -4,10 +4,9 @@ import type { Label } from './close-up-state.ts';
 import { Menu, type MenuItem, Subjects, ToolButton } from './menu.tsx';
 import type { Scene } from './scene.ts';
 
-export const BOOK_RUN: Label = { words: 'This is the run that the text describes.' };
-
 interface Props {
-  readonly name: Label;
+  /** Undefined for the run that the text describes. The row keeps its height, so nothing moves when a name appears. */
+  readonly name?: Label | undefined;
   readonly scene: Scene;
   readonly items?: readonly MenuItem[];
   readonly pick?: ((subject: string) => void) | undefined;
@@ -18,9 +17,9 @@ interface Props {
 export const StepTop = ({ name, scene, items = [], pick, changes }: Props): ComponentChildren => (
   <>
     <div class="close-up-top">
-      <div class="close-up-name" data-book={name === BOOK_RUN || undefined}>
-        <p>{name.words}</p>
-        {name.action && <ToolButton {...name.action} />}
+      <div class="close-up-name" data-book={!name || undefined}>
+        <p>{name?.words}</p>
+        {name?.action && <ToolButton {...name.action} />}
       </div>
       <Menu items={items}>
         <Subjects scene={scene} pick={pick} />

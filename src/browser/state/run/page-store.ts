@@ -1,5 +1,5 @@
 /**
- * The store: which run this page shows. Input calls its actions, and views draw from its signals.
+ * The store: the page's last run. Input calls its actions, and views draw from its signals.
  *
  * A run starts as `latest`. When its program has ended and has created a cluster, it also becomes `run`, which the
  * picture draws and the terminal talks to. So after a syntax error, `latest` has the error and `run` is unchanged.
@@ -27,6 +27,24 @@ export type Side = 'yours' | 'without';
 
 const NEW_CLUSTER = "import { Cluster } from '#engine';\n\nconst cluster = new Cluster();\n";
 
+/** Where a page's terminal and map get a cluster. */
+export interface ClusterSource {
+  /** The run that `open` starts. */
+  firstRun(): RunRequest | Promise<RunRequest>;
+  /** Whether `open` should replace this run with `firstRun`, because the picture has moved on. */
+  isLeftBehind?(run: PageRun): boolean;
+}
+
+const EMPTY_CLUSTER: ClusterSource = {
+  firstRun: () => ({
+    program: { files: { 'cluster.ts': NEW_CLUSTER }, entry: 'cluster.ts' },
+    trigger: 'terminal',
+    title: 'a new cluster',
+    isClusterTitle: true,
+    timeoutMs: BOOK_RUN_TIMEOUT_MS,
+  }),
+};
+
 export class PageStore {
   readonly runtimes: Runtimes;
   readonly #shelf: ClusterShelf | undefined;
@@ -35,6 +53,7 @@ export class PageStore {
   readonly #shown = signal<LiveRun | undefined>(undefined);
   readonly #without = signal<BookRun | undefined>(undefined);
   readonly #answer = signal<CommandResult | undefined>(undefined);
+  #source = EMPTY_CLUSTER;
   #runsStarted = 0;
   #opening: Promise<void> | undefined;
 
@@ -58,23 +77,16 @@ export class PageStore {
   /** The YAML files of the card that ran last, or of the step's card. The terminal offers them. */
   readonly cardFiles = signal<Readonly<Record<string, string>>>({});
 
-  /** The run that `open` starts. A step sets it to the program that its picture shows. */
-  firstRun: () => RunRequest | Promise<RunRequest> = () => ({
-    program: { files: { 'cluster.ts': NEW_CLUSTER }, entry: 'cluster.ts' },
-    trigger: 'terminal',
-    title: 'a new cluster',
-    isClusterTitle: true,
-    timeoutMs: BOOK_RUN_TIMEOUT_MS,
-  });
-
-  /** Whether `open` should replace this run with `firstRun`, because the picture has moved on. */
-  isLeftBehind: (run: PageRun) => boolean = () => false;
-
   /** @param shelf keeps the terminal's cluster over a reload */
   constructor(runtimes: Runtimes, shelf?: ClusterShelf) {
     this.runtimes = runtimes;
     this.#shelf = shelf;
     runtimes.rememberTypes(NEW_CLUSTER, '');
+  }
+
+  /** A page that has a cluster of its own calls this once. */
+  startWith(source: ClusterSource): void {
+    this.#source = source;
   }
 
   /** Runs a program in place of the last one. Resolves when it has ended, and never rejects. */
@@ -135,11 +147,12 @@ export class PageStore {
     return this.#shelf?.read() !== undefined;
   }
 
-  /** Makes sure that there's a cluster: the current one, the one from before a reload, or that of `firstRun`. */
+  /** Makes sure that there's a cluster: the current one, the one from before a reload, or the page's first run. */
   async open(): Promise<void> {
     await this.#settled();
     const shown = this.#shown.peek();
-    if (shown && !this.moment.peek() && this.isLeftBehind(shown.state.peek())) this.#shelf?.write(undefined);
+    if (shown && !this.moment.peek() && this.#source.isLeftBehind?.(shown.state.peek()))
+      this.#shelf?.write(undefined);
     else if (shown?.isKilled === false) return;
     this.#opening ??= this.#openFirstRun().finally(() => {
       this.#opening = undefined;
@@ -168,7 +181,7 @@ export class PageStore {
       this.hasLostCluster.value = true;
     }
     const started = this.#runsStarted;
-    const request = await this.firstRun();
+    const request = await this.#source.firstRun();
     if (started === this.#runsStarted) await this.#launch(request, {}, !this.#shown.peek());
   }
 

@@ -12,6 +12,8 @@ export interface Marker {
   readonly read: readonly number[];
   /** The step that the reader last worked on, or went on to. */
   readonly latest?: number | undefined;
+  /** The steps whose warm-up is done. That only shows in the step's card, so the database doesn't have it. */
+  readonly warmUps?: readonly number[] | undefined;
 }
 
 export function readMarker(): Marker {
@@ -21,8 +23,9 @@ export function readMarker(): Marker {
       solved = {},
       read = [],
       latest,
+      warmUps,
     } = JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Marker>;
-    return { texts, solved, read, latest };
+    return { texts, solved, read, latest, warmUps };
   } catch {
     return { texts: [], solved: {}, read: [] }; // If storage is forbidden, there's no saved work either.
   }

@@ -26,6 +26,11 @@ export function noteLatest(step: number): void {
   if (marker.latest !== step) updateMarker({ ...marker, latest: step });
 }
 
+export function noteWarmUp(step: number): void {
+  const { warmUps = [], ...marker } = readMarker();
+  if (!warmUps.includes(step)) updateMarker({ ...marker, warmUps: [...warmUps, step] });
+}
+
 function store(write: (work: PageWork) => Promise<void>): void {
   // Leaving the page can cancel the download.
   void import('./page-work.ts').then(

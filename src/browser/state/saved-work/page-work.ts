@@ -106,10 +106,10 @@ export class PageWork {
   async #replaced(): Promise<void> {
     const { revisions, solved, read } = await this.contents();
     updateMarker({
+      ...readMarker(),
       texts: [...new Set(revisions.map(({ cell }) => cell))],
       solved: Object.fromEntries(solved.map(({ cell, step }) => [cell, step])),
       read: [...read].sort((a, b) => a.at - b.at).map(({ step }) => step),
-      latest: readMarker().latest,
     });
     this.#channel?.postMessage({ type: 'replaced' } satisfies TabMessage);
   }

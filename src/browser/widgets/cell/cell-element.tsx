@@ -80,7 +80,10 @@ export class CellElement extends HTMLElement {
 
   /** The code stays where it is on the screen, because the reader may be typing in it. */
   #hideSuggestion(isHidden: boolean, card: HTMLElement): void {
-    const suggestion = this.querySelector<HTMLElement>('.change');
+    // A step's card always shows a task, so only the button goes.
+    const suggestion = this.querySelector<HTMLElement>(
+      isStepProgram(this.cell.source) ? '.change button' : '.change',
+    );
     if (!suggestion || suggestion.hidden === isHidden) return;
     if (suggestion.matches(':focus-within'))
       card.querySelector<HTMLElement>('.run')?.focus({ preventScroll: true });

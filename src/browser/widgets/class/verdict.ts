@@ -44,7 +44,7 @@ export function goalVerdict(step: string, closeUp: CloseUp, run: PageRun): TaskV
   const scene = sceneOf(closeUp, run, undefined, undefined, true);
   for (const [index, goal] of [...closeUp.goals.entries()].reverse()) {
     const task = goalKey(step, index + 1);
-    if (meetsGoal(goal, scene)) return { task, verdict: `Reached goal ${index + 1}.` };
+    if (meetsGoal(goal, scene)) return { task, verdict: errorIn(run) ?? `Reached goal ${index + 1}.` };
     const hint = scene.facts === undefined ? undefined : goal.hint?.(scene.facts);
     if (hint) return { task, verdict: errorIn(run) ?? withoutDays(hint) };
   }

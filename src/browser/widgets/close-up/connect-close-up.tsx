@@ -1,36 +1,35 @@
-/** Connects a close-up to its step's page: to the text that it follows, to its program's card, and to the header. */
-import { effect } from '@preact/signals';
+/** Connects a close-up to its step's page: to the text that it follows and to its program's card. */
 import { needsNode } from '../../../runtime/needs-node.ts';
 import { repeatEarlyPresses } from '../../pictures/close-ups/early-presses.ts';
 import { showLive } from '../../pictures/close-ups/live-close-up.tsx';
 import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
 import type { MenuItem } from '../../pictures/close-ups/menu.tsx';
 import { copyEmbed, type SharedStep, saveAsImage } from '../../pictures/close-ups/share/share-step.ts';
-import { ENDING } from '../../pictures/close-ups/shown-run.ts';
 import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import { StepTop } from '../../pictures/close-ups/step-top.tsx';
+import type { ClusterSource } from '../../state/run/page-store.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { CardControls } from '../cell/card-controls.ts';
 import type { Cell } from '../cell/cell.ts';
-import { programWith } from '../cell/source.ts';
-import { bookRequest } from './book-request.ts';
 import { followText } from './follow-text.ts';
 import { offerNewerProgram } from './older-program.ts';
 import { pinPicture } from './pinned.ts';
-import { runsOfPage } from './programs.ts';
+import { clustersOf, runsOfPage } from './programs.ts';
 import { changesIn, nameOfRun } from './run-name.ts';
-import { saveGoals } from './save-goals.ts';
 import { shareWithCards } from './share-with-cards.ts';
 import { showTasks } from './tasks.tsx';
 import { connectWhatIfs } from './what-ifs.tsx';
 
 /** @param element the `<one-pod-close-up>` */
-export async function connectCloseUp(element: HTMLElement, cell: Cell): Promise<void> {
+export async function connectCloseUp(
+  element: HTMLElement,
+  cell: Cell,
+): Promise<Required<ClusterSource> | undefined> {
   const figure = element.querySelector('figure') as HTMLElement;
   const { scene = '', whatIfs = '', title = '', embedUrl = '' } = element.dataset;
   const name = figure.dataset['closeUp'] ?? '';
   const closeUp = await loadCloseUp(name);
-  if (!closeUp) return;
+  if (!closeUp) return undefined;
   const { store } = cell;
   cell.controls.value = new CardControls(closeUp.settings);
   const runs = runsOfPage(closeUp, cell, JSON.parse(scene), JSON.parse(whatIfs));
@@ -42,7 +41,6 @@ export async function connectCloseUp(element: HTMLElement, cell: Cell): Promise<
   const items = menuItems(runs, cell, step);
   const playback = showLive(figure, {
     state: runs.state,
-    program: runs.program,
     set: (settings) => runs.set(settings),
     top: ({ pick }) => (
       <StepTop
@@ -51,26 +49,23 @@ export async function connectCloseUp(element: HTMLElement, cell: Cell): Promise<
         items={items}
         pick={pick}
         changes={
-          runs.isProjected.value && runs.whatIf.value ? changesIn(cell, runs.program.value) : undefined
+          runs.isProjected.value && runs.whatIf.value
+            ? changesIn(cell, runs.state.value.program.value)
+            : undefined
         }
       />
     ),
   });
-  effect(() => void figure.toggleAttribute('data-unrelated', runs.shown.value.isUnrelated));
 
-  connectWhatIfs(runs, playback, followText(runs, playback));
-  const closeLarge = pinPicture(figure.parentElement as HTMLElement, runs, store);
+  const card = document.getElementById(cell.source.key) as HTMLElement;
+  connectWhatIfs(runs, playback, followText(runs, playback, card));
+  const closeLarge = pinPicture(figure.parentElement as HTMLElement, store);
   for (const link of document.querySelectorAll('.to-code a'))
     link.addEventListener('click', () => {
       closeLarge();
       void editCode(runs, cell);
     });
-  const reached = saveGoals(name, runs.card, cell.origin);
-  showTasks(document.querySelector('.tasks') as HTMLElement, cell, runs, playback, reached);
-  reached.subscribe((goals) =>
-    document.querySelector('.bar [rel="next"]')?.classList.toggle('earned', goals.includes(true)),
-  );
-  connectTerminal(runs, cell);
+  showTasks(card, name, cell, runs, playback);
   offerNewerProgram(cell);
   shareWithCards(cell, runs, playback);
   void showSavedWork(cell);
@@ -78,11 +73,15 @@ export async function connectCloseUp(element: HTMLElement, cell: Cell): Promise<
   const prepareEdits = (): void => void Promise.allSettled([cell.keep(), store.runtimes.warmParser()]);
   for (const sign of ['pointerover', 'focusin']) figure.addEventListener(sign, prepareEdits, { once: true });
   repeatEarlyPresses(playback.clock);
+  return clustersOf(runs, cell);
 }
 
-const menuItems = ({ card, program }: StepRuns, { store }: Cell, step: SharedStep): MenuItem[] => [
+const menuItems = ({ card, state }: StepRuns, { store }: Cell, step: SharedStep): MenuItem[] => [
   { label: 'Full map', press: () => void (store.isMapOpen.value = true) },
-  { label: 'Embed', press: () => copyEmbed(step, card.original, program.peek(), card.closeUp.settings) },
+  {
+    label: 'Embed',
+    press: () => copyEmbed(step, card.original, state.peek().program.peek(), card.closeUp.settings),
+  },
   { label: 'Save as image', press: (figure) => saveAsImage(step, figure) },
 ];
 
@@ -92,16 +91,6 @@ async function editCode(runs: StepRuns, cell: Cell): Promise<void> {
   const [first, last] = cell.inView.peek();
   const setting = cell.settings.peek().find(({ line }) => line >= first && line <= last);
   await cell.edit(setting?.line ?? first, (setting?.to ?? 0) + 1);
-}
-
-/** The terminal and the map get the cluster of the run that the picture shows. */
-function connectTerminal(runs: StepRuns, { store, source, origin }: Cell): void {
-  store.isLeftBehind = (run) => origin.peek().kind !== 'submission' && runs.isLeftBehind(run);
-  store.firstRun = () => {
-    const { key, code } = runs.forTerminal;
-    const canRun = origin.peek().kind !== 'submission' && !needsNode(programWith(source, code).files);
-    return canRun ? bookRequest(source, code, key) : bookRequest(source, source.original, ENDING.key);
-  };
 }
 
 /** At the card, the picture shows what its text does, also if that text is from an earlier visit. */

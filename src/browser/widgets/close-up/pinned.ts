@@ -1,10 +1,10 @@
 /**
  * In a narrow window, the picture is pinned above the text, or next to it. This sets the attributes on `<html>` that
- * place.css reads: `data-picture` is `large` or `folded`, `data-picture-away` hides it, and `data-scrolled` the header.
+ * place.css reads: `data-picture` is `large` or `folded`, `data-picture-away` says that it has scrolled away, and
+ * `data-scrolled` hides the header.
  */
-import { effect, signal } from '@preact/signals';
+import { signal } from '@preact/signals';
 import { narrow } from '../../base/dom/narrow.ts';
-import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
 /** The header comes or goes after the page has moved this far in one direction, in px. */
@@ -12,7 +12,7 @@ const TURN = 48;
 const root = document.documentElement;
 
 /** Returns a function that closes the large picture. */
-export function pinPicture(place: HTMLElement, runs: StepRuns, store: PageStore): () => void {
+export function pinPicture(place: HTMLElement, store: PageStore): () => void {
   const open = place.querySelector('.open-picture') as HTMLElement;
   const size = signal<'pinned' | 'large' | 'folded'>('pinned');
   const close = (): void => void (size.peek() === 'large' && (size.value = 'pinned'));
@@ -43,12 +43,9 @@ export function pinPicture(place: HTMLElement, runs: StepRuns, store: PageStore)
     open.ariaLabel = now === 'folded' ? 'Unfold the picture' : 'Enlarge the picture';
   });
 
-  // It leaves after the ending, and only comes back for a program that the reader has run there.
-  effect(() => {
-    const { part, isUnrelated } = runs.shown.value;
-    const isAway = isUnrelated || (part.kind === 'more' && !runs.state.value.hasRun.value);
-    root.toggleAttribute('data-picture-away', isAway && size.value !== 'large');
-  });
+  new IntersectionObserver((entries) =>
+    root.toggleAttribute('data-picture-away', !entries.at(-1)?.isIntersecting),
+  ).observe(place);
 
   const uncoverFocus = (): void => {
     const focused = document.activeElement;

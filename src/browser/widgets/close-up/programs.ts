@@ -1,14 +1,16 @@
-/** The programs that a step's picture draws: its card's, the copies in its text, and those of other cards. */
-import { computed } from '@preact/signals';
+/** The programs that a step's picture draws: its card's, and the copies in its text. */
+
+import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import type { StepProgram } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { differsOnlyInSettings } from '../../pictures/close-ups/settings.ts';
-import { type BuiltWhatIf, type OtherProgram, StepRuns } from '../../pictures/close-ups/step-runs.ts';
+import { type BuiltWhatIf, StepRuns } from '../../pictures/close-ups/step-runs.ts';
+import type { ClusterSource } from '../../state/run/page-store.ts';
 import type { Cell } from '../cell/cell.ts';
-import { cellsIn } from '../cell/cell-element.tsx';
+import { programWith } from '../cell/source.ts';
 import { bookRequest } from './book-request.ts';
 import { warmProgram } from './warm-program.ts';
 
@@ -26,7 +28,6 @@ export function runsOfPage(
     scene,
     whatIfs,
     card: programOf(cell, warm),
-    others: otherPrograms(),
     async runCopy(key, text, timeoutMs = BOOK_RUN_TIMEOUT_MS) {
       await warm;
       // A copy is sure to have a cluster, so it can take over the worker in which the engine is warmest.
@@ -39,19 +40,16 @@ export function runsOfPage(
   });
 }
 
-const otherPrograms = (): OtherProgram[] =>
-  cellsIn(document).flatMap(({ cell, dataset }) => {
-    if (!dataset['scene']) return [];
-    const { key, original } = cell.source;
-    return {
-      key,
-      original,
-      scene: JSON.parse(dataset['scene']),
-      isChanged: computed(() => cell.text.value !== original),
-      change: async () => {},
-      run: (timeoutMs) => cell.run({ timeoutMs }),
-    };
-  });
+/** The terminal and the map get the cluster of the run that the picture shows. */
+export const clustersOf = (runs: StepRuns, { source, origin }: Cell): Required<ClusterSource> => ({
+  isLeftBehind: (run) => origin.peek().kind !== 'submission' && runs.isLeftBehind(run),
+  firstRun() {
+    const [part, code] = [runs.part.peek(), runs.state.peek().program.peek()];
+    if (origin.peek().kind === 'submission' || needsNode(programWith(source, code).files))
+      return bookRequest(source, source.original, '#ending');
+    return bookRequest(source, code, part === 'card' ? source.key : part);
+  },
+});
 
 /** @param warm resolves when a run no longer has to compete with the one that warms the engine */
 export function programOf(cell: Cell, warm: Promise<void>): StepProgram {

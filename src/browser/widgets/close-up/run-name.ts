@@ -1,36 +1,29 @@
-/** Names the run that a step's picture shows, and picks the way back from it. */
+/** Names the run that a step's picture shows, and picks the way back from it. The run that the text describes needs no name. */
 import type { Label } from '../../pictures/close-ups/close-up-state.ts';
-import { ENDING } from '../../pictures/close-ups/shown-run.ts';
 import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
-import { BOOK_RUN } from '../../pictures/close-ups/step-top.tsx';
 import type { Cell } from '../cell/cell.ts';
 import { isForeign } from '../cell/origin.ts';
-import { changedLines, fileNameOf, tabsOf } from '../cell/source.ts';
+import { changedLines, tabsOf } from '../cell/source.ts';
 
-export function nameOfRun(runs: StepRuns, cell: Cell): Label {
-  const [{ part, isUnrelated }, state, whatIf] = [runs.shown.value, runs.state.value, runs.whatIf.value];
-  if (isUnrelated) return { words: 'The picture isn’t about this part of the page.' };
+export function nameOfRun(runs: StepRuns, cell: Cell): Label | undefined {
+  const [part, state, whatIf] = [runs.part.value, runs.state.value, runs.whatIf.value];
   if (state.label.value) return state.label.value;
-  const isChanged = state.program.value !== state.original;
-  if (part.kind === 'more')
-    return { words: `Showing ${isChanged ? 'your edited ' : ''}${fileNameOf(part.key)}.` };
-  if (part.kind === 'card') return nameOfCardsRun(cell, state.program.value, state.hasRun.value);
-  if (part.key === ENDING.key && runs.card.program.value !== runs.card.original)
+  if (part === 'card') return nameOfCardsRun(cell, state.program.value, state.hasRun.value);
+  if (part === '#ending' && runs.card.program.value !== runs.card.original)
     return { words: 'Showing the book’s run. Yours is in the card.' };
 
   const base = whatIf ? `“${whatIf.button}”` : 'the text’s run';
-  if (isChanged)
+  if (state.program.value !== state.original)
     return {
       words: `Showing ${base}, with your settings.`,
-      action: { label: 'Reset', press: () => void runs.reset() },
+      action: { label: 'Reset', press: () => runs.reset() },
     };
-  const action = runs.isDropped.value
-    ? { label: 'Undo reset', press: () => void runs.undoReset() }
-    : undefined;
-  return whatIf || action ? { words: `Showing ${base}.`, action } : BOOK_RUN;
+  if (runs.canUndoReset.value)
+    return { words: `Showing ${base}.`, action: { label: 'Undo reset', press: () => runs.undoReset() } };
+  return whatIf && { words: `Showing ${base}.` };
 }
 
-function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): Label {
+function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): Label | undefined {
   const { original } = cell.source;
   const label = cell.resetLabel;
   const action =
@@ -39,7 +32,7 @@ function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): Label {
     return { words: 'Showing the book’s run. Press Run to see the card’s.' };
   if (drawn === original && hasRun && cell.seed.value !== undefined)
     return { words: `Showing the book’s program with seed ${cell.seed.value}.`, action };
-  if (drawn === original) return action ? { words: 'Showing the book’s program.', action } : BOOK_RUN;
+  if (drawn === original) return action ? { words: 'Showing the book’s program.', action } : undefined;
   return {
     words: isForeign(cell.origin.value) ? 'Showing the code in the card.' : 'Showing your changes.',
     action,

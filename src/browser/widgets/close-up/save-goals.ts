@@ -2,7 +2,6 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { goalKey } from '../../../explain/progress-keys.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
-import { meetsGoal } from '../../pictures/close-ups/scene.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { isForeign, type Origin } from '../cell/origin.ts';
@@ -15,8 +14,8 @@ export function saveGoals(
 ): ReadonlySignal<readonly boolean[]> {
   const step = Number(document.querySelector('main')?.dataset['step'] ?? 0);
   const { goals } = state.closeUp;
-  for (const [index, goal] of goals.entries())
-    computed(() => state.isGoalMet.value && meetsGoal(goal, state.scene.value)).subscribe(
+  for (const index of goals.keys())
+    computed(() => state.metGoals.value[index]).subscribe(
       (isMet) => isMet && !isForeign(origin.peek()) && noteSolved(goalKey(name, index + 1), step),
     );
   return computed(() =>

@@ -1,4 +1,4 @@
-/** Tells the cards what the picture shows: the call that's playing, and its last caption. */
+/** Tells a step's card what the picture shows: the call that's playing, and its last caption. */
 import { computed, effect } from '@preact/signals';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
@@ -6,7 +6,6 @@ import type { Playback } from '../../pictures/close-ups/playback.ts';
 import { callAt, stopsOf } from '../../pictures/close-ups/scene.ts';
 import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import type { Cell } from '../cell/cell.ts';
-import { cellsIn } from '../cell/cell-element.tsx';
 
 export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): void {
   const { card } = runs;
@@ -28,11 +27,7 @@ export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): v
   scene.subscribe(({ subject }) => (own.drawnPod.value = subject && nameOf(subject)));
   const stops = computed(() => stopsOf(closeUp, playback.scene.value));
   const playing = computed(() => callAt(stops.value, playback.scene.value, playback.clock.time.value)?.id);
-  effect(() => {
-    const [id, { key }] = [playing.value, runs.shown.value.part];
-    for (const { cell } of cellsIn(document))
-      if (cell) cell.playingCall.value = cell.source.key === key ? id : undefined;
-  });
+  effect(() => void (own.playingCall.value = runs.state.value === card ? playing.value : undefined));
   effect(() => {
     if (runs.state.value !== card) return;
     const last = stops.value.findLast(({ isMissed }) => !isMissed)?.caption;

@@ -1,76 +1,68 @@
-/** Shows one task at a time at the top of a step's card. On a phone, the picture's controls are there too. */
-import { computed, type ReadonlySignal, signal } from '@preact/signals';
+/** Shows one task at a time at the top of a step's card. Choosing one never changes the code. On a phone, the picture's controls are there too. */
+import { computed, effect, signal, useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { narrow } from '../../base/dom/narrow.ts';
 import { Controls } from '../../pictures/close-ups/frame.tsx';
 import { GoalRow, useAttempt } from '../../pictures/close-ups/goal.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
-import { meetsGoal } from '../../pictures/close-ups/scene.ts';
-import { type Setting, settingsIn } from '../../pictures/close-ups/settings.ts';
+import type { Setting, Settings } from '../../pictures/close-ups/settings.ts';
 import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import { takeOver } from '../../pictures/close-ups/take-over.ts';
+import { noteWarmUp } from '../../state/saved-work/note-progress.ts';
+import { pageProgress } from '../../state/saved-work/progress.ts';
 import type { Cell } from '../cell/cell.ts';
+import { isForeign } from '../cell/origin.ts';
 import { hasSuggestedChange } from '../cell/source.ts';
-import { TaskTabs } from './task-tabs.tsx';
-import { withoutSuggestedChange } from './without-suggestion.ts';
+import { watchForObstacle } from './in-the-way.ts';
+import { saveGoals } from './save-goals.ts';
+import { TaskBar } from './task-bar.tsx';
 
-const WARM_UP = 0;
-/** The second goal is the busy day's. */
-const BUSY_DAY_TASK = 2;
+/** The goal's index while the card shows the warm-up. */
+const WARM_UP = -1;
+const IN_THE_WAY = 'One of your changes may be in this goal’s way.';
 
-/** @param reached for each goal, whether the reader has ever reached it */
+/** @param name the step's, such as `score` */
 export function showTasks(
-  element: HTMLElement,
+  host: HTMLElement,
+  name: string,
   cell: Cell,
   runs: StepRuns,
   playback: Playback,
-  reached: ReadonlySignal<readonly boolean[]>,
 ): void {
-  const { card } = runs;
-  const { closeUp } = card;
-  const task = signal(WARM_UP);
-  const isWarm = signal(false);
-  const isNarrow = signal(narrow.matches);
-  narrow.addEventListener('change', () => (isNarrow.value = narrow.matches));
-  const isJudged = computed(
-    () =>
-      !card.isPending.value &&
-      !card.label.value?.isElsewhere &&
-      (runs.state.value !== card || playback.hasEnded.value),
-  );
-  const met = computed(() =>
-    closeUp.goals.map((goal) => isJudged.value && meetsGoal(goal, card.scene.value)),
-  );
+  const [{ card }, element] = [runs, host.querySelector('.tasks') as HTMLElement];
+  const { closeUp, judgedText, metGoals } = card;
+  // The build has an entry for each of the lesson's goals.
+  const answers: readonly (Settings | null)[] = JSON.parse(element.dataset['answers'] ?? '[]');
+  const goal = signal(WARM_UP);
+  const blocked = watchForObstacle(cell, card, goal, answers);
+  const saved = saveGoals(name, card, cell.origin);
+  judgedText.subscribe((text) => {
+    if (text && hasSuggestedChange(cell.source, text) && !isForeign(cell.origin.peek()))
+      noteWarmUp(cell.step);
+  });
+  const isWarm = computed(() => pageProgress().marker.value.warmUps?.includes(cell.step) ?? false);
 
-  cell.text.subscribe((text) => hasSuggestedChange(cell.source, text) && (isWarm.value = true));
-  let beforeBusyDay = WARM_UP;
-  computed(() => settingsIn(card.program.value, closeUp.settings)['busyDay'] === true).subscribe(
-    (isBusyDay) => {
-      if (isBusyDay) [beforeBusyDay, task.value] = [task.peek(), BUSY_DAY_TASK];
-      else if (task.peek() === BUSY_DAY_TASK) task.value = beforeBusyDay;
-    },
-  );
-  // Tasks can be done in any order, so a goal appears if the reader meets it before they've picked one.
-  let hasPicked = false;
-  met.subscribe((goals) => {
-    if (!hasPicked && task.peek() === WARM_UP && goals.includes(true)) task.value = goals.indexOf(true) + 1;
+  // A goal's tick waits for a picture that's still on its way there.
+  const hasPlayed = computed(() => runs.state.value !== card || playback.hasEnded.value);
+  const reached = signal(saved.peek());
+  effect(() => {
+    if (hasPlayed.value) reached.value = saved.value;
+    document.querySelector('.bar [rel="next"]')?.classList.toggle('earned', reached.value.includes(true));
+  });
+  // Tasks can be done in any order, so a goal appears if the reader meets it before they've chosen one.
+  const stopFollowing = effect(() => {
+    const met = metGoals.value.slice(0, answers.length).indexOf(true);
+    if (hasPlayed.value && met >= 0 && goal.peek() === WARM_UP) goal.value = met;
   });
 
-  const set = (name: string, value: Setting): void => void card.set({ [name]: value }).then(playback.finish);
-  const code = element.parentElement?.querySelector('.card');
-
   function Tasks(): VNode {
-    const [index, program] = [task.value, card.program.value];
-    const { isAttempt, startOver } = useAttempt(closeUp, card.original, program);
-    const choose = async (next: number): Promise<void> => {
-      // The suggested change may stand in a goal's way. Everything else in the card is the reader's, and stays.
-      const text = cell.text.peek();
-      const undone = index === WARM_UP && next !== WARM_UP ? withoutSuggestedChange(cell.source, text) : text;
-      hasPicked = true;
-      task.value = next;
-      startOver(undone);
-      if (undone !== text) await cell.change(undone, 'typed');
+    const [index, code] = [goal.value, host.querySelector('.card')];
+    const { isAttempt, startOver } = useAttempt(closeUp, card.original, card.program.value);
+    const choose = (task: number): void => {
+      stopFollowing();
+      goal.value = task - 1;
+      startOver();
     };
     // A longer hint mustn't move the code while the reader is typing in it.
     const top = code?.querySelector('.text:focus-within') && code.getBoundingClientRect().top;
@@ -78,29 +70,55 @@ export function showTasks(
       element.toggleAttribute('data-goal', index !== WARM_UP);
       if (code && typeof top === 'number') scrollBy(0, code.getBoundingClientRect().top - top);
     });
-    const done = reached.value.map(
-      (was, goal) => met.value[goal] || (was && (isJudged.value || !card.isGoalMet.value)),
-    );
+    const isJudged = hasPlayed.value && judgedText.value !== undefined;
+    const done = answers.map((_, each) => !!reached.value[each] || (isJudged && !!metGoals.value[each]));
     return (
       <>
-        <TaskTabs task={index} done={[isWarm.value, ...done]} choose={(next) => void choose(next)} />
+        <TaskBar task={index + 1} done={[isWarm.value, ...done]} choose={choose} />
         {index !== WARM_UP && (
           <GoalRow
-            goal={closeUp.goals[index - 1]}
+            goal={closeUp.goals[index]}
             scene={card.scene.value}
             isAttempt={isAttempt}
-            wasReached={reached.value[index - 1]}
-            isJudged={isJudged.value}
+            wasReached={reached.value[index]}
+            isJudged={isJudged}
           />
         )}
+        {index !== WARM_UP && <Obstacle key={index} cell={cell} isInTheWay={blocked.value === index} />}
       </>
     );
   }
   takeOver(<Tasks />, element);
 
   // A wide window hides these controls, so there they needn't follow the card.
+  const isNarrow = signal(narrow.matches);
+  narrow.addEventListener('change', () => (isNarrow.value = narrow.matches));
+  const set = (setting: string, value: Setting): void =>
+    void card.set({ [setting]: value }).then(playback.finish);
   const CardControls = (): VNode => (
     <Controls closeUp={closeUp} program={isNarrow.value ? card.program.value : card.original} set={set} />
   );
-  takeOver(<CardControls />, document.querySelector('.card-controls') as HTMLElement);
+  takeOver(<CardControls />, host.querySelector('.card-controls') as HTMLElement);
+}
+
+/** Offers Reset. After that, the same button undoes it, until the reader's next change. */
+function Obstacle({ cell, isInTheWay }: { readonly cell: Cell; readonly isInTheWay: boolean }): VNode {
+  const hasPressed = useSignal(false);
+  const canUndo = hasPressed.value && cell.saved.value?.undoable === 'reset';
+  const press = (): void => {
+    hasPressed.value = true;
+    void (canUndo ? cell.reset() : cell.write(cell.source.original, 'reset'));
+  };
+  return (
+    <div role="status">
+      {(canUndo || isInTheWay) && (
+        <div class="notice">
+          <p>{canUndo ? 'The card has the book’s program again.' : IN_THE_WAY}</p>
+          <button type="button" onClick={press}>
+            {canUndo ? 'Undo reset' : 'Reset'}
+          </button>
+        </div>
+      )}
+    </div>
+  );
 }

@@ -14,7 +14,7 @@ export function connectWhatIfs(runs: StepRuns, { clock }: Playback, showCue: () 
       for (const part of [whatIf.querySelector('.told > :not([hidden])'), whatIf.querySelector('.ask')])
         part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
       const before = runs.state.peek();
-      runs.used.value = whatIfPart(index);
+      runs.dispatch({ type: 'used', part: whatIfPart(index) });
       const state = runs.state.peek();
       if (state.program.peek() !== state.original) await runs.reset();
       else if (state === before) clock.seek(0);

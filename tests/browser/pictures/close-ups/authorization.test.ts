@@ -25,6 +25,11 @@ test('jane can’t read the Secret, but she can create a Pod whose kubelet can',
   expect([at('Ask').text.includes('403'), text.includes('403')]).toEqual([false, true]);
 });
 
+test('the first goal’s last caption is about her Pod, whatever she asks next', async () => {
+  const { caption } = await play(closeUp, { creator: 'jane', usesSecret: true });
+  expect(caption).toBe('jane’s Pod has the Secret. A role lets jane list pods.');
+});
+
 test('the role is drawn for a user who is bound to it', async () => {
   const role = 'binding Role developer get, list, watch, create, delete pods';
   expect((await play(closeUp)).text).toContain(role);

@@ -10,7 +10,7 @@ import { retiredPrograms } from '../../../../src/build/book/retired.ts';
 import { partOneSteps } from '../../../../src/build/book/steps.ts';
 import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
-import { splitFiles } from '../../../../src/runtime/card-text.ts';
+import { fileIn, splitFiles } from '../../../../src/runtime/card-text.ts';
 import { cells, runCell } from '../../../content/run-cell.ts';
 import { controlValues } from './control-values.ts';
 import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
@@ -89,9 +89,18 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
 
   test('the suggested change shows in the picture', async () => {
     const { edits = [] } = cellsIn(text).find(({ file }) => file === closeUp.program) ?? {};
-    const changed = draw(closeUp, await runText(withEdits(step, programOf(closeUp), edits)));
+    const run = await runText(withEdits(step, programOf(closeUp), edits));
+    expect(run.error, 'a program that fails earns no tick').toBeUndefined();
+    const changed = draw(closeUp, run);
     expect(changed.facts).toBeDefined();
     expect(changed.facts).not.toEqual((await play(closeUp)).facts);
+  });
+
+  test('the card opens on the file that the suggested change is about', () => {
+    const { edits = [] } = cellsIn(text).find(({ file }) => file === closeUp.program) ?? {};
+    const tab = /<Cell file="steps\/[^>]*? tab="([^"]+)"/.exec(text)?.[1];
+    const original = programOf(closeUp);
+    expect(fileIn(withEdits(step, original, edits), tab)).not.toBe(fileIn(original, tab));
   });
 
   test('it draws each program that names a subject', async () => {

@@ -1,16 +1,20 @@
 /** The picture, its controls and its label always describe the same run. */
 
+import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
-import { sceneOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { meetsGoal, sceneOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/steps/filter.tsx';
 import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as watches } from '../../../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
+import { OWN } from '../../../../src/browser/widgets/cell/origin.ts';
+import { watchForObstacle } from '../../../../src/browser/widgets/close-up/in-the-way.ts';
 import { solutions } from '../../../../src/build/book/goal-solutions.ts';
-import { programOfText, withFile } from '../../../../src/runtime/card-text.ts';
+import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-text.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { programOf, runText } from './play.ts';
 
@@ -24,7 +28,7 @@ async function stepWith(closeUp: CloseUp, key = closeUp.program) {
     title: code === original ? 'a.ts' : 'your edited a.ts',
     cell: { key: closeUp.program, code },
   });
-  store.firstRun = () => request(original);
+  store.startWith({ firstRun: () => request(original) });
   const bookScene = sceneOf(closeUp, await runText(original));
   const state = new CloseUpState(closeUp, bookScene, store, {
     key,
@@ -43,11 +47,11 @@ async function stepWith(closeUp: CloseUp, key = closeUp.program) {
 test('while the controls are ahead of the picture, it’s pending, and the goal isn’t judged', async () => {
   const { state } = await stepWith(score as CloseUp);
   await state.set(solutions['score']?.[0] ?? {});
-  expect([state.isPending.value, state.isGoalMet.value]).toEqual([false, true]);
+  expect([state.isPending.value, state.metGoals.value[0]]).toEqual([false, true]);
   const solved = state.scene.value;
   const running = state.set({ taintWeight: 9 });
   expect(settingsIn(state.program.value, score.settings)['taintWeight']).toBe(9);
-  expect([state.isPending.value, state.isGoalMet.value, state.scene.value]).toEqual([true, false, solved]);
+  expect([state.isPending.value, state.metGoals.value[0], state.scene.value]).toEqual([true, false, solved]);
   await running;
   expect(state.isPending.value).toBe(false);
   expect(state.scene.value).not.toEqual(solved);
@@ -71,18 +75,48 @@ test.each([
     await state.set(solutions[name]?.[0] ?? {});
     const { facts } = state.scene.value;
     await kubectl('get pods');
-    expect([state.scene.value.facts, state.isGoalMet.value]).toEqual([facts, true]);
+    expect([state.scene.value.facts, state.metGoals.value[0]]).toEqual([facts, true]);
 
     for (const line of writes) await kubectl(line);
     expect(state.label.value).toMatchObject({
       words: 'Showing the cluster after your commands.',
       isElsewhere: true,
     });
-    expect(state.isGoalMet.value).toBe(false);
+    expect(state.metGoals.value[0]).toBe(false);
     await state.run();
     expect([state.scene.value.facts, state.label.value]).toEqual([facts, undefined]);
   },
 );
+
+test('a program that fails earns no tick, even if its picture meets the goal', async () => {
+  const { state, edit } = await stepWith(score as CloseUp);
+  const solved = withSettings(state.original, solutions['score']?.[0] ?? {}, score.settings);
+  const failing = withFile(solved, undefined, `${fileIn(solved)}\nthrow new Error('Oops');`);
+  await edit(failing);
+  expect([meetsGoal(state.closeUp.goals[0], state.scene.value), state.metGoals.value[0]]).toEqual([
+    true,
+    false,
+  ]);
+  await edit(solved);
+  expect([state.judgedText.value, state.metGoals.value[0]]).toEqual([solved, true]);
+  await edit(`const = ;\n${solved}`, { trigger: 'typing' });
+  expect([state.judgedText.value, state.metGoals.value[0]]).toEqual([undefined, false]);
+});
+
+test('a change is only in a goal’s way if the goal’s answer fails on top of it', async () => {
+  const { store, state, edit } = await stepWith(filter as CloseUp);
+  const cell = { source: { key: filter.program, original: state.original }, store, origin: signal(OWN) };
+  const blocked = watchForObstacle(cell, state, signal(0), [solutions['filter']?.[0] ?? {}], 0);
+  const finding = () => expect.poll(() => blocked.value, { timeout: 30_000 });
+  await edit(state.original.replace("'broken'", "'hdd'"));
+  await finding().toBe(0);
+  await edit(state.original.replace("'broken'", "'floppy'"));
+  await finding().toBeUndefined();
+  await state.set({ disk: 'ssd' });
+  await finding().toBe(0);
+  await state.reset();
+  expect(blocked.value).toBeUndefined();
+});
 
 const stillShown = 'Your program has an error. This is the last run that worked.';
 

@@ -54,7 +54,7 @@ test('a run that the next one replaces never reaches the screen', async () => {
 
 test('the first commands share the page’s first run, and add to its trace', async () => {
   const { store, started } = nodeStore();
-  store.firstRun = () => request(creating('ann'));
+  store.startWith({ firstRun: () => request(creating('ann')) });
   expect(await Promise.all([pods(store), pods(store)])).toEqual(['pod/ann\n', 'pod/ann\n']);
   expect(started).toHaveLength(1);
   const { events = [], programEvents = 0, typed = [] } = store.run.value ?? {};
@@ -130,6 +130,6 @@ test('if the sandbox can’t start, a command says why', async () => {
   const { store } = nodeStore();
   const failure = { reason: 'download', path: '/first-run.json', status: 503 } as const;
   const runtime = createSandbox({ load: () => Promise.reject(new SandboxError(failure)) });
-  store.firstRun = () => ({ ...request(creating('ann')), runtime });
+  store.startWith({ firstRun: () => ({ ...request(creating('ann')), runtime }) });
   expect((await kubectl(store, 'get pods')).stderr).toBe(`${failureMessage(failure)}\n`);
 });

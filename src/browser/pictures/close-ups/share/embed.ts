@@ -31,7 +31,6 @@ export function startEmbed(
     cell: { key: closeUp.program, code },
     timeoutMs,
   });
-  store.firstRun = request;
   const state = new CloseUpState(closeUp, scene, store, {
     original,
     change: async (change) => void (code = change(code)),
@@ -40,7 +39,6 @@ export function startEmbed(
   });
   const playback = showLive(figure, {
     state: signal(state),
-    program: state.program,
     set: (settings) => state.set(settings),
   });
 

@@ -53,7 +53,7 @@ export const closeUp: CloseUp<Facts> = {
       },
     },
     {
-      text: 'Change your authorizer so that Jane’s own request for the Secret is allowed.',
+      text: 'Switch “Jane tries” to “get secret”, and change your authorizer so that it allows her request.',
       isMet: ({ asked }) => isJanesRead(asked) && asked.isAllowed && deciderOf(asked)?.authorizer === 'Yours',
       finding: 'Your authorizer said yes, so RBAC wasn’t asked.',
       hint({ asked }) {

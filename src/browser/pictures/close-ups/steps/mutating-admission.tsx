@@ -53,6 +53,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
     },
     {
       text: `On the busy day, give each container a memory limit of ${LIMIT}, unless it has one.`,
+      needsBusyDay: true,
       isMet: ({ judgments }) => judgments['limits']?.isMet === true,
       finding: 'The init container got a limit too, and the Pod named digest kept its own.',
       hint: ({ judgments }) => judgments['limits']?.hint,

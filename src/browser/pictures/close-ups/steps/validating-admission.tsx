@@ -46,6 +46,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
     },
     {
       text: 'On the busy day, reject all privileged Pods, except in kube-system.',
+      needsBusyDay: true,
       isMet: ({ judgments }) => judgments['day']?.isMet === true,
       finding: 'Of the book’s privileged Pods, only the network plugin got in.',
       hint: ({ judgments }) => judgments['day']?.hint,

@@ -64,6 +64,12 @@ function answerTo({ asked, create, kubelet }: Facts): ComponentChildren {
     );
   return (
     <>
+      {kubelet?.isAllowed && create && (
+        <>
+          <Who of={create} />
+          ’s Pod has the Secret.{' '}
+        </>
+      )}
       {verdictOn(asked)}
       {asked.isAllowed &&
         asked.resource === 'secrets' &&

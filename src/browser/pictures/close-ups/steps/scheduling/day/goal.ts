@@ -18,6 +18,7 @@ export function dayGoal(
   const goodDays = (figures: readonly DayFigures[] = []): number => figures.filter(isGood).length;
   return {
     text: `On ${NEEDED} of ${DAYS} busy days, ${task}.`,
+    needsBusyDay: true,
     isMet: ({ day }) => day?.repeats === true && isBooks(day) && goodDays(day.figures.with) >= NEEDED,
     finding: ({ day }) =>
       `Your rule does it on ${goodDays(day?.figures.with)} of ${DAYS} days, and the default scheduler on ${goodDays(day?.figures.without)}.`,

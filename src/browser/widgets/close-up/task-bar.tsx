@@ -1,0 +1,31 @@
+/** The line above a card's task: its name, and the way to the next one. The first task is the warm-up, and the others are goals. */
+import type { VNode } from 'preact';
+
+interface Props {
+  readonly task: number;
+  /** For each task, whether it's done. */
+  readonly done: readonly boolean[];
+  readonly choose?: (task: number) => void;
+}
+
+const nameOf = (task: number): string => (task === 0 ? 'Warm-up' : `Goal ${task}`);
+
+export function TaskBar({ task, done, choose }: Props): VNode {
+  const [next, count] = [(task + 1) % done.length, done.filter(Boolean).length];
+  return (
+    <div class="task-bar">
+      <p role="status">
+        <b data-done={done[task] || undefined}>{nameOf(task)}</b>
+        {done[task] && <span class="visually-hidden">, done.</span>}
+        {count > 0 && ` · ${count} of ${done.length} tasks done`}
+      </p>
+      <button
+        type="button"
+        data-due={(done[task] && count < done.length) || undefined}
+        onClick={() => choose?.(next)}
+      >
+        {next === 0 ? 'Back to the warm-up' : `Next: ${nameOf(next)} →`}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,124 @@
+/** A reader scrolls, presses, edits and types commands at random. After each move, the page has to do what they'd expect. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import {
+  type Action,
+  AT_THE_START,
+  type Cluster,
+  commandsStay,
+  controlsChange,
+  type Part,
+  reduce,
+  shownPart,
+  showsCommandsOf,
+  whatIfPart,
+} from '../../../../src/browser/pictures/close-ups/shown-run.ts';
+
+const WHAT_IFS = [whatIfPart(0), whatIfPart(1)];
+const PARTS: readonly Part[] = ['#opening', ...WHAT_IFS, 'card', '#ending'];
+
+/** What the reader knows about the page, without knowing the reducer's state. */
+class Reader {
+  shown = AT_THE_START;
+  isAtProjector = false;
+  /** The part whose text they last scrolled to or pressed in. */
+  textInView: Part[] = ['#opening'];
+  cluster: Cluster | undefined;
+
+  get picture(): Part {
+    return shownPart(this.shown);
+  }
+
+  get partsWithCommands(): Part[] {
+    return PARTS.filter((part) => showsCommandsOf(this.shown, part));
+  }
+
+  do(action: Action): void {
+    this.shown = reduce(Object.freeze(this.shown), action);
+  }
+
+  run(part: Part | undefined): void {
+    this.cluster = { part, isChanged: false, isReaders: true };
+  }
+}
+
+type Pick = <Item>(items: readonly Item[]) => Item;
+
+const moves: Readonly<Record<string, (reader: Reader, pick: Pick) => void>> = {
+  'scrolls on'(reader, pick) {
+    if (reader.isAtProjector) return;
+    const [to, distance] = [pick(PARTS), pick([-900, -25, 25, 900])];
+    reader.do({ type: 'scrolled', to, distance, isUsedBelow: distance < 0 && pick([true, false]) });
+    reader.textInView = [to];
+    expect(reader.picture, 'the picture belongs to the text next to it').toBe(to);
+    expect(reader.partsWithCommands).toEqual([]);
+  },
+  'presses a what-if'(reader, pick) {
+    const part = pick(WHAT_IFS);
+    reader.do({ type: 'used', part });
+    reader.textInView.push(part);
+    expect([reader.picture, reader.partsWithCommands]).toEqual([part, []]);
+    expect(controlsChange(reader.shown)).toBe(reader.isAtProjector ? 'card' : part);
+  },
+  'edits the card'(reader) {
+    reader.do({ type: 'used', part: 'card' });
+    reader.run('card');
+    expect([reader.picture, controlsChange(reader.shown)]).toEqual(['card', 'card']);
+  },
+  'edits the card, and slips or scrolls down to it'(reader, pick) {
+    reader.do({ type: 'used', part: 'card' });
+    reader.run('card');
+    const [to, distance] = [pick(PARTS), pick([-24, 0, 24, 200])];
+    reader.do({ type: 'scrolled', to, distance, isUsedBelow: distance === 200 });
+    reader.textInView.push(to);
+    expect(reader.picture, 'their change stays in the picture').toBe('card');
+  },
+  'moves a control'(reader) {
+    const [before, edited] = [reader.picture, controlsChange(reader.shown)];
+    reader.do({ type: 'moved a control' });
+    reader.run(edited);
+    expect(reader.picture, 'they see what the control did').toBe(edited);
+    if (edited === 'card') return;
+    expect([reader.isAtProjector, edited], 'a copy only changes in front of them').toEqual([false, before]);
+    expect(reader.textInView, 'a copy only changes next to its text').toContain(edited);
+    expect(edited, 'the ending keeps the book’s run').not.toBe('#ending');
+  },
+  'runs an exercise': (reader) => reader.run(undefined),
+  'types a command'(reader, pick) {
+    const [{ cluster, picture }, edited] = [reader, controlsChange(reader.shown)];
+    const stays = cluster !== undefined && commandsStay(reader.shown, cluster);
+    if (cluster?.isChanged) expect(stays, 'what they created is still there').toBe(true);
+    else if (cluster && !cluster.part) expect(stays, 'the exercise gets its commands').toBe(true);
+    else if (cluster?.part === 'card' && cluster.isReaders)
+      expect(stays, 'only a what-if comes before their own program').toBe(!WHAT_IFS.includes(picture));
+    else expect(stays, 'it goes to the run in the picture').toBe(cluster?.part === picture);
+
+    const answering = stays ? cluster : { part: picture, isChanged: false, isReaders: false };
+    reader.cluster = { ...answering, isChanged: answering.isChanged || pick([true, false, false]) };
+    if (!answering.part) return;
+    reader.do({ type: 'answered', part: answering.part });
+    expect([reader.picture, reader.partsWithCommands]).toEqual([answering.part, [answering.part]]);
+    expect(controlsChange(reader.shown)).toBe(answering.part === picture ? edited : 'card');
+  },
+  'opens or leaves the projector'(reader, pick) {
+    const part = reader.isAtProjector ? undefined : pick(['card', '#ending'] as const);
+    reader.isAtProjector = !reader.isAtProjector;
+    reader.do({ type: 'projected', part });
+    if (!part) return;
+    reader.do({ type: 'scrolled', to: pick(PARTS), distance: 900, isUsedBelow: false });
+    expect(reader.picture, 'the projector has no text to follow').toBe(part);
+  },
+};
+
+test('a reader’s random moves', () => {
+  const lists = fc.array(fc.constantFrom(...Object.keys(moves)), { maxLength: 40, size: 'max' });
+  fc.assert(
+    fc.property(lists, fc.gen(), (names, generate) => {
+      const pick: Pick = (items) => generate(fc.constantFrom, ...items) as (typeof items)[number];
+      const reader = new Reader();
+      expect(reader.picture).toBe('#opening');
+      for (const name of names) moves[name]?.(reader, pick);
+    }),
+    { seed: 1, numRuns: 200 },
+  );
+});
