@@ -17,7 +17,7 @@ export interface ComparisonOptions {
   readonly scheduler?: ReaderPlugins & { readonly config?: string | SchedulerConfiguration };
   /** Gives every Pod to the configuration's profile with this `schedulerName`, whichever one it asks for. */
   readonly profile?: string;
-  /** Your own figures, by name. Each function gets the nodes at the end of a day. Less counts as better. */
+  /** Your own figures, by name. Each function gets the nodes at the end of a day. The table's verdict takes less as better. */
   readonly figures?: Readonly<Record<string, (nodes: NodeInfo[]) => number>>;
   /** From 1 to 100. The default is 30. */
   readonly days?: number;
@@ -92,6 +92,8 @@ export interface Comparison {
   readonly isConfigured: boolean;
   /** The names of the configuration's profiles that get no Pod. */
   readonly unusedProfiles?: readonly string[];
+  /** What the rule needs and the cluster file lacks, such as `annotations` or `images`. That part wasn't tested. */
+  readonly missing?: readonly string[];
   readonly plannedDays: number;
   readonly days: readonly ComparedDay[];
   /** Whether the first day ended the same way when it ran once more. Undefined unless all days have run. */

@@ -105,8 +105,11 @@ export const shortNumber = (value: number): string =>
 
 const CHANCE_MAX = 0.01;
 
-/** A sign test: how often would tossing a coin for each day that differs give a result this one-sided? */
-export function verdictOf(before: readonly number[], after: readonly number[]): Series['verdict'] {
+/**
+ * A sign test: how often would tossing a coin for each day that differs give a result this one-sided?
+ * @param tries how many figures were searched for a difference. Each one is another chance to be lucky.
+ */
+export function verdictOf(before: readonly number[], after: readonly number[], tries = 1): Series['verdict'] {
   const wins = after.filter((value, day) => value < (before[day] ?? 0)).length;
   const losses = after.filter((value, day) => value > (before[day] ?? 0)).length;
   const tosses = wins + losses;
@@ -117,6 +120,7 @@ export function verdictOf(before: readonly number[], after: readonly number[]): 
     ways = (ways * (tosses - heads)) / (heads + 1);
   }
   for (let toss = 0; toss < tosses; toss++) chance /= 2;
-  if (chance > CHANCE_MAX || wins > losses !== meanOf(after) < meanOf(before)) return 'could be chance';
+  if (chance * tries > CHANCE_MAX || wins > losses !== meanOf(after) < meanOf(before))
+    return 'could be chance';
   return wins > losses ? 'better' : 'worse';
 }

@@ -2,6 +2,7 @@
 import { ApiClient } from '../api/client/client.ts';
 import type { Node, Pod } from '../api/generated/core-v1.ts';
 import { objectKey } from '../api/object.ts';
+import { appOf, isFixed } from '../export/owners.ts';
 import { UNSCHEDULABLE_FLUSH_MICROS, UNSCHEDULABLE_MICROS_MAX } from '../scheduler/queue/queue.ts';
 import { Scheduler } from '../scheduler/scheduler.ts';
 import { RandomStream } from '../sim/random.ts';
@@ -22,14 +23,22 @@ export interface DayPlan {
   readonly order: readonly number[];
 }
 
-export function planDay({ nodes, pods }: Workload, seed: number, day: number): DayPlan {
+/** If the file says where its Pods run, they arrive app by app. Otherwise, they arrive one by one. */
+export function planDay({ nodes, pods, runsOn }: Workload, seed: number, day: number): DayPlan {
   const random = new RandomStream(seed, `day ${day}`);
   const shuffled = <T>(items: readonly T[]): T[] =>
     items
       .map((item) => ({ item, lot: random.bits() }))
       .sort((a, b) => a.lot - b.lot)
       .map(({ item }) => item);
-  const order = shuffled(pods.flatMap((pod, index) => (pod.spec.nodeName ? [] : index)));
+  // Controllers create an app's Pods together, and that packs less tightly than single Pods in a random order.
+  const isExport = pods.some((pod, index) => runsOn[index] && !isFixed(pod));
+  const batches = new Map<string | number, number[]>();
+  for (const [index, pod] of pods.entries()) {
+    const key = isExport ? appOf(pod) : index;
+    if (!pod.spec.nodeName && !batches.get(key)?.push(index)) batches.set(key, [index]);
+  }
+  const order = shuffled([...batches.values()]).flat();
   return { order, nodes: shuffled(nodes), seed: random.bits() };
 }
 

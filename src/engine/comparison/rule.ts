@@ -1,20 +1,16 @@
 /** One side of a comparison: its plugins and its configuration, and which of the two can take credit for a change. */
 
 import type { Pod } from '../api/generated/core-v1.ts';
-import { readYaml } from '../api/go-yaml/read-yaml.ts';
-import { deepEqual } from '../api/object.ts';
+import { deepEqual, isJsonObject } from '../api/object.ts';
 import type { AnyPlugin, Handle } from '../plugin-api/scheduling/framework.ts';
 import { loadConfiguration } from '../scheduler/configuration/configuration.ts';
-import { loadConfigurationText } from '../scheduler/configuration/configuration-text.ts';
-import type {
-  CompleteConfiguration,
-  SchedulerConfiguration,
-} from '../scheduler/configuration/scheduler-configuration.ts';
+import type { CompleteConfiguration } from '../scheduler/configuration/scheduler-configuration.ts';
 import { type OwnPlugin, ownPlugins } from '../scheduler/framework/profile.ts';
 import { defaultPlugins } from '../scheduler/plugins/registry.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { ComparisonOptions } from './comparison.ts';
-import { configurationIn, withoutPlugins } from './configuration.ts';
+import { withoutPlugins } from './configuration.ts';
+import { loadForDay } from './day-configuration.ts';
 
 type SchedulerOptions = NonNullable<ComparisonOptions['scheduler']>;
 
@@ -22,20 +18,23 @@ export class Rule {
   readonly options: SchedulerOptions;
   readonly schedulerNames: readonly string[];
   readonly isConfigured: boolean;
+  /** Why a real kube-scheduler would refuse the configuration, if only for a setting that a day doesn't use. */
+  readonly refusal: string | undefined;
+  readonly #configurations: readonly CompleteConfiguration[];
   readonly #profile: string | undefined;
+  readonly #given: readonly OwnPlugin[];
   readonly #names: readonly string[];
   /** A plugin replaces a built-in one, or has an extension point whose effect the trace doesn't show. */
   #actsUnseen: boolean;
 
   /** Throws an Error with kube-scheduler's message if the configuration is invalid. */
   constructor({ config: pasted, ...readers }: SchedulerOptions = {}, profile?: string) {
-    const given = typeof pasted === 'string' ? configurationIn(pasted) : pasted;
-    const config =
-      typeof given === 'string' ? (readYaml(given).value as SchedulerConfiguration | null) : given;
+    const { config, complete, refusal } = loadForDay(pasted);
     const standard = loadConfiguration();
-    const complete =
-      config && typeof given === 'string' ? loadConfigurationText(given) : loadConfiguration(config ?? {});
-    const plugins = ownPlugins(readers).map((own) => this.#watched(own));
+    this.refusal = refusal;
+    this.#configurations = [complete, standard];
+    this.#given = ownPlugins(readers);
+    const plugins = this.#given.map((own) => this.#watched(own));
     this.#names = plugins.map(({ plugin }) => plugin.name);
     this.#actsUnseen = defaultPlugins().some(({ plugin }) => this.#names.includes(plugin.name));
     for (const { plugin } of plugins) if (!('create' in plugin)) this.#inspect(plugin);
@@ -49,6 +48,18 @@ export class Rule {
   profileOf({ spec: { schedulerName = '' } }: Pod): string {
     const names = this.schedulerNames;
     return this.#profile ?? (names.includes(schedulerName) ? schedulerName : (names[0] ?? ''));
+  }
+
+  /** The same rule, with a stand-in for each custom plugin. */
+  withPlugins(replace: (plugin: OwnPlugin['plugin']) => OwnPlugin['plugin']): Rule {
+    const plugins = this.#given.map((own) => ({ ...own, plugin: replace(own.plugin) }));
+    return new Rule({ ...this.options, plugins }, this.#profile);
+  }
+
+  /** Whether the configuration has its own entry for this built-in plugin, or has removed the default one. */
+  changes(name: string): boolean {
+    const [own, standard] = this.#configurations.map(({ profiles }) => entriesFor(profiles, name));
+    return !deepEqual(own, standard);
   }
 
   hasActed(trace: Trace): boolean {
@@ -83,4 +94,16 @@ export class Rule {
     const unnamed = profiles.map(({ schedulerName: _, ...profile }) => profile);
     return JSON.stringify(withoutPlugins([unnamed, extenders, percentageOfNodesToScore], this.#names));
   }
+}
+
+/** The different entries that the profiles have for a plugin, each with the path to it. */
+function entriesFor(profiles: CompleteConfiguration['profiles'], name: string): string[] {
+  const entries = (value: unknown, path: string): string[] => {
+    if (Array.isArray(value))
+      return value.flatMap((each) => (each?.name === name ? path + JSON.stringify(each) : []));
+    return isJsonObject(value)
+      ? Object.entries(value).flatMap(([key, inner]) => entries(inner, `${path}.${key}`))
+      : [];
+  };
+  return [...new Set(profiles.flatMap((profile) => entries(profile, '')))];
 }

@@ -12,8 +12,9 @@ import {
 } from '../api/validation/shapes.ts';
 import type { Displayable } from '../display/display.ts';
 import { readClusterFile } from '../export/cluster-file.ts';
+import { isTrimmed } from '../export/cluster-yaml.ts';
 import { appOf, checksum, isFixed } from '../export/owners.ts';
-import { NodeInfo, podInfoOf } from '../plugin-api/scheduling/node-info.ts';
+import { podInfoOf } from '../plugin-api/scheduling/node-info.ts';
 import { host } from '../sim/host.ts';
 import { Simulation } from '../sim/simulation.ts';
 import { parseDuration } from '../sim/time.ts';
@@ -24,8 +25,10 @@ import { figuresOf } from './figures.ts';
 import { fromFile } from './from-file.ts';
 import { withKeptPods } from './kept-pods.ts';
 import { knownDays } from './known-days.ts';
-import { notesOn } from './notes.ts';
+import { missingForCode, missingForConfiguration } from './missing-fields.ts';
+import { notesOn, notesOnFile } from './notes.ts';
 import { planDay, type ScheduledDay, scheduleDay } from './one-day.ts';
+import { measure } from './own-figures.ts';
 import { Rule } from './rule.ts';
 import { countsOf, findingsOf } from './summary.ts';
 import { type Workload, workloadOf } from './workload.ts';
@@ -61,6 +64,12 @@ export async function runDays(
   const { nodes } = workload;
   const used = new Set(workload.pods.filter(({ spec }) => !spec.nodeName).map((pod) => rule.profileOf(pod)));
   const isChosen = rule.schedulerNames.includes(given.profile ?? '');
+  const missing = new Set([
+    ...missingForConfiguration(rule, workload),
+    ...(isTrimmed(given.cluster)
+      ? await missingForCode(rule, figures, workload, planDay(workload, seed, 0))
+      : []),
+  ]);
   const start = deepFreeze({
     nodes,
     pods: podsOf(workload),
@@ -68,9 +77,14 @@ export async function runDays(
     digest,
     isConfigured: rule.isConfigured,
     unusedProfiles: isChosen ? [] : rule.schedulerNames.filter((name) => !used.has(name)),
+    ...(missing.size > 0 && { missing: [...missing] }),
     plannedDays,
   });
   for (const note of notesOn(start)) host.note(note);
+  if (rule.refusal)
+    host.note(
+      `A real kube-scheduler wouldn't start, because of a setting that a day doesn't use: ${rule.refusal}`,
+    );
   if (isChosen)
     host.note(`Every Pod goes to the profile ${given.profile}, because of the option \`profile\`.`);
   const trace = new Trace(new Simulation());
@@ -117,8 +131,7 @@ export async function runDays(
 
 function readWorkload(text: string): Workload {
   const file = readClusterFile(text);
-  if (file.skippedKinds.size > 0)
-    host.note(`The comparison leaves out these kinds: ${[...file.skippedKinds].join(', ')}.`);
+  for (const note of notesOnFile(file)) host.note(note);
   return workloadOf(file);
 }
 
@@ -136,23 +149,3 @@ const podsOf = ({ pods, kept, diskZones }: Workload): Comparison['pods'] =>
 /** One string is much quicker to send to a page than thousands of objects, of which it opens a few. */
 const attemptsIn = (events: readonly TraceEvent[]): string =>
   JSON.stringify(events.map(({ kind, data }) => ({ kind, data })));
-
-function measure(
-  figures: NonNullable<ComparisonOptions['figures']>,
-  workload: Workload,
-  { places }: Pick<DayOutcome, 'places'>,
-): Record<string, number> {
-  const entries = Object.entries(figures).map(([name, figure]) => {
-    const nodes = workload.nodes.map((node) => new NodeInfo(node));
-    for (const [index, pod] of workload.pods.entries()) {
-      const node = nodes[Number(places[index])];
-      node?.addPod({ ...podInfoOf(pod), pod: { ...pod, spec: { ...pod.spec, nodeName: node.name } } });
-    }
-    host.entering(name);
-    const value = figure(nodes);
-    if (!Number.isFinite(value))
-      throw new TypeError(`The figure "${name}" returned ${String(value)}, but it has to return a number.`);
-    return [name, value];
-  });
-  return Object.fromEntries(entries);
-}

@@ -2,8 +2,9 @@
 import type { View } from '../display/display.ts';
 import type { Comparison } from './comparison.ts';
 import { meanOf, type Series, type Side, seriesOf, shortNumber } from './figures.ts';
-import { findingOf, inDays } from './finding.ts';
+import { findingOf, inDays, shiftWords } from './finding.ts';
 import { membersOf } from './members.ts';
+import { shiftOf } from './shift.ts';
 
 /** What makes the two sides differ. A plugin that treats all nodes alike gets no credit. */
 export function ruleNameOf({ isConfigured, days }: Comparison): string {
@@ -17,10 +18,12 @@ export function findingsOf(comparison: Comparison): View {
   const reason = unfit?.with
     ? ` With ${ruleNameOf(comparison)}, ${unfit.name} lacks a node on ${unfit.with} of ${inDays(comparison.days.length)}: ${unfit.note.replace(/ (?:no new claims to deallocate, )?preemption: .*/, '')}`
     : '';
+  const [title, shift] = [findingOf(comparison), shiftOf(comparison)];
+  const moved = shift && !title.includes(shiftWords(shift)) ? ` ${shiftWords(shift)}.` : '';
   return {
     ...tableOf(seriesOf(comparison)),
-    title: findingOf(comparison),
-    caption: `Each day places the Pods from scratch, but a real scheduler never moves a running Pod.${reason}`,
+    title,
+    caption: `Each day places the Pods from scratch, but a real scheduler never moves a running Pod.${moved}${reason}`,
   };
 }
 

@@ -100,6 +100,10 @@ function completePod(pod: Pod, classes: readonly PriorityClass[]): void {
   const priorityClass = classes.find(({ metadata, globalDefault }) =>
     spec.priorityClassName ? metadata.name === spec.priorityClassName : globalDefault,
   );
+  // A pasted export loses its owners' UIDs. The hash tells a Deployment's ReplicaSets apart.
+  const hash = pod.metadata.labels?.['pod-template-hash'];
+  for (const owner of pod.metadata.ownerReferences ?? [])
+    owner.uid ||= [owner.kind, owner === ownerOf(pod) ? appOf(pod) : owner.name, hash].join(' ').trim();
   spec.priority ??= priorityClass?.value ?? 0;
   spec.preemptionPolicy ??= priorityClass?.preemptionPolicy ?? 'PreemptLowerPriority';
   spec.schedulerName ??= 'default-scheduler';

@@ -1,10 +1,11 @@
 /** Reads a comparison's cluster file, and checks the fields that scheduling needs. An export keeps only those. */
 
-import { isJsonObject, type KubeObject } from '../api/object.ts';
+import { isJsonObject, type KubeObject, objectKey } from '../api/object.ts';
 import { type Kinds, labelSelector, readKinds, requirements, texts } from './fields.ts';
 import { allFields } from './kubectl-yaml.ts';
 import { PasteError, parseYamlOrJson, readPasted } from './pasted-yaml.ts';
 import { FieldError, type Fields, InputError, pick, type Shape } from './shape.ts';
+import { unknownFieldsOf } from './unknown-fields.ts';
 import { type ObjectSink, YamlObjects } from './yaml-objects.ts';
 
 export const NODES_MAX = 200;
@@ -56,7 +57,8 @@ const metadata: Fields = {
 const template: Shape = { metadata: { labels }, spec: podSpec };
 const owner: Fields = { spec: { replicas: 'number', selector: labelSelector, template } };
 
-const kinds: Kinds = new Map(
+/** The fields that an export keeps. */
+export const clusterKinds: Kinds = new Map(
   Object.entries<Fields>({
     Node: {
       ...exported('Node'),
@@ -103,10 +105,12 @@ export const tooLarge = (line: number): Error =>
   );
 
 export class ClusterFile implements ObjectSink {
-  readonly kinds: Kinds = kinds;
+  readonly kinds: Kinds = clusterKinds;
   /** Each object, and the line that it starts on. */
   readonly objects: Map<KubeObject, number> = new Map();
   readonly skippedKinds: Set<string> = new Set();
+  /** The path of each unknown field, and the objects that have it, such as `the Deployment web`. */
+  readonly unknownFields: Map<string, string[]> = new Map();
   readonly #names = new Set<string>();
   #nodes = 0;
   #pods = 0;
@@ -123,10 +127,14 @@ export class ClusterFile implements ObjectSink {
     const kind = typeof value['kind'] === 'string' ? value['kind'] : itemKind;
     if (!kind) throw new ClusterFileError(line, 'This object has no `kind`. Was the file edited or cut off?');
     if ('items' in value) return this.add(value['items'], kind.replace(/List$/, ''), line);
-    const fields = kinds.get(kind)?.fields;
+    const fields = clusterKinds.get(kind)?.fields;
     if (!fields) return void this.skippedKinds.add(kind);
     const name = isJsonObject(value['metadata']) && value['metadata']['name'];
     if (!name) throw new ClusterFileError(line, `This ${kind} needs a \`metadata.name\`.`);
+    for (const path of this.#keepsAll ? unknownFieldsOf(value, kind) : []) {
+      const object = `the ${kind} ${name}`;
+      if (!this.unknownFields.get(path)?.push(object)) this.unknownFields.set(path, [object]);
+    }
     try {
       const needed = pick(value, fields);
       const object = this.#keepsAll ? overlaid(overlaid(value, pick(value, typedFields)), needed) : needed;
@@ -141,10 +149,9 @@ export class ClusterFile implements ObjectSink {
     }
   }
 
-  #keep(object: KubeObject & { status?: { phase?: string; completionTime?: string } }, line: number): void {
-    const { kind, metadata, status } = object;
-    const hasEnded = status?.phase === 'Succeeded' || status?.phase === 'Failed' || status?.completionTime;
-    if (hasEnded || metadata.deletionTimestamp) return;
+  #keep(object: KubeObject, line: number): void {
+    const { kind, metadata } = object;
+    if (hasEnded(object)) return;
     const name = `${kind} ${metadata.namespace ?? 'default'}/${metadata.name}`;
     if (this.#names.has(name))
       throw new ClusterFileError(
@@ -161,6 +168,16 @@ export class ClusterFile implements ObjectSink {
     return [...this.objects.keys()].filter(({ kind }) => wanted.includes(kind)) as T[];
   }
 }
+
+const hasEnded = ({
+  metadata,
+  status,
+}: Partial<KubeObject> & { status?: { phase?: string; completionTime?: string } }): boolean =>
+  Boolean(
+    metadata?.deletionTimestamp ||
+      status?.completionTime ||
+      ['Succeeded', 'Failed'].includes(status?.phase ?? ''),
+  );
 
 /** A value without its nulls, and with the checked fields of `picked` in place of its own. */
 function overlaid(value: unknown, picked: unknown): unknown {
@@ -180,7 +197,7 @@ const LARGE_FROM = 30_000;
 export function readClusterFile(text: string): ClusterFile {
   const file = new ClusterFile('all');
   try {
-    const parse = text.length > LARGE_FROM ? parseQuickly : parseYamlOrJson;
+    const parse = text.length > LARGE_FROM ? quickParser() : parseYamlOrJson;
     for (const { value, text: own, firstLine } of readPasted(text, parse))
       file.add(
         value,
@@ -193,14 +210,29 @@ export function readClusterFile(text: string): ClusterFile {
   return file;
 }
 
-const wholeKinds: Kinds = new Map([...kinds.keys()].map((kind) => [kind, { fields: allFields }]));
+const wholeKinds: Kinds = new Map([...clusterKinds.keys()].map((kind) => [kind, { fields: allFields }]));
 
-/** Reads a List one item at a time, with the shortcut for what kubectl prints. */
-function parseQuickly(text: string): unknown {
-  if (/^\s*[{[]/.test(text)) return parseYamlOrJson(text);
-  const values: unknown[] = [];
-  const objects = new YamlObjects({ kinds: wholeKinds, add: (value) => values.push(value) }, true);
-  for (const line of text.split('\n')) objects.line(line);
-  objects.end();
-  return values.length > 1 ? values : values[0];
+/**
+ * Reads a List one item at a time, with the shortcut for what kubectl prints. Once it has seen too many nodes or Pods,
+ * it skips the rest of the file, which `ClusterFile` is going to refuse.
+ */
+function quickParser(): (text: string) => unknown {
+  // These have names, because a text in a code fence is parsed twice.
+  const seen = { Node: new Set<string>(), Pod: new Set<string>() };
+  const isFull = (): boolean => seen.Node.size > NODES_MAX || seen.Pod.size > PODS_MAX;
+  return (text) => {
+    if (isFull()) return null;
+    const values: unknown[] = [];
+    const add = (value: unknown): void => {
+      values.push(value);
+      const object = Object(value) as KubeObject;
+      if ((object.kind === 'Node' || object.kind === 'Pod') && object.metadata && !hasEnded(object))
+        seen[object.kind].add(objectKey(object));
+    };
+    const objects = new YamlObjects({ kinds: wholeKinds, add }, true);
+    if (/^\s*[{[]/.test(text)) add(parseYamlOrJson(text));
+    else for (const line of text.split('\n')) if (!isFull()) objects.line(line);
+    if (!isFull()) objects.end();
+    return values.length > 1 ? values : values[0];
+  };
 }

@@ -7,7 +7,12 @@ import { appOf, daemonNodes, inNamespace, LISTED_PODS, OWNER_KINDS, ownerOf } fr
 
 export const REMOVED_FIELDS = 'env, command, args, images, annotations and the details of volumes';
 
-const HEADER = `# From an export, with only what scheduling needs. It has no
+const MARK = '# From an export';
+
+/** Whether a cluster.yaml came from `shortYamlOf`, and so has lost fields. */
+export const isTrimmed = (text: string): boolean => text.includes(MARK);
+
+const HEADER = `${MARK}, with only what scheduling needs. It has no
 # ${REMOVED_FIELDS}.
 # What you add here reaches your plugin.
 `;

@@ -129,7 +129,7 @@ test.for(['as it is', 'pasted'])('a Pod with a claim stays in its zone, in an ex
   ];
   const cluster = how === 'pasted' ? await exported(objects) : fileOf(objects);
   expect(cluster.includes('private')).toBe(how !== 'pasted');
-  const { pods, placesOf } = await compare(cluster, { days: 6 });
+  const { pods, placesOf } = await compare(cluster, { days: 12 });
   expect(pods.map(({ diskZone }) => diskZone)).toEqual(['a', 'b', undefined]);
   expect([placesOf('db-0'), placesOf('db-1')]).toEqual([['a1', 'a2'], ['b1']]);
   expect(placesOf('new')).not.toContain('pending');

@@ -88,13 +88,14 @@ test('a Pod has the owner and the labels that its controller would give it', () 
     owner('Job', 'job'),
     owner('StatefulSet', 'db'),
   );
+  const uid = expect.any(String);
   expect(pods.map(({ metadata }) => [metadata.ownerReferences, metadata.labels])).toEqual([
     [
-      [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', controller: true }],
+      [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', controller: true, uid }],
       { app: 'web', 'pod-template-hash': expect.any(String) },
     ],
-    [[{ apiVersion: 'batch/v1', kind: 'Job', name: 'job', controller: true }], { app: 'job' }],
-    [[{ apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db', controller: true }], { app: 'db' }],
+    [[{ apiVersion: 'batch/v1', kind: 'Job', name: 'job', controller: true, uid }], { app: 'job' }],
+    [[{ apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db', controller: true, uid }], { app: 'db' }],
   ]);
 });
 

@@ -42,7 +42,7 @@ test.each([
   ["node.name === 'node-3' ? 9 : 0", false, 'preferred node-3, but not by enough. node-1 still wins.'],
   ["node.name === 'node-1' ? 9 : 0", false, 'backed node-1, which would have won anyway.'],
   ["node.name === 'node-2' ? 3 : 0", false, 'wins a tie with'],
-  [`Math.round(100 * ${share})`, true, 'After 3 days, every figure is the same on both sides.'],
+  [`Math.round(100 * ${share})`, true, 'but after 3 days, every figure is the same on both sides.'],
   ['allNodes().length', true, 'Your plugin preferred no node.'],
   ['2000', true, 'Your plugin failed on day 1'],
 ])('a score of %s, with busyDay = %s', async (points, busyDay, words) => {
@@ -183,9 +183,10 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
       (text) => withStarter(text, text, starter, step.settings),
       1,
     );
-    expect(facts.day.series.find(({ name }) => name === improves[starter.title])?.verdict).toBe('better');
+    const row = facts.day.series.find(({ name }) => name === improves[starter.title]);
+    expect(row?.verdict).toBe(row?.figure === 'own' ? 'falls' : 'better');
     expect(facts.day.ruleName).toBe(starter.title === 'MostAllocated' ? 'your configuration' : 'your plugin');
-    expect(caption).toMatch(/frees|lowers/i);
+    expect(caption).toMatch(/frees|lowers|falls/i);
     expect(isGoalMet).toBe(false);
   });
 });

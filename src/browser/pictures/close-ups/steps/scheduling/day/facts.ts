@@ -1,8 +1,9 @@
 /** What a busy day's picture shows of a comparison: one day's Pods on both sides, and the figures of all days. */
 import type { ComparedDay, Comparison, DayFigures } from '#engine';
-import { type Series, type Side, seriesOf } from '../../../../../../engine/comparison/figures.ts';
-import { findingOf } from '../../../../../../engine/comparison/finding.ts';
+import { meanOf, type Series, type Side, seriesOf } from '../../../../../../engine/comparison/figures.ts';
+import { findingOf, hasMovedPods } from '../../../../../../engine/comparison/finding.ts';
 import { type Member, membersOf } from '../../../../../../engine/comparison/members.ts';
+import { changeOf, type Shift, shiftOf } from '../../../../../../engine/comparison/shift.ts';
 import { ruleNameOf } from '../../../../../../engine/comparison/summary.ts';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
@@ -19,13 +20,22 @@ export interface Block {
   readonly column: number | 'pending' | 'waiting';
 }
 
-export interface OpenFigure extends Pick<Series, 'figure' | 'name'> {
+/** A figure on the page. The reader's own and the shift of Pods aren't better or worse: they rise or fall. */
+export interface Row extends Pick<Series, 'name' | Side> {
+  readonly figure: Series['figure'] | 'shift';
+  readonly verdict: Series['verdict'] | 'rises' | 'falls';
+}
+
+export interface OpenFigure extends Pick<Row, 'figure' | 'name'> {
   /** An index into the day's `series`. */
   readonly index: number;
   readonly members: readonly Member[];
 }
 
 export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConfigured'> {
+  /** The rule needs something that the cluster file lacks. */
+  readonly isUntested: boolean;
+  readonly unusedProfiles: readonly string[];
   /** The day that's drawn, counted from 1. */
   readonly number: number;
   readonly resource: string;
@@ -41,7 +51,7 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
   readonly open?: OpenFigure | undefined;
   /** For each day so far. */
   readonly figures: Readonly<Record<Side, readonly DayFigures[]>>;
-  readonly series: readonly Series[];
+  readonly series: readonly Row[];
   readonly ruleName: string;
   readonly sentence: string;
   readonly hasMovedPods: boolean;
@@ -86,7 +96,8 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     }
     return loads;
   };
-  const series = seriesOf(comparison);
+  const shift = shiftOf(comparison);
+  const series = rowsOf(comparison, shift);
   const blocksOf = (side: Side): Block[] => {
     const blocks = arrived.flatMap((index): Block | [] => {
       const [pod, place] = [pods[index], day[side].places[index] ?? 'pending'];
@@ -107,7 +118,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     arrivals: day.order.length,
     blocks: { without: blocksOf('without'), with: blocksOf('with') },
     loads: { without: loadsOf('without'), with: loadsOf('with') },
-    open: opened(comparison, series, Number(figure)),
+    open: opened(comparison, series, Number(figure), shift),
     figures: {
       without: days.map((each) => each.without.figures),
       with: days.map((each) => each.with.figures),
@@ -115,19 +126,49 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     series,
     ruleName: ruleNameOf(comparison),
     sentence: findingOf(comparison),
-    hasMovedPods: days.some((each) =>
-      each.with.places.some((place, at) => place !== each.without.places[at]),
-    ),
+    isUntested: comparison.missing !== undefined,
+    unusedProfiles: comparison.unusedProfiles ?? [],
+    hasMovedPods: hasMovedPods(comparison),
     hasPluginActed: days.some((each) => each.with.hasPluginActed),
     error: day.with.error,
   };
 }
 
+function rowsOf(comparison: Comparison, shift: Shift | undefined): Row[] {
+  const directionOf = (row: Pick<Row, Side>): Row['verdict'] => (changeOf(row) > 0 ? 'rises' : 'falls');
+  const rows = seriesOf(comparison).map(
+    (row): Row =>
+      row.figure === 'own' && ['better', 'worse'].includes(row.verdict)
+        ? { ...row, verdict: directionOf(row) }
+        : row,
+  );
+  if (!shift) return rows;
+  const { name, without } = shift;
+  return [
+    ...rows,
+    { figure: 'shift', name: `Pods on ${name}`, without, with: shift.with, verdict: directionOf(shift) },
+  ];
+}
+
 /** We can't tell what the reader's own figure counts, so it lists its days. */
-function opened(comparison: Comparison, series: readonly Series[], index: number): OpenFigure | undefined {
+function opened(
+  comparison: Comparison,
+  series: readonly Row[],
+  index: number,
+  shift?: Shift,
+): OpenFigure | undefined {
   const row = series[index];
   if (!row) return undefined;
   const { figure, name } = row;
+  if (figure === 'shift') {
+    const members = shift?.groups.map((group) => ({
+      name: group.name,
+      note: counted(group.nodes.length, 'node'),
+      without: meanOf(group.without),
+      with: meanOf(group.with),
+    }));
+    return { index, figure, name: `Pods by ${shift?.label}`, members: members ?? [] };
+  }
   const members =
     figure === 'own'
       ? row.with.map((value, day) => ({

@@ -13,6 +13,7 @@ const meanings: Readonly<
   waiting: ['Days on which a Pod of each app was held back', 'No Pod was held back.'],
   nodes: ['Days on which each node was in use', 'No node was in use.'],
   zones: ['Days on which each app ran in only one zone', 'No app ran in only one zone.'],
+  shift: ['Pods on each group of nodes, on average', ''],
   cost: ['Days on which each node was paid for', 'No node was in use.'],
 };
 

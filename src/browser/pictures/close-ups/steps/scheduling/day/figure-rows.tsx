@@ -1,7 +1,7 @@
 /** A busy day's figures. On each side, a row has the mean, and a dot for each day if they differ. A higher dot is a larger number. */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
-import { meanOf, type Series, type Side, shortNumber } from '../../../../../../engine/comparison/figures.ts';
+import { meanOf, type Side, shortNumber } from '../../../../../../engine/comparison/figures.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import type { Tone } from '../../../../shapes/tone.ts';
 import { VIEW, WIDE } from '../../../close-up.ts';
@@ -9,7 +9,7 @@ import { PickContext, ViewButton } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';
 import { Text } from '../../../kit/text.tsx';
 import { Box } from '../../../kit/things.tsx';
-import { type Day, viewOf } from './facts.ts';
+import { type Day, type Row, viewOf } from './facts.ts';
 
 export const ROW_HEIGHT = 22;
 const ROWS_MAX = 6;
@@ -17,11 +17,13 @@ const MARGIN = 7;
 const SWING = 11;
 const SIDES = ['without', 'with'] as const;
 
-export const rowsOf = ({ series }: Day): readonly Series[] => series.slice(0, ROWS_MAX);
+export const rowsOf = ({ series }: Day): readonly Row[] => series.slice(0, ROWS_MAX);
 
-const verdicts: Readonly<Record<Series['verdict'], readonly [Tone, string]>> = {
+const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
   better: ['good', 'Better, by more than chance explains'],
   worse: ['bad', 'Worse, by more than chance explains'],
+  rises: ['scheduler', 'Rises, by more than chance explains'],
+  falls: ['scheduler', 'Falls, by more than chance explains'],
   same: ['quiet', 'The same on every day'],
   'could be chance': ['quiet', 'Chance could explain this difference'],
   'fewer Pods': ['quiet', 'Lower, but fewer Pods got a node'],
@@ -35,7 +37,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
   const pitch = (strip - 4) / day.plannedDays;
   const leftOf = (side: Side): number => (side === 'with' ? width - MARGIN - strip : MARGIN);
   const xOf = (side: Side, index: number): number => leftOf(side) + 2 + pitch * (index + 0.5);
-  const sideOf = (row: Series, side: Side): ComponentChildren => {
+  const sideOf = (row: Row, side: Side): ComponentChildren => {
     const [least, most] = [Math.min(...row.with, ...row.without), Math.max(...row.with, ...row.without)];
     const yOf = (value: number): number =>
       most > least ? SWING * (0.5 - (value - least) / (most - least)) : 0;

@@ -5,7 +5,7 @@ import type { Goal } from '../../../close-up.ts';
 import type { Day } from './facts.ts';
 
 /** The digest of a comparison with the book's cluster.yaml and seed. If you change that file, a test prints the new one. */
-export const BOOK_DIGEST = 'a4a49538';
+export const BOOK_DIGEST = '34fb938a';
 const DAYS = 30;
 const NEEDED = 27;
 

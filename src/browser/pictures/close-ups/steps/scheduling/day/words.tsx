@@ -33,10 +33,14 @@ export function dayStops(day: Day, point: ExtensionPoint): Stop[] {
 }
 
 export function resultOf(day: Day, point: ExtensionPoint): string {
+  if (day.isUntested) return day.sentence;
   if (day.error) return `Your plugin failed on day ${day.number}, so the comparison stopped there.`;
   if (day.repeats === false) return `${day.sentence} But your plugin doesn’t repeat a day.`;
   if (day.hasMovedPods) return day.sentence;
-  if (day.isConfigured) return `No Pod went elsewhere with ${day.ruleName}.`;
+  if (day.isConfigured)
+    return day.unusedProfiles.length > 0
+      ? `No Pod went elsewhere, and none asks for the profile ${day.unusedProfiles.join(' or ')}.`
+      : `Both sides are the same, and we can’t tell why. This cluster may not test ${day.ruleName}.`;
   if (day.hasPluginActed)
     return point === 'score'
       ? 'Your plugin never changed the winner, so no Pod moved. Try more points, or more weight.'
