@@ -24,11 +24,13 @@ const page = await browser.newPage({
   reducedMotion: 'reduce',
   serviceWorkers: 'block',
 });
-await page.goto(`${server.url}3-handoff/score/`);
-const card = page.locator('one-pod-cell[data-file="steps/score.ts"]');
-await card.getByRole('button', { name: 'Pack tightly' }).click();
-await page.locator('figure [data-days="30"]').first().waitFor();
-await card.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
+await page.goto(`${server.url}workbench/score/`);
+await page.getByText('Starters').click();
+await page.getByRole('button', { name: 'Pack tightly' }).click();
+await page.getByText('days meet the goal').waitFor();
+// The editor colors the new lines.
+await page.locator('.code .line', { hasText: 'const figures' }).click();
+await page.locator('.monaco-editor .view-line').first().waitFor();
 await page.mouse.move(0, 0);
 await page.waitForTimeout(2_000);
 // The package ships the picture, and a palette makes it much smaller.

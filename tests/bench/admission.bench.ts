@@ -1,4 +1,4 @@
-/** Step 9's policy on 200 objects, from a new cluster to the table's rows. They're copies of the book's busy day. */
+/** The workbench's policy on 200 objects, from a new cluster to the table's rows. They're copies of the book's busy day. */
 import { strictEqual } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { Cluster, host } from '#engine';

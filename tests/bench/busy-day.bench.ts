@@ -1,4 +1,5 @@
-/** Step 14's comparison: from a change or a dropped export until the first day is painted, and until all 30 are. */
+/** The workbench's comparison: from a change or a dropped export until the first day is painted, and until all 30 are. */
+import { chooseStarter } from '../e2e/workbench.ts';
 import { cloudExport } from '../engine/comparison/clusters.ts';
 import { type Bench, median } from './bench.ts';
 import { TimedStep } from './timed-step.ts';
@@ -14,9 +15,9 @@ export const bench: Bench = {
   name: 'busy-day',
   async run({ books, browser }) {
     const [book] = await books();
-    const { page } = await TimedStep.open(await browser(), `${book?.url}3-handoff/score/`);
-    await page.getByRole('button', { name: 'Pack tightly' }).click();
-    await page.locator('figure:not([aria-busy]) [data-days="30"]').first().waitFor();
+    const { page } = await TimedStep.open(await browser(), `${book?.url}workbench/score/`);
+    await chooseStarter(page, 'Pack tightly');
+    await page.getByText('days meet the goal').waitFor();
     const moves: Times[] = [];
     for (const position of [0, 1, 3, 0, 2, 1, 3]) {
       await page.waitForTimeout(600);
@@ -51,7 +52,7 @@ async function timeChange(change: number | string): Promise<Times> {
   } else document.querySelector('.file-tabs')?.dispatchEvent(new DragEvent('drop', { dataTransfer }));
   for (let first = 0, frame = 0, last = 0; last < 180_000; ) {
     await new Promise(requestAnimationFrame);
-    const isFull = document.querySelector('figure [data-days="30"]') !== null;
+    const isFull = document.querySelector('#picture [data-days="30"]') !== null;
     // A task that's posted in a frame's callback runs after that frame's paint.
     await new Promise((resolve) => setTimeout(resolve));
     const now = performance.now() - start;

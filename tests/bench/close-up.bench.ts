@@ -4,12 +4,13 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import { bookSteps } from '../../src/build/book/steps.ts';
+import { type Workbench, workbenches } from '../../src/explain/workbenches.ts';
 import { type Bench, type Measures, median, type Surroundings } from './bench.ts';
 import { TimedStep, type Timing, type Visit } from './timed-step.ts';
 
 const QUICK_STEP = 14;
 const STEP_WITH_MOST_PARTS = 27;
-/** The steps with a busy day, and the slowest ones. */
+/** The steps with a workbench, and the slowest ones. */
 const DEFAULT_STEPS = [7, 9, 13, 14, 22, 26, 27, 28];
 /** A median of fewer moves differs by a third from one run to the next. */
 const TURNS = 6;
@@ -19,20 +20,27 @@ const REST_MS = 600;
 
 type Change = (step: TimedStep, count: number) => Promise<Timing | undefined>;
 
+type Report = (what: string, timings: readonly Timing[][]) => void;
+
+const move: Change = (step) => step.move();
+const type: Change = (step, count) => step.type(9 - (count % 9));
+
 export const bench: Bench = {
   name: 'close-up',
   async run(surroundings) {
     const measures: Measures = {};
-    for (const { number, path } of bookSteps()) {
+    for (const { number, name: step, path } of bookSteps()) {
       if (!(surroundings.steps ?? DEFAULT_STEPS).includes(number)) continue;
       const report = (what: string, timings: readonly Timing[][]): void => {
-        // A busy day may have no other controls.
+        // The workbench “Filter” has no controls.
         if (!timings[0]?.length) return;
         const name = `step ${number}, ${what}`;
         measures[name] = comparison(timings);
         console.error(`${name}: ${measures[name]}`);
       };
       await measureStep(surroundings, number, path, report);
+      const workbench = workbenches.find((each) => each.step === step);
+      if (workbench) await measureWorkbench(surroundings, workbench, report);
     }
     return measures;
   },
@@ -42,28 +50,14 @@ async function measureStep(
   surroundings: Surroundings,
   number: number,
   path: string,
-  report: (what: string, timings: readonly Timing[][]) => void,
+  report: Report,
 ): Promise<void> {
-  const move: Change = (step) => step.move();
   const { steps, firstChanges } = await openInEachBook(surroundings, path);
   report('first change', firstChanges);
   report('control', await takeTurns(steps, TURNS, move));
   if (number === QUICK_STEP) {
     for (const step of steps) await step.openEditor();
-    report('typing', await takeTurns(steps, 2, (step, count) => step.type(9 - (count % 9))));
-    for (const { page } of steps) await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
-  }
-  const busy: TimedStep[] = [];
-  const switches: Timing[][] = [];
-  for (const step of steps) {
-    const timing = await step.startBusyDay();
-    if (!timing) break;
-    busy.push(step);
-    switches.push([timing]);
-  }
-  if (busy.length > 0) {
-    report('switch to the busy day', switches);
-    report('control on the busy day', await takeTurns(busy, 1, move));
+    report('typing', await takeTurns(steps, 2, type));
   }
   for (const { page } of steps) await page.close();
   if (number !== STEP_WITH_MOST_PARTS) return;
@@ -72,6 +66,25 @@ async function measureStep(
   for (const { page } of slowed.steps) await page.close();
   const saving = await openInEachBook(surroundings, path, { savesBook: true });
   report('first change while the book is being saved', saving.firstChanges);
+}
+
+async function measureWorkbench(
+  { books, browser }: Surroundings,
+  workbench: Workbench,
+  report: Report,
+): Promise<void> {
+  const steps: TimedStep[] = [];
+  for (const { url } of await books()) {
+    const step = await TimedStep.openBusyDay(await browser(), url, workbench);
+    await step.move();
+    steps.push(step);
+  }
+  report('control on the workbench', await takeTurns(steps, TURNS / 2, move));
+  if (workbench.name === 'score') {
+    for (const step of steps) await step.openEditor();
+    report('typing on the workbench', await takeTurns(steps, 2, type));
+  }
+  for (const { page } of steps) await page.close();
 }
 
 async function openInEachBook(

@@ -1,5 +1,7 @@
-/** A step's page, in which each change is timed from its input event until the frame with the new picture is painted. */
+/** A step's page or a workbench, in which each change is timed from its input event until the frame with the new picture is painted. */
 import type { Browser, CDPSession, Locator, Page } from '@playwright/test';
+import { bookSteps } from '../../src/build/book/steps.ts';
+import { type Workbench, workbenchPath } from '../../src/explain/workbenches.ts';
 import { openEditor } from '../e2e/cell-card.ts';
 
 export interface Timing {
@@ -28,7 +30,7 @@ export class TimedStep {
   constructor(page: Page, devtools: CDPSession) {
     this.page = page;
     this.#devtools = devtools;
-    this.#figure = page.locator('one-pod-close-up[data-ready] figure');
+    this.#figure = page.locator('one-pod-close-up[data-ready] figure, #picture[data-ready]');
   }
 
   /** Opens the page with an empty cache. */
@@ -62,6 +64,16 @@ export class TimedStep {
     return step;
   }
 
+  /** Opens a workbench. In a book without them, it opens that step with Busy day on. */
+  static async openBusyDay(browser: Browser, book: string, workbench: Workbench): Promise<TimedStep> {
+    const address = new URL(workbenchPath(workbench), book).href;
+    if ((await fetch(address, { method: 'HEAD' })).ok) return TimedStep.open(browser, address);
+    const { path = '' } = bookSteps().find(({ name }) => name === workbench.step) ?? {};
+    const step = await TimedStep.open(browser, new URL(path, book).href);
+    await step.#time(() => step.#figure.locator('[data-setting="busyDay"]').evaluate(moveTo, 1));
+    return step;
+  }
+
   /** Moves one control, to a program that hasn't run yet while there is one. Undefined if there are no controls. */
   async move(): Promise<Timing | undefined> {
     const controls = this.#figure.locator('[data-setting]:not([data-setting="busyDay"])');
@@ -81,16 +93,9 @@ export class TimedStep {
     return this.move();
   }
 
-  /** Undefined if the step has no busy day. */
-  async startBusyDay(): Promise<Timing | undefined> {
-    const control = this.#figure.locator('[data-setting="busyDay"]');
-    this.#visited.clear();
-    return (await control.count()) > 0 ? this.#time(() => control.evaluate(moveTo, 1)) : undefined;
-  }
-
   /** Opens the editor, with the cursor after the value of the first setting that's one digit. */
   async openEditor(): Promise<void> {
-    const card = this.page.locator('one-pod-cell[data-file^="steps/"]');
+    const card = this.page.locator('one-pod-cell:is([data-file^="steps/"], [data-file^="workbench/"])');
     await openEditor(card);
     await card.locator('.setting', { hasText: /^\d$/ }).first().click({ force: true });
     for (const key of ['End', ...Array<string>(await this.#afterDigit(card)).fill('ArrowLeft')])

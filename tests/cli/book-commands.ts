@@ -1,10 +1,11 @@
-/** Follows "Use it on your cluster" in a step: installs the package, and types the page's commands. */
+/** Follows "Use it on your cluster" on a workbench: installs the package, and types the page's commands. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
+import { workbenches } from '../../src/explain/workbenches.ts';
 import { type Outcome, runToEnd } from '../interop/real-programs.ts';
 import { signalGroup } from '../process-group.ts';
 import { cell, folderWith, listening, ROOT } from './running-service.ts';
@@ -67,9 +68,10 @@ const readersFunctions = {
 export const usesExtender = (step: StepName): step is 'score' | 'filter' => step in readersFunctions;
 
 export async function followStep(step: StepName, folder: string, cluster: ReadersCluster): Promise<void> {
-  // Step 13 refers to the commands of step 14.
-  const page = readFileSync(join(ROOT, `content/steps/${usesExtender(step) ? 'score' : step}.mdx`), 'utf8');
-  const [, section = ''] = page.split('<More title="Use it on your cluster">');
+  // The workbench “Filter” refers to the commands of “Score”.
+  const { name } = workbenches.find((each) => each.step === (usesExtender(step) ? 'score' : step)) ?? {};
+  const section = readFileSync(join(ROOT, `content/workbenches/${name}-workbench.mdx`), 'utf8');
+  const page = readFileSync(join(ROOT, `content/steps/${step}.mdx`), 'utf8');
   // The page's line downloads the package from the site, which tests/e2e/site-package.spec.ts tries.
   const serve = `npx one-pod ${/<OnePodCommand args="(.*?)"/.exec(section)?.[1]}`;
   const lines = [...section.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) =>

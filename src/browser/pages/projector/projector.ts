@@ -59,7 +59,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
     for (const shown of document.querySelectorAll('[data-projected]'))
       shown.removeAttribute('data-projected');
     const task = cell?.closest('.exercise')?.previousElementSibling;
-    const others = document.querySelectorAll('one-pod-close-up, one-pod-column, one-pod-terminal');
+    const others = document.querySelectorAll('one-pod-close-up, .findings, one-pod-column, one-pod-terminal');
     for (const whole of [cell ?? document.querySelector('main'), task, bar, ...others])
       if (whole) markWithParents(whole);
     const title = document.querySelector('[data-step] h1')?.textContent?.trim() ?? document.title;

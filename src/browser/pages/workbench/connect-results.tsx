@@ -34,6 +34,18 @@ import { busyDayIn, headlineOf } from './words.ts';
 /** A large cluster's days take so long that the headline follows them. */
 const SLOW_DAYS_MS = 2_000;
 
+/** These have no control on a workbench, so the editor doesn't mark them. */
+const ONE_POD_SETTINGS = [
+  'busyDay',
+  'taintWeight',
+  'favorite',
+  'isCordoned',
+  'disk',
+  'cpu',
+  'automount',
+  'sendsRisky',
+];
+
 export async function connectResults(element: CellElement): Promise<void> {
   const { cell } = element;
   const { store, source } = cell;
@@ -41,7 +53,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   const built: { scene: Scene; outputs: Output[] } = JSON.parse(element.dataset['built'] ?? '');
   const closeUp = await loadCloseUp(workbench.step);
   if (!closeUp) return;
-  cell.controls.value = new CardControls(closeUp.settings);
+  cell.controls.value = new CardControls(closeUp.settings, ONE_POD_SETTINGS);
   const warm = whileReading().then(() => warmProgram(cell));
   void whileReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
   const program: StepProgram = { ...programOf(cell, warm), key: source.key };
@@ -76,11 +88,9 @@ export async function connectResults(element: CellElement): Promise<void> {
         clock={clock}
         original={source.original}
         program={state.program.value}
-        label={
-          state.label.value ??
-          (whyWaiting(cell) ? { words: 'Press Run to see what the code does.' } : undefined)
-        }
+        label={state.label.value}
         headline={wholeHeadline}
+        waitsForRun={waitsForRun(cell)}
         trouble={trouble.value}
         isPending={state.isPending.value}
         stop={isFillingIn ? () => state.stop() : undefined}
@@ -95,11 +105,9 @@ export async function connectResults(element: CellElement): Promise<void> {
     <Report
       scene={state.scene.value}
       outputs={cell.result.value?.outputs ?? built.outputs}
-      problems={problemsOf(cell, edit)}
-      calls={<Calls cell={cell} />}
-      whyOld={
-        whyWaiting(cell) ?? (isSetAside.value ? 'None, because this run didn’t get that far.' : undefined)
-      }
+      problems={problemsOf(cell, trouble.value !== undefined, edit)}
+      calls={cell.calls.value.length > 0 && !busyDayIn(state.scene.value).table && <Calls cell={cell} />}
+      isOld={waitsForRun(cell) || isSetAside.value}
     />
   );
 
@@ -119,7 +127,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   effect(() => void (picture.ariaBusy = state.isPending.value ? 'true' : null));
   picture.dataset['ready'] = '';
 
-  const canRun = (): boolean => !whyWaiting(cell) && cell.origin.peek().kind !== 'submission';
+  const canRun = (): boolean => !waitsForRun(cell) && cell.origin.peek().kind !== 'submission';
   store.startWith({ firstRun: () => bookRequest(source, canRun() ? cell.text.peek() : source.original) });
   offerNewerProgram(cell);
   offerProfiles(cell);
@@ -131,8 +139,8 @@ export async function connectResults(element: CellElement): Promise<void> {
 }
 
 /** Code from a link, and code that needs Node.js, don't run by themselves. */
-function whyWaiting(cell: Cell): string | undefined {
+function waitsForRun(cell: Cell): boolean {
   const hasRun = cell.text.value === (cell.result.value?.code ?? cell.source.original);
   const waits = cell.origin.value.waitsForRun || needsNode(cell.program.files);
-  return waits && !hasRun ? 'None yet. This code waits for you to press Run.' : undefined;
+  return waits && !hasRun;
 }

@@ -15,6 +15,7 @@ export const findingsIn = (outputs: readonly Output[]): Table | undefined =>
 
 interface Console {
   readonly printed: readonly Output[];
+  /** What the reader logged comes before what the program displays anyway. */
   readonly lines: readonly string[];
   /** How many more lines the program printed than the page got. */
   readonly omitted: number;
@@ -23,9 +24,12 @@ interface Console {
 export function consoleOf(outputs: readonly Output[]): Console {
   const printed = outputs.filter((output) => output.kind !== 'error' && !isFindings(output));
   const omittedIn = (output: Output): number => (output.kind === 'log' && output.omitted) || 0;
+  const [logs = [], displayed = []] = ['log', 'view'].map((wanted) =>
+    printed.filter(({ kind }) => kind === wanted),
+  );
   return {
     printed,
-    lines: printed.flatMap((output) =>
+    lines: [...logs, ...displayed].flatMap((output) =>
       'text' in output && !omittedIn(output) ? output.text.trimEnd().split('\n') : [],
     ),
     omitted: printed.reduce((sum, output) => sum + omittedIn(output), 0),

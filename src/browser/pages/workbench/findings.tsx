@@ -20,6 +20,8 @@ interface Props extends FrameProps {
   readonly headline?: string | undefined;
   /** The scene is from a run that has ended without errors. */
   readonly isJudged?: boolean;
+  /** The code is someone else's, so the picture isn't about it yet. */
+  readonly waitsForRun?: boolean;
   readonly wasGoalReached?: boolean | undefined;
   readonly onEdit?: (file: string) => void;
 }
@@ -30,10 +32,13 @@ export function Findings(props: Props): VNode {
   const isWaiting = useLasting(isPending === true && !stop);
   const canStop = useLasting(stop !== undefined);
   const { table } = busyDayIn(scene);
+  const headline = props.waitsForRun
+    ? 'This code hasn’t run yet. Read it, and press Run.'
+    : (trouble?.headline ?? props.headline ?? headlineOf(workbench, scene));
   return (
     <>
       <div class="finding" data-failed={trouble ? '' : undefined}>
-        <h2 aria-live="polite">{trouble?.headline ?? props.headline ?? headlineOf(workbench, scene)}</h2>
+        <h2 aria-live="polite">{headline}</h2>
         {trouble && <p translate={false}>{trouble.message}</p>}
       </div>
       <p class="input-words">
@@ -42,7 +47,7 @@ export function Findings(props: Props): VNode {
           Paste your {workbench.title === 'Scheduler plugin' ? 'cluster' : 'manifests'}
         </button>
       </p>
-      <div class="close-up-picture" data-waiting={isWaiting || undefined}>
+      <div class="close-up-picture" data-waiting={isWaiting || props.waitsForRun || undefined}>
         <WithSettings closeUp={closeUp} program={program} set={actions?.set}>
           <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick} />
         </WithSettings>
@@ -53,10 +58,12 @@ export function Findings(props: Props): VNode {
           </button>
         )}
       </div>
-      <p class="close-up-caption" data-label={label ? '' : undefined}>
-        <span>{label?.words ?? <PictureCaption closeUp={closeUp} scene={scene} clock={clock} />}</span>
-        {label?.action && <ToolButton {...label.action} />}
-      </p>
+      {(label || !table) && (
+        <p class="close-up-caption" data-label={label ? '' : undefined}>
+          <span>{label?.words ?? <PictureCaption closeUp={closeUp} scene={scene} clock={clock} />}</span>
+          {label?.action && <ToolButton {...label.action} />}
+        </p>
+      )}
       <div class="picture-tools">
         {scene.facts !== undefined && !table && <ClockBar clock={clock} />}
         <Controls closeUp={closeUp} program={program} set={actions?.set} isElsewhere={label?.isElsewhere} />
@@ -66,7 +73,7 @@ export function Findings(props: Props): VNode {
         scene={scene}
         isAttempt={program !== original}
         wasReached={props.wasGoalReached}
-        isJudged={props.isJudged === true && !label}
+        isJudged={props.isJudged === true && !label && !props.waitsForRun}
       />
     </>
   );
@@ -75,8 +82,7 @@ export function Findings(props: Props): VNode {
 /** A busy day's last caption would repeat the headline. */
 function PictureCaption(props: StageProps): ComponentChildren {
   const { scene, clock } = props;
-  const { day, table } = busyDayIn(scene);
+  const { day } = busyDayIn(scene);
   if (scene.subject !== BUSY_DAY || clock.time.value <= clock.end.value - 1) return <Caption {...props} />;
-  if (table) return table.rows.length > 0 && 'Select a row to see why.';
   return day && !day.error && 'Each dot is a day. Select a Pod to see why it went there.';
 }

@@ -4,9 +4,13 @@ import { Output } from '../../pictures/output/output.tsx';
 import type { Cell, FileProblem } from '../../widgets/cell/cell.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 
-/** Undefined if there are none. */
+/**
+ * Undefined if there are none.
+ * @param hasFailed the headline is red, so this may be too
+ */
 export function problemsOf(
   cell: Cell,
+  hasFailed: boolean,
   onLine: (line: number, column: number, file?: string) => void,
 ): VNode | undefined {
   const { outputs = [], problems = [], advice, code = cell.source.original } = cell.result.value ?? {};
@@ -20,7 +24,7 @@ export function problemsOf(
   ];
   if (errors.length + listed.length === 0 && !advice) return undefined;
   return (
-    <div class="problems" data-failed={errors.length > 0 || undefined}>
+    <div class="problems" data-failed={hasFailed || undefined}>
       {listed.map(({ file, line, column, message }) => (
         <p key={`${file} ${line} ${message}`} class="type-problem">
           <button type="button" onClick={() => onLine(line, column, file)}>

@@ -14,21 +14,24 @@ interface Props {
   /** Undefined if there are none. */
   readonly problems?: ComponentChildren;
   readonly calls?: ComponentChildren;
-  /** Why the scene isn't the result of the code in the editor. */
-  readonly whyOld?: string | undefined;
+  /** The scene isn't the result of the code in the editor. */
+  readonly isOld?: boolean;
 }
 
-export function Report({ scene, outputs, problems, calls, whyOld }: Props): VNode {
+export function Report({ scene, outputs, problems, calls, isOld }: Props): VNode {
   const result = [...outcomesOf(scene), findingsIn(outputs)?.caption].join(' ').trim();
   return (
     <>
       <Part name="Problems">{problems ?? <p class="none">None</p>}</Part>
-      <Part name="Result">
-        {whyOld || !result ? <p class="none">{whyOld ?? 'None'}</p> : <p>{result}</p>}
-      </Part>
+      <Part name="Result">{isOld || !result ? <p class="none">None</p> : <p>{result}</p>}</Part>
       <Part name="Console">
         <Console outputs={outputs} />
-        {calls}
+        {calls ||
+          (consoleOf(outputs).lines.length === 0 && (
+            <p class="none">
+              What you print with <code>console.log</code> appears here.
+            </p>
+          ))}
       </Part>
     </>
   );
@@ -45,15 +48,10 @@ const Part = ({ name, children }: { readonly name: string; readonly children: Co
 
 const FIRST_LINES = 3;
 
-function Console({ outputs }: Pick<Props, 'outputs'>): VNode {
+function Console({ outputs }: Pick<Props, 'outputs'>): VNode | null {
   const [showsAll, setShowsAll] = useState(false);
   const { printed, lines, omitted } = consoleOf(outputs);
-  if (lines.length === 0)
-    return (
-      <p class="none">
-        What you print with <code>console.log</code> appears here.
-      </p>
-    );
+  if (lines.length === 0) return null;
   const more = lines.length + omitted - FIRST_LINES;
   return (
     <div class="console">

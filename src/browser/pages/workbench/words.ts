@@ -46,7 +46,8 @@ export function outcomesOf(scene: Scene): string[] {
   if (table) {
     const titlesOf = (result: Row['result']): string[] =>
       table.rows.filter((row) => row.result === result).map(({ title }) => title);
-    return deeds.flatMap(([result, , label]) => listed(label, titlesOf(result)));
+    const outcomes = deeds.flatMap(([result, , label]) => listed(label, titlesOf(result)));
+    return table.rows.length > 0 ? [...outcomes, 'Select a row of the table to see why.'] : [];
   }
   if (!day || day.error) return [];
   // We can't tell whether more of the reader's own figure is better.
@@ -80,7 +81,5 @@ export function inputWords(workbench: Workbench, scene: Scene, program: string, 
   const { day, table } = busyDayIn(scene);
   if (day)
     return `Your ${file} has ${count(day.loads.with.length, 'node')}. Every day, the scheduler gets ${count(day.arrivals, 'Pod')} in a new order.`;
-  return table
-    ? `The API server gets ${count(table.rows.length, 'request')}. Select one to see what happened to it.`
-    : '';
+  return table ? `The API server gets ${count(table.rows.length, 'request')} from your ${file}.` : '';
 }

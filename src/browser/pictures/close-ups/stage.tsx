@@ -34,18 +34,18 @@ export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren
     ? [size.width < Math.min(WIDE_FROM, WIDE_RATIO * size.height) ? NARROW : WIDE]
     : [WIDE, NARROW];
   const panel = scene.facts === undefined ? undefined : closeUp.panel?.(scene.facts);
-  const isOpened = scene.subject !== BUSY_DAY && scene.subjects.includes(BUSY_DAY);
+  // A table opens its rows in place.
+  const isOpened = !panel && scene.subject !== BUSY_DAY && scene.subjects.includes(BUSY_DAY);
   // What the reader presses goes away, so the focus moves to the Back button, and from there to the Pod that was open.
   const leftSubject = useRef<string | undefined>(undefined);
   const open = (subject: string): void => {
-    if (!subject.startsWith(VIEW)) leftSubject.current = scene.subject;
+    if (!panel && !subject.startsWith(VIEW)) leftSubject.current = scene.subject;
     pick?.(subject);
   };
   useLayoutEffect(() => {
     if (leftSubject.current === undefined) return;
     const pod = openablesIn(box.current).find(({ dataset }) => dataset['opens'] === leftSubject.current);
     (pod ?? box.current?.querySelector('button'))?.focus({ preventScroll: true });
-    if (panel) pod?.scrollIntoView({ block: 'nearest' });
     leftSubject.current = undefined;
   }, [scene.subject]);
   return (
@@ -58,7 +58,7 @@ export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren
             onClick={() => open(BUSY_DAY)}
             onKeyDown={({ key }) => key === 'Escape' && open(BUSY_DAY)}
           >
-            <span aria-hidden="true">←</span> {panel ? 'All requests' : 'All Pods'}
+            <span aria-hidden="true">←</span> All Pods
           </button>
           <b translate={false}>{subjectWords(scene.subject ?? '')}</b>
         </div>

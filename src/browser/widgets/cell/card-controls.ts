@@ -10,13 +10,17 @@ import type { Span } from '../editor/editor.ts';
 
 export class CardControls {
   readonly places: Places | undefined;
+  readonly #marked: Places | undefined;
 
-  constructor(places: Places | undefined) {
+  /** @param unmarked the settings that have no control on this page */
+  constructor(places: Places | undefined, unmarked: readonly string[] = []) {
     this.places = places;
+    this.#marked =
+      places && Object.fromEntries(Object.entries(places).filter(([name]) => !unmarked.includes(name)));
   }
 
   spansIn(text: string, file: string | undefined): Span[] {
-    return spansIn(text, file, this.places);
+    return spansIn(text, file, this.#marked);
   }
 
   couldMake(text: string, original: string): boolean {

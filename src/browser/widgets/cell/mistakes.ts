@@ -74,11 +74,16 @@ function placeInView(
 
 const policyHint = (code: string): string | undefined =>
   /^kind: \w+AdmissionPolicy/m.test(splitFiles(code).first)
-    ? 'This tab takes TypeScript. To try a policy, paste it into `policy.yaml` in step 9.'
+    ? 'This tab takes TypeScript. To try a policy, paste it into `policy.yaml` on the workbench “Validate”.'
     : undefined;
 
 /** In a filter, the NaN causes no error, so this looks at the code instead of the run. */
 function quantityHint(code: string): string | undefined {
+  const resource = /\.(requested|nonZeroRequested|allocatable)\.cpu\b/.exec(
+    code.replace(/\/\/.*|status\W+allocatable/g, ''),
+  )?.[1];
+  if (resource && code.includes('NodeInfo'))
+    return `\`${resource}\` has no field \`cpu\`. Use \`${resource}.milliCpu\`, which counts thousandths of a CPU.`;
   const parsesQuantity = /\b(?:Number|parseFloat|parseInt)\([^;()]*\b(?:cpu|memory)\b/;
   return code.includes('NodeInfo') && parsesQuantity.test(code.replace(/\/\/.*/g, ''))
     ? "A request is a text such as `500m` or `2Gi`, which JavaScript can't read as a number. Use `podRequests(pod).get('cpu')`, which counts thousandths of a CPU, or `.get('memory')` for bytes."

@@ -53,7 +53,7 @@ export function goalVerdict(step: string, closeUp: CloseUp, run: PageRun): TaskV
 
 /** Removes the day numbers from a scheduling goal's hint, so that plugins with the same problem get the same verdict. */
 const withoutDays = (hint: string): string =>
-  hint.replace(/^\d+ days? so far\. On day \d+,/, 'On a busy day,');
+  hint.replace(/^\d+ of \d+ days meets? the goal\. On day \d+,/, 'On a busy day,');
 
 /** Without its line, so that the same mistake has the same words for everyone. */
 function errorIn(run: PageRun): string | undefined {

@@ -127,12 +127,14 @@ export function createEditor(options: EditorOptions): Editor {
     focus: () => editor.focus(),
     reveal(line, column) {
       editor.setPosition({ lineNumber: line, column });
+      editor.revealLine(line);
       editor.focus();
     },
     select(anchor, head) {
       editor.setSelection(
         monaco.Selection.fromPositions(model.getPositionAt(anchor), model.getPositionAt(head)),
       );
+      editor.revealPosition(model.getPositionAt(head));
       editor.focus();
     },
     mark(problems) {

@@ -2,6 +2,8 @@
 import { basename } from 'node:path';
 import { isStepProgram } from '../../../browser/widgets/cell/source.ts';
 import type { Contents } from '../../../cli/workshop/class/contents.ts';
+import { goalKey } from '../../../explain/progress-keys.ts';
+import { workbenches, workbenchKey, workbenchOf, workbenchPath } from '../../../explain/workbenches.ts';
 import { exercisesOf } from '../../book/exercises.ts';
 import { bookMysteries } from '../../book/mysteries.ts';
 import { outline } from '../../book/outline.ts';
@@ -19,6 +21,7 @@ export async function GET(): Promise<Response> {
     })),
   );
   const goals = (await Promise.all(goalsOfSteps)).flat();
+  const goalsOfStep = (number: number) => goals.filter(({ step }) => step === number);
   return Response.json({
     steps: chapters.flatMap(({ title: chapter, steps }) =>
       steps.map(({ number, title }) => ({ number, title, chapter })),
@@ -32,18 +35,31 @@ export async function GET(): Promise<Response> {
         step: steps.at(-1)?.number ?? 0,
       })),
     ),
-    cards: steps.flatMap(({ name, number, text, path }) =>
-      cellsOnPage({ name, text }).map(({ file, exercise }) => {
-        const lastGoal = isStepProgram({ key: file }) && goals.findLast(({ step }) => step === number);
-        const task = lastGoal ? lastGoal.cell : exercise && file;
-        return {
-          cell: file,
-          title: `Step ${number}: ${exercise ?? basename(file)}`,
-          path,
-          ...(task && { task }),
-        };
-      }),
-    ),
+    cards: [
+      ...steps.flatMap(({ name, number, text, path }) =>
+        cellsOnPage({ name, text }).map(({ file, exercise }) => {
+          // A step's last goal is its workbench's, if it has one.
+          const goal = isStepProgram({ key: file }) && goalsOfStep(number).at(workbenchOf(file) ? -2 : -1);
+          const task = goal ? goal.cell : exercise && file;
+          return {
+            cell: file,
+            title: `Step ${number}: ${exercise ?? basename(file)}`,
+            path,
+            ...(task && { task }),
+          };
+        }),
+      ),
+      ...steps.flatMap(({ name, number }) =>
+        workbenches
+          .filter(({ step }) => step === name)
+          .map((workbench) => ({
+            cell: workbenchKey(workbench),
+            title: `Step ${number}: the workbench`,
+            path: workbenchPath(workbench),
+            task: goalKey(name, goalsOfStep(number).length),
+          })),
+      ),
+    ],
     mysteries: bookMysteries().map(({ id, mystery: { title, difficulty } }) => ({ id, title, difficulty })),
   } satisfies Contents);
 }

@@ -4,6 +4,7 @@ import { useContext, useState } from 'preact/hooks';
 import { RESULTS, type Result } from '../../../../../explain/questions/admission.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
+import { BUSY_DAY } from '../../close-up.ts';
 import { PickContext } from '../../kit/openable.tsx';
 import type { MarkedLine } from './marked-lines.ts';
 import type { Detail, Row, RowAnswer, Table } from './rows.ts';
@@ -37,12 +38,12 @@ interface Props {
   readonly time: number;
 }
 
-/** The filter stays while a row is open. */
-export function TablePanel({ table, time }: Props): ComponentChildren {
+export function TablePanel({ table, time: played }: Props): ComponentChildren {
+  // Opening a row makes a new scene, which mustn't hide the answers again.
+  const time = table.open ? Number.POSITIVE_INFINITY : played;
   const pick = useContext(PickContext);
   const [wanted, setWanted] = useState<Result | undefined>(undefined);
-  if (table.details) return <OpenRow details={table.details} />;
-  const { rows, notes, waiting, failure, rules } = table;
+  const { rows, notes, waiting, failure, rules, open, details } = table;
   const counts = countsOf(rows);
   const filter = counts.find(({ result }) => result === wanted)?.result;
   return (
@@ -66,7 +67,12 @@ export function TablePanel({ table, time }: Props): ComponentChildren {
       )}
       <SendControls rules={rules} />
       <Notes notes={[...waiting, ...notes]} />
-      <Rows rows={rows.filter(({ result }) => result === (filter ?? result))} time={time} />
+      <Rows
+        rows={rows.filter(({ result }) => result === (filter ?? result))}
+        time={time}
+        open={open}
+        details={details}
+      />
     </div>
   );
 }
@@ -87,33 +93,49 @@ function Notes({ notes }: Pick<Table, 'notes'>): ComponentChildren {
 }
 
 /** The answers appear row by row on the way to stop 1, and those for the dependents on the way to stop 2. */
-function Rows({ rows, time }: { rows: readonly Row[]; time: number }): ComponentChildren {
+function Rows({
+  rows,
+  time,
+  open,
+  details,
+}: Pick<Table, 'rows' | 'open' | 'details'> & { time: number }): ComponentChildren {
   const pick = useContext(PickContext);
+  const close = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    (event.currentTarget as Element).querySelector('button')?.focus();
+    pick?.(BUSY_DAY);
+  };
   return rows.map((row, index) => (
-    <button
-      key={row.title}
-      type="button"
-      class="request"
-      data-opens={row.title}
-      data-waits={time <= index / rows.length || undefined}
-      tabIndex={index === 0 ? 0 : -1}
-      disabled={!pick}
-      onClick={() => pick?.(row.title)}
-      onKeyDown={moveFocus}
-    >
-      <Cells row={row} />
-      {row.dependent && (
-        <span class="dependent" data-waits={time <= 1 || undefined}>
-          <Cells row={row.dependent} />
-        </span>
-      )}
-    </button>
+    // biome-ignore lint/a11y/noStaticElementInteractions: the keys come from the buttons in it
+    <div key={row.title} class="request-row" onKeyDown={row.title === open ? close : undefined}>
+      <button
+        type="button"
+        class="request"
+        data-opens={row.title}
+        data-waits={time <= index / rows.length || undefined}
+        tabIndex={index === 0 ? 0 : -1}
+        disabled={!pick}
+        aria-expanded={row.title === open}
+        onClick={() => pick?.(row.title === open ? BUSY_DAY : row.title)}
+        onKeyDown={moveFocus}
+      >
+        <Cells row={row} />
+        {row.dependent && (
+          <span class="dependent" data-waits={time <= 1 || undefined}>
+            <Cells row={row.dependent} />
+          </span>
+        )}
+      </button>
+      {row.title === open && details && <OpenRow details={details} />}
+    </div>
   ));
 }
 
 function moveFocus(event: KeyboardEvent): void {
-  const { nextElementSibling, previousElementSibling } = event.currentTarget as HTMLElement;
-  const next = { ArrowDown: nextElementSibling, ArrowUp: previousElementSibling }[event.key];
+  const { nextElementSibling, previousElementSibling } = (event.currentTarget as Element)
+    .parentElement as Element;
+  const next = { ArrowDown: nextElementSibling, ArrowUp: previousElementSibling }[event.key]?.firstChild;
   if (!(next instanceof HTMLButtonElement)) return;
   next.focus();
   event.preventDefault();
@@ -162,8 +184,11 @@ const Note = ({ text, tone = 'reader' }: { text: string; tone?: Tone }): Compone
   </p>
 );
 
+const bringIntoView = (details: HTMLElement | null): void =>
+  details?.parentElement?.scrollIntoView({ block: 'nearest' });
+
 const OpenRow = ({ details }: { details: readonly Detail[] }): ComponentChildren => (
-  <div class="close-up-panel requests">
+  <div ref={bringIntoView} class="request-details">
     {details.map(({ title, ending, answers, advice, lines }) => (
       <div key={title} class="request-detail">
         {details.length > 1 && (
@@ -171,9 +196,9 @@ const OpenRow = ({ details }: { details: readonly Detail[] }): ComponentChildren
             <b>{title}</b> <Ending ending={ending} />
           </p>
         )}
-        {answers.map((answer, index) => (
-          <AnswerWords key={index} {...answer} />
-        ))}
+        {/* The row above already has a single answer. */}
+        {(answers.length > 1 || details.length > 1) &&
+          answers.map((answer, index) => <AnswerWords key={index} {...answer} />)}
         <ObjectLines lines={lines} />
         {answers.map((answer, index) => (
           <div key={index}>

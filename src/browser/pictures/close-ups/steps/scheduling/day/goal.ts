@@ -29,9 +29,10 @@ export function dayGoal(
       if (!day.hasMovedPods) return undefined;
       const missed = day.figures.with.findIndex((figures) => !isGood(figures));
       const figures = day.figures.with[missed];
+      const good = goodDays(day.figures.with);
       return (
         figures &&
-        `${counted(goodDays(day.figures.with), 'day')} so far. On day ${missed + 1}, ${flawOf(figures)}.`
+        `${good} of ${DAYS} days ${good === 1 ? 'meets' : 'meet'} the goal. On day ${missed + 1}, ${flawOf(figures)}.`
       );
     },
   };
