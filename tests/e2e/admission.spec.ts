@@ -1,8 +1,8 @@
-/** A pasted policy in step 9, and a handwritten patch in step 7: the table, an open row, and what the card says. */
+/** A pasted policy on the workbench, and a handwritten patch in step 7: the table, an open row, and what the card says. */
 import { withFile } from '../../src/runtime/card-text.ts';
-import { cell, outputOf, pageOf, rewrite, run } from './cell-card.ts';
-import { enlarge, liveCloseUp } from './close-up-controls.ts';
+import { cell, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
+import { openWorkbench } from './workbench.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -18,48 +18,44 @@ spec:
     message: A NodePort opens a port on <b>every</b> node of the cluster, so use an Ingress instead.
   - expression: '!object.spec.?externalIps.hasValue()'`;
 
-const withDay = (text: string): string =>
-  text.replace("--image nginx'));", "$&\ndisplay(await cluster.sendEach('objects.yaml'));");
-
 for (const width of [1366, 390])
   test(`${width} px: a pasted policy rejects a Service, and its row says why`, async ({ page }) => {
     await page.setViewportSize({ width, height: 768 });
-    await page.goto(pageOf('steps/validating-admission.ts'));
-    const card = cell(page, 'steps/validating-admission.ts');
-    await rewrite(card, (text) => withFile(withDay(text), 'policy.yaml', POLICY));
+    const { card, closeUp } = await openWorkbench(page, 'validate');
+    await rewrite(card, (text) => withFile(text, 'policy.yaml', POLICY));
     await run(card);
     await expect(card.getByRole('button', { name: 'policy.yaml, line 11' })).toBeVisible();
-    await liveCloseUp(page);
-    await enlarge(page);
-    const panel = page.locator('one-pod-close-up .close-up-panel');
+    if (width === 390) await page.getByRole('button', { name: 'Result' }).click();
+    const panel = closeUp.locator('.close-up-panel');
     await expect(panel).toContainText('has no binding, so we assumed one');
     const row = panel.getByRole('button', { name: /Service shop denied.*<b>every<\/b>.*Ingress instead/ });
     expect(await row.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
     await row.click();
     await expect(panel).toContainText(/type: NodePortread.*was false:object.spec.type/);
+    await expect(panel.getByRole('button', { name: '(update)' })).toBeVisible();
     await page.keyboard.press('Enter');
+    await expect(row).toHaveAttribute('aria-expanded', 'false');
     await expect(row).toBeFocused();
     await page.keyboard.press('ArrowUp');
     await expect(panel.getByRole('button', { name: '(update)' })).toBeFocused();
   });
 
 test('a click sends the request that a policy is about, and a count filters the table', async ({ page }) => {
-  await page.goto(pageOf('steps/validating-admission.ts'));
-  const card = cell(page, 'steps/validating-admission.ts');
+  const { card, closeUp } = await openWorkbench(page, 'validate');
   const policy = POLICY.replace('CREATE', 'DELETE').replace(
     /object.spec.type[\s\S]*/,
     "request.userInfo.username == 'jane'",
   );
-  await rewrite(card, (text) => withFile(withDay(text), 'policy.yaml', policy));
+  await rewrite(card, (text) => withFile(text, 'policy.yaml', policy));
   await run(card);
-  const panel = page.locator('one-pod-close-up .close-up-panel');
+  const panel = closeUp.locator('.close-up-panel');
   await panel.getByRole('button', { name: 'delete', exact: true }).click();
   await panel.getByRole('button', { name: '1 denied' }).click();
   await expect(panel.locator('.request')).toHaveText([/^Service shop \(delete\) denied/]);
   await panel.getByLabel('User').fill('jane');
   await page.keyboard.press('Enter');
   await expect(panel).toContainText('1 allowed');
-  await expect(card).toContainText("user: 'jane'");
+  expect(await codeOf(card)).toContain("user: 'jane'");
 });
 
 test('the card explains a patch without a parent, and a webhook that uses the cluster', async ({ page }) => {

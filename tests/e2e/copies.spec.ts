@@ -7,6 +7,7 @@ import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts
 import { cell, codeOf, pageOf, run, solve, statusOf } from './cell-card.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
+import { chooseStarter } from './workbench.ts';
 
 test.describe.configure({ mode: 'default', timeout: 400_000 });
 
@@ -46,12 +47,13 @@ async function journey(page: Page, root: string): Promise<void> {
     .getByRole('main')
     .getByRole('link', { name: /Why node-1/ })
     .click();
-  const score = cell(page, 'steps/score.ts');
-  await score.getByRole('button', { name: 'Pack tightly' }).click();
-  await expect(page.locator('one-pod-close-up').locator('[data-days="30"]').first()).toBeAttached();
   await solve(cell(page, 'handoff/gather.ts'));
+
+  await open('workbench/score/');
+  await chooseStarter(page, 'Pack tightly');
+  await expect(page.getByText('days meet the goal')).toBeVisible();
   await page.reload();
-  await expect.poll(() => codeOf(score)).toContain('await busyDay()');
+  await expect.poll(() => codeOf(cell(page, 'workbench/score.ts'))).toContain('milliCpu');
 
   for (const file of ['steps/validating-admission.ts', 'steps/rollout.ts']) {
     await open(pageOf(file));

@@ -1,29 +1,33 @@
-/** A reader's own function in a step's card: its mistakes, and the file that they take to their cluster. */
+/** A reader's own function in a step's card or on a workbench: its mistakes, and the file that they take to their cluster. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { Cluster } from '#engine';
-import { fileIn } from '../../src/runtime/card-text.ts';
+import type { Workbench } from '../../src/explain/workbenches.ts';
+import { fileIn, withFile } from '../../src/runtime/card-text.ts';
 import { cell, codeOf, editorOf, outputOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { score } from './run-column.ts';
+import { chooseStarter, openWorkbench } from './workbench.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-async function downloadAfter(page: Page, file: string, change: (text: string) => string): Promise<string> {
-  await page.goto(pageOf(file));
-  await rewrite(cell(page, file), change);
-  await cell(page, file).getByRole('link', { name: 'Use it on your cluster' }).click();
-  const download = page.waitForEvent('download');
+/** Resolves to the text of the downloaded file with this name. */
+async function downloadAfter(
+  page: Page,
+  name: Workbench['name'],
+  file: string,
+  change: (text: string) => string,
+): Promise<string> {
+  await rewrite((await openWorkbench(page, name)).card, change);
+  await page.locator('#use-it-on-your-cluster summary').click();
+  const download = page.waitForEvent('download', (each) => each.suggestedFilename() === file);
   await page.getByRole('button', { name: 'Download your' }).click();
   return readFile(await (await download).path(), 'utf8');
 }
 
 test('the download has the reader’s webhook, without the busy day', async ({ page }) => {
-  const program = await downloadAfter(page, 'steps/mutating-admission.ts', (text) =>
-    text
-      .replace("team: 'web'", "team: 'mine'")
-      .replace("'Never'", "'IfNeeded'")
-      .replace('const pod =', "display(await cluster.sendEach('objects.yaml'));\n$&"),
+  const program = await downloadAfter(page, 'mutate', 'webhook.ts', (text) =>
+    text.replace("team: 'web'", "team: 'mine'").replace("'Never'", "'IfNeeded'"),
   );
   expect(program).toContain("team: 'mine'");
   expect(program).toContain("reinvocationPolicy: 'IfNeeded'");
@@ -31,12 +35,33 @@ test('the download has the reader’s webhook, without the busy day', async ({ p
 });
 
 test('the downloaded policy works on another cluster', async ({ page }) => {
-  const policy = await downloadAfter(page, 'steps/validating-admission.ts', (text) =>
+  const policy = await downloadAfter(page, 'validate', 'policy.yaml', (text) =>
     text.replace('No privileged containers.', 'Not here.'),
   );
   const cluster = new Cluster();
   await cluster.kubectl('apply -f policy.yaml', { files: { 'policy.yaml': policy } });
   expect((await cluster.kubectl('run risky --image nginx --privileged')).stderr).toContain('Not here.');
+});
+
+test('a webhook next to the policy is downloaded too', async ({ page }) => {
+  const hook = `{ name: 'own.example.com', rules: [], review: () => ({ allowed: false }) }`;
+  const program = await downloadAfter(page, 'validate', 'webhook.ts', (text) =>
+    text.replace('new Cluster()', `new Cluster({ admission: { validating: [${hook}] } })`),
+  );
+  expect(program).toContain(hook);
+});
+
+test('a filter that rules out none of the book’s nodes is downloaded with the configuration', async ({
+  page,
+}) => {
+  const program = await downloadAfter(page, 'filter', 'filter.ts', (text) =>
+    withFile(
+      text.replace("'broken'", "'tape'"),
+      'scheduler.yaml',
+      'kind: KubeSchedulerConfiguration\npercentageOfNodesToScore: 90',
+    ),
+  );
+  expect(program).toContain("'tape'");
 });
 
 test('a bad score is an error, and the card says what Kubernetes does', async ({ page }) => {
@@ -95,15 +120,13 @@ test('a request that’s read as a number gets a hint', async ({ page }) => {
 });
 
 test('one press undoes several starters', async ({ page }) => {
-  await page.goto(score);
-  const card = cell(page, 'steps/score.ts');
+  const { card } = await openWorkbench(page, 'score');
   await rewrite(card, (text) => text.replace('return 0;', 'return 7;'));
   const own = await codeOf(card);
-  for (const starter of await card.locator('.starters button').all()) {
-    await starter.click();
+  for (const starter of await card.locator('.starter-menu button').all()) {
+    await chooseStarter(page, `${await starter.textContent()}`);
     await expect(starter).toHaveAttribute('aria-current', 'true');
   }
-  await expect(card.getByText('Change something:')).toBeHidden();
   await card.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect.poll(() => codeOf(card)).toBe(own);
 });

@@ -264,7 +264,7 @@ test('the first screen leads to code, the story ends with three offers, and a li
   await page.goto('#contents');
   await expect(page.locator('#phase-1')).toBeInViewport();
   await toCode.click();
-  await expect(cell(page, 'steps/score.ts')).toBeInViewport();
+  await expect(cell(page, 'workbench/score.ts')).toBeInViewport();
 });
 
 test('the short path leads through six steps, and only its readers are offered it', async ({ page }) => {

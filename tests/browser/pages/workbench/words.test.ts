@@ -1,0 +1,26 @@
+/** The two sentences about the book's files are handwritten, so this counts what's in those files. */
+import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { countOf } from '../../../../src/browser/base/words/count-words.ts';
+import { inputFileOf, inputWords } from '../../../../src/browser/pages/workbench/words.ts';
+import { readCardText } from '../../../../src/build/book/card-files.ts';
+import { lessonKey, workbenches } from '../../../../src/explain/workbenches.ts';
+import { fileIn } from '../../../../src/runtime/card-text.ts';
+
+test.for(workbenches)('$name says what’s in its file', (workbench) => {
+  const text = readCardText(lessonKey(workbench));
+  const objects = parseAllDocuments(fileIn(text, inputFileOf(workbench)) ?? '').map((each) => each.toJS());
+  const all = (wanted: string) => objects.filter(({ kind }) => kind === wanted);
+  const words = inputWords(workbench, { subjects: [] }, text, text);
+  if (workbench.title === 'Admission hook') {
+    const deployments = new Set(all('Deployment').map(({ metadata }) => metadata.name)).size;
+    expect(words).toContain(`${countOf(all('Pod').length, 'Pod')}, a Service,`);
+    expect(words).toContain(deployments === 1 ? 'a Deployment' : countOf(deployments, 'Deployment'));
+    return;
+  }
+  const zones = new Set(all('Node').map(({ metadata }) => metadata.labels['topology.kubernetes.io/zone']));
+  expect(words).toContain(`${countOf(all('Node').length, 'node')} in ${countOf(zones.size, 'zone')}`);
+  expect(words).toContain(`${all('Deployment').reduce((sum, { spec }) => sum + spec.replicas, 0)} Pods`);
+  for (const { metadata, spec } of all('Deployment'))
+    expect(words).toMatch(new RegExp(`\\b${spec.replicas} (small )?${metadata.name}\\b`));
+});

@@ -1,0 +1,86 @@
+/** The workbench's page: what stays in view, and what it says about a mistake. */
+import { workbenches } from '../../src/explain/workbenches.ts';
+import { codeOf, editorOf, rewrite, run } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
+import { kubectl, lastAnswer } from './terminal.ts';
+import { chooseStarter, openWorkbench } from './workbench.ts';
+
+test.use({ reducedMotion: 'reduce', viewport: { width: 1366, height: 768 } });
+
+test('each workbench has its code, its result and its goal on one screen', async ({ page }) => {
+  for (const { name } of workbenches) {
+    const { card, closeUp, headline } = await openWorkbench(page, name);
+    for (const width of [1366, 1024]) {
+      await page.setViewportSize({ width, height: 768 });
+      const parts = [headline, ...(await page.locator('.report h2, .run, .close-up-goal').all())];
+      for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
+      await expect(card.locator('.code')).toBeInViewport();
+      await expect(closeUp.locator('.close-up-stage')).toBeInViewport({ ratio: 0.99 });
+      expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
+    }
+  }
+});
+
+test('a wrong field leads to milliCpu, and moves nothing', async ({ page }) => {
+  const { card, headline, problems } = await openWorkbench(page, 'score');
+  await card.locator('.line', { hasText: 'return 0;' }).click();
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+  const before = await editorOf(card).boundingBox();
+  await rewrite(card, (text) =>
+    text.replace('return 0;', 'const used = node.requested.cpu;\n  return used / 100;'),
+  );
+  await run(card);
+  await expect(headline).toHaveText('Your program has an error.');
+  await expect(problems).toContainText('NaN');
+  await expect(problems).toContainText("Did you mean 'milliCpu'?", { timeout: 60_000 });
+  expect(await editorOf(card).boundingBox()).toEqual(before);
+});
+
+test('console.log in score shows its first lines, and counts the others', async ({ page }) => {
+  const { card, problems } = await openWorkbench(page, 'score');
+  await rewrite(card, (text) => text.replace('return 0;', 'console.log(node.name);\n  return 0;'));
+  await run(card);
+  const printed = page.getByRole('region', { name: 'Console' });
+  await expect(printed.locator('pre')).toHaveText(/^node-\d\nnode-\d\nnode-\d$/);
+  await expect(printed.getByRole('button', { name: /^\d,\d{3} more lines$/ })).toBeInViewport();
+  await expect(problems).toContainText('None');
+});
+
+test('the divider gives the editor more room, and kubectl talks to the run', async ({ page }) => {
+  const { card } = await openWorkbench(page, 'mutate');
+  const heightOf = async (): Promise<number> => (await card.locator('.code').boundingBox())?.height ?? 0;
+  const before = await heightOf();
+  await page.getByRole('separator', { name: 'Height of the editor' }).hover();
+  await page.mouse.down();
+  await page.mouse.move(300, 640);
+  await page.mouse.up();
+  expect(await heightOf()).toBeGreaterThan(before + 60);
+  await card.getByRole('link', { name: 'kubectl' }).click();
+  await kubectl(page, 'get pods');
+  await expect(lastAnswer(page)).toContainText('nginx');
+});
+
+test('on a phone, the finding and Run stay in view on both tabs', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const { card, closeUp, headline } = await openWorkbench(page, 'score');
+  await chooseStarter(page, 'Pack tightly');
+  await expect.poll(() => codeOf(card)).toContain('milliCpu');
+  await page.getByRole('button', { name: 'Result' }).click();
+  await closeUp.getByText('days meet the goal').scrollIntoViewIfNeeded();
+  for (const tab of ['Result', 'Code']) {
+    await page.getByRole('button', { name: tab, exact: true }).dispatchEvent('click');
+    await expect(headline).toBeInViewport({ ratio: 0.99 });
+    await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 0.99 });
+  }
+  await expect(card.locator('.code')).toBeInViewport();
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('it has the build’s result', async ({ page }) => {
+    await page.goto('workbench/validate/');
+    await expect(page.getByRole('heading', { name: 'denies 3 of 12' })).toBeVisible();
+    await expect(page.getByText('No privileged containers.').last()).toBeVisible();
+  });
+});
