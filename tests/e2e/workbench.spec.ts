@@ -32,7 +32,10 @@ test('a wrong field leads to milliCpu, and moves nothing', async ({ page }) => {
   await run(card);
   await expect(headline).toHaveText('Your program has an error.');
   await expect(problems).toContainText('NaN');
-  await expect(problems).toContainText("Did you mean 'milliCpu'?", { timeout: 60_000 });
+  await expect(problems).toContainText('requested.milliCpu');
+  await expect(problems).toContainText("score.ts, line 15 Property 'cpu' does not exist", {
+    timeout: 60_000,
+  });
   expect(await editorOf(card).boundingBox()).toEqual(before);
 });
 
@@ -68,7 +71,7 @@ test('on a phone, the finding and Run stay in view on both tabs', async ({ page 
   await page.getByRole('button', { name: 'Result' }).click();
   await closeUp.getByText('days meet the goal').scrollIntoViewIfNeeded();
   for (const tab of ['Result', 'Code']) {
-    await page.getByRole('button', { name: tab, exact: true }).dispatchEvent('click');
+    await page.getByRole('button', { name: tab, exact: true }).click();
     await expect(headline).toBeInViewport({ ratio: 0.99 });
     await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 0.99 });
   }

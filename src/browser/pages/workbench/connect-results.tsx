@@ -69,6 +69,11 @@ export async function connectResults(element: CellElement): Promise<void> {
     const run = cell.result.value?.run;
     return run !== undefined && run > (store.run.value?.id ?? 0);
   });
+  // After an error, the card's result may leave out what was printed before it.
+  const outputs = computed(() => {
+    const [result, run] = [cell.result.value, store.latest.peek()];
+    return (run && run.id === result?.run ? run : (result ?? built)).outputs;
+  });
   const trouble = settledTrouble(cell.text, cell.result, isSetAside);
   const edit = (line?: number, column?: number, file = source.key): void => {
     showSide('code');
@@ -104,7 +109,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   const LiveReport = (): VNode => (
     <Report
       scene={state.scene.value}
-      outputs={cell.result.value?.outputs ?? built.outputs}
+      outputs={outputs.value}
       problems={problemsOf(cell, trouble.value !== undefined, edit)}
       calls={cell.calls.value.length > 0 && !busyDayIn(state.scene.value).table && <Calls cell={cell} />}
       isOld={waitsForRun(cell) || isSetAside.value}

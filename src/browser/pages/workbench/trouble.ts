@@ -1,5 +1,6 @@
 /** The error that takes the headline's place. Half-typed code has errors too, so it waits for a pause in the typing. */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
+import { isYaml } from '../../../runtime/card-text.ts';
 import type { Result } from '../../widgets/cell/cell.ts';
 
 export interface Trouble {
@@ -12,9 +13,10 @@ export const SETTLED_MS = 1_500;
 
 function troubleIn({ outputs, problems = [] }: Result, isSetAside: boolean): Trouble | undefined {
   const error = outputs.find((output) => output.kind === 'error')?.error;
+  const where = error?.file && isYaml(error.file) ? error.file : 'program';
   if (error)
     return {
-      headline: error.longerMs ? 'Your program took too long.' : 'Your program has an error.',
+      headline: error.longerMs ? 'Your program took too long.' : `Your ${where} has an error.`,
       message: error.message,
     };
   const [problem] = problems;

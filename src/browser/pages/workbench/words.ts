@@ -4,7 +4,7 @@ import { capitalized, count, series } from '../../../explain/words.ts';
 import type { Workbench } from '../../../explain/workbenches.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
-import type { Row, Table } from '../../pictures/close-ups/steps/admission/rows.ts';
+import type { Row, RowAnswer, Table } from '../../pictures/close-ups/steps/admission/rows.ts';
 import type { Day } from '../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { resultOf } from '../../pictures/close-ups/steps/scheduling/day/words.tsx';
 
@@ -21,6 +21,14 @@ const deeds: readonly (readonly [Row['result'], string, string])[] = [
   ['audited', 'audits', 'Audited'],
 ];
 
+/** If PodSecurity or several rules took part, only the rows say who did what. */
+function actorIn({ rows, rules: [rule, another] }: Table): string {
+  const isOthers = ({ by, result }: RowAnswer): boolean =>
+    by !== rule?.name && deeds.some(([deed]) => deed === result);
+  const answers = rows.flatMap((row) => [row, row.dependent ?? []].flat()).flatMap(({ answers }) => answers);
+  return rule && !another && !answers.some(isOthers) ? 'Your rule' : 'Admission';
+}
+
 export function headlineOf({ name }: Workbench, scene: Scene): string {
   const { day, table } = busyDayIn(scene);
   if (day) return resultOf(day, name === 'filter' ? 'filter' : 'score');
@@ -29,10 +37,11 @@ export function headlineOf({ name }: Workbench, scene: Scene): string {
   const { rows } = table;
   const countOf = (result: Row['result']): number => rows.filter((row) => row.result === result).length;
   const done = deeds.flatMap(([result, verb]) => (countOf(result) > 0 ? `${verb} ${countOf(result)}` : []));
-  // The rule may be a webhook, a policy, or PodSecurity. Each row says which.
+  const actor = actorIn(table);
   if (done.length > 0)
-    return `Admission ${series(done, 'and', deeds.length)} of ${count(rows.length, 'request')}.`;
-  if (countOf('allowed') > 0) return `Admission denies and changes none of ${count(rows.length, 'request')}.`;
+    return `${actor} ${series(done, 'and', deeds.length)} of ${count(rows.length, 'request')}.`;
+  if (countOf('allowed') > 0)
+    return `${actor} denies none of ${count(rows.length, 'request')}, and changes none.`;
   return rows.length > 0
     ? 'Your rule ran on none of the requests.'
     : 'There are no requests to try your rule on.';
@@ -52,10 +61,11 @@ export function outcomesOf(scene: Scene): string[] {
   if (!day || day.error) return [];
   // We can't tell whether more of the reader's own figure is better.
   const judged = day.series.filter(({ figure }) => figure !== 'own');
-  const verdicts = [...new Set(judged.map(({ verdict }) => verdict))];
   const namesOf = (wanted: string): string[] =>
     judged.filter(({ verdict }) => verdict === wanted).map(({ name }) => name);
-  return verdicts.flatMap((verdict) => listed(capitalized(verdict), namesOf(verdict)));
+  return ['better', 'worse', 'could be chance'].flatMap((verdict) =>
+    listed(capitalized(verdict), namesOf(verdict)),
+  );
 }
 
 /** The file with the nodes and Pods, or with the objects. */

@@ -6,11 +6,6 @@ const OF_DEPLOYMENT =
   /^Property '(?:template|replicas|selector|strategy|minReadySeconds|paused)' does not exist/;
 
 export function withTypeAdvice(problem: Problem | undefined, program: string): Problem | undefined {
-  if (
-    problem?.message.startsWith("Property 'cpu' does not exist on type") &&
-    /\bResource\b/.test(problem.message)
-  )
-    return { ...problem, message: `${problem.message} Did you mean 'milliCpu'?` };
   if (!problem || !OF_DEPLOYMENT.test(problem.message) || !/:\s*AdmissionRequest\b(?!<)/.test(program))
     return problem;
   const hook = /:\s*((?:Mutating|Validating)Hook)\b(?!<)/.exec(program)?.[1];

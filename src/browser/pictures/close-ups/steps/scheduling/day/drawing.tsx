@@ -51,6 +51,8 @@ function Header({ day, width }: { readonly day: Day; readonly width: number }): 
   const button = (x: number, size: number, text: string, label: string, view: string): ComponentChildren => (
     <At spot={[x, HEADER]}>
       <ViewButton view={view} label={label}>
+        {/* A finger needs more room than the button has. */}
+        <Box width={Math.max(size, 34)} height={2 * HEADER} fill="transparent" />
         <Box width={size} height={22} fill="var(--card)" />
         <Text width={size} color="var(--ink)">
           {text}
