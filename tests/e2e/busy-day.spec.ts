@@ -66,10 +66,10 @@ test('a pasted export is cut down before it’s saved, and Copy link says that i
   expect(history).toContain('checkout');
   expect(history).not.toContain('private');
   await use(card, 'Copy link');
-  await expect(card).toContainText('That includes all of cluster.yaml (12 Nodes');
+  await expect(card).toContainText('Copied the link. It holds everything that you added');
 });
 
-test('a pasted Deployment loses its passwords, and the edit switches to the busy day', async ({
+test('a pasted Deployment stays whole, its link waits for the question, and the edit switches to the busy day', async ({
   page,
   context,
 }) => {
@@ -79,14 +79,22 @@ test('a pasted Deployment loses its passwords, and the edit switches to the busy
   await card.locator('.line', { hasText: 'name: node-1' }).click();
   await expect(card.locator('.cm-content')).toBeFocused();
   await page.keyboard.press('ControlOrMeta+Home');
-  const deployment = readFileSync('tests/explain/why/deployment-with-env.yaml', 'utf8');
+  const deployment = readFileSync('tests/explain/passwords/deployment-with-env.yaml', 'utf8');
   await page.evaluate((text) => navigator.clipboard.writeText(text), `${deployment}---\n`);
   await page.keyboard.press('ControlOrMeta+v');
-  await expect(card).toContainText('Pasted without args, env and the last-applied annotation');
   await expect(closeUp.locator('[data-days="30"]').first()).toBeAttached();
   const text = await card.evaluate(({ cell }: CellElement) => cell.text.value);
-  expect(text).toContain('cluster.yaml\napiVersion: apps/v1');
-  expect(text).not.toMatch(/CANARY_(?:ENV|ARG)/);
+  expect(text).toContain(`cluster.yaml\n${deployment}`);
+  const question = page.getByRole('dialog', { name: /may hold a password/ });
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  await use(card, 'Copy link');
+  await expect(question.getByText('value: CANARY_ENV')).toBeInViewport();
+  await page.keyboard.press('Escape');
+  await expect(card).toContainText('Nothing was copied');
+  expect(await copied()).not.toContain('#v1.');
+  await card.getByRole('button', { name: 'Copy link' }).dblclick();
+  await question.getByRole('button', { name: 'Copy link anyway' }).click();
+  await expect.poll(copied).toContain('#v1.');
 });
 
 test('a large cluster can be stopped after its first days, and a larger one is refused', async ({ page }) => {

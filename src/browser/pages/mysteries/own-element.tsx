@@ -5,6 +5,7 @@ import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { download } from '../../base/dom/download.ts';
+import { mayLeave } from '../../base/dom/may-leave.tsx';
 import { yamlSupport } from '../../widgets/editor/yaml.ts';
 import { hashOf } from './address.ts';
 import { OwnMystery } from './own-mystery.ts';
@@ -23,6 +24,9 @@ interface Props {
   /** The page where mysteries are played. */
   readonly play: URL;
 }
+
+const mayShare = ({ text }: OwnMystery, verb: string): Promise<boolean> =>
+  mayLeave(verb, [['mystery.yaml', text.value]]);
 
 function OwnView({ own, play }: Props): ComponentChildren {
   const field = useRef<HTMLDivElement>(null);
@@ -43,6 +47,10 @@ function OwnView({ own, play }: Props): ComponentChildren {
     if (input.files?.[0]) await own.open(input.files[0]);
     input.value = '';
   };
+  const save = async (): Promise<void> => {
+    if (await mayShare(own, 'Save'))
+      download(new Blob([own.text.value], { type: 'text/yaml' }), 'mystery', 'yaml');
+  };
   const replaced = own.replaced.value;
   return (
     <>
@@ -56,11 +64,7 @@ function OwnView({ own, play }: Props): ComponentChildren {
             onChange={({ currentTarget }) => void openFile(currentTarget)}
           />
         </label>
-        <button
-          type="button"
-          class="button"
-          onClick={() => download(new Blob([own.text.value], { type: 'text/yaml' }), 'mystery', 'yaml')}
-        >
+        <button type="button" class="button" onClick={save}>
           Save as a file
         </button>
         {replaced !== undefined && (
@@ -95,6 +99,7 @@ function Link({ own, play }: Props): ComponentChildren {
   if (!checked?.packed) return null;
   const { href } = new URL(hashOf({ name: checked.packed, seed: 1 }), play);
   const copy = async (): Promise<void> => {
+    if (!(await mayShare(own, 'Copy link'))) return;
     field.current?.select();
     const isLocal =
       location.protocol === 'file:' || /^(?:localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname);

@@ -16,7 +16,15 @@ export function CopyLink({ page: { telling } }: PageProps): ComponentChildren {
   const [premise, scene] = [telling.shownPremise.value, telling.scene.value];
   useEffect(() => setSaid(undefined), [premise, scene]);
   const makeLink = async () => {
-    const { fragmentOf } = await import('./link.ts');
+    const [{ fragmentOf }, { mayLeave }] = await Promise.all([
+      import('./link.ts'),
+      import('../../base/dom/may-leave.tsx'),
+    ]);
+    const programs = Object.entries(premise.programs).map(
+      ([name, text = '']) => [`Your ${name}`, text] as const,
+    );
+    if (!(await mayLeave('Copy link', programs, Object.values(telling.originals))))
+      throw new Error('Nothing was copied.');
     const { fragment, hadSecrets } = await fragmentOf({ ...premise, scene }, telling.originals);
     return { address: location.href.replace(/#.*|$/, fragment), hadSecrets };
   };

@@ -73,10 +73,12 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
 }
 
 async function saveFile(): Promise<string> {
-  const [work, { downloadWorkFile }] = await Promise.all([pageWork(), workFile()]);
+  const [work, { saveWorkFile }] = await Promise.all([
+    pageWork(),
+    import('../../widgets/cell/save-work-file.ts'),
+  ]);
   const contents = await work.contents();
-  downloadWorkFile(contents);
-  return `Saved: ${sizeOf(contents)}.`;
+  return (await saveWorkFile(contents)) ? `Saved: ${sizeOf(contents)}.` : 'Nothing was saved.';
 }
 
 async function addFile(file: File): Promise<string> {

@@ -2,7 +2,6 @@
 
 import { isJsonObject } from '../../../engine/api/object.ts';
 import { plainText } from '../../../runtime/bridge/decoded-text.ts';
-import { download } from '../../base/dom/download.ts';
 import type { Revision } from './revision.ts';
 import type { Read, Solved } from './schema.ts';
 import type { Contents } from './work.ts';
@@ -14,9 +13,6 @@ const VERSION = 2;
 export function writeWorkFile({ revisions, solved, read }: Contents): string {
   return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read }, null, 1)}\n`;
 }
-
-export const downloadWorkFile = (contents: Contents): void =>
-  download(new Blob([writeWorkFile(contents)], { type: 'application/json' }), 'one-pod-work', 'json');
 
 export const openWorkFile = async (file: Blob): Promise<Contents> =>
   readWorkFile(plainText(new Uint8Array(await file.arrayBuffer())));

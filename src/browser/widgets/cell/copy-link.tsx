@@ -6,17 +6,17 @@ import { copyText } from '../../base/dom/copy-text.ts';
 import { encodeLink, type Link, LinkError } from '../permalink/link.ts';
 import { placeAt } from '../permalink/place.ts';
 import type { Cell } from './cell.ts';
+import { mayShare } from './may-share.ts';
 import { isStepProgram } from './source.ts';
 
 interface Copied {
   readonly words: string;
-  readonly warning?: string | undefined;
   readonly address?: string;
 }
 
 export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   const field = useRef<HTMLInputElement>(null);
-  const [{ words, warning, address }, setState] = useState<Partial<Copied>>({});
+  const [{ words, address }, setState] = useState<Partial<Copied>>({});
   // A layout effect still runs during the click.
   useLayoutEffect(() => void copy(cell).then(setState), []);
   useEffect(() => {
@@ -26,9 +26,7 @@ export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   }, [address]);
   return (
     <>
-      <p role="status">
-        {words} {warning && <b>{warning}</b>}
-      </p>
+      <p role="status">{words}</p>
       {address && (
         <input
           ref={field}
@@ -56,21 +54,19 @@ function linkOf({ source, store, text, seed }: Cell): Link {
 }
 
 async function copy(cell: Cell): Promise<Copied> {
-  const [link, text] = [linkOf(cell), cell.text.peek()];
+  const link = linkOf(cell);
+  if (!(await mayShare(cell, 'Copy link'))) return { words: 'Nothing was copied.' };
   try {
     const encoding = encodeLink(link).then((hash) => location.origin + location.pathname + hash);
     const [address, isCopied] = await Promise.all([encoding, copyText(encoding)]);
-    const module = await cell.load('the list of your files', () => import('./files-held.ts'));
-    const held = module?.whatFilesHold(cell.source, text);
     const words = [
       isCopied ? 'Copied the link.' : 'Copy the selected link.',
-      link.place ? 'It contains your program and the moment on the map.' : 'It contains your program.',
-      held?.words,
+      `It holds everything that you added to this program and its files${link.place ? ', and the moment on the map' : ''}.`,
       address.startsWith('file:')
         ? 'It only works on this computer, because you opened the book from a file.'
         : '',
     ];
-    return { address, words: words.filter(Boolean).join(' '), warning: held?.warning };
+    return { address, words: words.filter(Boolean).join(' ') };
   } catch (error) {
     if (!(error instanceof LinkError)) throw error;
     return { words: error.message };

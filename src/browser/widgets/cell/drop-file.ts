@@ -1,25 +1,29 @@
 /** A dropped file replaces one of a card's files. The editor's undo and the card's Undo button both bring that back. */
-import { BadInput } from '../../../explain/manifest/bad-input.ts';
+import { BadInput, MANIFEST_CHARS_MAX } from '../../../explain/manifest/bad-input.ts';
 import { textOfFiles } from '../../../explain/manifest/file-text.ts';
 import { fileIn, isYaml, withFile } from '../../../runtime/card-text.ts';
 import type { Cell } from './cell.ts';
-import { CLUSTER_FILE } from './own-cluster.ts';
+import { CLUSTER_FILE, isWholeExport, NODE } from './own-cluster.ts';
 import { fileNameOf } from './source.ts';
 
-/** @param name the tab that the files were dropped on */
-export async function dropFiles(cell: Cell, name: string, files: readonly File[]): Promise<void> {
+/** @param tab the tab that the files were dropped on. Nodes go to cluster.yaml from any tab. */
+export async function dropFiles(cell: Cell, tab: string, files: readonly File[]): Promise<void> {
   const warn = (words: string): void => cell.notices.show('drop', { tone: 'warning', words });
-  if (!isYaml(name) && !(files.length === 1 && /\.m?[jt]s$/.test(files[0]?.name ?? '')))
-    return warn(`${name} is a program, so only a TypeScript file can replace it.`);
+  const isProgram = files.length === 1 && /\.m?[jt]s$/.test(files[0]?.name ?? '');
+  const takesCluster = !isProgram && fileIn(cell.text.peek(), CLUSTER_FILE) !== undefined;
+  const readCluster = async (file: Blob): Promise<void> =>
+    (await import('./read-cluster.ts')).readCluster(cell, CLUSTER_FILE, file);
   try {
+    // Only an export is this large, and it's read piece by piece.
+    if (takesCluster && files[0] && files[0].size > MANIFEST_CHARS_MAX) return await readCluster(files[0]);
     const [content] = await Promise.all([textOfFiles(files), cell.keep()]);
-    // An export can hold passwords, whichever tab it lands on.
-    if (
-      files[0] &&
-      fileIn(cell.text.peek(), CLUSTER_FILE) !== undefined &&
-      /kind\W+(?:Node|List)\b/.test(content)
-    )
-      return await (await import('./read-cluster.ts')).readCluster(cell, CLUSTER_FILE, files[0]);
+    const hasNodes = takesCluster && NODE.test(content);
+    // A script may have split an export's List into documents.
+    if (hasNodes && (isWholeExport(content) || content.includes('resourceVersion')))
+      return await readCluster(new Blob([content]));
+    const name = hasNodes ? CLUSTER_FILE : tab;
+    if (!isYaml(name) && !isProgram)
+      return warn(`${name} is a program, so only a TypeScript file can replace it.`);
     cell.notices.show('drop', undefined);
     cell.pickedTab.value = fileNameOf(name);
     const text = cell.text.peek();

@@ -1,7 +1,7 @@
 /** What a card does with a dropped file, a pasted export, and its files' scroll positions. */
 import type { HTMLAttributes } from 'preact';
 import type { Cell } from './cell.ts';
-import { CLUSTER_FILE, takeCluster } from './own-cluster.ts';
+import { takeCluster } from './own-cluster.ts';
 import { fileNameOf } from './source.ts';
 
 export const fileHandlers = (cell: Cell): HTMLAttributes<HTMLDivElement> => ({
@@ -9,18 +9,21 @@ export const fileHandlers = (cell: Cell): HTMLAttributes<HTMLDivElement> => ({
     if ((target as Element).matches('pre, .cm-scroller'))
       cell.scrollTops.set(cell.file, (target as Element).scrollTop);
   },
-  onPasteCapture: (event) => takeCluster(cell, event, event.clipboardData),
+  // A file that was copied has no text.
+  onPasteCapture: (event) =>
+    (event.clipboardData?.getData('text/plain') ? takeCluster : takeFiles)(cell, event, event.clipboardData),
   onDragOver: (event) => event.dataTransfer?.types.includes('Files') && event.preventDefault(),
-  onDropCapture(event) {
-    const files = [...(event.dataTransfer?.files ?? [])];
-    const name = (event.target as Element).closest('[role="tab"]')?.textContent ?? fileNameOf(cell.file);
-    const isOtherYaml = files.length > 0 && name.endsWith('.yaml') && name !== CLUSTER_FILE;
-    if (!isOtherYaml) takeCluster(cell, event, event.dataTransfer);
-    if (files.length === 0 || event.defaultPrevented) return;
-    event.preventDefault();
-    event.stopPropagation();
-    void cell
-      .load('the file', () => import('./drop-file.ts'))
-      .then((module) => module?.dropFiles(cell, name, files));
-  },
+  onDropCapture: (event) =>
+    (event.dataTransfer?.files.length ? takeFiles : takeCluster)(cell, event, event.dataTransfer),
 });
+
+function takeFiles(cell: Cell, event: Event, data: DataTransfer | null): void {
+  const files = [...(data?.files ?? [])];
+  if (files.length === 0) return;
+  const name = (event.target as Element).closest('[role="tab"]')?.textContent ?? fileNameOf(cell.file);
+  event.preventDefault();
+  event.stopPropagation();
+  void cell
+    .load('the file', () => import('./drop-file.ts'))
+    .then((module) => module?.dropFiles(cell, name, files));
+}

@@ -1,10 +1,8 @@
-/** Puts what the reader brings from their own cluster into a card's file, without the fields that hold passwords. */
+/** Puts a whole export of the reader's cluster into a card's file, with only the fields that scheduling needs. */
 
 import { clusterYamlOf } from '../../../engine/comparison/from-export.ts';
-import { listed } from '../../../engine/display/listed.ts';
 import { REMOVED_FIELDS } from '../../../engine/export/cluster-yaml.ts';
 import { InputError } from '../../../engine/export/shape.ts';
-import { withoutEnv } from '../../../explain/why/without-env.ts';
 import { decodedChunks } from '../../../runtime/bridge/decoded-text.ts';
 import { withFile } from '../../../runtime/card-text.ts';
 import { counted } from '../../base/words/count-words.ts';
@@ -50,22 +48,5 @@ export async function readCluster(cell: Cell, name: string, file: Blob): Promise
       tone: 'warning',
       words: `Couldn’t read your cluster. ${(error as Error).message.replaceAll('`', '')}`,
     });
-  }
-}
-
-/** Any other text goes where the cursor is. */
-export async function pasteCleaned(cell: Cell, pasted: string): Promise<void> {
-  try {
-    const { text, removed } = withoutEnv(pasted);
-    const editor = await cell.edit();
-    editor?.insert(text);
-    if (!editor || removed.length === 0) return;
-    cell.notices.show('cluster', {
-      tone: 'plain',
-      words: `Pasted without ${listed(removed)}, which can hold passwords. Everything else is saved, and goes into links.`,
-    });
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    cell.notices.show('cluster', { tone: 'warning', words: `Nothing was pasted. ${error.message}` });
   }
 }

@@ -107,8 +107,8 @@ export class SavedText {
 
   async #suggestBackup(): Promise<void> {
     if (await askToKeep()) return;
-    const save = async (): Promise<void> =>
-      (await import('../../state/saved-work/work-file.ts')).downloadWorkFile(await this.work.contents());
+    const save = async (): Promise<boolean> =>
+      (await import('./save-work-file.ts')).saveWorkFile(await this.work.contents());
     this.#cell.notices.show('backup', {
       tone: 'plain',
       words:

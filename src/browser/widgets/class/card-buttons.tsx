@@ -1,7 +1,7 @@
 /** What a class adds to each card: "Show the instructor" for participants, and "Hand to the room" for the instructor. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { whyTooLong } from '../../../cli/workshop/class/shared-code.ts';
 import { askServer, errorIn } from '../../state/class/ask-server.ts';
 import { savedKey } from '../../state/class/instructor-key.ts';
@@ -9,6 +9,7 @@ import { pageLesson } from '../../state/class/lesson.ts';
 import type { Membership } from '../../state/class/membership.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
+import { tabsOf } from '../cell/source.ts';
 import { CONTEST_CELL } from './contest.ts';
 import { openHandout } from './handouts.tsx';
 import { OwnBill } from './own-bill.tsx';
@@ -93,47 +94,30 @@ interface SendProps {
 interface Press {
   readonly text: string;
   readonly words: string;
-  /** Nothing is sent until the reader has seen what their YAML holds, and calls this. */
-  readonly confirm?: () => Promise<void>;
 }
 
 function SendButton({ cell, label, pack }: SendProps): VNode {
   const [last, setLast] = useState<Press>({ text: '', words: '' });
-  const button = useRef<HTMLButtonElement>(null);
   const press = async (): Promise<void> => {
     const [module] = await Promise.all([
-      cell.load('a check of your files', () => import('../cell/files-held.ts')),
+      cell.load('a check of your files', () => import('../cell/may-share.ts')),
       cell.keep(),
     ]);
     if (!module) return;
     const text = cell.text.peek();
     const parcel = pack(text);
     if (typeof parcel === 'string') return setLast({ text, words: parcel });
-    const send = async (): Promise<void> => {
-      setLast({ text, words: 'Sending…' });
-      setLast({ text, words: await parcel.send() });
-    };
-    const { words, warning = '' } = module.whatFilesHold(cell.source, parcel.text);
-    if (!words) return send();
-    const confirm = (): Promise<void> => {
-      // Its button goes away, and would take the focus with it.
-      button.current?.focus();
-      return send();
-    };
-    setLast({ text, words: `Send this program? ${words} ${warning}`, confirm });
+    if (!(await module.mayShare(cell, 'Send', tabsOf(cell.source, parcel.text))))
+      return setLast({ text, words: 'Nothing was sent.' });
+    setLast({ text, words: 'Sending…' });
+    setLast({ text, words: await parcel.send() });
   };
-  const { words = '', confirm } = last.text === cell.text.value ? last : ({} as Partial<Press>);
   return (
     <>
-      <button type="button" ref={button} onClick={press}>
+      <button type="button" onClick={press}>
         {label}
       </button>
-      <span role="status">{words}</span>
-      {confirm && (
-        <button type="button" onClick={confirm}>
-          Send
-        </button>
-      )}
+      <span role="status">{last.text === cell.text.value && last.words}</span>
     </>
   );
 }

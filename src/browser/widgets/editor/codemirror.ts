@@ -85,7 +85,6 @@ export function createEditor(options: EditorOptions): Editor {
       return view.state.doc.toString();
     },
     setValue: replace,
-    insert: (text) => view.dispatch(view.state.replaceSelection(text), { scrollIntoView: true }),
     focus: () => view.focus(),
     reveal(line, column) {
       const { from, to } = view.state.doc.line(Math.min(Math.max(1, line), view.state.doc.lines));

@@ -8,8 +8,6 @@ export interface Editor {
   readonly value: string;
   /** Replaces the text; the editor's own undo takes it back. */
   setValue(text: string): void;
-  /** Replaces the selection, as a paste does. */
-  insert(text: string): void;
   focus(): void;
   /** Puts the cursor on a line and column, both from 1, and shows it. */
   reveal(line: number, column: number): void;

@@ -116,7 +116,6 @@ export function createEditor(options: EditorOptions): Editor {
     get value() {
       return model.getValue();
     },
-    insert: (text) => editor.trigger('one-pod', 'paste', { text }),
     setValue(text) {
       const { from, to, insert } = smallestEdit(model.getValue(), text);
       const range = monaco.Range.fromPositions(model.getPositionAt(from), model.getPositionAt(to));

@@ -1,6 +1,6 @@
 /** Takes a close-up somewhere else: into another page, or into an image file. */
 import { copyText } from '../../../base/dom/copy-text.ts';
-import { differsOnlyInSettings, type Places } from '../settings.ts';
+import { differsOnlyInSettings, type Places, settingsIn, withSettings } from '../settings.ts';
 import { embedAddress, iframeFor } from './embed-link.ts';
 
 export interface SharedStep {
@@ -27,14 +27,25 @@ export async function copyEmbed(
   places?: Places,
 ): Promise<Shared> {
   const code = iframeFor(embedAddress(step.embed, original, program, places), step.title);
+  const asking = mayEmbed(original, program, places);
+  const isCopied = await copyText(asking.then((isYes) => (isYes ? code : Promise.reject())));
+  if (!(await asking)) return { words: 'Nothing was copied.' };
   const words = [
-    (await copyText(code)) ? 'Copied.' : 'Copy this code.',
+    isCopied ? 'Copied.' : 'Copy this code.',
     'It works in your own HTML pages and slides, unless they sandbox or isolate their frames.',
     'For Medium, dev.to and other sites without iframes, save an image.',
     differsOnlyInSettings(program, original, places) ? '' : 'It has your settings, but not your other edits.',
     isPublic(step) ? '' : 'It only works where this copy of the book can be opened.',
   ];
   return { words: words.join(' '), code };
+}
+
+/** An embed holds the settings, and a setting can be a command that the reader typed. */
+async function mayEmbed(original: string, program: string, places?: Places): Promise<boolean> {
+  const text = withSettings(original, settingsIn(program, places), places);
+  if (text === original) return true;
+  const { mayLeave } = await import('../../../base/dom/may-leave.tsx');
+  return mayLeave('Copy', [['Your settings', text]], [original]);
 }
 
 export async function saveAsImage(step: SharedStep, figure: HTMLElement): Promise<Shared> {

@@ -1,0 +1,220 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { linesIn, passwordLines } from '../../../src/explain/passwords/password-lines.ts';
+
+/** Short and in lowercase, so that only its place can give it away. */
+const MARK = 'hunter2';
+
+const flagged = (text: string): number[] => passwordLines(text).map(({ number }) => number);
+const marked = (text: string): number[] =>
+  text.split('\n').flatMap((line, index) => (line.includes(MARK) ? index + 1 : []));
+
+/** Each @@ is a password. No other line may be flagged. */
+const withPasswords: Record<string, string[]> = {
+  env: [
+    'env:\n- name: A\n  value: @@\n- name: B\n  valueFrom:\n    secretKeyRef:\n      key: b\n      name: db\nimage: a',
+    '  env:\n    - { name: A, value: @@ }\n    - { name: B, valueFrom: { secretKeyRef: { name: a, key: b } } }',
+    'env:\n  A: @@\n\n  B: @@\nimage: a',
+    'env:\n  - name: PIN\n    value: 1234 # @@',
+    'extraEnvVars:\n  a: @@',
+    'environment:\n  - a=@@',
+    'env: { a: @@ }',
+    'env: [@@]',
+    'env: a=@@',
+    'env:\n- { a: @@ }',
+    'env:\n- name: A\n  value: |\n    name: @@\n    @@\n- name: B',
+    'env:\n- name: A\n  value:\n    @@',
+    'env:\n  key: @@',
+  ],
+  fragments: [
+    '        - name: A\n          value: @@',
+    '- value: @@\n  name: A',
+    'value: @@',
+    'value : "@@"',
+    '- name: PIN\n  value: 1234 # @@',
+    '- name: A\n  value: >-\n    @@',
+    '- key: password\n  value: @@',
+    '- key: a\n  value: b\n- value: @@',
+    'effect: NoSchedule\n---\nvalue: @@',
+    '- --db=@@',
+    '- "-p=@@"',
+    'DB=@@',
+    'export DB="@@"',
+  ],
+  'args and command': [
+    'args:\n- -p@@\n- @@\nimage: a',
+    '- args:\n  - @@\n  name: a\n- name: b',
+    'args:\n  - name: @@',
+    'args:\n-\n  @@',
+    'command: [sh, -c, @@]',
+    'args: @@',
+    'command:\n  - |\n    @@\n    name: @@',
+    'extraArgs:\n  name: @@',
+    'extraArgs: { name: @@ }',
+    '"args": [\n"@@",\n"@@"\n],\n"image": "a"',
+  ],
+  Secrets: [
+    'data:\n  a: @@\n  name: @@\nkind: Secret\nmetadata:\n  name: db',
+    'kind: Secret\nstringData:\n  a: |\n    @@\ntype: Opaque',
+    'data:\n  a: @@',
+    'stringData:\na: @@\n---\nkind: Pod',
+    'kind: Secret\ndata: { name: @@ }',
+    '{ kind: Secret, metadata: { name: a }, data: { a: @@ } }',
+    '{ data: { a: @@ }, kind: Secret }',
+    'items:\n- data:\n    a: b\n  kind: ConfigMap\n- data:\n    a: @@\n  kind: Secret',
+    'kind: ConfigMap\ndata:\n  a: b\n---\ndata:\n  a: @@',
+    'kind: Secret\ndata:\n  a: @@\nkind: ConfigMap',
+    'kind: ConfigMap\nkind: Secret\ndata:\n  a: @@',
+    '[{"kind":"ConfigMap","data":{"a":"b"}},{"data":{"a":"@@"}}]',
+  ],
+  names: [
+    ...'password DB_PASSWD apiKey api-key client-key-data example.com/token clientSecret pass db_pass DSN stripe_key Authorization Cookie connectionString tokenForFiles'
+      .split(' ')
+      .map((name) => `${name}: @@`),
+    'password: true@@',
+    'password: {{ .Values.a | default "@@" }}',
+    `password: \${A:-@@}`,
+    'password: "<@@"',
+    'password: >\n  name: @@',
+    'credentials:\n  key: @@',
+    'tokens: [@@]',
+    'secrets: { db: @@ }',
+    'kind: ConfigMap\ndata:\n  a.ini: |\n    host = db\n    token = @@\n    db.pwd=@@',
+  ],
+  'headers, URLs and commands': [
+    'httpHeaders:\n- name: X-Mine\n  value: @@',
+    'a: Bearer @@',
+    'a: Basic @@',
+    'url: postgres://mail:@@@db/mail',
+    'url: redis://:@@@db',
+    'a: root:@@@tcp(db)/shop',
+    'path: /ready?key=@@',
+    'path: /ready?a=b&access_token=@@',
+    'a: Server=db;Password=@@;',
+    'kubectl create secret generic a --from-literal a=@@',
+    'kubectl run a --env=a=@@',
+    'login --api-token @@',
+    'curl -s -u me:@@ a',
+    'machine db login me password @@',
+  ],
+  keys: [
+    '-----BEGIN RSA PRIVATE KEY----- @@',
+    'a: eyJhbGciOiJSUzI1@@',
+    `a: AKIA${'A'.repeat(16)} @@`,
+    'a: ghp_@@abc',
+    `a: ${'Ab'.repeat(18)}@@`,
+  ],
+  JSON: [
+    '{\n  "env": [\n    {\n      "name": "A",\n      "value": "@@"\n    }\n  ],\n  "image": "a"\n}',
+    '{"tolerations":[{"key":"a","value":"b"}],"env":[{"name":"A","value":"@@"}]}',
+    '{"env":[{"value":"@@"}],"tolerations":[{"effect":"NoSchedule"}]}',
+    '"password":"@@"',
+    'annotations:\n  copy: "{\\"args\\":[\\"@@\\"]}"',
+    'annotations:\n  copy: "kind: Secret\\ndata:\\n  a: @@\\n"',
+    '[{"op":"add","path":"/spec/containers/0/env/0/value","value":"@@"}]',
+    '- op: add\n  path: /data/a\n  value: @@',
+    '- op: add\n  path: /spec/containers/0/args/-\n  value: @@',
+    '- op: add\n  path: /spec/containers/-\n  value:\n    image: a\n    args: [@@]',
+  ],
+  'comments, templates and diffs': [
+    '# env:\n#   a: @@\n  image: a',
+    '  // args:\n  //   - @@',
+    '/*\n * args:\n *   - @@\n */',
+    '  env:\n#    b: @@\n# Mine\n    a: @@\n  image: a',
+    'image: a # password: @@',
+    '# The token is @@',
+    '  env:\n{{- if .Values.a }}\n    a: @@\n{{- end }}\n  image: a',
+    '+  args:\n+  - @@\n   image: a',
+    '> args:\n> - @@',
+    'args:\n\u00a0\u00a0-\u00a0@@',
+    'env:\n\ta: @@',
+  ],
+  'kubectl describe': [
+    '    Command:\n      @@\n    Args:\n      a: @@\n    State: Running\n    Environment:\n      A:  @@\n      B:  <set to the key b>\n    Mounts: a',
+  ],
+  TypeScript: [
+    "const token = '@@';",
+    'const apiKey: string = `@@`;',
+    "headers['Authorization'] = '@@';",
+    "if (token === '@@') return;",
+    "container.env.push({ name: 'A', value: '@@' });",
+    "container.args?.push('@@');",
+    "container.command = ['@@'];",
+    'const yaml = `\nargs:\n- @@\n`;',
+  ],
+};
+
+describe.each(Object.entries(withPasswords))('%s', (_, cases) => {
+  test.each(cases)('%j', (pattern) => {
+    const text = pattern.replaceAll('@@', MARK);
+    expect(flagged(text)).toEqual(marked(text));
+  });
+});
+
+test.each([
+  'tolerations:\n- key: dedicated\n  value: db\n- operator: Equal\n  value: db\n- value: db\n  effect: NoSchedule',
+  'tolerations: [{ key: token, operator: Equal, value: db }, { value: a, key: b }]',
+  'taints:\n- { key: secret, value: db, effect: NoSchedule }',
+  'kind: PriorityClass\nmetadata:\n  name: a\nvalue: 1000',
+  'labels:\n  env: prod\n  app: token-service\n  secrets-store.csi.k8s.io/used: yes\n  bypass: a\n  author: me\n  passenger: a\n  a_keyboard: b',
+  'labels: { env: prod }',
+  'topologyKey: zone\nenvoy:\n  a: b\nopenv:\n  a: b\ncommander: a\nkwargs: a',
+  'kind: ConfigMap\ndata:\n  color: blue',
+  'data: { color: blue }\nkind: ConfigMap',
+  '{ data: { color: blue }, metadata: { name: a }, kind: ConfigMap }',
+  'volumes:\n- secret:\n    secretName: db\n    defaultMode: 420\n    items:\n    - key: a\n      path: b',
+  'secret: { secretName: db }\nimagePullSecrets: [{ name: a }]\nimage: a',
+  'automountServiceAccountToken: false\ntokenFile: a\nsecretKeyRef: { name: a, key: b }',
+  'env: []\nargs: [ ]\nsecret: {}\nimage: a',
+  '{ args: [], env: [ ], secret: { }, image: a }',
+  `password: ""\ntoken: {{ .Values.token }}\nsecret: "\${A}"\npwd: $(A) # Later\napiKey: <yours>`,
+  '- name: NodeResourcesFit\n  args:\n    scoringStrategy:\n      resources:\n      - name: cpu\n      type: MostAllocated',
+  'args: { scoringStrategy: { type: MostAllocated } }',
+  '- op: add\n  path: /metadata/labels/team\n  value: shop',
+  "patch.push({ op: 'add', path: '/metadata/labels/team', value: 'shop' });",
+  'url: https://db:5432/a',
+  "const token = stdout.trim();\nlet secret = find(a)\ntoken = other;\nif (token === other) f((secret) => 'a');\nconst app = 'a';",
+  'function check(token: string, password: string) {',
+  'requiredDuringSchedulingIgnoredDuringExecution: a',
+  `image: a@sha256:${'0a'.repeat(32)}`,
+  'note: a --b=c D_E=f',
+])('has none: %j', (text) => {
+  expect(passwordLines(text)).toEqual([]);
+});
+
+test.each([
+  ['CRLF', (text: string) => `\ufeff${text.replaceAll('\n', '\r\n')}`],
+  ['CR', (text: string) => text.replaceAll('\n', '\r')],
+  [
+    'UTF-16 that was read as UTF-8',
+    (text: string) => Buffer.from(text.replaceAll('\n', '\r\n'), 'utf16le').toString(),
+  ],
+])('%s gives the same lines', (_, save) => {
+  const text = readFileSync('tests/explain/passwords/deployment-with-env.yaml', 'utf8');
+  expect(passwordLines(text).map((line) => line.text)).toContain('value: CANARY_ENV');
+  expect(passwordLines(save(text))).toEqual(passwordLines(text));
+});
+
+test('only the lines that the reader added count, wherever they moved the others', () => {
+  const known = linesIn(['env:\n- name: MODE\n  value: fast']);
+  expect(passwordLines(`  env:\n  - value: fast\n  - name: MODE\n    value: ${MARK}  `, known)).toEqual([
+    { number: 4, text: `value: ${MARK}` },
+  ]);
+});
+
+test('a long line is shown in pieces, one around each suspect place', () => {
+  const filler = '"a":"b",'.repeat(200);
+  const shown = (text: string): string | undefined => passwordLines(text)[0]?.text;
+  expect(shown(`{${filler}"url":"db://a:b@c",${filler}"token":"${MARK}",${filler}}`)).toMatch(
+    /^….{30}:\/\/a:b@c.{52}….{30}token":"hunter2.{45}…$/,
+  );
+  expect(shown(`  - {${filler}"token":"a","pwd":"b"}`)).toMatch(/^….{30}token":"a","pwd":"b"\}$/);
+  expect(shown(`  token: ${'a '.repeat(200)}`)).toMatch(/^token: .{53}…$/);
+  expect(shown(`a: "${'b: c\\n'.repeat(50)}args:\\r\\n- ${MARK}\\n"`)).toMatch(/^….{30}hunter2\\n"$/);
+  expect(shown(`"pwd":"a",${filler}`.repeat(100))?.split('…')).toHaveLength(21);
+});
+
+test('in a long line, a far-away kind doesn’t make a Secret harmless', () => {
+  const filler = '"a":"b",'.repeat(200);
+  expect(flagged(`kind: ConfigMap\nb: {${filler}"data":{"a":"${MARK}"}}`)).toEqual([2]);
+});
