@@ -3,7 +3,7 @@
 #   FOLDER/NAME.ts: {}   A retired program. Its file is retired/NAME.ts, and it's hidden until a link or saved work
 #                        names it. It can have the `title` of the fold that went with it, and a Cell's `subject`.
 #   old-anchor: anchor   Where a link leads today: a fold, a heading, a program, another old anchor, or `text` for
-#                        the top of the step.
+#                        the top of the step. `workbench-NAME` leads on to that workbench.
 
 command-line:
   client/build-a-pod.ts: { subject: '*run *' }
@@ -114,6 +114,7 @@ mutating-admission:
   what-admission-doesnt-see: reads-skip
   all-the-plugins-that-looked-at-your-pod: see-everything-that-admission-changed
   how-we-know-the-run-and-the-source-code: how-we-know
+  use-it-on-your-cluster: workbench-mutate
 
 defaulting-and-validation:
   gate/fill-and-check.ts: { subject: nginx }
@@ -148,6 +149,7 @@ validating-admission:
   write-a-policy: a-rule-with-settings
   how-we-know-a-check-in-this-run: how-we-know
   source-code-how-the-checks-are-called: how-we-know
+  use-it-on-your-cluster: workbench-validate
 
 etcd-and-raft:
   gate/majority.ts: { subject: nginx }
@@ -214,6 +216,7 @@ filter:
   what-if-no-node-has-room: can-your-pod-push-another-one-out
   how-we-know-the-result-in-this-run: how-we-know
   source-code-how-nodes-are-checked: how-we-know
+  use-it-on-your-cluster: workbench-filter
 
 score:
   handoff/scores.ts: { subject: nginx }
@@ -228,6 +231,8 @@ score:
   more-programs-prefer-big-nodes-fill-one-node-at-a-time-ask-what-if: fill-one-node-at-a-time-or-write-a-whole-plugin
   how-we-know-the-scores-in-the-run: how-we-know
   source-code-how-the-scheduler-picks-a-node: how-we-know
+  try-a-rule-on-your-own-nodes-and-pods: workbench-score
+  use-it-on-your-cluster: workbench-score
 
 bind:
   handoff/last-spot.ts: { subject: nginx }

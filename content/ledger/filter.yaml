@@ -1,6 +1,4 @@
 claims:
-  busy-day:
-    - { cell: steps/filter.ts, busyDay: true, holds: 'ml lacks a node on 16 of 30 days' }
   yours-last:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.expandMultiPointPlugins }
   one-falls:
@@ -66,4 +64,4 @@ waived:
     - The scheduler has its copy
     - To match them up
   direction:
-    - It uses another cluster
+    - Try your plugin on 30 busy days

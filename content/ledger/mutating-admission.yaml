@@ -54,11 +54,3 @@ waived:
   said again:
     - kubectl run doesn't mention any of
     - You only see them
-  direction:
-    - The one-pod command runs your webhook
-    - Replace MY_IP with
-    - webhook.yaml tells the API server
-    - When you're done
-    - Unlike in the book, the namespaces
-    - Switch to “Busy day”
-    - And your webhook can't look up

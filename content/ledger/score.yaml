@@ -35,8 +35,6 @@ claims:
     - { recording: story/nginx.json, at: [e0017, e0021], holds: ["97", "94"] }
   called-for-each-node:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunScorePlugins }
-  busy-day:
-    - { cell: steps/score.ts, busyDay: true, holds: ['After 30 days', 'without', 'with'] }
   plugin-of-your-own:
     - { cell: handoff/prefer-quiet-nodes.ts, holds: [PreferQuietNodes, "500"] }
   single-node:
@@ -53,8 +51,6 @@ claims:
   extender-points:
     - { source: pkg/scheduler/schedule_one.go, function: prioritizeNodes }
     - { cell: handoff/extender.ts, holds: [node-2, "494"] }
-  extender-range:
-    - { source: staging/src/k8s.io/kube-scheduler/extender/v1/types.go, function: MaxExtenderPriority }
   fourteen:
     - { source: pkg/scheduler/schedule_one.go, function: Scheduler.findNodesThatPassFilters }
     - { ledger: c20 }
@@ -70,16 +66,6 @@ waived:
   said again:
     - If only one node is left
   direction:
-    - Open the program's tab
-    - The page keeps the fields
-    - To see what a day costs
-    - Put a KubeSchedulerConfiguration
-    - To count something of your own
-    - A figure counts as better
+    - Try your plugin on 30 busy days
     - Remove --v=10
-    - The one-pod command runs
-    - Replace MY_IP with
-    - Use a test cluster
-    - scheduler.yaml adds a second scheduler
-    - So one-pod divides
     - On a cluster set up with

@@ -49,14 +49,4 @@ waived:
     - This command checks all namespaces against
     - Before you label namespaces that are
   direction:
-    - Switch to “Busy day”
-    - The namespace kube-system is exempt
-    - Run kubectl apply -f policy.yaml
-    - Run kubectl delete -f policy.yaml
-    - The one-pod command runs the webhook
-    - Replace MY_IP with
-    - Then start the webhook
-    - Then create a Pod
-    - Look for nginx has to stay
-    - When you're done
     - It evaluates all of them before

@@ -8,13 +8,48 @@ export interface Workbench {
   /** Two workbenches share each title, and their labels tell them apart. */
   readonly title: 'Scheduler plugin' | 'Admission hook';
   readonly label: string;
+  /** The YAML files that only the busy day reads. */
+  readonly files: readonly string[];
+  /** The YAML files that only the lesson reads. */
+  readonly lessonFiles: readonly string[];
 }
 
+const SCHEDULER = ['cluster.yaml', 'scheduler.yaml'];
+const ADMISSION = ['objects.yaml'];
+
 export const workbenches: readonly Workbench[] = [
-  { name: 'filter', step: 'filter', title: 'Scheduler plugin', label: 'Filter' },
-  { name: 'score', step: 'score', title: 'Scheduler plugin', label: 'Score' },
-  { name: 'mutate', step: 'mutating-admission', title: 'Admission hook', label: 'Mutate' },
-  { name: 'validate', step: 'validating-admission', title: 'Admission hook', label: 'Validate' },
+  {
+    name: 'filter',
+    step: 'filter',
+    title: 'Scheduler plugin',
+    label: 'Filter',
+    files: SCHEDULER,
+    lessonFiles: ['pod.yaml'],
+  },
+  {
+    name: 'score',
+    step: 'score',
+    title: 'Scheduler plugin',
+    label: 'Score',
+    files: SCHEDULER,
+    lessonFiles: [],
+  },
+  {
+    name: 'mutate',
+    step: 'mutating-admission',
+    title: 'Admission hook',
+    label: 'Mutate',
+    files: ADMISSION,
+    lessonFiles: [],
+  },
+  {
+    name: 'validate',
+    step: 'validating-admission',
+    title: 'Admission hook',
+    label: 'Validate',
+    files: ADMISSION,
+    lessonFiles: ['risky.yaml'],
+  },
 ];
 
 /** Its address, from the book's root. */
@@ -29,3 +64,7 @@ export const lessonKey = ({ step }: Workbench): string => `steps/${step}.ts`;
 /** The workbench that a text belongs to, or whose lesson it belongs to. */
 export const workbenchOf = (key: string): Workbench | undefined =>
   workbenches.find((each) => key === workbenchKey(each) || key === lessonKey(each));
+
+/** The workbench that a lesson leads to. Undefined for any other key, also for a workbench's own. */
+export const workbenchAfter = (key: string): Workbench | undefined =>
+  workbenches.find((each) => key === lessonKey(each));

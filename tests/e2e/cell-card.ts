@@ -54,7 +54,8 @@ async function typeOver(card: Locator, text: string): Promise<void> {
   const before = await codeOf(card);
   for (const [index, name] of [undefined, ...Object.keys(splitFiles(text).others)].entries()) {
     if (fileIn(text, name) === fileIn(before, name) && (index > 0 || text !== before)) continue;
-    if (await card.getByRole('tab').count()) await card.getByRole('tab').nth(index).click();
+    if (await card.getByRole('tab').count())
+      await (name ? card.getByRole('tab', { name }) : card.getByRole('tab').first()).click();
     await typeOverFile(card, fileIn(text, name) ?? '');
   }
 }

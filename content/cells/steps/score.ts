@@ -8,8 +8,8 @@ import {
 } from '#engine';
 
 // Your plugin gives each node from 0 to 100 points.
-// Try node.labels, node.pods, node.requested, allNodes()
-// or podRequests(pod).get('cpu').
+// Try node.labels, node.pods, node.requested.milliCpu,
+// allNodes() or (podRequests(pod).get('cpu') ?? 0).
 function score(pod: ReadonlyPod, node: NodeInfo) {
   if (node.name === 'none') return 100;
   return 0;

@@ -19,6 +19,7 @@ import Region from '../../../components/Region.astro';
 import RunOnOnePage from '../../../components/RunOnOnePage.astro';
 import Sources from '../../../components/Sources.astro';
 import CloseUp from '../../../components/StillPlace.astro';
+import ToWorkbench from '../../../components/ToWorkbench.astro';
 import TrueOrFalse from '../../../components/TrueOrFalse.astro';
 import Upstream from '../../../components/Upstream.astro';
 import WhatIf from '../../../components/WhatIf.astro';
@@ -45,6 +46,7 @@ export const components = {
   Region,
   RunOnOnePage,
   Sources,
+  ToWorkbench,
   TrueOrFalse,
   Upstream,
   WhatIf,

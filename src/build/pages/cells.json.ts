@@ -1,11 +1,13 @@
 /** Which page has which program: read where a link names a program that the open page doesn't have. */
 import { formerPrograms } from '../../explain/mystery/mystery-progress.ts';
+import { workbenches, workbenchKey, workbenchPath } from '../../explain/workbenches.ts';
 import { MYSTERY_PROGRAMS, placedThings } from '../book/placed-things.ts';
 
 export const GET = (): Response =>
   Response.json(
     Object.fromEntries([
       ...[...placedThings().cells].map(([file, { path }]) => [file, path]),
+      ...workbenches.map((each) => [workbenchKey(each), workbenchPath(each)]),
       ...[...formerPrograms.values()].map((file) => [file, MYSTERY_PROGRAMS]),
     ]),
   );

@@ -11,12 +11,13 @@ import { reveal } from '../../base/dom/reveal.ts';
 import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
 import { programOfFragment } from '../../pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../pictures/close-ups/share/version-2.ts';
+import { homeOf } from '../../state/saved-work/home.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
 import { FROM_LINK, isForeign, OWN } from '../../widgets/cell/origin.ts';
-import { fileNameOf, isStepProgram, tabsOf } from '../../widgets/cell/source.ts';
+import { fileNameOf, tabsOf } from '../../widgets/cell/source.ts';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import { decodeLink, type Link, LinkError, type Place } from '../../widgets/permalink/link.ts';
 import { findPlace } from '../../widgets/permalink/place.ts';
@@ -25,8 +26,9 @@ import { findPlace } from '../../widgets/permalink/place.ts';
 export async function openLink(hash: string): Promise<void> {
   try {
     const link = await decodeLink(hash);
-    const card = cellsIn(document).find(({ cell }) => cell.source.key === link.cell);
-    if (!card && (await leadToCell(link.cell))) return;
+    const key = homeOf(link.cell, link.code);
+    const card = cellsIn(document).find(({ cell }) => cell.source.key === key);
+    if (!card && (await leadToCell(key))) return;
     if (!card)
       throw new LinkError(`This page no longer has the program ${link.cell}, which this link belongs to.`);
     await show(card.cell, link);
@@ -83,8 +85,8 @@ async function show(cell: Cell, link: Link): Promise<void> {
 }
 
 /** An older link to a step's unchanged program means the run that the step opened on in that release. */
-async function formerOpening({ source }: Cell, { defaults }: Link): Promise<string | undefined> {
-  if (defaults !== undefined || !isStepProgram(source)) return undefined;
+async function formerOpening({ source }: Cell, { cell, defaults }: Link): Promise<string | undefined> {
+  if (defaults !== undefined || !cell.startsWith('steps/')) return undefined;
   const step = fileNameOf(source.key).replace('.ts', '');
   const closeUp = await loadCloseUp(step);
   return closeUp && programOfFragment('', source.original, 2, closeUp.settings, version2[step]);

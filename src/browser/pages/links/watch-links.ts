@@ -1,4 +1,4 @@
-/** Opens a permalink or the projector when the page's address asks for one. The code for either loads only then. */
+/** Opens a permalink, a lesson's work or the projector when the page's address asks for one. Their code loads only then. */
 export function watchLinks(): void {
   let leaveProjector: (() => void) | undefined;
   const open = async (): Promise<void> => {
@@ -7,6 +7,7 @@ export function watchLinks(): void {
     // The cards have to be live first.
     if (document.querySelector('one-pod-cell')) await customElements.whenDefined('one-pod-cell');
     if (/^#v\d+\./.test(hash)) await (await import('./open-link.tsx')).openLink(hash);
+    if (hash === '#from-lesson') await (await import('./from-lesson.ts')).bringLessonAlong();
     if (hash.startsWith('#projector'))
       leaveProjector = (await import('../projector/projector.ts')).project(hash);
     if (hash.startsWith('#submission/')) {

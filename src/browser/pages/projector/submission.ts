@@ -5,12 +5,14 @@
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
 import { getJson } from '../../state/class/ask-server.ts';
 import { savedKey } from '../../state/class/instructor-key.ts';
+import { homeOf } from '../../state/saved-work/home.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { type Origin, OWN, SUBMITTED } from '../../widgets/cell/origin.ts';
 import { isStepProgram, tabsOf } from '../../widgets/cell/source.ts';
 import { CONTEST_CELL, contestCluster, contestEntry } from '../../widgets/class/contest.ts';
 import { withOwnFiles } from '../../widgets/class/sent-files.ts';
+import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import { openProjector } from './projector.ts';
 
 /** Returns a function that leaves the projector, or a sentence that says why it didn't open. */
@@ -18,7 +20,9 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   const [, id, named] = hash.split('/');
   const submission = await getJson<WithText<Submission>>(`submissions/${Number(id)}`, savedKey());
   if ('error' in submission) return submission.error;
-  const card = cellsIn(document).find(({ cell }) => cell.source.key === submission.cell);
+  const home = homeOf(submission.cell, submission.text);
+  const card = cellsIn(document).find(({ cell }) => cell.source.key === home);
+  if (!card && (await leadToCell(home))) return undefined;
   if (!card) return `This page doesn’t have the program ${submission.cell}.`;
   const { cell } = card;
   const saved = await cell.keep();

@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { counted } from '../../base/words/count-words.ts';
+import { atHome } from '../../state/saved-work/home.ts';
 import { isLooseFile } from '../../state/saved-work/loose-files.ts';
 import type { Revision } from '../../state/saved-work/revision.ts';
 import type { Contents } from '../../state/saved-work/work.ts';
@@ -15,7 +16,8 @@ interface WorkListProps {
   readonly onRestore: (cell: string, text: string) => void;
 }
 
-export function WorkList({ contents: { revisions, solved }, places, onRestore }: WorkListProps): VNode {
+export function WorkList({ contents, places, onRestore }: WorkListProps): VNode {
+  const [revisions, solved] = [contents.revisions.map(atHome), contents.solved];
   const cells = [...new Set([...revisions, ...solved].map(({ cell }) => cell))]
     .filter((cell) => !['goal', 'question'].includes(kindOfKey(cell)))
     .sort();

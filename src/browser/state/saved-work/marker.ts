@@ -2,9 +2,12 @@
  * A summary of the reader's work that a page can read without opening the database (work.ts): which programs are
  * edited, which exercises are solved, and which steps were read.
  */
+import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
+
 const KEY = 'one-pod.kept';
 
 export interface Marker {
+  /** The cards that may have a saved text. A workbench may if its lesson does (home.ts). */
   readonly texts: readonly string[];
   /** The step of each solved exercise and reached goal. Mysteries and chapter questions have 0. */
   readonly solved: Readonly<Record<string, number>>;
@@ -25,7 +28,8 @@ export function readMarker(): Marker {
       latest,
       warmUps,
     } = JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Marker>;
-    return { texts, solved, read, latest, warmUps };
+    const moved = texts.flatMap((key) => workbenchAfter(key) ?? []).map(workbenchKey);
+    return { texts: [...new Set([...texts, ...moved])], solved, read, latest, warmUps };
   } catch {
     return { texts: [], solved: {}, read: [] }; // If storage is forbidden, there's no saved work either.
   }

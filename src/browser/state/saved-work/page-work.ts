@@ -33,6 +33,10 @@ export class PageWork {
     return this.#work.history(cell);
   }
 
+  hasMoved(cell: string): Promise<boolean> {
+    return this.#work.hasMoved(cell);
+  }
+
   async contents(): Promise<Contents> {
     const { revisions, solved, read } = await this.#work.contents();
     // A page that was left in a hurry has only written the marker.

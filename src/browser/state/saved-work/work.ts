@@ -3,7 +3,9 @@
  * browser refuses (a private window, a full disk) lives as long as the page, and `trouble` says so in words.
  */
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
+import { lessonKey, workbenchOf } from '../../../explain/workbenches.ts';
 import { committed } from './committed.ts';
+import { atHome, homeOf } from './home.ts';
 import { addToJournal, readJournal, removeFromJournal } from './journal.ts';
 import { deleteRuns, savedRun, saveRun } from './last-runs.ts';
 import { keyOf, mergeHistories, type Revision } from './revision.ts';
@@ -63,8 +65,20 @@ export class Work {
     }
   }
 
-  /** The texts of one cell, the oldest first. */
+  /** The texts that open in this cell (home.ts), the oldest first. */
   async history(cell: string): Promise<Revision[]> {
+    const workbench = workbenchOf(cell);
+    const keys = new Set([cell, workbench ? lessonKey(workbench) : cell]);
+    const stored = await Promise.all([...keys].map((key) => this.#storedAs(key)));
+    return mergeHistories([], stored.flat().map(atHome)).filter((revision) => revision.cell === cell);
+  }
+
+  /** Whether the newest text that was saved in this cell now opens in another one. */
+  async hasMoved(cell: string): Promise<boolean> {
+    return homeOf(cell, (await this.#storedAs(cell)).at(-1)?.text) !== cell;
+  }
+
+  async #storedAs(cell: string): Promise<Revision[]> {
     const stored = await this.#load([], (database) =>
       committed(database.transaction('revisions'), ({ store }) =>
         store.getAll(IDBKeyRange.bound([cell], [cell, []])),
@@ -97,7 +111,8 @@ export class Work {
   }
 
   async lastRun(cell: string): Promise<KeptRun | undefined> {
-    return (await savedRun(cell)) ?? this.#withOlderRuns((runs) => runs.get(cell));
+    const run = (await savedRun(cell)) ?? (await this.#withOlderRuns((runs) => runs.get(cell)));
+    return homeOf(cell, run?.code) === cell ? run : undefined;
   }
 
   async contents(): Promise<Contents> {

@@ -13,7 +13,7 @@ import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
 import { isForeign } from './origin.ts';
 import { PrintedCode } from './printed-code.tsx';
-import { linesInView, type Starter } from './source.ts';
+import { linesInView } from './source.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -33,7 +33,6 @@ export function Card({ cell, colors, reference }: Props): VNode {
   return (
     <>
       <CardText cell={cell} colors={colors} />
-      <Starters cell={cell} />
       {calls && <calls.Calls cell={cell} />}
       <CardButtons cell={cell} reference={reference} />
       <TypeProblem cell={cell} />
@@ -161,35 +160,6 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
       {isUnfolded.value ? `Hide ${folded} lines` : `${folded} more lines`}
       {source.rest && !hasOwnEnd && `: ${source.rest}`}
     </button>
-  );
-}
-
-function Starters({ cell }: Pick<Props, 'cell'>): VNode | null {
-  const { starters, original } = cell.source;
-  const choose = async (starter: Starter): Promise<void> => {
-    const [module, places] = await Promise.all([
-      cell.load('the starter', () => import('./with-starter.ts')),
-      cell.load('the starter', async () => (await import('./load-places.ts')).loadPlaces(cell.source)),
-      cell.keep(),
-    ]);
-    if (module)
-      await cell.change(module.withStarter(cell.text.peek(), original, starter, places), 'solution');
-  };
-  if (!starters?.length) return null;
-  return (
-    <div class="starters">
-      Starters
-      {starters.map((starter) => (
-        <button
-          key={starter.title}
-          type="button"
-          aria-current={starter.declarations.every(({ code }) => cell.text.value.includes(code))}
-          onClick={() => void choose(starter)}
-        >
-          {starter.title}
-        </button>
-      ))}
-    </div>
   );
 }
 

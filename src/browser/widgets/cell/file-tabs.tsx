@@ -1,7 +1,7 @@
 /** The names of a card's files. If there are several, they're tabs, which are one stop for the keyboard. */
 import type { VNode } from 'preact';
 import type { Cell } from './cell.ts';
-import { fileNameOf, tabsOf } from './source.ts';
+import { fileNameOf, shownTabs, tabsOf } from './source.ts';
 
 const moves: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
@@ -10,7 +10,8 @@ export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
     tabsOf(cell.source, cell.text.value),
     tabsOf(cell.source, cell.source.original),
   ];
-  const [names, open] = [Object.keys(files), fileNameOf(cell.file)];
+  const open = fileNameOf(cell.file);
+  const names = shownTabs(cell.source, cell.text.value, open);
   if (names.length === 1) return <div class="file">{open}</div>;
   const move = ({ key, currentTarget }: KeyboardEvent): void => {
     if (!moves[key]) return;

@@ -1,5 +1,6 @@
 /** A program as the book has it. The build writes this into the page, and it never changes there. */
 
+import { workbenchAfter, workbenchOf } from '../../../explain/workbenches.ts';
 import { type Files, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { Settings } from '../../pictures/close-ups/settings.ts';
@@ -83,6 +84,15 @@ export const firstFileOf = (source: CellSource, text: string): string =>
 /** The card's tabs: each file's text by its name. */
 export const tabsOf = (source: CellSource, text: string): Files =>
   programOfText(text, fileNameOf(firstFileOf(source, text))).files;
+
+/** The names of the tabs in view. A lesson and its workbench hide each other's files, unless they're changed or `open`. */
+export function shownTabs(source: CellSource, text: string, open?: string): string[] {
+  const [files, originals] = [tabsOf(source, text), tabsOf(source, source.original)];
+  const unread = workbenchAfter(source.key)?.files ?? workbenchOf(source.key)?.lessonFiles ?? [];
+  return Object.keys(files).filter(
+    (name) => name === open || files[name] !== originals[name] || !unread.includes(name),
+  );
+}
 
 /** Each step has one such program, and a workbench has its step's. Its picture draws the run, and has a control for each of its settings. */
 export const isStepProgram = ({ key }: Pick<CellSource, 'key'>): boolean =>

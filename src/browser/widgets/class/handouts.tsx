@@ -6,8 +6,10 @@ import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { bookAddress, getJson } from '../../state/class/ask-server.ts';
 import { pageLesson } from '../../state/class/lesson.ts';
+import { homeOf } from '../../state/saved-work/home.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
+import { leadToCell } from '../permalink/lead-to-cell.ts';
 
 /** The time of the newest handout that the participant has opened or turned down. */
 const SEEN = 'one-pod.class-handout';
@@ -58,7 +60,9 @@ export async function openLinkedHandout(cards: readonly CellElement[]): Promise<
 export async function openHandout(id: number, cell: Cell): Promise<void> {
   const [handout, saved] = await Promise.all([getJson<WithText<Handout>>(`handouts/${id}`), cell.keep()]);
   if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', words: handout.error });
-  if (!saved || handout.cell !== cell.source.key || handout.text === cell.text.peek()) return;
+  const home = homeOf(handout.cell, handout.text);
+  if (home !== cell.source.key) return void (await leadToCell(home, `#handout/${id}/${home}`));
+  if (!saved || handout.text === cell.text.peek()) return;
   const own = saved.text;
   cell.allowRuns();
   await cell.change(handout.text, 'restored');

@@ -1,12 +1,12 @@
 /** Opens the page that has a program, with the same link. False if no other page has it. */
-export async function leadToCell(file: string): Promise<boolean> {
+export async function leadToCell(file: string, hash = location.hash): Promise<boolean> {
   const list = document.querySelector<HTMLElement>('[data-cells-url]')?.dataset['cellsUrl'];
   if (!list) return false;
   const address = new URL(list, document.baseURI);
   const paths = (await (await fetch(address)).json()) as Readonly<Record<string, string>>;
   const path = Object.hasOwn(paths, file) ? paths[file] : undefined;
   if (path === undefined) return false;
-  const target = new URL(path + location.hash, address);
+  const target = new URL(path + hash, address);
   // The page itself would only be asked again.
   if (target.pathname === location.pathname) return false;
   location.replace(target);

@@ -37,6 +37,25 @@ test('what is kept is there when the work is opened again, cell by cell, in the 
   expect((await again.contents()).read).toEqual([{ step: 13, at: 25 }]);
 });
 
+test('a lesson’s texts with Busy day on are the workbench’s, and stay stored as they are', async () => {
+  const [lesson, workbench] = ['steps/score.ts', 'workbench/score.ts'];
+  const work = await Work.open();
+  const textsOf = async (cell: string): Promise<string[]> =>
+    (await work.history(cell)).map(({ text }) => text);
+  const revisions = [revision('await onePod();', 10, lesson), revision('await busyDay();', 20, lesson)];
+  await work.merge({ revisions, solved: [], read: [] });
+  await work.keepRun({ cell: lesson, at: 20, code: 'await busyDay();', exitCode: 0, outputs: [] });
+  expect((await work.contents()).revisions).toEqual(revisions);
+  expect(await work.hasMoved(lesson)).toBe(true);
+  expect(await work.lastRun(lesson)).toBeUndefined();
+
+  await work.keep(revision('on the workbench', 30, workbench));
+  await work.keep(revision('in the lesson', 40, lesson));
+  expect(await textsOf(lesson)).toEqual(['await onePod();', 'in the lesson']);
+  expect(await textsOf(workbench)).toEqual(['await busyDay();', 'on the workbench']);
+  expect(await work.hasMoved(lesson)).toBe(false);
+});
+
 test('a revision that grows is one in the history', async () => {
   const work = await Work.open();
   await work.keep(revision('o', 10));

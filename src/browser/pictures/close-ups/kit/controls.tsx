@@ -13,6 +13,9 @@ export interface Controls {
   readonly set?: ((name: string, value: Setting) => void) | undefined;
 }
 
+/** Only an embed can switch Busy day. It's always off in a lesson, and on at a workbench. */
+export const IsEmbed = createContext(false);
+
 export const ControlsContext = createContext<Controls>({ settings: {} });
 
 /** For deciding which controls to show. A drawing only uses the trace. */
@@ -79,6 +82,7 @@ export function Switch({ setting, label, item, inverted = false }: SwitchProps):
 /** Switches the setting `busyDay`. It shows both of its sides, and is one stop for the keyboard. */
 export function BusyDaySwitch({ off = 'One Pod' }: { readonly off?: string }): ComponentChildren {
   const { value, isGone, disabled, set } = useControl('busyDay');
+  if (!useContext(IsEmbed)) return null;
   if (isGone) return <Gray setting="busyDay" label="Busy day" />;
   return (
     <button

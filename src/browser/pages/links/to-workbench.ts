@@ -1,0 +1,46 @@
+/** Connects a lesson's link to its workbench, and tells the reader about work and files that belong there. */
+import { computed, effect } from '@preact/signals';
+import { workbenchAfter } from '../../../explain/workbenches.ts';
+import { readMarker } from '../../state/saved-work/marker.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import type { CellElement } from '../../widgets/cell/cell-element.tsx';
+import { isForeign } from '../../widgets/cell/origin.ts';
+
+export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void> {
+  const address = link.href;
+  // The anchors of folds that went to the workbench are next to this link (retired.yaml).
+  const forward = (): void => {
+    const target = document.getElementById(location.hash.slice(1));
+    if (target?.matches('.old-anchor') && target.parentElement === link.parentElement)
+      location.replace(address + location.hash);
+  };
+  addEventListener('hashchange', forward);
+  forward();
+
+  await customElements.whenDefined('one-pod-cell');
+  const cell = (document.getElementById(link.dataset['lesson'] ?? '') as CellElement | null)?.cell;
+  if (!cell) return;
+  effect(() => {
+    const hasOwnWork = cell.text.value !== cell.source.original && !isForeign(cell.origin.value);
+    link.href = hasOwnWork ? `${address}#from-lesson` : address;
+  });
+  explainFiles(cell);
+  if (
+    readMarker().texts.includes(cell.source.key) &&
+    (await (await cell.keep())?.work.hasMoved(cell.source.key))
+  )
+    cell.notices.show('moved', {
+      tone: 'plain',
+      words: 'The version that you saved with Busy day on is now on the workbench.',
+      actions: [{ label: 'Open the workbench', press: () => location.assign(address) }],
+    });
+}
+
+/** A lesson only has a tab for such a file if older work has changed it. */
+function explainFiles(cell: Cell): void {
+  const files = workbenchAfter(cell.source.key)?.files;
+  computed(() => files?.find((name) => name === cell.tab.value)).subscribe((name) => {
+    const words = `Only the workbench reads ${name}. The link below this program brings your version along.`;
+    cell.notices.show('file', name ? { tone: 'plain', words } : undefined);
+  });
+}

@@ -1,0 +1,40 @@
+import { basename } from 'node:path';
+import { expect, test } from 'vitest';
+import { settingsIn } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { homeOf } from '../../../../src/browser/state/saved-work/home.ts';
+import { readWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
+import { closeUpOf, releases } from '../../../released/recordings.ts';
+
+const homes: Readonly<Record<string, string>> = {
+  'steps/mutating-admission.ts': 'workbench/mutate.ts',
+  'steps/validating-admission.ts': 'workbench/validate.ts',
+  'steps/filter.ts': 'workbench/filter.ts',
+  'steps/score.ts': 'workbench/score.ts',
+};
+
+test.each(releases)(
+  'a text of release $name opens where its Busy day switch points',
+  async ({ workFile }) => {
+    const moved = new Set<string>();
+    for (const { cell, text } of readWorkFile(workFile).revisions) {
+      const places = cell in homes ? (await closeUpOf(basename(cell, '.ts'))).settings : {};
+      const isOn = settingsIn(text)['busyDay'] ?? settingsIn(text, places)['busyDay'];
+      expect(homeOf(cell, text)).toBe(isOn ? homes[cell] : cell);
+      if (isOn) moved.add(cell);
+    }
+    expect([...moved]).toEqual(Object.keys(homes));
+  },
+);
+
+test.each([
+  ['await onePod();\n// await busyDay();', 'steps/score.ts'],
+  ['await onePod();\n/*\nawait busyDay();\n*/', 'steps/score.ts'],
+  ['await onePod();\n//# file=cluster.yaml\n# await busyDay();', 'steps/score.ts'],
+  ["display('http://*'); await  busyDay( )\r\n", 'workbench/score.ts'],
+  ['function score( {\nawait busyDay();', 'workbench/score.ts'],
+])('%j opens in %s', (text, home) => expect(homeOf('steps/score.ts', text)).toBe(home));
+
+test('a workbench keeps its own texts, and so does any other program', () => {
+  expect(homeOf('workbench/score.ts', 'await onePod();')).toBe('workbench/score.ts');
+  expect(homeOf('steps/bind.ts', 'await busyDay();')).toBe('steps/bind.ts');
+});

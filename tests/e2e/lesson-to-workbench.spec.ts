@@ -1,0 +1,93 @@
+/** From a lesson to its workbench: the link, and what earlier releases kept with Busy day on. */
+import type { Locator, Page } from '@playwright/test';
+import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
+import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { readCardText } from '../../src/build/book/card-files.ts';
+import { releases } from '../released/recordings.ts';
+import { cell, codeOf, pageOf, rewrite, use } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
+
+const [LESSON, WORKBENCH] = ['steps/score.ts', 'workbench/score.ts'];
+const linkOf = (page: Page): Locator => page.getByRole('link', { name: 'Try your plugin on 30 busy days' });
+const noticeOf = (page: Page, name: string): Locator => page.locator(`[data-notice="${name}"]`);
+
+const textsOf = (workFile: string): string[] =>
+  readWorkFile(workFile).revisions.flatMap(({ cell, text }) => (cell === LESSON ? [text] : []));
+const { workFile = '' } = releases.find(({ name }) => name === 'b203642b') ?? {};
+const [, , , withOwnCluster = '', onBusyDay = ''] = textsOf(workFile);
+
+test('the link brings a changed function along, and Undo brings back what it replaced', async ({ page }) => {
+  const [lesson, workbench] = [cell(page, LESSON), cell(page, WORKBENCH)];
+  await page.goto(pageOf(LESSON));
+  await expect.poll(() => codeOf(lesson)).toBe(readCardText(LESSON));
+  await expect(page.getByRole('switch', { name: 'Busy day' })).toHaveCount(0);
+  await expect(lesson.getByRole('tab')).toHaveCount(0);
+  await linkOf(page).click();
+  await expect(page.locator('#picture')).toHaveAttribute('data-ready');
+  await rewrite(workbench, (text) => text.replace('return 0;', 'return 7;').replace('cpu: 8', 'cpu: 16'));
+  const before = await codeOf(workbench);
+
+  await page.goto(pageOf(LESSON));
+  await lesson.getByRole('button', { name: 'Make this change' }).click();
+  await expect.poll(() => codeOf(lesson)).toBe(readCardText(LESSON).replace("'none'", "'node-2'"));
+  await linkOf(page).click();
+  await expect(noticeOf(page, 'lesson')).toContainText(
+    'Your score.ts from step 14 replaced what you had here.',
+  );
+  expect(await codeOf(workbench)).toBe(
+    before.replace('return 7;', 'return 0;').replace("'none'", "'node-2'"),
+  );
+  await expect(page).toHaveURL(/workbench\/score\/$/);
+  await noticeOf(page, 'lesson').getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(() => codeOf(workbench)).toBe(before);
+});
+
+test('saved work with Busy day on is on the workbench, and the lesson says so', async ({ page }) => {
+  const [lesson, workbench] = [cell(page, LESSON), cell(page, WORKBENCH)];
+  await page.goto('your-work/');
+  await page
+    .getByLabel('Open a file')
+    .setInputFiles({ name: 'work.json', mimeType: 'application/json', buffer: Buffer.from(workFile) });
+  const listed = page.getByRole('listitem').filter({ hasText: WORKBENCH });
+  await expect(listed).toContainText('2 versions');
+  await expect(listed.getByRole('link')).toHaveAttribute('href', /workbench\/score\/$/);
+
+  await page.goto(pageOf(LESSON));
+  await expect.poll(() => codeOf(lesson)).toBe(withOwnCluster);
+  await expect(lesson.getByRole('tab')).toHaveText(['score.ts', 'cluster.yaml']);
+  await noticeOf(page, 'moved').getByRole('button', { name: 'Open the workbench' }).click();
+  await expect(page.locator('#picture')).toHaveAttribute('data-ready');
+  await expect.poll(() => codeOf(workbench)).toBe(onBusyDay);
+  await use(workbench, 'History');
+  await expect(workbench.locator('.history li')).toHaveCount(2);
+});
+
+test('each release’s link with Busy day on, and an old anchor, lead to the workbench', async ({ page }) => {
+  for (const release of releases) {
+    const code = textsOf(release.workFile).at(-1) ?? '';
+    await page.goto(pageOf(LESSON) + (await encodeLink({ cell: LESSON, code })), { waitUntil: 'commit' });
+    await expect(noticeOf(page, 'link')).toContainText('It doesn’t run until you press Run.');
+    expect(await codeOf(cell(page, WORKBENCH))).toBe(code);
+  }
+  await page.goto(`${pageOf(LESSON)}#use-it-on-your-cluster`, { waitUntil: 'commit' });
+  await expect(page).toHaveURL(/workbench\/score\/#use-it-on-your-cluster$/);
+  await expect(page.getByRole('button', { name: 'Download your' })).toBeVisible();
+});
+
+test('so do a handout and a submission', async ({ page, context, baseURL }) => {
+  await context.addCookies([{ name: 'one-pod-class', value: '1', url: baseURL ?? '' }]);
+  await page.route('**/class/api/lesson', (route) =>
+    route.fulfill({ json: { hiddenSteps: [], hiddenMysteries: [], mysteries: [], handouts: [] } }),
+  );
+  await page.route('**/class/api/{handouts,submissions}/1', (route) =>
+    route.fulfill({ json: { id: 1, cell: LESSON, text: onBusyDay } }),
+  );
+  for (const [hash, words] of [
+    ['#submission/1', 'Code from the room'],
+    [`#handout/1/${LESSON}`, 'These are your instructor’s files.'],
+  ] as const) {
+    await page.goto(pageOf(LESSON) + hash, { waitUntil: 'commit' });
+    await expect(page.getByText(words)).toBeVisible();
+    expect(await codeOf(cell(page, WORKBENCH))).toBe(onBusyDay);
+  }
+});
