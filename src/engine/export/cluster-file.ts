@@ -137,7 +137,7 @@ export class ClusterFile implements ObjectSink {
     }
     try {
       const needed = pick(value, fields);
-      const object = this.#keepsAll ? overlaid(overlaid(value, pick(value, typedFields)), needed) : needed;
+      const object = this.#keepsAll ? overlaid(overlaid(value, needed), pick(value, typedFields)) : needed;
       this.#keep({ ...(object as KubeObject), kind }, line);
     } catch (error) {
       if (!(error instanceof FieldError)) throw error;
