@@ -9,8 +9,8 @@ import { registerHooks } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Cluster, type ClusterOptions, host } from '#engine';
+import { fileText } from '../engine/api/encoding/file-text.ts';
 import { filesNextTo } from '../engine/cluster/program-files.ts';
-import { plainText } from '../runtime/bridge/decoded-text.ts';
 import { cellErrorFrom } from '../runtime/errors/errors.ts';
 import { readSource } from '../runtime/link/link.ts';
 import { type LinkedModule, originalPosition } from '../runtime/link/linked-module.ts';
@@ -88,7 +88,7 @@ function loadAsInTheBook(): void {
     load(url, context, next) {
       if (!url.endsWith(OWN)) return next(url, context);
       const path = fileURLToPath(url);
-      const module = readSource(plainText(readFileSync(path)), relative('.', path));
+      const module = readSource(fileText(readFileSync(path)), relative('.', path));
       modules.set(url, module);
       return { format: 'module', source: module.js, shortCircuit: true };
     },

@@ -5,7 +5,7 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import * as x509 from '@peculiar/x509';
-import { plainText } from '../../runtime/bridge/decoded-text.ts';
+import { fileText } from '../../engine/api/encoding/file-text.ts';
 import { UserError } from '../user-error.ts';
 
 /** A certificate and its private key, as PEM. Node's TLS options use the same names. */
@@ -47,8 +47,8 @@ export async function authorityIn(folder: string, commonName?: string): Promise<
 
 /** Reads a certificate and its key, and checks that they belong together. */
 export async function readKeyPair(certFile: string, keyFile: string): Promise<KeyPair> {
-  const cert = plainText(await readFile(certFile));
-  const key = plainText(await readFile(keyFile));
+  const cert = fileText(await readFile(certFile));
+  const key = fileText(await readFile(keyFile));
   try {
     if (new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))) return { cert, key };
   } catch (cause) {

@@ -1,6 +1,6 @@
 /** Where a webhook or an extender listens, how the cluster reaches it, and which certificate it shows. */
 import { readFile } from 'node:fs/promises';
-import { plainText } from '../../runtime/bridge/decoded-text.ts';
+import { fileText } from '../../engine/api/encoding/file-text.ts';
 import { parsePort } from '../arguments.ts';
 import {
   authorityIn,
@@ -81,7 +81,7 @@ function httpsUrl(text: string): URL {
 
 /** The file may also have a private key, which must not end up in a manifest. */
 async function certificatesIn(file: string): Promise<string> {
-  const found = plainText(await readFile(file)).match(
+  const found = fileText(await readFile(file)).match(
     /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g,
   );
   if (!found) throw new UsageError(`There's no PEM certificate in ${file}.`);

@@ -1,4 +1,5 @@
 /** The YAML files next to a program. A page hands them over in `host.files`, and Node.js reads them from the disk. */
+import { fileText } from '../api/encoding/file-text.ts';
 import { host } from '../sim/host.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -6,7 +7,7 @@ type Files = Readonly<Record<string, string>>;
 /** The part of Node's fs module that this file uses. */
 interface Disk {
   readdirSync(folder: string): string[];
-  readFileSync(path: string): { readonly 0?: number; toString(encoding: string): string };
+  readFileSync(path: string): Uint8Array;
 }
 
 declare const process: { readonly argv: readonly string[]; getBuiltinModule(name: string): unknown };
@@ -29,15 +30,10 @@ export const programFiles = (): Files =>
 /** @param program its absolute path */
 export function filesNextTo(program: string): Files {
   const disk = (): Disk => process.getBuiltinModule('node:fs') as Disk;
-  const read = (path: string): string => {
-    const bytes = disk().readFileSync(path);
-    // PowerShell's `>` writes UTF-16, which starts with this byte.
-    return bytes.toString(bytes[0] === 0xff ? 'utf16le' : 'utf8');
-  };
   const files = [program.replace(/[^/\\]*$/, ''), program.replace(/\.\w+$/, '/')].flatMap((folder) =>
     ifReadable(() => disk().readdirSync(folder))
       .filter((name) => /\.ya?ml$/.test(name))
-      .flatMap((name) => ifReadable(() => [[name, read(folder + name)]])),
+      .flatMap((name) => ifReadable(() => [[name, fileText(disk().readFileSync(folder + name))]])),
   );
   return Object.fromEntries(files);
 }

@@ -1,4 +1,4 @@
-/** Says why pasted text can't be read: it's a template, it has a character that looks like a space, or it isn't YAML. */
+/** Says why pasted text can't be read: it's a template, it has a stray line or character, or it isn't YAML. */
 import { InputError } from './shape.ts';
 
 /** The message has `code` in backticks, and never quotes the text. */
@@ -25,8 +25,8 @@ export function syntaxError({ text, firstLine }: Document, said: string, whole: 
   const inner = Number(/line (\d+)/.exec(said)?.[1] ?? 1);
   const line = firstLine - 1 + inner;
   const quote = said.replace(/line \d+/, `line ${line}`);
-  const space = wrongSpace(text, firstLine, inner);
-  if (space) return new PasteError(space.message, space.line, quote);
+  const cause = wrongSpace(text, firstLine, inner) ?? strayLine(text, firstLine);
+  if (cause) return new PasteError(cause.message, cause.line, quote);
   const isTemplate = withoutBlockStrings(text).split('\n').some(isTemplateLine);
   return new PasteError(
     isTemplate ? templateAdvice(whole) : "That isn't valid YAML. Check the indentation near this line.",
@@ -60,6 +60,22 @@ const isTemplateLine = (line: string): boolean =>
 /** A template in a block string is ordinary text, as in Prometheus's rules. */
 const withoutBlockStrings = (part: string): string =>
   part.replace(/^( *)\S.* [|>][+-]? *\n(?:\1 .*\n|\n)*/gm, '');
+
+const COMMAND = /^(?:(?:[^\s#]\S* ){0,3}\S*[$%>❯] ?)?(?:kubectl|k|oc|helm|kustomize|cat) [^:]/;
+const JSON_COMMENT = /^(?:[^"]|"(?:[^"\\]|\\.)*")*?(?<!:)\/[/*]/;
+
+/** Names a command that was copied along with its output, or a comment in JSON. */
+function strayLine(part: string, firstLine: number): { message: string; line: number } | undefined {
+  const isJson = /^\s*(?:\/[/*].*\s*)*[{[]/.test(part);
+  for (const [index, text] of part.split('\n').entries()) {
+    const line = firstLine + index;
+    if (COMMAND.test(text))
+      return { message: `Line ${line} is a command. Remove it, and keep only what it printed.`, line };
+    if (isJson && JSON_COMMENT.test(text))
+      return { message: `Line ${line} has a comment, which JSON doesn't allow. Remove it.`, line };
+  }
+  return undefined;
+}
 
 const ODD_SPACE = /[\u00a0\u2000-\u200b\u202f\u3000]/;
 

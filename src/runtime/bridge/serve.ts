@@ -7,6 +7,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Cluster, host } from '#engine';
+import { fileText } from '../../engine/api/encoding/file-text.ts';
 import { filesNextTo } from '../../engine/cluster/program-files.ts';
 import { cellErrorFrom } from '../errors/errors.ts';
 import { useProgramDate } from '../host/program-date.ts';
@@ -15,7 +16,6 @@ import { originalPosition } from '../link/linked-module.ts';
 import type { CellError } from '../protocol.ts';
 import { inWebContainer, noWebSockets } from '../webcontainer/in-webcontainer.ts';
 import { type LinkedProgram, linkProgram, sourceOf } from '../webcontainer/linked-program.ts';
-import { plainText } from './decoded-text.ts';
 import { DEFAULT_PORT, listen } from './http.ts';
 import { REPORTS_STATUS, type ServerStatus, statusLine } from './server-status.ts';
 
@@ -91,7 +91,7 @@ function sources(within = ''): Record<string, string> {
     const path = within ? `${within}/${entry.name}` : entry.name;
     if (entry.isDirectory()) {
       if (!/^(?:node_modules|engine|\..*)$/.test(entry.name)) Object.assign(found, sources(path));
-    } else if (/\.[jt]s$/.test(entry.name)) found[path] = plainText(readFileSync(path));
+    } else if (/\.[jt]s$/.test(entry.name)) found[path] = fileText(readFileSync(path));
   }
   return found;
 }

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { manifestsIn } from '../../../src/engine/cluster/trial/manifest-file.ts';
 import { readClusterFile } from '../../../src/engine/export/cluster-file.ts';
+import { itemsOf, readPasted } from '../../../src/engine/export/pasted-yaml.ts';
 import { adapted } from '../../../src/explain/manifest/adapt.ts';
 import { lineOf } from '../../../src/explain/manifest/lines.ts';
 import { readManifest } from '../../../src/explain/manifest/read.ts';
@@ -85,6 +86,11 @@ describe.each(Object.entries(readers))('%s', (_, read) => {
     ['Helm template', a.replace('spec:', '{{- include "labels" . }}\nspec:'), expect.any(Number)],
     ["isn't valid YAML", `${a}\n---\n${b.replace('name: b', 'name: b: c')}`, 13],
     ['UTF-8', 'a\0b', 1],
+    ['Line 1 is a command', `$ kubectl get pod a -o yaml\n${a}`, 1],
+    ['Line 10 is a command', `${a}\n---\nme@box:~/shop$ helm template .\n${b}`, 10],
+    ['Line 3 has a comment', '{\n  "a": "http://b \\" //",\n  // Mine\n  "kind": "Pod"\n}', 3],
+    ['Line 1 has a comment', `/* Mine */\n${json('a').replaceAll(':', ': ')}`, 1],
+    ["isn't valid YAML", `# $ kubectl apply\n${a} // b\n  c: d: e`, 10],
   ])('says “%s”', ([words, text, line]) => {
     expect(() => read(text)).toThrow(
       expect.objectContaining({ message: expect.stringContaining(words), line }),
@@ -95,4 +101,37 @@ describe.each(Object.entries(readers))('%s', (_, read) => {
 test('the story applies both objects without a ---, and the rehearsal says that kubectl wouldn’t', () => {
   expect(adapted(readManifest(`${a}\n${b}`)).applied).toMatch(/name: a\n.*\n---\n.*name: b\n/s);
   expect(() => planOf(`${a}\n${b}`, usualSetup)).toThrow('Line 9 starts another object');
+});
+
+test.for([
+  ['a: 1\n{% if b %}\nc: [', 'looks like a template'],
+  ['#@ load("a", "b")\na: 1', 'looks like a template'],
+  ['a: |\n  {{ b }}\n\n  {{ c }}\nd: [', "isn't valid YAML"],
+  ['a: |\n  b\n  \tc\nd: 1\ne: 2\nf: g: h', "isn't valid YAML"],
+  ['a:\n  b:\n    \u200bc: d', 'Line 3 has a zero-width space (U+200B)'],
+  ['a:\u2003b', 'Line 1 has a special space (U+2003)'],
+  ['{\n"a": "http://b",\n"c" "d": [}', "isn't valid YAML"],
+])('%j is refused', ([text = '', words]) => {
+  expect(() => readPasted(text)).toThrow(words);
+});
+
+test('a no-break space in a value, and a comment that mentions ytt, are fine', () => {
+  expect(readPasted('a: \u00a0b # #@ load(\nc:')[0]?.value).toEqual({ a: '\u00a0b', c: null });
+});
+
+test('the documents’ separators and texts are the whole file', () => {
+  const text = `${a}\n${b}\n---\n${json('c')} ${json('d')}\n--- # End\n`;
+  expect(
+    readPasted(text)
+      .map((each) => each.separator + each.text)
+      .join(''),
+  ).toBe(text);
+});
+
+test('only a List stands for its items', () => {
+  const own = { kind: 'ListOfMine', items: [1] };
+  expect(itemsOf({ kind: 'List', items: [null, own, { kind: 'PodList' }] })).toEqual([
+    { value: own, path: ['items', 1] },
+    { value: { kind: 'PodList' }, path: ['items', 2] },
+  ]);
 });

@@ -1,8 +1,8 @@
 /** The mystery that an instructor is writing: checks it as they type, and packs it for a link. Nothing in it runs. */
 import { type Signal, signal } from '@preact/signals';
+import { fileText } from '../../../engine/api/encoding/file-text.ts';
 import { type Problem, parseMystery, READ_BYTES_MAX, textProblem } from '../../../explain/mystery/parse.ts';
 import { seedsToCover } from '../../../explain/mystery/variant.ts';
-import { plainText } from '../../../runtime/bridge/decoded-text.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { readDraft, saveDraft } from '../../state/saved-work/mystery-draft.ts';
 import { packFile } from './address.ts';
@@ -49,7 +49,7 @@ export class OwnMystery {
     const bytes = new Uint8Array(await file.slice(0, READ_BYTES_MAX + 1).arrayBuffer());
     const problem = textProblem(bytes);
     if (problem) this.status.value = `${file.name} wasn’t opened. ${problem}`;
-    else this.replace(plainText(bytes));
+    else this.replace(fileText(bytes));
   }
 
   async #check(): Promise<void> {

@@ -1,7 +1,7 @@
 /** All of a reader's work as one file, so that it can be taken elsewhere: JSON with a version. */
 
+import { fileText } from '../../../engine/api/encoding/file-text.ts';
 import { isJsonObject } from '../../../engine/api/object.ts';
-import { plainText } from '../../../runtime/bridge/decoded-text.ts';
 import type { Revision } from './revision.ts';
 import type { Read, Solved } from './schema.ts';
 import type { Contents } from './work.ts';
@@ -15,7 +15,7 @@ export function writeWorkFile({ revisions, solved, read }: Contents): string {
 }
 
 export const openWorkFile = async (file: Blob): Promise<Contents> =>
-  readWorkFile(plainText(new Uint8Array(await file.arrayBuffer())));
+  readWorkFile(fileText(new Uint8Array(await file.arrayBuffer())));
 
 /** What the file holds. Throws an Error in words for the reader when it is no such file, or a damaged one. */
 export function readWorkFile(text: string): Contents {
