@@ -59,11 +59,9 @@ export function outcomesOf(scene: Scene): string[] {
     return table.rows.length > 0 ? [...outcomes, 'Select a row of the table to see why.'] : [];
   }
   if (!day || day.error) return [];
-  // We can't tell whether more of the reader's own figure is better.
-  const judged = day.series.filter(({ figure }) => figure !== 'own');
   const namesOf = (wanted: string): string[] =>
-    judged.filter(({ verdict }) => verdict === wanted).map(({ name }) => name);
-  return ['better', 'worse', 'could be chance'].flatMap((verdict) =>
+    day.series.filter(({ verdict }) => verdict === wanted).map(({ name }) => name);
+  return ['better', 'worse', 'rises', 'falls', 'could be chance'].flatMap((verdict) =>
     listed(capitalized(verdict), namesOf(verdict)),
   );
 }
