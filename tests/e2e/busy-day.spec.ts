@@ -1,23 +1,15 @@
-/** Step 14's thirty days in the page: picking one, a reader's own cluster, and an older program. */
+/** The workbench's thirty days: picking one, a reader's own cluster, and an older program. */
 
 import { readFileSync } from 'node:fs';
-import type { Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cloudExport } from '../engine/comparison/clusters.ts';
 import { recordedProgram } from '../released/recordings.ts';
-import { cell, rewrite, run, use } from './cell-card.ts';
-import { closeUpOf } from './close-up-controls.ts';
+import { rewrite, run, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
-import { score } from './run-column.ts';
+import { chooseStarter, openWorkbench } from './workbench.ts';
 
 test.use({ reducedMotion: 'reduce' });
-
-async function open(page: Page): Promise<{ card: Locator; closeUp: Locator }> {
-  await page.goto(score);
-  const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
-  await card.scrollIntoViewIfNeeded();
-  return { card, closeUp };
-}
 
 const drop = (card: Locator, yaml: string): Promise<void> =>
   card.getByRole('tablist').evaluate((element, text) => {
@@ -27,9 +19,9 @@ const drop = (card: Locator, yaml: string): Promise<void> =>
   }, yaml);
 
 test('a dot picks its day, and the keyboard leads into one of its Pods and back', async ({ page }) => {
-  const { card, closeUp } = await open(page);
-  await card.getByRole('button', { name: 'Pack tightly' }).click();
-  await expect(closeUp.locator('[data-days="30"]').first()).toBeAttached();
+  const { card, closeUp } = await openWorkbench(page, 'score');
+  await chooseStarter(page, 'Pack tightly');
+  await expect(closeUp).toContainText('days meet the goal');
   await expect(closeUp).toContainText(/frees .* nodes?/i);
   const figure = closeUp.getByRole('button', { name: 'Open Pods that don’t fit' });
   await figure.press('Enter');
@@ -53,7 +45,7 @@ test('a pasted export is cut down before it’s saved, and Copy link says that i
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const { card, closeUp } = await open(page);
+  const { card, closeUp } = await openWorkbench(page, 'score');
   await card.getByRole('tab', { name: 'cluster.yaml' }).click();
   await card.locator('.line', { hasText: 'name: node-1' }).click();
   await page.evaluate((text) => navigator.clipboard.writeText(text), cloudExport(12, 60));
@@ -69,12 +61,9 @@ test('a pasted export is cut down before it’s saved, and Copy link says that i
   await expect(card).toContainText('Copied the link. It holds everything that you added');
 });
 
-test('a pasted Deployment stays whole, its link waits for the question, and the edit switches to the busy day', async ({
-  page,
-  context,
-}) => {
+test('a pasted Deployment stays whole, and its link waits for the question', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const { card, closeUp } = await open(page);
+  const { card, closeUp } = await openWorkbench(page, 'score');
   await card.getByRole('tab', { name: 'cluster.yaml' }).click();
   await card.locator('.line', { hasText: 'name: node-1' }).click();
   await expect(card.locator('.cm-content')).toBeFocused();
@@ -82,7 +71,7 @@ test('a pasted Deployment stays whole, its link waits for the question, and the 
   const deployment = readFileSync('tests/explain/passwords/deployment-with-env.yaml', 'utf8');
   await page.evaluate((text) => navigator.clipboard.writeText(text), `${deployment}---\n`);
   await page.keyboard.press('ControlOrMeta+v');
-  await expect(closeUp.locator('[data-days="30"]').first()).toBeAttached();
+  await expect(closeUp).toContainText(/Your cluster.yaml has 6 nodes. Every day, the scheduler gets (?!20 )/);
   const text = await card.evaluate(({ cell }: CellElement) => cell.text.value);
   expect(text).toContain(`cluster.yaml\n${deployment}`);
   const question = page.getByRole('dialog', { name: /may hold a password/ });
@@ -98,7 +87,7 @@ test('a pasted Deployment stays whole, its link waits for the question, and the 
 });
 
 test('a large cluster can be stopped after its first days, and a larger one is refused', async ({ page }) => {
-  const { card, closeUp } = await open(page);
+  const { card, closeUp } = await openWorkbench(page, 'score');
   await drop(card, cloudExport(201, 0));
   await expect(card).toContainText('up to 200 nodes');
   await drop(card, cloudExport(60, 900));
@@ -110,7 +99,7 @@ test('a large cluster can be stopped after its first days, and a larger one is r
 });
 
 test('an older program gets its day drawn, and can move its function over', async ({ page }) => {
-  const { card, closeUp } = await open(page);
+  const { card, closeUp } = await openWorkbench(page, 'score');
   const older = recordedProgram('steps/score.ts');
   await rewrite(card, () =>
     older

@@ -1,32 +1,33 @@
-/** Hands the reader what they wrote in a step's card, as a file for a real cluster. */
+/** Hands the reader what they wrote on a workbench, as files for a real cluster. */
 
 import { clusterUseWarning } from '../../../explain/admission/advice.ts';
 import { policyFileOf } from '../../../explain/admission/policy-file.ts';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import { type Files, fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
-import { settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import { hasEditedCode, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
 import { longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 import { loadPlaces } from './load-places.ts';
 import { mayShare } from './may-share.ts';
 
+const [WEBHOOK_FILE, POLICY_FILE] = ['webhook.ts', 'policy.yaml'];
 const CANCELED = 'Nothing was downloaded.';
 
-/** `score.ts` gets the program, and `policy.yaml` the admission policy that it creates. Returns what to tell the reader. */
+/** Returns what to tell the reader. `fileName` is the one that the button names, and other files may come with it. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
   await cell.keep();
   if (cell.origin.peek().waitsForRun) return 'This program came from a link. Read it, and press Run first.';
-  if (fileName === 'policy.yaml') return downloadPolicy(cell, fileName);
   // In older saved work, switching the busy day off would also switch off the webhook's second call.
   const shown = settingsIn(cell.text.peek())['busyDay'] ? "'IfNeeded'" : "'Never'";
   const text = cell.text.peek().replace("busyDay ? 'IfNeeded' : 'Never'", shown);
   // A busy day needs the card's other files, which don't belong on a real cluster.
-  const program = `${fileIn(withSettings(withSettings(text, { busyDay: false }), { busyDay: false }, await loadPlaces(cell.source)))}\n`;
-  if (fileIn(text, 'scheduler.yaml') !== undefined) return downloadRule(cell, program, fileName);
-  if (!(await save(cell, { [fileName]: program }))) return CANCELED;
-  const run = fileName === 'webhook.ts' ? await freshRun(cell) : undefined;
-  return clusterUseWarning(run?.events ?? [])?.replaceAll('`', '') ?? '';
+  const places = await loadPlaces(cell.source);
+  const program = `${fileIn(withSettings(withSettings(text, { busyDay: false }), { busyDay: false, sendsRisky: false }, places))}\n`;
+  if (fileIn(text, 'scheduler.yaml') === undefined) return downloadAdmission(cell, program, fileName);
+  // Trying a profile adds a line to the program, which isn't the reader's code.
+  const isEdited = hasEditedCode(text.replace(/^\s*profile: .*,$/m, ''), cell.source.original, places);
+  return downloadRule(cell, program, fileName, isEdited);
 }
 
 /** False if the reader canceled. */
@@ -37,12 +38,17 @@ async function save(cell: Cell, files: Files): Promise<boolean> {
   return true;
 }
 
-/** A scheduling rule is a plugin, a configuration, or both. A plugin that did nothing on the busy day stays behind. */
-async function downloadRule(cell: Cell, program: string, fileName: string): Promise<string> {
+/** A scheduling rule is a plugin, a configuration, or both. The book's plugin stays behind if it did nothing. */
+async function downloadRule(
+  cell: Cell,
+  program: string,
+  fileName: string,
+  isEdited: boolean,
+): Promise<string> {
   const { CONFIGURATION_FILE, configurationOf } = await import('./download-configuration.ts');
   const [text, run] = [cell.text.peek(), cell.store.run.peek()];
   const comparison = run?.cell?.code === text ? comparisonOf(run) : undefined;
-  const hasPlugin = comparison?.days.some((day) => day.with.hasPluginActed) ?? true;
+  const hasPlugin = isEdited || (comparison?.days.some((day) => day.with.hasPluginActed) ?? true);
   let configuration: string | undefined;
   try {
     configuration = configurationOf(text, cell.source.original, hasPlugin);
@@ -60,12 +66,26 @@ async function downloadRule(cell: Cell, program: string, fileName: string): Prom
     : `Your plugin made no difference, so you got your configuration instead. It needs no extender: start kube-scheduler with --config ${CONFIGURATION_FILE}.`;
 }
 
-async function downloadPolicy(cell: Cell, fileName: string): Promise<string> {
+/** An admission rule is a webhook, a policy, or both. The policy is read from a run, which adds its binding. */
+async function downloadAdmission(cell: Cell, program: string, fileName: string): Promise<string> {
   const run = await freshRun(cell);
-  if (longerMsOf(run)) return 'Your program took too long. Give it more time, and try again.';
-  const file = run?.status === 'done' ? policyFileOf(run) : undefined;
-  if (!file) return 'Your program has an error, or creates no policy. Fix that first.';
-  return (await save(cell, { [fileName]: file.text })) ? file.warning : CANCELED;
+  const policy = run?.status === 'done' ? policyFileOf(run) : undefined;
+  const hasWebhook = fileName === WEBHOOK_FILE || /\breview\b/.test(program.replace(/^\s*\/\/.*/gm, ''));
+  if (fileName === POLICY_FILE) {
+    if (longerMsOf(run)) return 'Your program took too long. Give it more time, and try again.';
+    if (run?.status !== 'done' || !(policy || hasWebhook))
+      return 'Your program has an error, or creates no policy. Fix that first.';
+  }
+  // The program reads this file even if there's no policy in it.
+  const policyText = policy?.text ?? fileIn(cell.text.peek(), POLICY_FILE);
+  const files = {
+    ...(policyText !== undefined && { [POLICY_FILE]: policyText }),
+    ...(hasWebhook && { [WEBHOOK_FILE]: program }),
+  };
+  if (!(await save(cell, files))) return CANCELED;
+  const other = Object.keys(files).find((name) => name !== fileName);
+  const warnings = [policy?.warning, clusterUseWarning(run?.events ?? [])?.replaceAll('`', '')];
+  return [other && `You also got your ${other}.`, ...warnings].filter(Boolean).join(' ');
 }
 
 async function freshRun(cell: Cell): Promise<PageRun | undefined> {
