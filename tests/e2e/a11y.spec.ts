@@ -24,6 +24,8 @@ const kinds = [
   'your-work/',
   'why/',
   'rehearsal/',
+  'workbench/score/',
+  'workbench/validate/',
   'recorded/',
   'simulated/',
   'source/trace/steps.ts/',

@@ -4,7 +4,6 @@ import BookLink from '../../../components/BookLink.astro';
 import Cell from '../../../components/Cell.astro';
 import Claim from '../../../components/Claim.astro';
 import Cue from '../../../components/Cue.astro';
-import DownloadWork from '../../../components/DownloadWork.astro';
 import Ending from '../../../components/Ending.astro';
 import EngineSource from '../../../components/EngineSource.astro';
 import Exercise from '../../../components/Exercise.astro';
@@ -32,7 +31,6 @@ export const components = {
   Claim,
   CloseUp,
   Cue,
-  DownloadWork,
   Ending,
   EngineSource,
   Exercise,
