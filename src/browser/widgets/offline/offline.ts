@@ -73,10 +73,10 @@ export async function followOffline(
         isInstalling = false;
       });
     };
+    follow(registration.installing);
     setInterval(() => {
       if (isSaving) (registration.installing ?? registration.active)?.postMessage('keep going');
     }, KEEP_GOING_MS);
-    follow(registration.installing);
     registration.addEventListener('updatefound', () => follow(registration.installing));
     if (registration.waiting) show({ kind: 'new edition' });
     else registration.active?.postMessage(again ? 'try again' : 'save');
