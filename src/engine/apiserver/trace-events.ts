@@ -103,6 +103,8 @@ export interface ApiServerEvents {
     readonly expression?: string;
     /** The fields that this expression read. Without one, it's the fields that the whole policy read. */
     readonly reads?: readonly FieldRead[];
+    /** It read more fields than `reads` can hold. */
+    readonly hasMoreReads?: true;
     /** The operation of a mutating policy's JSON patch that couldn't be applied. */
     readonly unapplied?: PatchOperation;
   };

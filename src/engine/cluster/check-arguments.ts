@@ -10,6 +10,7 @@ import {
   objectWith,
   optional,
   options,
+  recordOf,
   type Shape,
   string,
 } from '../api/validation/shapes.ts';
@@ -75,7 +76,10 @@ const methods = {
   applyPolicies: ["'policy.yaml'", { file: string }],
   sendEach: [
     "'objects.yaml'",
-    { file: string, options: optional(options({ request: string, user: string, groups: group })) },
+    {
+      file: string,
+      options: optional(options({ request: string, user: string, groups: group, extra: recordOf(group) })),
+    },
   ],
   pod: ["'nginx'", { name: string }],
   node: ["'node-1'", { name: string }],

@@ -12,7 +12,7 @@ export const adviceFor = (admission: Admission): string[] =>
 export const adviceForRun = (run: Run): string | undefined =>
   clusterUseWarning(run.events) ??
   admissionsOf(run)
-    .flatMap((each) => [each, each.dependent ?? []].flat())
+    .flatMap((each) => [each, ...each.dependents])
     .flatMap(adviceFor)[0];
 
 export function clusterUseWarning(events: readonly TraceEvent[]): string | undefined {

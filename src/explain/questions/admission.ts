@@ -1,20 +1,21 @@
-/** What admission did with each of the reader's requests, for any kind of object, and with the Pods that followed. */
+/** What admission did with each of the reader's requests, for any kind of object, and with what controllers then sent. */
 import type { EventData, KubeObject, TraceEvent } from '#engine';
 import { isBuiltInPlugin } from '../../engine/apiserver/admission/order.ts';
 import { OTHER_WEBHOOK } from './calls.ts';
 import { isOwn, type Request, requestsOf } from './requests.ts';
-import { ofKind, type Run } from './run.ts';
+import { causesOf, ofKind, type Run } from './run.ts';
 
 type Evaluation = EventData['policy.evaluated'];
 type Tried = EventData['manifest.tried'];
 
-/** The weightiest comes first. `ignored` is a failure that didn't reject the request. */
+/** The weightiest comes first. `ignored` is a failure that didn't reject the request. `depends` rests on a guess. */
 export const RESULTS = [
   'denied',
   'failed',
   'ignored',
   'warned',
   'audited',
+  'depends',
   'changed',
   'not tested',
   'allowed',
@@ -25,7 +26,10 @@ export type Result = (typeof RESULTS)[number];
 export interface RuleVerdict extends Pick<Evaluation, 'expression' | 'reads'> {
   readonly result: Result;
   readonly by: string;
+  /** For `depends`, what to paste or type. */
   readonly message?: string | undefined;
+  /** For `depends`, what was guessed. */
+  readonly about?: string;
 }
 
 export interface Admission {
@@ -37,15 +41,17 @@ export interface Admission {
   /** As the last check saw it. */
   readonly object: Partial<KubeObject> | undefined;
   readonly isAccepted: boolean;
-  /** What the reader's rules made of it. */
+  /** That of its first verdict. */
   readonly result: Result;
-  /** The rules' come first, by their weight. A built-in plugin only has one if it objects. */
+  /** The weightiest comes first. A built-in plugin only has one if it objects. */
   readonly verdicts: readonly RuleVerdict[];
   readonly events: readonly TraceEvent[];
   /** It's from a file of objects, and not from a command. */
   readonly isFromFile: boolean;
-  /** What controllers then tried to create for it: the object with the weightiest result, or else the first Pod. */
-  dependent?: Admission;
+  /** What controllers then sent for it: the weightiest request for each kind that's worth showing. */
+  dependents: readonly Admission[];
+  /** The weightiest of those. */
+  dependent?: Admission | undefined;
 }
 
 export const API_SERVER = 'the API server';
@@ -55,7 +61,7 @@ export const isRefusal = ({ result }: Pick<RuleVerdict, 'result'>): boolean =>
 
 const weightOf = ({ result }: Pick<RuleVerdict, 'result'>): number => -RESULTS.indexOf(result);
 
-/** The request that a row counts with: a workload's own, or that of its Pods. */
+/** The request that a row counts with: its own, or a controller's. */
 export const deciding = (admission: Admission): Admission =>
   admission.dependent && weightOf(admission.dependent) > weightOf(admission)
     ? admission.dependent
@@ -82,8 +88,11 @@ export const writeRequestsOf = (run: Run): Write[] =>
       return { ...request, mark: cause?.kind === 'manifest.sent' ? cause : undefined };
     });
 
-/** Requests that only set up the rules are left out. */
-export function admissionsOf(run: Run): Admission[] {
+/**
+ * Requests that only set up the rules are left out.
+ * @param isAtHome whether an object is meant for the simulated cluster, so that nothing about it is a guess
+ */
+export function admissionsOf(run: Run, isAtHome: (sent: unknown) => boolean = () => false): Admission[] {
   const writes = writeRequestsOf(run);
   const tried = ofKind(run.events, 'manifest.tried');
   const triedBy = new Map(tried.map((event) => [event.data.sent, event]));
@@ -97,35 +106,50 @@ export function admissionsOf(run: Run): Admission[] {
   const rows = new Map<number, Admission>(
     tried.flatMap(({ id, data }) => (data.sent === undefined && !data.workload ? [[id, unsent(data)]] : [])),
   );
-  /** The reader's request behind each object. */
-  const origins = new Map<string, Admission>();
+  const origins = new Origins(run);
+  const judge = (write: Write, trial: Tried | undefined, origin?: Admission): Admission => {
+    const admission = admissionOf(write, trial, hasValidating);
+    const guesses = ofKind(write.events, 'admission.guessed').map(({ data }) => data);
+    if (guesses.length === 0 || isAtHome((origin ?? admission).sent)) return admission;
+    return withVerdicts(admission, withGuesses(admission.verdicts, guesses));
+  };
+  /** Controllers' requests without a row so far. An object that others need is stored before its own turn. */
+  const early: Write[] = [];
+  const follow = (write: Write, origin: Admission): void => {
+    const isCreation = write.received.data.method === 'POST';
+    if (!isCreation && !write.events.some(mayObject)) return void origins.add(write, origin);
+    const admission = judge(write, undefined, origin);
+    origins.add(write, origin, admission);
+    const [verdict] = admission.verdicts;
+    // A controller tries again after a conflict.
+    if (statusOf(write) === 409 && !admission.isAccepted) return;
+    if (isCreation || (verdict && verdict.by !== API_SERVER && isObjection(verdict)))
+      addDependent(origin, admission);
+  };
   for (const [index, write] of writes.entries()) {
-    const { mark, received, events } = write;
+    const { mark, received, client } = write;
+    // The run may end in the middle of a controller's request.
+    if (statusOf(write) === undefined || /^kube(?:let|-scheduler)/.test(client)) continue;
+    if (!isOwn(write)) {
+      const origin = origins.of(write);
+      if (origin) follow(write, origin);
+      else if (received.data.method === 'POST') early.push(write);
+      continue;
+    }
     const trial = mark && triedBy.get(mark.id);
-    const owner = decodedIn(events)?.metadata?.ownerReferences?.[0];
     const isSetup = mark
       ? !trial
       : isForRules(write) || (index < firstRule && received.data.resource !== 'pods');
-    if (isOwn(write) ? isSetup : !owner || received.data.method !== 'POST') continue;
-    // The run may end in the middle of a controller's request.
-    const status = ofKind(events, 'response.sent')[0]?.data.status;
-    if (status === undefined) continue;
-    const admission = admissionOf(write, trial?.data, hasValidating);
-    const { kind, namespace, name, operation } = admission;
-    let origin: Admission | undefined = admission;
-    if (trial?.data.workload) origin = rows.get(trial.data.workload);
-    else if (isOwn(write)) rows.set(trial?.id ?? received.id, admission);
-    else origin = origins.get(`${owner?.kind} ${namespace}/${owner?.name}`);
-    // A controller tries again after a conflict.
-    if (!origin || (!isOwn(write) && status === 409 && !admission.isAccepted)) continue;
-    if (origin !== admission) addDependent(origin, admission);
-    if (status >= 400 || (operation !== 'create' && operation !== 'update')) continue;
-    const key = `${kind} ${namespace}/${name}`;
-    // After an update that only scales a Deployment, its ReplicaSet's new Pods belong to that update.
-    const earlier = origin === admission ? origins.get(key) : undefined;
-    if (earlier && templateOf(earlier) === templateOf(admission))
-      for (const [each, request] of origins) if (request === earlier) origins.set(each, admission);
-    origins.set(key, origin);
+    if (isSetup) continue;
+    const workload = rows.get(trial?.data.workload ?? 0);
+    const admission = judge(write, trial?.data, workload);
+    if (workload) addDependent(workload, admission);
+    else rows.set(trial?.id ?? received.id, admission);
+    origins.add(write, workload ?? admission, admission);
+  }
+  for (const write of early) {
+    const origin = origins.of(write);
+    if (origin) follow(write, origin);
   }
   for (const { data } of tried) {
     const origin = data.sent === undefined && rows.get(data.workload ?? 0);
@@ -134,14 +158,123 @@ export function admissionsOf(run: Run): Admission[] {
   return [...rows].sort(([a], [b]) => a - b).map(([, admission]) => admission);
 }
 
-function addDependent(origin: Admission, admission: Admission): void {
-  const { dependent } = origin;
-  const isPod = admission.kind === 'Pod';
-  if (!isPod && !isNotable(admission) && weightOf(admission) <= weightOf(origin)) return;
-  const isFirstPod = isPod && dependent?.kind !== 'Pod' && admission.result === 'allowed';
-  if (!dependent || weightOf(admission) > weightOf(dependent) || (isFirstPod && !isNotable(dependent)))
-    origin.dependent = admission;
+/** Finds the reader's request behind a controller's: by the object's owner, or else by the trace's causes. */
+class Origins {
+  readonly #run: Run;
+  /** By keys such as `Deployment default/shop`. */
+  readonly #byObject = new Map<string, Admission>();
+  readonly #byRequest = new Map<unknown, Admission>();
+
+  constructor(run: Run) {
+    this.#run = run;
+  }
+
+  add({ received }: Write, origin: Admission, admission?: Admission): void {
+    this.#byRequest.set(received.data.request, origin);
+    if (!admission?.isAccepted) return;
+    const { kind, namespace, name, operation } = admission;
+    if (operation !== 'create' && (operation !== 'update' || origin !== admission)) return;
+    const key = `${kind} ${namespace}/${name}`;
+    const earlier = this.#byObject.get(key);
+    // After an update that only scales a Deployment, its ReplicaSet's new Pods belong to that update.
+    if (earlier && origin === admission && templateOf(earlier) === templateOf(admission))
+      for (const [each, request] of this.#byObject)
+        if (request === earlier) this.#byObject.set(each, admission);
+    this.#byObject.set(key, origin);
+  }
+
+  of({ received, events }: Write): Admission | undefined {
+    const owner = decodedIn(events)?.metadata?.ownerReferences?.[0];
+    const owned =
+      owner && this.#byObject.get(`${owner.kind} ${namespaceIn(received.data.path)}/${owner.name}`);
+    if (owned) return owned;
+    for (const { kind, data } of causesOf(this.#run, received)) {
+      if (kind === 'request.received' && this.#byRequest.has(data.request))
+        return this.#byRequest.get(data.request);
+      // What was only stored for the trial has no row, unless it's one of the file's namespaces.
+      if (kind === 'manifest.sent')
+        return data.object.kind === 'Namespace'
+          ? this.#byObject.get(`Namespace /${data.object.metadata.name}`)
+          : undefined;
+    }
+    return undefined;
+  }
 }
+
+const statusOf = ({ events }: Write): number | undefined => ofKind(events, 'response.sent')[0]?.data.status;
+
+const namespaceIn = (path: string): string => /\/namespaces\/([^/?]+)\//.exec(path)?.[1] ?? '';
+
+const isObjection = (verdict: Pick<RuleVerdict, 'result'>): boolean =>
+  weightOf(verdict) >= weightOf({ result: 'audited' });
+
+const mayObject = (event: TraceEvent): boolean => verdictsIn(event).some(isObjection);
+
+/** Among equals, Pods say the most, and Events the least. */
+const rankOf = ({ kind }: Admission): number => Number(kind === 'Pod') - Number(kind === 'Event');
+
+function addDependent(origin: Admission, admission: Admission): void {
+  const isSameKind = ({ kind }: Admission): boolean => kind === admission.kind;
+  const earlier = origin.dependents.find(isSameKind);
+  if (earlier && weightOf(earlier) >= weightOf(admission)) return;
+  const [first, ...rest] = [...origin.dependents.filter((each) => each !== earlier), admission]
+    .filter(
+      (each) =>
+        each.kind === 'Pod' || isObjection(each) || (rankOf(each) === 0 && weightOf(each) > weightOf(origin)),
+    )
+    .sort((a, b) => weightOf(b) - weightOf(a) || rankOf(b) - rankOf(a));
+  origin.dependent = first;
+  origin.dependents = first
+    ? [first, ...rest.filter((each) => each.kind === 'Pod' || isObjection(each))]
+    : [];
+}
+
+/** A pass that rests on a guess becomes `depends`, and so does an error that it caused. An objection stays. */
+function withGuesses(
+  verdicts: readonly RuleVerdict[],
+  guesses: readonly EventData['admission.guessed'][],
+): RuleVerdict[] {
+  const isReplaced = ({ by, result }: RuleVerdict): boolean =>
+    guesses.some(
+      ({ rule, outcome }) =>
+        rule === by &&
+        (outcome === 'missing' ? result === 'failed' || result === 'ignored' : !isNotable({ result })),
+    );
+  const kept = verdicts.filter((verdict) => !isReplaced(verdict));
+  const refusals = kept.filter(isRefusal);
+  const added = guesses
+    // After a refusal, only the guesses behind it can change the answer.
+    .filter(({ rule, outcome }) => refusals.every(({ by }) => by === rule && outcome === 'objected'))
+    .filter((guess, at, all) => at === all.findIndex(({ about }) => about === guess.about))
+    .map(({ rule, about, advice }): RuleVerdict => {
+      const { reads = [] } = verdicts.find((each) => each.by === rule && isReplaced(each)) ?? {};
+      return { result: 'depends', by: rule, about, message: advice, reads };
+    });
+  if (verdicts[0]?.result === 'not tested' || added.length === 0) return [...verdicts];
+  return byWeight([...kept, ...added]);
+}
+
+const withVerdicts = (admission: Admission, verdicts: readonly RuleVerdict[]): Admission => ({
+  ...admission,
+  verdicts,
+  result: resultOf(verdicts),
+});
+
+const resultOf = ([first]: readonly RuleVerdict[]): Result =>
+  first && !isDeprecation(first) ? first.result : 'not matched';
+
+/** Such a warning is shown, but doesn't count. */
+const isDeprecation = ({ by, result, message = '' }: RuleVerdict): boolean =>
+  by === API_SERVER && result === 'warned' && /deprecated/i.test(message);
+
+/** Among equals, the reader's rules come first. */
+const byWeight = (verdicts: readonly RuleVerdict[]): RuleVerdict[] =>
+  verdicts.toSorted(
+    (a, b) =>
+      Number(isDeprecation(a)) - Number(isDeprecation(b)) ||
+      weightOf(b) - weightOf(a) ||
+      Number(isRules(b)) - Number(isRules(a)),
+  );
 
 const templateOf = ({ sent }: Admission): string => JSON.stringify(Object(sent).spec?.template);
 
@@ -163,6 +296,7 @@ const unsent = ({ object, namespace, operation, refusal }: Tried): Admission => 
   verdicts: [{ result: 'not tested', by: '', message: refusal }],
   events: [],
   isFromFile: true,
+  dependents: [],
 });
 
 /** @param hasValidating the reader has a validating rule, which only sees a valid object */
@@ -190,24 +324,22 @@ export function admissionOf(write: Write, tried?: Tried, hasValidating = false):
   }
   if (!isAccepted && !all.some(isRefusal))
     all.push({ result: status < 500 ? 'denied' : 'failed', by: API_SERVER, message });
-  const verdicts = rulesFirst(withoutRepeats(all), !hasValidating || reachedValidatingRules(events));
+  const verdicts = ordered(withoutRepeats(all), !hasValidating || reachedValidatingRules(events));
   return {
     operation:
       tried?.operation ??
       (method === 'DELETE' ? 'delete' : method === 'POST' || status === 201 ? 'create' : 'update'),
     kind: tried?.object.kind ?? object?.kind ?? resource,
-    namespace: /\/namespaces\/([^/?]+)\//.exec(path)?.[1] ?? '',
+    namespace: namespaceIn(path),
     name: sent?.metadata?.name ?? (name || nameIn(sent)),
     sent,
     object,
     isAccepted,
-    result:
-      verdicts[0] && (isRules(verdicts[0]) || verdicts[0].result !== 'warned')
-        ? verdicts[0].result
-        : 'not matched',
+    result: resultOf(verdicts),
     verdicts,
     events,
     isFromFile: mark !== undefined,
+    dependents: [],
   };
 }
 
@@ -221,14 +353,13 @@ function reachedValidatingRules(events: readonly TraceEvent[]): boolean {
   return rest.flatMap(verdictsIn).some(isRules);
 }
 
-/** A request that Kubernetes refused before the rules had their turn is "not tested". */
-function rulesFirst(verdicts: readonly RuleVerdict[], reachedAll: boolean): RuleVerdict[] {
-  const [own, others] = [verdicts.filter(isRules), verdicts.filter((each) => !isRules(each))];
-  const refusal = others.find(isRefusal);
-  if (!refusal || own.some(isRefusal)) return [...own, ...others];
+/** An object that the API server found invalid before the rules had their turn is "not tested". */
+function ordered(verdicts: readonly RuleVerdict[], reachedAll: boolean): RuleVerdict[] {
+  const own = verdicts.filter(isRules);
+  const refusal = verdicts.find(isRefusal);
   // The rule's change may be the reason.
-  if (own.some(({ result }) => result === 'changed')) return [refusal, ...own];
-  return own.length > 0 && reachedAll ? [...own, ...others] : [{ ...refusal, result: 'not tested' }];
+  const isTested = (own.length > 0 && reachedAll) || own.some(({ result }) => result === 'changed');
+  return refusal?.by !== API_SERVER || isTested ? byWeight(verdicts) : [{ ...refusal, result: 'not tested' }];
 }
 
 function verdictsIn({ kind, data }: TraceEvent): RuleVerdict[] {

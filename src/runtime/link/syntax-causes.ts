@@ -6,6 +6,7 @@ import { parse } from 'sucrase/dist/parser/index.js';
 import type { Token } from 'sucrase/dist/parser/tokenizer/index.js';
 import { TokenType as tt } from 'sucrase/dist/parser/tokenizer/types.js';
 import * as traverser from 'sucrase/dist/parser/traverser/base.js';
+import { webhookAdvice } from '../../engine/cluster/trial/webhook-advice.ts';
 
 export interface SyntaxMistake {
   readonly line: number;
@@ -62,7 +63,7 @@ export function pastedManifest(js: string): SyntaxMistake | undefined {
   if (starts.length === 0) return undefined;
   const lines = starts.map(({ index }) => js.slice(0, index).split('\n').length);
   const word = wordsOf(js).find(({ text, line }) => text === 'apiVersion' && lines.includes(line));
-  return word && yamlAt(word.line, word.column);
+  return word && yamlAt(word.line, word.column, js);
 }
 
 /** The tokens up to the first error. */
@@ -130,16 +131,17 @@ function yamlAround(lines: readonly string[], line: number): SyntaxMistake | und
   while (isYaml(last + 1)) last++;
   const block = lines.slice(first, last + 1);
   return block.some((text) => onlyYaml.test(text))
-    ? yamlAt(first + 1, (block[0] ?? '').search(/\S/) + 1)
+    ? yamlAt(first + 1, (block[0] ?? '').search(/\S/) + 1, lines.join('\n'))
     : undefined;
 }
 
-const yamlAt = (line: number, column: number): SyntaxMistake => ({
-  line,
-  column,
-  message: 'This looks like YAML, but this program is TypeScript.',
-  hint: "Write it with braces, commas and quotes, as in `ports: [{ name: 'web', containerPort: 80 }],`. To apply YAML as it is, use the Playground.",
-});
+function yamlAt(line: number, column: number, source: string): SyntaxMistake {
+  const webhooks = /^\s*kind: *(\w+WebhookConfiguration)\s*$/m.exec(source)?.[1];
+  const hint = webhooks
+    ? webhookAdvice(webhooks)
+    : "Write it with braces, commas and quotes, as in `ports: [{ name: 'web', containerPort: 80 }],`. To apply YAML as it is, use the Playground.";
+  return { line, column, message: 'This looks like YAML, but this program is TypeScript.', hint };
+}
 
 /** The parser takes anything after a dot for a name, even a `}` or the next line's `return`. */
 function danglingDot(words: readonly Word[]): SyntaxMistake | undefined {

@@ -81,6 +81,8 @@ export function describe(event: TraceEvent): string {
       return `The webhook ${data.hook} calls ${data.call}`;
     case 'admission.skipped':
       return `${data.name} doesn't match the request`;
+    case 'admission.guessed':
+      return `The answer of ${data.rule} depends on ${data.about}`;
     case 'policy.evaluated':
       return `The policy ${data.policy} has a result: ${data.result}`;
     case 'manifest.sent':

@@ -19,12 +19,14 @@ export function attributes(
   const kind = resource.subresources?.[info.subresource]?.kind?.kind;
   const { group, version, resource: plural } = resource;
   const { fieldManager, fieldValidation } = request.query ?? {};
+  const name = info.name || (object?.metadata.name ?? '');
   return {
     operation,
     resource: kind ? { group, version, resource: plural, kind } : resource,
     subresource: info.subresource,
-    namespace: info.namespace,
-    name: info.name || (object?.metadata.name ?? ''),
+    // A request for a Namespace counts as being in that namespace, even when it creates it.
+    namespace: group === '' && plural === 'namespaces' ? name : info.namespace,
+    name,
     user,
     object,
     oldObject,

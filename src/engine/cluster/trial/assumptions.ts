@@ -3,6 +3,7 @@ import type { LabelSelector } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelSelector } from '../../api/selectors.ts';
 import { resourceTypes } from '../../kubectl/resource/resources.ts';
+import type { Guesses } from './guesses.ts';
 import type { Manifest } from './manifest-file.ts';
 import { resourceRulesOf, rulesOf } from './rules.ts';
 import type { Sender } from './sender.ts';
@@ -14,8 +15,10 @@ export class Assumptions {
   readonly #sender: Sender;
   /** All of the file's objects. One may need another that comes later, or that a rule has denied. */
   readonly #manifests: readonly Manifest[];
+  readonly #guesses: Guesses;
 
-  constructor(sender: Sender, manifests: readonly Manifest[]) {
+  constructor(sender: Sender, manifests: readonly Manifest[], guesses: Guesses) {
+    this.#guesses = guesses;
     this.#sender = sender;
     this.#manifests = manifests;
   }
@@ -127,6 +130,7 @@ export class Assumptions {
     const isWidened = apiVersions.some((name) => name !== version && !others.includes(name));
     const served = isWidened ? ` in ${versions.map(({ name }) => name).join(' and ')}` : '';
     const words = `${kind} has no CustomResourceDefinition, so we assumed ${scope === 'Cluster' ? 'a cluster-scoped' : 'a namespaced'} one${served}${parts} without a schema or defaults.`;
+    this.#guesses.addDefinition(wanted);
     await sender.assume(manifest, definition, words);
   }
 
@@ -167,6 +171,7 @@ export class Assumptions {
     // A file that brings its own namespaces has chosen their labels.
     if (!first || this.#manifests.some(({ object }) => object.kind === 'Namespace')) return;
     const name = first.object.metadata.namespace || 'default';
+    if (this.#guesses.hasNamespace(name)) return;
     const assumed: Record<string, string> = {};
     for (const rule of rulesOf(sender.parts))
       for (const { namespaceSelector = {} } of [rule.match, ...rule.bindings]) {
@@ -182,6 +187,7 @@ export class Assumptions {
         Object.assign(assumed, Object.fromEntries(labels));
         const words = `${rule.name} only applies to namespaces with ${labels.map((label) => label.join('=')).join(', ')}, so we assumed that ${name} is one.`;
         const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels: { ...assumed } } };
+        this.#guesses.addLabels(name, Object.keys(assumed));
         await sender.assume(first, namespace, words);
       }
   }

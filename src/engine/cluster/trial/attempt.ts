@@ -2,14 +2,17 @@
 import type { KubeObject } from '../../api/object.ts';
 import { FileError } from '../program-files.ts';
 import type { Assumptions } from './assumptions.ts';
+import type { Guesses } from './guesses.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { SendOptions } from './send-options.ts';
 import { manifestName, type Sender, unsent } from './sender.ts';
-import { creatorOfPods, podOf } from './workloads.ts';
+import { webhookAdvice } from './webhook-advice.ts';
+import { dependentsOf } from './workloads.ts';
 
 export interface Trial {
   readonly sender: Sender;
   readonly assumptions: Assumptions;
+  readonly guesses: Guesses;
   readonly options: SendOptions;
 }
 
@@ -36,28 +39,40 @@ export const named = (manifest: Manifest, { metadata: { name = '' } }: KubeObjec
   object: { ...manifest.object, metadata: { ...manifest.object.metadata, name } },
 });
 
+export const isWebhookConfiguration = ({ kind }: KubeObject): boolean =>
+  kind.endsWith('ingWebhookConfiguration');
+
 /** A chart's own webhook has no server here, so it would fail every request that it covers. Says so, if it's one. */
 export function isUnservedWebhook({ sender }: Trial, manifest: Manifest): boolean {
   const { object } = manifest;
-  if (!object.kind.endsWith('ingWebhookConfiguration') || sender.parts.options.admission?.servers?.length)
-    return false;
-  sender.note(
-    manifest,
-    manifest.lineOf(),
-    `The webhooks in ${manifestName(object)} don't run here, so we don't call them.`,
-  );
+  if (!isWebhookConfiguration(object) || sender.parts.options.admission?.servers?.length) return false;
+  sender.note(manifest, manifest.lineOf(), webhookAdvice(object.kind));
   return true;
 }
 
-/** @param workload the id of its `manifest.tried` */
+/**
+ * Sends what a workload's controllers would create, as dry runs. Like them, it stops at the first refusal.
+ * @param workload the id of its `manifest.tried`
+ * @param podOnly its ReplicaSet and its revision exist already
+ */
 export async function tryTemplate(
   { sender }: Trial,
   manifest: Manifest,
   workload: number,
   stored: KubeObject,
+  podOnly = false,
 ): Promise<void> {
-  const pod = { ...manifest, object: podOf(stored) };
-  sender.report(pod, await sender.write(pod, 'create', creatorOfPods(stored), true), workload);
-  const words = `For the ${stored.kind} ${manifestName(stored)}, we made a Pod from its template and sent it as a dry run.`;
-  sender.note(manifest, manifest.lineOf(), words);
+  for (const { object, creator } of dependentsOf(stored)) {
+    if (podOnly && !['Pod', 'PersistentVolumeClaim'].includes(object.kind)) continue;
+    const dependent = { ...manifest, object };
+    const answer = await sender.write(dependent, 'create', creator, true);
+    // Admission comes before the check for a taken name.
+    const refusal = answer.refusal?.reason === 'AlreadyExists' ? undefined : answer.refusal;
+    sender.report(dependent, { ...answer, refusal }, workload);
+    if (object.kind === 'Pod') {
+      const words = `For the ${stored.kind} ${manifestName(stored)}, we made a Pod from its template and sent it as a dry run.`;
+      sender.note(manifest, manifest.lineOf(), words);
+    }
+    if (refusal) return;
+  }
 }

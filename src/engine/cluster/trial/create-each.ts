@@ -1,4 +1,4 @@
-/** Creates a file's objects, and waits for their Pods. A second copy of an object is an update. */
+/** Creates a file's objects, and lets the controllers finish. A second copy of an object is an update. */
 import { deepEqual, type KubeObject } from '../../api/object.ts';
 import { isUnservedWebhook, named, prepare, type Trial, tryTemplate } from './attempt.ts';
 import { FirstPods } from './first-pods.ts';
@@ -20,6 +20,8 @@ export async function createEach(trial: Trial, manifests: readonly Manifest[]): 
   const pods = new FirstPods(sim);
   /** The workloads whose Pods haven't been waited for, by their uids. */
   const waiting = new Map<string, Workload>();
+  const kinds = new Set<string>();
+  let started = 0;
   const settle = async (uid = ''): Promise<void> => {
     const workload = waiting.get(uid);
     waiting.delete(uid);
@@ -29,14 +31,19 @@ export async function createEach(trial: Trial, manifests: readonly Manifest[]): 
   const unsubscribe = trace.subscribe((event) => pods.see(event));
   try {
     for (const manifest of manifests) {
+      // In the trace, all that a new controller finds has the same cause, so let it start before the next object is sent.
+      if (kinds.size > started) await sim.sleep('100ms');
+      started = kinds.size;
       if (!(await prepare(trial, manifest))) continue;
       const before = sender.isOwn(manifest) ? sender.stored(manifest) : undefined;
       // The Pods of a workload's first version must be sent before its update is.
       await settle(before?.metadata.uid);
-      const answer = await (before ? update : create)(trial, manifest);
+      const applied = sender.applied(manifest);
+      const answer = await (before ? update : create)(trial, applied);
       const id = sender.report(answer.body ? named(manifest, answer.body) : manifest, answer);
       if (answer.refusal) continue;
-      sender.adopt(manifest);
+      sender.adopt(applied);
+      kinds.add(manifest.object.kind);
       const stored = answer.body ?? sender.stored(manifest);
       if (!stored || !templateOf(stored)) continue;
       const { uid = '', name = '', ownerReferences } = stored.metadata;
@@ -62,10 +69,8 @@ export async function createEach(trial: Trial, manifests: readonly Manifest[]): 
         `We started the CronJob ${name} early, to see what happens to its Pods.`,
       );
     }
-    if (waiting.size === 0) return;
     for (const uid of waiting.keys()) await settle(uid);
-    // The last Pod's request may still be under way.
-    await sim.sleep('100ms');
+    if (kinds.size > 0) await pods.waitForQuiet();
   } finally {
     unsubscribe();
   }

@@ -1,11 +1,13 @@
-/** Waits until controllers have tried to create the Pods of the workloads that were sent. */
+/** Waits until controllers have tried to create the Pods of the workloads that were sent, and all else. */
 import type { KubeObject } from '../../api/object.ts';
 import type { Simulation } from '../../sim/simulation.ts';
-import { seconds } from '../../sim/time.ts';
+import { millis, seconds } from '../../sim/time.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 
 /** A workload may never get a Pod, so the wait ends when no new owner has created anything for this long. */
 const PATIENCE_MICROS = seconds(5);
+/** Controllers are limited to 20 requests a second, and one object can take several. */
+const QUIET_MICROS = millis(500);
 
 /** Objects go by their uids, because an exported Pod names an owner from another cluster. */
 export class FirstPods {
@@ -14,7 +16,10 @@ export class FirstPods {
   /** The workload of each ReplicaSet and Job that has one. */
   readonly #ownerOf = new Map<string, string>();
   readonly #ownersWithPods = new Set<string>();
+  /** What was sent so far. A retry, or a further replica with a generated name, adds nothing. */
+  readonly #sent = new Set<string>();
   #lastNews = 0;
+  #lastSent = 0;
 
   constructor(sim: Simulation) {
     this.#sim = sim;
@@ -28,7 +33,12 @@ export class FirstPods {
   see({ kind, data }: TraceEvent): void {
     if (kind !== 'object.defaulted' && kind !== 'etcd.put') return;
     const object = (kind === 'etcd.put' ? data.value : data.object) as Partial<KubeObject> | undefined;
-    const { uid = '', ownerReferences } = object?.metadata ?? {};
+    const { uid = '', namespace, name, generateName, ownerReferences } = object?.metadata ?? {};
+    const key = `${object?.kind} ${namespace}/${name ?? generateName}`;
+    if (kind === 'object.defaulted' && object?.kind !== 'Event' && !this.#sent.has(key)) {
+      this.#sent.add(key);
+      this.#lastSent = this.#sim.now;
+    }
     const owner = ownerReferences?.[0]?.uid;
     if (!owner) return;
     if (object?.kind === 'Pod') {
@@ -46,5 +56,12 @@ export class FirstPods {
     while (this.#expected.has(uid) && this.#sim.now - this.#lastNews < PATIENCE_MICROS)
       await this.#sim.sleep('100ms');
     return !this.#expected.delete(uid);
+  }
+
+  /** Waits until the controllers have stopped sending new objects, or for at most `PATIENCE_MICROS`. */
+  async waitForQuiet(): Promise<void> {
+    const end = this.#sim.now + PATIENCE_MICROS;
+    do await this.#sim.sleep('100ms');
+    while (this.#sim.now - this.#lastSent < QUIET_MICROS && this.#sim.now < end);
   }
 }

@@ -8,7 +8,9 @@ export const OBJECTS_MAX = 500;
 const CHARACTERS_MAX = 2_000_000;
 
 export interface Manifest<T = KubeObject> {
+  /** Without its `status`. */
   readonly object: T;
+  readonly status?: unknown;
   readonly file: string;
   /**
    * The line of a field such as `spec.validations[0]`, or else of the nearest field around it.
@@ -46,11 +48,12 @@ export function manifestsIn(file: string, text: string): Manifest[] {
 }
 
 function manifestOf(value: unknown, document: Document, prefix: string): Manifest {
-  const { status: _, ...fields } = isJsonObject(value) ? value : ({} as Record<string, unknown>);
+  const { status, ...fields } = isJsonObject(value) ? value : ({} as Record<string, unknown>);
   const { apiVersion, kind, metadata } = fields;
   const own = Object.entries(metadata ?? {}).filter(([key]) => !SET_BY_SERVER.includes(key));
   const manifest: Manifest = {
     object: { ...fields, metadata: Object.fromEntries(own) } as KubeObject,
+    status,
     file: document.file,
     lineOf: (field = '', before) => lineIn(document, `${prefix}.${field}`, before),
   };

@@ -2,6 +2,7 @@
 import type { ApiRequest } from '../../api/client/client.ts';
 import { deepEqual, type KubeObject } from '../../api/object.ts';
 import { isUnservedWebhook, named, prepare, type Trial, tryTemplate } from './attempt.ts';
+import { storeDependents } from './deleted-with.ts';
 import { isFoundation } from './install-policies.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { TrialRequest } from './send-options.ts';
@@ -40,14 +41,17 @@ export async function requestEach(
     const isThere = sender.isOwn(original);
     const { refusal, body = sender.stored(original) } = isThere
       ? {}
-      : await sender.store(original, 'assumed');
+      : await sender.store(sender.applied(original), 'assumed');
     if (refusal || !body) {
       sender.report(original, unsent(operation, `We couldn't store it first: ${refusal?.message}`));
       continue;
     }
     const manifest = named(original, body);
-    sender.adopt(manifest);
-    if (operation !== 'update') await request(trial, manifest, body, operation);
+    sender.adopt(sender.applied(manifest));
+    const status = manifest.status ?? copies.find((copy) => copy.status)?.status;
+    if (await sender.storeStatus({ ...manifest, status })) trial.guesses.settleStatus(body);
+    if (operation === 'delete') await remove(trial, manifest, body, manifests);
+    else if (operation !== 'update') await request(trial, manifest, body, operation);
     else await updateWith(trial, copies.length === 1 ? [manifest] : copies.slice(isThere ? 0 : 1), body);
     if (isUnservedWebhook(trial, manifest)) await sender.remove(manifest);
   }
@@ -69,36 +73,60 @@ async function updateWith(trial: Trial, copies: readonly Manifest[], stored: Kub
   const { sender, options } = trial;
   let before = stored;
   for (const manifest of copies) {
-    const answer = await sender.write(manifest, 'update', options);
+    const applied = sender.applied(manifest);
+    const answer = await sender.write(applied, 'update', options);
     const id = sender.report(manifest, answer);
     if (!answer.body) continue;
-    sender.adopt(manifest);
-    if (!deepEqual(templateOf(before), templateOf(answer.body)))
-      await tryTemplate(trial, manifest, id, answer.body);
+    sender.adopt(applied);
+    const hasNewTemplate = !deepEqual(templateOf(before), templateOf(answer.body));
+    if (hasNewTemplate || (templateOf(before) && replicasOf(answer.body) > replicasOf(before)))
+      await tryTemplate(trial, manifest, id, answer.body, !hasNewTemplate);
     before = answer.body;
   }
 }
 
+const replicasOf = (object: KubeObject): number => Number(Object(object).spec?.replicas ?? 1);
+
 async function request(
-  { sender, options }: Trial,
+  trial: Trial,
   manifest: Manifest,
   stored: KubeObject,
-  operation: Exclude<Operation, 'update'>,
+  operation: Exclude<Operation, 'update' | 'delete'>,
 ): Promise<void> {
-  const sendToPod = async (pod: Manifest, who: Who): Promise<Reply> => {
-    const { refusal } = await sender.store(pod, 'assumed');
-    return refusal
-      ? unsent(operation, `We couldn't store its Pod first: ${refusal.message}`)
-      : send(sender, pod, operation, who);
-  };
-  const pod = templateOf(stored) && { ...manifest, object: podOf(stored) };
-  const isForPod = operation !== 'delete' && operation !== 'scale';
-  const answer = await (pod && isForPod
-    ? sendToPod(pod, options)
-    : send(sender, manifest, operation, options));
+  const { sender, options } = trial;
+  const isWorkload = templateOf(stored) !== undefined;
+  const target = isWorkload && operation !== 'scale' ? { ...manifest, object: podOf(stored) } : manifest;
+  const { refusal } = target === manifest ? {} : await sender.store(target, 'assumed');
+  const answer = refusal
+    ? unsent(operation, `We couldn't store its Pod first: ${refusal.message}`)
+    : await send(sender, target, operation, options);
   const id = sender.report(manifest, answer);
-  if (pod && operation === 'delete' && !answer.refusal)
-    sender.report(pod, await sendToPod(pod, asController('generic-garbage-collector')), id);
+  if (isWorkload && operation === 'scale' && !answer.refusal)
+    await tryTemplate(trial, manifest, id, stored, true);
+}
+
+/** Deletes the object, and then what the garbage collector or the namespace controller would delete with it. */
+async function remove(
+  trial: Trial,
+  manifest: Manifest,
+  stored: KubeObject,
+  manifests: readonly Manifest[],
+): Promise<void> {
+  const { sender, options } = trial;
+  // They're stored first, because a namespace that's being deleted takes no new objects.
+  const dependents = await storeDependents(trial, manifest, stored, manifests);
+  const answer = await send(sender, manifest, 'delete', options);
+  const id = sender.report(manifest, answer);
+  if (answer.refusal) return;
+  const who = asController(
+    stored.kind === 'Namespace' ? 'namespace-controller' : 'generic-garbage-collector',
+  );
+  for (const { dependent, refusal } of dependents) {
+    const reply = refusal
+      ? unsent('delete', `We couldn't store its ${dependent.object.kind} first: ${refusal.message}`)
+      : await send(sender, dependent, 'delete', who);
+    sender.report(dependent, reply, id);
+  }
 }
 
 /** A connection fails this way after admission has allowed it. */
@@ -123,8 +151,8 @@ async function send(
       body: { spec },
     }) as const;
   const requests: Record<typeof operation, Omit<ApiRequest, 'path'>> = {
-    delete: { method: 'DELETE' },
-    scale: patch('merge', { replicas: Number(Object(object).spec?.replicas ?? 1) + 1 }),
+    delete: { method: 'DELETE', body: { propagationPolicy: 'Background' } },
+    scale: patch('merge', { replicas: replicasOf(object) + 1 }),
     exec: connect({ ...terminal, command: 'sh' }),
     attach: connect(terminal),
     portforward: connect({}),

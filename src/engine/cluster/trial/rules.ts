@@ -4,6 +4,7 @@ import { POLICY_GROUP } from '../../apiserver/admission/links.ts';
 import type {
   MatchResources,
   NamedRule,
+  ParamKind,
   PolicyBinding,
   ValidatingAdmissionPolicy,
 } from '../../apiserver/admission/policies/policy.ts';
@@ -20,6 +21,7 @@ export interface Rule {
   readonly conditions: readonly string[];
   /** Each of its bindings skips a request for which it finds no params. */
   readonly needsParams?: boolean;
+  readonly paramKind?: ParamKind | undefined;
   /** Its expressions or its code. */
   readonly source: string;
 }
@@ -43,6 +45,7 @@ export const rulesOf = ({ server, options }: ClusterParts): Rule[] =>
           bindings.every(
             ({ spec }) => spec.policyName !== name || spec.paramRef?.parameterNotFoundAction === 'Allow',
           ),
+        paramKind: spec.paramKind,
         source: JSON.stringify(spec),
       }));
     const hooks = (options.admission?.[phase] ?? []).map((hook) => ({

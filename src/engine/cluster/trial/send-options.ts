@@ -20,4 +20,6 @@ export interface SendOptions {
   /** Who sends the requests, instead of the administrator. This user needs no permissions. */
   readonly user?: string;
   readonly groups?: readonly string[];
+  /** The user's `extra`, such as `{ 'authentication.kubernetes.io/node-name': ['node-1'] }`. */
+  readonly extra?: Readonly<Record<string, readonly string[]>>;
 }

@@ -1,9 +1,12 @@
 /** Sends a trial's requests, and marks each one in the trace. */
 import type { ApiRequest, Transport } from '../../api/client/client.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { utf8 } from '../../api/encoding/utf8.ts';
+import { isJsonObject, type KubeObject } from '../../api/object.ts';
 import { patchSchema } from '../../api/patch/patch-schema.ts';
 import type { ApiStatus } from '../../api/status.ts';
+import { LAST_APPLIED, withLastApplied } from '../../kubectl/apply/last-applied.ts';
 import { threeWayPatch } from '../../kubectl/apply/three-way-patch.ts';
+import { impersonation } from '../../kubectl/clientcmd/identity.ts';
 import { CommandError } from '../../kubectl/errors/errors.ts';
 import {
   apiVersionOf,
@@ -20,7 +23,7 @@ import { errorIn, type Manifest } from './manifest-file.ts';
 import type { SendOptions, TrialRequest } from './send-options.ts';
 
 /** Without a user, that's the administrator. The rules don't see the requests of `assumed` and `policy`. */
-export type Who = 'assumed' | 'policy' | Pick<SendOptions, 'user' | 'groups'>;
+export type Who = 'assumed' | 'policy' | Pick<SendOptions, 'user' | 'groups' | 'extra'>;
 
 export interface Place {
   readonly type: ResourceType;
@@ -39,6 +42,10 @@ export interface Reply {
 }
 
 const STRICT = { fieldValidation: 'Strict' };
+/** The limit for all of an object's annotations. */
+const ANNOTATIONS_BYTES_MAX = 256 * 1024;
+/** Other objects need what a controller does for these kinds, such as a quota's `status`. */
+const NEEDS_CONTROLLER = ['CustomResourceDefinition', 'Namespace', 'ResourceQuota'];
 
 export class Sender {
   readonly parts: ClusterParts;
@@ -107,6 +114,30 @@ export class Sender {
     return threeWayPatch(this.#own.get(path), manifest.object, stored, patchSchema(type.group, type.kind));
   }
 
+  /** The manifest as `kubectl apply` sends it: with its namespace, and with a copy of itself in an annotation. */
+  applied(manifest: Manifest): Manifest {
+    const { type, namespace } = this.placeOf(manifest);
+    const { namespace: _, ...metadata } = manifest.object.metadata;
+    // The API server drops the status of the other kinds.
+    const status = type.kind === 'Node' || !resourceTypes.includes(type) ? manifest.status : undefined;
+    const given = {
+      ...manifest.object,
+      metadata: { ...metadata, ...(namespace && { namespace }) },
+      ...(isJsonObject(status) && { status }),
+    };
+    if (!metadata.name || !isJsonObject(metadata.annotations ?? {})) return { ...manifest, object: given };
+    const object = withLastApplied(given);
+    const bytes = utf8(
+      Object.entries(object.metadata.annotations ?? {})
+        .flat()
+        .join(''),
+    ).length;
+    if (bytes <= ANNOTATIONS_BYTES_MAX) return { ...manifest, object };
+    const words = `The ${object.kind} ${metadata.name} is too large for kubectl apply's annotation, so we left that out, as --server-side does.`;
+    this.note(manifest, manifest.lineOf(), words);
+    return { ...manifest, object: given };
+  }
+
   async send(object: KubeObject, request: ApiRequest, who: Who, operation: TrialRequest): Promise<Reply> {
     const isSetup = typeof who === 'string';
     // Policies don't apply to policies, so those need no other connection.
@@ -127,7 +158,11 @@ export class Sender {
   ): Promise<Reply> {
     const { object } = manifest;
     const { type, collection, path } = this.placeOf(manifest);
-    const query = { ...STRICT, ...(isDryRun && { dryRun: 'All' }) };
+    const query = {
+      ...(object.metadata.annotations?.[LAST_APPLIED] && { fieldManager: 'kubectl-client-side-apply' }),
+      ...STRICT,
+      ...(isDryRun && { dryRun: 'All' }),
+    };
     const format = resourceTypes.includes(type) ? 'strategic-merge' : 'merge';
     const headers = { 'content-type': `application/${format}-patch+json` };
     const request: ApiRequest =
@@ -143,7 +178,7 @@ export class Sender {
       if (operation === 'update') this.adopt({ ...manifest, object: without.object });
       return this.write({ ...manifest, object: without.object }, operation, who, isDryRun);
     }
-    if (!answer.refusal && object.kind === 'CustomResourceDefinition') {
+    if (!answer.refusal && NEEDS_CONTROLLER.includes(object.kind)) {
       await this.#skipConversionWebhook(manifest);
       await this.parts.sim.sleep('100ms');
     }
@@ -172,6 +207,23 @@ export class Sender {
   /** Stores the object without asking the rules. */
   store(manifest: Manifest, purpose: 'assumed' | 'policy'): Promise<Reply> {
     return this.write(manifest, this.stored(manifest) ? 'update' : 'create', purpose);
+  }
+
+  /** Gives a stored object the status that it was pasted with, and returns whether it has that now. */
+  async storeStatus(manifest: Manifest): Promise<boolean> {
+    const { object, status } = manifest;
+    if (!isJsonObject(status) || Object.keys(status).length === 0) return false;
+    const request: ApiRequest = {
+      method: 'PATCH',
+      path: `${this.placeOf(manifest).path}/status`,
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: { status },
+    };
+    const { refusal } = await this.send(object, request, 'assumed', 'update');
+    // Without that subresource, the status was stored with the object.
+    if (!refusal || refusal.reason === 'NotFound') return true;
+    this.note(manifest, manifest.lineOf('status'), `We couldn't store this status: ${refusal.message}`, true);
+    return false;
   }
 
   /** Stores an object that `manifest` needs, and says so. */
@@ -243,17 +295,18 @@ export const unsent = (operation: TrialRequest, message = ''): Reply => ({
   refusal: { code: 400, message } as ApiStatus,
 });
 
-const impersonating = (request: ApiRequest, { user, groups = [] }: SendOptions): ApiRequest =>
-  user
-    ? {
-        ...request,
-        headers: { ...request.headers, 'impersonate-user': user },
-        repeatedHeaders: { 'impersonate-group': groups },
-      }
-    : request;
+const impersonating = (request: ApiRequest, { user, groups = [], extra = {} }: SendOptions): ApiRequest => {
+  if (!user) return request;
+  const { headers, repeatedHeaders = {} } = impersonation({
+    as: user,
+    'as-groups': groups,
+    'as-user-extra': extra,
+  });
+  return { ...request, headers: { ...request.headers, ...headers }, repeatedHeaders };
+};
 
 /** A Pod can hardly be updated, so one that kubectl created, such as the book's nginx, doesn't count. */
-function createdIn(trace: Trace): Map<string, undefined> {
+export function createdIn(trace: Trace): Map<string, undefined> {
   const paths = new Map<string, undefined>();
   for (const { actor, cause = 0, data } of trace.ofKind('request.sent')) {
     if (data.method !== 'POST' || (actor !== 'program' && actor !== 'kubectl')) continue;

@@ -13,7 +13,22 @@ export interface TrialRule {
   readonly readsUser: boolean;
 }
 
+/** A value that the reader didn't supply. */
+export interface Guess {
+  /** Such as `the labels of the namespace shop`. */
+  readonly about: string;
+  /** What to paste or type to settle it. */
+  readonly advice: string;
+}
+
 export interface TrialEvents {
+  /** A rule read a guess, or a guess made it skip the request. */
+  'admission.guessed': Guess & {
+    readonly request: number;
+    readonly rule: string;
+    /** What the rule made of the guess. `missing` is an error, because the guess lacks a field. */
+    readonly outcome: 'passed' | 'objected' | 'missing';
+  };
   /** The rules are in place, and a file's objects are sent next. */
   'trial.started': {
     readonly file: string;

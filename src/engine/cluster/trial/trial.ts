@@ -4,14 +4,16 @@ import type { ClusterParts } from '../parts.ts';
 import { FileError, readFile } from '../program-files.ts';
 import { openAccess } from './access.ts';
 import { Assumptions } from './assumptions.ts';
-import type { Trial } from './attempt.ts';
+import { isWebhookConfiguration, type Trial } from './attempt.ts';
 import { createEach } from './create-each.ts';
+import { Guesses } from './guesses.ts';
 import { installPolicies, isPolicy } from './install-policies.ts';
-import { type Manifest, manifestsIn, refuseForeignPolicy } from './manifest-file.ts';
+import { errorIn, type Manifest, manifestsIn, refuseForeignPolicy } from './manifest-file.ts';
 import { requestEach } from './request-each.ts';
 import { rulesOf, summaryOf } from './rules.ts';
 import { type SendOptions, TRIAL_REQUESTS } from './send-options.ts';
 import { manifestName, Sender } from './sender.ts';
+import { webhookAdvice } from './webhook-advice.ts';
 
 type Wanted = 'policies' | 'objects';
 
@@ -21,14 +23,17 @@ export async function tryFile(
   transport: Transport,
   file: string,
   wanted: Wanted,
-  { request = 'create', groups = [], user = groups.length > 0 ? 'kubernetes-admin' : '' }: SendOptions = {},
+  given: SendOptions = {},
 ): Promise<string> {
+  const { request = 'create', groups = [], extra = {} } = given;
+  const user = given.user || (groups.length + Object.keys(extra).length > 0 ? 'kubernetes-admin' : '');
   if (!TRIAL_REQUESTS.includes(request))
     throw new TypeError(
       `cluster.sendEach can't send '${request}'. Use one of these: ${TRIAL_REQUESTS.join(', ')}.`,
     );
   const sender = new Sender(parts, transport);
-  const closeAccess = openAccess(parts, user);
+  const guesses = new Guesses(parts, given);
+  const closeAccess = openAccess(parts, user, guesses);
   const { outages } = parts.sim;
   const before = outages.names;
   // Starting the Pods would take several times as long as admitting them, so the scheduler waits. Objects that are only
@@ -38,9 +43,11 @@ export async function tryFile(
   try {
     const manifests = read(file, wanted);
     wasRead = true;
-    const assumptions = new Assumptions(sender, manifests);
-    await run({ sender, assumptions, options: { request, user, groups } }, file, wanted, manifests);
-    return sender.output.join('\n');
+    guesses.settleWith(manifests);
+    const assumptions = new Assumptions(sender, manifests, guesses);
+    const options = { request, user, groups, extra };
+    await run({ sender, assumptions, guesses, options }, file, wanted, manifests);
+    return [...sender.output, ...guesses.notes].join('\n');
   } catch (error) {
     if (error instanceof FileError)
       sender.emit('trial.failed', 9, { file, line: error.line, message: error.message, wasRead });
@@ -54,12 +61,12 @@ export async function tryFile(
 function read(file: string, wanted: Wanted): Manifest[] {
   const manifests = manifestsIn(file, readFile(file));
   if (wanted === 'policies') for (const manifest of manifests) refuseForeignPolicy(manifest);
-  if (wanted === 'policies' && !manifests.some(isPolicy))
-    throw new FileError(
-      file,
-      1,
-      `${file} has no ValidatingAdmissionPolicy or MutatingAdmissionPolicy. Paste one here.`,
-    );
+  if (wanted === 'policies' && !manifests.some(isPolicy)) {
+    const webhooks = manifests.find(({ object }) => isWebhookConfiguration(object));
+    if (webhooks) throw errorIn(webhooks, 'kind', webhookAdvice(webhooks.object.kind));
+    const words = `${file} has no ValidatingAdmissionPolicy or MutatingAdmissionPolicy. Paste one here.`;
+    throw new FileError(file, 1, words);
+  }
   if (manifests.length === 0) throw new FileError(file, 1, `${file} has no objects. Paste a manifest here.`);
   return manifests;
 }
@@ -82,7 +89,9 @@ async function run(
       const words = `${manifestName(policy.object)} in ${file} is a policy, so it runs as one of your rules and isn't tested itself.`;
       sender.note(policy, policy.lineOf(), words);
     }
-  sender.emit('trial.started', 9, { file, wanted, rules: rulesOf(sender.parts).map(summaryOf) });
+  const rules = rulesOf(sender.parts);
+  trial.guesses.rules = rules;
+  sender.emit('trial.started', 9, { file, wanted, rules: rules.map(summaryOf) });
   await assumptions.labelNamespace(objects);
   await (request === 'create' ? createEach(trial, objects) : requestEach(trial, objects, request));
 }

@@ -1,7 +1,12 @@
-/** Makes the Jobs and Pods that a workload's controller would make. */
+/** Makes stand-ins for the objects that controllers would make, such as a workload's Pods and claims. */
 import type { CronJob } from '../../api/generated/batch-v1.ts';
-import type { PodSpec } from '../../api/generated/core-v1.ts';
+import type { Pod, PodSpec } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
+import type { DaemonSet } from '../../api/types/daemonsets-v1.ts';
+import { controllerRef } from '../../controllers/controller-ref.ts';
+import { podOf as controlledPod } from '../../controllers/pod-control.ts';
+import { daemonPod } from '../../controllers/workloads/daemon-pods.ts';
+import { claimsOf, statefulPod } from '../../controllers/workloads/stateful-pods.ts';
 import type { Who } from './sender.ts';
 
 type Template = { readonly metadata?: KubeObject['metadata']; readonly spec?: PodSpec };
@@ -22,8 +27,6 @@ const controllerOf = ({ apiVersion, kind }: KubeObject): string | undefined =>
 
 export const asController = (name: string): Who => ({ user: `system:serviceaccount:kube-system:${name}` });
 
-export const creatorOfPods = (workload: KubeObject): Who => asController(controllerOf(workload) ?? '');
-
 /** Undefined if the object isn't a workload. */
 export function templateOf(object: KubeObject): Template | undefined {
   const { spec } = Object(object);
@@ -33,37 +36,114 @@ export function templateOf(object: KubeObject): Template | undefined {
 export const podSpecOf = (object: KubeObject): Partial<PodSpec> | undefined =>
   object.kind === 'Pod' ? Object(object).spec : templateOf(object)?.spec;
 
-function metadataFor({ apiVersion, kind, metadata }: KubeObject, suffix: string): KubeObject['metadata'] {
-  const { name = '', namespace = '', uid = '' } = metadata;
-  const ownerReferences = [{ apiVersion, kind, name, uid, controller: true }];
-  return { name: `${name}-${suffix}`, namespace, ownerReferences };
+export interface Dependent {
+  readonly object: KubeObject;
+  readonly creator: Who;
+}
+
+/** Stands in for a template's hash, and for the random part of a name. */
+const suffixOf = ({ metadata }: KubeObject): string => metadata.uid?.slice(0, 5) ?? '';
+
+/** @param suffix what the name adds to its owner's */
+function ownedBy(owner: KubeObject, type: string, suffix: string, fields: Template | object): KubeObject {
+  const [apiVersion = '', kind = ''] = type.split(' ');
+  const { name, namespace = '' } = owner.metadata;
+  const metadata = {
+    ...Object(fields).metadata,
+    name: `${name}-${suffix}`,
+    namespace,
+    ownerReferences: [controllerRef(owner)],
+  };
+  return { apiVersion, kind, ...fields, metadata };
+}
+
+/** Like `kubectl create job --from`. */
+export const jobOf = (cronJob: KubeObject, suffix = `${cronJob.metadata.generation}`): KubeObject =>
+  ownedBy(cronJob, 'batch/v1 Job', suffix, (cronJob as CronJob).spec?.jobTemplate ?? {});
+
+function replicaSetOf(deployment: KubeObject): KubeObject {
+  const { replicas, selector, template } = Object(deployment).spec;
+  const hash = { 'pod-template-hash': suffixOf(deployment) };
+  const labels = { ...template.metadata?.labels, ...hash };
+  return ownedBy(deployment, 'apps/v1 ReplicaSet', suffixOf(deployment), {
+    metadata: { labels, annotations: deployment.metadata.annotations },
+    spec: {
+      replicas,
+      selector: { ...selector, matchLabels: { ...selector.matchLabels, ...hash } },
+      template: { ...template, metadata: { ...template.metadata, labels } },
+    },
+  });
+}
+
+/** What's between a workload and its Pods, if anything. */
+function intermediateOf(workload: KubeObject): Dependent | undefined {
+  if (workload.kind === 'Deployment')
+    return { object: replicaSetOf(workload), creator: asController('deployment-controller') };
+  if (workload.kind === 'CronJob')
+    return { object: jobOf(workload, suffixOf(workload)), creator: asController('cronjob-controller') };
+  return undefined;
 }
 
 /** A Pod from a workload's template. Pass the workload as the API server has stored it. */
 export function podOf(workload: KubeObject): KubeObject {
-  const { metadata, spec } = templateOf(workload) ?? {};
-  const claims: KubeObject[] = Object(workload).spec.volumeClaimTemplates ?? [];
-  const volumes = [
-    ...claims.map(({ metadata: { name } }) => ({ name, persistentVolumeClaim: { claimName: name } })),
-    ...(spec?.volumes ?? []).filter(({ name }) => !claims.some(({ metadata }) => metadata.name === name)),
-  ];
-  const pod = {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: { ...metadata, ...metadataFor(workload, workload.metadata.uid?.slice(0, 5) ?? '') },
-    spec: { ...spec, ...(volumes.length > 0 && { volumes }) },
-  };
-  return pod;
+  const suffix = suffixOf(workload);
+  const { name, namespace = '', uid = '' } = workload.metadata;
+  const between = intermediateOf(workload)?.object;
+  // An owner reference needs a uid, and a stand-in has none.
+  const owner = between ? { ...between, metadata: { ...between.metadata, uid } } : workload;
+  let pod = controlledPod(Object(templateOf(owner)), owner);
+  if (workload.kind === 'DaemonSet') pod = daemonPod(workload as DaemonSet, 'node-1', suffix);
+  if (workload.kind === 'StatefulSet') pod = statefulPod(Object(workload), 0, suffix);
+  return { ...pod, metadata: { ...pod.metadata, name: `${name}-${suffix}`, namespace } };
 }
 
-/** Like `kubectl create job --from`. */
-export function jobOf(cronJob: KubeObject): KubeObject {
-  const { metadata, spec } = (cronJob as CronJob).spec?.jobTemplate ?? {};
-  const job = {
-    apiVersion: 'batch/v1',
-    kind: 'Job',
-    metadata: { ...metadata, ...metadataFor(cronJob, `${cronJob.metadata.generation}`) },
-    spec,
+/** The claims of a Pod's ephemeral volumes. */
+const ephemeralClaimsOf = (pod: KubeObject, uid = ''): Dependent[] =>
+  ((pod as Pod).spec.volumes ?? []).flatMap(({ name, ephemeral }) => {
+    const owner = { ...pod, metadata: { ...pod.metadata, uid } };
+    const template = Object(ephemeral).volumeClaimTemplate;
+    if (!template) return [];
+    const object = ownedBy(owner, 'v1 PersistentVolumeClaim', name, template);
+    return { object, creator: asController('ephemeral-volume-controller') };
+  });
+
+function revisionOf(workload: KubeObject): KubeObject {
+  const template = templateOf(workload);
+  const fields = {
+    metadata: { labels: template?.metadata?.labels },
+    data: { spec: { template } },
+    revision: 1,
   };
-  return job;
+  return ownedBy(workload, 'apps/v1 ControllerRevision', suffixOf(workload), fields);
+}
+
+function endpointSliceOf(service: KubeObject): KubeObject {
+  const labels = {
+    ...service.metadata.labels,
+    'kubernetes.io/service-name': service.metadata.name,
+    'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
+  };
+  const fields = { metadata: { labels }, addressType: 'IPv4', endpoints: [] };
+  return ownedBy(service, 'discovery.k8s.io/v1 EndpointSlice', suffixOf(service), fields);
+}
+
+/** What controllers make for a stored object, in their order. Of a workload's Pods, there's one. */
+export function dependentsOf(stored: KubeObject): Dependent[] {
+  const { apiVersion, kind, metadata } = stored;
+  if (apiVersion === 'v1' && kind === 'Pod') return ephemeralClaimsOf(stored, metadata.uid);
+  if (apiVersion === 'v1' && kind === 'Service' && Object(stored).spec.selector)
+    return [{ object: endpointSliceOf(stored), creator: asController('endpointslice-controller') }];
+  if (!templateOf(stored)) return [];
+  const pod = podOf(stored);
+  const made = [
+    ...(kind === 'StatefulSet' || kind === 'DaemonSet' ? [revisionOf(stored)] : []),
+    ...(kind === 'StatefulSet' ? claimsOf(Object(stored), 0) : []),
+    pod,
+  ];
+  const creator = asController(controllerOf(stored) ?? '');
+  return [
+    intermediateOf(stored) ?? [],
+    made.map((object) => ({ object, creator })),
+    ephemeralClaimsOf(pod, metadata.uid),
+  ].flat();
 }

@@ -26,7 +26,7 @@ export function ordinalOf({ metadata }: Pod, set: StatefulSet): number {
 const claimName = (set: StatefulSet, template: PersistentVolumeClaim, ordinal: number): string =>
   `${template.metadata.name}-${set.metadata.name}-${ordinal}`;
 
-function claimsOf(set: StatefulSet, ordinal: number): readonly PersistentVolumeClaim[] {
+export function claimsOf(set: StatefulSet, ordinal: number): readonly PersistentVolumeClaim[] {
   const { volumeClaimTemplates = [], selector } = set.spec ?? {};
   return volumeClaimTemplates.map(({ metadata, spec = {} }) => ({
     kind: 'PersistentVolumeClaim',

@@ -49,7 +49,7 @@ export function identityOf(session: Session, server: string, chosen: Chosen, fil
   };
 }
 
-function impersonation(user: AuthInfo): Identity {
+export function impersonation(user: AuthInfo): Identity {
   const extra = Object.entries(user['as-user-extra'] ?? {}).map(([key, values]) => [
     `impersonate-extra-${encodeURIComponent(key).toLowerCase()}`,
     values,

@@ -284,10 +284,6 @@ describe('a webhook', { tags: ['slow'] }, () => {
   const adding = (path: string): string =>
     `{ allowed: true, patch: [{ op: 'add', path: '${path}', value: 'x' }] }`;
   test.each([
-    [
-      adding('/metadata/annotations/a'),
-      /in yours.example.com: add \/metadata\/annotations\/a with the value "x".*no \/metadata\/annotations, and add doesn’t create a missing parent/,
-    ],
     [adding('/metadata/labels/a.io/b'), /written as ~1: \/metadata\/labels\/a.io~1b\./],
     [adding('/spec/containers/0/args/-'), /with the value \[\]/],
     [adding('/metadata/labels/app'), /app: cni removed ?app: x added.*exempt/],
@@ -299,6 +295,14 @@ describe('a webhook', { tags: ['slow'] }, () => {
     ["{ allowed: true, warnings: ['Hm.'] }", /warned by yours.example.com: Hm\./],
   ])('that answers %s is explained', async (response, words) => {
     expect((await answering(response)).open('Pod kube-system/cni')).toMatch(words);
+  });
+
+  test('that needs annotations fails for a controller’s Pods, which lack the one from kubectl apply', async () => {
+    const { text, open } = await answering(adding('/metadata/annotations/a'));
+    expect(text).toContain('Pod plain changed');
+    expect(open('Deployment shop')).toMatch(
+      /in yours.example.com: add \/metadata\/annotations\/a with the value "x".*no \/metadata\/annotations, and add doesn’t create a missing parent/,
+    );
   });
 
   test('that only forgets to escape a slash isn’t told to add a parent', async () => {

@@ -5,8 +5,13 @@ import {
   settingsIn,
   withSettings,
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import {
+  digest,
+  OBJECT_DIGESTS,
+} from '../../../../src/browser/pictures/close-ups/steps/admission/book-objects.ts';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
+import { manifestsIn } from '../../../../src/engine/cluster/trial/manifest-file.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import {
   binding,
@@ -94,6 +99,38 @@ test('a policy says that it waits for params, and isn’t said to wait if nothin
   expect(caption).toBe('1 not tested. Select a row to see why.');
 });
 
+test('a row says what it depends on, and typing that settles it', async () => {
+  const files = {
+    'policy.yaml': fileOf(policy("'a' in request.userInfo.extra['a.io/node']", rule('pods', 'CREATE'))),
+    'objects.yaml': fileOf(pod('a')),
+  };
+  const { text, caption, open } = await tableFor(files);
+  expect(caption).toMatch(/^1 depends\./);
+  expect(text).toContain("Pod a depends on the user's extra, for p: Type it into Extra, as key=value.");
+  expect(text).toContain('kubectl apply --dry-run=server -f objects.yaml');
+  expect(text).not.toMatch(/accepted|rejected/);
+  expect(open('Pod a').caption).toBe("The answer for Pod a depends on the user's extra.");
+  expect((await tableFor(files, { busyDay: true, extra: ['a.io/node=a'] })).text).toContain(
+    'Pod a allowed by p',
+  );
+  expect((await tableFor(files, { busyDay: true, request: 'delete' })).text).not.toContain('dry-run');
+});
+
+test('the book’s objects never depend on a guess', async () => {
+  const books = [closeUp, mutating].flatMap((each) =>
+    ['objects.yaml', 'risky.yaml'].flatMap((file) => fileIn(programOf(each), file) ?? []),
+  );
+  const digests = books.flatMap((text) => manifestsIn('', text).map(({ object }) => digest(object)));
+  expect(OBJECT_DIGESTS).toEqual([...new Set(digests)]);
+  const guessing = policy("request.userInfo.username != 'a' && !has(namespaceObject.metadata.labels.a)");
+  const { text } = await tableFor({
+    'policy.yaml': fileOf(guessing),
+    'objects.yaml': `${books[0]}\n---\n${fileOf(service('own'))}`,
+  });
+  expect(text).toMatch(/^1 depends 12 allowed/);
+  expect(text).toContain('Service own depends');
+});
+
 test.each([closeUp, mutating])(
   'the request and the user are written into $program',
   ({ program, settings }) => {
@@ -104,6 +141,11 @@ test.each([closeUp, mutating])(
       `sendEach('objects.yaml', {\n  request: 'exec',\n  user: 'j\\'}));\\\\ $&',\n  groups: ['a', 'b]'],\n}));`,
     );
     expect(settingsIn(changed, settings)).toMatchObject(chosen);
+    const extra = ['a.io/b=c', 'a.io/b=d=e', 'user=f'];
+    const withExtra = withSettings(changed, { extra }, settings);
+    expect(fileIn(withExtra)).toContain("  extra: { 'a.io/b': ['c', 'd=e'], 'user': ['f'] },\n");
+    expect(settingsIn(withExtra, settings)).toMatchObject({ ...chosen, extra });
+    expect(withSettings(withExtra, { extra: [] }, settings)).toBe(changed);
     expect(withSettings(changed, { busyDay: false }, settings)).toBe(original);
     expect(withSettings(changed, { request: 'create', user: '', groups: [] }, settings)).toContain(
       "sendEach('objects.yaml'));",

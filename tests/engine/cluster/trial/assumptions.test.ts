@@ -189,7 +189,7 @@ test.for<[string, number, boolean]>([
 );
 
 test('groups without a user are the administrator’s', async () => {
-  const { rows } = await trial(
+  const { admissions } = await trial(
     policy(
       "request.userInfo.username == 'kubernetes-admin' && 'dev' in request.userInfo.groups",
       rule('pods'),
@@ -197,7 +197,10 @@ test('groups without a user are the administrator’s', async () => {
     [pod('a')],
     { groups: ['dev'] },
   );
-  expect(rows).toEqual(['Pod a: allowed']);
+  // The policy passes, but the reader hasn't chosen that name.
+  expect(admissions).toMatchObject([
+    { isAccepted: true, verdicts: [{ result: 'depends', about: 'the user' }] },
+  ]);
 });
 
 test('a Pod waits for the scheduler until the trial is over, and a stored workload gets no Pods of its own', async () => {

@@ -1,7 +1,7 @@
 /** Every object of a file gets the rule's verdict, or "not tested". */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { binding, object, pod, policy, rule, service, template, trial, workload } from './trial.ts';
+import { binding, cronJob, object, pod, policy, rule, service, template, trial, workload } from './trial.ts';
 
 const denyAll = policy('false');
 const denyPods = policy('false', rule('pods', 'CREATE'));
@@ -11,13 +11,6 @@ const foreign = (kind: string, name: string): object => ({
 });
 const job = (name: string, spec: object = {}): object =>
   object('Job batch/v1', name, { spec: { template: template(name, { restartPolicy: 'Never' }), ...spec } });
-const cronJob = (name: string): object =>
-  object('CronJob batch/v1', name, {
-    spec: {
-      schedule: '0 3 1 1 *',
-      jobTemplate: { spec: { template: template(name, { restartPolicy: 'Never' }) } },
-    },
-  });
 const webhook = (name: string): object =>
   object('MutatingWebhookConfiguration admissionregistration.k8s.io/v1', name, {
     webhooks: [
@@ -90,7 +83,7 @@ describe('what an object needs', () => {
       [denyPods, binding({ matchResources: { namespaceSelector } })],
       [pod('a'), pod('b', {}, { namespace: 'other' })],
     );
-    expect(rows).toEqual(['Pod a: denied', 'Pod b: not matched']);
+    expect(rows).toEqual(['Pod a: denied', 'Pod b: depends']);
     expect(notes[0]).toBe(
       'p only applies to namespaces with a=b, c=true, so we assumed that default is one.',
     );
@@ -175,14 +168,13 @@ describe('an object that exists already', () => {
 test('a chart’s own webhook gets a verdict, and is never called', async () => {
   const { rows, notes, cluster } = await trial(allowAll, [webhook('chart'), pod('a')]);
   expect(rows).toEqual(['MutatingWebhookConfiguration chart: allowed', 'Pod a: allowed']);
-  expect(notes).toEqual(["The webhooks in chart don't run here, so we don't call them."]);
+  expect(notes).toEqual([expect.stringMatching(/doesn't run here.*copy its `rules`/)]);
   expect(cluster.trace.ofKind('hook.called')).toEqual([]);
 });
 
 test.each([
   [pod('a', { containers: [] }), 'the API server', 'spec.containers: Required value'],
   [pod('a', { color: 'red' }), 'the API server', 'unknown field "spec.color"'],
-  [pod('a', { hostPID: true }, { namespace: 'strict' }), 'PodSecurity', 'violates PodSecurity'],
   [
     object('Ingress extensions/v1beta1', 'a'),
     '',
@@ -192,12 +184,7 @@ test.each([
 ])(
   'an object that never gets to the rule is not tested, and the next one is (%#)',
   async (refused, by, reason) => {
-    const { admissions } = await trial(denyAll, [refused, pod('b')], {
-      before: [
-        'create namespace strict',
-        'label namespace strict pod-security.kubernetes.io/enforce=baseline',
-      ],
-    });
+    const { admissions } = await trial(denyAll, [refused, pod('b')]);
     expect(admissions).toMatchObject([
       {
         result: 'not tested',

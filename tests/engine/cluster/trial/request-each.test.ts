@@ -105,7 +105,7 @@ test.each([
 
 describe('another user', () => {
   test('needs no permissions, even for a role, and a rule’s own check still asks RBAC', async () => {
-    const { rows } = await trial(
+    const { admissions } = await trial(
       policy(
         "request.userInfo.username == 'jane' && request.userInfo.groups == ['dev', 'ops', 'system:authenticated'] && !authorizer.group('').resource('secrets').check('get').allowed()",
       ),
@@ -117,7 +117,8 @@ describe('another user', () => {
       ],
       { user: 'jane', groups: ['dev', 'ops'] },
     );
-    expect(rows).toEqual(['Pod a: allowed', 'ClusterRole b: allowed']);
+    const passed = { isAccepted: true, verdicts: [{ result: 'depends', about: 'the permissions of jane' }] };
+    expect(admissions).toMatchObject([passed, passed]);
   });
 
   test('can be a service account, and is told why a rule doesn’t match', async () => {

@@ -80,7 +80,9 @@ test.for<[object[] | undefined, string[]]>([
 const stored = { namespace: 'shop', uid: '1234567', generation: 2 };
 const ownedBy = (apiVersion: string, kind: string) => ({
   namespace: 'shop',
-  ownerReferences: [{ apiVersion, kind, name: 'a', uid: '1234567', controller: true }],
+  ownerReferences: [
+    { apiVersion, kind, name: 'a', uid: '1234567', controller: true, blockOwnerDeletion: true },
+  ],
 });
 
 test('a StatefulSet’s Pod has its owner, its labels, and its claims in place of volumes with their names', () => {
@@ -91,11 +93,17 @@ test('a StatefulSet’s Pod has its owner, its labels, and its claims in place o
   );
   expect(made.metadata).toEqual({
     name: 'a-12345',
-    labels: { app: 'a' },
+    generateName: 'a-',
+    labels: {
+      app: 'a',
+      'apps.kubernetes.io/pod-index': '0',
+      'controller-revision-hash': '12345',
+      'statefulset.kubernetes.io/pod-name': 'a-0',
+    },
     ...ownedBy('apps/v1', 'StatefulSet'),
   });
   expect(made).toHaveProperty('spec.volumes', [
-    ...['data', 'logs'].map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
+    ...['data', 'logs'].map((name) => ({ name, persistentVolumeClaim: { claimName: `${name}-a-0` } })),
     volumes[1],
   ]);
   expect(podOf(workload('Deployment', 'a') as KubeObject)).not.toHaveProperty('spec.volumes');

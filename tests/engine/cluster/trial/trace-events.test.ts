@@ -10,7 +10,7 @@ test('each result has its namespace and its request, and a Pod from a template i
   ]);
   const { trace } = cluster;
   const tried = trace.ofKind('manifest.tried').map(({ data }) => data);
-  expect(tried.map(({ namespace }) => namespace)).toEqual(['shop', '', 'default', 'default']);
+  expect(tried.map(({ namespace }) => namespace)).toEqual(['shop', '', 'default', 'default', 'default']);
   for (const { sent = 0, object } of tried)
     expect(trace.events[sent - 1]).toMatchObject({ data: { purpose: 'trial', object } });
   expect((await cluster.kubectl('get pods -o name')).stdout).toBe('');
@@ -40,7 +40,7 @@ test('a namespace that has the labels already leaves the others alone', async ()
     [pod('a')],
     { before: ['label namespace kube-public a=b'] },
   );
-  expect([rows, notes]).toEqual([['Pod a: not matched'], []]);
+  expect([rows, notes]).toEqual([['Pod a: depends'], []]);
 });
 
 test('an object that can’t be sent keeps its request, and the note says what each request does', async () => {

@@ -35,6 +35,19 @@ export const workload = (
     metadata,
   );
 
+export const cronJob = (name: string, metadata: object = {}): object =>
+  object(
+    'CronJob batch/v1',
+    name,
+    {
+      spec: {
+        schedule: '0 3 1 1 *',
+        jobTemplate: { spec: { template: template(name, { restartPolicy: 'Never' }) } },
+      },
+    },
+    metadata,
+  );
+
 export const service = (name: string, spec: object = {}): object =>
   object('Service', name, { spec: { ports: [{ port: 80 }], ...spec } });
 

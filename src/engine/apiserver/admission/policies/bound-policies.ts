@@ -113,7 +113,7 @@ export const invocationName = ({ policy, binding }: Invocation<Policy>): string 
   binding ? `${policy.metadata.name} (${binding.metadata.name})` : (policy.metadata.name ?? '');
 
 /** Returns the request converted to the matching version, or undefined if it doesn't match. */
-function matchedBy(
+export function matchedBy(
   resources: MatchResources = {},
   attributes: AdmissionAttributes,
   context: AdmissionContext,

@@ -4,7 +4,6 @@
  */
 import type { AdmissionAttributes, AdmissionContext } from '../../../plugin-api/admission/admission.ts';
 import { perObject } from '../../per-object.ts';
-import type { FieldRead } from '../../trace-events.ts';
 import type { MatchCondition } from '../webhook.ts';
 import { activation } from './activation.ts';
 import {
@@ -16,15 +15,15 @@ import {
   PolicyCompiler,
   type Variables,
 } from './expression.ts';
-import { FieldReads } from './field-reads.ts';
+import { FieldReads, type Reads } from './field-reads.ts';
 import type { Params, PolicySpec } from './policy.ts';
 
 export interface MatchResult {
   readonly matches: boolean;
   /** Set if a condition couldn't be evaluated. */
   readonly error?: string;
-  /** The condition that was false, and the fields that the conditions read. */
-  readonly unmet?: { readonly expression: string; readonly reads: readonly FieldRead[] };
+  /** The condition that was false or had the error, and the fields that it read. */
+  readonly unmet?: Reads & { readonly expression: string };
 }
 
 export interface CompiledConditions {
@@ -48,22 +47,28 @@ export function conditionsHold(
   params: Params = null,
 ): MatchResult {
   if (conditions.length === 0) return { matches: true };
-  const reads = new FieldReads(activation(attributes, context, params, { withNamespace: false }));
-  const evaluator = new Evaluator(reads.values, variables, MATCH_CONDITIONS_BUDGET);
-  const errors = new Set<string>();
+  const values = activation(attributes, context, params, { withNamespace: false });
+  const evaluator = new Evaluator(values, variables, MATCH_CONDITIONS_BUDGET);
+  const unmetBy = (condition: CompiledExpression): NonNullable<MatchResult['unmet']> => {
+    const reads = new FieldReads(values);
+    new Evaluator(reads.values, variables).evaluate(condition);
+    return { expression: condition.expression, ...reads.all };
+  };
+  const errors = new Map<string, CompiledExpression>();
   try {
     const results = conditions.map((condition) => [condition, evaluator.evaluate(condition)] as const);
-    for (const [{ expression }, result] of results) {
-      if ('error' in result) errors.add(result.error);
-      else if (result.value === false) return { matches: false, unmet: { expression, reads: reads.all } };
+    for (const [condition, result] of results) {
+      if ('error' in result) errors.set(result.error, condition);
+      else if (result.value === false) return { matches: false, unmet: unmetBy(condition) };
     }
   } catch (error) {
     if (error instanceof OutOfBudget) return { matches: false, error: error.message };
     throw error;
   }
-  if (errors.size === 0) return { matches: true };
-  const all = [...errors].join(', ');
-  return { matches: false, error: errors.size > 1 ? `[${all}]` : all };
+  const [failed] = errors.values();
+  if (!failed) return { matches: true };
+  const all = [...errors.keys()].join(', ');
+  return { matches: false, error: errors.size > 1 ? `[${all}]` : all, unmet: unmetBy(failed) };
 }
 
 export const compiledWebhookConditions = perObject((given: readonly MatchCondition[]): CompiledConditions => {

@@ -87,7 +87,7 @@ export class MutatingPolicyRound {
       void errors.push({ invocation, message, reason: 'Invalid', unapplied });
     const { matches, error, unmet } = conditionsHold(compiled, attributes, context, params);
     if (error !== undefined) fail(error);
-    if (unmet) traceEvaluation(policy, { result: 'not matched', ...unmet }, attributes, context);
+    else if (unmet) traceEvaluation(policy, { result: 'not matched', ...unmet }, attributes, context);
     if (!matches) return attributes;
     const key = keyOf(invocation, params);
     if (this.#reinvocation.second && !this.#due.has(key)) return attributes;

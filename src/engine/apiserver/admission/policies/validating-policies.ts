@@ -29,7 +29,7 @@ import {
   OutOfBudget,
 } from './expression.ts';
 import { FieldReads } from './field-reads.ts';
-import { compileConditions, conditionsHold } from './match-conditions.ts';
+import { compileConditions, conditionsHold, type MatchResult } from './match-conditions.ts';
 import type { Params, ValidatingAdmissionPolicy, Validation } from './policy.ts';
 
 /** Why a policy rejects a request. */
@@ -179,20 +179,20 @@ function evaluate(
   const { spec } = policy;
   const compiled = compiledPolicy(policy);
   const errorDenial = (message: string) => (spec.failurePolicy === 'Ignore' ? undefined : { message });
-  const failed = (message: string): PolicyResult => ({
+  const failed = (message: string, why?: MatchResult['unmet']): PolicyResult => ({
     ...nothing,
     denials: [errorDenial(message)],
-    evaluation: { result: 'failed', message },
+    evaluation: { result: 'failed', message, ...why },
   });
   const { matches, error, unmet } = conditionsHold(compiled, attributes, context, params);
-  if (error !== undefined) return failed(error);
+  if (error !== undefined) return failed(error, unmet);
   if (!matches) return { ...nothing, evaluation: { result: 'not matched', ...unmet } };
   const values = activation(attributes, context, params);
   const reads = new FieldReads(values);
   const evaluator = new Evaluator(reads.values, compiled.variables);
   try {
     const results = compiled.validations.map((validation) => evaluator.evaluate(validation));
-    const passed: Evaluation = { result: 'allowed', reads: reads.all };
+    const passed: Evaluation = { result: 'allowed', ...reads.all };
     const messages = messagesOf(evaluator, compiled.messages);
     const denials = results.map((result, index) => {
       if ('error' in result) return errorDenial(result.error);
@@ -222,7 +222,7 @@ function firstFailure(
   if (!validation || !result) return undefined;
   const reads = new FieldReads(values);
   new Evaluator(reads.values, variables).evaluate(validation);
-  const why = { expression: validation.expression, reads: reads.all };
+  const why = { expression: validation.expression, ...reads.all };
   if ('error' in result) return { result: 'failed', message: result.error, ...why };
   return { result: 'denied', message: denials[index]?.message ?? '', ...why };
 }

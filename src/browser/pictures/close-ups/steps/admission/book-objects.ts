@@ -28,8 +28,18 @@ export const DAY_PODS = [
   'has-sidecar',
 ].map((name) => `Pod ${name}`);
 
+export const digest = (value: unknown): string =>
+  hexadecimal(sha256(utf8(JSON.stringify(value)))).slice(0, 8);
+
 export const digestOf = (requests: Requests, titles: readonly string[]): string =>
-  hexadecimal(sha256(utf8(JSON.stringify(titles.map((title) => requests.get(title)?.sent))))).slice(0, 8);
+  digest(titles.map((title) => requests.get(title)?.sent));
+
+/** One for each object in the book's files. If you change one, admission-table.test.ts prints the new list. */
+export const OBJECT_DIGESTS: readonly string[] = `31cc60ec f77114d4 be39dee8 d99b08ce b06eead2 00676cbe ea563fe8 de650182
+  0cf85ed4 3413746b 72f11a49 ea1c164b 0230dfd2 9098dd7e 17e51a97 9801cdac 89c7efb8`.split(/\s+/);
+
+/** The book's objects belong to the book's cluster, so their namespaces and their user aren't guesses. */
+export const isBooksObject = (sent: unknown): boolean => OBJECT_DIGESTS.includes(digest(sent ?? null));
 
 /** @param isTrying the reader's rule is about the goal, so a hint is welcome */
 export function judged(

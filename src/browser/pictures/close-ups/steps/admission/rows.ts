@@ -17,8 +17,10 @@ import { type MarkedLine, markedLines, rootOf } from './marked-lines.ts';
 export interface RowAnswer {
   readonly result: Result;
   readonly by: string;
-  /** The message, or what was changed. */
+  /** The message, what was changed, or how to settle a guess. */
   readonly words: string;
+  /** What a result of `depends` depends on. */
+  readonly about?: string | undefined;
 }
 
 export interface Row {
@@ -26,11 +28,11 @@ export interface Row {
   readonly title: string;
   /** What the row counts as. For a workload, that may be its Pods' result. */
   readonly result: Result;
-  /** A request that wasn't tested has none. */
+  /** A request has none if it wasn't tested, or if it depends on a guess. */
   readonly ending?: 'accepted' | 'rejected' | undefined;
   readonly answers: readonly RowAnswer[];
   /** Such as a Deployment's Pods. */
-  readonly dependent?: Row | undefined;
+  readonly dependents?: readonly Row[] | undefined;
 }
 
 /** A request in an open row. */
@@ -51,11 +53,13 @@ export interface Table {
   readonly rules: EventData['trial.started']['rules'];
   /** What the rules wait for that matched nothing. */
   readonly waiting: readonly string[];
+  /** The file to check on a real cluster. Only creations and updates can be checked with `kubectl apply`. */
+  readonly fileToCheck?: string | undefined;
   /** A file that couldn't be used, and why. */
   readonly failure?: { readonly file: string; readonly words: string } | undefined;
   /** The title of the open row. */
   readonly open?: string | undefined;
-  /** The open row's request and its dependent. The one that decided comes first. */
+  /** The open row's request and its dependents. The one that decided comes first. */
   readonly details?: readonly Detail[] | undefined;
 }
 
@@ -83,14 +87,13 @@ export function tableOf(
   const noted = ofKind(events, 'manifest.noted').map(({ data: { file, line, message, isWarning } }) =>
     isWarning ? `${file}, line ${line}: ${message}` : message,
   );
-  const details = open && [
-    detailOf(subject, open),
-    ...(open.dependent ? [detailOf(dependentTitle(open.dependent), open.dependent)] : []),
-  ];
+  const own = open ? [detailOf(subject, open)] : [];
+  const others = open?.dependents.map((each) => detailOf(dependentTitle(each, open), each)) ?? [];
   const started = ofKind(events, 'trial.started').at(-1)?.data;
   const matched = new Set(
     [...requests.values()]
-      .flatMap(({ verdicts, dependent }) => [...verdicts, ...(dependent?.verdicts ?? [])])
+      .flatMap((admission) => [admission, ...admission.dependents])
+      .flatMap(({ verdicts }) => verdicts)
       .flatMap(({ by, result }) => (result === 'not matched' ? [] : by)),
   );
   return {
@@ -104,9 +107,13 @@ export function tableOf(
     waiting: (started?.rules ?? [])
       .filter(({ name }) => requests.size > 0 && !matched.has(name))
       .map(({ name, waitsFor }) => `${name} didn’t run on any of these. It waits for ${waitsFor}.`),
+    fileToCheck:
+      started?.wanted === 'objects' && started.rules.length > 0 && [...requests.values()].some(isApplied)
+        ? started.file
+        : undefined,
     failure: failureIn({ events }),
     open: open && subject,
-    details: open && deciding(open) !== open ? details?.toReversed() : details,
+    details: open && (deciding(open) === open ? [...own, ...others] : [...others, ...own]),
   };
 }
 
@@ -120,13 +127,20 @@ export function failureIn({ events }: Pick<Run, 'events'>): Table['failure'] {
   return undefined;
 }
 
-const dependentTitle = ({ kind }: Admission): string => `Its ${kind}s`;
+const isApplied = ({ operation, isFromFile }: Admission): boolean =>
+  isFromFile && (operation === 'create' || operation === 'update');
+
+function dependentTitle({ kind, name, operation }: Admission, owner: Admission): string {
+  if (kind === owner.kind && name === owner.name) return `A controller’s ${operation}`;
+  const isExpected = operation === 'create' || operation === owner.operation;
+  return `Its ${kind.endsWith('s') ? kind : `${kind}s`}${isExpected ? '' : ` (${operation})`}`;
+}
 
 const endingOf = ({ result, isAccepted }: Admission): Row['ending'] =>
-  result === 'not tested' ? undefined : isAccepted ? 'accepted' : 'rejected';
+  result === 'not tested' || result === 'depends' ? undefined : isAccepted ? 'accepted' : 'rejected';
 
 function rowOf(title: string, admission: Admission): Row {
-  const { verdicts, result, dependent } = admission;
+  const { verdicts, result, dependents } = admission;
   const notable = verdicts.filter(isNotable).map((verdict) => answerOf(verdict, admission));
   const names = verdicts.filter((each) => each.result === result && isRules(each)).map(({ by }) => by);
   const by = names.length > 2 ? `${names.length} rules` : names.join(' and ') || 'any rule';
@@ -135,11 +149,12 @@ function rowOf(title: string, admission: Admission): Row {
     result: deciding(admission).result,
     ending: endingOf(admission),
     answers: isNotable(admission) ? notable : [{ result, by, words: '' }, ...notable],
-    dependent: dependent && rowOf(dependentTitle(dependent), dependent),
+    dependents: dependents.map((each) => rowOf(dependentTitle(each, admission), each)),
   };
 }
 
-function answerOf({ result, by, message = '' }: RuleVerdict, { events }: Admission): RowAnswer {
+function answerOf({ result, by, message = '', about }: RuleVerdict, { events }: Admission): RowAnswer {
+  if (about) return { result, by, about, words: message };
   const operation =
     ofKind(events, 'admission.failed').find(({ data }) => data.hook === by)?.data.unapplied?.operation ??
     ofKind(events, 'policy.evaluated').find(({ data }) => data.policy === by && data.message === message)

@@ -12,17 +12,18 @@ const commands: Readonly<Record<string, string>> = {
 };
 
 export function SendControls({ rules }: Pick<Table, 'rules'>): ComponentChildren {
-  const { request, user, groups, busyDay } = useContext(ControlsContext).settings;
+  const { request, user, groups, extra, busyDay } = useContext(ControlsContext).settings;
   if (!busyDay || request === undefined) return null;
   const requests = [...new Set(['create', ...rules.flatMap(({ requests }) => requests), `${request}`])];
   const options = requests.map((name): Option => [name, commands[name] ?? name]);
-  const hasUser = rules.some(({ readsUser }) => readsUser) || `${user}${groups}` !== '';
+  const hasUser = rules.some(({ readsUser }) => readsUser) || `${user}${groups}${extra}` !== '';
   if (options.length === 1 && !hasUser) return null;
   return (
     <div class="request-controls">
       {options.length > 1 && <Choice setting="request" label="Request" options={options} />}
       {hasUser && <Field setting="user" label="User" placeholder="kubernetes-admin" />}
       {hasUser && <Field setting="groups" label="Groups" placeholder="such as dev, ops" />}
+      {hasUser && <Field setting="extra" label="Extra" placeholder="key=value, key=value" />}
     </div>
   );
 }

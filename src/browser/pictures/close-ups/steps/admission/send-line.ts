@@ -1,18 +1,38 @@
 /** The busy day's line in the programs of steps 7 and 9, and the options in it. */
 import { codeOf } from '../../places/code.ts';
-import { formatLiteral } from '../../places/constants.ts';
+import { formatLiteral, LITERAL, parseLiteral } from '../../places/constants.ts';
 import { lines } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
-import { type Place, type Places, type Settings, Unsure } from '../../places/place.ts';
+import { type Place, type Places, type Setting, type Settings, Unsure } from '../../places/place.ts';
 
 const START = "display(await cluster.sendEach('objects.yaml'";
 
-const defaults: Settings = { request: 'create', user: '', groups: [] };
+const defaults: Settings = { request: 'create', user: '', groups: [], extra: [] };
+
+/** As a setting, `extra` is a list such as `['key=a', 'key=b']`. In the program, it's `{ 'key': ['a', 'b'] }`. */
+function formatExtra(pairs: Setting): string {
+  const lists = new Map<string, string[]>();
+  for (const pair of [pairs].flat()) {
+    const [key = '', ...value] = `${pair}`.split('=');
+    lists.set(key.trim(), [...(lists.get(key.trim()) ?? []), value.join('=').trim()]);
+  }
+  return `{ ${[...lists].map(([key, values]) => `${formatLiteral(key)}: ${formatLiteral(values)}`).join(', ')} }`;
+}
+
+const ENTRY = `(${LITERAL}|\\w+) : (${LITERAL})`;
+const EXTRA = new RegExp(`extra : \\{ (?:${ENTRY} (?:, )?)*\\}`);
+
+/** @param source the statement's tokens, with a space between them */
+const extraIn = (source: string): [key: string, values: Setting][] =>
+  [...(EXTRA.exec(source)?.[0] ?? '').matchAll(new RegExp(ENTRY, 'g'))].map(([, key = '', values = '']) => [
+    /^\w/.test(key) ? key : `${parseLiteral(key)}`,
+    parseLiteral(values),
+  ]);
 
 function lineWith(options: Settings): string {
   const fields = Object.entries(options)
     .filter(([name, value]) => `${value}` !== `${defaults[name]}`)
-    .map(([name, value]) => `  ${name}: ${formatLiteral(value)},\n`);
+    .map(([name, value]) => `  ${name}: ${(name === 'extra' ? formatExtra : formatLiteral)(value)},\n`);
   return `${START}${fields.length > 0 ? `, {\n${fields.join('')}}` : ''}));`;
 }
 
@@ -28,12 +48,17 @@ const placeOf = (name?: string): Place => ({
     const after = code.matches(".run('nginx'").length > 0 ? ".run('nginx'" : "kubectl('run ";
     const line = lines(source || lineWith(defaults), { after }).find(text);
     if (!name || !line) return line;
+    const extra = extraIn(source);
+    const pairs = extra.flatMap(([key, values]) => [values].flat().map((value) => `${key}=${value}`));
     const given = Object.keys(defaults).flatMap((key) => {
-      const value = literal(`${key}: `).find(source)?.value;
+      const value =
+        key === 'extra' && EXTRA.test(source)
+          ? pairs
+          : literal(`${key}: `).find(source.replace(EXTRA, ''))?.value;
       return value === undefined ? [] : [[key, value]];
     });
     // Writing the options again would lose any others.
-    if (start && tokens.filter((token) => token === ':').length > given.length)
+    if (start && tokens.filter((token) => token === ':').length > given.length + extra.length)
       throw Unsure.edited(text, start.range[0]);
     const options: Settings = { ...defaults, ...Object.fromEntries(given) };
     return {

@@ -28,11 +28,16 @@ export function tableStops({ rows, open, failure, waiting }: Table): Stop[] {
   return stops.map((stop) => ({ ...stop, caption: caption ?? stop.caption }));
 }
 
-function storyOf({ title, ending, dependent }: Row): string {
-  if (!ending) return `${title} never got to your rule, so it wasn’t tested.`;
-  if (dependent && dependent.ending !== 'accepted')
-    return `${title} is ${ending}, but ${dependent.title.replace('Its', 'its')} are ${dependent.ending ?? 'not tested'}.`;
-  return `${title} is ${ending === 'accepted' ? ending : 'rejected, so nothing changes'}.`;
+function storyOf({ title, result, ending, answers, dependents = [] }: Row): string {
+  const about = [...answers, ...dependents.flatMap((each) => each.answers)].find((each) => each.about)?.about;
+  if (result === 'depends') return `The answer for ${title} depends on ${about}.`;
+  if (!ending && !about) return `${title} never got to your rule, so it wasn’t tested.`;
+  const stopped = dependents.find((each) => each.ending === 'rejected' || each.result === 'not tested');
+  if (stopped) {
+    const what = stopped.title.replace(/^\w/, (letter) => letter.toLowerCase());
+    return `${title} is accepted, but ${what} ${what.startsWith('its') ? 'are' : 'is'} ${stopped.ending ?? 'not tested'}.`;
+  }
+  return `${title} is ${ending === 'rejected' ? 'rejected, so nothing changes' : 'accepted'}.`;
 }
 
 const ROWS_MAX = 14;

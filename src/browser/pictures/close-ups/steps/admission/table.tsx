@@ -16,6 +16,7 @@ export const toneOfResult: Readonly<Record<Result, Tone>> = {
   ignored: 'reader',
   warned: 'reader',
   audited: 'server',
+  depends: 'reader',
   changed: 'reader',
   'not tested': 'quiet',
   allowed: 'good',
@@ -73,9 +74,17 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
         open={open}
         details={details}
       />
+      {table.fileToCheck && <LastCheck file={table.fileToCheck} />}
     </div>
   );
 }
+
+const LastCheck = ({ file }: { file: string }): ComponentChildren => (
+  <Note
+    tone="quiet"
+    text={`As a last check, run \`kubectl apply --dry-run=server -f ${file}\` on a test cluster that has your rule. It checks these objects, but not what controllers make from them.`}
+  />
+);
 
 function Notes({ notes }: Pick<Table, 'notes'>): ComponentChildren {
   const paragraphs = notes.map((note) => <Note key={note} text={note} />);
@@ -121,11 +130,11 @@ function Rows({
         onKeyDown={moveFocus}
       >
         <Cells row={row} />
-        {row.dependent && (
-          <span class="dependent" data-waits={time <= 1 || undefined}>
-            <Cells row={row.dependent} />
+        {row.dependents?.map((dependent) => (
+          <span key={dependent.title} class="dependent" data-waits={time <= 1 || undefined}>
+            <Cells row={dependent} />
           </span>
-        )}
+        ))}
       </button>
       {row.title === open && details && <OpenRow details={details} />}
     </div>
@@ -162,7 +171,8 @@ const Ending = ({ ending }: Pick<Row, 'ending'>): ComponentChildren => (
   </span>
 );
 
-function sourceOf({ result, by }: RowAnswer): string {
+function sourceOf({ result, by, about }: RowAnswer): string {
+  if (about) return `on ${about}, for ${by}`;
   if (result === 'not tested') return by && `because ${by} refused it first`;
   return `${result === 'failed' || result === 'ignored' ? 'in' : 'by'} ${by}`;
 }

@@ -8,7 +8,7 @@ import {
 import { podsOf } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { BUSY_DAY, type CloseUp } from '../../close-up.ts';
-import type { Judgment, Requests } from './book-objects.ts';
+import { isBooksObject, type Judgment, type Requests } from './book-objects.ts';
 import { byTitle, failureIn, type Table, tableOf } from './rows.ts';
 import { Summary, tableStops } from './summary.tsx';
 import { TablePanel } from './table.tsx';
@@ -26,7 +26,7 @@ const isBooksPod = ({ kind, namespace, name, operation, isFromFile }: Admission)
   !isFromFile && `${operation} ${kind} ${namespace}/${name}` === 'create Pod default/nginx';
 
 /** Among the reader's objects, the book's nginx could pass for one of theirs. */
-const rowsOf = (run: Run, admissions = admissionsOf(run)): Requests =>
+const rowsOf = (run: Run, admissions = admissionsOf(run, isBooksObject)): Requests =>
   byTitle(hasSentFile(run) ? admissions.filter((each) => !isBooksPod(each)) : admissions);
 
 /** The drawing of one Pod can't show other kinds, updates, or what a mutating policy in policy.yaml did. */
@@ -55,7 +55,7 @@ export function withTable<Facts extends object>(
       return [BUSY_DAY, ...requests.keys(), ...(hasSentObjects(run) || hasSentFile(run) ? [] : podsOf(run))];
     },
     read(run, subject) {
-      const admissions = admissionsOf(run);
+      const admissions = admissionsOf(run, isBooksObject);
       const requests = rowsOf(run, admissions);
       const facts =
         subject === BUSY_DAY || requests.has(subject)

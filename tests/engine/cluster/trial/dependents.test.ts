@@ -1,0 +1,180 @@
+/** A trial sends what kubectl and the controllers would send, and every denial or warning counts for the pasted object. */
+import { describe, expect, test } from 'vitest';
+import { binding, cronJob, object, pod, policy, rule, service, trial, workload } from './trial.ts';
+
+/** For each row, what controllers sent for it. */
+const dependents = async (...args: Parameters<typeof trial>): Promise<string[]> =>
+  (await trial(...args)).admissions.map((each) =>
+    each.dependents.map(({ kind, result }) => `${kind} ${result}`).join(', '),
+  );
+
+const claim = { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } };
+const database = (name: string, spec: object = {}): object =>
+  workload('StatefulSet', name, {
+    volumeClaimTemplates: [{ metadata: { name: 'data' }, ...claim }],
+    ...spec,
+  });
+const scratch = { volumes: [{ name: 'tmp', ephemeral: { volumeClaimTemplate: claim } }] };
+const denying = (resources: string, operation = 'CREATE'): object =>
+  policy('false', rule(resources, operation));
+
+describe('a request', () => {
+  const ANNOTATION = "'kubectl.kubernetes.io/last-applied-configuration'";
+
+  test('has the annotation of kubectl apply, unless a controller sends it', async () => {
+    const { rows } = await trial(
+      policy(`!object.metadata.?annotations[${ANNOTATION}].hasValue()`, rule('pods')),
+      [pod('a'), workload('Deployment', 'b')],
+    );
+    expect(rows).toEqual(['Pod a: denied', 'Deployment b: allowed']);
+  });
+
+  test('changes that annotation in an update', async () => {
+    const same = policy(
+      'object.metadata.annotations == oldObject.metadata.annotations',
+      rule('services', 'UPDATE'),
+    );
+    const objects = [service('a'), service('b'), service('b', { ports: [{ port: 81 }] })];
+    const { rows } = await trial(same, objects, { request: 'update' });
+    expect(rows).toEqual(['Service a (update): allowed', 'Service b (update): denied']);
+  });
+
+  test('goes without it if the object is too large', async () => {
+    const large = object('ConfigMap', 'a', { data: { text: 'x'.repeat(270_000) } });
+    const { rows, notes } = await trial(policy('true'), [large]);
+    expect([rows, notes]).toEqual([['ConfigMap a: allowed'], [expect.stringContaining('--server-side')]]);
+  });
+
+  test('for a Namespace is in that namespace', async () => {
+    const reserved = policy("!has(request.namespace) || request.namespace != 'a'", rule('namespaces'));
+    const { rows } = await trial(reserved, [object('Namespace', 'a'), object('Namespace', 'b')]);
+    expect(rows).toEqual(['Namespace a: denied', 'Namespace b: allowed']);
+  });
+});
+
+describe('a creation', () => {
+  test('of a workload counts with its claims, and a StatefulSet without them gets no Pod', async () => {
+    const objects = [
+      database('a'),
+      database('b', { replicas: 0 }),
+      workload('Deployment', 'c', {}, scratch),
+      pod('d', scratch),
+    ];
+    expect(await dependents(denying('persistentvolumeclaims'), objects)).toEqual([
+      'PersistentVolumeClaim denied',
+      'PersistentVolumeClaim denied',
+      'PersistentVolumeClaim denied, Pod not matched',
+      'PersistentVolumeClaim denied',
+    ]);
+  });
+
+  test('only counts with its own objects, although they have no owner', async () => {
+    const notB = policy(
+      "!['data-b-0', 'b'].exists(name, name in [object.metadata.name, object.metadata.namespace])",
+      rule('persistentvolumeclaims serviceaccounts endpoints', 'CREATE'),
+    );
+    const objects = [
+      database,
+      (name: string) => service(name, { selector: { app: name } }),
+      (name: string) => object('Namespace', name),
+    ].flatMap((make) => ['a', 'b', 'c'].map((name) => make(name)));
+    const { rows } = await trial(notB, objects);
+    expect(rows.filter((row) => row.endsWith('denied'))).toEqual([
+      'StatefulSet b: denied',
+      'Service b: denied',
+      'Namespace b: denied',
+    ]);
+  });
+
+  test('of a Namespace counts with its ServiceAccount, even if an earlier object needed it', async () => {
+    const objects = [
+      pod('a', {}, { namespace: 'shop' }),
+      object('Namespace', 'shop'),
+      pod('b', {}, { namespace: 'assumed' }),
+    ];
+    expect(await dependents(denying('serviceaccounts configmaps'), objects)).toEqual([
+      '',
+      expect.stringMatching(/^(?=.*ServiceAccount denied)(?=.*ConfigMap denied)/),
+      '',
+    ]);
+  });
+
+  test('counts with a controller’s updates', async () => {
+    const objects = [workload('Deployment', 'a'), workload('Deployment', 'a', { replicas: 2 })];
+    expect((await trial(denying('replicasets', 'UPDATE'), objects)).rows).toEqual([
+      'Deployment a: not matched',
+      'Deployment a (update): denied',
+    ]);
+  });
+
+  test.each([
+    [workload('DaemonSet', 'a', {}, { nodeSelector: { pool: 'gpu' } }), 'size(object.spec.tolerations) == 6'],
+    [workload('Deployment', 'a', { replicas: 0 }), "object.metadata.ownerReferences[0].kind == 'ReplicaSet'"],
+    [database('a', { replicas: 0 }), "object.spec.hostname == 'a-0'"],
+  ])('without a Pod gets a stand-in that looks like its controller’s (%#)', async (each, expression) => {
+    expect(await dependents(policy(expression, rule('pods', 'CREATE')), [each])).toEqual(['Pod allowed']);
+  });
+});
+
+test('scaling up counts with the new Pod', async () => {
+  expect(await dependents(denying('pods'), [workload('Deployment', 'a')], { request: 'scale' })).toEqual([
+    'Pod denied',
+  ]);
+});
+
+describe('a deletion', () => {
+  const owned = { ownerReferences: [{ apiVersion: 'v1', kind: 'Secret', name: 'owner', uid: 'elsewhere' }] };
+  const deletesClaims = { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } };
+  test.each([
+    ['replicasets', [workload('Deployment', 'a')], 'denied'],
+    ['jobs', [cronJob('a')], 'denied'],
+    ['controllerrevisions', [workload('DaemonSet', 'a')], 'denied'],
+    ['endpointslices', [service('a', { selector: { app: 'a' } })], 'denied'],
+    ['persistentvolumeclaims', [database('a', deletesClaims)], 'denied'],
+    ['persistentvolumeclaims', [database('a')], 'not matched'],
+    ['configmaps', [object('Secret', 'owner'), object('ConfigMap', 'a', {}, owned)], 'denied'],
+  ])('reaches the garbage collector, for %s (%#)', async (resource, objects, result) => {
+    const notByCollector = policy(
+      "!request.userInfo.username.endsWith('collector')",
+      rule(resource, 'DELETE'),
+    );
+    const { rows } = await trial(notByCollector, objects, { request: 'delete', user: 'jane' });
+    expect(rows[0]).toContain(`(delete): ${result}`);
+  });
+
+  test('of a Namespace reaches what’s in it', async () => {
+    const objects = [object('Namespace', 'shop'), workload('Deployment', 'a', {}, {}, { namespace: 'shop' })];
+    const { rows } = await trial(denying('pods', 'DELETE'), objects, { request: 'delete' });
+    expect(rows).toEqual(['Deployment a (delete): denied', 'Namespace shop (delete): denied']);
+  });
+});
+
+describe('a built-in plugin', () => {
+  const allowPods = [policy('true', rule('pods', 'CREATE')), binding()];
+
+  test('counts if it denies', async () => {
+    const quota = object('ResourceQuota', 'q', { spec: { hard: { 'limits.memory': '1Gi' } } });
+    const { rows, admissions } = await trial(allowPods, [quota, pod('a'), workload('Deployment', 'b')]);
+    expect(rows).toEqual(['ResourceQuota q: not matched', 'Pod a: denied', 'Deployment b: denied']);
+    expect(admissions[1]?.verdicts.map(({ by }) => by)).toEqual(['ResourceQuota', 'p']);
+  });
+
+  test.each([
+    ['warn', 'warned'],
+    ['enforce', 'denied'],
+  ])('counts with PodSecurity’s %s', async (mode, result) => {
+    const before = [`label namespace default pod-security.kubernetes.io/${mode}=baseline`];
+    const { rows } = await trial(allowPods, [pod('a', { hostPID: true })], { before });
+    expect(rows).toEqual([`Pod a: ${result}`]);
+  });
+
+  test('doesn’t count for a deprecated API', async () => {
+    const { admissions } = await trial(allowPods, [object('Endpoints', 'a')]);
+    expect(admissions).toMatchObject([{ result: 'not matched', verdicts: [{}, { result: 'warned' }] }]);
+  });
+});
+
+test('a webhook configuration in the place of a policy gets advice', async () => {
+  const configuration = object('MutatingWebhookConfiguration admissionregistration.k8s.io/v1', 'a');
+  await expect(trial([configuration], [pod('a')])).rejects.toThrow('copy its `rules` and selectors');
+});
