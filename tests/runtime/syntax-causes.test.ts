@@ -63,6 +63,15 @@ describe.each([
     });
     expect(errorOf(convert(`const a = \`\n${manifest}\`;`))).toBeUndefined();
   });
+
+  test('a pasted webhook configuration gets its own advice', () => {
+    const manifest =
+      'apiVersion: admissionregistration.k8s.io/v1\nkind: MutatingWebhookConfiguration\nwebhooks:\n  - name: a.example.com\n    sideEffects: None\n    clientConfig:\n      service: { name: a, namespace: b }\n    rules:\n      - resources:\n          - pods\n';
+    for (const comment of ['', '# From our chart.\n'])
+      expect(errorOf(convert(comment + manifest))).toMatchObject({
+        hint: expect.stringContaining('copy its `rules`'),
+      });
+  });
 });
 
 test('a name of the engine that is not imported comes with its import', () => {

@@ -119,6 +119,7 @@ export async function answerPrompt(
           ...(standInsOf(completed.sim).options.healthy ? [] : newStandIns(trace, before, programs)),
           ...gaps,
           ...(isMissed ? [NO_KUBE_SYSTEM] : []),
+          ...(missesOwnWebhook(line, result, trace) ? [OWN_WEBHOOK] : []),
         ]
       : gaps;
   const notes = sentences.map((note) => `${note}\n`).join('');
@@ -135,6 +136,14 @@ export async function answerPrompt(
     ...(edited.length > 0 && { saved: savedAgain(edited) }),
   };
 }
+
+const OWN_WEBHOOK =
+  'Your webhook is a function in this program, so it has no configuration here. On a real cluster, it would have one.';
+
+const missesOwnWebhook = (line: string, { stderr }: CommandResult, trace: Trace): boolean =>
+  /webhookconfiguration/i.test(line) &&
+  stderr.startsWith('No resources found') &&
+  trace.ofKind('hook.called').length > 0;
 
 async function installMetricsServer(cluster: Prompted): Promise<EarlierCommand[]> {
   const [line, stdin, startedAt] = ['apply -f -', metricsManifest, cluster.now];

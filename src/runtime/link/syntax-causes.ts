@@ -32,6 +32,7 @@ export function causeOfSyntaxError(source: string, reported: SyntaxMistake): Syn
   const words = wordsOf(source).filter((word) => word.line <= line);
   const runaway = runawayText(source, words, line) ?? unterminatedPattern(lines, line, message);
   return (
+    webhookConfigurationIn(source) ??
     yamlAround(lines, runaway?.line ?? line) ??
     runaway ??
     danglingDot(words) ??
@@ -63,7 +64,7 @@ export function pastedManifest(js: string): SyntaxMistake | undefined {
   if (starts.length === 0) return undefined;
   const lines = starts.map(({ index }) => js.slice(0, index).split('\n').length);
   const word = wordsOf(js).find(({ text, line }) => text === 'apiVersion' && lines.includes(line));
-  return word && yamlAt(word.line, word.column, js);
+  return word && (webhookConfigurationIn(js) ?? yamlAt(word.line, word.column));
 }
 
 /** The tokens up to the first error. */
@@ -131,16 +132,23 @@ function yamlAround(lines: readonly string[], line: number): SyntaxMistake | und
   while (isYaml(last + 1)) last++;
   const block = lines.slice(first, last + 1);
   return block.some((text) => onlyYaml.test(text))
-    ? yamlAt(first + 1, (block[0] ?? '').search(/\S/) + 1, lines.join('\n'))
+    ? yamlAt(first + 1, (block[0] ?? '').search(/\S/) + 1)
     : undefined;
 }
 
-function yamlAt(line: number, column: number, source: string): SyntaxMistake {
-  const webhooks = /^\s*kind: *(\w+WebhookConfiguration)\s*$/m.exec(source)?.[1];
-  const hint = webhooks
-    ? webhookAdvice(webhooks)
-    : "Write it with braces, commas and quotes, as in `ports: [{ name: 'web', containerPort: 80 }],`. To apply YAML as it is, use the Playground.";
-  return { line, column, message: 'This looks like YAML, but this program is TypeScript.', hint };
+const yamlAt = (line: number, column: number): SyntaxMistake => ({
+  line,
+  column,
+  message: 'This looks like YAML, but this program is TypeScript.',
+  hint: "Write it with braces, commas and quotes, as in `ports: [{ name: 'web', containerPort: 80 }],`. To apply YAML as it is, use the Playground.",
+});
+
+function webhookConfigurationIn(source: string): SyntaxMistake | undefined {
+  const match = /^kind: *(\w+WebhookConfiguration)\s*$/m.exec(source);
+  const before = source.slice(0, match?.index);
+  // In a template string, it's a manifest that the program applies.
+  if (!match?.[1] || before.split('`').length % 2 === 0) return undefined;
+  return { ...yamlAt(before.split('\n').length, 1), hint: webhookAdvice(match[1]) };
 }
 
 /** The parser takes anything after a dot for a name, even a `}` or the next line's `return`. */

@@ -5,23 +5,25 @@ import { pluginOrder } from '../../apiserver/admission/order.ts';
 import type { AdmissionAttributes, AdmissionChain } from '../../plugin-api/admission/admission.ts';
 import { type Authorizer, allow, noOpinion } from '../../plugin-api/authorization/authorizer.ts';
 import type { ClusterParts } from '../parts.ts';
-import type { Guesses } from './guesses.ts';
 
 /** No policy, webhook, quota or security level applies to this user's requests. */
 export const SETUP_USER = 'one-pod-setup';
 
-/** Returns a function that closes both again. */
+/**
+ * Returns a function that closes both again.
+ * @param watched wraps the chain that has the reader's rules
+ */
 export function openAccess(
   { server, options }: ClusterParts,
   user: string | undefined,
-  guesses: Guesses,
+  watched: (chain: AdmissionChain) => AdmissionChain,
 ): () => void {
   const { admission, authorizers } = server;
   const places = pluginOrder.map(({ name }) => name).filter(isPlace);
   const withoutRules = createAdmissionChain({
     disabled: [...(options.admission?.disabled ?? []), ...places, 'PodSecurity', 'ResourceQuota'],
   });
-  const withRules = guesses.watched(admission);
+  const withRules = watched(admission);
   const chainFor = (attributes: AdmissionAttributes): AdmissionChain =>
     attributes.user.name === SETUP_USER ? withoutRules : withRules;
   const either: AdmissionChain = {

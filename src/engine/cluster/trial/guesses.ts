@@ -24,7 +24,7 @@ import type { Guess } from './trace-events.ts';
 
 type Kind = { readonly apiVersion?: string; readonly kind?: string };
 type RoleBinding = KubeObject & { readonly subjects?: readonly Readonly<Record<string, string>>[] };
-type Outcome = EventData['admission.guessed']['outcome'];
+type GuessOutcome = EventData['admission.guessed']['outcome'];
 
 /** This outlives a trial, because policy.yaml may supply a namespace for objects.yaml. */
 const factsOf = perSimulation(() => ({
@@ -121,7 +121,7 @@ export class Guesses {
 
   /** @param start where the rule's events begin in the trace */
   #check(rule: Rule, start: number, attributes: AdmissionAttributes, context: AdmissionContext): void {
-    const record = (guess: Guess, outcome: Outcome): void => {
+    const record = (guess: Guess, outcome: GuessOutcome): void => {
       context.emit('admission.guessed', { ...guess, rule: rule.name, outcome });
       if (attributes.resource.resource !== 'events')
         this.notes.add(`Note: For ${rule.name}, we had to guess ${guess.about}. ${guess.advice}`);
@@ -133,7 +133,7 @@ export class Guesses {
       if (data.request !== (context as RequestContext).id) continue;
       const { result, reads = [], hasMoreReads } = data;
       const unseen = hasMoreReads ? PATHS_BY_WORD.filter(([word]) => word.test(rule.source)) : [];
-      const outcomes = new Map<string, readonly [Guess, Outcome]>();
+      const outcomes = new Map<string, readonly [Guess, GuessOutcome]>();
       for (const read of [...reads, ...unseen.map(([, path]): FieldRead => ({ path }))]) {
         const guess = this.#guessIn(read, rule, attributes);
         if (!guess || outcomes.get(guess.about)?.[1] === 'missing') continue;

@@ -33,7 +33,7 @@ export async function tryFile(
     );
   const sender = new Sender(parts, transport);
   const guesses = new Guesses(parts, given);
-  const closeAccess = openAccess(parts, user, guesses);
+  const closeAccess = openAccess(parts, user, (chain) => guesses.watched(chain));
   const { outages } = parts.sim;
   const before = outages.names;
   // Starting the Pods would take several times as long as admitting them, so the scheduler waits. Objects that are only

@@ -127,7 +127,7 @@ test('the book’s objects never depend on a guess', async () => {
     'policy.yaml': fileOf(guessing),
     'objects.yaml': `${books[0]}\n---\n${fileOf(service('own'))}`,
   });
-  expect(text).toMatch(/^1 depends 12 allowed/);
+  expect(text).toContain(' 1 depends 12 allowed');
   expect(text).toContain('Service own depends');
 });
 

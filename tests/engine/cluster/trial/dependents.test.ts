@@ -1,5 +1,6 @@
 /** A trial sends what kubectl and the controllers would send, and every denial or warning counts for the pasted object. */
 import { describe, expect, test } from 'vitest';
+import { Cluster, type MutatingHook } from '#engine';
 import { binding, cronJob, object, pod, policy, rule, service, trial, workload } from './trial.ts';
 
 /** For each row, what controllers sent for it. */
@@ -177,4 +178,21 @@ describe('a built-in plugin', () => {
 test('a webhook configuration in the place of a policy gets advice', async () => {
   const configuration = object('MutatingWebhookConfiguration admissionregistration.k8s.io/v1', 'a');
   await expect(trial([configuration], [pod('a')])).rejects.toThrow('copy its `rules` and selectors');
+});
+
+test('the prompt says why a program’s webhook has no configuration', async () => {
+  const hook: MutatingHook = {
+    name: 'own.example.com',
+    rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+    review: () => ({ allowed: true }),
+  };
+  for (const mutating of [[hook], []]) {
+    const cluster = new Cluster({ admission: { mutating } });
+    await cluster.kubectl('run nginx --image nginx');
+    const answer = await cluster.prompt(
+      { kind: 'kubectl', line: 'get mutatingwebhookconfigurations' },
+      async () => 'go on',
+    );
+    expect(Object(answer).stderr.includes('a function in this program')).toBe(mutating.length > 0);
+  }
 });

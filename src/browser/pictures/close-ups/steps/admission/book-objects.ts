@@ -35,7 +35,8 @@ export const digestOf = (requests: Requests, titles: readonly string[]): string 
   digest(titles.map((title) => requests.get(title)?.sent));
 
 /** One for each object in the book's files. If you change one, admission-table.test.ts prints the new list. */
-export const OBJECT_DIGESTS: readonly string[] = `31cc60ec f77114d4 be39dee8 d99b08ce b06eead2 00676cbe ea563fe8 de650182
+export const OBJECT_DIGESTS: readonly string[] =
+  `31cc60ec f77114d4 be39dee8 d99b08ce b06eead2 00676cbe ea563fe8 de650182
   0cf85ed4 3413746b 72f11a49 ea1c164b 0230dfd2 9098dd7e 17e51a97 9801cdac 89c7efb8`.split(/\s+/);
 
 /** The book's objects belong to the book's cluster, so their namespaces and their user aren't guesses. */
