@@ -25,7 +25,7 @@ const deeds: readonly (readonly [Row['result'], string, string])[] = [
 function actorIn({ rows, rules: [rule, another] }: Table): string {
   const isOthers = ({ by, result }: RowAnswer): boolean =>
     by !== rule?.name && deeds.some(([deed]) => deed === result);
-  const answers = rows.flatMap((row) => [row, row.dependent ?? []].flat()).flatMap(({ answers }) => answers);
+  const answers = rows.flatMap((row) => [row, ...(row.dependents ?? [])]).flatMap(({ answers }) => answers);
   return rule && !another && !answers.some(isOthers) ? 'Your rule' : 'Admission';
 }
 
@@ -38,8 +38,11 @@ export function headlineOf({ name }: Workbench, scene: Scene): string {
   const countOf = (result: Row['result']): number => rows.filter((row) => row.result === result).length;
   const done = deeds.flatMap(([result, verb]) => (countOf(result) > 0 ? `${verb} ${countOf(result)}` : []));
   const actor = actorIn(table);
+  const guessed = countOf('depends');
+  const depend = `${guessed === 1 ? 'depends' : 'depend'} on a guess.`;
   if (done.length > 0)
-    return `${actor} ${series(done, 'and', deeds.length)} of ${count(rows.length, 'request')}.`;
+    return `${actor} ${series(done, 'and', deeds.length)} of ${count(rows.length, 'request')}.${guessed > 0 ? ` Another ${guessed} ${depend}` : ''}`;
+  if (guessed > 0) return `The answer for ${guessed} of ${count(rows.length, 'request')} depends on a guess.`;
   if (countOf('allowed') > 0)
     return `${actor} denies none of ${count(rows.length, 'request')}, and changes none.`;
   return rows.length > 0
@@ -56,7 +59,13 @@ export function outcomesOf(scene: Scene): string[] {
     const titlesOf = (result: Row['result']): string[] =>
       table.rows.filter((row) => row.result === result).map(({ title }) => title);
     const outcomes = deeds.flatMap(([result, , label]) => listed(label, titlesOf(result)));
-    return table.rows.length > 0 ? [...outcomes, 'Select a row of the table to see why.'] : [];
+    return table.rows.length > 0
+      ? [
+          ...outcomes,
+          ...listed('Depends on a guess', titlesOf('depends')),
+          'Select a row of the table to see why.',
+        ]
+      : [];
   }
   if (!day || day.error) return [];
   const namesOf = (wanted: string): string[] =>
