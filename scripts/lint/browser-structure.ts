@@ -28,6 +28,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'links',
     'story',
     'playground',
+    'small',
     'workbench',
     'mysteries',
     'lab',

@@ -16,6 +16,8 @@ const chapter = z.strictObject({
   /** Whether each fact in it, and in its steps, has to be a `<Claim>`. */
   needsEvidence: z.boolean().default(false),
   opening: openingFrontmatter.optional(),
+  /** False for a text without the map and the terminal, because its programs don't use the book's cluster. */
+  map: z.boolean().default(true),
 });
 
 export const collections = {

@@ -29,6 +29,8 @@ export { compareSchedulers } from './cluster/compare-schedulers.ts';
 export type { Fault } from './cluster/faults.ts';
 export type { Host } from './cluster/host.ts';
 export { host } from './cluster/host.ts';
+export type { Exchange, TextRequest, TextResponse } from './cluster/kubectl-at.ts';
+export { kubectlAt } from './cluster/kubectl-at.ts';
 export type { NodeOptions } from './cluster/node-options.ts';
 export type { ClusterOptions } from './cluster/options.ts';
 export { FileError, readFile } from './cluster/program-files.ts';
@@ -54,6 +56,8 @@ export type {
   TableColumn,
   Tone,
   View,
+  WrittenLine,
+  WrittenVersion,
 } from './display/display.ts';
 export { diffLines, display, printView } from './display/display.ts';
 export type { EtcdControls, EtcdFaults, MemberStatus, NetworkFaults } from './etcd/members/controls.ts';

@@ -5,7 +5,8 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { isPrinted } from '../../src/browser/state/change/written-sentence.ts';
 import { withEdits } from '../../src/build/book/placed-cells.ts';
 import { placedThings } from '../../src/build/book/placed-things.ts';
-import { programOf, runCell, runText } from './run-cell.ts';
+import { isSmallPart } from '../../src/build/book/small.ts';
+import { programOf, runAsBuilt, runCell, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
 import { outlineOf, runUpFront } from './up-front.ts';
 
@@ -47,7 +48,9 @@ describe('a program runs, and shows something else after the suggested change', 
       writeFileSync(join(folder, plugin), withEdits(opens, source, edits));
       writeFileSync(path, program.replace(`../../../src/engine/${opens}`, `./${plugin}`));
     }
-    const rerun = await (opens ? runCell(path) : runText(withEdits(file, program, edits)));
+    const part = `content/cells/${file}`;
+    const runEdited = (text: string) => (isSmallPart(part) ? runAsBuilt(part, text) : runText(text));
+    const rerun = await (opens ? runCell(path) : runEdited(withEdits(file, program, edits)));
     expect(rerun.error).toBeUndefined();
     expect(rerun.notes).toEqual([]);
     const [before, after] = [original.shown.join('\n'), rerun.shown.join('\n')];

@@ -1,8 +1,10 @@
 /** Typical mistakes in the steps' programs: each is shown on the reader's line, with a hint or with what Kubernetes did. */
+
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#engine';
 import { explainMistakes } from '../../src/browser/widgets/cell/mistakes.ts';
 import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
+import { readCard } from '../../src/build/book/card-files.ts';
 import { readText } from '../../src/build/book/read-text.ts';
 import { engineOf } from '../../src/build/prerender/prerender-engine.ts';
 import { runInThread } from '../../src/build/prerender/prerender-threads.ts';
@@ -76,4 +78,19 @@ test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, line, words
     words,
   );
   expect(error?.line && error.line - code.split('\n').indexOf(start) - 1).toBe(line);
+});
+
+test("an error in another file of the small control plane names that file, and marks none of the card's lines", () => {
+  const card = readCard('small/store.ts');
+  const explained = (name: string) => {
+    const error = { name: 'TypeError', message: 'Oops', file: `content/cells/small/${name}`, line: 7 };
+    return explainMistakes(card, card.original, { outputs: [{ kind: 'error', error }], events: [] }).outputs;
+  };
+  expect(explained('store.ts')).toMatchObject([{ error: { line: 7 } }]);
+  expect(explained('registry.ts')).toEqual([
+    {
+      kind: 'error',
+      error: { name: 'TypeError', message: 'Oops', hint: 'This happened in registry.ts, line 7.' },
+    },
+  ]);
 });

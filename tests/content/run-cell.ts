@@ -4,6 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { type Cluster, host, type TraceEvent, type UntracedWrite } from '#engine';
 import { programWith } from '../../src/browser/widgets/cell/source.ts';
 import { fileOfCell, readCard, readCardText } from '../../src/build/book/card-files.ts';
+import { isSmallPart } from '../../src/build/book/small.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { type Files, isYaml, joinFiles, splitFiles, yamlFilesOf } from '../../src/runtime/card-text.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
@@ -52,7 +53,8 @@ export async function runCell(
 ): Promise<CellRun> {
   if (file.endsWith('.yaml')) return runText(programOf(file));
   const path = resolve(cells, fileOfCell(file));
-  if (needsNode({ [file]: readFileSync(path, 'utf8') })) return runServer(path);
+  if (isSmallPart(`content/cells/${file}`) || needsNode({ [file]: readFileSync(path, 'utf8') }))
+    return runAsBuilt(path);
   const shown: string[] = [];
   let cluster: Cluster | undefined;
   let trace: Cluster['trace'] | undefined;
@@ -103,10 +105,10 @@ export async function runText(text: string): Promise<CellRun> {
   }
 }
 
-/** Its servers need a process of their own. */
-async function runServer(path: string): Promise<CellRun> {
+/** For a program whose servers need a process of their own, or a file that a driver runs. */
+export async function runAsBuilt(path: string, text?: string): Promise<CellRun> {
   try {
-    const { outputs, trace, untraced } = await runAtBuild(path);
+    const { outputs, trace, untraced } = await runAtBuild(path, { text });
     const shown = outputs.flatMap((output) => (output.kind === 'error' ? [] : [output.text]));
     const notes = shown.filter((text) => text.startsWith("This cluster doesn't simulate"));
     return { shown, notes, events: trace, untraced, error: undefined };

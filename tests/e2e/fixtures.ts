@@ -18,6 +18,7 @@ export const pages = [
   '4-node/',
   '5-first-breath/',
   '7-life/',
+  '8-small/',
   '6-epilogue/',
   'lab/',
   'playground/',

@@ -4,6 +4,7 @@ import { basename, isAbsolute, join, resolve } from 'node:path';
 import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
 import { readText } from './read-text.ts';
+import { filesBeside, isSmallPart, SMALL_DRIVER } from './small.ts';
 
 const STARTER_OR_ANSWER = /^(?:starter-|solution\.|other-solution\.|near-miss-)/;
 
@@ -41,6 +42,8 @@ export function readCard(key: string, opens?: string): CellSource {
     const original = readText(resolve('src/engine', opens)).trimEnd();
     return { key, opens, original, beside: { [`content/cells/${key}`]: text } };
   }
+  const path = `content/cells/${key}`;
+  if (isSmallPart(path)) return { key, original: text, driver: SMALL_DRIVER, beside: filesBeside(path) };
   if (!hasYamlAnswers(key)) return { key, original: text };
   const { first: program, others } = splitFiles(text);
   const [file, another] = Object.entries(others);

@@ -42,7 +42,8 @@ function mistakeInLink(link: string, exists: (path: string) => boolean): string 
   const [, chapter, step] = /^\/([\w-]+)\/(?:([\w-]+)\/)?(?:#[\w-]+)?$/.exec(link) ?? [];
   if (!chapter) return `${link} isn't a page; write /3-handoff/score/ or /glossary/`;
   if (workbenches.some((each) => workbenchPath(each) === `${chapter}/${step}/`)) return undefined;
-  const file = step && /^\d-/.test(chapter) ? `content/steps/${step}.mdx` : `content/chapters/${chapter}.mdx`;
+  const file =
+    step && /^\d+-/.test(chapter) ? `content/steps/${step}.mdx` : `content/chapters/${chapter}.mdx`;
   const files = [file, `src/build/pages/${chapter}.astro`, `src/build/pages/${chapter}/index.astro`];
   return files.some((each) => exists(each)) ? undefined : `there's no page ${link}`;
 }

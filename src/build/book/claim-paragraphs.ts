@@ -18,7 +18,7 @@ export const isRecorded = (id: string): boolean => /^[cm]\d\d$/.test(id);
 type Claim = Readonly<MdxJsxFlowElement | MdxJsxTextElement>;
 
 /** The name that a section's ledger and its claims go by: `post` for sections/post.mdx, `client` for 1-client.mdx. */
-export const sectionOf = (file: string): string => basename(file, '.mdx').replace(/^\d-/, '');
+export const sectionOf = (file: string): string => basename(file, '.mdx').replace(/^\d+-/, '');
 
 export const claimParagraphs = defineMdastPlugin({
   name: 'claim-paragraphs',

@@ -18,6 +18,8 @@ import Region from '../../../components/Region.astro';
 import RunOnOnePage from '../../../components/RunOnOnePage.astro';
 import Sources from '../../../components/Sources.astro';
 import CloseUp from '../../../components/StillPlace.astro';
+import SmallDownload from '../../../components/small/SmallDownload.astro';
+import SmallFile from '../../../components/small/SmallFile.astro';
 import ToWorkbench from '../../../components/ToWorkbench.astro';
 import TrueOrFalse from '../../../components/TrueOrFalse.astro';
 import Upstream from '../../../components/Upstream.astro';
@@ -43,6 +45,8 @@ export const components = {
   Mystery,
   Region,
   RunOnOnePage,
+  SmallDownload,
+  SmallFile,
   Sources,
   ToWorkbench,
   TrueOrFalse,

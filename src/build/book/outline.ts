@@ -1,4 +1,4 @@
-/** The book's outline, read from its text: the prologue, the five phases of the headline run, part two, and the epilogue. */
+/** The book's outline: the prologue, the headline run's five phases, part two, the small control plane, and the epilogue. */
 
 import { getCollection } from 'astro:content';
 import { existsSync } from 'node:fs';
@@ -19,8 +19,10 @@ export interface Chapter {
   title: string;
   short: string;
   summary: string;
-  /** The prologue and the epilogue have none. */
+  /** Only a chapter with steps has one. */
   opening?: Opening | undefined;
+  /** False if the page has neither the map nor the terminal. */
+  map?: boolean;
   steps: readonly BookStep[];
   /** The page after its last step. */
   ending?: ChapterQuestions | undefined;

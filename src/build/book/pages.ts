@@ -25,7 +25,7 @@ const order = [
   /^index\.html$/,
   // What the scripts of many pages ask for.
   /^(?:(?:traces|stories)\/.*|cells|glossary)\.?\w*$/,
-  /^\d-[\w-]+\//,
+  /^\d+-[\w-]+\//,
   /^(?!(?:book|cards|claims|embed|reference|source|workshop)\/)/,
   /^(?!(?:cards|source)\/)/,
   /^/,

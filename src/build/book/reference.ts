@@ -105,6 +105,8 @@ const groups: readonly Group[] = [
       'cluster/trial/send-options.ts',
       'sim/file-error.ts',
       'cluster/prompt.ts',
+      'cluster/kubectl-at.ts',
+      'workstation/other-server.ts',
       'display/',
       'etcd/',
       'kubectl/',

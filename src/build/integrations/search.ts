@@ -13,7 +13,7 @@ import { type Entry, entriesIn } from '../book/search-entries.ts';
 
 /** Pages that repeat others or have wrong answers, what instructors say about them, and the engine's source: the reference finds that by its names. */
 const notSearched =
-  /^(?:\d-[\w-]+\/questions|claims|embed|kubernetes-source|mysteries\/(?:play|programs)|search|source|workshop\/(?:steps|solutions))\/|^404\.html$/;
+  /^(?:\d+-[\w-]+\/questions|claims|embed|kubernetes-source|mysteries\/(?:play|programs)|search|source|workshop\/(?:steps|solutions))\/|^404\.html$/;
 /** Drawings, buttons, marks and what a program printed; and the reference's declarations and lists of types. */
 const notText = [
   ...['svg', 'nav', '.where', '.effort', 'button', 'template', 'noscript', '.mend', '[data-part="output"]'],

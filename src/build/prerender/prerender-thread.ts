@@ -22,7 +22,7 @@ export type ThreadMessage = RunMessage | { type: 'loaded'; modules: string[] } |
 const platform = [
   ...['AbortController', 'AbortSignal', 'Blob', 'Event', 'EventTarget', 'MessageChannel', 'TextDecoder'],
   ...['TextEncoder', 'URL', 'URLSearchParams', 'atob', 'btoa', 'crypto', 'performance', 'queueMicrotask'],
-  ...['structuredClone'],
+  ...['structuredClone', 'ReadableStream', 'Request', 'Response'],
   // Needed by the host that runs the program, which then forbids them.
   ...['fetch', 'setImmediate', 'setInterval', 'setTimeout', 'WebSocket', 'EventSource'],
 ] as const;

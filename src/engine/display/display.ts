@@ -43,6 +43,20 @@ export interface ByteRow {
   readonly field: string;
 }
 
+/** A line of an object, and the component that wrote it. It's new if the version before didn't have it. */
+export interface WrittenLine {
+  readonly text: string;
+  readonly writer: string;
+  readonly isNew: boolean;
+}
+
+/** An object after one write, with the component that sent the request. */
+export interface WrittenVersion {
+  readonly writer: string;
+  readonly request: string;
+  readonly lines: readonly WrittenLine[];
+}
+
 /** The output of `display` as plain JSON, such as a text, a table or a diff. */
 export type View =
   | { readonly kind: 'text'; readonly text: string }
@@ -69,6 +83,7 @@ export type View =
       readonly rows: readonly ByteRow[];
       readonly caption: string;
     }
+  | { readonly kind: 'versions'; readonly title: string; readonly versions: readonly WrittenVersion[] }
   | { readonly kind: 'trace'; readonly title?: string; readonly events: readonly TraceEvent[] };
 
 /** An object with its own way to be displayed, such as a Decision, an AdmissionRecord or a Trace. */
@@ -121,6 +136,8 @@ export function printView(view: View): string {
       return [view.title, ...view.links.map(printLink)].filter(Boolean).join('\n');
     case 'bytes':
       return [view.title, ...view.rows.map(printBytes), view.caption].join('\n');
+    case 'versions':
+      return [view.title, ...view.versions.map(printVersion)].join('\n');
     case 'trace':
       return [view.title, ...view.events.map(formatEvent)].filter(Boolean).join('\n');
   }
@@ -144,6 +161,9 @@ function printTable(columns: readonly TableColumn[], rows: readonly (readonly Ta
 }
 
 const printBytes = ({ offset, bytes, field }: ByteRow): string => `${offset}  ${bytes.padEnd(22)}  ${field}`;
+
+const printVersion = ({ writer, lines }: WrittenVersion): string =>
+  `${writer} wrote ${lines.flatMap(({ text, isNew }) => (isNew ? text : [])).join(', ')}`;
 
 function printLink(link: ChainLink): string {
   const patch = link.patch?.map((operation) => `\n    ${JSON.stringify(operation)}`).join('') ?? '';

@@ -11,6 +11,7 @@ import { ScoreBars } from './score-bars.tsx';
 import { scoresIn } from './scores.ts';
 import { Table, withoutZeros } from './table.tsx';
 import { TraceList } from './trace-list.tsx';
+import { Versions } from './versions.tsx';
 
 export function ViewFigure({ view }: { readonly view: View }): VNode {
   if (view.kind === 'text') return <PrintedText text={view.text} />;
@@ -63,6 +64,8 @@ function bodyOf(view: Exclude<View, { kind: 'text' }>): VNode {
         </div>
       );
     }
+    case 'versions':
+      return <Versions versions={view.versions} />;
     case 'trace':
       return <TraceList events={view.events} />;
     default:

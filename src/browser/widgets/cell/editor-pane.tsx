@@ -6,6 +6,7 @@ import { effect, type ReadonlySignal, type Signal, signal } from '@preact/signal
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Editor, EditorModule, LineRange, Problem, Span } from '../editor/editor.ts';
+import type { CellSource } from './source.ts';
 import { withTypeAdvice } from './type-advice.ts';
 
 /** The file's text at the click that loads its editor, and the field that has the selection until then. */
@@ -16,6 +17,7 @@ export interface Opening {
 
 /** The part of a `Cell` that an editor needs. */
 interface EditedCell {
+  readonly source: CellSource;
   readonly file: string;
   readonly openText: ReadonlySignal<string>;
   readonly inView: ReadonlySignal<LineRange>;
@@ -91,6 +93,7 @@ class FileEditor {
       file: cell.file,
       // The keys that came before the editor can be undone, too.
       value: cell.opening?.text ?? cell.openText.peek(),
+      beside: cell.source.driver ? cell.source.beside : undefined,
       label: `Editor for ${cell.file}`,
       // An editor can't be changed while it reports a change, and a new text may fold or color it.
       onChange: () => this.#isBeingSet || queueMicrotask(() => cell.type(this.editor.value)),

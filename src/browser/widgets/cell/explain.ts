@@ -69,7 +69,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     // The real sentence takes this line's place, so nothing below it moves.
     sentence: writtenSentence(cell, run) ?? (isCompared ? COMPARING : undefined),
     note:
-      (hasError || hasBrokenYaml(run.events)) && !hasCluster
+      (hasError || hasBrokenYaml(run.events)) && !hasCluster && !cell.source.driver
         ? `The picture and kubectl still show ${before}.`
         : swappedWords(swapped),
   };

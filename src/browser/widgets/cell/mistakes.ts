@@ -5,7 +5,7 @@ import { nameOf, ofKind } from '../../../explain/questions/run.ts';
 import { isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
 import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
-import { type CellSource, changedLines, isStepProgram, linesInView } from './source.ts';
+import { type CellSource, changedLines, fileNameOf, isStepProgram, linesInView } from './source.ts';
 
 interface Explained {
   readonly outputs: readonly Output[];
@@ -44,9 +44,19 @@ export function explainMistakes(
   return {
     outputs: outputs
       .filter(isNew)
-      .map((output) => (output.kind === 'error' ? { ...output, error: explain(output.error) } : output)),
+      .map((output) =>
+        output.kind === 'error' ? { ...output, error: outsideCard(source, explain(output.error)) } : output,
+      ),
     advice: policyHint(code) ?? quantityHint(code) ?? consequenceIn(events),
   };
+}
+
+/** The card can't go to a line in one of the driver's other files, so the hint names it. */
+function outsideCard({ driver, beside = {} }: CellSource, error: CellError): CellError {
+  const { file = '', line, column: _, ...rest } = error;
+  if (!driver || !(file in beside) || line === undefined) return error;
+  const place = `This happened in ${fileNameOf(file)}, line ${line}.`;
+  return { ...rest, hint: rest.hint ? `${place} ${rest.hint}` : place };
 }
 
 /** A step's folded lines are as the book has them, so an error there comes from a line that the reader changed. */

@@ -12,6 +12,8 @@ export interface CellSource {
   readonly key: string;
   /** A file of the engine, below src/engine, that the reader edits instead. The program imports it. */
   readonly opens?: string | undefined;
+  /** The file in `beside` that starts the program, if the reader edits a file that it imports. It creates no Cluster. */
+  readonly driver?: string | undefined;
   /** The card's first file is YAML, and its program is hidden. */
   readonly yaml?: YamlExercise | undefined;
   /** The YAML file that the card opens on. By default, it opens on its first file. */
@@ -72,7 +74,7 @@ function editedPath({ key, opens, beside }: Pick<CellSource, 'key' | 'opens' | '
 /** What runs when the card has this text. */
 export function programWith(source: CellSource, text: string): Program {
   const path = editedPath(source);
-  const entry = source.opens === undefined ? path : `content/cells/${source.key}`;
+  const entry = source.driver ?? (source.opens === undefined ? path : `content/cells/${source.key}`);
   const yaml = yamlOf(source, text);
   const { files } = programOfText(text, yaml?.name ?? path);
   return { files: { ...source.beside, ...(yaml && { [entry]: yaml.program }), ...files }, entry };

@@ -42,6 +42,8 @@ export interface EditorOptions {
   /** Its name in the page, such as `score/prefer-quiet-nodes.ts`; the types are looked up from there. */
   readonly file: string;
   readonly value: string;
+  /** The files that it may import, by their paths from the root, such as `content/cells/small/store.ts`. */
+  readonly beside?: Readonly<Record<string, string>> | undefined;
   /** Accessible name. */
   readonly label: string;
   onChange(value: string): void;

@@ -25,6 +25,7 @@ typescript.typescriptDefaults.setCompilerOptions({
   strict: true,
   exactOptionalPropertyTypes: true,
   allowNonTsExtensions: true,
+  allowImportingTsExtensions: true,
   baseUrl: 'file:///',
   paths: { '#engine': ['engine/index.d.ts'] },
 });
@@ -39,6 +40,8 @@ defineThemes();
 export function createEditor(options: EditorOptions): Editor {
   // The icons' face is wanted when the first icon shows; there may be no network then.
   void document.fonts.load('16px codicon');
+  for (const [path, text] of Object.entries(options.beside ?? {}))
+    typescript.typescriptDefaults.addExtraLib(text, path.replace('content/', 'file:///'));
   const uri = monaco.Uri.parse(`file:///cells/${options.file}`);
   const model = monaco.editor.getModel(uri) ?? monaco.editor.createModel(options.value, 'typescript', uri);
   model.setValue(options.value);

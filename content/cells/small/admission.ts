@@ -1,0 +1,19 @@
+import type { KubeObject } from './objects.ts';
+import { Status } from './status.ts';
+
+const TEAMS = ['web', 'data'];
+
+/** Fills in what you left out. */
+export function mutate(pod: KubeObject): void {
+  pod.metadata.namespace = 'default';
+  pod.metadata.labels = { team: 'web', ...pod.metadata.labels };
+}
+
+/** Has the last word, and changes nothing. */
+export function validate(pod: KubeObject): void {
+  if (!pod.spec?.containers?.[0]?.image)
+    throw new Status('BadRequest', 'a Pod needs an image');
+  const { team = '' } = pod.metadata.labels ?? {};
+  if (!TEAMS.includes(team))
+    throw new Status('Forbidden', `there's no team "${team}"`);
+}

@@ -1,0 +1,4 @@
+- kubectl run nginx --image nginx
+- kubectl run redis --image redis --labels team=data
+- kubectl run miner --image busybox --labels team=crypto
+- kubectl get pods --show-labels

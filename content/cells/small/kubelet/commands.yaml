@@ -1,0 +1,6 @@
+- start kubelet node-1
+- start kubelet node-2
+- start scheduler
+- kubectl run nginx --image nginx
+- kubectl get pods
+- draw nginx

@@ -1,0 +1,5 @@
+- start scheduler
+- kubectl create -f nodes.yaml --validate=false
+- kubectl run nginx --image nginx
+- kubectl run redis --image redis
+- kubectl get pods
