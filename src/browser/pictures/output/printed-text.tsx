@@ -21,7 +21,7 @@ export function PrintedText(props: { readonly text: string; readonly class?: str
     ),
   );
   const [only, another] = blocks;
-  return only && !another ? only : <div class="text">{blocks}</div>;
+  return only && !another ? only : <div class="blocks">{blocks}</div>;
 }
 
 function PrintedTable({ titles, rows }: KubectlTable): VNode {
