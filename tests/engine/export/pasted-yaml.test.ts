@@ -135,3 +135,44 @@ test('only a List stands for its items', () => {
     { value: { kind: 'PodList' }, path: ['items', 2] },
   ]);
 });
+
+test.for<[string, boolean]>([
+  ['  $EXTRA', true],
+  ['$EXTRA_FIELDS', true],
+  ['b: "{{ c "d" }}"', true],
+  ['b: "{% c %}"', false],
+  ['b: c # {{ d }}', false],
+  ['b: $c', false],
+  ['$b: c', false],
+  ['b:\n  cc: |-  \n    d\n    {{ e }}', false],
+])('next to a mistake, is %j a template? %s', ([text, isTemplate]) => {
+  expect(() => readPasted(`${text}\nz: [`)).toThrow(isTemplate ? 'template' : "isn't valid YAML");
+});
+
+test('a mistake far down has its line, also in the parser’s words', () => {
+  expect(() => readPasted(`a: b\n---${'\n'.repeat(11)}c: d: e`)).toThrow(
+    expect.objectContaining({ line: 13, quote: expect.stringContaining('line 13:') }),
+  );
+});
+
+test.for<[string, unknown[]]>([
+  ['a: b---\nc: "%YAML d"\n---', [{ a: 'b---', c: '%YAML d' }, null]],
+  ['a: b\rc: d\r\r\ne: |\r\r\n  f\r\r\n  g', [{ a: 'b', c: 'd', e: 'f\ng' }]],
+  ['{\n "a": 1 }\n{ "b": 2 } { "c": 3 }', [{ a: 1 }, { b: 2 }, { c: 3 }]],
+  ['{ a: 1 }\n\n  { b: 2 }', [{ a: 1 }, { b: 2 }]],
+  [
+    'metadata: 1\nkind: A\nmetadata: 2\nkind: B',
+    [
+      { metadata: 1, kind: 'A' },
+      { metadata: 2, kind: 'B' },
+    ],
+  ],
+  ['kind: A\nmetadata: 1\nmetadata: 2', [{ kind: 'A', metadata: 2 }]],
+  ['kind: A\nkind: B\nmetadata: 1', [{ kind: 'B', metadata: 1 }]],
+  ['metadata: 1\nmetadata: 2\nkind: A', [{ kind: 'A', metadata: 2 }]],
+  ['See:\n```\n  { "kind" : "A" }\n```  \nNot: this: one\n```\nmy kind: B\n```', [null, { kind: 'A' }]],
+  ['> See:\n> ```\n> kind: A\n>\n> b: c\n> ```', [null, { kind: 'A', b: 'c' }]],
+  ['kind: A\n```\n  \n', [{ kind: 'A' }]],
+])('%j has these documents', ([text, values]) => {
+  expect(readPasted(text).map(({ value }) => value)).toEqual(values);
+});
