@@ -25,6 +25,10 @@ const withPasswords: Record<string, string[]> = {
     'env:\n- name: A\n  value: |\n    name: @@\n    @@\n- name: B',
     'env:\n- name: A\n  value:\n    @@',
     'env:\n  key: @@',
+    'env:\n  name: a\n  b: @@',
+    'env: { name: a, b: @@ }',
+    'env: [{ a: @@, b: [] }]',
+    'env:  \n-   name: A\n    value: @@\n-   name: B',
   ],
   fragments: [
     '        - name: A\n          value: @@',
@@ -48,6 +52,7 @@ const withPasswords: Record<string, string[]> = {
     'args:\n-\n  @@',
     'command: [sh, -c, @@]',
     'args: @@',
+    'args: [@@, { a: b }]',
     'command:\n  - |\n    @@\n    name: @@',
     'extraArgs:\n  name: @@',
     'extraArgs: { name: @@ }',
@@ -105,6 +110,10 @@ const withPasswords: Record<string, string[]> = {
     `a: ${'Ab'.repeat(18)}@@`,
   ],
   JSON: [
+    String.raw`a: "{\\\"args\\\":[\\\"@@\\\"]}"`,
+    String.raw`a: "args:\\r\\n- @@"`,
+    String.raw`a: "stringData:\n  b: @@"`,
+    '"args": [\n"@@ [1]",\n"@@"\n]',
     '{\n  "env": [\n    {\n      "name": "A",\n      "value": "@@"\n    }\n  ],\n  "image": "a"\n}',
     '{"tolerations":[{"key":"a","value":"b"}],"env":[{"name":"A","value":"@@"}]}',
     '{"env":[{"value":"@@"}],"tolerations":[{"effect":"NoSchedule"}]}',
@@ -133,6 +142,7 @@ const withPasswords: Record<string, string[]> = {
     '    Command:\n      @@\n    Args:\n      a: @@\n    State: Running\n    Environment:\n      A:  @@\n      B:  <set to the key b>\n    Mounts: a',
   ],
   TypeScript: [
+    'token = @@; let it be',
     "const token = '@@';",
     'const apiKey: string = `@@`;',
     "headers['Authorization'] = '@@';",
@@ -178,6 +188,13 @@ test.each([
   'requiredDuringSchedulingIgnoredDuringExecution: a',
   `image: a@sha256:${'0a'.repeat(32)}`,
   'note: a --b=c D_E=f',
+  'args: {"scoringStrategy": 1}\n---\nargs: {scoringStrategy: 1}',
+  'imagePullSecrets: [{name:a}], image: a, other: b',
+  '[{key:a,value:b},{name:c,image:d}]',
+  '{ name: a, tolerations: [{ value: b, key: c }], more: d, name: e }',
+  'labels:\n  env: a[1]\n  secrets.example.com/used: b\nsecret: {}, a: b',
+  'token: {}, a: b',
+  '- - key: a\n    value: b',
 ])('has none: %j', (text) => {
   expect(passwordLines(text)).toEqual([]);
 });
@@ -212,6 +229,19 @@ test('a long line is shown in pieces, one around each suspect place', () => {
   expect(shown(`  token: ${'a '.repeat(200)}`)).toMatch(/^token: .{53}…$/);
   expect(shown(`a: "${'b: c\\n'.repeat(50)}args:\\r\\n- ${MARK}\\n"`)).toMatch(/^….{30}hunter2\\n"$/);
   expect(shown(`"pwd":"a",${filler}`.repeat(100))?.split('…')).toHaveLength(21);
+});
+
+test('a line of up to 200 characters is shown whole', () => {
+  const line = `token: ${'a'.repeat(193)}`;
+  expect(passwordLines(`      ${line}`)).toEqual([{ number: 1, text: line }]);
+});
+
+test('a string’s lines don’t end the block that it’s in', () => {
+  expect(flagged(`  args:\n  - "a\\nb: c"\n  - ${MARK}`)).toEqual([2, 3]);
+});
+
+test('in a long line, a toleration is still a toleration', () => {
+  expect(flagged(`{${'"a":"b",'.repeat(200)}"tolerations":[{"key":"a","value":"b"}]}`)).toEqual([]);
 });
 
 test('in a long line, a far-away kind doesn’t make a Secret harmless', () => {
