@@ -122,3 +122,9 @@ test('a reader’s random moves', () => {
     { seed: 1, numRuns: 200 },
   );
 });
+
+test('after any number of commands to a what-if that’s out of view, a control edits the card', () => {
+  const answered: Action = { type: 'answered', part: whatIfPart(0) };
+  const shown = [answered, answered].reduce(reduce, AT_THE_START);
+  expect([shownPart(shown), controlsChange(shown)]).toEqual([whatIfPart(0), 'card']);
+});
