@@ -4,7 +4,7 @@ import { basename, resolve } from 'node:path';
 import { type MdastNode, mdxToMdast } from 'satteri';
 import { parse } from 'yaml';
 import { type Places, withSettings } from '../../browser/pictures/close-ups/settings.ts';
-import type { WhatIf } from '../../browser/pictures/close-ups/step-runs.ts';
+import type { WhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import { readCardText } from './card-files.ts';
 import { attribute, childrenOf, componentNameOf } from './mdx.ts';
 import { readText } from './read-text.ts';

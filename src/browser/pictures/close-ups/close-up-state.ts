@@ -164,12 +164,10 @@ export class CloseUpState {
   );
 
   #sceneOf(run: Run, picked: string | undefined): Scene {
-    const { cell } = this.#run.peek() ?? {};
-    const { program, settings } = this.closeUp;
-    const isEdited =
-      cell?.key === program && !this.#without.peek() && hasEditedCode(cell.code, this.original, settings);
+    const code = (!this.#without.peek() && this.#run.peek()?.cell?.code) || this.original;
+    const isEdited = hasEditedCode(code, this.original, this.closeUp.settings);
     try {
-      const scene = sceneOf(this.closeUp, run, picked, cell?.subject, isEdited);
+      const scene = sceneOf(this.closeUp, run, picked, undefined, isEdited);
       stopsOf(this.closeUp, scene);
       return scene;
     } catch (error) {

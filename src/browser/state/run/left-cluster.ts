@@ -5,7 +5,7 @@ import type { RunningCell, RunRequest } from './run.ts';
 
 export interface LeftCluster extends Pick<RunRequest, 'title' | 'isClusterTitle' | 'titleBeforeFork'> {
   readonly program: Program;
-  readonly cell?: Pick<RunningCell, 'key' | 'code' | 'subject'> | undefined;
+  readonly cell?: Pick<RunningCell, 'key' | 'code'> | undefined;
   readonly timeoutMs?: number | undefined;
   /** Which of the program's clusters it is. */
   readonly clusters: number;

@@ -232,7 +232,7 @@ export class PageStore {
         title,
         titleBeforeFork,
         isClusterTitle,
-        cell: cell && { key: cell.key, code: cell.code, subject: cell.subject },
+        cell: cell && { key: cell.key, code: cell.code },
         timeoutMs,
         clusters,
         programEvents,
@@ -263,7 +263,7 @@ export class PageStore {
       title: `${titleBeforeFork}, changed at ${time}`,
       titleBeforeFork,
       isClusterTitle,
-      cell: cell && { key: cell.key, code: cell.code, subject: cell.subject },
+      cell: cell && { key: cell.key, code: cell.code },
       timeoutMs,
       runtime,
     };

@@ -20,8 +20,6 @@ export interface RunningCell {
   readonly key: string;
   /** The text that ran. */
   readonly code: string;
-  /** What the step's picture draws of this run. Without one, only the step's own program is drawn. */
-  readonly subject?: string | undefined;
   /** The program as the book has it, if the reader's run can be compared with it. */
   readonly original?: Program | undefined;
   /** Runs the book's program up to an event, and the reader's from there. */

@@ -114,7 +114,6 @@ function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunReq
     cell: {
       key: source.key,
       code,
-      subject: source.subject,
       original: isEdited ? seeded(source.original) : undefined,
       runFrom: canFork(cell) ? (position) => void runCell(cell, { from: position }) : undefined,
     },

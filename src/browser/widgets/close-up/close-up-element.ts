@@ -3,20 +3,20 @@
  * loads the code that brings the picture to life.
  */
 import { whileReading } from '../../base/dom/first-interaction.ts';
-import type { ClusterSource } from '../../state/run/page-store.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
 import { bookRequest } from './book-request.ts';
+import type { StepRuns } from './step-runs.ts';
 
 export class CloseUpElement extends HTMLElement {
   /** Undefined until the picture's code has loaded. */
-  #clusters: Required<ClusterSource> | undefined;
+  #runs: StepRuns | undefined;
 
   connectedCallback(): void {
     storeOf(this).startWith({
-      firstRun: async () => this.#clusters?.firstRun() ?? bookRequest((await this.#cell()).source),
-      isLeftBehind: (run) => this.#clusters?.isLeftBehind(run) ?? false,
+      firstRun: async () => this.#runs?.firstRun() ?? bookRequest((await this.#cell()).source),
+      isLeftBehind: (run) => this.#runs?.isLeftBehind(run) ?? false,
     });
     this.#start().catch((error) => {
       console.warn(error);
@@ -33,7 +33,7 @@ export class CloseUpElement extends HTMLElement {
   async #start(): Promise<void> {
     await whileReading();
     const { connectCloseUp } = await import('./connect-close-up.tsx');
-    this.#clusters = await connectCloseUp(this, await this.#cell());
+    this.#runs = await connectCloseUp(this, await this.#cell());
     this.dataset['ready'] = '';
   }
 }

@@ -5,26 +5,21 @@ import { showLive } from '../../pictures/close-ups/live-close-up.tsx';
 import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
 import type { MenuItem } from '../../pictures/close-ups/menu.tsx';
 import { copyEmbed, type SharedStep, saveAsImage } from '../../pictures/close-ups/share/share-step.ts';
-import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import { StepTop } from '../../pictures/close-ups/step-top.tsx';
-import type { ClusterSource } from '../../state/run/page-store.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { CardControls } from '../cell/card-controls.ts';
 import type { Cell } from '../cell/cell.ts';
 import { followText } from './follow-text.ts';
 import { offerNewerProgram } from './older-program.ts';
 import { pinPicture } from './pinned.ts';
-import { clustersOf, runsOfPage } from './programs.ts';
 import { changesIn, nameOfRun } from './run-name.ts';
 import { shareWithCards } from './share-with-cards.ts';
+import { StepRuns } from './step-runs.ts';
 import { showTasks } from './tasks.tsx';
 import { connectWhatIfs } from './what-ifs.tsx';
 
 /** @param element the `<one-pod-close-up>` */
-export async function connectCloseUp(
-  element: HTMLElement,
-  cell: Cell,
-): Promise<Required<ClusterSource> | undefined> {
+export async function connectCloseUp(element: HTMLElement, cell: Cell): Promise<StepRuns | undefined> {
   const figure = element.querySelector('figure') as HTMLElement;
   const { scene = '', whatIfs = '', title = '', embedUrl = '' } = element.dataset;
   const name = figure.dataset['closeUp'] ?? '';
@@ -32,7 +27,7 @@ export async function connectCloseUp(
   if (!closeUp) return undefined;
   const { store } = cell;
   cell.controls.value = new CardControls(closeUp.settings);
-  const runs = runsOfPage(closeUp, cell, JSON.parse(scene), JSON.parse(whatIfs));
+  const runs = new StepRuns(closeUp, cell, JSON.parse(scene), JSON.parse(whatIfs));
   const step = {
     title,
     page: new URL('.', location.href).href,
@@ -48,11 +43,7 @@ export async function connectCloseUp(
         scene={runs.state.value.scene.value}
         items={items}
         pick={pick}
-        changes={
-          runs.isProjected.value && runs.whatIf.value
-            ? changesIn(cell, runs.state.value.program.value)
-            : undefined
-        }
+        changes={changesIn(runs, cell)}
       />
     ),
   });
@@ -73,7 +64,7 @@ export async function connectCloseUp(
   const prepareEdits = (): void => void Promise.allSettled([cell.keep(), store.runtimes.warmParser()]);
   for (const sign of ['pointerover', 'focusin']) figure.addEventListener(sign, prepareEdits, { once: true });
   repeatEarlyPresses(playback.clock);
-  return clustersOf(runs, cell);
+  return runs;
 }
 
 const menuItems = ({ card, state }: StepRuns, { store }: Cell, step: SharedStep): MenuItem[] => [
@@ -98,12 +89,7 @@ async function showSavedWork(cell: Cell): Promise<void> {
   if (!readMarker().texts.includes(cell.source.key)) return;
   await cell.keep();
   const { store, text, source } = cell;
-  if (
-    text.peek() === source.original ||
-    cell.origin.peek().waitsForRun ||
-    needsNode(cell.program.files) ||
-    store.latest.peek()
-  )
-    return;
+  const waits = cell.origin.peek().waitsForRun || needsNode(cell.program.files);
+  if (text.peek() === source.original || waits || store.latest.peek()) return;
   await (store.hasLeftCluster ? store.open() : cell.run({ trigger: 'typing' }));
 }

@@ -1,7 +1,7 @@
 /** Tells a step's runs where the reader scrolls and works, and moves the picture to the stop of the paragraph that's being read. */
 import type { Playback } from '../../pictures/close-ups/playback.ts';
-import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import { cueAt, partAt, readingLine, topOf, whatIfOf } from './place-in-text.ts';
+import type { StepRuns } from './step-runs.ts';
 
 const { documentElement: root, body } = document;
 

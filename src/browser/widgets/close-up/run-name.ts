@@ -1,47 +1,42 @@
 /** Names the run that a step's picture shows, and picks the way back from it. The run that the text describes needs no name. */
 import type { Label } from '../../pictures/close-ups/close-up-state.ts';
-import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import type { Cell } from '../cell/cell.ts';
 import { isForeign } from '../cell/origin.ts';
 import { changedLines, tabsOf } from '../cell/source.ts';
+import type { StepRuns } from './step-runs.ts';
 
-export function nameOfRun(runs: StepRuns, cell: Cell): Label | undefined {
-  const [part, state, whatIf] = [runs.part.value, runs.state.value, runs.whatIf.value];
+export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): Label | undefined {
+  if (!copy.value) return card.label.value ?? nameOfCardsRun(cell, card.program.value, card.hasRun.value);
+  const { state, button, dropped } = copy.value;
   if (state.label.value) return state.label.value;
-  if (part === 'card') return nameOfCardsRun(cell, state.program.value, state.hasRun.value);
-  if (part === '#ending' && runs.card.program.value !== runs.card.original)
+  if (part.value === '#ending' && card.program.value !== card.original)
     return { words: 'Showing the book’s run. Yours is in the card.' };
-
-  const base = whatIf ? `“${whatIf.button}”` : 'the text’s run';
+  const [showing, settings] = [`Showing ${button ? `“${button}”` : 'the text’s run'}`, dropped.value];
   if (state.program.value !== state.original)
     return {
-      words: `Showing ${base}, with your settings.`,
-      action: { label: 'Reset', press: () => runs.reset() },
+      words: `${showing}, with your settings.`,
+      action: { label: 'Reset', press: () => state.reset() },
     };
-  if (runs.canUndoReset.value)
-    return { words: `Showing ${base}.`, action: { label: 'Undo reset', press: () => runs.undoReset() } };
-  return whatIf && { words: `Showing ${base}.` };
+  const action = settings && { label: 'Undo reset', press: () => state.set(settings) };
+  return button || action ? { words: `${showing}.`, action } : undefined;
 }
 
 function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): Label | undefined {
-  const { original } = cell.source;
-  const label = cell.resetLabel;
-  const action =
-    label && !isForeign(cell.origin.value) ? { label, press: () => void cell.reset() } : undefined;
-  if (drawn === original && cell.text.value !== original && cell.origin.value.waitsForRun)
+  const [{ original }, origin, label] = [cell.source, cell.origin.value, cell.resetLabel];
+  const action = label && !isForeign(origin) ? { label, press: () => cell.reset() } : undefined;
+  if (drawn !== original)
+    return { words: isForeign(origin) ? 'Showing the code in the card.' : 'Showing your changes.', action };
+  if (cell.text.value !== original && origin.waitsForRun)
     return { words: 'Showing the book’s run. Press Run to see the card’s.' };
-  if (drawn === original && hasRun && cell.seed.value !== undefined)
+  if (hasRun && cell.seed.value !== undefined)
     return { words: `Showing the book’s program with seed ${cell.seed.value}.`, action };
-  if (drawn === original) return action ? { words: 'Showing the book’s program.', action } : undefined;
-  return {
-    words: isForeign(cell.origin.value) ? 'Showing the code in the card.' : 'Showing your changes.',
-    action,
-  };
+  return action && { words: 'Showing the book’s program.', action };
 }
 
-/** The lines that differ between the book's files and this text, as in a diff. */
-export function changesIn({ source }: Cell, text: string): string {
-  const [book, changed] = [tabsOf(source, source.original), tabsOf(source, text)];
+/** On the projector, the lines that the shown what-if changes, as in a diff. */
+export function changesIn({ isProjected, copy }: StepRuns, { source }: Cell): string | undefined {
+  if (!isProjected.value || !copy.value?.button) return undefined;
+  const [book, changed] = [tabsOf(source, source.original), tabsOf(source, copy.value.state.program.value)];
   return Object.entries(changed)
     .flatMap(([file, after]) => {
       const before = book[file] ?? '';

@@ -4,8 +4,8 @@ import { nameOf } from '../../../explain/questions/run.ts';
 import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
 import { callAt, stopsOf } from '../../pictures/close-ups/scene.ts';
-import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import type { Cell } from '../cell/cell.ts';
+import type { StepRuns } from './step-runs.ts';
 
 export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): void {
   const { card } = runs;

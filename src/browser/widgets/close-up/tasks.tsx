@@ -7,7 +7,6 @@ import { Controls } from '../../pictures/close-ups/frame.tsx';
 import { GoalRow, useAttempt } from '../../pictures/close-ups/goal.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
 import type { Setting, Settings } from '../../pictures/close-ups/settings.ts';
-import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
 import { takeOver } from '../../pictures/close-ups/take-over.ts';
 import { noteWarmUp } from '../../state/saved-work/note-progress.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
@@ -16,6 +15,7 @@ import { isForeign } from '../cell/origin.ts';
 import { hasSuggestedChange } from '../cell/source.ts';
 import { watchForObstacle } from './in-the-way.ts';
 import { saveGoals } from './save-goals.ts';
+import type { StepRuns } from './step-runs.ts';
 import { TaskBar } from './task-bar.tsx';
 
 /** The goal's index while the card shows the warm-up. */

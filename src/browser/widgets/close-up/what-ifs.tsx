@@ -4,7 +4,7 @@ import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
 import { stopsOf } from '../../pictures/close-ups/scene.ts';
 import { whatIfPart } from '../../pictures/close-ups/shown-run.ts';
-import type { StepRuns } from '../../pictures/close-ups/step-runs.ts';
+import type { StepRuns } from './step-runs.ts';
 
 /** @param showCue moves the picture to the stop that the answer is about */
 export function connectWhatIfs(runs: StepRuns, { clock }: Playback, showCue: () => void): void {
@@ -16,7 +16,7 @@ export function connectWhatIfs(runs: StepRuns, { clock }: Playback, showCue: () 
       const before = runs.state.peek();
       runs.dispatch({ type: 'used', part: whatIfPart(index) });
       const state = runs.state.peek();
-      if (state.program.peek() !== state.original) await runs.reset();
+      if (state.program.peek() !== state.original) await state.reset();
       else if (state === before) clock.seek(0);
       showCue();
 

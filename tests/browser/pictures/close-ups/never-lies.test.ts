@@ -18,7 +18,7 @@ import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-te
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { programOf, runText } from './play.ts';
 
-async function stepWith(closeUp: CloseUp, key = closeUp.program) {
+async function stepWith(closeUp: CloseUp) {
   const { store } = nodeStore();
   const original = programOf(closeUp);
   let text = original;
@@ -31,7 +31,6 @@ async function stepWith(closeUp: CloseUp, key = closeUp.program) {
   store.startWith({ firstRun: () => request(original) });
   const bookScene = sceneOf(closeUp, await runText(original));
   const state = new CloseUpState(closeUp, bookScene, store, {
-    key,
     original,
     change: async (change) => void (text = change(text)),
     run: () => store.start(request(text)),
@@ -175,18 +174,18 @@ test('another program leaves the picture and its controls alone', async () => {
   const { state, edit } = await stepWith(score as CloseUp);
   await state.set({ favorite: 'node-2' });
   const [scene, program] = [state.scene.value, state.program.value];
-  await edit(twoPods, { cell: { key: 'other.ts', code: twoPods, subject: 'web-a' } });
+  await edit(twoPods, { cell: { key: 'other.ts', code: twoPods } });
   expect([state.scene.value, state.program.value, state.label.value]).toEqual([scene, program, undefined]);
 });
 
 test('if several subjects match, or none does, the reader picks', async () => {
-  const { state, edit } = await stepWith(score as CloseUp, 'other.ts');
   for (const subject of ['web-*', 'nginx']) {
-    await edit(twoPods, { cell: { key: 'other.ts', code: twoPods, subject } });
+    const { state, edit } = await stepWith({ ...score, subject } as CloseUp);
+    await edit(twoPods);
     expect(state.scene.value).toEqual({ subjects: ['default/web-a', 'default/web-b'], calls: [] });
+    state.pick('default/web-a');
+    expect(state.scene.value.facts).toMatchObject({ pod: 'web-a' });
   }
-  state.pick('default/web-a');
-  expect(state.scene.value.facts).toMatchObject({ pod: 'web-a' });
 });
 
 test('one write among commands that only read changes the picture', async () => {

@@ -1,0 +1,135 @@
+/**
+ * The runs of a step's page, one for each of its parts. The build has made a scene for each, so reading never starts
+ * a program. Only the card's program is saved: a control in the text changes a copy, which lasts until a reload.
+ */
+import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { needsNode } from '../../../runtime/needs-node.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import { idle } from '../../base/dom/first-interaction.ts';
+import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
+import { CloseUpState, hasChangedCluster } from '../../pictures/close-ups/close-up-state.ts';
+import type { Scene } from '../../pictures/close-ups/scene.ts';
+import { isSameSetting, type Settings, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import * as shownRun from '../../pictures/close-ups/shown-run.ts';
+import type { ClusterSource } from '../../state/run/page-store.ts';
+import type { PageRun, RunRequest } from '../../state/run/run.ts';
+import type { Cell } from '../cell/cell.ts';
+import { programWith } from '../cell/source.ts';
+import { bookRequest } from './book-request.ts';
+import { programOf } from './programs.ts';
+import { warmProgram } from './warm-program.ts';
+
+export interface WhatIf {
+  readonly button: string;
+  readonly set: Settings;
+}
+
+export interface BuiltWhatIf extends WhatIf {
+  readonly scene: Scene;
+}
+
+interface Copy {
+  readonly state: CloseUpState;
+  /** The label of a what-if's button. */
+  readonly button: string | undefined;
+  /** Its settings before Reset, until the next change. */
+  readonly dropped: Signal<Settings | undefined>;
+}
+
+export class StepRuns implements ClusterSource {
+  readonly card: CloseUpState;
+  readonly #cell: Cell;
+  readonly #warm: Promise<void>;
+  readonly #shown = signal(shownRun.AT_THE_START);
+  readonly #copies = new Map<string | undefined, Copy>();
+  readonly part: ReadonlySignal<shownRun.Part> = computed(() => shownRun.shownPart(this.#shown.value));
+  readonly used: ReadonlySignal<shownRun.Part | undefined> = computed(() => this.#shown.value.used?.part);
+  readonly isProjected: ReadonlySignal<boolean> = computed(() => this.#shown.value.isProjected);
+  /** Undefined at the card. */
+  readonly copy: ReadonlySignal<Copy | undefined> = computed(() => this.#copies.get(this.part.value));
+  /** What the picture draws. */
+  readonly state: ReadonlySignal<CloseUpState> = computed(() => this.copy.value?.state ?? this.card);
+
+  /** @param scene the book's run */
+  constructor(closeUp: CloseUp, cell: Cell, scene: Scene, whatIfs: readonly BuiltWhatIf[]) {
+    this.#cell = cell;
+    this.#warm = warmProgram(cell);
+    this.card = new CloseUpState(closeUp, scene, cell.store, programOf(cell, this.#warm));
+    for (const part of ['#opening', '#ending'] as const) this.#addCopy(part, scene);
+    for (const [at, whatIf] of whatIfs.entries())
+      this.#addCopy(shownRun.whatIfPart(at), whatIf.scene, whatIf);
+    cell.store.answer.subscribe((answer) => {
+      const part = this.#partOf(cell.store.run.peek());
+      if (answer && part) this.dispatch({ type: 'answered', part });
+    });
+  }
+
+  #addCopy(key: shownRun.Part, scene: Scene, whatIf?: WhatIf): void {
+    const [{ closeUp }, { store, source }] = [this.card, this.#cell];
+    const original = withSettings(source.original, whatIf?.set ?? {}, closeUp.settings);
+    const dropped = signal<Settings | undefined>(undefined);
+    let text = original;
+    const state = new CloseUpState(closeUp, scene, store, {
+      key,
+      original,
+      showsCommands: computed(() => shownRun.showsCommandsOf(this.#shown.value, key)),
+      async change(change, reason, shown) {
+        dropped.value = reason === 'reset' ? settingsIn(shown, closeUp.settings) : undefined;
+        text = change(shown);
+      },
+      run: async (timeoutMs = BOOK_RUN_TIMEOUT_MS) => {
+        await this.#warm;
+        // A copy is sure to have a cluster, so it can take over the worker in which the engine is warmest.
+        store.end();
+        void store.runtimes.warmParts(source.key);
+        await store.start({ ...bookRequest(source, text, key), trigger: 'control', timeoutMs });
+        // The reader may be offline by the time they move the next control.
+        void idle().then(() => Promise.allSettled([store.runtimes.warmEngine()]));
+      },
+    });
+    this.#copies.set(key, { state, button: whatIf?.button, dropped });
+  }
+
+  dispatch(action: shownRun.Action): void {
+    this.#shown.value = shownRun.reduce(this.#shown.peek(), action);
+  }
+
+  /** Moves a control. */
+  set(settings: Settings): Promise<void> {
+    return batch(() => {
+      this.dispatch({ type: 'moved a control' });
+      return this.state.peek().set(settings);
+    });
+  }
+
+  /** Puts the controls that the reader has moved in this copy into the card. A what-if's own settings stay behind. */
+  async bringToCard(): Promise<void> {
+    const { original, program, closeUp } = this.state.peek();
+    const [before, now] = [original, program.peek()].map((text) => settingsIn(text, closeUp.settings));
+    const moved = Object.entries(now ?? {}).filter(([name, value]) => !isSameSetting(value, before?.[name]));
+    const isInCopy = this.copy.peek() !== undefined;
+    this.dispatch({ type: 'used', part: 'card' });
+    if (isInCopy && moved.length > 0) await this.set(Object.fromEntries(moved));
+  }
+
+  /** The terminal and the map get the cluster of the run that the picture shows. */
+  firstRun(): RunRequest {
+    const [{ source, origin }, code] = [this.#cell, this.state.peek().program.peek()];
+    if (origin.peek().kind === 'submission' || needsNode(programWith(source, code).files))
+      return bookRequest(source, source.original, '#ending');
+    return bookRequest(source, code, this.copy.peek() && this.part.peek());
+  }
+
+  isLeftBehind(run: PageRun): boolean {
+    const isChanged = hasChangedCluster(run) || run.stretches.length > 0;
+    const cluster = { part: this.#partOf(run), isChanged, isReaders: run.trigger !== 'page' };
+    return (
+      this.#cell.origin.peek().kind !== 'submission' && !shownRun.commandsStay(this.#shown.peek(), cluster)
+    );
+  }
+
+  #partOf({ cell }: Partial<PageRun> = {}): shownRun.Part | undefined {
+    if (cell?.key === this.#cell.source.key) return 'card';
+    return this.#copies.has(cell?.key) ? (cell?.key as shownRun.Part) : undefined;
+  }
+}

@@ -1,0 +1,86 @@
+/** Each part of a step's page has its own run, and only the card's program is the reader's. */
+import { expect, test, vi } from 'vitest';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { settingsIn } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { type Part, whatIfPart } from '../../../../src/browser/pictures/close-ups/shown-run.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/filter.tsx';
+import { Cell, type Runner } from '../../../../src/browser/widgets/cell/cell.ts';
+import { bookRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
+import { nameOfRun } from '../../../../src/browser/widgets/close-up/run-name.ts';
+import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
+import { programOf } from '../../pictures/close-ups/play.ts';
+import { nodeStore } from '../../state/run/node-sandbox.ts';
+
+// There's no worker to warm, and no browser to become idle.
+vi.mock('../../../../src/browser/widgets/close-up/warm-program.ts', () => ({ warmProgram: async () => {} }));
+vi.mock('../../../../src/browser/base/dom/first-interaction.ts', () => ({
+  idle: () => new Promise(() => {}),
+}));
+
+class UnsavedCell extends Cell {
+  override async keep(): Promise<undefined> {}
+}
+
+const scrollTo = (runs: StepRuns, to: Part): void =>
+  runs.dispatch({ type: 'scrolled', to, distance: 300, isUsedBelow: false });
+
+function openStep() {
+  const { store } = nodeStore();
+  const original = programOf(closeUp);
+  const run: Runner = async ({ source, text }) =>
+    void (await store.start({ ...bookRequest(source, text.peek()), trigger: 'control' }));
+  const cell = new UnsavedCell({ key: closeUp.program, original }, store, run);
+  const runs = new StepRuns(closeUp as CloseUp, cell, { subjects: [], subject: 'book' }, [
+    { button: 'Cordon', set: { isCordoned: true }, scene: { subjects: [], subject: 'what-if' } },
+  ]);
+  const settingsOf = (text: string) => settingsIn(text, closeUp.settings);
+  return { store, runs, card: cell.text, original, settingsOf, name: () => nameOfRun(runs, cell) };
+}
+
+test('reading shows the scenes from the build, and starts nothing', () => {
+  const { store, runs } = openStep();
+  const subjects = (['#opening', whatIfPart(0), 'card', '#ending'] as const).map((part) => {
+    scrollTo(runs, part);
+    return runs.state.value.scene.value.subject;
+  });
+  expect([subjects, store.latest.value]).toEqual([['book', 'what-if', 'book', 'book'], undefined]);
+});
+
+test('a copy stays with its part, and only its moved controls reach the card', async () => {
+  const { runs, card, original, settingsOf } = openStep();
+  scrollTo(runs, whatIfPart(0));
+  await runs.set({ disk: 'ssd' });
+  for (const part of ['#opening', 'card', '#ending'] as const) {
+    scrollTo(runs, part);
+    const { program, scene } = runs.state.value;
+    expect([program.value, scene.value.subject]).toEqual([original, 'book']);
+  }
+  scrollTo(runs, whatIfPart(0));
+  expect([settingsOf(runs.state.value.program.value), card.value]).toMatchObject([
+    { isCordoned: true, disk: 'ssd' },
+    original,
+  ]);
+  await runs.bringToCard();
+  expect(settingsOf(card.value)).toMatchObject({ isCordoned: false, disk: 'ssd' });
+});
+
+test('every run but the book’s has a name, and a copy’s Reset can be undone', async () => {
+  const { runs, name, settingsOf } = openStep();
+  expect(name()).toBeUndefined();
+  scrollTo(runs, whatIfPart(0));
+  expect(name()).toEqual({ words: 'Showing “Cordon”.' });
+  await runs.set({ disk: 'ssd' });
+  for (const [label, disk] of [
+    ['Reset', ''],
+    ['Undo reset', 'ssd'],
+  ]) {
+    expect(name()?.action?.label).toBe(label);
+    await name()?.action?.press();
+    expect(settingsOf(runs.state.value.program.value)).toMatchObject({ isCordoned: true, disk });
+  }
+  scrollTo(runs, '#ending');
+  await runs.set({ disk: 'hdd' });
+  expect(name()?.words).toBe('Showing your changes.');
+  scrollTo(runs, '#ending');
+  expect(name()?.words).toBe('Showing the book’s run. Yours is in the card.');
+});
