@@ -8,14 +8,14 @@ interface Props {
   readonly choose?: (task: number) => void;
 }
 
-const nameOf = (task: number): string => (task === 0 ? 'Warm-up' : `Goal ${task}`);
+const nameOfTask = (task: number): string => (task === 0 ? 'Warm-up' : `Goal ${task}`);
 
 export function TaskBar({ task, done, choose }: Props): VNode {
   const [next, count] = [(task + 1) % done.length, done.filter(Boolean).length];
   return (
     <div class="task-bar">
       <p role="status">
-        <b data-done={done[task] || undefined}>{nameOf(task)}</b>
+        <b data-done={done[task] || undefined}>{nameOfTask(task)}</b>
         {done[task] && <span class="visually-hidden">, done.</span>}
         {count > 0 && ` · ${count} of ${done.length} tasks done`}
       </p>
@@ -24,7 +24,7 @@ export function TaskBar({ task, done, choose }: Props): VNode {
         data-due={(done[task] && count < done.length) || undefined}
         onClick={() => choose?.(next)}
       >
-        {next === 0 ? 'Back to the warm-up' : `Next: ${nameOf(next)} →`}
+        {next === 0 ? 'Back to the warm-up' : `Next: ${nameOfTask(next)} →`}
       </button>
     </div>
   );
