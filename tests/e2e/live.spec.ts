@@ -109,7 +109,7 @@ test('without a value, only its control goes, and the goal still counts', async 
   const { card, closeUp } = await open(page);
   await rewrite(card, (text) => text.replace(" === 'none'", ".endsWith('3')"));
   await run(card);
-  await expect(closeUp.locator('[data-setting]')).toHaveCount(3);
+  await expect(closeUp.locator('[data-setting]')).toHaveCount(2);
   await setControl(closeUp, 'yourWeight', 4, 'mouse');
   await expect(goalOf(page)).toContainText('Done:');
 });
