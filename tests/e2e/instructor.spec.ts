@@ -94,8 +94,12 @@ for (const height of [720, 1080])
     }
     await page.keyboard.press('w');
     await expect(page.locator('#picture pre')).toContainText("node.name === 'node-3'");
-    await page.keyboard.press('f');
-    await expect(shown.getByRole('tab', { selected: true })).toHaveText('cluster.yaml');
+    await page.goto(`${pageOf('steps/validating-admission.ts')}#projector`);
+    await shown.waitFor();
+    for (const file of ['risky.yaml', 'validating-admission.ts', 'policy.yaml']) {
+      await page.keyboard.press('f');
+      await expect(shown.getByRole('tab', { selected: true })).toHaveText(file);
+    }
     await lines.last().scrollIntoViewIfNeeded();
     await expect(shown.getByRole('tablist')).toBeInViewport({ ratio: 0.99 });
   });

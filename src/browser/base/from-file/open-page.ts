@@ -2,12 +2,8 @@
  * Runs the scripts of a page that was opened from a file, by double-click. `layouts/Page.astro` asks for it there, and
  * src/build/bundles/from-file.ts puts all that a page may need into this one ordinary script.
  */
+import { leadToPage } from '../dom/page-address.ts';
 import { runScript } from './book-files.ts';
-
-/** Adds `index.html` to a folder's link. Without a server, the browser would list the folder's files. */
-function leadToPage(link: HTMLAnchorElement | HTMLAreaElement): void {
-  if (link.protocol === 'file:' && link.pathname.endsWith('/')) link.pathname += 'index.html';
-}
 
 /** Says which features need a server. The note goes at the top of the Lab, and in the footer of other pages. */
 function tellWhatIsMissing(): void {

@@ -5,7 +5,7 @@
 import { reveal } from '../../base/dom/reveal.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { type CellElement, cellsIn } from '../../widgets/cell/cell-element.tsx';
-import { fileNameOf, tabsOf } from '../../widgets/cell/source.ts';
+import { fileNameOf, shownTabs } from '../../widgets/cell/source.ts';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import styles from './projector.css?inline';
 import { scrollToRule } from './scroll-to-rule.ts';
@@ -149,7 +149,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
 /** The picture then shows the run of the projected card (widgets/close-up/follow-text.ts). */
 const tellPicture = (): void => void dispatchEvent(new Event('projected'));
 
-const filesOf = ({ source, text }: Cell): string[] => Object.keys(tabsOf(source, text.peek()));
+const filesOf = ({ source, text }: Cell): string[] => shownTabs(source, text.peek());
 
 function openNextFile(cell: Cell): void {
   const files = filesOf(cell);

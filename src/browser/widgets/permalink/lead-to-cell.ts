@@ -1,3 +1,5 @@
+import { leadToPage } from '../../base/dom/page-address.ts';
+
 /** Opens the page that has a program, with the same link. False if no other page has it. */
 export async function leadToCell(file: string, hash = location.hash): Promise<boolean> {
   const list = document.querySelector<HTMLElement>('[data-cells-url]')?.dataset['cellsUrl'];
@@ -6,7 +8,7 @@ export async function leadToCell(file: string, hash = location.hash): Promise<bo
   const paths = (await (await fetch(address)).json()) as Readonly<Record<string, string>>;
   const path = Object.hasOwn(paths, file) ? paths[file] : undefined;
   if (path === undefined) return false;
-  const target = new URL(path + hash, address);
+  const target = leadToPage(new URL(path + hash, address));
   // The page itself would only be asked again.
   if (target.pathname === location.pathname) return false;
   location.replace(target);

@@ -1,0 +1,5 @@
+/** Adds `index.html` to a folder's address on disk. Without a server, the browser would list the folder's files. */
+export function leadToPage<Link extends Pick<URL, 'protocol' | 'pathname'>>(link: Link): Link {
+  if (link.protocol === 'file:' && link.pathname.endsWith('/')) link.pathname += 'index.html';
+  return link;
+}
