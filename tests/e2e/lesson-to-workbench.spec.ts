@@ -3,6 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { readCardText } from '../../src/build/book/card-files.ts';
+import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
 import { releases } from '../released/recordings.ts';
 import { cell, codeOf, pageOf, rewrite, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
@@ -30,6 +31,7 @@ test('the link brings a changed function along, and Undo brings back what it rep
   await page.goto(pageOf(LESSON));
   await lesson.getByRole('button', { name: 'Make this change' }).click();
   await expect.poll(() => codeOf(lesson)).toBe(readCardText(LESSON).replace("'none'", "'node-2'"));
+  await expect(linkOf(page)).toHaveAttribute('href', /#from-lesson$/);
   await linkOf(page).click();
   await expect(noticeOf(page, 'lesson')).toContainText(
     'Your score.ts from step 14 replaced what you had here.',
@@ -89,5 +91,19 @@ test('so do a handout and a submission', async ({ page, context, baseURL }) => {
     await page.goto(pageOf(LESSON) + hash, { waitUntil: 'commit' });
     await expect(page.getByText(words)).toBeVisible();
     expect(await codeOf(cell(page, WORKBENCH))).toBe(onBusyDay);
+  }
+});
+
+test('on a laptop, each lesson has its task, code and result on one screen', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  for (const key of workbenches.map(lessonKey)) {
+    await page.goto(pageOf(key));
+    const card = cell(page, key);
+    await card.getByRole('button', { name: 'Make this change' }).click();
+    await expect(card.locator('.result')).toContainText('With your change,');
+    const header = await page.getByRole('banner').boundingBox();
+    const terminal = await page.locator('#terminal').boundingBox();
+    const room = (terminal?.y ?? 0) - (header?.height ?? 0);
+    expect((await card.boundingBox())?.height, key).toBeLessThan(room);
   }
 });

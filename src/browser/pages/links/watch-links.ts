@@ -1,3 +1,6 @@
+import { whileReading } from '../../base/dom/first-interaction.ts';
+import { readMarker } from '../../state/saved-work/marker.ts';
+
 /** Opens a permalink, a lesson's work or the projector when the page's address asks for one. Their code loads only then. */
 export function watchLinks(): void {
   let leaveProjector: (() => void) | undefined;
@@ -18,4 +21,13 @@ export function watchLinks(): void {
   };
   addEventListener('hashchange', open);
   void open();
+  watchWorkbenchLink().catch(console.warn);
+}
+
+/** On a first visit, a lesson's link to its workbench is a plain link until someone is reading. */
+async function watchWorkbenchLink(): Promise<void> {
+  const link = document.querySelector<HTMLAnchorElement>('.to-workbench');
+  if (!link) return;
+  if (!location.hash && readMarker().texts.length === 0) await whileReading();
+  await (await import('./to-workbench.ts')).connectToWorkbench(link);
 }

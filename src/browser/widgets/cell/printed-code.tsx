@@ -49,8 +49,14 @@ export function PrintedCode({ cell, colors }: Props): VNode {
     [text, settings, inView, colors, wrong.join(), selected.join()],
   );
   useLayoutEffect(() => {
-    const top = cell.scrollTops.get(cell.file);
-    if (top) field.current?.previousElementSibling?.scrollTo(0, top);
+    const box = field.current?.previousElementSibling;
+    const { tab, edits } = cell.source;
+    const at = tab === cell.file ? text.indexOf(edits?.[0]?.[0] ?? '') : 0;
+    // If the card's YAML file has to scroll, it opens with the suggested change in the middle.
+    const share = at > 0 && text.slice(0, at).split('\n').length / lines.length;
+    const top =
+      cell.scrollTops.get(cell.file) ?? (share && box && share * box.scrollHeight - box.clientHeight / 2);
+    if (top) box?.scrollTo(0, top);
   }, []);
 
   const showSelection = (): void =>
