@@ -13,7 +13,6 @@ import { version2 } from '../../browser/pictures/close-ups/share/version-2.ts';
 import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
 import { StepTop } from '../../browser/pictures/close-ups/step-top.tsx';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
-import type { Run } from '../../explain/questions/run.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
 import { fileOfCell, readCardText } from './card-files.ts';
 import { drawn } from './drawn.ts';
@@ -84,7 +83,3 @@ export async function builtWhatIfs({ name, text }: BookStep): Promise<BuiltWhatI
     }),
   );
 }
-
-/** What a step's picture draws of another program on its page, such as its exercise. */
-export const sceneOfProgram = async (step: string, run: Run, subject: string): Promise<Scene> =>
-  sceneOf(await closeUpOf(step), run, undefined, subject);

@@ -1,6 +1,6 @@
 /**
- * A phone's keyboard covers the page without resizing it. While it's open, `<html>` has `data-keyboard`, and the heights
- * `--keyboard-block` and `--visible-block`.
+ * A phone's keyboard covers the page without resizing it. While it's open, `<html>` has `data-keyboard`, the heights
+ * `--keyboard-block` and `--visible-block`, and `--visible-top`, where the visible part of the window begins.
  */
 
 /** A browser's own toolbars are lower than this, in px. */
@@ -25,6 +25,7 @@ function measureKeyboard(): number | undefined {
     return undefined;
   root.style.setProperty('--keyboard-block', `${Math.max(0, root.clientHeight - height - offsetTop)}px`);
   root.style.setProperty('--visible-block', `${height}px`);
+  root.style.setProperty('--visible-top', `${offsetTop}px`);
   return offsetTop + height;
 }
 

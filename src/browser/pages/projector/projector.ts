@@ -1,5 +1,5 @@
 /**
- * The projector: a step's picture and one program at a time, in large type, driven by keys. Its address can be saved,
+ * The projector: one program at a time, with its picture or its result, in large type, driven by keys. Its address can be saved,
  * such as `3-handoff/score/#projector/steps/score.ts`. It only hides the rest of the page, so everything keeps its state.
  */
 import { reveal } from '../../base/dom/reveal.ts';
@@ -44,7 +44,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
   bar.setAttribute('role', 'status');
   document.body.append(bar);
   // The text is hidden, so a key presses its "What if …?" buttons, one after the other, and then goes back to the card.
-  const whatIfs = guest ? [] : [...document.querySelectorAll<HTMLElement>('.what-if .ask button')];
+  let whatIfs: HTMLElement[] = [];
   let whatIfsPressed = 0;
   let at = first;
   let stopScrolling: (() => void) | undefined;
@@ -59,8 +59,10 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
     for (const shown of document.querySelectorAll('[data-projected]'))
       shown.removeAttribute('data-projected');
     const task = cell?.closest('.exercise')?.previousElementSibling;
-    const others = document.querySelectorAll('one-pod-close-up, .findings, one-pod-column, one-pod-terminal');
-    for (const whole of [cell ?? document.querySelector('main'), task, bar, ...others])
+    const picture = cell?.closest('.lesson')?.querySelector('one-pod-close-up');
+    whatIfs = picture && !guest ? [...document.querySelectorAll<HTMLElement>('.what-if .ask button')] : [];
+    const others = document.querySelectorAll('.findings, one-pod-column, one-pod-terminal');
+    for (const whole of [cell ?? document.querySelector('main'), task, picture, bar, ...others])
       if (whole) markWithParents(whole);
     const title = document.querySelector('[data-step] h1')?.textContent?.trim() ?? document.title;
     const parts = [

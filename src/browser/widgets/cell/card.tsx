@@ -2,7 +2,6 @@
 
 import { useSignal } from '@preact/signals';
 import type { RenderableProps, VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
 import { splitFiles } from '../../../runtime/card-text.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
 import type { Cell } from './cell.ts';
@@ -14,6 +13,7 @@ import { NoticeList } from './notices.tsx';
 import { isForeign } from './origin.ts';
 import { PrintedCode } from './printed-code.tsx';
 import { linesInView } from './source.ts';
+import { usePart } from './use-part.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -26,28 +26,40 @@ export const loadResultView = () => import('./result.tsx');
 const loadCalls = () => import('./calls.tsx');
 const loadTools = () => import('./tools.tsx');
 
-export function Card({ cell, colors, reference }: Props): VNode {
-  const result = cell.result.value;
-  const results = usePart(cell, 'the output', loadResultView, !!(result ?? cell.running.value));
-  const calls = usePart(cell, 'the calls', loadCalls, cell.calls.value.length > 0);
+/** With `hasResult={false}`, `BesideCard` draws the result and the calls. */
+export function Card({
+  cell,
+  colors,
+  reference,
+  hasResult = true,
+}: Props & { readonly hasResult?: boolean }): VNode {
   return (
     <>
       <CardText cell={cell} colors={colors} />
-      {calls && <calls.Calls cell={cell} />}
+      {hasResult && <CardCalls cell={cell} />}
       <CardButtons cell={cell} reference={reference} />
       <TypeProblem cell={cell} />
-      {result && results && <results.ResultView cell={cell} result={result} />}
-      {cell.checks.value.length > 0 && (
-        <ul class="checks" data-part="checks" aria-label="Checks">
-          {cell.checks.value.map(({ passed, words }) => (
-            <li key={words} class={passed ? 'passed' : 'failed'}>
-              {passed ? '✓' : '✗'} {words}
-            </li>
-          ))}
-        </ul>
-      )}
+      {hasResult && <CardResult cell={cell} />}
     </>
   );
+}
+
+export const BesideCard = ({ cell }: Pick<Props, 'cell'>): VNode => (
+  <>
+    <CardResult cell={cell} />
+    <CardCalls cell={cell} />
+  </>
+);
+
+function CardCalls({ cell }: Pick<Props, 'cell'>): VNode | undefined {
+  const calls = usePart(cell, 'the calls', loadCalls, cell.calls.value.length > 0);
+  return calls && <calls.Calls cell={cell} />;
+}
+
+function CardResult({ cell }: Pick<Props, 'cell'>): VNode | undefined {
+  const result = cell.result.value;
+  const results = usePart(cell, 'the output', loadResultView, !!(result ?? cell.running.value));
+  return result && results && <results.ResultView cell={cell} result={result} />;
 }
 
 /** The notices, the tabs and the open file. Its children follow the tabs. */
@@ -126,20 +138,6 @@ export function CardButtons({ cell, reference, children }: RenderableProps<Omit<
       {cell.panel.value && <div class="panel">{cell.panel.value}</div>}
     </>
   );
-}
-
-/** A part of the card that loads when it's first needed. */
-function usePart<Part>(
-  cell: Cell,
-  what: string,
-  load: () => Promise<Part>,
-  isNeeded: boolean,
-): Part | undefined {
-  const [part, setPart] = useState<Part>();
-  useEffect(() => {
-    if (isNeeded && !part) void cell.load(what, load).then(setPart);
-  }, [isNeeded]);
-  return part;
 }
 
 function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {

@@ -10,7 +10,7 @@ import { reveal } from '../../base/dom/reveal.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
-import { Card, loadResultView } from './card.tsx';
+import { BesideCard, Card, loadResultView } from './card.tsx';
 import { Cell } from './cell.ts';
 import { type Colors, colorsIn } from './code-lines.tsx';
 import { runCell, warmCell } from './run-cell.ts';
@@ -41,6 +41,8 @@ export class CellElement extends HTMLElement {
     const card = this.querySelector('.card') as HTMLElement;
     card.replaceChildren();
     render(this.view(colors), card);
+    const beside = this.querySelector('.beside > .live');
+    if (beside) render(<BesideCard cell={cell} />, beside);
 
     this.#onPress('change', () => makeSuggestedChange(cell));
     computed(() => hasSuggestedChange(source, cell.text.value)).subscribe((isDone) =>
@@ -54,7 +56,7 @@ export class CellElement extends HTMLElement {
       void cell.run();
     });
     effect(() => {
-      const bookOutput = this.querySelector(':scope > .output');
+      const bookOutput = this.querySelector('.book-output');
       if (cell.result.value) bookOutput?.remove();
       bookOutput?.classList.toggle('shown', cell.showsBookOutput.value);
       bookOutput?.classList.toggle('outdated', cell.text.value !== source.original);
@@ -75,7 +77,14 @@ export class CellElement extends HTMLElement {
   /** A workbench arranges the same parts differently. */
   protected view(colors: Colors): VNode {
     const reference = this.querySelector<HTMLAnchorElement>('.change a[href*="reference/"]')?.href;
-    return <Card cell={this.cell} colors={colors} reference={reference} />;
+    return (
+      <Card
+        cell={this.cell}
+        colors={colors}
+        reference={reference}
+        hasResult={!this.querySelector('.beside')}
+      />
+    );
   }
 
   /** The code stays where it is on the screen, because the reader may be typing in it. */
@@ -118,7 +127,7 @@ function checkAfterCommands(cell: Cell): void {
   cell.store.answer.subscribe(async (answer) => {
     const run = cell.store.run.peek();
     if (answer && run?.cell?.key === cell.source.key)
-      await (await import('./explain.ts')).checkExercise(cell, run, true);
+      await (await import('./explain.ts')).checkExercise(cell, run);
   });
 }
 

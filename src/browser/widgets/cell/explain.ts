@@ -145,8 +145,8 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
 }
 
 /** An exercise's checks look at what happened, never at the text. */
-export async function checkExercise(cell: Cell, run: PageRun, isAfterCommand = false): Promise<void> {
-  const { check: file, original } = cell.source;
+export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
+  const { check: file } = cell.source;
   if (!file || run.status === 'stopped' || run.outputs.some(({ kind }) => kind === 'error')) {
     cell.checks.value = [];
     return;
@@ -156,12 +156,10 @@ export async function checkExercise(cell: Cell, run: PageRun, isAfterCommand = f
   if (!check) return;
   const results = check(await allEvents(cell, run));
   if (cell.result.peek()?.run !== shownRun) return;
-  const wasSolved = cell.status.peek()?.tone === 'solved';
   const isSolved = results.every(({ passed }) => passed);
   cell.checks.value = results;
   cell.say(isSolved ? 'Solved' : 'Not solved yet', isSolved ? 'solved' : 'failed');
-  const hasNews = isAfterCommand ? wasSolved || isSolved : run.cell?.code !== original;
-  if (hasNews) revise(cell, shownRun, () => ({ sentence: exerciseSentence(results) }));
+  revise(cell, shownRun, () => ({ sentence: exerciseSentence(results) }));
   if (!isSolved || isForeign(cell.origin.peek())) return;
   cell.isSolved.value = true;
   await (await cell.keep())?.markSolved(cell.step);

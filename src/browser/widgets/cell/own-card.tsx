@@ -10,6 +10,7 @@ import { tokensOf } from '../editor/highlight.ts';
 import { CellElement } from './cell-element.tsx';
 import type { Colors } from './code-lines.tsx';
 import '../../pictures/output/output.css';
+import './beside.css';
 import './cell.css';
 import './file-tabs.css';
 import './result.css';
@@ -47,6 +48,9 @@ export function openCard({ program: { files, entry }, types, note, opens }: OwnC
       <p class="label">{note}</p>
       <one-pod-cell data-file={key}>
         <div class="card" />
+        <div class="beside">
+          <div class="live" />
+        </div>
       </one-pod-cell>
     </>,
     section,

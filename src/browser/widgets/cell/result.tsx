@@ -1,4 +1,4 @@
-/** A program's result, right under its Run button: the bold sentence, then the output. */
+/** A program's result: the bold sentence, an exercise's checks and picture, and the output. */
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { needsNode } from '../../../runtime/needs-node.ts';
@@ -15,11 +15,14 @@ import {
   isStepProgram,
   suggestedText,
 } from './source.ts';
+import { usePart } from './use-part.ts';
 
 const sides: readonly (readonly [Side, string])[] = [
   ['yours', 'With your change'],
   ['without', 'Without it'],
 ];
+
+const loadPicture = async () => (await import('./result-picture.tsx')).loadResultPicture();
 
 export function ResultView({ cell, result }: { readonly cell: Cell; readonly result: Result }): VNode {
   const { store } = cell;
@@ -33,6 +36,8 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const isLasting = useLasting(isOld || cell.running.value !== undefined);
   const waits = cell.origin.value.waitsForRun || needsNode(cell.program.files);
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.ending.value;
+  const checks = cell.checks.value;
+  const picture = usePart(cell, 'the picture', loadPicture, cell.source.subject !== undefined);
   const hasError = outputs.some(({ kind }) => kind === 'error');
   const advice = result.advice && !isWithout && (
     <p class="advice">
@@ -43,10 +48,11 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   useEffect(() => {
     if (result.wasAskedFor && element.current) bringIntoView(element.current, cell);
   }, [result.run]);
-  // The comparison makes the result taller, but the reader may have moved on by the time it arrives.
+  // These make the result taller, but the reader may have moved on by the time they arrive.
   useEffect(() => {
-    if (without && element.current && startsInView(element.current)) bringIntoView(element.current, cell);
-  }, [without]);
+    const isGrown = without || (result.wasAskedFor && (picture || checks.length > 0));
+    if (isGrown && element.current && isWatched(element.current)) bringIntoView(element.current, cell);
+  }, [without, picture, checks.length > 0]);
 
   const output = useMemo(
     () => (
@@ -76,6 +82,16 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
         {/* The picture's caption already shows these words. */}
         {ending && <span class="visually-hidden">{ending}</span>}
       </p>
+      {!isWithout && checks.length > 0 && (
+        <ul class="checks" data-part="checks" aria-label="Checks">
+          {checks.map(({ passed, words }) => (
+            <li key={words} class={passed ? 'passed' : 'failed'}>
+              <b>{passed ? '✓' : '✗'} </b>
+              {words}
+            </li>
+          ))}
+        </ul>
+      )}
       {without && (
         <fieldset class="sides" aria-label="Which run">
           {sides.map(([side, words]) => (
@@ -105,19 +121,23 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
         {hasError && advice}
         {result.note && !isWithout && <p class="caption">{result.note}</p>}
       </div>
+      {picture && <picture.View cell={cell} />}
     </section>
   );
 }
 
-function startsInView(result: HTMLElement): boolean {
-  const { top } = result.getBoundingClientRect();
-  return top >= 0 && top < innerHeight;
+const runButtonOf = (result: HTMLElement): Element | null | undefined =>
+  result.closest('one-pod-cell')?.querySelector('.go');
+
+function isWatched(result: HTMLElement): boolean {
+  const tops = [result, runButtonOf(result)].map((part) => part?.getBoundingClientRect().top ?? -1);
+  return tops.some((top) => top >= 0 && top < innerHeight);
 }
 
 /** Scrolls as little as possible. If the result doesn't fit, its start wins, unless there's an error further down. */
 function bringIntoView(result: HTMLElement, cell: Cell): void {
-  const runButton = result.closest('one-pod-cell')?.querySelector('.go');
-  for (const part of [result, runButton, suggestedLine(cell), result.querySelector('.error[role="alert"]')])
+  const [start, error] = ['.sentence', '.error[role="alert"]'].map((part) => result.querySelector(part));
+  for (const part of [result, runButtonOf(result), start, suggestedLine(cell), error])
     part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
 }
 

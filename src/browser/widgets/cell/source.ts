@@ -31,7 +31,7 @@ export interface CellSource {
   /** The program's lines that are in view at first, and what the others do. */
   readonly lines?: LineRange | undefined;
   readonly rest?: string | undefined;
-  /** What the step's picture draws of this program's run. Without one, the program only prints. */
+  /** What the result draws of this program's run, in the style of the step's picture. Without one, the program only prints. */
   readonly subject?: string | undefined;
   /** An exercise's check, below content/cells, and the text of its solution. */
   readonly check?: string | undefined;

@@ -1,0 +1,50 @@
+/** The step's drawing in the result of a program that names a `subject`, such as an exercise. */
+import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
+import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
+import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
+import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
+import { Subjects } from '../../pictures/close-ups/menu.tsx';
+import { createPlayback } from '../../pictures/close-ups/playback.ts';
+import { Caption, Stage } from '../../pictures/close-ups/stage.tsx';
+import type { Cell } from './cell.ts';
+
+/** Loads the close-up of the page's step. */
+export async function loadResultPicture(): Promise<{
+  View(props: { readonly cell: Cell }): VNode | undefined;
+}> {
+  const closeUp = await loadCloseUp(document.getElementById('picture')?.dataset['closeUp']);
+  return { View: ({ cell }) => closeUp && <Picture cell={cell} closeUp={closeUp} /> };
+}
+
+function Picture({ cell, closeUp }: { readonly cell: Cell; readonly closeUp: CloseUp }): VNode | undefined {
+  const { state, playback } = useMemo(() => {
+    const { key, original } = cell.source;
+    const program = { key, original, change: async () => {}, run: () => cell.run() };
+    const state = new CloseUpState(closeUp, { subjects: [] }, cell.store, program);
+    const playback = createPlayback(closeUp, state.scene);
+    // The verdict is about how the run ended.
+    state.scene.subscribe(() => playback.show(undefined, 'cut'));
+    return { state, playback };
+  }, [cell]);
+  if (!state.hasRun.value) return undefined;
+  const [scene, label] = [playback.scene.value, state.label.value];
+  const drawn = { closeUp, scene, clock: playback.clock };
+  const pick = (subject: string): void => state.pick(subject);
+  return (
+    <div class="close-up result-picture">
+      {label && <p class="caption">{label.words}</p>}
+      <div class="close-up-picture">
+        <Stage {...drawn} pick={pick} />
+      </div>
+      <p class="close-up-caption">
+        <span>
+          <Caption {...drawn} />
+        </span>
+      </p>
+      <div class="close-up-clock">{scene.facts !== undefined && <ClockBar clock={playback.clock} />}</div>
+      {scene.subject !== undefined && <Subjects scene={scene} pick={pick} />}
+    </div>
+  );
+}

@@ -1,0 +1,16 @@
+/** Loads a part of a card when it's first needed. */
+import { useEffect, useState } from 'preact/hooks';
+import type { Cell } from './cell.ts';
+
+export function usePart<Part>(
+  cell: Cell,
+  what: string,
+  load: () => Promise<Part>,
+  isNeeded: boolean,
+): Part | undefined {
+  const [part, setPart] = useState<Part>();
+  useEffect(() => {
+    if (isNeeded && !part) void cell.load(what, load).then(setPart);
+  }, [isNeeded]);
+  return part;
+}
