@@ -15,9 +15,7 @@ const UNTRANSLATED =
 const translated = new WeakMap<Node, Map<Text, string>>();
 
 const observer = new MutationObserver((records) => {
-  const byTranslator = new Set(
-    records.filter(({ addedNodes }) => [...addedNodes].some(isFont)).map(({ target }) => target),
-  );
+  const byTranslator = new Set(records.filter(isTranslation).map(({ target }) => target));
   // Backward, so that each node's neighbor is already back in its place.
   for (const record of [...records].reverse()) {
     if (byTranslator.has(record.target)) keepTexts(record);
@@ -34,6 +32,11 @@ const observer = new MutationObserver((records) => {
 });
 
 const isFont = ({ nodeName }: Node): boolean => nodeName === 'FONT';
+
+/** A browser also adds `<font>` elements to an editor, to keep the color of text that the reader types over. */
+function isTranslation({ target, addedNodes }: MutationRecord): boolean {
+  return [...addedNodes].some(isFont) && !(target as HTMLElement).isContentEditable;
+}
 
 function mark(root: Element): void {
   const found = root.matches(UNTRANSLATED) ? [root] : root.querySelectorAll(UNTRANSLATED);
