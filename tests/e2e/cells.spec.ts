@@ -15,6 +15,7 @@ import {
 } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { expect, layoutShift, test } from './fixtures.ts';
+import { byKeyboard } from './hands.ts';
 import { openMap, resultOf } from './run-column.ts';
 import { lastAnswer, openKubectl } from './terminal.ts';
 
@@ -297,8 +298,7 @@ test('a cell is run, edited and left by the keyboard alone', async ({ page }) =>
   await page.keyboard.type("\ndisplay('by keyboard');");
   await runBy(card, () => page.keyboard.press('Shift+Enter'));
   await expect(outputOf(card)).toContainText('by keyboard');
-  await page.keyboard.press('Escape');
-  await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeFocused();
+  await byKeyboard(card.getByRole('button', { name: 'Run', exact: true }));
 });
 
 test('an exercise: the starter fails, the solution passes', async ({ page, context }) => {

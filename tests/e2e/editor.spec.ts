@@ -62,7 +62,7 @@ for (const [kind, details] of oneThenSoak(kinds))
         await expect.poll(() => codeOf(card)).toBe(`${before}\n// typed`);
       });
 
-      await test.step('Shift+Enter runs, Escape leaves to the Run button, by the keyboard alone', async () => {
+      await test.step('Shift+Enter runs, and Escape only frees Tab', async () => {
         await page.keyboard.press('ControlOrMeta+End');
         await page.keyboard.type("\nconsole.log('by keyboard');");
         await page.keyboard.press('Shift+Enter');
@@ -70,7 +70,14 @@ for (const [kind, details] of oneThenSoak(kinds))
         for (const keys of ['Control+Enter', 'Meta+Enter'])
           await runBy(card, () => page.keyboard.press(keys));
         await page.keyboard.press('Escape');
-        await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeFocused();
+        await page.keyboard.type('// 1');
+        await expect.poll(() => codeOf(card)).toMatch(/'by keyboard'\);\/\/ 1$/);
+        if (kind === 'monaco') {
+          await page.keyboard.press('Tab');
+          await expect.poll(() => codeOf(card)).toMatch(/\/\/ 1 +$/);
+        }
+        for (const key of ['Escape', 'Tab']) await page.keyboard.press(key);
+        await expect(card.locator('.card button:focus')).toBeAttached();
       });
 
       await test.step('an error marks its line, and the place in the output leads there', async () => {

@@ -18,19 +18,16 @@ export const byKeyboard: Press = async (target) => {
   await expect(target).toBeEnabled();
   const element = await target.elementHandle();
   for (let tabs = 0; tabs < TABS_MAX; tabs++) {
-    const key = await element?.evaluate((wanted) => {
+    const keys = await element?.evaluate((wanted) => {
       const focused = document.activeElement ?? document.body;
       if (focused === wanted) return undefined;
       const isAhead = focused.compareDocumentPosition(wanted) & Node.DOCUMENT_POSITION_FOLLOWING;
-      // In Monaco and in YAML, Tab indents, and Escape leaves the editor.
-      return focused.closest('.monaco-editor, one-pod-cell .cm-content[data-language="yaml"]')
-        ? 'Escape'
-        : isAhead
-          ? 'Tab'
-          : 'Shift+Tab';
+      // In Monaco and in YAML, Tab indents, unless it follows Escape.
+      const indents = focused.closest('.monaco-editor, one-pod-cell .cm-content[data-language="yaml"]');
+      return [...(indents ? ['Escape'] : []), isAhead ? 'Tab' : 'Shift+Tab'];
     });
-    if (!key) break;
-    await keyboard.press(key);
+    if (!keys) break;
+    for (const key of keys) await keyboard.press(key);
   }
   await expect(target).toBeFocused();
   await expect(target).toBeInViewport();

@@ -55,7 +55,7 @@ test('the projector: next, previous, run, edit and leave by keys, at an address 
   await expect(editorOf(shown)).toBeVisible({ timeout: 20_000 });
   await page.keyboard.type('// e');
   expect(await codeOf(shown)).toContain('// e');
-  await page.keyboard.press('Escape');
+  for (const key of ['Escape', 'Tab']) await page.keyboard.press(key);
   await isShown('steps/score.ts');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('banner')).toBeVisible();

@@ -21,7 +21,6 @@ export function Shell({ session, lab }: { readonly session: LabSession; readonly
 export function Programs({ session }: { readonly session: LabSession }): VNode {
   const file = session.file.value;
   const parent = useRef<HTMLDivElement>(null);
-  const runButton = useRef<HTMLButtonElement>(null);
   const editor = useRef<Editor | undefined>(undefined);
   const [hasFailed, setFailed] = useState(false);
 
@@ -39,7 +38,6 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
           label: `Editor for ${file}`,
           onChange: (text) => session.save(file, text),
           onRun: () => void session.run(),
-          onLeave: () => runButton.current?.focus(),
         });
       },
       () => setFailed(true),
@@ -75,7 +73,7 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
         {hasFailed && 'Couldn’t load the editor. Check your connection, and choose a program again.'}
       </div>
       <div class="actions">
-        <button ref={runButton} type="button" class="main-button" onClick={() => session.run()}>
+        <button type="button" class="main-button" onClick={() => session.run()}>
           Run {file}
         </button>
         {session.texts.value[file] !== programs[file] && (

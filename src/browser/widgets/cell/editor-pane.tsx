@@ -99,7 +99,6 @@ class FileEditor {
       onChange: () => this.#isBeingSet || queueMicrotask(() => cell.type(this.editor.value)),
       onTypeProblem: (problem) => (this.#typeProblem.value = withTypeAdvice(problem, this.editor.value)),
       onRun: () => void cell.run(),
-      onLeave: () => this.#element.closest('.card')?.querySelector<HTMLElement>('.run')?.focus(),
     });
     scrollTo(scrollX, scrollY);
   }

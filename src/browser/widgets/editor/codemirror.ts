@@ -32,7 +32,7 @@ const press = (act: () => void) => (): boolean => {
 };
 
 export function createEditor(options: EditorOptions): Editor {
-  const view = new EditorView({
+  const view: EditorView = new EditorView({
     parent: options.parent,
     state: EditorState.create({
       doc: options.value,
@@ -57,10 +57,11 @@ export function createEditor(options: EditorOptions): Editor {
         cardView,
         // An open search takes Escape first. Except in YAML, Tab moves on, as everywhere in the page.
         keymap.of([...searchKeymap, ...historyKeymap, ...defaultKeymap]),
-        keymap.of([{ key: 'Escape', run: press(options.onLeave) }]),
+        // After Escape, Tab moves on in YAML too. Any other key ends that.
+        keymap.of([{ key: 'Escape', run: press(() => view.setTabFocusMode(Number.MAX_SAFE_INTEGER)) }]),
         EditorView.contentAttributes.of({
           tabindex: '0',
-          'aria-label': `${options.label}. Press Escape to leave the editor.`,
+          'aria-label': `${options.label}. To leave it, press Escape and then Tab.`,
           autocapitalize: 'off',
           autocorrect: 'off',
           spellcheck: 'false',

@@ -51,8 +51,6 @@ export interface EditorOptions {
   onTypeProblem?(problem: Problem | undefined): void;
   /** Shift+Enter. */
   onRun(): void;
-  /** Escape, which moves the focus out of the editor. */
-  onLeave(): void;
 }
 
 /** A read-only view of the differences between two texts. */

@@ -48,7 +48,7 @@ export function createEditor(options: EditorOptions): Editor {
   const unfollowTheme = followTheme();
   const editor = monaco.editor.create(options.parent, {
     model,
-    ariaLabel: `${options.label}. Press Escape to leave the editor.`,
+    ariaLabel: `${options.label}. To leave it, press Escape and then Tab.`,
     automaticLayout: true,
     minimap: { enabled: false },
     scrollBeyondLastLine: false,
@@ -106,14 +106,7 @@ export function createEditor(options: EditorOptions): Editor {
     ),
     run: () => options.onRun(),
   });
-  editor.addAction({
-    id: 'one-pod.leave',
-    label: 'Leave the editor',
-    keybindings: [monaco.KeyCode.Escape],
-    keybindingContext:
-      '!suggestWidgetVisible && !findWidgetVisible && !parameterHintsVisible && !renameInputVisible && !markersNavigationVisible',
-    run: () => options.onLeave(),
-  });
+  freeTabOnEscape(editor);
 
   return {
     get value() {
@@ -169,4 +162,21 @@ export function createEditor(options: EditorOptions): Editor {
       model.dispose();
     },
   };
+}
+
+/** Tab indents. Right after Escape, it moves the focus instead. */
+function freeTabOnEscape(editor: monaco.editor.IStandaloneCodeEditor): void {
+  const { Escape, Shift, Tab } = monaco.KeyCode;
+  const indentAgain = (): void => editor.updateOptions({ tabFocusMode: false });
+  editor.addAction({
+    id: 'one-pod.free-tab',
+    label: 'Let Tab leave the editor',
+    keybindings: [Escape],
+    keybindingContext:
+      '!suggestWidgetVisible && !findWidgetVisible && !parameterHintsVisible && !renameInputVisible && !markersNavigationVisible',
+    run: () => editor.updateOptions({ tabFocusMode: true }),
+  });
+  editor.onKeyDown(({ keyCode }) => [Escape, Shift, Tab].includes(keyCode) || indentAgain());
+  editor.onMouseDown(indentAgain);
+  editor.onDidBlurEditorText(indentAgain);
 }
