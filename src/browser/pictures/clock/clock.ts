@@ -23,6 +23,8 @@ export interface Clock {
   load(stops: readonly Stop[], time?: number): void;
   /** Plays to the end. At the end, it starts over. */
   play(): void;
+  /** Plays without being asked. Until the first move is over, the button still says Play, so an early press can't pause it. */
+  autoplay(): void;
   pause(): void;
   /** Moves to a stop within two seconds. */
   goTo(stop: number): void;
@@ -75,10 +77,12 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
   const time = signal(end.value);
   const isPlaying = signal(false);
   const target = signal<number | undefined>(undefined);
+  let isAutoplaying = false;
   let cancelFrame: (() => void) | undefined;
 
   function standAt(at: number): void {
     cancelFrame?.();
+    isAutoplaying = false;
     batch(() => {
       time.value = clamp(at, 0, end.peek());
       isPlaying.value = false;
@@ -96,6 +100,7 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
       if (at === undefined) return standAt(last);
       cancelFrame = display.nextFrame(draw);
       time.value = at;
+      if (isAutoplaying && at >= 1) isPlaying.value = true;
     };
     target.value = last;
     cancelFrame = display.nextFrame(draw);
@@ -110,6 +115,20 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
       .filter(({ to }) => to > from && to <= stop);
   }
 
+  function play(): void {
+    standAt(time.peek() < end.peek() ? time.peek() : 0);
+    const cuts = display.prefersReducedMotion();
+    const rest = cuts ? Math.max(restSeconds, CUT_SECONDS) : restSeconds;
+    const legs = legsTo(end.peek()).flatMap(({ to, seconds }) => [
+      { to, seconds: cuts ? 0 : seconds },
+      { to, seconds: rest },
+    ]);
+    isPlaying.value = true;
+    // The first caption has no move during which it could be read.
+    const pause = cuts ? CUT_SECONDS / 2 : time.peek() === 0 ? rest : 0;
+    travel([{ to: time.peek(), seconds: pause }, ...legs.slice(0, -1)]);
+  }
+
   return {
     stops,
     time,
@@ -121,19 +140,12 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
         stops.value = newStops;
         standAt(at);
       }),
-    play: () =>
+    play: () => batch(play),
+    autoplay: () =>
       batch(() => {
-        standAt(time.peek() < end.peek() ? time.peek() : 0);
-        const cuts = display.prefersReducedMotion();
-        const rest = cuts ? Math.max(restSeconds, CUT_SECONDS) : restSeconds;
-        const legs = legsTo(end.peek()).flatMap(({ to, seconds }) => [
-          { to, seconds: cuts ? 0 : seconds },
-          { to, seconds: rest },
-        ]);
-        isPlaying.value = true;
-        // The first caption has no move during which it could be read.
-        const pause = cuts ? CUT_SECONDS / 2 : time.peek() === 0 ? rest : 0;
-        travel([{ to: time.peek(), seconds: pause }, ...legs.slice(0, -1)]);
+        play();
+        isPlaying.value = false;
+        isAutoplaying = true;
       }),
     pause: () => standAt(time.peek()),
     goTo: (stop) =>

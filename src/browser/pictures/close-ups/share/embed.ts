@@ -54,7 +54,8 @@ export function startEmbed(
   repeatEarlyPresses(clock);
   if (browserDisplay.prefersReducedMotion()) return;
   whenInView(figure, () => {
-    if (!state.isPending.peek() && clock.time.peek() === 0 && clock.target.peek() === undefined) clock.play();
+    if (!state.isPending.peek() && clock.time.peek() === 0 && clock.target.peek() === undefined)
+      clock.autoplay();
   });
 }
 
