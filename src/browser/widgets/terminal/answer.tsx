@@ -78,7 +78,7 @@ function OutputLine({ line: { cells, columns }, isTyped, isLast }: LineProps): C
   const indent = indentOf(first);
   const kind = isTyped ? 'line typed' : cells.length > 1 || isLongValue(first) ? 'line row' : 'line';
   return (
-    <span class={kind} style={{ '--indent': indent }}>
+    <span class={kind} style={{ '--indent': indent, '--last-column': cells.slice(0, -1).join('').length }}>
       {cells.length > 1 ? (
         cells.map((text, at) => (
           <span key={at} class="cell" style={{ '--narrow': columns[at]?.narrow }}>

@@ -1,6 +1,7 @@
 /**
  * The terminal's frame. As a drawer, it's a bar at the bottom of the text that opens, and whose top edge can be dragged.
- * As a pane, it fills its box and is always open, except in a narrow window, where it's a drawer too.
+ * As a pane, it fills its box and is always open, except in a narrow window, where it's a drawer too. Both can
+ * be widened to the window.
  */
 import { type Signal, useSignal } from '@preact/signals';
 import type { ComponentChildren, RefObject } from 'preact';
@@ -24,6 +25,7 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
   /** Where Escape takes the focus back to. */
   const cameFrom = useRef<HTMLElement | null>(null);
   const height = useSignal<number>(HEIGHT.initial);
+  const isWide = useSignal(false);
   /** Counts the times that the reader has asked for the terminal's line. */
   const entered = useSignal(0);
 
@@ -78,6 +80,7 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
       class={place}
       aria-label="kubectl terminal"
       data-open={isOpen.value ? '' : undefined}
+      data-wide={isWide.value ? '' : undefined}
       style={{ '--height': `${height.value}dvh` }}
       ref={frame}
       onKeyDown={(event) => event.key === 'Escape' && !event.defaultPrevented && leave()}
@@ -99,6 +102,15 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
         <Icon name="prompt" />
         kubectl terminal
       </p>
+      <button
+        type="button"
+        class="widen"
+        title="As wide as the window"
+        aria-pressed={isWide.value}
+        onClick={() => (isWide.value = !isWide.value)}
+      >
+        Wide
+      </button>
       <div class="body" tabIndex={-1}>
         {children}
       </div>
