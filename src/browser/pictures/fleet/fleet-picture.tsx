@@ -3,6 +3,7 @@ import '../shapes/tones.css';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Fleet, FleetPod } from '../../../explain/questions/fleet.ts';
+import { nameOf } from '../../../explain/questions/run.ts';
 import type { Shot } from '../../../explain/rehearsal/report.ts';
 import { clamp, eased, mix } from '../clock/motion.ts';
 import { At } from '../close-ups/kit/place.tsx';
@@ -11,7 +12,7 @@ import { Box } from '../close-ups/kit/things.tsx';
 import { Line } from '../shapes/block.tsx';
 import { Badge } from '../shapes/process.tsx';
 import { type Area, EDGE, type FleetLayout, fleetLayout, type Spot } from './layout.ts';
-import { Barrier, Heap, NodeFloor, Note, noteHeight, PodInTray, Router } from './pieces.tsx';
+import { Barrier, Heap, NameTag, NodeFloor, Note, noteHeight, PodInTray, Router } from './pieces.tsx';
 import { nodeReason, rejectionWords } from './reasons.ts';
 
 export interface FleetStop {
@@ -31,16 +32,27 @@ interface FleetProps {
   readonly height: number;
   /** Without it, no requests are drawn. */
   readonly service?: string | undefined;
+  /** Pods have their names. Only those of a workload with several versions also have their version. */
+  readonly namesPods?: boolean;
 }
 
 /** A Pod has arrived after this share of a move. The rest shows the new state. */
 const MOVE = 0.35;
 const SNAPSHOT_PODS_MAX = 6;
+/** The names of smaller Pods would cover each other. */
+const NAMED_RADIUS_MIN = 11;
 
 const bottomOf = ({ x, y, width, height }: Area): Spot => [x + width / 2, y + height];
 
 /** Its Pods have `data-pod="namespace/name"`, inside their node's `data-node`. */
-export function FleetPicture({ stops, time, width, height, service }: FleetProps): ComponentChildren {
+export function FleetPicture({
+  stops,
+  time,
+  width,
+  height,
+  service,
+  namesPods,
+}: FleetProps): ComponentChildren {
   const layout = useMemo(
     () =>
       fleetLayout(
@@ -57,33 +69,47 @@ export function FleetPicture({ stops, time, width, height, service }: FleetProps
   const before = stops[index - 1]?.fleet ?? fleet;
   const share = eased(time - index + 1, 0, MOVE);
   const gone = share < 1 ? before.pods.filter(({ uid }) => !fleet.pods.some((pod) => pod.uid === uid)) : [];
-  const podsOn = (node: string | undefined): ComponentChildren =>
-    [...gone, ...fleet.pods]
+  const versioned = new Set(fleet.pods.flatMap(({ version, workload }) => (version > 1 ? workload : [])));
+  const podsOn = (node: string | undefined): ComponentChildren => {
+    const radius = node ? layout.radius : clamp(layout.radius, 14, 20);
+    const isLost = fleet.nodes.some(({ name, isDown }) => isDown && name === node);
+    const placed = [...gone, ...fleet.pods]
       .filter((pod) => pod.node === node)
       .sort((a, b) => (layout.spotOf(a)?.[1] ?? 0) - (layout.spotOf(b)?.[1] ?? 0))
-      .map((pod) => {
+      .flatMap((pod) => {
         const was = before.pods.find(({ uid }) => uid === pod.uid);
         const to = layout.spotOf(pod);
-        if (!to) return null;
+        if (!to) return [];
         const from = (was && layout.spotOf(was)) ?? to;
-        const isLost = fleet.nodes.some(({ name, isDown }) => isDown && name === node);
-        return (
+        const spot: Spot = [mix(from[0], to[0], share), mix(from[1], to[1], share)];
+        return { pod, spot, scale: gone.includes(pod) ? 1 - share : was ? 1 : share };
+      });
+    const named = namesPods && radius >= NAMED_RADIUS_MIN ? placed : [];
+    return (
+      <>
+        {placed.map(({ pod, spot, scale }) => (
           <g key={pod.uid} data-pod={pod.key}>
-            <At
-              spot={[mix(from[0], to[0], share), mix(from[1], to[1], share)]}
-              scale={gone.includes(pod) ? 1 - share : was ? 1 : share}
-            >
+            {namesPods && <title>{nameOf(pod.key)}</title>}
+            <At spot={spot} scale={scale}>
               <PodInTray
                 version={pod.version}
+                hidesVersion={Boolean(namesPods) && !versioned.has(pod.workload)}
                 state={pod.state}
                 isLost={isLost}
                 isStuck={isStuck(pod)}
-                radius={node ? layout.radius : clamp(layout.radius, 14, 20)}
+                radius={radius}
               />
             </At>
           </g>
-        );
-      });
+        ))}
+        {named.map(({ pod, spot: [x, y], scale }) => (
+          <At key={pod.uid} spot={[x, y + (radius * 0.55 + 8) * scale]} scale={scale}>
+            <NameTag name={nameOf(pod.key)} width={layout.nameWidth[node ? 'onNode' : 'waiting']} />
+          </At>
+        ))}
+      </>
+    );
+  };
   const playingSeconds = stops
     .slice(0, index)
     .reduce((sum, { seconds = 1 }) => sum + seconds, (time - index + 1) * (stop.seconds ?? 1));

@@ -20,6 +20,8 @@ export interface FleetLayout {
   readonly service: Area;
   readonly waiting: Area;
   readonly radius: number;
+  /** How wide a Pod's name may be, on a node and without one. */
+  readonly nameWidth: { readonly onNode: number; readonly waiting: number };
   /** Whether the nodes have room for words. */
   readonly hasWords: boolean;
   /** A node's floor is a grid with this side, and this many squares along it. The kubelet has the first one. */
@@ -72,6 +74,7 @@ export function fleetLayout(fleets: readonly Fleet[], width: number, height: num
     service: { ...waiting, x: flank, width: width - 2 * flank },
     waiting,
     radius,
+    nameWidth: { onNode: square * NODE.width - 2, waiting: waiting.width / (WAITING_MAX + 1) - 2 },
     hasWords,
     side,
     across,

@@ -12,6 +12,7 @@ import type { Tone } from '../shapes/tone.ts';
 import { TrayHalf } from '../shapes/tray.tsx';
 import { Watcher } from '../shapes/watcher.tsx';
 import { type Area, EDGE, type FleetLayout } from './layout.ts';
+import { shortPodName } from './pod-name.ts';
 
 export const noteHeight = (text: string, width: number): number =>
   wrapped(text, width - 10, 3).length * LINE_HEIGHT + 6;
@@ -93,7 +94,8 @@ export const PodInTray = memo<{
   isLost: boolean;
   isStuck: boolean;
   radius: number;
-}>(({ version, state, isLost, isStuck, radius }) => {
+  hidesVersion?: boolean;
+}>(({ version, state, isLost, isStuck, radius, hidesVersion }) => {
   const isOdd = version % 2 === 1;
   const tone = isLost || state === 'finished' ? 'quiet' : isOdd ? 'good' : 'server';
   const side = radius * 2.35;
@@ -109,7 +111,12 @@ export const PodInTray = memo<{
       <TrayHalf area={tray} grown={1} />
       <TrayHalf area={tray} grown={1} isFront />
       <At spot={[0, radius * 0.85]}>
-        <Process tone={tone} radius={radius} letter={`v${version}`} isPale={!isWell} />
+        <Process
+          tone={tone}
+          radius={radius}
+          letter={hidesVersion ? undefined : `v${version}`}
+          isPale={!isWell}
+        />
       </At>
       <At spot={[radius * 0.95, -radius * 0.75]} scale={Math.min(1, radius / 22)}>
         <Badge
@@ -117,6 +124,23 @@ export const PodInTray = memo<{
           mark={isLost ? 'cross' : marks[state]}
         />
       </At>
+    </g>
+  );
+});
+
+/** A Pod's name on a tag, centered on the origin. */
+export const NameTag = memo<{ name: string; width: number }>(({ name, width }) => {
+  const text = shortPodName(name, width - 6);
+  return (
+    <g data-name-tag>
+      <Box
+        tone="quiet"
+        width={widthOf(text) + 6}
+        height={LINE_HEIGHT}
+        radius={4}
+        fill="var(--paper-raised)"
+      />
+      <Text color="var(--ink)">{text}</Text>
     </g>
   );
 });

@@ -11,7 +11,7 @@ import type { Playback } from './playback.ts';
 
 const MOST_ROWS = 4;
 
-/** The Pods show their version, so a Deployment's ReplicaSets need no rows. */
+/** After a rollout, the Pods show their version, so a Deployment's ReplicaSets need no rows. */
 const rowsOf = ({ rows }: Census): Row[] => rows.filter(({ isChild }) => !isChild);
 
 export function RunFleet({ playback }: { readonly playback: Playback }): ComponentChildren {
@@ -40,6 +40,7 @@ export function RunFleet({ playback }: { readonly playback: Playback }): Compone
         <div class="world">
           <div style={{ paddingBlockStart: `${top}px` }}>
             <FleetPicture
+              namesPods
               stops={stops}
               time={Math.min(time, index)}
               width={size.width}
