@@ -12,7 +12,7 @@ import { Box } from '../close-ups/kit/things.tsx';
 import { Line } from '../shapes/block.tsx';
 import { Badge } from '../shapes/process.tsx';
 import { type Area, EDGE, type FleetLayout, fleetLayout, type Spot } from './layout.ts';
-import { Barrier, Heap, NameTag, NodeFloor, Note, noteHeight, PodInTray, Router } from './pieces.tsx';
+import { Barrier, Heap, NodeFloor, Note, noteHeight, PodInTray, PodList, Router } from './pieces.tsx';
 import { nodeReason, rejectionWords } from './reasons.ts';
 
 export interface FleetStop {
@@ -32,15 +32,13 @@ interface FleetProps {
   readonly height: number;
   /** Without it, no requests are drawn. */
   readonly service?: string | undefined;
-  /** Pods have their names. Only those of a workload with several versions also have their version. */
+  /** Pods have their names instead of their versions, and each node lists its own. */
   readonly namesPods?: boolean;
 }
 
 /** A Pod has arrived after this share of a move. The rest shows the new state. */
 const MOVE = 0.35;
 const SNAPSHOT_PODS_MAX = 6;
-/** The names of smaller Pods would cover each other. */
-const NAMED_RADIUS_MIN = 11;
 
 const bottomOf = ({ x, y, width, height }: Area): Spot => [x + width / 2, y + height];
 
@@ -69,50 +67,38 @@ export function FleetPicture({
   const before = stops[index - 1]?.fleet ?? fleet;
   const share = eased(time - index + 1, 0, MOVE);
   const gone = share < 1 ? before.pods.filter(({ uid }) => !fleet.pods.some((pod) => pod.uid === uid)) : [];
-  const versioned = new Set(fleet.pods.flatMap(({ version, workload }) => (version > 1 ? workload : [])));
-  const podsOn = (node: string | undefined): ComponentChildren => {
-    const radius = node ? layout.radius : clamp(layout.radius, 14, 20);
-    const isLost = fleet.nodes.some(({ name, isDown }) => isDown && name === node);
-    const placed = [...gone, ...fleet.pods]
+  const podsOn = (node: string | undefined): ComponentChildren =>
+    [...gone, ...fleet.pods]
       .filter((pod) => pod.node === node)
       .sort((a, b) => (layout.spotOf(a)?.[1] ?? 0) - (layout.spotOf(b)?.[1] ?? 0))
-      .flatMap((pod) => {
+      .map((pod) => {
         const was = before.pods.find(({ uid }) => uid === pod.uid);
         const to = layout.spotOf(pod);
-        if (!to) return [];
+        if (!to) return null;
         const from = (was && layout.spotOf(was)) ?? to;
-        const spot: Spot = [mix(from[0], to[0], share), mix(from[1], to[1], share)];
-        return { pod, spot, scale: gone.includes(pod) ? 1 - share : was ? 1 : share };
-      });
-    const named = namesPods && radius >= NAMED_RADIUS_MIN ? placed : [];
-    return (
-      <>
-        {placed.map(({ pod, spot, scale }) => (
+        const isLost = fleet.nodes.some(({ name, isDown }) => isDown && name === node);
+        return (
           <g key={pod.uid} data-pod={pod.key}>
-            {namesPods && <title>{nameOf(pod.key)}</title>}
-            <At spot={spot} scale={scale}>
+            <At
+              spot={[mix(from[0], to[0], share), mix(from[1], to[1], share)]}
+              scale={gone.includes(pod) ? 1 - share : was ? 1 : share}
+            >
               <PodInTray
+                name={namesPods ? nameOf(pod.key) : undefined}
                 version={pod.version}
-                hidesVersion={Boolean(namesPods) && !versioned.has(pod.workload)}
                 state={pod.state}
                 isLost={isLost}
                 isStuck={isStuck(pod)}
-                radius={radius}
+                radius={node ? layout.radius : clamp(layout.radius, 14, 20)}
               />
             </At>
           </g>
-        ))}
-        {named.map(({ pod, spot: [x, y], scale }) => (
-          <At key={pod.uid} spot={[x, y + (radius * 0.55 + 8) * scale]} scale={scale}>
-            <NameTag name={nameOf(pod.key)} width={layout.nameWidth[node ? 'onNode' : 'waiting']} />
-          </At>
-        ))}
-      </>
-    );
-  };
+        );
+      });
   const playingSeconds = stops
     .slice(0, index)
     .reduce((sum, { seconds = 1 }) => sum + seconds, (time - index + 1) * (stop.seconds ?? 1));
+  const hasWaiting = fleet.rejection !== undefined || fleet.pods.some(({ node }) => !node);
   const ready = fleet.pods.filter(({ state }) => state === 'ready').length;
   return (
     <svg
@@ -140,6 +126,13 @@ export function FleetPicture({
         return (
           <g key={node.name} data-node={node.name}>
             {podsOn(node.name)}
+            {namesPods && floor && layout.hasWords && (
+              <PodList
+                pods={fleet.pods.filter((pod) => pod.node === node.name)}
+                all={fleet.pods}
+                area={layout.below(floor, hasWaiting)}
+              />
+            )}
             {floor && tone && reason && (
               <At
                 spot={[floor.x + floor.width / 2, Math.max(floor.y - 3, noteHeight(reason, floor.width) + 1)]}

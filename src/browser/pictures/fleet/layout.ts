@@ -20,8 +20,6 @@ export interface FleetLayout {
   readonly service: Area;
   readonly waiting: Area;
   readonly radius: number;
-  /** How wide a Pod's name may be, on a node and without one. */
-  readonly nameWidth: { readonly onNode: number; readonly waiting: number };
   /** Whether the nodes have room for words. */
   readonly hasWords: boolean;
   /** A node's floor is a grid with this side, and this many squares along it. The kubelet has the first one. */
@@ -29,6 +27,8 @@ export interface FleetLayout {
   readonly across: number;
   /** The left corner of that grid. */
   cornerOf(floor: Area): Spot;
+  /** The room below a node's name, down to the next thing. */
+  below(floor: Area, hasWaiting: boolean): Area;
   /** Undefined for a Pod without a node, if there's no more room for those. */
   spotOf(pod: FleetPod): Spot | undefined;
 }
@@ -74,11 +74,16 @@ export function fleetLayout(fleets: readonly Fleet[], width: number, height: num
     service: { ...waiting, x: flank, width: width - 2 * flank },
     waiting,
     radius,
-    nameWidth: { onNode: square * NODE.width - 2, waiting: waiting.width / (WAITING_MAX + 1) - 2 },
     hasWords,
     side,
     across,
     cornerOf,
+    below(floor, hasWaiting) {
+      const y = floor.y + floor.height + EDGE;
+      const isAboveWaiting = hasWaiting && floor.x + floor.width > waiting.x;
+      const end = floor.y + pitch < above ? y : isAboveWaiting ? waiting.y + waiting.height - 112 : height;
+      return { ...floor, y, height: end - y };
+    },
     spotOf(pod) {
       const place = places.get(placeKey(pod)) ?? 0;
       const floor = floors.get(pod.node ?? '');

@@ -1,6 +1,7 @@
 /** The things in a fleet's picture. */
 import type { ComponentChildren } from 'preact';
 import type { FleetNode, FleetPod } from '../../../explain/questions/fleet.ts';
+import { nameOf } from '../../../explain/questions/run.ts';
 import { At } from '../close-ups/kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf, wrapped } from '../close-ups/kit/text.tsx';
 import { Box } from '../close-ups/kit/things.tsx';
@@ -87,6 +88,9 @@ const marks: Readonly<Record<FleetPod['state'], Mark>> = {
   finished: 'asleep',
 };
 
+/** A smaller ball has no room for a name. */
+const NAMED_RADIUS_MIN = 16;
+
 /** A Pod is a ball in a tray. From one version to the next, the ball's hue and the tray's shape change. */
 export const PodInTray = memo<{
   version: number;
@@ -94,8 +98,9 @@ export const PodInTray = memo<{
   isLost: boolean;
   isStuck: boolean;
   radius: number;
-  hidesVersion?: boolean;
-}>(({ version, state, isLost, isStuck, radius, hidesVersion }) => {
+  /** Takes the version's place. */
+  name?: string | undefined;
+}>(({ version, state, isLost, isStuck, radius, name }) => {
   const isOdd = version % 2 === 1;
   const tone = isLost || state === 'finished' ? 'quiet' : isOdd ? 'good' : 'server';
   const side = radius * 2.35;
@@ -111,13 +116,11 @@ export const PodInTray = memo<{
       <TrayHalf area={tray} grown={1} />
       <TrayHalf area={tray} grown={1} isFront />
       <At spot={[0, radius * 0.85]}>
-        <Process
-          tone={tone}
-          radius={radius}
-          letter={hidesVersion ? undefined : `v${version}`}
-          isPale={!isWell}
-        />
+        <Process tone={tone} radius={radius} letter={name ? undefined : `v${version}`} isPale={!isWell} />
       </At>
+      {name && radius >= NAMED_RADIUS_MIN && (
+        <Text color={isWell ? '#fff' : 'var(--deep)'}>{shortPodName(name, 2 * radius)}</Text>
+      )}
       <At spot={[radius * 0.95, -radius * 0.75]} scale={Math.min(1, radius / 22)}>
         <Badge
           tone={isWell ? 'good' : isLost || isStuck ? 'bad' : 'quiet'}
@@ -128,22 +131,29 @@ export const PodInTray = memo<{
   );
 });
 
-/** A Pod's name on a tag, centered on the origin. */
-export const NameTag = memo<{ name: string; width: number }>(({ name, width }) => {
-  const text = shortPodName(name, width - 6);
-  return (
-    <g data-name-tag>
-      <Box
-        tone="quiet"
-        width={widthOf(text) + 6}
-        height={LINE_HEIGHT}
-        radius={4}
-        fill="var(--paper-raised)"
-      />
-      <Text color="var(--ink)">{text}</Text>
-    </g>
-  );
-});
+/** The names of a node's Pods, one on each line. A version follows once a Pod's workload has a second one. */
+export function PodList({
+  pods,
+  all,
+  area,
+}: {
+  pods: readonly FleetPod[];
+  all: readonly FleetPod[];
+  area: Area;
+}): ComponentChildren {
+  const rows = Math.floor(area.height / LINE_HEIGHT);
+  const listed = pods.length > rows ? pods.slice(0, Math.max(0, rows - 1)) : pods;
+  const lines = listed.map(({ key, workload, version }) => {
+    const after = all.some((pod) => pod.workload === workload && pod.version > 1) ? ` · v${version}` : '';
+    return shortPodName(nameOf(key), area.width - widthOf(after)) + after;
+  });
+  if (listed.length > 0 && listed.length < pods.length) lines.push(`and ${pods.length - listed.length} more`);
+  return lines.map((line, row) => (
+    <Text key={row} x={area.x + area.width / 2} y={area.y + (row + 0.5) * LINE_HEIGHT}>
+      {line}
+    </Text>
+  ));
+}
 
 export const Router = memo<{ tone: Tone }>(({ tone }) => (
   <g data-tone={tone}>

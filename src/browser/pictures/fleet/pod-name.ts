@@ -1,11 +1,12 @@
-/** Shortens a Pod's name in the middle, because its start names the workload, and its end tells the Pods apart. */
+/** Shortens a Pod's name. If a controller chose it, its end stays, because that tells the Pods apart. */
 import { fitted, widthOf } from '../close-ups/kit/text.tsx';
 
+/** A workload's name, maybe a template's hash, and then five random characters or a StatefulSet's number. */
+const GENERATED = /^(.+?)(?:-[bcdf-hj-np-tv-z2-9]{6,10})?-([bcdf-hj-np-tv-z2-9]{5}|\d+)$/;
+
 export function shortPodName(name: string, width: number): string {
-  if (widthOf(name) <= width) return name;
-  const end = name.split('-').at(-1)?.slice(-5) ?? '';
-  // A Deployment's Pods have a template's hash in between.
-  const start = name.slice(0, -end.length).replace(/(?:-[bcdf-hj-np-tv-z2-9]{6,10})?-$/, '');
+  const [, start, end] = GENERATED.exec(name) ?? [];
+  if (!end || widthOf(name) <= width) return fitted(name, width);
   const room = width - widthOf(end);
-  return room < widthOf('m…') ? end : fitted(`${start}…`, room) + end;
+  return room < widthOf('mm…') ? fitted(end, width) : fitted(`${start}…`, room) + end;
 }
