@@ -138,19 +138,20 @@ test.describe('with motion', () => {
   });
 });
 
-test('another program only prints, and one that names a subject takes the picture', async ({ page }) => {
+test('another program only prints, and one that names a subject has its own drawing', async ({ page }) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
   await setControl(closeUp, 'favorite', 'node-2', 'mouse');
   await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
-  await expect(closeUp).toContainText('The picture isn’t about this part of the page.');
+  await expect(closeUp).not.toBeInViewport();
+  await expect(page.locator('.result-picture')).toHaveCount(0);
 
   const card = cell(page, 'handoff/scores.ts');
   await rewrite(card, (text) =>
     text.replace('run nginx', 'run NGINX').replace(/await cluster\.until[\s\S]*/, ''),
   );
   await run(card);
-  await expect(closeUp).toContainText('The API server rejected NGINX');
+  await expect(card.locator('.result-picture')).toContainText('The API server rejected NGINX');
   await scrollToMiddle(cell(page, 'steps/score.ts'));
   await expect(closeUp).toContainText('node-2 beats node-1');
 });

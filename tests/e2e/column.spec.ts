@@ -5,7 +5,7 @@ import { bookSteps } from '../../src/build/book/steps.ts';
 import { cell, outputOf, run, runBy } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
-import { expect, phone, stepPages, test } from './fixtures.ts';
+import { expect, overflow, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 import {
   answerOf,
@@ -174,7 +174,47 @@ test('on a phone, the picture leaves after the ending, and the output is in view
   await page.goto(score);
   const closeUp = await closeUpOf(page);
   const card = await runWithNode3(page);
-  await expect(closeUp).toBeHidden();
+  await expect(closeUp).not.toBeInViewport();
   await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
   await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 1 });
+});
+
+for (const viewport of [{ width: 1366, height: 768 }, smallest, phone])
+  test(`${viewport.width} px: Run brings an exercise’s verdict into view, above its checks, output, drawing and hints`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.goto('3-handoff/filter/');
+    const card = cell(page, 'handoff/two-a-node.ts');
+    await run(card);
+    await expect(card.locator('.close-up-caption')).toContainText('could run pod-7');
+    await expect(answerOf(page)).toHaveText('Not solved yet. node-1 has 3 Pods.');
+    await expect.poll(async () => (await look(page, answerOf(page))).hidden).toEqual([]);
+    await expect(page.locator('#picture')).not.toBeInViewport();
+    await expect(card.getByText('Hint 2 of')).toBeHidden();
+
+    const parts = ['.sentence', '.checks', '.output', '.result-picture', '.hint', '.card'];
+    const boxes = await card.evaluate(
+      (element, all) => all.map((part) => element.querySelector(part)?.getBoundingClientRect().toJSON()),
+      parts,
+    );
+    const [code, tops] = [boxes.pop(), boxes.map(({ top }) => top)];
+    expect(tops).toEqual(tops.toSorted((a, b) => a - b));
+    if (viewport === phone) expect(boxes[0].top).toBeGreaterThanOrEqual(code.bottom);
+    else expect(boxes[0].left).toBeGreaterThan(code.right);
+    expect(await overflow(page)).toBe(0);
+  });
+
+test('a wide terminal shows a FailedScheduling event to its end', async ({ page }) => {
+  await page.goto('0-prologue/');
+  await kubectl(page, `run stuck --image nginx --overrides '{"spec":{"nodeSelector":{"disk":"tape"}}}'`);
+  await expect(lastAnswer(page)).toContainText('created');
+  await kubectl(page, 'describe pod stuck | tail -3');
+  await expect(lastAnswer(page)).toContainText('FailedScheduling');
+  const hiddenPixels = (): Promise<number> =>
+    lastAnswer(page).evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
+  expect(await hiddenPixels()).toBeGreaterThan(0);
+  await terminalOf(page).getByRole('button', { name: 'Wide', exact: true }).click();
+  await expect.poll(hiddenPixels).toBe(0);
+  expect((await terminalOf(page).boundingBox())?.width).toBe(laptop.width);
 });

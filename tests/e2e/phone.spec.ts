@@ -1,6 +1,6 @@
 /** What a phone needs: fields that don't zoom or autocorrect, room above the keyboard, and copying during the tap. */
 import type { Locator, Page } from '@playwright/test';
-import { cell, openEditor, runBy, use } from './cell-card.ts';
+import { cell, codeOf, openEditor, runBy, use } from './cell-card.ts';
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { score } from './run-column.ts';
@@ -51,6 +51,10 @@ for (const path of ['', score, 'playground/', 'rehearsal/', 'why/'])
 test('the terminal’s prompt stays above the keyboard', async ({ page }) => {
   await page.goto(score);
   await closeUpOf(page);
+  // Its bar leaves with the header, so it covers no text, and comes back with it.
+  await page.evaluate(() => scrollBy(0, 100));
+  await expect(terminalOf(page)).not.toBeInViewport();
+  await page.evaluate(() => scrollBy(0, -100));
   await terminalOf(page).getByRole('button', { name: 'kubectl terminal' }).tap();
   const prompt = terminalOf(page).locator('textarea');
   await expect(prompt).toBeFocused();
@@ -68,6 +72,28 @@ test('the line being edited stays above the keyboard', async ({ page }) => {
   await expect
     .poll(() => isUncovered(card.locator('.cm-line', { hasText: 'Further down' }), ABOVE_KEYBOARD))
     .toBe(true);
+});
+
+test('the pinned caption stays on the screen when iOS moves the window for its keyboard', async ({
+  page,
+}) => {
+  await page.goto(score);
+  const closeUp = await closeUpOf(page);
+  await openEditor(cell(page, 'steps/score.ts'), 'tap');
+  await page.evaluate(() => void Object.defineProperty(visualViewport, 'offsetTop', { value: 200 }));
+  await openKeyboard(page);
+  await expect.poll(async () => (await closeUp.boundingBox())?.y).toBe(200);
+});
+
+test('typing over colored text leaves the rest of its line alone', async ({ page }) => {
+  await page.goto('2-gate/mutating-admission/');
+  const [card, { keyboard }] = [cell(page, 'steps/mutating-admission.ts'), page];
+  await openEditor(card, 'tap');
+  await keyboard.insertText('for (const c of spec.containers) c.env = [];');
+  for (const _ of ') c.env = [];') await keyboard.press('ArrowLeft');
+  for (const _ of 'of spec.containers') await keyboard.press('Shift+ArrowLeft');
+  await keyboard.type('of all');
+  await expect.poll(() => codeOf(card)).toContain('for (const c of all) c.env = [];');
 });
 
 test('the card has its controls before the picture’s code arrives, so the program doesn’t move', async ({

@@ -185,7 +185,7 @@ test.describe('on a phone', () => {
     await page.evaluate(() => scrollBy(0, -100));
     await expect(page.getByRole('banner')).toBeInViewport();
     await scrollToMiddle(page.locator('details.more').first());
-    await expect(drawing).toBeHidden();
+    await expect(drawing).not.toBeInViewport();
   });
 
   test('the picture never covers the focus', async ({ page }) => {
@@ -196,7 +196,7 @@ test.describe('on a phone', () => {
       await page.keyboard.press('Shift+Tab');
       const gap = (figure: Element): number => {
         const focused =
-          document.activeElement?.closest('.prose > :not(one-pod-close-up)') && document.activeElement;
+          document.activeElement?.closest('.lesson > :not(one-pod-close-up)') && document.activeElement;
         return focused ? focused.getBoundingClientRect().bottom - figure.getBoundingClientRect().bottom : 1;
       };
       await expect.poll(() => closeUp.evaluate(gap)).toBeGreaterThan(0);

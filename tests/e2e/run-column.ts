@@ -39,9 +39,7 @@ export async function runWithNode3(page: Page): Promise<Locator> {
 export async function openMap(page: Page): Promise<void> {
   if (await page.locator('one-pod-column').isHidden()) {
     const closeUp = await liveCloseUp(page);
-    // After a step's ending, a phone has no picture.
-    if (await closeUp.isVisible()) await useMenu(closeUp, 'Full map');
-    else await page.locator('button[data-opens-map]').click();
+    await useMenu(closeUp, 'Full map');
   }
   await expect(scrubberOf(page)).toBeVisible();
 }

@@ -14,7 +14,8 @@ export const fileOf = (page: Page): Locator =>
 export async function openKubectl(page: Page): Promise<void> {
   await terminalOf(page).waitFor();
   const closed = terminalOf(page).getByRole('button', { name: 'kubectl terminal', expanded: false });
-  if (await closed.isVisible()) await closed.click();
+  // On a phone, the bar may have left with the header. The focus brings it back.
+  if (await closed.isVisible()) await closed.press('Enter');
   await lineOf(page).waitFor();
   await lineOf(page).focus();
 }

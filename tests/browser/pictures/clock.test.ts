@@ -34,6 +34,19 @@ describe('the clock', () => {
     expect(createClock(stops).time.value).toBe(2);
   });
 
+  test('that starts by itself only offers Pause after its first move', () => {
+    const [clock, timeAfter] = start(false, 1);
+    clock.autoplay();
+    const states = [0, 0.5, 2, 3.5, 60].map((seconds) => [timeAfter(seconds), clock.isPlaying.value]);
+    expect(states).toEqual([
+      [0, false],
+      [0, false],
+      [0.5, false],
+      [1, true],
+      [2, false],
+    ]);
+  });
+
   test('plays each move at its own pace, rests at its start and at stops, and never loops', () => {
     const [clock, timeAfter] = start(false, 1);
     clock.play();
