@@ -20,9 +20,9 @@ export async function loadResultPicture(): Promise<{
 
 function Picture({ cell, closeUp }: { readonly cell: Cell; readonly closeUp: CloseUp }): VNode | undefined {
   const { state, playback } = useMemo(() => {
-    const { key, original } = cell.source;
+    const { key, original, subject = closeUp.subject } = cell.source;
     const program = { key, original, change: async () => {}, run: () => cell.run() };
-    const state = new CloseUpState(closeUp, { subjects: [] }, cell.store, program);
+    const state = new CloseUpState({ ...closeUp, subject }, { subjects: [] }, cell.store, program);
     const playback = createPlayback(closeUp, state.scene);
     // The verdict is about how the run ended.
     state.scene.subscribe(() => playback.show(undefined, 'cut'));
