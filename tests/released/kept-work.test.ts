@@ -7,6 +7,10 @@ import { draw } from '../browser/pictures/close-ups/play.ts';
 import { programFor, runText } from '../content/run-cell.ts';
 import { closeUpOf, releases } from './recordings.ts';
 
+/** A comparison of schedulers keeps its table, but the sentences above and below that table can be reworded. */
+const withoutSummary = (printed: string): string =>
+  /^mean \(range\).*(?:\n.* {2}.*)+/m.exec(printed)?.[0] ?? printed;
+
 describe.each(releases)('release $name', ({ workFile, links }) => {
   const { revisions } = readWorkFile(workFile);
 
@@ -23,7 +27,7 @@ describe.each(releases)('release $name', ({ workFile, links }) => {
     test(`${name} saved as text ${index + 1} prints what it printed`, { tags: ['slow'] }, async () => {
       const run = await runText(programFor(cell, text));
       expect(run.error).toBeUndefined();
-      expect(run.shown).toEqual(links[index]?.printed);
+      expect(run.shown.map(withoutSummary)).toEqual(links[index]?.printed?.map(withoutSummary));
       if (!cell.startsWith('steps/')) return;
       const picture = draw(await closeUpOf(name), run, { program: text });
       expect(picture.stops).not.toEqual([]);
