@@ -5,6 +5,7 @@ import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
 import { type Scene, sceneOf } from '../../browser/pictures/close-ups/scene.ts';
 import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { type CellSource, fileNameOf } from '../../browser/widgets/cell/source.ts';
+import { adviceForRun } from '../../explain/admission/advice.ts';
 import { lessonKey, type Workbench, workbenchKey } from '../../explain/workbenches.ts';
 import { splitFiles } from '../../runtime/card-text.ts';
 import { typesInText } from '../../runtime/link/types-in-text.ts';
@@ -18,6 +19,7 @@ export interface StillWorkbench {
   readonly closeUp: CloseUp;
   readonly scene: Scene;
   readonly outputs: readonly Output[];
+  readonly advice: string | undefined;
 }
 
 /** What's in view at first: a YAML file, or the program from its first comment to the line before `until`. */
@@ -54,5 +56,6 @@ export async function stillWorkbench(workbench: Workbench): Promise<StillWorkben
     closeUp,
     scene: sceneOf(closeUp, { events: trace, untraced }),
     outputs,
+    advice: adviceForRun({ events: trace, untraced }),
   };
 }

@@ -50,7 +50,9 @@ export async function connectResults(element: CellElement): Promise<void> {
   const { cell } = element;
   const { store, source } = cell;
   const workbench = workbenchOf(source.key) as Workbench;
-  const built: { scene: Scene; outputs: Output[] } = JSON.parse(element.dataset['built'] ?? '');
+  const built: { scene: Scene; outputs: Output[]; advice?: string } = JSON.parse(
+    element.dataset['built'] ?? '',
+  );
   const closeUp = await loadCloseUp(workbench.step);
   if (!closeUp) return;
   cell.controls.value = new CardControls(closeUp.settings, ONE_POD_SETTINGS);
@@ -112,7 +114,14 @@ export async function connectResults(element: CellElement): Promise<void> {
       outputs={outputs.value}
       problems={problemsOf(cell, trouble.value !== undefined, edit)}
       calls={cell.calls.value.length > 0 && !busyDayIn(state.scene.value).table && <Calls cell={cell} />}
-      isOld={waitsForRun(cell) || isSetAside.value}
+      advice={cell.result.value ? undefined : built.advice}
+      noResult={
+        waitsForRun(cell)
+          ? 'None until you press Run.'
+          : isSetAside.value
+            ? 'None. The picture shows the last run that worked.'
+            : undefined
+      }
     />
   );
 

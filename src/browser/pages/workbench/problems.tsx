@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Cell, FileProblem } from '../../widgets/cell/cell.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
+import { Advice } from './report.tsx';
 
 /**
  * Undefined if there are none.
@@ -34,11 +35,7 @@ export function problemsOf(
         </p>
       ))}
       <Output outputs={errors} onLine={onLine} onLonger={(timeoutMs) => void cell.run({ timeoutMs })} />
-      {advice && (
-        <p class="advice">
-          {advice.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
-        </p>
-      )}
+      {advice && <Advice words={advice} />}
     </div>
   );
 }

@@ -14,16 +14,37 @@ interface Props {
   /** Undefined if there are none. */
   readonly problems?: ComponentChildren;
   readonly calls?: ComponentChildren;
-  /** The scene isn't the result of the code in the editor. */
-  readonly isOld?: boolean;
+  /** Says why the code in the editor has no result. */
+  readonly noResult?: string | undefined;
+  /** What the build's run has in place of `problems`. */
+  readonly advice?: string | undefined;
 }
 
-export function Report({ scene, outputs, problems, calls, isOld }: Props): VNode {
-  const result = [...outcomesOf(scene), findingsIn(outputs)?.caption].join(' ').trim();
+export function Report({ scene, outputs, problems, calls, noResult, advice }: Props): VNode {
+  // The table's caption begins with a caveat. The picture already has its averages.
+  const [caveat, ...notes] = `${findingsIn(outputs)?.caption ?? ''}`.split(/(?<=\.) (?=[A-Z])/);
+  const lines = noResult
+    ? []
+    : [...outcomesOf(scene), ...notes.filter((note) => !note.endsWith('on average.'))];
+  const last = noResult ?? (caveat || (lines.length === 0 && 'None'));
   return (
     <>
-      <Part name="Problems">{problems ?? <p class="none">None</p>}</Part>
-      <Part name="Result">{isOld || !result ? <p class="none">None</p> : <p>{result}</p>}</Part>
+      <Part name="Problems">
+        {problems ??
+          (advice ? (
+            <div class="problems">
+              <Advice words={advice} />
+            </div>
+          ) : (
+            <p class="none">None</p>
+          ))}
+      </Part>
+      <Part name="Result">
+        {lines.map((line) => (
+          <p key={line}>{line}</p>
+        ))}
+        {last && <p class="none">{last}</p>}
+      </Part>
       <Part name="Console">
         <Console outputs={outputs} />
         {calls ||
@@ -36,6 +57,11 @@ export function Report({ scene, outputs, problems, calls, isOld }: Props): VNode
     </>
   );
 }
+
+/** Code is in backquotes. */
+export const Advice = ({ words }: { readonly words: string }): VNode => (
+  <p class="advice">{words.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}</p>
+);
 
 const Part = ({ name, children }: { readonly name: string; readonly children: ComponentChildren }): VNode => (
   <section aria-label={name} data-part={name.toLowerCase()}>
