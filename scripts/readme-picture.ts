@@ -28,6 +28,7 @@ await page.goto(`${server.url}workbench/score/`);
 await page.getByText('Starters').click();
 await page.getByRole('button', { name: 'Pack tightly' }).click();
 await page.getByText('days meet the goal').waitFor();
+await page.getByRole('separator', { name: 'Height of the editor' }).press('ArrowUp');
 // The editor colors the new lines.
 await page.locator('.code .line', { hasText: 'const figures' }).click();
 await page.locator('.monaco-editor .view-line').first().waitFor();
