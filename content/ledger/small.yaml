@@ -39,6 +39,8 @@ waived:
     - It lets anyone in
     - Each node has room
   direction:
+    - Start at the switch
+    - It hands writes to
     - The second tab
     - Among the commands
     - This time, the commands

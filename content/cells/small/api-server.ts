@@ -26,7 +26,7 @@ export function apiServer(store: Store): Server {
   };
 }
 
-/** Never waits, so no two requests can overlap. */
+/** This has no await, so requests take turns. */
 function route(
   registry: Registry,
   request: Request,
