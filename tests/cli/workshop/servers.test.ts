@@ -110,7 +110,7 @@ for (const [name, start] of Object.entries(servers)) {
         const plain = await ask(path);
         expect(plain, path).toMatchObject({ body: script, headers: { 'content-type': type } });
         const { headers, raw } = await ask(path, { 'accept-encoding': 'gzip, deflate' });
-        const isPicture = ['.jpg', '.png', '.woff2'].includes(extension);
+        const isPicture = ['.jpg', '.png', '.webp', '.woff2'].includes(extension);
         expect(headers['content-encoding'], path).toBe(isPicture ? undefined : 'gzip');
         expect(String(isPicture ? raw : gunzipSync(raw))).toBe(script);
         expect((await ask(path, { 'accept-encoding': 'gzip;q=0' })).headers).not.toHaveProperty(

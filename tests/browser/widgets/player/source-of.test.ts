@@ -289,7 +289,8 @@ async function ownRules(): Promise<void> {
       patch: [{ op: 'remove', path: '/d' }],
     }),
   };
-  const cluster = new Cluster({ admission: { mutating: [hook] } });
+  const guessing = { ...hook, name: 'prod.example.com', namespaceSelector: { matchLabels: { env: 'prod' } } };
+  const cluster = new Cluster({ admission: { mutating: [hook, guessing] } });
   await cluster.applyPolicies('policy.yaml');
   await cluster.sendEach('objects.yaml');
   await expect(cluster.applyPolicies('objects.yaml')).rejects.toThrow('has no ValidatingAdmissionPolicy');
