@@ -1,4 +1,4 @@
-/** The class view ranks 30 plugins on the finale's three clusters. One of them loops. The goal is about a minute. */
+/** The class view ranks 30 plugins in the finale. One of them loops. The goal is about a minute. */
 import { DatabaseSync } from 'node:sqlite';
 import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
 import { ClassRequests } from '../../src/cli/workshop/class/class-requests.ts';

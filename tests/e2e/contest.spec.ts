@@ -1,11 +1,12 @@
 /** From the zip, in a room without the internet: the room writes a scheduler, and the best one is on the projector. */
 import type { Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
-import { namesNodes, scoring } from '../browser/pages/class/plugins.ts';
-import { cell, codeOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
+import { listsNames, readsPrices, scoring } from '../browser/pages/class/plugins.ts';
+import { cell, codeOf, rewrite, run, statusOf } from './cell-card.ts';
 import { desktop, expect, overflow, phone, test, violations } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
+import { chooseStarter, openWorkbench } from './workbench.ts';
 
 let room: Room;
 let workshop: UnpackedWorkshop;
@@ -20,6 +21,8 @@ test.afterEach(async () => {
 
 const cardOf = (page: Page) => cell(page, CONTEST_CELL);
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first().click();
+const billsOf = (page: Page) =>
+  page.getByRole('region', { name: 'Your bills', includeHidden: true }).locator('b');
 
 async function submit(page: Page, text: string): Promise<void> {
   await rewrite(cardOf(page), () => text);
@@ -29,10 +32,12 @@ async function submit(page: Page, text: string): Promise<void> {
 
 test('a starter goes out, three plugins come back, and they’re ranked and projected', async () => {
   test.setTimeout(600_000);
-  const said = await room.start([process.execPath, 'serve.mjs', '--port', '0', '--class'], /#key=[\w-]+\n/, {
-    cwd: workshop.folder,
-  });
-  const address = new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
+  const serve = async (port: string): Promise<URL> => {
+    const words = [process.execPath, 'serve.mjs', '--port', port, '--class'];
+    const said = await room.start(words, /#key=[\w-]+\n/, { cwd: workshop.folder });
+    return new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
+  };
+  const address = await serve('0');
   const browser = await room.browser();
   const laptop = await browser.newContext({
     baseURL: address.origin,
@@ -46,19 +51,28 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   const join = async (name: string, viewport = desktop): Promise<Page> => {
     const page = await browser.newPage({ baseURL: `http://${ROOM_HOST}:${address.port}/`, viewport });
     page.on('request', (request) => request.postData()?.includes('function') && sentCode.push(name));
-    await page.goto(pageOf(CONTEST_CELL));
+    await openWorkbench(page, 'score');
     await page.getByRole('form', { name: 'Join the class' }).getByLabel('Name').fill(name);
     await press(page, 'Join');
     return page;
   };
   const [ada, kim, sam] = [await join('<b>Ada</b>'), await join('Kim', phone), await join('Sam')];
-  await rewrite(cardOf(ada), () => namesNodes.replace('await onePod()', 'await busyDay()'));
+  await rewrite(cardOf(ada), () => listsNames);
   const adasOwn = await codeOf(cardOf(ada));
 
   const step = await laptop.newPage();
-  await step.goto(pageOf(CONTEST_CELL));
-  await press(step, 'Pack tightly');
-  await expect.poll(() => codeOf(cardOf(step))).toContain('await busyDay()');
+  const { closeUp } = await openWorkbench(step, 'score');
+  await expect(billsOf(step)).toHaveText(['$124.80', '$42.40', '$41.40', '$41.00']);
+  await expect(closeUp.locator('.close-up-goal')).toBeHidden();
+  await chooseStarter(step, 'Pack tightly');
+  const startersBills = ['$77.25', '$23.58', '$26.03', '$27.63'];
+  await expect(billsOf(step)).toHaveText(startersBills);
+  await step.getByRole('button', { name: 'One cheap zone' }).click();
+  await expect(closeUp).toContainText('one-cheap-zone.yaml has 8 nodes');
+  await expect(billsOf(step)).toHaveText(startersBills);
+  await step.getByRole('button', { name: 'First cluster' }).click();
+  await expect(closeUp).toContainText('There are six nodes');
+  expect(await violations(step, { part: '#picture' })).toEqual([]);
   const starter = await codeOf(cardOf(step));
   await press(step, 'Hand to the room');
   await expect(view.getByText('you handed out')).toBeVisible();
@@ -80,7 +94,8 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   await press(ada, 'Show my own program');
   await expect.poll(() => codeOf(cardOf(ada))).toBe(adasOwn);
   await run(cardOf(ada));
-  await expect(cardOf(ada)).toContainText('Your bill is $14.00 a day');
+  await expect(billsOf(ada).first()).toHaveText(/^\$83\.5\d$/);
+  await expect(billsOf(kim)).toHaveText(startersBills);
   await expect(view.locator('one-pod-class [data-part="status"]')).toHaveText(
     /^3 participants, \d goals? solved/,
   );
@@ -88,7 +103,7 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   expect(sentCode).toEqual([]);
   await submit(sam, scoring('while (true) {}'));
   await submit(kim, starter);
-  await submit(ada, namesNodes);
+  await submit(ada, listsNames);
   expect(sentCode).toHaveLength(3);
 
   const rows = view.getByRole('table', { name: 'Ranking' }).locator('tbody tr');
@@ -102,25 +117,37 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   const opening = laptop.waitForEvent('page');
   await view.getByRole('link', { name: 'Project the ranking' }).click();
   const projector = await opening;
-  await press(view, 'Run the finale');
-  await expect(view.getByText('Ran 3 of 3')).toBeVisible({ timeout: 60_000 });
-  // Ada's plugin names the book's nodes, so the starter beats it.
-  const ranked = [/^1Kim\$77\.25/, /^2<b>Ada<\/b>\$80\.70/, /^The default scheduler\$124\.80/];
-  await expect(rows).toHaveText([...ranked, /^SamIt took too long/]);
-  await expect(projector.getByRole('row')).toHaveText(ranked);
+  await press(view, 'Run');
+  await expect(view.getByText('Ran 3 of 3 in practice')).toBeVisible({ timeout: 120_000 });
+  await expect(rows).toHaveText([/^1Kim\$77\.25/, /^2<b>Ada<\/b>\$83/, /default/, /^SamIt took too long/]);
+  await expect(projector.getByRole('main')).toContainText('Kim');
   await expect(projector.getByRole('main')).not.toContainText('Sam');
+  await submit(sam, readsPrices);
+  await expect(view.getByText('Ran 2 of 3')).toBeVisible();
+  await press(view, 'Run the finale');
+  await expect(view.getByText('Ran 3 of 3 in the finale')).toBeVisible({ timeout: 120_000 });
+  // Ada's plugin only lists the nodes' names, so it now pays what the default scheduler pays.
+  const ranked = [/^1Sam/, /^2Kim/, /^The default scheduler/, /^3<b>Ada<\/b>/];
+  await expect(rows).toHaveText(ranked);
+  await expect(projector.locator('tbody tr')).toHaveText(ranked);
+  await expect(projector.getByRole('row', { name: 'Kim' })).toContainText('$22.65$27.07$24.32$74.03');
   expect(await violations(projector)).toEqual([]);
   expect(await violations(view)).toEqual([]);
   await view.setViewportSize(phone);
   expect(await overflow(view)).toBe(0);
+
+  await room.crash();
+  await view.goto((await serve(address.port)).href);
+  await expect(view.getByText('Ran 3 of 3 in the finale')).toBeVisible();
+  await expect(rows).toHaveText(ranked);
 
   await view.getByRole('link', { name: 'Project: <b>Ada' }).click();
   const [bar, projected] = [projector.locator('.projector-bar'), cardOf(projector)];
   await expect(bar).toContainText('Code by <b>Ada</b>');
   await expect(statusOf(projected)).toHaveText('Not run yet');
   await run(projected);
-  await expect(projector.locator('one-pod-close-up:not([inert]) [data-days="30"]').first()).toBeAttached();
-  for (const hasText of ['function score', 'return isKept &&'])
+  await expect(projector.locator('#picture [data-days="30"]').first()).toBeAttached();
+  for (const hasText of ['function score', 'return list?.some'])
     await expect(projected.locator('.line', { hasText })).toBeInViewport({ ratio: 0.9 });
 
   // Code that asks for Node.js stays in the sandbox, which has no storage and no origin.
@@ -128,7 +155,7 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   await submit(sam, "import { tmpdir } from 'node:os';\nconsole.log(tmpdir());");
   await expect(view.getByText('Ran 1 of 3')).toBeVisible();
   await press(view, 'Run the finale');
-  await expect(rows).toHaveText([/Ada/, /default/, /null and undefined/, /node:os/]);
+  await expect(rows).toHaveText([/default/, /Ada/, /null and undefined/, /node:os/]);
   await view.getByRole('link', { name: 'Project unnamed: Sam' }).click();
   await expect(bar).toContainText('Code from the room');
   await run(projected);

@@ -3,6 +3,7 @@
  * Where the system gives no namespace, the browser's own resolver knows the room's name and no other.
  */
 import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,6 +31,7 @@ export class Room {
   readonly #namespace: ChildProcess | undefined;
   readonly #folder = mkdtempSync(join(tmpdir(), 'one-pod-room-'));
   readonly #ends: (() => unknown)[] = [];
+  #lastStarted: ChildProcess | undefined;
 
   static async open(): Promise<Room> {
     const namespace = spawn('unshare', ['--net', 'sh', '-c', network], {
@@ -66,6 +68,7 @@ export class Room {
     const [command = '', ...rest] = this.#inside(words);
     const child = spawn(command, rest, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
     this.#ends.push(() => child.kill());
+    this.#lastStarted = child;
     return new Promise((resolve, reject) => {
       let said = '';
       const listen = (part: Buffer): void => {
@@ -77,6 +80,11 @@ export class Room {
       child.on('error', reject);
       child.on('exit', (code) => reject(new Error(`${words.join(' ')} ended with ${code}: ${said}`)));
     });
+  }
+
+  /** Ends the program that was started last, as `kill -9` does. */
+  async crash(): Promise<void> {
+    if (this.#lastStarted?.kill('SIGKILL')) await once(this.#lastStarted, 'exit');
   }
 
   async browser(): Promise<Browser> {

@@ -43,7 +43,7 @@ function score(pod: ReadonlyPod, node: NodeInfo) {
 }`,
 ] as const;
 
-/** An answer for the workshop's finale, where the book's cluster is one of three. */
+/** An answer for the workshop's contest, where the book's cluster is one of three. */
 export const finaleAnswer = `// Read each node's price, zone and size, and never its name.
 function score(pod: ReadonlyPod, node: NodeInfo) {
   const price = (each: NodeInfo) =>

@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import { csvOf } from '../../../src/cli/workshop/class/csv.ts';
 
 const lineOf = (name: string): string =>
-  csvOf([{ number: 1, name, joined: 0, solved: [], usedSolutions: [] }], new Map()).split('\r\n')[1] ?? '';
+  csvOf([{ number: 1, name, joined: 0, solved: [], usedSolutions: [] }], new Map(), [], {
+    results: {},
+  }).split('\r\n')[1] ?? '';
 
 test.each([',', ';', '\t', ' ', '|', ':'])(
   'no cell starts a formula if lines are split at %j',
@@ -24,5 +26,5 @@ test.each([
   ['007', `"'007"`],
   ['True', `"'True"`],
 ])('%s is written as %s', (name, written) => {
-  expect(lineOf(name)).toBe(`1,${written},1970-01-01T00:00:00.000Z,,,,,`);
+  expect(lineOf(name)).toBe(`1,${written},1970-01-01T00:00:00.000Z,,,,,,,,,,,,`);
 });

@@ -1,11 +1,9 @@
 /** Submissions and handouts on the server of a class. */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../../../src/cli/workshop/class/shared-code.ts';
 import { smallBook } from './small-book.ts';
-import { newFolder, startClass } from './started-class.ts';
+import { newFolder, spawnClass, startClass } from './started-class.ts';
 
 const cell = 'card-0.ts';
 
@@ -98,17 +96,7 @@ test.for([5, 23, 61])(
   { tags: ['slow'] },
   async (count) => {
     const folder = newFolder(smallBook);
-    const script = `
-    import { filesIn } from './src/cli/workshop/book-files.ts';
-    import { runWorkshop } from './src/cli/workshop/workshop.ts';
-    const folder = process.argv[1];
-    await runWorkshop({ port: 0, host: '127.0.0.1', class: true, book: filesIn(folder), folder });`;
-    const server = spawn(process.execPath, ['--input-type=module', '-e', script, folder]);
-    onTestFinished(() => void server.kill());
-    const exited = once(server, 'exit');
-    let said = '';
-    server.stdout.on('data', (part) => (said += part));
-    const classView = await vi.waitUntil(() => /(http\S+)#key=/.exec(said)?.[1], 60_000);
+    const { server, exited, classView } = await spawnClass(folder);
     const post = (path: string, body: object, token = '') =>
       fetch(`${classView}api/${path}`, {
         method: 'POST',

@@ -1,5 +1,7 @@
 /** A class with the small book, opened as the server opens it. It stops when the test ends. */
-import { onTestFinished } from 'vitest';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { onTestFinished, vi } from 'vitest';
 import { filesIn } from '../../../src/cli/workshop/book-files.ts';
 import { openClassOf } from '../../../src/cli/workshop/class/open-class.ts';
 import { serve } from '../../../src/cli/workshop/site-server.ts';
@@ -31,4 +33,20 @@ export async function startClass(folder: string) {
   const enter = async (name: string): Promise<string> =>
     (await (await ask('POST', 'join', '', { name })).json()).token;
   return { ...opened, ask, get, enter, stop };
+}
+
+/** The same in a process of its own, which a test can kill. The folder needs the small book's files. */
+export async function spawnClass(folder: string) {
+  const script = `
+    import { filesIn } from './src/cli/workshop/book-files.ts';
+    import { runWorkshop } from './src/cli/workshop/workshop.ts';
+    const folder = process.argv[1];
+    await runWorkshop({ port: 0, host: '127.0.0.1', class: true, book: filesIn(folder), folder });`;
+  const server = spawn(process.execPath, ['--input-type=module', '-e', script, folder]);
+  onTestFinished(() => void server.kill());
+  const exited = once(server, 'exit');
+  let said = '';
+  server.stdout.on('data', (part) => (said += part));
+  const [, classView, key] = await vi.waitUntil(() => /(http\S+)#key=([\w-]+)\n/.exec(said), 60_000);
+  return { server, exited, classView, key };
 }

@@ -1,8 +1,8 @@
 /** The ranking on the projector. Ten plugins and the default scheduler fill the window. */
 import type { VNode } from 'preact';
 import { totalOf } from '../../../explain/questions/bill.ts';
-import { countOf } from '../../base/words/count-words.ts';
 import { inDollars } from '../../widgets/class/bill-words.ts';
+import { contestClusters } from '../../widgets/class/contest.ts';
 import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
 import type { Board } from './board.ts';
 
@@ -15,7 +15,7 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
         <p>The ranking appears here while it runs in the class view.</p>
       </div>
     );
-  const { clusters, rows, rest } = board;
+  const { isFinale, rows, rest } = board;
   const full = fullBarOf(
     rows.map(({ bill }) => bill),
     standard.bill,
@@ -23,20 +23,34 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
   return (
     <div data-part="board">
       <h1>
-        The lowest bill wins{' '}
-        <small>
-          {clusters > 1 ? `The finale: a day on each of ${countOf(clusters, 'cluster')}` : 'An average day'}
-        </small>
+        The lowest bill wins <small>{isFinale ? 'The finale, on 30 other days' : 'Practice'}</small>
       </h1>
       <table aria-label="Ranking">
+        <thead>
+          <tr>
+            <td />
+            <td class="name" />
+            <td />
+            {[...contestClusters.map(({ title }) => title), 'Sum'].map((title) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
         <tbody>
-          {rows.map(({ name, place, bill }, at) => (
+          {rows.map(({ name, place, bill, bills }, at) => (
             <tr key={at} class={place ? undefined : 'default'}>
               <td>{place}</td>
               <th scope="row">{name}</th>
               <td>
                 <BillBar bill={bill} full={full} />
               </td>
+              {bills.map((share, cluster) => (
+                <td key={cluster} class="share">
+                  {inDollars(totalOf(share))}
+                </td>
+              ))}
               <td>{inDollars(totalOf(bill))}</td>
             </tr>
           ))}

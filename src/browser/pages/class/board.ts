@@ -1,14 +1,21 @@
 /** What the projector shows of a ranking, and the channel that takes it from the class view to the projector's window. */
 import { computed } from '@preact/signals';
+import type { Round } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Bill } from '../../../explain/questions/bill.ts';
 import { counted } from '../../base/words/count-words.ts';
 import type { Row } from './ranking.ts';
 
 /** It has no errors, because the whole room reads it. */
 export interface Board {
-  readonly clusters: number;
+  readonly isFinale: boolean;
   /** The best plugins, and the default scheduler, which has no place. */
-  readonly rows: readonly { readonly name: string; readonly place?: number; readonly bill: Bill }[];
+  readonly rows: readonly {
+    readonly name: string;
+    readonly place?: number;
+    readonly bill: Bill;
+    /** Each cluster's share of the bill. */
+    readonly bills: readonly Bill[];
+  }[];
   /** How many plugins aren't shown, and why. */
   readonly rest: string;
 }
@@ -20,17 +27,16 @@ const CHANNEL = 'one-pod.board';
 const ASK = 'ask';
 
 /** Undefined until the default scheduler has run. */
-export function boardOf(rows: readonly Row[]): Board | undefined {
-  const clusters = rows[0]?.bills?.length;
-  if (!clusters) return undefined;
+export function boardOf(rows: readonly Row[], round: Round | undefined): Board | undefined {
+  if (!round) return undefined;
   const lower = rows.filter(({ place }) => place).slice(PLUGINS_MAX);
   const withoutBill = rows.filter(({ bill }) => !bill).length;
   return {
-    clusters,
+    isFinale: round.isFinale,
     rows: rows.flatMap((row) => {
-      const { submission, place, bill } = row;
+      const { submission, place, bill, bills = [] } = row;
       if (!bill || lower.includes(row)) return [];
-      return { name: submission?.name ?? DEFAULT_SCHEDULER, bill, ...(place && { place }) };
+      return { name: submission?.name ?? DEFAULT_SCHEDULER, bill, bills, ...(place && { place }) };
     }),
     rest: [
       lower.length > 0 && counted(lower.length, 'more plugin'),

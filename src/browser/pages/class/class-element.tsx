@@ -3,17 +3,17 @@ import { render } from 'preact';
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
 import { fetchAssets } from '../../../runtime/assets.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
-import { getJson } from '../../state/class/ask-server.ts';
+import { askServer, errorIn, getJson } from '../../state/class/ask-server.ts';
 import { takeKey } from '../../state/class/instructor-key.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
-import { CONTEST_CELL } from '../../widgets/class/contest.ts';
+import { CONTEST_CELL, contestEntries } from '../../widgets/class/contest.ts';
+import { runEntry } from '../../widgets/class/run-entry.ts';
 import { BOARD_HASH, type Board, boardOf, receiveBoard, sendBoard } from './board.ts';
 import { BoardView } from './board-view.tsx';
 import { ClassView } from './class-view.tsx';
 import { Instructor } from './instructor.ts';
 import { Ranking } from './ranking.ts';
-import { runEntry } from './run-entry.ts';
 
 /** The same laptop serves the room. */
 const PARALLELISM_MAX = 4;
@@ -35,8 +35,8 @@ export class ClassElement extends HTMLElement {
     const ranking = rankingOf(this.dataset, key);
     const instructor = new Instructor(key, ranking);
     sendBoard(() => {
-      const submissions = instructor.state.value?.submissions ?? [];
-      return boardOf(ranking.rows(submissions.filter(({ cell }) => cell === CONTEST_CELL)));
+      const submissions = instructor.state.value?.submissions;
+      return submissions && boardOf(ranking.rows(contestEntries(submissions)), ranking.round);
     });
     this.replaceChildren();
     render(<ClassView instructor={instructor} />, this);
@@ -52,17 +52,21 @@ export class ClassElement extends HTMLElement {
   }
 }
 
-function rankingOf({ contest = '', unseen = '[]' }: DOMStringMap, key: string): Ranking {
+function rankingOf({ contest = '', others = '[]' }: DOMStringMap, key: string): Ranking {
   const load = fetchAssets(runtimeFolder);
   return new Ranking({
     original: contest,
-    unseen: JSON.parse(unseen),
+    others: JSON.parse(others),
     async ownText() {
       const newest = (await (await pageWork()).history(CONTEST_CELL)).at(-1);
       return newest?.reason === 'reset' ? undefined : newest?.text;
     },
     fetchText: (id) => getJson<WithText<Submission>>(`submissions/${id}`, key),
-    run: (texts, timeoutMs, stop) => runEntry(createSandbox({ load }), texts, timeoutMs, stop),
+    run: (texts, options) => runEntry(createSandbox({ load }), texts, options),
+    async save(ranking) {
+      const response = await askServer('PUT', 'ranking', key, ranking);
+      return response?.ok ? undefined : errorIn(response);
+    },
     parallelism: Math.min(PARALLELISM_MAX, navigator.hardwareConcurrency || 1),
   });
 }

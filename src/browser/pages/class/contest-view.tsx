@@ -1,30 +1,27 @@
-/** Step 14's ranking in the class view, with the buttons that run it. */
+/** The contest's ranking in the class view, with the buttons that run it. */
 import type { VNode } from 'preact';
+import type { Round } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { totalOf } from '../../../explain/questions/bill.ts';
 import { BILL_RULES, inDollars } from '../../widgets/class/bill-words.ts';
+import { contestClusters } from '../../widgets/class/contest.ts';
 import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
 import { BOARD_HASH, DEFAULT_SCHEDULER } from './board.ts';
 import { type CardProps, CodeLinks, PROJECTOR_WINDOW } from './code-links.tsx';
-import type { Baseline, Row } from './ranking.ts';
+import type { Row } from './ranking.ts';
 
 type ContestProps = CardProps & { readonly submissions: readonly Submission[] };
 
 export function ContestView({ instructor, card, submissions }: ContestProps): VNode {
   const { ranking } = instructor;
-  const [baseline, running, rows] = [
-    ranking.baseline.value,
-    ranking.running.value,
-    ranking.rows(submissions),
-  ];
+  const [running, rows] = [ranking.running.value, ranking.rows(submissions)];
   const finished = rows.filter(({ submission, bill, error }) => submission && (bill || error !== undefined));
-  const files = Object.fromEntries(ranking.unseen.map(({ file, text }) => [file, text]));
   return (
     <>
       <p class="explanation">
-        Each plugin gets the same 30 days on <a href={`../${card.path}#${card.cell}`}>your cluster.yaml</a>,
-        and the lowest mean bill wins. {BILL_RULES} The finale adds two clusters that the room hasn’t seen,
-        and ranks by the sum.
+        Each plugin gets the same 30 days on <a href={`../${card.path}`}>your cluster.yaml</a> and on two
+        other clusters, and the lowest sum of the three bills wins. {BILL_RULES} The finale has 30 other days,
+        and renames the book’s nodes.
       </p>
       <p class="buttons">
         <button
@@ -37,17 +34,12 @@ export function ContestView({ instructor, card, submissions }: ContestProps): VN
         <button type="button" aria-disabled={Boolean(running)} onClick={() => ranking.run(submissions, true)}>
           Run the finale
         </button>
-        <button
-          type="button"
-          onClick={() => (instructor.reading.value = { title: 'The finale’s clusters', files })}
-        >
-          Read its clusters
-        </button>
         <a href={BOARD_HASH} target={PROJECTOR_WINDOW}>
           Project the ranking
         </a>
         <span role="status">
-          {ranking.trouble.value || `Ran ${finished.length} of ${submissions.length}${whereOf(baseline)}.`}
+          {ranking.trouble.value ||
+            `Ran ${finished.length} of ${submissions.length}${whereOf(ranking.round)}.`}
         </span>
       </p>
       <RankingTable instructor={instructor} card={card} rows={rows} />
@@ -56,16 +48,14 @@ export function ContestView({ instructor, card, submissions }: ContestProps): VN
   );
 }
 
-function whereOf(baseline: Baseline | undefined): string {
-  if (!baseline) return '';
-  const own = `, on ${baseline.isBooksCluster ? 'the book’s' : 'your edited'} cluster`;
-  return baseline.clusters.length > 1 ? `${own} and the finale’s two` : own;
+function whereOf(round: Round | undefined): string {
+  if (!round) return '';
+  return ` in ${round.isFinale ? 'the finale' : 'practice'}${round.isBooksCluster ? '' : ', with your own cluster first'}`;
 }
 
 function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: readonly Row[] }): VNode {
-  const { baseline, running } = instructor.ranking;
-  const files = baseline.value?.clusters.map(({ file }) => file.replace('.yaml', '')) ?? [];
-  const parts = files.length > 1 ? files : [];
+  const { running } = instructor.ranking;
+  const parts = contestClusters.map(({ title }) => title);
   const standard = rows.find(({ submission }) => !submission)?.bill;
   const bills = rows.flatMap(({ bill }) => bill ?? []);
   const full = standard ? fullBarOf(bills, standard) : 1;

@@ -3,6 +3,7 @@ import { type Signal, signal } from '@preact/signals';
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
 import type { Plan } from '../../../cli/workshop/class/contents.ts';
 import type { Choice } from '../../../cli/workshop/class/lesson.ts';
+import type { SavedRanking } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
 import { programOfText } from '../../../runtime/card-text.ts';
 import { download } from '../../base/dom/download.ts';
@@ -47,9 +48,9 @@ export class Instructor {
   async poll(): Promise<void> {
     const saving = this.#saving;
     await saving;
-    const answers = await Promise.all(
-      ['participants', 'plan', 'submissions'].map((path) => this.#ask('GET', path)),
-    );
+    // The ranking is only read once, because this page makes every change to it.
+    const paths = ['participants', 'plan', 'submissions', ...(this.state.peek() ? [] : ['ranking'])];
+    const answers = await Promise.all(paths.map((path) => this.#ask('GET', path)));
     const [response] = answers;
     if (response?.status === 401 || response?.status === 404) return this.#stop(response.status);
     const texts = await Promise.all(
@@ -93,9 +94,10 @@ export class Instructor {
   }
 
   async deleteAll(): Promise<void> {
-    this.ranking.running.peek()?.abort();
+    await this.ranking.stop();
     const response = await this.#ask('DELETE', 'participants');
-    if (!response?.ok) this.status.value = `${troubleOf(response)} Nothing was deleted.`;
+    if (response?.ok) this.ranking.restore({ results: {} });
+    else this.status.value = `${troubleOf(response)} Nothing was deleted.`;
   }
 
   async download(path: string, extension: string): Promise<void> {
@@ -108,7 +110,13 @@ export class Instructor {
     this.unsavedChoice.value = undefined;
     if (answer === this.#lastAnswer) return;
     this.#lastAnswer = answer;
-    const [participants, plan, sent] = JSON.parse(answer) as [Participant[], Plan, Submission[]];
+    const [participants, plan, sent, saved] = JSON.parse(answer) as [
+      Participant[],
+      Plan,
+      Submission[],
+      SavedRanking?,
+    ];
+    if (saved) this.ranking.restore(saved);
     const submissions = sent.map((each) => ({
       ...each,
       name: labelOf({ name: each.name, number: each.participant }, participants),

@@ -1,44 +1,48 @@
-/** Ranks the room's plugins for step 14 by their bills. Nothing runs until the instructor asks, and each result appears when it's ready. */
+/** Ranks the room's plugins by their bills. Nothing runs until the instructor asks, and each result appears when it's ready. */
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
+import {
+  type EntryResult,
+  ERROR_CHARS_MAX,
+  placeOf,
+  type Round,
+  type SavedRanking,
+} from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { type Bill, meanBillOf, sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
 import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
-import { CONTEST_CLUSTER, contestCluster, contestEntry } from '../../widgets/class/contest.ts';
-import type { Failure } from './run-entry.ts';
-
-export interface ContestCluster {
-  /** Such as `cluster.yaml`. */
-  readonly file: string;
-  readonly text: string;
-}
+import {
+  contestCluster,
+  contestClusters,
+  contestEntry,
+  FINALE_SEED,
+  PRACTICE_SEED,
+} from '../../widgets/class/contest.ts';
+import { type EntryOptions, type Failure, failureIn } from '../../widgets/class/run-entry.ts';
+import { withRenamedNodes } from './renamed-nodes.ts';
 
 export interface RankingOptions {
-  /** The book's card for step 14, and the instructor's own version of it. */
+  /** The book's card, and the instructor's own version of it. */
   readonly original: string;
   ownText(): Promise<string | undefined>;
-  /** The clusters that the finale adds. */
-  readonly unseen: readonly ContestCluster[];
+  /** The second and the third cluster. */
+  readonly others: readonly string[];
   fetchText(id: number): Promise<{ readonly text: string } | Failure>;
   /** Runs one plugin's texts in order, and stops after the first that fails. */
-  run(texts: readonly string[], timeoutMs: number, stop: AbortSignal): Promise<(Comparison | Failure)[]>;
+  run(texts: readonly string[], options: EntryOptions): Promise<(Comparison | Failure)[]>;
+  /** Resolves to a sentence if that failed. */
+  save(ranking: SavedRanking): Promise<string | undefined>;
   /** How many plugins run at the same time. */
   readonly parallelism: number;
 }
 
-/** The book's own program on each of the ranking's clusters. The instructor's comes first. */
-export interface Baseline {
-  readonly clusters: readonly (ContestCluster & { readonly comparison: Comparison })[];
-  readonly isBooksCluster: boolean;
+/** The book's own program on each of a round's clusters. */
+interface Baseline {
+  readonly clusters: readonly string[];
+  readonly seed: number;
+  readonly comparisons: readonly Comparison[];
   /** The mean time of a cluster. A plugin may take as long. */
   readonly tookMs: number;
-}
-
-interface EntryResult {
-  /** One for each cluster. */
-  readonly bills?: readonly Bill[];
-  readonly error?: string;
-  readonly isRunning?: boolean;
 }
 
 export interface Row extends EntryResult {
@@ -48,124 +52,183 @@ export interface Row extends EntryResult {
   readonly bill?: Bill;
   /** Equal bills share a place. The default scheduler has none. */
   readonly place?: number;
+  readonly isRunning?: boolean;
 }
 
-const ERROR_CHARS_MAX = 200;
-
 export class Ranking {
-  readonly baseline: Signal<Baseline | undefined> = signal(undefined);
   /** Aborting it stops the ranking, and keeps the results so far. */
   readonly running: Signal<AbortController | undefined> = signal(undefined);
-  /** Why nothing could be ranked, or `''`. */
+  /** Why nothing could be ranked or saved, or `''`. */
   readonly trouble: Signal<string> = signal('');
-  readonly unseen: readonly ContestCluster[];
-  readonly #results = signal<Readonly<Record<number, EntryResult>>>({});
+  readonly #ranked = signal<SavedRanking>({ results: {} });
+  /** The IDs of the submissions that are running. */
+  readonly #underWay = signal<readonly number[]>([]);
   readonly #options: RankingOptions;
+  #baseline: Baseline | undefined;
+  #saving = Promise.resolve();
 
   constructor(options: RankingOptions) {
     this.#options = options;
-    this.unseen = options.unseen;
+  }
+
+  get round(): Round | undefined {
+    return this.#ranked.value.round;
+  }
+
+  /** Shows what the server has kept. */
+  restore(saved: SavedRanking): void {
+    this.#ranked.value = saved;
+  }
+
+  /** Resolves when the results so far are saved. */
+  stop(): Promise<void> {
+    this.running.peek()?.abort();
+    return this.#saving;
   }
 
   /** The lowest bill first, and then the rows without one. */
   rows(submissions: readonly Submission[]): Row[] {
-    const bills = this.baseline.value?.clusters.map(({ comparison }) => meanBillOf(comparison, 'without'));
-    const entries: Row[] = [
-      bills ? { bills } : {},
-      ...submissions.map((submission) => ({ submission, ...this.#results.value[submission.id] })),
-    ];
-    const billed = entries
-      .flatMap((row) => (row.bills ? { ...row, bill: sumOfBills(row.bills) } : []))
-      .sort((a, b) => totalOf(a.bill) - totalOf(b.bill));
-    const totals = billed.filter(({ submission }) => submission).map(({ bill }) => totalOf(bill));
-    return [
-      ...billed.map((row) =>
-        row.submission ? { ...row, place: 1 + totals.indexOf(totalOf(row.bill)) } : row,
-      ),
-      ...entries.filter((row) => !row.bills),
-    ];
+    const { round, results } = this.#ranked.value;
+    const entries = submissions.map((submission): Row => {
+      const isRunning = this.#underWay.value.includes(submission.id);
+      return isRunning ? { submission, isRunning } : { submission, ...results[submission.id] };
+    });
+    const all = [round ? { bills: round.bills } : {}, ...entries] as Row[];
+    const billed = all.flatMap(({ bills, ...row }) =>
+      bills
+        ? {
+            ...row,
+            bills,
+            bill: sumOfBills(bills),
+            ...(row.submission && { place: placeOf(bills, entries) }),
+          }
+        : [],
+    );
+    return [...billed.sort((a, b) => totalOf(a.bill) - totalOf(b.bill)), ...all.filter((row) => !row.bills)];
   }
 
-  /** Runs the submissions that have no bill yet, or all of them if the clusters have changed. */
+  /** Runs the submissions that have no bill yet, or all of them if the clusters or the days have changed. */
   async run(submissions: readonly Submission[], isFinale: boolean): Promise<void> {
     if (this.running.peek()) return;
     const { signal: stop } = (this.running.value = new AbortController());
     this.trouble.value = '';
     try {
-      const baseline = await this.#currentBaseline(isFinale, stop);
+      const baseline = await this.#startRound(submissions, isFinale, stop);
       if (!baseline) return;
-      const queue = submissions.filter(({ id }) => !this.#results.peek()[id]?.bills);
+      const queue = submissions.filter(({ id }) => !this.#ranked.peek().results[id]?.bills);
       const work = async (): Promise<void> => {
         for (let next = queue.shift(); next && !stop.aborted; next = queue.shift()) {
-          this.#set(next.id, { isRunning: true });
+          const { id } = next;
+          this.#underWay.value = [...this.#underWay.peek(), id];
           // A program can send anything as its trace.
-          const result = await this.#resultOf(next, baseline, stop).catch(() => ({
+          const result = await this.#resultOf(id, baseline, stop).catch(() => ({
             error: 'Its result can’t be read.',
           }));
-          this.#set(next.id, stop.aborted ? {} : result);
+          const { round, results } = this.#ranked.peek();
+          if (!stop.aborted) this.#keep({ round, results: { ...results, [id]: result } });
+          this.#underWay.value = this.#underWay.peek().filter((other) => other !== id);
         }
       };
       await Promise.all(Array.from({ length: this.#options.parallelism }, work));
+      await this.#saving;
     } finally {
       this.running.value = undefined;
     }
   }
 
-  async #currentBaseline(isFinale: boolean, stop: AbortSignal): Promise<Baseline | undefined> {
-    const { original, ownText, run } = this.#options;
+  async #startRound(
+    submissions: readonly Submission[],
+    isFinale: boolean,
+    stop: AbortSignal,
+  ): Promise<Baseline | undefined> {
+    const { original, others, ownText } = this.#options;
     const own = contestCluster(await ownText(), original);
-    const wanted = [{ file: CONTEST_CLUSTER, text: own }, ...(isFinale ? this.unseen : [])];
-    const known = this.baseline.peek();
-    if (known?.clusters.length === wanted.length && known.clusters[0]?.text === own) return known;
-    this.baseline.value = undefined;
-    this.#results.value = {};
+    const isBooksCluster = own === contestCluster(undefined, original);
+    const clusters = [own, ...others].map((text, at) =>
+      isFinale && (at > 0 || isBooksCluster) ? withRenamedNodes(text) : text,
+    );
+    const baseline = await this.#baselineFor(clusters, isFinale ? FINALE_SEED : PRACTICE_SEED, stop);
+    if (!baseline || stop.aborted) return undefined;
+    const digests = baseline.comparisons.map(({ digest }) => digest).join();
+    const bills = baseline.comparisons.map((comparison) => meanBillOf(comparison, 'without'));
+    const { round, results } = this.#ranked.peek();
+    const stillValid = Object.entries(round?.digests === digests ? results : {}).filter(([id]) =>
+      submissions.some((each) => `${each.id}` === id),
+    );
+    this.#keep({
+      round: { isFinale, isBooksCluster, digests, bills },
+      results: Object.fromEntries(stillValid),
+    });
+    return baseline;
+  }
+
+  async #baselineFor(
+    clusters: readonly string[],
+    seed: number,
+    stop: AbortSignal,
+  ): Promise<Baseline | undefined> {
+    const { original, run } = this.#options;
+    const known = this.#baseline;
+    if (known?.seed === seed && known.clusters[0] === clusters[0]) return known;
     const startedAt = performance.now();
-    const texts = wanted.map(({ text }) => contestEntry(original, text));
-    const results = await run(texts, BOOK_RUN_TIMEOUT_MS, stop);
+    const texts = clusters.map((text) => contestEntry(original, text));
+    const results = await run(texts, { seed, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop });
     if (stop.aborted) return undefined;
     const failure = results.find((result) => 'error' in result);
     if (failure) {
       this.trouble.value = `Couldn’t run the default scheduler on your cluster. ${failure.error}`;
       return undefined;
     }
-    this.baseline.value = {
-      clusters: wanted.map((cluster, at) => ({ ...cluster, comparison: results[at] as Comparison })),
-      isBooksCluster: own === contestCluster(undefined, original),
-      tookMs: (performance.now() - startedAt) / wanted.length,
-    };
-    return this.baseline.peek();
+    const tookMs = (performance.now() - startedAt) / clusters.length;
+    return (this.#baseline = { clusters, seed, comparisons: results as Comparison[], tookMs });
   }
 
   async #resultOf(
-    { id }: Submission,
-    { clusters, tookMs }: Baseline,
+    id: number,
+    { clusters, seed, comparisons, tookMs }: Baseline,
     stop: AbortSignal,
   ): Promise<EntryResult> {
     const sent = await this.#options.fetchText(id);
     if ('error' in sent) return sent;
-    const texts = clusters.map(({ text }) => contestEntry(sent.text, text));
-    const results = await this.#options.run(texts, Math.max(RUN_TIMEOUT_MS, tookMs), stop);
+    const texts = clusters.map((text) => contestEntry(sent.text, text));
+    const results = await this.#options.run(texts, {
+      seed,
+      timeoutMs: Math.max(RUN_TIMEOUT_MS, tookMs),
+      stop,
+    });
     const bills: Bill[] = [];
-    for (const [at, { file, comparison }] of clusters.entries()) {
+    for (const [at, comparison] of comparisons.entries()) {
       const bill = billIn(results[at] as Comparison | Failure, comparison);
       if ('error' in bill)
-        return { error: `${at > 0 ? `On ${file}: ` : ''}${bill.error}`.slice(0, ERROR_CHARS_MAX) };
+        return {
+          error: `${at > 0 ? `On ${contestClusters[at]?.file}: ` : ''}${bill.error}`.slice(
+            0,
+            ERROR_CHARS_MAX,
+          ),
+        };
       bills.push(bill);
     }
     return { bills };
   }
 
-  #set(id: number, result: EntryResult): void {
-    this.#results.value = { ...this.#results.peek(), [id]: result };
+  /** One request at a time, and only for the newest state. */
+  #keep(ranked: SavedRanking): void {
+    this.#ranked.value = ranked;
+    this.#saving = this.#saving.then(async () => {
+      if (ranked !== this.#ranked.peek()) return;
+      const trouble = await this.#options.save(ranked);
+      this.trouble.value = trouble
+        ? `The ranking wasn’t saved. ${trouble} Run it again when that’s fixed.`
+        : '';
+    });
   }
 }
 
 /** The plugin's run only says where the Pods went. The nodes and their prices are the baseline's. */
 function billIn(result: Comparison | Failure, baseline: Comparison): Bill | Failure {
-  if ('error' in result) return result;
-  const { days, digest } = result;
-  const failure = days.at(-1)?.with.error;
-  if (failure) return { error: `Day ${days.length}: ${failure}` };
+  const failure = failureIn(result);
+  if (failure) return failure;
+  const { days, digest } = result as Comparison;
   if (digest !== baseline.digest || days.length !== baseline.days.length)
     return { error: 'It changes the cluster or the days, so it can’t be compared.' };
   return meanBillOf({ ...baseline, days }, 'with');

@@ -1,4 +1,4 @@
-/** Shows the instructor a submission or a cluster as text, without running or projecting it. */
+/** Shows the instructor a submission as text, without running or projecting it. */
 import type { Signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';

@@ -1,8 +1,9 @@
 /** The code that participants have sent, card by card and grouped by its verdict, and what the instructor has handed out. */
 import type { VNode } from 'preact';
+import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { pageLesson } from '../../state/class/lesson.ts';
-import { CONTEST_CELL } from '../../widgets/class/contest.ts';
+import { CONTEST_CELL, contestEntries } from '../../widgets/class/contest.ts';
 import { type CardProps, CodeLinks } from './code-links.tsx';
 import { ContestView } from './contest-view.tsx';
 import type { ClassState, Instructor } from './instructor.ts';
@@ -15,10 +16,15 @@ export function RoomCode({
   participants,
   submissions,
 }: ClassState & { readonly instructor: Instructor }): VNode {
+  const entries = contestEntries(submissions);
+  const sentFor = (key: string): Submission[] =>
+    key === CONTEST_CELL
+      ? entries
+      : submissions.filter((each) => each.cell === key && !entries.includes(each));
   // A class goes through the book in order, so the card that it's working on comes first.
   const cards = plan.cards
     .toReversed()
-    .map((card) => ({ card, sent: submissions.filter(({ cell }) => cell === card.cell) }))
+    .map((card) => ({ card, sent: sentFor(card.cell) }))
     .filter(({ sent }) => sent.length > 0);
   return (
     <section data-part="code">
@@ -26,7 +32,7 @@ export function RoomCode({
       {cards.length === 0 && (
         <p class="explanation">
           When participants press <b>Show the instructor</b> below a program, it appears here. To give them
-          yours, open its step in this browser, and press <b>Hand to the room</b>.
+          yours, open its page in this browser, and press <b>Hand to the room</b>.
         </p>
       )}
       {cards.map(({ card, sent }) => (

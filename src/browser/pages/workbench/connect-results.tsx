@@ -18,6 +18,7 @@ import { Calls } from '../../widgets/cell/calls.tsx';
 import { CardControls } from '../../widgets/cell/card-controls.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
+import { classTask } from '../../widgets/class/class-task.ts';
 import { bookRequest } from '../../widgets/close-up/book-request.ts';
 import { offerNewerProgram } from '../../widgets/close-up/older-program.ts';
 import { programOf } from '../../widgets/close-up/programs.ts';
@@ -103,6 +104,7 @@ export async function connectResults(element: CellElement): Promise<void> {
         stop={isFillingIn ? () => state.stop() : undefined}
         isJudged={state.judgedText.value !== undefined}
         wasGoalReached={reached.value.at(-1)}
+        task={classTask.value}
         actions={actions}
         onEdit={(file) => edit(undefined, 1, file)}
       />

@@ -23,6 +23,8 @@ interface Props extends FrameProps {
   /** The code is someone else's, so the picture isn't about it yet. */
   readonly waitsForRun?: boolean;
   readonly wasGoalReached?: boolean | undefined;
+  /** A class's task, which hides the goal. */
+  readonly task?: ComponentChildren;
   readonly onEdit?: (file: string) => void;
 }
 
@@ -75,6 +77,7 @@ export function Findings(props: Props): VNode {
         wasReached={props.wasGoalReached}
         isJudged={props.isJudged === true && !label && !props.waitsForRun}
       />
+      {props.task}
     </>
   );
 }

@@ -93,7 +93,7 @@ const bookInputs: Readonly<Record<Workbench['name'], string>> = {
 
 /** Two sentences about what's in the cluster, or among the objects. */
 export function inputWords(workbench: Workbench, scene: Scene, program: string, original: string): string {
-  const file = inputFileOf(workbench);
+  const file = /\bcluster: readFile\('(.+?)'\)/.exec(program)?.[1] ?? inputFileOf(workbench);
   if (fileIn(program, file) === fileIn(original, file)) return bookInputs[workbench.name];
   const { day, table } = busyDayIn(scene);
   if (day)

@@ -90,7 +90,10 @@ export const tabsOf = (source: CellSource, text: string): Files =>
 /** The names of the tabs in view. A lesson and its workbench hide each other's files, unless they're changed or `open`. */
 export function shownTabs(source: CellSource, text: string, open?: string): string[] {
   const [files, originals] = [tabsOf(source, text), tabsOf(source, source.original)];
-  const unread = workbenchAfter(source.key)?.files ?? workbenchOf(source.key)?.lessonFiles ?? [];
+  const { lessonFiles = [], files: own = [] } = workbenchOf(source.key) ?? {};
+  // In a class, a workbench's program may read another cluster.
+  const unused = own.filter((name) => !splitFiles(text).first.includes(name));
+  const unread = workbenchAfter(source.key)?.files ?? [...lessonFiles, ...unused];
   return Object.keys(files).filter(
     (name) => name === open || files[name] !== originals[name] || !unread.includes(name),
   );

@@ -10,7 +10,7 @@ export const billParts: readonly { readonly part: keyof Bill; readonly words: st
 export const BILL_RULES =
   'You pay for each node in use. A Pod without a node costs twice the highest node price, and an app in one zone costs half that price.';
 
-/** Step 14's picture has the nodes' prices in dollars, too. */
+/** The busy day's picture has the nodes' prices in dollars, too. */
 export const inDollars = (amount: number): string => `$${amount.toFixed(2)}`;
 
 /** Such as "$14.00 for nodes in use and $4.50 for apps in one zone". */

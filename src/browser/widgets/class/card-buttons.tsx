@@ -10,25 +10,23 @@ import type { Membership } from '../../state/class/membership.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
 import { tabsOf } from '../cell/source.ts';
-import { CONTEST_CELL } from './contest.ts';
 import { openHandout } from './handouts.tsx';
-import { OwnBill } from './own-bill.tsx';
+import type { Practice } from './practice.ts';
 import { filesToSend } from './sent-files.ts';
 import { verdictOf } from './verdict.ts';
 
-interface CardProps {
+interface ParticipantProps {
   readonly cell: Cell;
   readonly ownRun: ReadonlySignal<PageRun | undefined>;
+  /** Only the contest's card has it. */
+  readonly practice: Practice | undefined;
+  readonly membership: Membership;
 }
 
 /** The files that would leave the computer, or a sentence that says why none can. */
 type Parcel = string | { readonly text: string; send(): Promise<string> };
 
-export function ParticipantButtons({
-  cell,
-  ownRun,
-  membership,
-}: CardProps & { readonly membership: Membership }): VNode {
+export function ParticipantButtons({ cell, ownRun, practice, membership }: ParticipantProps): VNode {
   const { key } = cell.source;
   const handout = pageLesson().value?.handouts.find((each) => each.cell === key);
   const pack = (whole: string): Parcel => {
@@ -40,7 +38,7 @@ export function ParticipantButtons({
     const except = tooLarge.map((name) => ` ${name} was too large, so they’ll use their own.`).join('');
     const send = async (): Promise<string> => {
       // The code is worth sending even if it can't be judged.
-      const verdict = await verdictOf(cell, whole, ownRun).catch(() => ({ task: '', verdict: '' }));
+      const verdict = await verdictOf(cell, whole, ownRun, practice).catch(() => ({ task: '', verdict: '' }));
       return outcomeOf(
         await membership.submit(key, text, verdict),
         `Sent. Your instructor has this version.${except}`,
@@ -50,7 +48,6 @@ export function ParticipantButtons({
   };
   return (
     <>
-      {key === CONTEST_CELL && <OwnBill run={ownRun} />}
       {handout && (
         <button type="button" onClick={() => void openHandout(handout.id, cell)}>
           Open the handout
@@ -61,7 +58,7 @@ export function ParticipantButtons({
   );
 }
 
-export function InstructorButtons({ cell, ownRun }: CardProps): VNode {
+export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
   const { key } = cell.source;
   const pack = (text: string): Parcel => {
     if (cell.origin.peek().waitsForRun)
@@ -73,12 +70,7 @@ export function InstructorButtons({ cell, ownRun }: CardProps): VNode {
       );
     return whyTooLong('handouts', text) ?? { text, send };
   };
-  return (
-    <>
-      {key === CONTEST_CELL && <OwnBill run={ownRun} />}
-      <SendButton cell={cell} label="Hand to the room" pack={pack} />
-    </>
-  );
+  return <SendButton cell={cell} label="Hand to the room" pack={pack} />;
 }
 
 const outcomeOf = async (response: Response | undefined, success: string): Promise<string> =>

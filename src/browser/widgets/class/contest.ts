@@ -1,15 +1,71 @@
-/** Step 14's contest, in which every plugin gets the same 30 days on the instructor's cluster. */
-import { fileIn, withFile } from '../../../runtime/card-text.ts';
+/** The workshop's contest: the lowest bill on three clusters wins. People write their plugins on the Score workbench. */
+import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
+import { goalKey } from '../../../explain/progress-keys.ts';
+import { fileIn, joinFiles, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { withSettings } from '../../pictures/close-ups/settings.ts';
 import { busyDay } from '../../pictures/close-ups/steps/scheduling/day/setting.ts';
 
-export const CONTEST_CELL = 'steps/score.ts';
+export const CONTEST_CELL = 'workbench/score.ts';
+/** The workbench starts from this program, and earlier releases had the contest on its card. */
+export const LESSON_CELL = 'steps/score.ts';
 export const CONTEST_CLUSTER = 'cluster.yaml';
 
-/** The cluster in the instructor's own card, or else the book's. */
+export const contestClusters: readonly { readonly file: string; readonly title: string }[] = [
+  { file: CONTEST_CLUSTER, title: 'First cluster' },
+  { file: 'memory-runs-out.yaml', title: 'Memory runs out' },
+  { file: 'one-cheap-zone.yaml', title: 'One cheap zone' },
+];
+
+/** Each seed gives 30 other days. People practice on the book's. */
+export const PRACTICE_SEED = 1;
+export const FINALE_SEED = 2;
+export const DAYS = 30;
+
+/** Each participant's newest plugin. What they sent for the lesson's own goal isn't one. */
+export function contestEntries(submissions: readonly Submission[]): Submission[] {
+  const entries = submissions.filter(
+    ({ cell, task }) => cell === CONTEST_CELL || (cell === LESSON_CELL && task !== goalKey('score', 1)),
+  );
+  const rank = ({ cell }: Submission): number => Number(cell === CONTEST_CELL);
+  return entries.filter(
+    (entry) => !entries.some((other) => other.participant === entry.participant && rank(other) > rank(entry)),
+  );
+}
+
+/** The cluster in someone's own card, or else the book's. */
 export const contestCluster = (own: string | undefined, original: string): string =>
   fileIn(own ?? '', CONTEST_CLUSTER) ?? fileIn(original, CONTEST_CLUSTER) ?? '';
 
+const READS_CLUSTER = RegExp(
+  `(?<=readFile\\(\\s*['"\`])(?:${contestClusters.map(({ file }) => file).join('|')})`,
+  'g',
+);
+
+/** The index of the cluster that a card's program reads. */
+export function clusterInView(text: string): number {
+  const [read] = fileIn(text)?.match(READS_CLUSTER) ?? [];
+  return Math.max(
+    0,
+    contestClusters.findIndex(({ file }) => file === read),
+  );
+}
+
+/** A card's text whose program reads this cluster. The second or third comes as a file of its own, so cluster.yaml stays. */
+export function withClusterInView(text: string, index: number, cluster = ''): string {
+  const { first, others } = splitFiles(text);
+  const { file = CONTEST_CLUSTER } = contestClusters[index] ?? {};
+  const isAdded = (name: string): boolean => contestClusters.slice(1).some((each) => each.file === name);
+  const files = Object.fromEntries(Object.entries(others).filter(([name]) => !isAdded(name)));
+  return joinFiles({
+    first: first.replace(READS_CLUSTER, file),
+    others: isAdded(file) ? { ...files, [file]: cluster } : files,
+  });
+}
+
 /** A card's text with the busy day switched on, and this cluster in place of its own. */
 export const contestEntry = (text: string, cluster: string): string =>
-  withFile(withSettings(text, { busyDay: true }, { busyDay }), CONTEST_CLUSTER, cluster);
+  withFile(
+    withSettings(withClusterInView(text, 0), { busyDay: true }, { busyDay }),
+    CONTEST_CLUSTER,
+    cluster,
+  );

@@ -9,8 +9,10 @@ import { Membership } from '../../state/class/membership.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
 import { InstructorButtons, ParticipantButtons } from './card-buttons.tsx';
+import { CONTEST_CELL } from './contest.ts';
 import { choiceFollower } from './follow-choice.tsx';
 import { HandoutOffer, openLinkedHandout } from './handouts.tsx';
+import { showOwnBills } from './own-bills.tsx';
 import { followOwnRun } from './own-run.ts';
 
 const NAME_CHARS_MAX = 40;
@@ -19,8 +21,10 @@ export async function takePart(): Promise<void> {
   followLesson(choiceFollower());
   if (document.querySelector('one-pod-class')) return; // The instructor's own page.
   if (await isInstructor()) {
-    for (const { cell } of await liveCards())
-      cell.classButtons.value = <InstructorButtons cell={cell} ownRun={followOwnRun(cell)} />;
+    for (const { cell } of await liveCards()) {
+      if (cell.source.key === CONTEST_CELL) showOwnBills(cell, followOwnRun(cell));
+      cell.classButtons.value = <InstructorButtons cell={cell} />;
+    }
     return;
   }
   const membership = new Membership(pageProgress());
@@ -37,10 +41,11 @@ export async function takePart(): Promise<void> {
   );
   membership.start();
   const cards = await liveCards();
-  for (const { cell } of cards)
-    cell.classButtons.value = (
-      <ParticipantButtons cell={cell} ownRun={followOwnRun(cell)} membership={membership} />
-    );
+  for (const { cell } of cards) {
+    const ownRun = followOwnRun(cell);
+    const practice = cell.source.key === CONTEST_CELL ? showOwnBills(cell, ownRun) : undefined;
+    cell.classButtons.value = <ParticipantButtons {...{ cell, ownRun, practice, membership }} />;
+  }
   addEventListener('hashchange', () => void openLinkedHandout(cards));
   await openLinkedHandout(cards);
 }

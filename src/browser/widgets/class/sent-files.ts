@@ -1,7 +1,7 @@
 /** Which of a card's files a participant sends. The instructor has their own copy of those that stay behind. */
 import { whyTooLong } from '../../../cli/workshop/class/shared-code.ts';
 import { joinFiles, splitFiles } from '../../../runtime/card-text.ts';
-import { CONTEST_CELL, CONTEST_CLUSTER } from './contest.ts';
+import { CONTEST_CELL, CONTEST_CLUSTER, withClusterInView } from './contest.ts';
 
 export interface SentFiles {
   readonly text: string;
@@ -10,8 +10,8 @@ export interface SentFiles {
 }
 
 export function filesToSend(cell: string, text: string): SentFiles {
-  const { first, others } = splitFiles(text);
-  // The contest only ever uses the instructor's cluster.
+  const { first, others } = splitFiles(cell === CONTEST_CELL ? withClusterInView(text, 0) : text);
+  // The contest only ever uses the instructor's clusters.
   let files = Object.entries(others).filter(([name]) => cell !== CONTEST_CELL || name !== CONTEST_CLUSTER);
   const joined = (): string => joinFiles({ first, others: Object.fromEntries(files) });
   const tooLarge: string[] = [];

@@ -9,25 +9,32 @@ import { meetsGoal, sceneOf } from '../../pictures/close-ups/scene.ts';
 import { firstError, type PageRun } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
 import { isStepProgram } from '../cell/source.ts';
+import type { Practice } from './practice.ts';
 
 /** The days of a large cluster take longer than anyone waits for a button. */
 const WAIT_MS_MAX = 10_000;
+
+const inTime = <T>(work: Promise<T>): Promise<T | undefined> =>
+  Promise.race([work, new Promise<undefined>((done) => setTimeout(done, WAIT_MS_MAX))]);
 
 /** It runs the card's `text` first, if that hasn't happened yet. The server adds the card's task where this names none. */
 export async function verdictOf(
   cell: Cell,
   text: string,
   ownRun: ReadonlySignal<PageRun | undefined>,
+  practice?: Practice,
 ): Promise<TaskVerdict> {
   const ofThisText = (): PageRun | undefined =>
     ownRun.peek()?.cell?.code === text ? ownRun.peek() : undefined;
   if (!ofThisText() && !cell.origin.peek().waitsForRun && !needsNode(cell.program.files))
-    await Promise.race([
-      cell.run({ trigger: 'typing' }),
-      new Promise((done) => setTimeout(done, WAIT_MS_MAX)),
-    ]);
+    await inTime(cell.run({ trigger: 'typing' }));
   const run = ofThisText();
   if (!run) return { task: '', verdict: 'The program hasn’t run to its end.' };
+  if (practice)
+    return {
+      task: '',
+      verdict: errorIn(run) ?? (await inTime(practice.verdictOn(text))) ?? 'It has no bill yet.',
+    };
   if (isStepProgram(cell.source)) {
     const step = document.getElementById('picture')?.dataset['closeUp'] ?? '';
     const closeUp = await loadCloseUp(step);

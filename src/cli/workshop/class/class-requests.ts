@@ -13,6 +13,8 @@
  *     GET    submissions                       the instructor  Submission[]; submissions/ID is one, with its text
  *     POST   handouts { cell, text }           the instructor
  *     DELETE handouts/ID                       the instructor
+ *     GET    ranking                           the instructor  SavedRanking
+ *     PUT    ranking SavedRanking              the instructor
  *     GET    plan                              the instructor  Plan
  *     PUT    choice  Choice                    the instructor
  *     GET    participants                      the instructor  Participant[]; participants.csv is the same as a table
@@ -28,11 +30,14 @@ import { Course, type Folder } from './course.ts';
 import { csvOf } from './csv.ts';
 import { NAME_LETTERS_MAX, shownName } from './participant-name.ts';
 import { RequestLimit } from './request-limit.ts';
+import { rankingIn } from './saved-ranking.ts';
 import { SUBMISSIONS_MAX, TEXT_BYTES_MAX, whyTooLong } from './shared-code.ts';
 import { troubleWithFile, whenUnlocked } from './store-errors.ts';
 
 const PATH = 'class/api/';
 const BODY_BYTES_MAX = 16_000;
+/** Enough for a full class in which every plugin has a long error. */
+const RANKING_BYTES_MAX = 400_000;
 /** JSON writes a control character as six bytes. */
 const JSON_GROWTH_MAX = 6;
 /** A single address cannot take every place. */
@@ -137,8 +142,9 @@ export class ClassRequests implements Beside {
   }
 
   #bytesMax(request: IncomingMessage, path: string): number {
-    const hasCode =
-      path === 'submissions' || (path === 'handouts' && isSame(tokenOf(request), this.#options.key));
+    const isInstructor = isSame(tokenOf(request), this.#options.key);
+    if (path === 'ranking' && isInstructor) return RANKING_BYTES_MAX;
+    const hasCode = path === 'submissions' || (path === 'handouts' && isInstructor);
     return BODY_BYTES_MAX + (hasCode ? JSON_GROWTH_MAX * TEXT_BYTES_MAX[path] : 0);
   }
 
@@ -239,9 +245,17 @@ export class ClassRequests implements Beside {
       },
       'GET participants.csv': () => ({
         status: 200,
-        body: csvOf(store.participants(), course.tasks()),
+        body: csvOf(store.participants(), course.tasks(), store.code.submissions(), store.ranking.read()),
         type: 'text/csv; charset=utf-8',
       }),
+      'GET ranking': () => ({ status: 200, body: store.ranking.read() }),
+      'PUT ranking': () => {
+        if ('status' in body) return body;
+        const ranking = rankingIn(body.value);
+        if (!ranking) return refused(400, 'Send { "round": …, "results": … }, with a bill for each cluster.');
+        store.ranking.write(ranking);
+        return { status: 204 };
+      },
       'GET backup': () => ({ status: 200, body: store.backup(), type: 'application/vnd.sqlite3' }),
       'DELETE participants': () => {
         store.deleteAll();

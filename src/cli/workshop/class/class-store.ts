@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import { CodeStore } from './code-store.ts';
 import type { Choice } from './lesson.ts';
+import { RankingStore } from './ranking-store.ts';
 import { migrate } from './schema.ts';
 
 export interface Participant {
@@ -22,6 +23,7 @@ export interface Participant {
 
 export class ClassStore {
   readonly code: CodeStore;
+  readonly ranking: RankingStore;
   readonly #database: DatabaseSync;
 
   constructor(database: DatabaseSync) {
@@ -34,6 +36,7 @@ export class ClassStore {
     `);
     migrate(database);
     this.code = new CodeStore(database);
+    this.ranking = new RankingStore(database);
   }
 
   get size(): number {
@@ -101,7 +104,9 @@ export class ClassStore {
 
   /** Deletes everybody, and lets the file forget what it held. The instructor's choice stays. */
   deleteAll(): void {
-    this.#database.exec('DELETE FROM participants; DELETE FROM handouts; VACUUM');
+    this.#database.exec(
+      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name = 'round'; VACUUM",
+    );
   }
 
   /** A copy of the file. It needs no room on the disk. */

@@ -1,5 +1,6 @@
 /** The tables of class.sqlite, version by version. A migration only adds, so an older server can still open the file. */
 import type { DatabaseSync } from 'node:sqlite';
+import { inTransaction } from './transaction.ts';
 
 const migrations: readonly string[] = [
   // Files of version 1 have these tables, but no version number.
@@ -26,21 +27,14 @@ const migrations: readonly string[] = [
   ) STRICT;`,
   `ALTER TABLE submissions ADD COLUMN task TEXT NOT NULL DEFAULT '';
   ALTER TABLE submissions ADD COLUMN verdict TEXT NOT NULL DEFAULT '';`,
+  // The submission's bills or error in the ranking, as JSON.
+  'ALTER TABLE submissions ADD COLUMN result TEXT;',
 ];
 
 export function migrate(database: DatabaseSync): void {
   const version = Number(database.prepare('PRAGMA user_version').get()?.['user_version']);
   if (version >= migrations.length) return;
-  database.exec('BEGIN IMMEDIATE');
-  try {
-    database.exec(`${migrations.slice(version).join('\n')} PRAGMA user_version = ${migrations.length}`);
-    database.exec('COMMIT');
-  } catch (error) {
-    try {
-      database.exec('ROLLBACK');
-    } catch {
-      // After some errors, such as a full disk, SQLite has already rolled back.
-    }
-    throw error;
-  }
+  inTransaction(database, () =>
+    database.exec(`${migrations.slice(version).join('\n')} PRAGMA user_version = ${migrations.length}`),
+  );
 }

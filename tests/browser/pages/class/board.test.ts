@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.unstubAllGlobals());
 
-const boardWith = (clusters: number): Board => ({ clusters, rows: [], rest: '' });
+const boardWith = (rest: number): Board => ({ isFinale: false, rows: [], rest: `${rest}` });
 
 /** Returns what it has shown so far. */
 function openProjector(): (Board | undefined)[] {

@@ -1,15 +1,18 @@
 // @module-tag slow
 /** The agenda's finale, with real runs of the starters and the answers. tests/e2e/contest.spec.ts has the sandbox. */
-import { expect, test } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
+import { host } from '#engine';
 import { Ranking } from '../../../../src/browser/pages/class/ranking.ts';
 import { withStarter } from '../../../../src/browser/widgets/cell/with-starter.ts';
-import { CONTEST_CELL } from '../../../../src/browser/widgets/class/contest.ts';
-import { finaleClusters } from '../../../../src/build/book/finale-clusters.ts';
+import { LESSON_CELL } from '../../../../src/browser/widgets/class/contest.ts';
+import { otherClusters } from '../../../../src/build/book/contest-clusters.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
 import { totalOf } from '../../../../src/explain/questions/bill.ts';
 import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
 import { runText } from '../../../content/run-cell.ts';
-import { booksAnswer, namesNodes, original, readsPrices } from './plugins.ts';
+import { booksAnswer, listsNames, namesNodes, original, readsPrices } from './plugins.ts';
+
+afterEach(() => void (host.seed = 1));
 
 async function ranked(texts: Readonly<Record<string, string>>, isFinale: boolean) {
   const submissions = Object.keys(texts).map((name, id) => {
@@ -17,10 +20,12 @@ async function ranked(texts: Readonly<Record<string, string>>, isFinale: boolean
   });
   const ranking = new Ranking({
     original,
-    unseen: finaleClusters(),
+    others: otherClusters(),
+    save: async () => undefined,
     ownText: async () => undefined,
     fetchText: async (id) => ({ text: Object.values(texts)[id] ?? '' }),
-    async run(entries) {
+    async run(entries, { seed }) {
+      host.seed = seed;
       const runs = [];
       for (const entry of entries) runs.push(await runText(entry));
       return runs.map((run) => comparisonOf(run) ?? { error: String(run.error?.message) });
@@ -36,22 +41,37 @@ async function ranked(texts: Readonly<Record<string, string>>, isFinale: boolean
     ]);
 }
 
-test('answers that only fit the book’s cluster win there, and lose the finale', async () => {
-  const starters = startersOf(CONTEST_CELL).map((each) => [
-    each.title,
-    withStarter(original, original, each),
-  ]);
-  // The agenda quotes 14, and the sums 45 and 81.
-  const texts = { ...Object.fromEntries(starters), booksAnswer, namesNodes, readsPrices };
-  expect(await ranked(texts, true)).toEqual([
+test('a lower bill in practice wins the finale, unless it comes from the nodes’ names', async () => {
+  const starters = startersOf(LESSON_CELL).map((each) => [each.title, withStarter(original, original, each)]);
+  const texts = {
+    ...Object.fromEntries(starters),
+    booksAnswer,
+    namesNodes,
+    readsPrices,
+    listsNames,
+  };
+  // The agenda quotes some of the sums.
+  expect(await ranked(texts, false)).toEqual([
     ['readsPrices', 14.45, 15.13, 15.5],
     ['MostAllocated', 30.15, 21.67, 19.6],
     ['Pack tightly', 23.58, 26.03, 27.63],
     ['namesNodes', 14, 39.03, 27.67],
     ['booksAnswer', 14, 35, 32],
+    ['listsNames', 31.85, 28.93, 22.78],
     ['Prefer cheap nodes', 27, 43.2, 26.57],
     ['Save SSDs for db', 34, 27, 38],
     ['default', 42.4, 41.4, 41],
+  ]);
+  expect(await ranked(texts, true)).toEqual([
+    ['readsPrices', 14.15, 15.27, 14.57],
+    ['MostAllocated', 28.53, 21.73, 19.05],
+    ['Pack tightly', 22.65, 27.07, 24.32],
+    ['booksAnswer', 14, 35, 32],
+    ['Prefer cheap nodes', 28.73, 39, 27.6],
+    ['namesNodes', 32.15, 37.1, 27.57],
+    ['Save SSDs for db', 33.4, 27, 38],
+    ['default', 45.4, 41.4, 41],
+    ['listsNames', 45.4, 41.4, 41],
   ]);
 });
 
@@ -63,7 +83,8 @@ test('a plugin pays for the Pods that it refuses, and another seed doesn’t cou
     )
     .replace('  Cluster,', '$& Status,');
   const seeded = booksAnswer.replace('compareSchedulers({', '$& seed: 9,');
-  expect(await ranked({ refusesMl, seeded }, false)).toEqual([
+  const rows = await ranked({ refusesMl, seeded }, false);
+  expect(rows.map((row) => row.slice(0, 2))).toEqual([
     ['default', 42.4],
     // It needs one node fewer, but pays 18 for each of the two ml Pods.
     ['refusesMl', 11 + 2 * 18],

@@ -1,4 +1,4 @@
-/** The ranking of step 14's plugins, with runs that the test makes up. finale.test.ts has real ones. */
+/** The contest's ranking, with runs that the test makes up. finale.test.ts has real ones. */
 import { effect } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
@@ -9,92 +9,129 @@ import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../../src/runtime/protocol.ts';
 
 /** A cluster is its nodes' prices, and has one Pod. The default scheduler puts that on node 1. */
-const original = withFile('[1, 1, 1]', 'cluster.yaml', '2 5 9');
-const unseen = [
-  { file: 'second.yaml', text: '8 3 1' },
-  { file: 'third.yaml', text: '7 4 1' },
-];
+const original = withFile('[1, 1, 1]', 'cluster.yaml', '2 5 9\nname: node-1');
+const others = ['0 0 0\nname: node-2', '0 0 0\nname: node-3'];
+const priced = ['8 3 1', '7 4 1'];
 
 /** A plugin lists the Pod's place on each cluster, or what's wrong with that run. */
-function runOf(text: string, at: number): Comparison | { error: string } {
-  const [cluster = '', step] = [fileIn(text, 'cluster.yaml'), JSON.parse(fileIn(text) ?? '')[at]];
+function runOf(text: string, at: number, seed: number): Comparison | { error: string } {
+  const [cluster = '', step] = [fileIn(text, 'cluster.yaml'), JSON.parse(fileIn(text) ?? '')[at] ?? 0];
   if (cluster === 'broken') return { error: 'Bad YAML.' };
   if (step.error) return step;
   const day = { without: { places: [1] }, with: { places: [step], error: step.fails } };
   return {
-    nodes: cluster.split(' ').map((price) => ({ metadata: { labels: { price } } })),
+    nodes: cluster
+      .replace(/\n.*/, '')
+      .split(' ')
+      .map((price) => ({ metadata: { labels: { price } } })),
     pods: [{ app: 'web' }],
-    digest: cluster,
+    digest: `${cluster} ${seed}`,
     days: [day, day],
     ...step.claims,
   };
 }
 
-function contest(plugins: Readonly<Record<string, readonly unknown[] | undefined>>, parallelism = 1) {
+function contest(
+  plugins: Readonly<Record<string, readonly unknown[] | undefined>>,
+  given: Partial<RankingOptions> = {},
+) {
   const submissions = Object.keys(plugins).map((name, id) => {
     return { id, name, participant: id, cell: '', at: 0, task: '', verdict: '' };
   });
   const ownText = vi.fn(async (): Promise<string | undefined> => undefined);
-  const run = vi.fn<RankingOptions['run']>(async (texts) => texts.map(runOf));
+  const run = vi.fn<RankingOptions['run']>(async (texts, { seed }) =>
+    texts.map((text, at) => runOf(text, at, seed)),
+  );
+  const save = vi.fn<RankingOptions['save']>(async () => undefined);
   const fetchText = async (id: number) => {
     const plugin = Object.values(plugins)[id];
     return plugin
       ? { text: withFile(JSON.stringify(plugin), 'cluster.yaml', '0 0 0') }
       : { error: 'Deleted.' };
   };
-  const ranking = new Ranking({ original, unseen, ownText, fetchText, run, parallelism });
+  const ranking = new Ranking({ original, others, ownText, fetchText, run, save, parallelism: 1, ...given });
   const rows = () =>
     ranking.rows(submissions).map(({ submission, place = '', bill, error = '', isRunning }) => {
       const result = bill ? totalOf(bill) : isRunning ? 'running' : error;
       return `${place} ${submission?.name ?? 'default'} ${result}`.trim();
     });
   const start = (isFinale = false) => ranking.run(submissions, isFinale);
-  return { ranking, ownText, run, rows, start, board: () => boardOf(ranking.rows(submissions)) };
+  return {
+    ranking,
+    ownText,
+    run,
+    save,
+    rows,
+    start,
+    board: () => boardOf(ranking.rows(submissions), ranking.round),
+  };
 }
 
-test('the lowest bill on the instructor’s cluster wins, and equal bills share a place', async () => {
+test('the lowest bill wins, and equal bills share a place', async () => {
   const { ranking, start, rows, run } = contest({ drops: ['pending'], big: [2], same: [1], a: [0], b: [0] });
   expect(rows()).toEqual(['default', 'drops', 'big', 'same', 'a', 'b']);
   expect([run.mock.calls, ranking.trouble.value]).toEqual([[], '']);
   await start();
   expect(rows()).toEqual(['1 a 2', '1 b 2', 'default 5', '3 same 5', '4 big 9', '5 drops 18']);
-  expect(ranking.baseline.value?.isBooksCluster).toBe(true);
-  expect(run.mock.calls.slice(0, 2).map(([, timeoutMs]) => timeoutMs)).toEqual([
+  expect(ranking.round).toMatchObject({ isFinale: false, isBooksCluster: true });
+  expect(run.mock.calls.slice(0, 2).map(([, { timeoutMs }]) => timeoutMs)).toEqual([
     BOOK_RUN_TIMEOUT_MS,
     RUN_TIMEOUT_MS,
   ]);
 });
 
-test('the finale ranks by the sum of three clusters', async () => {
-  const { ranking, start, rows } = contest({
-    names: [0, 0, 0],
-    reads: [1, 2, 2],
-    late: [0, { error: 'No.' }, 0],
-  });
-  await start();
-  expect(rows()).toEqual(['1 names 2', '1 late 2', 'default 5', '3 reads 5']);
-  await start(true);
-  expect(rows()).toEqual(['1 reads 7', 'default 12', '2 names 17', 'late On second.yaml: No.']);
+test.each([false, true])('the sum of three clusters counts, with isFinale = %s', async (isFinale) => {
+  const plugins = { names: [0, 0, 0], reads: [1, 2, 2], late: [0, { error: 'No.' }, 0] };
+  const { ranking, start, rows } = contest(plugins, { others: priced });
+  await start(isFinale);
+  expect(rows()).toEqual(['1 reads 7', 'default 12', '2 names 17', 'late On memory-runs-out.yaml: No.']);
   expect(ranking.rows([])[0]?.bills?.map(totalOf)).toEqual([5, 3, 4]);
 });
 
-test('the instructor’s own cluster replaces the book’s, also in the finale', async () => {
-  const { ranking, start, rows, ownText } = contest({ first: [0, 0, 0], last: [2, 2, 2] });
+test('the finale has other days and other names, but the instructor’s own cluster keeps its names', async () => {
+  const { start, run, ownText } = contest({ a: [0] });
+  const lastRun = (): unknown[] => {
+    const [texts = [], options] = run.mock.lastCall ?? [];
+    return [options?.seed, ...texts.map((text) => fileIn(text, 'cluster.yaml')?.split('name: ')[1])];
+  };
+  await start();
+  expect(lastRun()).toEqual([1, 'node-1', 'node-2', 'node-3']);
+  await start(true);
+  expect(lastRun()).toEqual([2, 'maple', 'birch', 'willow']);
+  ownText.mockResolvedValue(withFile('', 'cluster.yaml', '1 1 1\nname: node-1'));
+  await start(true);
+  expect(lastRun()).toEqual([2, 'node-1', 'birch', 'willow']);
+  expect(run).toHaveBeenCalledTimes(6);
+});
+
+test('the instructor’s own cluster replaces the first, and a broken one leaves the ranking as it was', async () => {
+  const { ranking, start, rows, ownText } = contest({ first: [0], last: [2] });
   await start();
   ownText.mockResolvedValue(withFile('', 'cluster.yaml', '2.004 2.02 2.001'));
   await start();
   expect(rows()).toEqual(['1 first 2', '1 last 2', 'default 2.02']);
-  expect(ranking.baseline.value?.isBooksCluster).toBe(false);
-  await start(true);
-  expect(rows()).toEqual(['1 last 4', 'default 9.02', '2 first 17']);
+  expect(ranking.round?.isBooksCluster).toBe(false);
 
   ownText.mockResolvedValue(withFile('', 'cluster.yaml', 'broken'));
   await start();
   expect(ranking.trouble.value).toBe('Couldn’t run the default scheduler on your cluster. Bad YAML.');
-  expect(rows()).toEqual(['default', 'first', 'last']);
+  expect(rows()).toEqual(['1 first 2', '1 last 2', 'default 2.02']);
   ownText.mockResolvedValue(undefined);
   await start();
   expect(ranking.trouble.value).toBe('');
+});
+
+test('a saved ranking comes back in a new page, which only runs what has no bill', async () => {
+  const before = contest({ a: [0], b: [{ error: 'No.' }] });
+  await before.start(true);
+  const { ranking, start, rows, run, save } = contest({ a: [2], b: [2] });
+  ranking.restore(JSON.parse(JSON.stringify(before.save.mock.lastCall?.[0])));
+  expect(rows()).toEqual(['1 a 2', 'default 5', 'b No.']);
+  save.mockResolvedValue('The disk is full.');
+  await start(true);
+  expect(rows()).toEqual(['1 a 2', 'default 5', '2 b 9']);
+  expect(run).toHaveBeenCalledTimes(2);
+  expect(ranking.trouble.value).toContain('The ranking wasn’t saved. The disk is full.');
 });
 
 test('a plugin that fails or changes the rules only loses its own row', async () => {
@@ -142,11 +179,11 @@ test('Stop during the default scheduler’s run is no error', async () => {
   const { ranking, start, run } = contest({ a: [0] });
   run.mockImplementation(async () => ranking.running.peek()?.abort() ?? [{ error: 'Stopped.' }]);
   await start();
-  expect([ranking.trouble.value, ranking.baseline.value]).toEqual(['', undefined]);
+  expect([ranking.trouble.value, ranking.round]).toEqual(['', undefined]);
 });
 
 test('several plugins run at once', async () => {
-  const { start, rows } = contest({ a: [0], b: [0], c: [0] }, 2);
+  const { start, rows } = contest({ a: [0], b: [0], c: [0] }, { parallelism: 2 });
   let most = 0;
   const stop = effect(
     () => void (most = Math.max(most, rows().filter((row) => row.endsWith('running')).length)),
@@ -157,21 +194,25 @@ test('several plugins run at once', async () => {
 });
 
 test('the board has the ten best and the default scheduler, and names no one whose plugin failed', async () => {
+  const billOf = (nodes: number) => ({ nodes, pods: 0, zones: 0 });
   const good = Object.fromEntries(Array.from({ length: 11 }, (_, at) => [`pair ${at}`, [0, 2, 2]]));
-  const { start, board } = contest({ Sam: [{ error: 'Oops.' }], big: [2, 0, 0], ...good });
+  const { start, board } = contest(
+    { Sam: [{ error: 'Oops.' }], big: [2, 0, 0], ...good },
+    { others: priced },
+  );
   expect(board()).toBeUndefined();
   await start(true);
   expect(board()).toEqual({
-    clusters: 3,
+    isFinale: true,
     rows: [
       ...Object.keys(good)
         .slice(0, 10)
-        .map((name) => ({ name, place: 1, bill: { nodes: 4, pods: 0, zones: 0 } })),
-      { name: 'The default scheduler', bill: { nodes: 12, pods: 0, zones: 0 } },
+        .map((name) => ({ name, place: 1, bill: billOf(4), bills: [2, 1, 1].map(billOf) })),
+      { name: 'The default scheduler', bill: billOf(12), bills: [5, 3, 4].map(billOf) },
     ],
     rest: '2 more plugins, and 1 plugin without a bill yet',
   });
   const small = contest({ a: [0] });
   await small.start();
-  expect(small.board()).toMatchObject({ clusters: 1, rest: '' });
+  expect(small.board()).toMatchObject({ isFinale: false, rest: '' });
 });

@@ -22,8 +22,8 @@ export const rowsOf = ({ series }: Day): readonly Row[] => series.slice(0, ROWS_
 const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
   better: ['good', 'Better, by more than chance explains'],
   worse: ['bad', 'Worse, by more than chance explains'],
-  rises: ['scheduler', 'Rises, by more than chance explains'],
-  falls: ['scheduler', 'Falls, by more than chance explains'],
+  rises: ['reader', 'Rises, by more than chance explains'],
+  falls: ['reader', 'Falls, by more than chance explains'],
   same: ['quiet', 'The same on every day'],
   'could be chance': ['quiet', 'Chance could explain this difference'],
   'fewer Pods': ['quiet', 'Lower, but fewer Pods got a node'],

@@ -3,6 +3,7 @@ import type { Comparison, TraceEvent } from '#engine';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import { programOfText } from '../../../runtime/card-text.ts';
 import { type CellError, type CellRuntime, exitCodes } from '../../../runtime/protocol.ts';
+import { withSeed } from '../../../runtime/replay/seed.ts';
 
 export interface Failure {
   readonly error: string;
@@ -11,18 +12,33 @@ export interface Failure {
 /** Each day restarts the sandbox's time limit, so a whole run may take this many times as long. */
 const WHOLE_RUN_FACTOR = 6;
 
+export const NO_BUSY_DAY: Failure = { error: 'It doesn’t run the busy day.' };
+
+export interface EntryOptions {
+  /** Decides the 30 days. */
+  readonly seed: number;
+  readonly timeoutMs: number;
+  readonly stop: AbortSignal;
+}
+
+/** A plugin's error ends the comparison, but not the program. */
+export function failureIn(result: Comparison | Failure): Failure | undefined {
+  if ('error' in result) return result;
+  const error = result.days.at(-1)?.with.error;
+  return error ? { error: `Day ${result.days.length}: ${error}` } : undefined;
+}
+
 /** Runs the texts in order, until one fails or `stop` aborts. It then disposes of the sandbox. */
 export async function runEntry(
   sandbox: CellRuntime,
   texts: readonly string[],
-  timeoutMs: number,
-  stop: AbortSignal,
+  options: EntryOptions,
 ): Promise<(Comparison | Failure)[]> {
   const results: (Comparison | Failure)[] = [];
   try {
     for (const text of texts) {
-      if (stop.aborted || results.some((result) => 'error' in result)) break;
-      results.push(await runText(sandbox, text, timeoutMs, stop));
+      if (options.stop.aborted || results.some((result) => 'error' in result)) break;
+      results.push(await runText(sandbox, text, options));
     }
     return results;
   } finally {
@@ -30,15 +46,14 @@ export async function runEntry(
   }
 }
 
-async function runText(
+export async function runText(
   sandbox: CellRuntime,
   text: string,
-  timeoutMs: number,
-  stop: AbortSignal,
+  { seed, timeoutMs, stop }: EntryOptions,
 ): Promise<Comparison | Failure> {
   let events: TraceEvent[] = [];
   let error: CellError | undefined;
-  const run = sandbox.run(programOfText(text, 'score.ts'), {
+  const run = sandbox.run(withSeed(programOfText(text, 'score.ts'), seed), {
     timeoutMs,
     reusesWorker: true,
     onMessage(message) {
@@ -60,5 +75,5 @@ async function runText(
     return {
       error: error.line ? `${error.file ?? 'score.ts'}, line ${error.line}: ${error.message}` : error.message,
     };
-  return comparisonOf({ events }) ?? { error: 'It doesn’t run the busy day.' };
+  return comparisonOf({ events }) ?? NO_BUSY_DAY;
 }

@@ -1,0 +1,85 @@
+/** The contest's task on the workbench: three bills, each of which puts its cluster into the picture. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
+import { comparisonOf } from '../../../explain/questions/comparison.ts';
+import { fetchAssets } from '../../../runtime/assets.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
+import { firstError, type PageRun } from '../../state/run/run.ts';
+import { runtimeFolder } from '../../state/run/runtime-folder.ts';
+import type { Cell } from '../cell/cell.ts';
+import { BILL_RULES, inDollars, partsInWords } from './bill-words.ts';
+import { classTask } from './class-task.ts';
+import { clusterInView, contestClusters, PRACTICE_SEED, withClusterInView } from './contest.ts';
+import { Practice, type PracticeBill } from './practice.ts';
+import { NO_BUSY_DAY, runText } from './run-entry.ts';
+
+export function showOwnBills(cell: Cell, ownRun: ReadonlySignal<PageRun | undefined>): Practice {
+  const { original, key } = cell.source;
+  const others: string[] = JSON.parse(document.getElementById(key)?.dataset['contest'] ?? '[]');
+  const sandbox = createSandbox({ load: fetchAssets(runtimeFolder) });
+  const practice = new Practice({
+    original,
+    others,
+    // The card's own run has found most loops, and a slow laptop shouldn't cost anyone a bill.
+    run: (text, stop) =>
+      runText(sandbox, text, { seed: PRACTICE_SEED, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop }),
+  });
+  ownRun.subscribe((run) => {
+    if (!run?.cell) return;
+    const error = firstError(run)?.message;
+    void practice.update(run.cell.code, error ? { error } : (comparisonOf(run) ?? NO_BUSY_DAY));
+  });
+  // The book's program opens on the build's result, without a run.
+  void cell
+    .keep()
+    .then(() => (cell.text.peek() === original && !ownRun.peek() ? practice.update(original) : undefined));
+  classTask.value = <OwnBills cell={cell} practice={practice} others={others} />;
+  return practice;
+}
+
+interface Props {
+  readonly cell: Cell;
+  readonly practice: Practice;
+  readonly others: readonly string[];
+}
+
+function OwnBills({ cell, practice, others }: Props): VNode {
+  const [text, viewed] = [withClusterInView(cell.text.value, 0), clusterInView(cell.text.value)];
+  // Someone else's code has no bills until it has run.
+  const known = cell.origin.value.waitsForRun ? [] : practice.bills.value;
+  const bills = known.flatMap((each) => (each && 'bill' in each.result ? each.result.bill : []));
+  const isOld = (each: PracticeBill | undefined): '' | undefined => (each?.text === text ? undefined : '');
+  const look = (index: number): void =>
+    void cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]), 'typed');
+  return (
+    <section class="class-bills" aria-label="Your bills">
+      <p>
+        The lowest sum wins
+        <b data-old={known.map(isOld).find((old) => old === '')}>
+          {bills.length === contestClusters.length ? inDollars(totalOf(sumOfBills(bills))) : '…'}
+        </b>
+      </p>
+      {contestClusters.map(({ title }, index) => (
+        <button key={title} type="button" aria-pressed={index === viewed} onClick={() => look(index)}>
+          {title} <b data-old={isOld(known[index])}>{amountOf(known[index])}</b>
+        </button>
+      ))}
+      <details>
+        <summary>{wordsOn(known[viewed])}</summary>
+        {BILL_RULES} A bill is the mean of 30 days. The finale has 30 other days, and other node names.
+      </details>
+    </section>
+  );
+}
+
+const amountOf = (known: PracticeBill | undefined): string =>
+  !known ? '…' : 'error' in known.result ? 'No bill' : inDollars(totalOf(known.result.bill));
+
+function wordsOn(known: PracticeBill | undefined): string {
+  if (!known) return 'What’s on a bill';
+  if ('error' in known.result) return known.result.error;
+  const { bill, standard } = known.result;
+  return `You pay ${partsInWords(bill)}. The default scheduler pays ${inDollars(totalOf(standard))}.`;
+}
