@@ -277,7 +277,9 @@ async function ownRules(): Promise<void> {
   const { files } = host;
   host.files = {
     'policy.yaml': `${fileOf('validating-admission/policy.yaml').replace('spec:', 'spec:\n  paramKind: {apiVersion: v1, kind: ConfigMap}')}  paramRef: {name: none, parameterNotFoundAction: Allow}`,
-    'objects.yaml': 'apiVersion: v1\nkind: Secret\nmetadata: {name: key, namespace: shop}',
+    'objects.yaml': ['shop', 'bank']
+      .map((name) => `apiVersion: v1\nkind: Secret\nmetadata: {name: key, namespace: ${name}}`)
+      .join('\n---\n'),
   };
   const hook: MutatingHook = {
     name: 'own.example.com',
