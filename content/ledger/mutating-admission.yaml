@@ -49,7 +49,7 @@ claims:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/generic/webhook.go, function: Webhook.ShouldCallHook }
   opt-out:
     - { ledger: c05 }
-    - { cell: steps/mutating-admission.ts, whatIf: Turn down the token, holds: No mounts. }
+    - { cell: steps/mutating-admission.ts, whatIf: Turn automount off, holds: No mounts. }
 waived:
   said again:
     - kubectl run doesn't mention any of

@@ -44,7 +44,7 @@ test('each stop shows the Pod as it was then', async () => {
   ]);
   expect(at('Priority').text).toContain('priority: 0');
   expect(at('Done').text).toContain('round 2: +4');
-  expect(hint).toMatch(/^It came back/);
+  expect(hint).toMatch(/^ServiceAccount ran again and put the token back/);
 });
 
 test('a plugin that’s switched off writes nothing', async () => {

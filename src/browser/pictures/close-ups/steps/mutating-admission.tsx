@@ -64,7 +64,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
 function webhookHint({ lines, rejection }: Facts): string | undefined {
   if (rejection !== undefined) return undefined;
   if (lines.some(({ tokenOf, removed }) => tokenOf && removed))
-    return 'It came back. What would stop round 2?';
+    return 'ServiceAccount ran again and put the token back. What would stop it?';
   const isLate =
     lines.some((line) => line.added > 0 && optsOut(line)) && lines.some(({ tokenOf }) => tokenOf);
   return isLate ? 'Too late: the token is already there.' : undefined;
