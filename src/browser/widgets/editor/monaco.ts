@@ -107,6 +107,7 @@ export function createEditor(options: EditorOptions): Editor {
     run: () => options.onRun(),
   });
   freeTabOnEscape(editor);
+  closePopupsOnScroll(editor, options.parent);
 
   return {
     get value() {
@@ -162,6 +163,24 @@ export function createEditor(options: EditorOptions): Editor {
       model.dispose();
     },
   };
+}
+
+/** Typing can nudge the page, which mustn't close a popup. */
+const NUDGE_PX = 30;
+
+/** Popups have a fixed place in the window, so they'd stay behind when the editor scrolls away. */
+function closePopupsOnScroll(editor: monaco.editor.IStandaloneCodeEditor, parent: HTMLElement): void {
+  const topOf = (): number => parent.getBoundingClientRect().top;
+  let top = topOf();
+  const close = (): void => {
+    if (!editor.hasTextFocus() || Math.abs(topOf() - top) < NUDGE_PX) return;
+    top = topOf();
+    for (const command of ['hideSuggestWidget', 'closeParameterHints'])
+      editor.trigger('one-pod', command, undefined);
+  };
+  editor.onDidChangeCursorPosition(() => (top = topOf()));
+  document.addEventListener('scroll', close, true);
+  editor.onDidDispose(() => document.removeEventListener('scroll', close, true));
 }
 
 /** Tab indents. Right after Escape, it moves the focus instead. */
