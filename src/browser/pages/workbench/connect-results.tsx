@@ -83,11 +83,17 @@ export async function connectResults(element: CellElement): Promise<void> {
     void cell.edit(line, column, file);
   };
 
-  let wholeHeadline = '';
+  let told = built.scene;
+  /** What the headline and Result are about: the last whole run, unless the next one is slow. */
+  function useToldScene(): { scene: Scene; isPartial: boolean } {
+    const [scene, isFillingIn] = [playback.scene.value, state.isFillingIn.value];
+    const isPartial = useLasting(isFillingIn, SLOW_DAYS_MS);
+    if (!isFillingIn || isPartial) told = scene;
+    return { scene: told, isPartial };
+  }
   function LiveFindings(): VNode {
     const [scene, isFillingIn] = [playback.scene.value, state.isFillingIn.value];
-    const isSlow = useLasting(isFillingIn, SLOW_DAYS_MS);
-    if (!isFillingIn || isSlow) wholeHeadline = headlineOf(workbench, scene);
+    const headline = headlineOf(workbench, useToldScene().scene);
     return (
       <Findings
         workbench={workbench}
@@ -97,7 +103,7 @@ export async function connectResults(element: CellElement): Promise<void> {
         original={source.original}
         program={state.program.value}
         label={state.label.value}
-        headline={wholeHeadline}
+        headline={headline}
         waitsForRun={waitsForRun(cell)}
         trouble={trouble.value}
         isPending={state.isPending.value}
@@ -110,22 +116,23 @@ export async function connectResults(element: CellElement): Promise<void> {
       />
     );
   }
-  const LiveReport = (): VNode => (
-    <Report
-      scene={state.scene.value}
-      outputs={outputs.value}
-      problems={problemsOf(cell, trouble.value !== undefined, edit)}
-      calls={cell.calls.value.length > 0 && !busyDayIn(state.scene.value).table && <Calls cell={cell} />}
-      advice={cell.result.value ? undefined : built.advice}
-      noResult={
-        waitsForRun(cell)
-          ? 'None until you press Run.'
-          : isSetAside.value
-            ? 'None. The picture shows the last run that worked.'
-            : undefined
-      }
-    />
-  );
+  function LiveReport(): VNode {
+    const { scene, isPartial } = useToldScene();
+    let noResult: string | undefined;
+    if (waitsForRun(cell)) noResult = 'None until you press Run.';
+    else if (isPartial) noResult = 'Still running. The headline is about the days so far.';
+    else if (isSetAside.value) noResult = 'None. The picture shows the last run that worked.';
+    return (
+      <Report
+        scene={scene}
+        outputs={outputs.value}
+        problems={problemsOf(cell, trouble.value !== undefined, edit)}
+        calls={cell.calls.value.length > 0 && !busyDayIn(scene).table && <Calls cell={cell} />}
+        advice={cell.result.value ? undefined : built.advice}
+        noResult={noResult}
+      />
+    );
+  }
 
   // A table has no clock, and the first picture is the build's result.
   clock.seek(clock.end.peek());

@@ -19,8 +19,11 @@ export function problemsOf(
   // A program runs without its types, so a type error often names the cause of the run's error.
   const typeProblem = code === cell.text.value ? cell.typeProblem.value : undefined;
   const isSyntax = outputs.some((output) => output.kind === 'error' && output.error.name === 'SyntaxError');
+  const ending = errors.length + problems.length === 0 ? ' This didn’t stop the run.' : '';
   const listed: FileProblem[] = [
-    ...(typeProblem && !isSyntax ? [{ ...typeProblem, file: fileNameOf(cell.source.key) }] : []),
+    ...(typeProblem && !isSyntax
+      ? [{ ...typeProblem, message: typeProblem.message + ending, file: fileNameOf(cell.source.key) }]
+      : []),
     ...problems,
   ];
   if (errors.length + listed.length === 0 && !advice) return undefined;

@@ -6,7 +6,7 @@ import type { Output as ProgramOutput } from '../../../runtime/protocol.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import { consoleOf, findingsIn } from './console.ts';
-import { outcomesOf } from './words.ts';
+import { outcomesOf, sentencesIn } from './words.ts';
 
 interface Props {
   readonly scene: Scene;
@@ -22,7 +22,7 @@ interface Props {
 
 export function Report({ scene, outputs, problems, calls, noResult, advice }: Props): VNode {
   // The table's caption begins with a caveat. The picture already has its averages.
-  const [caveat, ...notes] = `${findingsIn(outputs)?.caption ?? ''}`.split(/(?<=\.) (?=[A-Z])/);
+  const [caveat, ...notes] = sentencesIn(`${findingsIn(outputs)?.caption ?? ''}`);
   const lines = noResult
     ? []
     : [...outcomesOf(scene), ...notes.filter((note) => !note.endsWith('on average.'))];

@@ -1,11 +1,12 @@
 /** What a workbench says about a run: its finding, and what the run was tried on. */
 
-import { capitalized, count, series } from '../../../explain/words.ts';
+import { changeOf } from '../../../engine/comparison/shift.ts';
+import { count, series } from '../../../explain/words.ts';
 import type { Workbench } from '../../../explain/workbenches.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import type { Row, RowAnswer, Table } from '../../pictures/close-ups/steps/admission/rows.ts';
-import type { Day } from '../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import type { Day, Row as Figure } from '../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { resultOf } from '../../pictures/close-ups/steps/scheduling/day/words.tsx';
 
 /** A program that the reader has rewritten may have neither. */
@@ -36,12 +37,14 @@ export function headlineOf({ name }: Workbench, scene: Scene): string {
   if (table.failure) return `Couldn’t use ${table.failure.file}.`;
   const { rows } = table;
   const countOf = (result: Row['result']): number => rows.filter((row) => row.result === result).length;
-  const done = deeds.flatMap(([result, verb]) => (countOf(result) > 0 ? `${verb} ${countOf(result)}` : []));
+  const [first, ...others] = deeds.flatMap(([result, verb]) =>
+    countOf(result) > 0 ? `${verb} ${countOf(result)}` : [],
+  );
   const actor = actorIn(table);
   const guessed = countOf('depends');
   const depend = `${guessed === 1 ? 'depends' : 'depend'} on a guess.`;
-  if (done.length > 0)
-    return `${actor} ${series(done, 'and', deeds.length)} of ${count(rows.length, 'request')}.${guessed > 0 ? ` Another ${guessed} ${depend}` : ''}`;
+  if (first)
+    return `${actor} ${series([`${first} of ${count(rows.length, 'request')}`, ...others], 'and', deeds.length)}.${guessed > 0 ? ` Another ${guessed} ${depend}` : ''}`;
   if (guessed > 0) return `The answer for ${guessed} of ${count(rows.length, 'request')} depends on a guess.`;
   if (countOf('allowed') > 0)
     return `${actor} denies none of ${count(rows.length, 'request')}, and changes none.`;
@@ -63,17 +66,37 @@ export function outcomesOf(scene: Scene): string[] {
       ? [
           ...outcomes,
           ...listed('Depends on a guess', titlesOf('depends')),
-          'Select a row of the table to see why.',
+          'Select a row of the table for details.',
         ]
       : [];
   }
   if (!day || day.error) return [];
-  const namesOf = (wanted: string): string[] =>
-    day.series.filter(({ verdict }) => verdict === wanted).map(({ name }) => name);
-  return ['better', 'worse', 'rises', 'falls', 'could be chance'].flatMap((verdict) =>
-    listed(capitalized(verdict), namesOf(verdict)),
-  );
+  const changes = (...wanted: Figure['verdict'][]): string[] =>
+    day.series.filter(({ verdict }) => wanted.includes(verdict)).map(changeWords);
+  return [
+    ...listed('Better', changes('better')),
+    ...listed('Worse', changes('worse')),
+    ...listed('Changed', changes('rises', 'falls')),
+    ...listed('Could be chance', changes('could be chance')),
+  ];
 }
+
+/** Such as "fewer nodes in use". The reader's own figure may not be a count. */
+function changeWords(row: Figure): string {
+  const change = changeOf(row);
+  const name = row.figure === 'own' ? `“${row.name}”` : row.name;
+  if (change === 0) return `a change in ${name}`;
+  if (row.figure === 'own' || row.figure === 'cost') return `a ${change > 0 ? 'higher' : 'lower'} ${name}`;
+  return `${change > 0 ? 'more' : 'fewer'} ${name}`;
+}
+
+/** The sentences under a comparison's table, with the package's caveat in plainer words. */
+export const sentencesIn = (caption: string): string[] =>
+  caption
+    .split(/(?<=\.) (?=[A-Z])/)
+    .map((each) =>
+      each.startsWith('Each day places') ? 'On a real cluster, your rule would only affect new Pods.' : each,
+    );
 
 /** The file with the nodes and Pods, or with the objects. */
 export const inputFileOf = ({ title }: Workbench): string =>

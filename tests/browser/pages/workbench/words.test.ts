@@ -1,12 +1,21 @@
-/** The two sentences about the book's files are handwritten, so this counts what's in those files. */
+/** What a workbench says about its files and about a run. */
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { compareSchedulers } from '#engine';
 import { countOf } from '../../../../src/browser/base/words/count-words.ts';
-import { inputFileOf, inputWords } from '../../../../src/browser/pages/workbench/words.ts';
+import {
+  headlineOf,
+  inputFileOf,
+  inputWords,
+  outcomesOf,
+  sentencesIn,
+} from '../../../../src/browser/pages/workbench/words.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { lessonKey, workbenches } from '../../../../src/explain/workbenches.ts';
+import { findingsOf } from '../../../../src/engine/comparison/summary.ts';
+import { lessonKey, type Workbench, workbenches } from '../../../../src/explain/workbenches.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
 
+// These sentences are handwritten, so this counts what's in the files.
 test.for(workbenches)('$name says what’s in its file', (workbench) => {
   const text = readCardText(lessonKey(workbench));
   const objects = parseAllDocuments(fileIn(text, inputFileOf(workbench)) ?? '').map((each) => each.toJS());
@@ -23,4 +32,37 @@ test.for(workbenches)('$name says what’s in its file', (workbench) => {
   expect(words).toContain(`${all('Deployment').reduce((sum, { spec }) => sum + spec.replicas, 0)} Pods`);
   for (const { metadata, spec } of all('Deployment'))
     expect(words).toMatch(new RegExp(`\\b${spec.replicas} (small )?${metadata.name}\\b`));
+});
+
+test('Result says which way each figure went', () => {
+  const series = [
+    ['pending', 'Pods that don’t fit', 'better', 0],
+    ['cost', 'cost', 'worse', 2],
+    ['own', 'spread', 'rises', 2],
+    ['shift', 'Pods on node-1', 'falls', 0],
+    ['nodes', 'nodes in use', 'could be chance', 2],
+    ['zones', 'apps in one zone', 'could be chance', 1],
+  ].map(([figure, name, verdict, after]) => ({ figure, name, verdict, without: [1], with: [after] }));
+  expect(outcomesOf({ subjects: [], facts: { day: { series } } })).toEqual([
+    'Better: fewer Pods that don’t fit.',
+    'Worse: a higher cost.',
+    'Changed: a higher “spread” and fewer Pods on node-1.',
+    'Could be chance: more nodes in use and a change in apps in one zone.',
+  ]);
+});
+
+test('Result rewords the package’s caveat', async () => {
+  const cluster = fileIn(readCardText('steps/score.ts'), 'cluster.yaml') ?? '';
+  const findings = findingsOf(await compareSchedulers({ cluster, scheduler: {}, days: 1 }));
+  expect(sentencesIn(findings.kind === 'table' ? `${findings.caption}` : '')[0]).toBe(
+    'On a real cluster, your rule would only affect new Pods.',
+  );
+});
+
+test('a headline gives the total after its first number', () => {
+  const rows = ['denied', 'changed', 'changed', 'allowed'].map((result) => ({ result, answers: [] }));
+  const scene = { subjects: [], facts: { table: { rows, rules: [] } } };
+  expect(headlineOf(workbenches[2] as Workbench, scene)).toBe(
+    'Admission denies 1 of 4 requests and changes 2.',
+  );
 });

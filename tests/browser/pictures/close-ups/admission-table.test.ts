@@ -44,8 +44,8 @@ test('a reader’s Pod named nginx is the only nginx, and the counts add up', as
     service('s'),
   );
   const { text, caption, open, scene } = await tableFor({ 'objects.yaml': objects });
-  expect(caption).toBe('1 denied, 1 not tested, 1 allowed, 1 not matched. Select a row to see why.');
-  expect(text).toContain('Pod nginx denied by no-privileged');
+  expect(caption).toBe('1 denied, 1 not tested, 1 allowed, 1 not matched. Select a row for details.');
+  expect(text).toContain('A workload is counted by its Pods. API server Pod nginx denied by no-privileged');
   expect(text).not.toContain('nginx allowed');
   expect(scene.calls?.filter(({ object }) => object === 'nginx')).toMatchObject([{ result: 'rejected' }]);
   expect(text).toContain(
@@ -96,7 +96,7 @@ test('a policy says that it waits for params, and isn’t said to wait if nothin
     'objects.yaml': fileOf(pod('bad', { containers: [] })),
   });
   expect(text).toContain('It waits for CREATE of pods, if its binding finds params.');
-  expect(caption).toBe('1 not tested. Select a row to see why.');
+  expect(caption).toBe('1 not tested. Select a row for details.');
 });
 
 test('a row says what it depends on, and typing that settles it', async () => {

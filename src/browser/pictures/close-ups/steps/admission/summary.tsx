@@ -15,7 +15,7 @@ export function tableStops({ rows, open, failure, waiting }: Table): Stop[] {
   const tested = rows.filter(({ result }) => result !== 'not tested');
   const isIdle =
     waiting.length > 0 && tested.length > 0 && tested.every(({ result }) => result === 'not matched');
-  const ending = isIdle ? 'Your rule waits for another request.' : 'Select a row to see why.';
+  const ending = isIdle ? 'Your rule waits for another request.' : 'Select a row for details.';
   const stops: Stop[] = [
     { name: 'Requests', caption: `The API server gets ${counted(rows.length, 'request')}.` },
     { name: 'Answers', caption: `Admission answers each one: ${counts}.`, shows: rows, seconds: 0.9 },

@@ -34,6 +34,10 @@ export const countsOf = (rows: readonly Row[]): { result: Result; words: string 
     return length > 0 ? { result, words: `${length} ${wordsOf(result)}` } : [];
   });
 
+const isCountedByPods = ({ result, answers, dependents = [] }: Row): boolean =>
+  answers.every((answer) => answer.result !== result) &&
+  dependents.some((each) => each.title === 'Its Pods' && each.result === result);
+
 interface Props {
   readonly table: Table;
   readonly time: number;
@@ -68,6 +72,12 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
       )}
       <SendControls rules={rules} />
       <Notes notes={[...waiting, ...notes]} />
+      {rows.length > 0 && (
+        <p class="request-heading">
+          <span>{rows.length > 1 && rows.some(isCountedByPods) && 'A workload is counted by its Pods.'}</span>
+          <span>API server</span>
+        </p>
+      )}
       <Rows
         rows={rows.filter(({ result }) => result === (filter ?? result))}
         time={time}
