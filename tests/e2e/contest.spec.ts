@@ -3,10 +3,13 @@ import type { Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
 import { listsNames, readsPrices, scoring } from '../browser/pages/class/plugins.ts';
 import { cell, codeOf, rewrite, run, statusOf } from './cell-card.ts';
-import { desktop, expect, overflow, phone, test, violations } from './fixtures.ts';
+import { desktop, overflow, phone, expect as quickExpect, test, violations } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
 import { chooseStarter, openWorkbench } from './workbench.ts';
+
+/** Each page runs three clusters. The test waits for its bills, so that the pages don't compete for the processor. */
+const expect = quickExpect.configure({ timeout: 150_000 });
 
 let room: Room;
 let workshop: UnpackedWorkshop;
@@ -54,6 +57,7 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
     await openWorkbench(page, 'score');
     await page.getByRole('form', { name: 'Join the class' }).getByLabel('Name').fill(name);
     await press(page, 'Join');
+    await expect(billsOf(page).first()).toHaveText('$124.80');
     return page;
   };
   const [ada, kim, sam] = [await join('<b>Ada</b>'), await join('Kim', phone), await join('Sam')];
@@ -90,14 +94,14 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
     await press(page, button);
     await expect(cardOf(page)).toContainText('These are your instructor’s files');
     expect(await codeOf(cardOf(page))).toBe(starter);
+    await expect(billsOf(page)).toHaveText(startersBills);
   }
   await press(ada, 'Show my own program');
   await expect.poll(() => codeOf(cardOf(ada))).toBe(adasOwn);
   await run(cardOf(ada));
   await expect(billsOf(ada).first()).toHaveText(/^\$83\.5\d$/);
-  await expect(billsOf(kim)).toHaveText(startersBills);
   await expect(view.locator('one-pod-class [data-part="status"]')).toHaveText(
-    /^3 participants, \d goals? solved/,
+    /^3 participants, nothing solved yet/,
   );
 
   expect(sentCode).toEqual([]);
@@ -118,14 +122,14 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   await view.getByRole('link', { name: 'Project the ranking' }).click();
   const projector = await opening;
   await press(view, 'Run');
-  await expect(view.getByText('Ran 3 of 3 in practice')).toBeVisible({ timeout: 120_000 });
+  await expect(view.getByText('Ran 3 of 3 in practice')).toBeVisible();
   await expect(rows).toHaveText([/^1Kim\$77\.25/, /^2<b>Ada<\/b>\$83/, /default/, /^SamIt took too long/]);
   await expect(projector.getByRole('main')).toContainText('Kim');
   await expect(projector.getByRole('main')).not.toContainText('Sam');
   await submit(sam, readsPrices);
   await expect(view.getByText('Ran 2 of 3')).toBeVisible();
   await press(view, 'Run the finale');
-  await expect(view.getByText('Ran 3 of 3 in the finale')).toBeVisible({ timeout: 120_000 });
+  await expect(view.getByText('Ran 3 of 3 in the finale')).toBeVisible();
   // Ada's plugin only lists the nodes' names, so it now pays what the default scheduler pays.
   const ranked = [/^1Sam/, /^2Kim/, /^The default scheduler/, /^3<b>Ada<\/b>/];
   await expect(rows).toHaveText(ranked);
