@@ -112,7 +112,8 @@ export const run = (card: Locator): Promise<void> =>
  * machine the first run may be stopped by its time limit.
  */
 export async function solve(card: Locator): Promise<void> {
-  await card.evaluate((element) => {
+  await card.evaluate(async (element) => {
+    await customElements.whenDefined('one-pod-cell');
     const { cell } = element as CellElement;
     return cell.write(cell.source.solution ?? '', 'solution');
   });

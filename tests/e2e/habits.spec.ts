@@ -113,7 +113,8 @@ test('YAML explains, indents, keeps the picture and its undo, and takes a file',
   const card = await open(page, defaults);
   const [closeUp, original, { keyboard }] = [await closeUpOf(page), await codeOf(card), page];
   await card.getByRole('tab', { name: 'pod.yaml' }).click();
-  await card.locator('.line', { hasText: 'image:' }).click();
+  // The line's middle is too close to its last letter.
+  await card.locator('.line', { hasText: 'image:' }).click({ position: { x: 280, y: 10 } });
   await expect(editorOf(card).locator(':focus')).toBeAttached();
   // The fields load after the editor, and a hand keeps moving.
   await expect(async () => {
