@@ -51,7 +51,7 @@ async function journey(page: Page, root: string): Promise<void> {
 
   await open('workbench/score/');
   await chooseStarter(page, 'Pack tightly');
-  await expect(page.getByText('days meet the goal')).toBeVisible();
+  await expect(page.locator('.finding h2')).toContainText(/frees/i);
   await page.reload();
   await expect.poll(() => codeOf(cell(page, 'workbench/score.ts'))).toContain('milliCpu');
 

@@ -23,6 +23,8 @@ const cells = (await readdir(folder, { recursive: true }))
   )
   // Their servers all want the same ports; node-programs.spec.ts runs them.
   .filter((file) => !needsNode({ [file]: readFileSync(join(folder, file), 'utf8') }))
+  // These files are one program, and small.spec.ts runs it in both places.
+  .filter((file) => !/^small[\\/]/.test(file))
   .sort();
 
 const samples = cells.filter((file, index) => dirname(file) !== dirname(cells[index - 1] ?? ''));
