@@ -46,9 +46,11 @@ test('without the book, it packs to less than 2.5 MB, and brings no other packag
 
 test('the links in its README and docs work', () => {
   const installed = join(folder, 'node_modules/one-pod');
+  const withoutExamples = (page: string): string =>
+    readFileSync(join(installed, page), 'utf8').replace(/^```.*?^```/gms, '');
   const linksIn = (page: string): string[] =>
-    [...readFileSync(join(installed, page), 'utf8').matchAll(/\]\((?!https?:)([^)]+)\)/g)].map(
-      ([, link = '']) => (link.startsWith('#') ? page + link : join(dirname(page), link)),
+    [...withoutExamples(page).matchAll(/\]\((?!https?:)([^)]+)\)/g)].map(([, link = '']) =>
+      link.startsWith('#') ? page + link : join(dirname(page), link),
     );
   const works = (link: string): boolean => {
     const [file = '', anchor] = link.split('#');
