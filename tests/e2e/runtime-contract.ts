@@ -408,7 +408,7 @@ export const contract: ContractCase[] = [
     ),
     check(result) {
       expect(logs(result).slice(999)).toEqual(['999', '… and 99,000 more lines']);
-      expect(outputs(result).at(-2)).toMatchObject({ kind: 'view', text: 'after' });
+      expect(outputs(result).at(-2)).toMatchObject({ kind: 'view', text: '"after"' });
       expect(errors(result)).toEqual([]);
       expect(result.exit).toBe(0);
     },

@@ -41,15 +41,16 @@ async function ranked(texts: Readonly<Record<string, string>>, isFinale: boolean
     ]);
 }
 
-test('a lower bill in practice wins the finale, unless it comes from the nodes’ names', async () => {
-  const starters = startersOf(LESSON_CELL).map((each) => [each.title, withStarter(original, original, each)]);
-  const texts = {
-    ...Object.fromEntries(starters),
-    booksAnswer,
-    namesNodes,
-    readsPrices,
-    listsNames,
-  };
+const starters = startersOf(LESSON_CELL).map((each) => [each.title, withStarter(original, original, each)]);
+const texts = {
+  ...Object.fromEntries(starters),
+  booksAnswer,
+  namesNodes,
+  readsPrices,
+  listsNames,
+};
+
+test('practice ranks the plugins by their bills on all three clusters', async () => {
   // The agenda quotes some of the sums.
   expect(await ranked(texts, false)).toEqual([
     ['readsPrices', 14.45, 15.13, 15.5],
@@ -62,6 +63,9 @@ test('a lower bill in practice wins the finale, unless it comes from the nodes�
     ['Save SSDs for db', 34, 27, 38],
     ['default', 42.4, 41.4, 41],
   ]);
+});
+
+test('a clearly lower bill in practice wins the finale, unless it comes from the nodes’ names', async () => {
   expect(await ranked(texts, true)).toEqual([
     ['readsPrices', 14.15, 15.27, 14.57],
     ['MostAllocated', 28.53, 21.73, 19.05],
