@@ -118,7 +118,7 @@ function nodesOf(series: Series, { nodes, days }: Comparison): string {
   return `${sign < 0 ? `${amount} of ${nodes.length} nodes` : more}${isMixed ? ' on average' : ''}`;
 }
 
-/** The apps whose own days have the figure's verdict, the clearest first, and on how many days each counts with the rule. */
+/** The apps that changed the same way as the figure, the clearest first, each with its number of days under the rule. */
 function appsBehind(
   { figure, verdict }: Series,
   comparison: Comparison,

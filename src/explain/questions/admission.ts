@@ -229,7 +229,7 @@ function addDependent(origin: Admission, admission: Admission): void {
     : [];
 }
 
-/** A pass that rests on a guess becomes `depends`, and so does an error that it caused. An objection stays. */
+/** A pass or an error that rests on a guess becomes `depends`. A denial or a warning stays as it is. */
 function withGuesses(
   verdicts: readonly RuleVerdict[],
   guesses: readonly EventData['admission.guessed'][],

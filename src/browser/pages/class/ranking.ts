@@ -211,7 +211,7 @@ export class Ranking {
     return { bills };
   }
 
-  /** One request at a time, and only for the newest state. */
+  /** Saves the newest ranking on the class's server, one request at a time. */
   #keep(ranked: SavedRanking): void {
     this.#ranked.value = ranked;
     this.#saving = this.#saving.then(async () => {

@@ -131,7 +131,7 @@ export const PodInTray = memo<{
   );
 });
 
-/** The names of a node's Pods, one on each line. A version follows once a Pod's workload has a second one. */
+/** Lists a node's Pods by name. If a workload has several versions, each Pod shows its own. */
 export function PodList({
   pods,
   all,
