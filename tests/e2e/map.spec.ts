@@ -28,6 +28,11 @@ for (const size of [desktop, phone])
     const where = page.getByRole('button', { name: 'Full map In the cluster: the scheduler' });
     await where.click();
     await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
+    const [map, bar] = await Promise.all([
+      playerOf(page).boundingBox(),
+      page.locator('#terminal').boundingBox(),
+    ]);
+    if (size === phone) expect(map && map.y + map.height).toBeLessThanOrEqual(bar?.y ?? 0);
     await scrubberOf(page).press('End');
     await expect(wordsOf(page)).toHaveText('The kubelet reports a Pod as ready');
     const opened = await layoutShift(page);
