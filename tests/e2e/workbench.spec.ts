@@ -63,6 +63,20 @@ test('the divider gives the editor more room, and kubectl talks to the run', asy
   await expect(lastAnswer(page)).toContainText('nginx');
 });
 
+test('kubectl says that it doesn’t reach the busy days, and its Pods go through the plugin', async ({
+  page,
+}) => {
+  const { card } = await openWorkbench(page, 'score');
+  await rewrite(card, (code) => code.replace("'none'", "'node-2'"));
+  await run(card);
+  await card.getByRole('link', { name: 'kubectl' }).click();
+  await expect(page.getByRole('log')).toContainText('The busy days run in their own clusters');
+  await page.getByRole('button', { name: 'run nginx --image nginx' }).click();
+  await expect(lastAnswer(page)).toContainText('pod/nginx created');
+  await kubectl(page, 'get pods -o wide');
+  await expect(lastAnswer(page)).toContainText('node-2');
+});
+
 test('on a phone, the finding and Run stay in view on both tabs', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const { card, closeUp, headline } = await openWorkbench(page, 'score');

@@ -10,6 +10,7 @@ import { Drawer, type Place } from './drawer.tsx';
 /** What Terminal.astro puts into `data-options`. */
 export interface TerminalOptions {
   readonly place: Place;
+  readonly note?: string | undefined;
   readonly suggestions: readonly string[];
   readonly makesPrograms: boolean;
   readonly startsOpen: boolean;
@@ -43,7 +44,7 @@ export class TerminalElement extends HTMLElement {
     return (this.#loading ??= this.#load(this.#options));
   }
 
-  async #load({ suggestions, makesPrograms }: TerminalOptions): Promise<Terminal | undefined> {
+  async #load({ note, suggestions, makesPrograms }: TerminalOptions): Promise<Terminal | undefined> {
     try {
       const [{ Terminal }, { TerminalView }] = await Promise.all([
         import('../../state/terminal/terminal.ts'),
@@ -52,7 +53,12 @@ export class TerminalElement extends HTMLElement {
       const store = storeOf(this);
       const terminal = new Terminal(store);
       this.#body.value = (
-        <TerminalView terminal={terminal} suggestions={suggestions} makesPrograms={makesPrograms} />
+        <TerminalView
+          terminal={terminal}
+          note={note}
+          suggestions={suggestions}
+          makesPrograms={makesPrograms}
+        />
       );
       // After the first command, the rest of the engine is fetched, so that later ones work without a network.
       const unsubscribe = effect(() => {

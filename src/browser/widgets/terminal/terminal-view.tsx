@@ -11,6 +11,8 @@ import { openAsProgram } from './open-as-program.ts';
 
 interface Props {
   readonly terminal: Terminal;
+  /** Says which cluster this is, if it isn't the one in the picture. */
+  readonly note?: string | undefined;
   /** Commands to try, without the word `kubectl`. */
   readonly suggestions?: readonly string[];
   /** Offers to turn the commands into a program. For a mystery, that would show how it's set up. */
@@ -21,6 +23,7 @@ interface Props {
 
 export function TerminalView({
   terminal,
+  note,
   suggestions = [],
   makesPrograms = false,
   takesFocus = false,
@@ -48,6 +51,7 @@ export function TerminalView({
       <div class="shell" hidden={file !== undefined}>
         <Tools terminal={terminal} makesPrograms={makesPrograms} />
         <LogView log={terminal.log}>
+          {note && <p class="note">{note}</p>}
           {suggestions.length > 0 && (
             <p class="suggestions">
               Try
