@@ -134,7 +134,7 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
     objects !== books &&
     settingsIn(run.cell?.code ?? '', cell.places.peek())['busyDay'] === false
   )
-    revise(cell, run.id, () => ({ note: 'Switch to “Busy day” to send your objects.yaml.' }));
+    revise(cell, run.id, () => ({ note: 'Only a busy day sends your objects.yaml.' }));
   const hasRule = ofKind(run.events, 'hook.called', 'policy.evaluated').length > 0;
   const hasTrouble = run.events.some(
     ({ kind, data }) => kind === 'hook.queried' || (kind === 'response.sent' && data.status >= 400),

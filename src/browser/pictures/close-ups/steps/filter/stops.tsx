@@ -122,7 +122,7 @@ export const lacksCpu = ({ reasons }: Lane): boolean =>
 
 function resultOf(facts: Facts): ComponentChildren {
   const left = countNodes(facts, 'passes');
-  const { ruledOut, day, pod } = facts;
+  const { ruledOut, pod } = facts;
   if (ruledOut) {
     const isIdle = ruledOut.length === 0;
     const rest = left === 0 ? `No node is left for ${pod}.` : `${counted(left, 'node')} could run ${pod}.`;
@@ -130,7 +130,6 @@ function resultOf(facts: Facts): ComponentChildren {
       <>
         <Name tone="reader">Your plugin</Name>{' '}
         {isIdle ? 'let every node through' : `ruled out ${namedOrCounted(ruledOut, 'node')}`}. {rest}
-        {isIdle && !day && ' Try the busy day.'}
       </>
     );
   }

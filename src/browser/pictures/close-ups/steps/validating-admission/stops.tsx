@@ -85,7 +85,7 @@ function answerOf({ pod, gates, parts, isStored, warnedLine }: Facts): string {
     return `${lenient.name} only ${lenient.outcome === 'warned' ? 'warns' : 'audits'}, so ${pod} is stored.`;
   const policies = gates.filter(({ kind }) => kind === 'policy');
   if (policies.length > 0 && policies.every(({ outcome }) => outcome === 'not asked'))
-    return `No policy matches ${pod}, so it’s stored. The busy day has other objects and requests.`;
+    return `No policy matches ${pod}, so it’s stored.`;
   if (warnedLine) return `${pod} is stored, but your policy has a warning on line ${warnedLine}.`;
   const read = policies.flatMap(({ reads = [] }) => reads.map(({ name }) => name));
   const unread = parts.filter(({ name }) => !read.includes(name));
