@@ -24,7 +24,9 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
       passed: choices.length > 0 && !narrowed,
       words: narrowed
         ? "At least once, Filter left only one node, so there was nothing to score. Don't rule out nodes; give them a lower score."
-        : 'The scheduler could choose between nodes each time, and your score decided.',
+        : choices.length > 0
+          ? 'The scheduler could choose between nodes each time.'
+          : 'The scheduler had no Pod to place.',
     },
   ];
 }

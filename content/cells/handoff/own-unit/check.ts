@@ -8,7 +8,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
   const own = scored?.data.plugins.find(({ plugin }) => plugin === 'OwnUnit');
   if (failed || !scored || !own) {
     const why = failed
-      ? `The Pod wasn't scheduled: ${failed.data.message}`
+      ? `The Pod wasn't scheduled: ${failed.data.message.replace(/\.?$/, '.')}`
       : "There's no score from OwnUnit.";
     return [
       { passed: false, words: `${why} After normalizeScore, every score has to be between 0 and 100.` },
