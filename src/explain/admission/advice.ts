@@ -1,6 +1,7 @@
 /** Explains the usual mistakes in a webhook or a policy: what went wrong, and what to write instead. Code is in backticks. */
 import type { EventData, TraceEvent } from '#engine';
-import { type Admission, admissionsOf, isRefusal } from '../questions/admission.ts';
+import { type Admission, admissionsOf } from '../questions/admission.ts';
+import { isRefusal } from '../questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../questions/run.ts';
 
 export const adviceFor = (admission: Admission): string[] =>

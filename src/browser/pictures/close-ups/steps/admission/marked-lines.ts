@@ -1,7 +1,8 @@
 /** An object as lines of YAML, with marks on the fields that a policy read and on the lines that a hook changed. */
 import { toYaml } from '../../../../../engine/api/encoding/yaml.ts';
 import { deepEqual } from '../../../../../engine/api/object.ts';
-import { type Admission, authorOf, isNotable } from '../../../../../explain/questions/admission.ts';
+import type { Admission } from '../../../../../explain/questions/admission.ts';
+import { authorOf, isNotable } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind } from '../../../../../explain/questions/run.ts';
 
 export interface MarkedLine {

@@ -1,15 +1,14 @@
 /** The table of steps 7 and 9: one row for each of the reader's requests. */
 import type { EventData } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
+import { type Admission, deciding } from '../../../../../explain/questions/admission.ts';
 import {
-  type Admission,
   authorOf,
-  deciding,
   isNotable,
   isRules,
   type Result,
   type RuleVerdict,
-} from '../../../../../explain/questions/admission.ts';
+} from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { changesIn, changeWords } from './changes.ts';
 import { type MarkedLine, markedLines, rootOf } from './marked-lines.ts';

@@ -1,7 +1,7 @@
 /** The table of requests, and an open row. They're HTML, so that long messages wrap and many rows scroll. */
 import type { ComponentChildren } from 'preact';
 import { useContext, useState } from 'preact/hooks';
-import { RESULTS, type Result } from '../../../../../explain/questions/admission.ts';
+import { RESULTS, type Result } from '../../../../../explain/questions/rule-verdicts.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { BUSY_DAY } from '../../close-up.ts';

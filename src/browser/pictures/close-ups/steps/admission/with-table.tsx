@@ -1,11 +1,7 @@
 /** Adds the table of requests to a close-up of one Pod's admission. */
-import {
-  type Admission,
-  admissionsOf,
-  hasSentObjects,
-  isNotable,
-} from '../../../../../explain/questions/admission.ts';
+import { type Admission, admissionsOf, hasSentObjects } from '../../../../../explain/questions/admission.ts';
 import { podsOf } from '../../../../../explain/questions/requests.ts';
+import { isNotable } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { BUSY_DAY, type CloseUp } from '../../close-up.ts';
 import { isBooksObject, type Judgment, type Requests } from './book-objects.ts';

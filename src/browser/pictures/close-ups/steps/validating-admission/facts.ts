@@ -8,8 +8,8 @@ import {
   VALIDATING_WEBHOOKS,
 } from '../../../../../engine/apiserver/admission/order.ts';
 import type { FieldRead } from '../../../../../engine/apiserver/trace-events.ts';
-import { authorOf, RESULTS } from '../../../../../explain/questions/admission.ts';
 import { createRequestOf, podsOf } from '../../../../../explain/questions/requests.ts';
+import { authorOf, RESULTS } from '../../../../../explain/questions/rule-verdicts.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 

@@ -1,5 +1,6 @@
 /** Step 9's goals. Each names the book's objects that a policy has to stop, and the others have to get in. */
-import { type Admission, isRefusal } from '../../../../../explain/questions/admission.ts';
+import type { Admission } from '../../../../../explain/questions/admission.ts';
+import { isRefusal } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import {
   type BookObjects,
