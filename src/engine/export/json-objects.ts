@@ -13,7 +13,6 @@ export class JsonObjects {
   #inString = false;
   #escaped = false;
   #inItems = false;
-  #isArray = false;
   /** The outermost value so far, with `null` in place of each item. */
   #outer = '';
   #item = '';
@@ -31,7 +30,7 @@ export class JsonObjects {
       const depth = opens ? this.#depth++ : --this.#depth;
       if (depth > ITEM_DEPTH || (depth === ITEM_DEPTH && !this.#inItems)) continue;
       const to = opens ? at : at + 1;
-      if (opens) this.#opened(depth, text.slice(from, to), text.charAt(at));
+      if (opens) this.#opened(depth, text.slice(from, to));
       else this.#closed(depth, text.slice(from, to));
       from = to;
     }
@@ -43,10 +42,9 @@ export class JsonObjects {
     if (this.#depth !== 0) throw new InputError('The JSON ends too early. Was the file cut off?');
   }
 
-  #opened(depth: number, before: string, bracket: string): void {
+  #opened(depth: number, before: string): void {
     this.#outer = depth === 0 ? '' : this.#outer + before;
-    if (depth === 0) this.#isArray = bracket === '[';
-    if (depth !== 1 || this.#isArray) return;
+    if (depth !== 1) return;
     this.#inItems = /"items"\s*:\s*$/.test(this.#outer.slice(-40));
     if (this.#inItems) this.#itemKind = /"kind"\s*:\s*"(\w+)List"/.exec(this.#outer)?.[1];
   }

@@ -61,6 +61,7 @@ test.for<[object, string]>([
   [{ metadata: { name: 'a' } }, 'has no `kind`'],
   [{ kind: 'Pod' }, 'needs a `metadata.name`'],
   [object('Node', 'first'), 'already a Node called first'],
+  [{ kind: 'Node', metadata: { name: 'first', namespace: 'default' } }, 'already a Node called first'],
   [object('Pod', 'a', { spec: [] }), '`spec` should be an object'],
   [object('Pod', 'a', { spec: { containers: {} } }), '`spec.containers` should be a list'],
   [object('Pod', 'a', { spec: { priority: '1' } }), '`spec.priority` should be a number'],
@@ -85,7 +86,19 @@ test.for([
   expect(() => file.add(object(kind, 'b'))).toThrow('up to 200 nodes');
 });
 
-test('a large file isn’t read beyond the limit', () => {
+test('a label called __proto__ is dropped', () => {
+  const node = JSON.parse('{"kind": "Node", "metadata": {"name": "a", "labels": {"__proto__": {"b": "c"}}}}');
+  expect(fileOf('needed', node).ofKind<KubeObject>('Node')[0]?.metadata.labels).toEqual({});
+});
+
+test('a large file of Pods isn’t read beyond the limit', () => {
+  const pods = Array.from({ length: 5_001 }, (_, at) => `- kind: Pod\n  metadata:\n    name: a${at}\n`);
+  expect(() => readClusterFile(`kind: List\nitems:\n${pods.join('')}- a: b\n- a: b: c\n- a: b`)).toThrow(
+    '5,000 Pods',
+  );
+});
+
+test('a large file of nodes isn’t read beyond the limit', () => {
   const nodes = (count: number): string =>
     `kind: List\nitems:\n${Array.from({ length: count }, (_, at) => `- kind: Node\n  metadata:\n    name: a${at}\n`).join('')}#${' '.repeat(30_000)}\n`;
   expect(readClusterFile(nodes(200)).objects.size).toBe(200);

@@ -128,6 +128,14 @@ test.for<[string, Pod[], string]>([
   expect((await shortened(pods))[0]?.metadata.annotations).toEqual({ 'one-pod/pods': list });
 });
 
+test('the page gets a turn while many apps are shortened', async () => {
+  const file = new ClusterFile('needed');
+  file.add(Array.from({ length: 100 }, (_, at) => pod(`app-${at}`)));
+  let pauses = 0;
+  await shortYamlOf(file, nodes, async () => pauses++);
+  expect(pauses).toBe(5);
+});
+
 const owner = (kind: string, spec: object = {}, podSpec: object = {}, metadata = {}) =>
   ({
     kind,
@@ -138,7 +146,7 @@ const owner = (kind: string, spec: object = {}, podSpec: object = {}, metadata =
 test.for<[Owner, string[], string, string]>([
   [owner('Deployment', { replicas: 2 }), ['app-1', 'app-3'], 'apps/v1', 'ReplicaSet'],
   [owner('Deployment', { replicas: 0 }), [], '', ''],
-  [owner('StatefulSet'), ['app-0'], 'apps/v1', 'StatefulSet'],
+  [owner('StatefulSet', {}, {}, { annotations: { team: 'shop' } }), ['app-0'], 'apps/v1', 'StatefulSet'],
   [owner('Job', { parallelism: 2 }), ['app-1', 'app-3'], 'batch/v1', 'Job'],
   [
     owner('ReplicaSet', { replicas: 2 }, {}, { annotations: { 'one-pod/pods': ' \n  x   a\n' } }),

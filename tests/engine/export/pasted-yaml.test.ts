@@ -41,6 +41,7 @@ describe.each(Object.entries(readers))('%s', (_, read) => {
     ['two documents', `${a}\n---\n${b}`, { a: 1, b: 10 }],
     ['empty documents and comments', `---\n# Mine\n--- # Next\n\n${a}\n---\n`, { a: 5 }],
     ['a byte order mark and CRLF', `\ufeff${a}\n---\n${b}`.replaceAll('\n', '\r\n'), { a: 1, b: 10 }],
+    ['CR alone', `${a}\n---\n${b}`.replaceAll('\n', '\r'), { a: 1, b: 10 }],
     ['UTF-16', Buffer.from(`\ufeff${a}\n---\n${b}\n`, 'utf16le').toString(), { a: 1, b: 10 }],
     ['a directive and an end mark', `%YAML 1.1\n---\n${a}\n...\n`, { a: 3 }],
     ['a missing ---', `${a}\n${b}`, { a: 1, b: 9 }],
@@ -65,6 +66,16 @@ describe.each(Object.entries(readers))('%s', (_, read) => {
     ['a fence in a list', `1. Save:\n${`~~~\n${a}\n~~~`.replace(/^/gm, '   ')}`, { a: 3 }],
     ['a closing fence alone', `${a}\n\`\`\`\n`, { a: 1 }],
     ['a here-document in a fence', fenced(`kubectl apply -f - <<'EOF'\n${a}\nEOF`, 'sh'), { a: 3 }],
+    [
+      'a here-document without a manifest',
+      `${fenced('cat <<EOF\nHello\nEOF', 'sh')}\n${fenced(a)}`,
+      { a: 7 },
+    ],
+    [
+      'a here-document in a value',
+      fenced(a.replace('spec:', '  annotations:\n    a: |\n      cat <<EOF\n      EOF\nspec:')),
+      { a: 2 },
+    ],
     [
       'a fence in a value',
       a.replace('spec:', '  annotations:\n    a: |\n      ```yaml\n      kind: Pod\n      ```\nspec:'),
@@ -108,6 +119,11 @@ test.for([
   ['#@ load("a", "b")\na: 1', 'looks like a template'],
   ['a: |\n  {{ b }}\n\n  {{ c }}\nd: [', "isn't valid YAML"],
   ['a: |\n  b\n  \tc\nd: 1\ne: 2\nf: g: h', "isn't valid YAML"],
+  ['a: b\tc: [', "isn't valid YAML"],
+  ['a:\n  - b\n  \t- c', 'Line 3 is indented with a tab'],
+  ['a: b\nc: {{ d }} e: [', 'looks like a template'],
+  ['a: b // c\nd: [', "isn't valid YAML"],
+  ['  // Mine\n\n  {"a": 1}: [', 'Line 1 has a comment'],
   ['a:\n  b:\n    \u200bc: d', 'Line 3 has a zero-width space (U+200B)'],
   ['a:\u2003b', 'Line 1 has a special space (U+2003)'],
   ['{\n"a": "http://b",\n"c" "d": [}', "isn't valid YAML"],
@@ -117,6 +133,7 @@ test.for([
 
 test('a no-break space in a value, and a comment that mentions ytt, are fine', () => {
   expect(readPasted('a: \u00a0b # #@ load(\nc:')[0]?.value).toEqual({ a: '\u00a0b', c: null });
+  expect(readPasted('a: |\n  \u00a0b')[0]?.value).toEqual({ a: '\u00a0b' });
 });
 
 test('the documents’ separators and texts are the whole file', () => {

@@ -41,6 +41,14 @@ describe.each([
       'on the lines of ---': objects.map((object) => `--- ${JSON.stringify(object)}\n`).join(''),
       'from a terminal': `me@box:~$ kubectl get nodes,pods -o yaml\n${list()}Error from server: a: b\nme@box:~$ \n`,
       'in JSON': `\n$ kubectl get nodes,pods -o json\n${json}`,
+      'with CR alone': list().replaceAll('\n', '\r'),
+      'with spaces and a comment after items:': list().replace('items:', 'items:  \n  # Mine'),
+      'after an empty List': `kind: List\nitems: []\n---\n${list()}`,
+      'with indented documents': documents.map((text) => text.replace(/^(?=.)/gm, '  ')).join('---\n'),
+      'with quoted keys': documents.join('---\n').replaceAll('kind:', "'kind' :"),
+      'in braces': objects
+        .map((object) => `---  ${JSON.stringify(object).replace('"kind":', 'kind: ')}\n`)
+        .join(''),
       'as a JSON array': JSON.stringify(objects),
       'from the API server': objects
         .map(({ kind, ...item }) =>
@@ -57,11 +65,41 @@ describe.each([
     [list([...items, '- a: b\n  b: c: d\n']), "isn't valid near line 17"],
     ['{"a": b}', "The JSON isn't valid"],
     [json.slice(0, -1), 'ends too early'],
+    [` \n$ kubectl get pods -o json\n  \n${json.slice(0, -1)}`, 'ends too early'],
+    [` [\n ${json}`, 'ends too early'],
+    ['kind: Pod\nmetadata: *gone\n', "isn't valid near line 1"],
     ['a\0', "isn't a text file"],
     ['NAME  READY\nweb   0/1\n', '`-o yaml`'],
     ['Name: web\nkind: Pod\n', '`-o yaml`'],
+    ['  Name: web\nkind: Pod\n', '`-o yaml`'],
+    ['TYPE     MESSAGE\nWarning  unknown kind: Pod\n', '`-o yaml`'],
   ])('with mistake %# is refused', async (text, words) => {
     await expect(read(text + end)).rejects.toThrow(words);
+  });
+
+  test('a Pod isn’t cut where one of its fields looks like a document’s start or end', async () => {
+    const pod = `kind: Pod
+metadata:
+  name: a
+  labels:
+    b: wait ...
+    c: no %YAML
+  ownerReferences:
+  - kind: Job
+spec:
+  volumes:
+  - name: d
+    configMap:
+      items:
+      - key: e
+`;
+    expect(await read(pod + end)).toEqual([
+      {
+        kind: 'Pod',
+        metadata: { name: 'a', labels: { b: 'wait ...', c: 'no %YAML' }, ownerReferences: [{ kind: 'Job' }] },
+        spec: { volumes: [{ name: 'd' }] },
+      },
+    ]);
   });
 });
 
@@ -70,12 +108,39 @@ test('it doesn’t matter where the pieces end', async () => {
   expect(await read(`kind: A\n---${PADDING}`, ...list().trimEnd().replaceAll('\n', '\r\n'))).toEqual(objects);
 });
 
+test.for([
+  ['YAML', list().replace('kind: List\n', '- a: b\n')],
+  ['compact JSON', JSON.stringify({ apiVersion: 'v1', items: objects }).slice(0, -2)],
+  ['spaced JSON', `{ "items" :  ${JSON.stringify(objects).slice(0, -1)}`],
+])('a large List in %s is read item by item, so it never has to fit in memory', async ([, start = '']) => {
+  const file = new ClusterFile('needed');
+  function* pieces(): Generator<string> {
+    yield PADDING + start;
+    throw new Error('The rest hasn’t arrived.');
+  }
+  await expect(readExport(pieces(), file)).rejects.toThrow('The rest');
+  expect([...file.objects.keys()]).toEqual(objects);
+});
+
+test('the API server’s compact PodList gives its kind to its items, and to no other list', async () => {
+  const pod = { metadata: { name: 'a' } };
+  expect(await read(JSON.stringify({ kind: 'PodList', items: [pod], other: [{}] }))).toEqual([
+    { kind: 'Pod', ...pod },
+  ]);
+});
+
+test('only a small export is checked in the fields that aren’t needed', async () => {
+  const text = list().replace('  spec:', '  other: [\n  spec:');
+  await expect(read(text)).rejects.toThrow("isn't valid");
+  expect(await read(text + PADDING)).toEqual(objects);
+});
+
 test('an endless line is refused', async () => {
   await expect(read(`kind: A\n${PADDING}`, 'a'.repeat(4_000_001))).rejects.toThrow('too long');
 });
 
 test('a chat’s words and marks don’t count', async () => {
-  expect(await read(`Look: this\n\`\`\`yaml\n${list()}\`\`\`\nWhy: not ~~~`)).toEqual(objects);
+  expect(await read(`I ran ~~~ this:\n\`\`\`yaml\n${list()}\`\`\`\nAny idea why?`)).toEqual(objects);
   expect(await read(`${list()}\`\`\``)).toEqual(objects);
   expect(await read(list().replace(/^/gm, '> '))).toEqual(objects);
 });
@@ -112,15 +177,21 @@ describe('the shortcut for large files', () => {
     'a: b # c\nd: e  \nf: [g, "h"]\ni: [\'j\']',
     'a: one\n  two\n  three\nb: "one\n  two"\nc: one\n\n  two',
     'a: |\n  b: c\n\n  # d\ne: >-\n  f\n  g',
+    'a:\n-\n  b: c\n-\nd: e',
     'a:\n- b\n- c: d\n  e:\n  - f\n# g\n\n- -1\nh:\n    i:\n      - j',
   ])('reads %j as the full parser does', (text) => {
     expect(quickly(text)).toEqual(readYaml(`kind: A\n${text}\n`).value);
   });
 
-  test.each(['"a": b', 'a:\n    b: c\n  d: e', 'a:\n  - b\n  c: d', 'a: b: c', 'a: b:', 'a:\n  -b'])(
-    'leaves %j to the full parser',
-    (text) => expect(quickly(text)).toBeUndefined(),
-  );
+  test.each([
+    '"a": b',
+    'a:\n    b: c\n  d: e',
+    'a:\n  - b\n  c: d',
+    'a: b: c',
+    'a: b:',
+    'a:\n  -b',
+    'a:\n  b: c\n d: e',
+  ])('leaves %j to the full parser', (text) => expect(quickly(text)).toBeUndefined());
 
   test('skips the fields and kinds that aren’t listed', () => {
     const pod =
