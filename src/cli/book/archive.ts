@@ -1,6 +1,6 @@
 /**
- * The book in the package: the length of a brotli stream, that stream, and another for the editor. Pages share a stream
- * because they have much in common. Its first line lists all paths and sizes as JSON.
+ * The book in the package is two brotli streams, after the length of the first. The first has the pages, which compress
+ * well together, and the second has the editor. The first line of the first lists all files' paths and sizes as JSON.
  * The server keeps them in memory, so it never writes to node_modules.
  */
 import { brotliCompressSync, brotliDecompressSync, constants, crc32 } from 'node:zlib';
@@ -15,25 +15,17 @@ const isEditor = (path: string): boolean => /^_astro\/(?:monaco|ts\.worker).*\.j
 const LENGTH_BYTES = 4;
 
 export function archiveOf(files: ReadonlyMap<string, Uint8Array>): Buffer {
-  const [pages = [], editor = []] = [false, true].map((wanted) =>
-    [...files].filter(([path]) => isEditor(path) === wanted),
-  );
+  const pages = [...files].filter(([path]) => !isEditor(path));
+  const editor = [...files].filter(([path]) => isEditor(path));
   const sizes = [...pages, ...editor].map(([path, content]) => [path, content.length]);
-  const first = compressed(
-    [Buffer.from(`${JSON.stringify(sizes)}\n`), ...pages.map(([, content]) => content)],
-    9,
-  );
+  const first = compressed([Buffer.from(`${JSON.stringify(sizes)}\n`), ...contentsOf(pages)], 9);
   const length = Buffer.alloc(LENGTH_BYTES);
   length.writeUInt32BE(first.length);
-  return Buffer.concat([
-    length,
-    first,
-    compressed(
-      editor.map(([, content]) => content),
-      10,
-    ),
-  ]);
+  return Buffer.concat([length, first, compressed(contentsOf(editor), 10)]);
 }
+
+const contentsOf = (files: readonly [string, Uint8Array][]): Uint8Array[] =>
+  files.map(([, content]) => content);
 
 const compressed = (contents: readonly Uint8Array[], quality: number): Buffer =>
   brotliCompressSync(Buffer.concat(contents), {

@@ -9,12 +9,10 @@ import {
   ordered,
   type Result,
   type RuleVerdict,
-  reachedValidatingRules,
   resultOf,
   verdictsIn,
   weightOf,
   withGuesses,
-  withoutRepeats,
 } from './rule-verdicts.ts';
 import { causesOf, ofKind, type Run } from './run.ts';
 
@@ -31,14 +29,14 @@ export interface Admission {
   readonly isAccepted: boolean;
   /** That of its first verdict. */
   readonly result: Result;
-  /** The weightiest comes first. A built-in plugin only has one if it objects. */
+  /** The most severe comes first. A built-in plugin only has one if it objects. */
   readonly verdicts: readonly RuleVerdict[];
   readonly events: readonly TraceEvent[];
   /** It's from a file of objects, and not from a command. */
   readonly isFromFile: boolean;
-  /** What controllers then sent for it: the weightiest request for each kind that's worth showing. */
+  /** What controllers then sent for it: the most severe request for each kind that's worth showing. */
   dependents: readonly Admission[];
-  /** The weightiest of those. */
+  /** The most severe of those. */
   dependent?: Admission | undefined;
 }
 
@@ -261,7 +259,7 @@ export function admissionOf(write: Write, tried?: Tried, hasValidating = false):
   }
   if (!isAccepted && !all.some(isRefusal))
     all.push({ result: status < 500 ? 'denied' : 'failed', by: API_SERVER, message });
-  const verdicts = ordered(withoutRepeats(all), !hasValidating || reachedValidatingRules(events));
+  const verdicts = ordered(all, events, hasValidating);
   return {
     operation:
       tried?.operation ??

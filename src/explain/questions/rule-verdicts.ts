@@ -1,10 +1,10 @@
-/** What each rule said about one request, and which of these verdicts weighs the most. */
+/** The verdicts of the policies, webhooks and admission plugins on one request, ordered by severity. */
 import type { EventData, TraceEvent } from '#engine';
 import { isBuiltInPlugin } from '../../engine/apiserver/admission/order.ts';
 
 type Evaluation = EventData['policy.evaluated'];
 
-/** The weightiest comes first. `ignored` is a failure that didn't reject the request. `depends` rests on a guess. */
+/** The most severe comes first. `ignored` is a failure that didn't reject the request. `depends` rests on a guess. */
 export const RESULTS = [
   'denied',
   'failed',
@@ -22,7 +22,7 @@ export type Result = (typeof RESULTS)[number];
 export interface RuleVerdict extends Pick<Evaluation, 'expression' | 'reads'> {
   readonly result: Result;
   readonly by: string;
-  /** For `depends`, what to paste or type. */
+  /** The denial, warning or error. For `depends`, it says what to paste or type to settle the guess. */
   readonly message?: string | undefined;
   /** For `depends`, what was guessed. */
   readonly about?: string;
@@ -41,11 +41,11 @@ export const isObjection = (verdict: Pick<RuleVerdict, 'result'>): boolean =>
 export const resultOf = ([first]: readonly RuleVerdict[]): Result =>
   first && !isDeprecation(first) ? first.result : 'not matched';
 
-/** Such a warning is shown, but doesn't count. */
+/** A warning about a deprecated API is shown, but doesn't change the result. */
 const isDeprecation = ({ by, result, message = '' }: RuleVerdict): boolean =>
   by === API_SERVER && result === 'warned' && /deprecated/i.test(message);
 
-/** Among equals, the reader's rules come first. */
+/** If two verdicts have the same result, the reader's policy or webhook comes before a built-in plugin. */
 const byWeight = (verdicts: readonly RuleVerdict[]): RuleVerdict[] =>
   verdicts.toSorted(
     (a, b) =>
@@ -59,6 +59,7 @@ export function withGuesses(
   verdicts: readonly RuleVerdict[],
   guesses: readonly EventData['admission.guessed'][],
 ): RuleVerdict[] {
+  if (verdicts[0]?.result === 'not tested') return [...verdicts];
   const isReplaced = ({ by, result }: RuleVerdict): boolean =>
     guesses.some(
       ({ rule, outcome }) =>
@@ -68,34 +69,44 @@ export function withGuesses(
   const kept = verdicts.filter((verdict) => !isReplaced(verdict));
   const refusals = kept.filter(isRefusal);
   const added = guesses
-    // After a refusal, only the guesses behind it can change the answer.
+    // If the request was rejected, a guess only matters if the rule that rejected it read that guess.
     .filter(({ rule, outcome }) => refusals.every(({ by }) => by === rule && outcome === 'objected'))
     .filter((guess, at, all) => at === all.findIndex(({ about }) => about === guess.about))
     .map(({ rule, about, advice }): RuleVerdict => {
       const { reads = [] } = verdicts.find((each) => each.by === rule && isReplaced(each)) ?? {};
       return { result: 'depends', by: rule, about, message: advice, reads };
     });
-  if (verdicts[0]?.result === 'not tested' || added.length === 0) return [...verdicts];
-  return byWeight([...kept, ...added]);
+  return added.length > 0 ? byWeight([...kept, ...added]) : [...verdicts];
 }
 
 /** Whether one of the reader's rules said this, and not a part of Kubernetes. */
 export const isRules = ({ by }: Pick<RuleVerdict, 'by'>): boolean =>
   by !== API_SERVER && !isBuiltInPlugin(by);
 
-export function reachedValidatingRules(events: readonly TraceEvent[]): boolean {
+function reachedValidatingRules(events: readonly TraceEvent[]): boolean {
   const validated = events.findIndex(({ kind }) => kind === 'object.validated');
   const rest = validated < 0 ? events.filter(({ step }) => step === 9) : events.slice(validated);
   return rest.flatMap(verdictsIn).some(isRules);
 }
 
-/** An object that the API server found invalid before the rules had their turn is "not tested". */
-export function ordered(verdicts: readonly RuleVerdict[], reachedAll: boolean): RuleVerdict[] {
-  const own = verdicts.filter(isRules);
+/**
+ * A request's verdicts, each once, with the most severe first. If the API server rejects the object before it calls
+ * the reader's policies and webhooks, the only verdict is `not tested`.
+ * @param hasValidating the reader has a validating policy or webhook, which only sees a valid object
+ */
+export function ordered(
+  all: readonly RuleVerdict[],
+  events: readonly TraceEvent[],
+  hasValidating: boolean,
+): RuleVerdict[] {
+  const verdicts = withoutRepeats(all);
   const refusal = verdicts.find(isRefusal);
-  // The rule's change may be the reason.
-  const isTested = (own.length > 0 && reachedAll) || own.some(({ result }) => result === 'changed');
-  return refusal?.by !== API_SERVER || isTested ? byWeight(verdicts) : [{ ...refusal, result: 'not tested' }];
+  if (refusal?.by !== API_SERVER) return byWeight(verdicts);
+  const own = verdicts.filter(isRules);
+  const calledAll = own.length > 0 && (!hasValidating || reachedValidatingRules(events));
+  // The reader's own mutation may have made the object invalid.
+  const isTested = calledAll || own.some(({ result }) => result === 'changed');
+  return isTested ? byWeight(verdicts) : [{ ...refusal, result: 'not tested' }];
 }
 
 export function verdictsIn({ kind, data }: TraceEvent): RuleVerdict[] {
@@ -131,8 +142,8 @@ export const authorOf = ({ plugin, hook }: { plugin: string; hook?: string | und
 export const isNotable = ({ result }: Pick<RuleVerdict, 'result'>): boolean =>
   result !== 'allowed' && result !== 'not matched';
 
-/** A second round, or a second binding, asks the same rule again. */
-export function withoutRepeats(verdicts: readonly RuleVerdict[]): RuleVerdict[] {
+/** A reinvoked webhook, or a policy with two bindings, can give the same verdict twice. */
+function withoutRepeats(verdicts: readonly RuleVerdict[]): RuleVerdict[] {
   const sorted = verdicts.toSorted((a, b) => weightOf(b) - weightOf(a));
   return sorted.filter(
     (verdict) =>

@@ -34,7 +34,7 @@ export function check(events: readonly TraceEvent[]): readonly CheckResult[] {
         data?.count === '5'
           ? 'All five visitors were counted.'
           : refused === 0
-            ? `Your visitors sent ${received.length - reads} writes, but the count is ${data?.count}. The visitors overwrote each other’s changes. Send the resourceVersion that you read.`
+            ? `Your visitors sent ${received.length - reads} writes, but the count is ${data?.count}. They overwrote each other’s changes. Send the resourceVersion that you read.`
             : reads - 1 > 5 || refused <= 4
               ? `The count is ${data?.count}. ${refused} writes got a 409, and those visitors gave up. Have them try again.`
               : `The count is ${data?.count}. After a 409, visitors sent the same old version again. Read the ConfigMap again before each retry.`,
