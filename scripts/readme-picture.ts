@@ -30,7 +30,7 @@ await page.getByRole('button', { name: 'Pack tightly' }).click();
 await page.getByText('days meet the goal').waitFor();
 await page.getByRole('separator', { name: 'Height of the editor' }).press('ArrowUp');
 // The editor colors the new lines.
-await page.locator('.code .line', { hasText: 'const figures' }).click();
+await page.locator('.code .line', { hasText: 'const yours' }).click();
 await page.locator('.monaco-editor .view-line').first().waitFor();
 await page.mouse.move(0, 0);
 await page.waitForTimeout(2_000);
