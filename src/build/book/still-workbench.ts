@@ -24,8 +24,8 @@ export interface StillWorkbench {
 
 /** What's in view at first: a YAML file, or the program from its first comment to the line before `until`. */
 const openings: Readonly<Record<Workbench['name'], { tab?: string; until?: RegExp; rest?: string }>> = {
-  filter: { until: /\n\nasync function onePod/, rest: 'the scheduler and the busy day' },
-  score: { until: /\nconst taint/, rest: 'the scheduler and the busy day' },
+  filter: { until: /\n\nasync function onePod/, rest: 'your figures and the busy day' },
+  score: { until: /\nconst taint/, rest: 'your figures and the busy day' },
   mutate: { until: /\nconst cluster/, rest: 'the cluster and the requests' },
   validate: { tab: 'policy.yaml' },
 };
