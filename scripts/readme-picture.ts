@@ -32,6 +32,7 @@ await page.getByRole('separator', { name: 'Height of the editor' }).press('Arrow
 // The editor colors the new lines.
 await page.locator('.code .line', { hasText: 'const yours' }).click();
 await page.locator('.monaco-editor .view-line').first().waitFor();
+await page.keyboard.press('End');
 await page.mouse.move(0, 0);
 await page.waitForTimeout(2_000);
 // The package ships the picture, and a palette makes it much smaller.
