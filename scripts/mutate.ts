@@ -30,7 +30,7 @@ function node(args: readonly string[], variables: Readonly<Record<string, string
 const [path, ...moreTests] = process.argv.slice(2).map(withSlashes);
 const npm = process.env['npm_execpath'];
 if (!path || !existsSync(path) || !npm) {
-  console.error('Name a file or folder: npm run mutate -- src/engine/comparison');
+  console.error('Name a file or folder: npm run mutate -- src/engine/workbench/comparison');
   process.exit(2);
 }
 

@@ -45,9 +45,14 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   containerd: [...ground, 'linux', 'userland', 'cni', 'runc'],
   history: ground,
   // Reads what a reader pasted, such as the output of `kubectl get -o yaml` on a real cluster.
-  export: ['sim', 'api', 'plugin-api', 'kubectl'],
+  'workbench/export': ['sim', 'api', 'plugin-api', 'kubectl'],
   // Runs the scheduler without the other components.
-  comparison: [...ground, 'plugin-api', 'export', 'scheduler'],
+  'workbench/comparison': [...ground, 'plugin-api', 'workbench/export', 'scheduler'],
+  // Sends a reader's objects through admission.
+  'workbench/trial': [
+    ...ground,
+    ...['plugin-api', 'apiserver', 'wire', 'controllers', 'kubectl', 'workstation', 'workbench/export'],
+  ],
   // Puts the components together.
   cluster: [
     ...ground,
@@ -69,8 +74,9 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
       'runc',
     ],
     'history',
-    'export',
-    'comparison',
+    'workbench/export',
+    'workbench/comparison',
+    'workbench/trial',
   ],
   'index.ts': [
     ...ground,
@@ -83,7 +89,9 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
       'kubectl',
       'containerd',
       'runc',
-      'comparison',
+      'workstation',
+      'workbench/comparison',
+      'workbench/trial',
       'cluster',
     ],
   ],
@@ -111,5 +119,8 @@ export function outOfOrder(table: Readonly<Record<string, readonly string[]>> = 
   );
 }
 
+/** The workbench's tools aren't one component, so each of their folders counts by itself. */
 const folderOf = (path: string): string =>
-  path.startsWith(ENGINE) ? (path.slice(ENGINE.length).split('/')[0] ?? '') : `../${path}`;
+  path.startsWith(ENGINE)
+    ? (/^(?:workbench\/)?[^/]*/.exec(path.slice(ENGINE.length))?.[0] ?? '')
+    : `../${path}`;

@@ -10,7 +10,7 @@ import { relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Cluster, type ClusterOptions, host } from '#engine';
 import { fileText } from '../engine/api/encoding/file-text.ts';
-import { filesNextTo } from '../engine/cluster/program-files.ts';
+import { filesNextTo } from '../engine/workstation/program-files.ts';
 import { cellErrorFrom } from '../runtime/errors/errors.ts';
 import { readSource } from '../runtime/link/link.ts';
 import { type LinkedModule, originalPosition } from '../runtime/link/linked-module.ts';

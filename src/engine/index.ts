@@ -33,19 +33,10 @@ export type { Exchange, TextRequest, TextResponse } from './cluster/kubectl-at.t
 export { kubectlAt } from './cluster/kubectl-at.ts';
 export type { NodeOptions } from './cluster/node-options.ts';
 export type { ClusterOptions } from './cluster/options.ts';
-export { FileError, readFile } from './cluster/program-files.ts';
 export type { PromptAnswer, PromptRequest } from './cluster/prompt.ts';
 export type { LoggedRequest, RequestFilter, RequestLog } from './cluster/request-log.ts';
 export type { Actor, EventData, EventKind, TraceEvent } from './cluster/trace-events.ts';
-export type { SendOptions } from './cluster/trial/send-options.ts';
 export type { ReceivedEvent, WatchLog } from './cluster/watch-log.ts';
-export type {
-  ComparedDay,
-  Comparison,
-  ComparisonOptions,
-  DayFigures,
-  DayOutcome,
-} from './comparison/comparison.ts';
 export type { Layer, Layers } from './containerd/images/layers.ts';
 export type { Pulls, RegistryRequest } from './containerd/images/pulls.ts';
 export type {
@@ -103,3 +94,12 @@ export type { Packet } from './wire/tcp.ts';
 export type { TrafficKeys } from './wire/tls/key-schedule.ts';
 export type { TlsRecord } from './wire/tls/record.ts';
 export type { Wire } from './wire/wire.ts';
+export type {
+  ComparedDay,
+  Comparison,
+  ComparisonOptions,
+  DayFigures,
+  DayOutcome,
+} from './workbench/comparison/comparison.ts';
+export type { SendOptions } from './workbench/trial/send-options.ts';
+export { FileError, readFile } from './workstation/program-files.ts';

@@ -1,6 +1,6 @@
 /** The workbench's comparison: from a change or a dropped export until the first day is painted, and until all 30 are. */
 import { chooseStarter } from '../e2e/workbench.ts';
-import { cloudExport } from '../engine/comparison/clusters.ts';
+import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { type Bench, median } from './bench.ts';
 import { TimedStep } from './timed-step.ts';
 

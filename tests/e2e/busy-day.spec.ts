@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { cloudExport } from '../engine/comparison/clusters.ts';
+import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { recordedProgram } from '../released/recordings.ts';
 import { rewrite, run, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';

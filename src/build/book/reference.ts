@@ -101,8 +101,8 @@ const groups: readonly Group[] = [
       'cluster/faults.ts',
       'cluster/options.ts',
       'cluster/node-options.ts',
-      'cluster/program-files.ts',
-      'cluster/trial/send-options.ts',
+      'workstation/program-files.ts',
+      'workbench/trial/send-options.ts',
       'sim/file-error.ts',
       'cluster/prompt.ts',
       'cluster/kubectl-at.ts',
@@ -117,7 +117,7 @@ const groups: readonly Group[] = [
   {
     title: 'Compare schedulers',
     about: 'Try a plugin or a configuration on 30 busy days, next to the default scheduler.',
-    files: ['cluster/compare-schedulers.ts', 'comparison/'],
+    files: ['cluster/compare-schedulers.ts', 'workbench/comparison/'],
     first: ['compareSchedulers', 'ComparisonOptions', 'Comparison'],
   },
   {

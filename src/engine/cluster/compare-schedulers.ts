@@ -1,7 +1,7 @@
 /** The entry to a comparison of two schedulers. The folder `comparison` loads on demand. */
 
-import type { Comparison, ComparisonOptions } from '../comparison/comparison.ts';
 import type { Displayable } from '../display/display.ts';
+import type { Comparison, ComparisonOptions } from '../workbench/comparison/comparison.ts';
 import { checkOptions } from './check-options.ts';
 
 /**
@@ -15,5 +15,5 @@ export async function compareSchedulers(
   options: ComparisonOptions,
 ): Promise<Comparison & Displayable & { readonly findings: Displayable }> {
   checkOptions({ scheduler: options?.scheduler ?? {} });
-  return (await import('../comparison/run-days.ts')).runDays(options);
+  return (await import('../workbench/comparison/run-days.ts')).runDays(options);
 }

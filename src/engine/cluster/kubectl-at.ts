@@ -1,7 +1,7 @@
 /** kubectl for an API server of your own, without a Cluster. */
 import type { CommandResult } from '../kubectl/kubectl.ts';
 import type { Exchange } from '../workstation/other-server.ts';
-import { programFiles } from './program-files.ts';
+import { programFiles } from '../workstation/program-files.ts';
 
 export type { Exchange, TextRequest, TextResponse } from '../workstation/other-server.ts';
 

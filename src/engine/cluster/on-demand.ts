@@ -75,8 +75,8 @@ export async function untilTime(sim: Simulation, time: Duration): Promise<void> 
   await sim.settled();
 }
 
-export const tryFile: typeof import('./trial/trial.ts').tryFile = async (parts, ...args) =>
-  (await parts.sim.load(() => import('./trial/trial.ts'))).tryFile(parts, ...args);
+export const tryFile: typeof import('../workbench/trial/trial.ts').tryFile = async (parts, ...args) =>
+  (await parts.sim.load(() => import('../workbench/trial/trial.ts'))).tryFile(parts, ...args);
 
 type NodeAccess = typeof import('./node-access.ts');
 const nodeAccess = (sim: Simulation): Promise<NodeAccess> => sim.load(() => import('./node-access.ts'));

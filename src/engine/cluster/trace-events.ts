@@ -2,7 +2,6 @@
 
 import type { ApiServerEvents } from '../apiserver/trace-events.ts';
 import type { CniEvents } from '../cni/trace-events.ts';
-import type { ComparisonEvents } from '../comparison/trace-events.ts';
 import type { ContainerdEvents } from '../containerd/trace-events.ts';
 import type { ControllerEvents } from '../controllers/own/trace-events.ts';
 import type { EtcdEvents } from '../etcd/trace-events.ts';
@@ -12,8 +11,9 @@ import type { KubeletEvents } from '../kubelet/trace-events.ts';
 import type { RuncEvents } from '../runc/trace-events.ts';
 import type { SchedulerEvents } from '../scheduler/trace-events.ts';
 import type { WireEvents } from '../wire/trace-events.ts';
+import type { ComparisonEvents } from '../workbench/comparison/trace-events.ts';
+import type { TrialEvents } from '../workbench/trial/trace-events.ts';
 import type { FaultEvents } from './faults.ts';
-import type { TrialEvents } from './trial/trace-events.ts';
 
 declare module '../trace/events.ts' {
   interface EventData

@@ -2,7 +2,7 @@
 
 import type { Pod } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import { readKinds } from '../../engine/export/fields.ts';
+import { readKinds } from '../../engine/workbench/export/fields.ts';
 import { Analysis } from '../why/analysis.ts';
 import { type Cause, cause, withClue } from '../why/causes/cause.ts';
 import { clue } from '../why/causes/clue.ts';

@@ -2,7 +2,7 @@
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import type { Pod } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import { InputError } from '../../engine/export/shape.ts';
+import { InputError } from '../../engine/workbench/export/shape.ts';
 import { Analysis } from '../why/analysis.ts';
 import type { Answer } from '../why/answer.ts';
 import { ClusterExport } from '../why/cluster-export.ts';

@@ -2,7 +2,12 @@
 import { jsonIfValid } from '../../engine/api/encoding/json-if-valid.ts';
 import { readYaml } from '../../engine/api/go-yaml/read-yaml.ts';
 import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
-import { itemsOf, type PastedDocument, PasteError, readPasted } from '../../engine/export/pasted-yaml.ts';
+import {
+  itemsOf,
+  type PastedDocument,
+  PasteError,
+  readPasted,
+} from '../../engine/workbench/export/pasted-yaml.ts';
 import { BadInput, checkSize, DOCUMENTS_MAX } from './bad-input.ts';
 import { withoutInvalidPlaceholders, withoutMisreadPlaceholders } from './placeholder-syntax.ts';
 

@@ -10,7 +10,7 @@ import {
   priceOf,
   type Side,
   zoneOf,
-} from '../../engine/comparison/figures.ts';
+} from '../../engine/workbench/comparison/figures.ts';
 
 export interface Bill {
   /** The prices of the nodes in use. */

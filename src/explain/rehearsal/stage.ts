@@ -1,7 +1,7 @@
 /** A new cluster with the manifest on it. It records how each workload's fleet changes. */
 import { Cluster, type Pod } from '#engine';
 import type { Event } from '../../engine/api/generated/core-v1.ts';
-import { readKinds } from '../../engine/export/fields.ts';
+import { readKinds } from '../../engine/workbench/export/fields.ts';
 import { type Applied, applyValid } from '../manifest/apply.ts';
 import { causeOfPod, causeOfRejection, exportOf, inManifest } from '../manifest/diagnosis.ts';
 import { prepare } from '../manifest/fit.ts';

@@ -11,9 +11,9 @@ import { type DeepReadonly, isJsonObject, type KubeObject, objectKey } from '../
 import type { PodDisruptionBudget } from '../../engine/api/types/policy-v1.ts';
 import type { PriorityClass } from '../../engine/api/types/scheduling-v1.ts';
 import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
-import { setDefaults } from '../../engine/export/defaults.ts';
-import { type Kinds, type Resource, readKinds } from '../../engine/export/fields.ts';
-import { FieldError, InputError, pick } from '../../engine/export/shape.ts';
+import { setDefaults } from '../../engine/workbench/export/defaults.ts';
+import { type Kinds, type Resource, readKinds } from '../../engine/workbench/export/fields.ts';
+import { FieldError, InputError, pick } from '../../engine/workbench/export/shape.ts';
 import { type ReadConfiguration, readConfiguration } from './configuration.ts';
 
 interface Types {

@@ -1,12 +1,12 @@
 /** Reads a KubeSchedulerConfiguration, without the parts that only the reader's own scheduler can run. */
 
-import { InputError } from '../../engine/export/shape.ts';
 import { loadConfiguration } from '../../engine/scheduler/configuration/configuration.ts';
 import type {
   CompleteConfiguration,
   CompleteProfile,
 } from '../../engine/scheduler/configuration/scheduler-configuration.ts';
 import { Extenders } from '../../engine/scheduler/extenders/extenders.ts';
+import { InputError } from '../../engine/workbench/export/shape.ts';
 
 export interface ReadConfiguration {
   readonly profiles: readonly CompleteProfile[];

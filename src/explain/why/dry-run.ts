@@ -1,7 +1,6 @@
 /** The book's scheduler on a reader's cluster. It looks for nodes, but it doesn't bind or evict anything. */
 import { ApiClient } from '../../engine/api/client/client.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../engine/api/object.ts';
-import { readKinds } from '../../engine/export/fields.ts';
 import { CycleState, type Handle, NodeToStatus } from '../../engine/plugin-api/scheduling/framework.ts';
 import { type NodeInfo, type PodInfo, podInfoOf } from '../../engine/plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
@@ -17,6 +16,7 @@ import type { Profile } from '../../engine/scheduler/framework/profile.ts';
 import { ClaimBinder } from '../../engine/scheduler/volumes/volume-binder.ts';
 import { Simulation } from '../../engine/sim/simulation.ts';
 import { Trace } from '../../engine/trace/trace.ts';
+import { readKinds } from '../../engine/workbench/export/fields.ts';
 import type { Change } from './answer.ts';
 import type { ClusterExport, Stored } from './cluster-export.ts';
 import { defaultProfile } from './configuration.ts';

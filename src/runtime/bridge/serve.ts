@@ -8,7 +8,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Cluster, host } from '#engine';
 import { fileText } from '../../engine/api/encoding/file-text.ts';
-import { filesNextTo } from '../../engine/cluster/program-files.ts';
+import { filesNextTo } from '../../engine/workstation/program-files.ts';
 import { cellErrorFrom } from '../errors/errors.ts';
 import { useProgramDate } from '../host/program-date.ts';
 import type { EngineNames } from '../link/link.ts';

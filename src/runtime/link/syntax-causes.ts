@@ -6,7 +6,7 @@ import { parse } from 'sucrase/dist/parser/index.js';
 import type { Token } from 'sucrase/dist/parser/tokenizer/index.js';
 import { TokenType as tt } from 'sucrase/dist/parser/tokenizer/types.js';
 import * as traverser from 'sucrase/dist/parser/traverser/base.js';
-import { webhookAdvice } from '../../engine/cluster/trial/webhook-advice.ts';
+import { webhookAdvice } from '../../engine/workbench/trial/webhook-advice.ts';
 
 export interface SyntaxMistake {
   readonly line: number;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { fileDecoder } from '../../../src/engine/api/encoding/file-text.ts';
-import { filesNextTo } from '../../../src/engine/cluster/program-files.ts';
+import { filesNextTo } from '../../../src/engine/workstation/program-files.ts';
 
 const text = 'owner: Jürgen\n';
 

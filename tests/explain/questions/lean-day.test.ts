@@ -1,6 +1,6 @@
 /** Both sides of each thing that step 14's goal asks of a day. */
 import { expect, test } from 'vitest';
-import { figuresOf } from '../../../src/engine/comparison/figures.ts';
+import { figuresOf } from '../../../src/engine/workbench/comparison/figures.ts';
 import { isLeanDay } from '../../../src/explain/questions/comparison.ts';
 
 const cluster = {

@@ -11,8 +11,8 @@ import type {
   Pod,
 } from '../../../src/engine/api/generated/core-v1.ts';
 import type { KubeList, KubeObject } from '../../../src/engine/api/object.ts';
-import { readKinds } from '../../../src/engine/export/fields.ts';
 import { bindCompleted, selectedNode } from '../../../src/engine/plugin-api/scheduling/persistent-volumes.ts';
+import { readKinds } from '../../../src/engine/workbench/export/fields.ts';
 import { conditionOf } from '../../../src/explain/questions/pod-state.ts';
 import type { RunningApiServer } from '../../interop/real-api-server.ts';
 

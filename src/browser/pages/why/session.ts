@@ -1,6 +1,6 @@
 /** What the page can ask its worker. The reader's cluster only exists here, in memory. */
 
-import { InputError } from '../../../engine/export/shape.ts';
+import { InputError } from '../../../engine/workbench/export/shape.ts';
 import { Analysis, type ListedPod } from '../../../explain/why/analysis.ts';
 import type { Answer } from '../../../explain/why/answer.ts';
 import { ClusterExport } from '../../../explain/why/cluster-export.ts';

@@ -1,6 +1,6 @@
 /** What a workbench says about a run: its finding, and what the run was tried on. */
 
-import { changeOf } from '../../../engine/comparison/shift.ts';
+import { changeOf } from '../../../engine/workbench/comparison/shift.ts';
 import { count, series } from '../../../explain/words.ts';
 import type { Workbench } from '../../../explain/workbenches.ts';
 import { fileIn } from '../../../runtime/card-text.ts';

@@ -2,8 +2,8 @@
 
 import { toYaml } from '../../../engine/api/encoding/yaml.ts';
 import { readYaml } from '../../../engine/api/go-yaml/read-yaml.ts';
-import { configurationIn, withoutPlugins } from '../../../engine/comparison/configuration.ts';
 import type { SchedulerConfiguration } from '../../../engine/scheduler/configuration/scheduler-configuration.ts';
+import { configurationIn, withoutPlugins } from '../../../engine/workbench/comparison/configuration.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 
 export const CONFIGURATION_FILE = 'scheduler-config.yaml';

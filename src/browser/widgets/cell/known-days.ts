@@ -1,6 +1,6 @@
 /** Hands a large cluster's next run the default scheduler's days from the last ones, which halves its time. */
 import type { Comparison } from '#engine';
-import { KNOWN_DAYS_FILE, knownDaysText } from '../../../engine/comparison/known-days.ts';
+import { KNOWN_DAYS_FILE, knownDaysText } from '../../../engine/workbench/comparison/known-days.ts';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { PageStore } from '../../state/run/page-store.ts';

@@ -1,8 +1,8 @@
 /** Puts a whole export of the reader's cluster into a card's file, with only the fields that scheduling needs. */
 
-import { clusterYamlOf } from '../../../engine/comparison/from-export.ts';
-import { REMOVED_FIELDS } from '../../../engine/export/cluster-yaml.ts';
-import { InputError } from '../../../engine/export/shape.ts';
+import { clusterYamlOf } from '../../../engine/workbench/comparison/from-export.ts';
+import { REMOVED_FIELDS } from '../../../engine/workbench/export/cluster-yaml.ts';
+import { InputError } from '../../../engine/workbench/export/shape.ts';
 import { decodedChunks } from '../../../runtime/bridge/decoded-text.ts';
 import { withFile } from '../../../runtime/card-text.ts';
 import { counted } from '../../base/words/count-words.ts';

@@ -1,5 +1,5 @@
 /** The layout of `kubectl describe`: lines of `Name: value`, each with indented lines below it. */
-import { indentOf } from '../../../engine/export/kubectl-yaml.ts';
+import { indentOf } from '../../../engine/workbench/export/kubectl-yaml.ts';
 
 export class Description {
   readonly name: string;

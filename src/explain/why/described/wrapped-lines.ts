@@ -1,7 +1,7 @@
 /** Joins lines that were wrapped. A terminal breaks them at a fixed column, and an editor breaks them between words. */
 
-import { indentOf } from '../../../engine/export/kubectl-yaml.ts';
-import { WIDTH_MIN, widthOf } from '../../../engine/export/pasted-text.ts';
+import { indentOf } from '../../../engine/workbench/export/kubectl-yaml.ts';
+import { WIDTH_MIN, widthOf } from '../../../engine/workbench/export/pasted-text.ts';
 import { isEventRow } from './event-rows.ts';
 
 /** Text after this many characters isn't the rest of a line, but something else, such as a log. */

@@ -11,7 +11,7 @@ import {
   sentencesIn,
 } from '../../../../src/browser/pages/workbench/words.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { findingsOf } from '../../../../src/engine/comparison/summary.ts';
+import { findingsOf } from '../../../../src/engine/workbench/comparison/summary.ts';
 import { lessonKey, type Workbench, workbenches } from '../../../../src/explain/workbenches.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
 

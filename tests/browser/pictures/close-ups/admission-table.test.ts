@@ -11,7 +11,7 @@ import {
 } from '../../../../src/browser/pictures/close-ups/steps/admission/book-objects.ts';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
-import { manifestsIn } from '../../../../src/engine/cluster/trial/manifest-file.ts';
+import { manifestsIn } from '../../../../src/engine/workbench/trial/manifest-file.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import {
   binding,
@@ -22,7 +22,7 @@ import {
   rule,
   service,
   workload,
-} from '../../../engine/cluster/trial/trial.ts';
+} from '../../../engine/workbench/trial/trial.ts';
 import { draw, programOf, runText } from './play.ts';
 
 async function tableFor(files: Readonly<Record<string, string>>, settings: Settings = { busyDay: true }) {

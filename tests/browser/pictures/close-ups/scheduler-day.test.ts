@@ -23,7 +23,7 @@ import { startersOf } from '../../../../src/build/book/starters.ts';
 import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
 import { cyclesOf } from '../../../../src/explain/questions/scheduling.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
-import { cloudExport } from '../../../engine/comparison/clusters.ts';
+import { cloudExport } from '../../../engine/workbench/comparison/clusters.ts';
 import { recordedProgram } from '../../../released/recordings.ts';
 import { draw, play, programOf, runText } from './play.ts';
 

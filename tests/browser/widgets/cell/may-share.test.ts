@@ -11,9 +11,9 @@ import { finaleAnswer } from '../../../../src/build/book/scheduler-answers.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
 import { goalsOf } from '../../../../src/build/book/step-goals.ts';
 import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
-import { clusterYamlOf } from '../../../../src/engine/comparison/from-export.ts';
+import { clusterYamlOf } from '../../../../src/engine/workbench/comparison/from-export.ts';
 import { splitFiles, withFile } from '../../../../src/runtime/card-text.ts';
-import { cloudExport } from '../../../engine/comparison/clusters.ts';
+import { cloudExport } from '../../../engine/workbench/comparison/clusters.ts';
 import { cases } from '../../../soak.ts';
 
 const MARK = 'hunter2';

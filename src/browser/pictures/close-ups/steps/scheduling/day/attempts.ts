@@ -1,6 +1,6 @@
 /** One day of a comparison as a run of its own, which the close-up of one Pod can read. */
 import type { Comparison, TraceEvent, UntracedWrite } from '#engine';
-import type { AttemptEvent } from '../../../../../../engine/comparison/trace-events.ts';
+import type { AttemptEvent } from '../../../../../../engine/workbench/comparison/trace-events.ts';
 import { nameOf, ofKind, PODS, type Run } from '../../../../../../explain/questions/run.ts';
 
 export const attemptsOf = (run: Run, day: number): string | undefined =>

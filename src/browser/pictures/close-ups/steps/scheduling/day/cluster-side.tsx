@@ -1,6 +1,6 @@
 /** One half of a busy day's drawing. A node is as high as its capacity, and Pods fall into it as blocks. */
 import type { ComponentChildren } from 'preact';
-import type { Side } from '../../../../../../engine/comparison/figures.ts';
+import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { between, mix } from '../../../../clock/motion.ts';
 import { Openable } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';

@@ -1,7 +1,7 @@
 /** What a busy day's drawing has room for: one resource, and nodes with short names. */
 import type { Comparison } from '#engine';
 import { quantityMillis, quantityValue } from '../../../../../../engine/api/quantities.ts';
-import { priceOf, zoneOf } from '../../../../../../engine/comparison/figures.ts';
+import { priceOf, zoneOf } from '../../../../../../engine/workbench/comparison/figures.ts';
 
 type ComparedNode = Comparison['nodes'][number];
 

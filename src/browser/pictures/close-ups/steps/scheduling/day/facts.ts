@@ -1,10 +1,15 @@
 /** What a busy day's picture shows of a comparison: one day's Pods on both sides, and the figures of all days. */
 import type { ComparedDay, Comparison, DayFigures } from '#engine';
-import { meanOf, type Series, type Side, seriesOf } from '../../../../../../engine/comparison/figures.ts';
-import { findingOf, hasMovedPods } from '../../../../../../engine/comparison/finding.ts';
-import { type Member, membersOf } from '../../../../../../engine/comparison/members.ts';
-import { changeOf, type Shift, shiftOf } from '../../../../../../engine/comparison/shift.ts';
-import { ruleNameOf } from '../../../../../../engine/comparison/summary.ts';
+import {
+  meanOf,
+  type Series,
+  type Side,
+  seriesOf,
+} from '../../../../../../engine/workbench/comparison/figures.ts';
+import { findingOf, hasMovedPods } from '../../../../../../engine/workbench/comparison/finding.ts';
+import { type Member, membersOf } from '../../../../../../engine/workbench/comparison/members.ts';
+import { changeOf, type Shift, shiftOf } from '../../../../../../engine/workbench/comparison/shift.ts';
+import { ruleNameOf } from '../../../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
 import { COLUMNS_MAX, type Column, columnsOf, resourcesOf } from './columns.ts';

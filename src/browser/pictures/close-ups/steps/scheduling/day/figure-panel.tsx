@@ -1,7 +1,7 @@
 /** An open figure: its Pods, apps or nodes. It's HTML, so that long reasons wrap and many rows scroll. */
 import type { ComponentChildren } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
-import { shortNumber } from '../../../../../../engine/comparison/figures.ts';
+import { shortNumber } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { VIEW } from '../../../close-up.ts';
 import { PickContext } from '../../../kit/openable.tsx';
 import { type Day, type OpenFigure, viewOf } from './facts.ts';

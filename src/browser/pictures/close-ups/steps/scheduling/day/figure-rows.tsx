@@ -1,7 +1,7 @@
 /** A busy day's figures. On each side, a row has the mean, and a dot for each day if they differ. A higher dot is a larger number. */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
-import { meanOf, type Side, shortNumber } from '../../../../../../engine/comparison/figures.ts';
+import { meanOf, type Side, shortNumber } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import type { Tone } from '../../../../shapes/tone.ts';
 import { VIEW, WIDE } from '../../../close-up.ts';

@@ -1,7 +1,7 @@
 /** Saved work and links can have a program that runs its day on two whole clusters. This reads it as a comparison of one day. */
 import type { Comparison, DayOutcome, Node, Pod } from '#engine';
-import { figuresOf } from '../../../../../../engine/comparison/figures.ts';
 import { podRequests } from '../../../../../../engine/plugin-api/scheduling/pod-requests.ts';
+import { figuresOf } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { ofKind, type Run } from '../../../../../../explain/questions/run.ts';
 import { cyclesOf } from '../../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../../explain/questions/versions.ts';

@@ -1,6 +1,6 @@
 /** The nodes of a larger cluster, as a tile each, zone by zone. A tile fills up with what its Pods request. */
 import type { ComponentChildren } from 'preact';
-import type { Side } from '../../../../../../engine/comparison/figures.ts';
+import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import { Text, widthOf } from '../../../kit/text.tsx';

@@ -1,0 +1,101 @@
+/** What goes into a comparison of two schedulers, and what comes out. */
+import type { Node } from '../../api/generated/core-v1.ts';
+import type { DeepReadonly } from '../../api/object.ts';
+import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
+import type { SchedulerConfiguration } from '../../scheduler/configuration/scheduler-configuration.ts';
+import type { ReaderPlugins } from '../../scheduler/framework/profile.ts';
+import type { Duration } from '../../sim/time.ts';
+
+/** The options of `compareSchedulers`. */
+export interface ComparisonOptions {
+  /**
+   * YAML with Nodes, and with Deployments, StatefulSets or Pods, such as the output of
+   * `kubectl get nodes,pods -A -o yaml`. It can have 200 nodes and 5,000 Pods.
+   */
+  readonly cluster: string;
+  /** Your plugins and your KubeSchedulerConfiguration, as for `new Cluster`. */
+  readonly scheduler?: ReaderPlugins & { readonly config?: string | SchedulerConfiguration };
+  /** Gives every Pod to the configuration's profile with this `schedulerName`, whichever one it asks for. */
+  readonly profile?: string;
+  /** Your own figures, by name. Each function gets the nodes at the end of a day. The table's verdict takes less as better. */
+  readonly figures?: Readonly<Record<string, (nodes: NodeInfo[]) => number>>;
+  /** From 1 to 100. The default is 30. */
+  readonly days?: number;
+  /** Decides each day's order of Pods and nodes. The default is `host.seed`. */
+  readonly seed?: number;
+  /** The time between two Pods. The default is `10ms`. With `0s`, they're all in the queue at once. */
+  readonly interval?: Duration;
+}
+
+/** How a day of a comparison ended, in numbers. */
+export interface DayFigures {
+  /** Pods that didn't fit, or were preempted and didn't come back. */
+  readonly pending: number;
+  /** Pods that a Permit plugin or a scheduling gate holds back. */
+  readonly waiting: number;
+  /** Nodes with a Pod other than those of DaemonSets and static Pods. */
+  readonly nodesInUse: number;
+  readonly emptyNodes: number;
+  /** Apps with several Pods that don't run in two zones, even if that's because a Pod didn't fit. */
+  readonly appsAtRisk: number;
+  /** Apps with several running Pods, all of them in the same zone. */
+  readonly appsInOneZone: number;
+  /** The sum of the label `price` over the nodes in use, if any node has that label. */
+  readonly cost?: number;
+  /** What your own functions returned. */
+  readonly own?: Readonly<Record<string, number>>;
+}
+
+/** What one scheduler did on one day of a comparison. */
+export interface DayOutcome {
+  /** For each of the comparison's `pods`, its node's index in `nodes`, or the reason why it has none. */
+  readonly places: readonly (number | 'pending' | 'waiting')[];
+  /** Why Pods have no node, with indexes into the comparison's `pods`. */
+  readonly unplaced?: readonly { readonly reason: string; readonly pods: readonly number[] }[];
+  readonly figures: DayFigures;
+  /** Whether a custom plugin did more than let every node through, with equal scores. */
+  readonly hasPluginActed: boolean;
+  /** The scheduler's message, if a plugin failed. */
+  readonly error?: string;
+}
+
+/** One day of a comparison, without your rule and with it. */
+export interface ComparedDay {
+  /** Indexes into the comparison's `pods`, in the order of their arrival. */
+  readonly order: readonly number[];
+  readonly without: DayOutcome;
+  readonly with: DayOutcome;
+}
+
+/** The result of `compareSchedulers`. */
+export interface Comparison {
+  readonly nodes: readonly DeepReadonly<Node>[];
+  readonly pods: readonly {
+    /** Such as `default/web-1`. */
+    readonly key: string;
+    /** The name of the Pod's owner, with its namespace unless that's `default`. */
+    readonly app: string;
+    /** As `podRequests` counts them. */
+    readonly requests: Readonly<Record<string, number>>;
+    readonly nodeSelector?: Readonly<Record<string, string>>;
+    /** A DaemonSet's Pod or a static Pod, which stays on its node. */
+    readonly isFixed: boolean;
+    /** The default filters refuse the Pod on the node where it runs, for this reason. It stays there on both sides. */
+    readonly keptBecause?: string;
+    /** The Pod has a volume claim, so it stays in this zone. */
+    readonly diskZone?: string;
+  }[];
+  readonly seed: number;
+  /** A checksum of the cluster, the seed and the interval. Comparisons with the same digest had the same days. */
+  readonly digest: string;
+  /** Whether the configuration changes more than the custom plugins' own settings. */
+  readonly isConfigured: boolean;
+  /** The names of the configuration's profiles that get no Pod. */
+  readonly unusedProfiles?: readonly string[];
+  /** What the rule needs and the cluster file lacks, such as `annotations` or `images`. That part wasn't tested. */
+  readonly missing?: readonly string[];
+  readonly plannedDays: number;
+  readonly days: readonly ComparedDay[];
+  /** Whether the first day ended the same way when it ran once more. Undefined unless all days have run. */
+  readonly repeats?: boolean;
+}

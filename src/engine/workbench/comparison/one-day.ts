@@ -1,0 +1,131 @@
+/** Runs one day on the engine's own scheduler, with its queue, Permit and preemption, but without the rest of a cluster. */
+import { ApiClient } from '../../api/client/client.ts';
+import type { Node, Pod } from '../../api/generated/core-v1.ts';
+import { objectKey } from '../../api/object.ts';
+import { UNSCHEDULABLE_FLUSH_MICROS, UNSCHEDULABLE_MICROS_MAX } from '../../scheduler/queue/queue.ts';
+import { Scheduler } from '../../scheduler/scheduler.ts';
+import { RandomStream } from '../../sim/random.ts';
+import { Simulation } from '../../sim/simulation.ts';
+import { type Micros, micros } from '../../sim/time.ts';
+import type { TraceEvent } from '../../trace/events.ts';
+import { Trace } from '../../trace/trace.ts';
+import { appOf, isFixed } from '../export/owners.ts';
+import type { DayOutcome } from './comparison.ts';
+import { PodStore } from './pod-store.ts';
+import type { Rule } from './rule.ts';
+import type { Workload } from './workload.ts';
+
+export interface DayPlan {
+  readonly seed: number;
+  /** The order in which the scheduler learns about the nodes, which decides ties. */
+  readonly nodes: readonly Node[];
+  /** Indexes into the workload's Pods, in the order of their arrival. */
+  readonly order: readonly number[];
+}
+
+/** If the file says where its Pods run, they arrive app by app. Otherwise, they arrive one by one. */
+export function planDay({ nodes, pods, runsOn }: Workload, seed: number, day: number): DayPlan {
+  const random = new RandomStream(seed, `day ${day}`);
+  const shuffled = <T>(items: readonly T[]): T[] =>
+    items
+      .map((item) => ({ item, lot: random.bits() }))
+      .sort((a, b) => a.lot - b.lot)
+      .map(({ item }) => item);
+  // Controllers create an app's Pods together, and that packs less tightly than single Pods in a random order.
+  const isExport = pods.some((pod, index) => runsOn[index] && !isFixed(pod));
+  const batches = new Map<string | number, number[]>();
+  for (const [index, pod] of pods.entries()) {
+    const key = isExport ? appOf(pod) : index;
+    if (!pod.spec.nodeName && !batches.get(key)?.push(index)) batches.set(key, [index]);
+  }
+  const order = shuffled([...batches.values()]).flat();
+  return { order, nodes: shuffled(nodes), seed: random.bits() };
+}
+
+export interface ScheduledDay extends Omit<DayOutcome, 'figures'> {
+  readonly events: readonly TraceEvent[];
+}
+
+/** The scheduler is done when no Pod has changed for this long, or else after so many rounds. */
+const QUIET = '2s';
+const ROUNDS_MAX = 30;
+/** By then, the scheduler has tried each pending Pod again, even if no event told it to. */
+const RETRY = micros(UNSCHEDULABLE_MICROS_MAX + UNSCHEDULABLE_FLUSH_MICROS);
+const RETRIES_MAX = 5;
+
+export async function scheduleDay(
+  workload: Workload,
+  plan: DayPlan,
+  rule: Rule,
+  interval: Micros,
+): Promise<ScheduledDay> {
+  const sim = new Simulation({ seed: plan.seed });
+  const trace = new Trace(sim);
+  trace.omits = (_actor, kind) => kind.startsWith('queue.');
+  const store = new PodStore(sim, [...plan.nodes, ...workload.others]);
+  for (const pod of workload.pods) if (pod.spec.nodeName) store.put(pod);
+  const scheduler = new Scheduler({
+    ...rule.options,
+    sim,
+    trace,
+    client: new ApiClient(store, 'kube-scheduler'),
+  });
+  const errorOf = (): string | undefined =>
+    trace.ofKind('cycle.failed').find(({ data }) => data.reason === 'SchedulerError')?.data.message;
+  const settle = async (): Promise<number> => {
+    for (let round = 0, seen = -1; seen !== store.revision && round < ROUNDS_MAX; round++) {
+      seen = store.revision;
+      await sim.sleep(QUIET);
+    }
+    return [...store.pods.values()].filter(({ spec }) => !spec.nodeName).length;
+  };
+  await sim.call('compareSchedulers(…)', async () => {
+    await scheduler.start();
+    for (const index of plan.order) {
+      const pod = workload.pods[index] as Pod;
+      store.put({ ...pod, spec: { ...pod.spec, schedulerName: rule.profileOf(pod) } });
+      if (interval > 0) await sim.sleep(interval);
+    }
+    // A Pod that a retry places may be the one that another Pod needs.
+    let [before, left] = [Number.POSITIVE_INFINITY, await settle()];
+    for (let retry = 0; left > 0 && left < before && retry < RETRIES_MAX && !errorOf(); retry++) {
+      await sim.sleep(RETRY);
+      [before, left] = [left, await settle()];
+    }
+  });
+  const error = errorOf();
+  return {
+    ...placesOf(workload, store, trace),
+    events: trace.events,
+    hasPluginActed: rule.hasActed(trace),
+    ...(error && { error }),
+  };
+}
+
+/** A Pod didn't fit if its last attempt found no node. Any other Pod without a node is held back. */
+function placesOf(
+  { nodes, pods }: Workload,
+  store: PodStore,
+  trace: Trace,
+): Pick<DayOutcome, 'places' | 'unplaced'> {
+  const unfit = new Set<string>();
+  const messages = new Map<string, string>();
+  for (const { kind, data } of trace.ofKind('cycle.started', 'pod.assumed', 'cycle.failed'))
+    if (kind === 'cycle.failed') messages.set(data.pod, data.message);
+    else if (kind === 'cycle.started') unfit.add(data.pod);
+    else unfit.delete(data.pod);
+  const indexes = new Map(nodes.map(({ metadata }, index) => [metadata.name, index]));
+  const unplaced = new Map<string, number[]>();
+  const places = pods.map(objectKey).map((key, index) => {
+    const pod = store.pods.get(key);
+    const node = indexes.get(pod?.spec.nodeName);
+    if (node !== undefined) return node;
+    const reason = pod ? (messages.get(key) ?? HELD_BACK) : PREEMPTED;
+    unplaced.set(reason, [...(unplaced.get(reason) ?? []), index]);
+    return !pod || unfit.has(key) ? 'pending' : 'waiting';
+  });
+  return { places, unplaced: [...unplaced].map(([reason, list]) => ({ reason, pods: list })) };
+}
+
+const HELD_BACK = 'A scheduling gate or a plugin holds it back.';
+const PREEMPTED = "It was preempted, and didn't come back.";

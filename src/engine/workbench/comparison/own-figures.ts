@@ -1,0 +1,27 @@
+/** Calls the reader's own figures with the nodes at the end of a day. */
+import { NodeInfo, podInfoOf } from '../../plugin-api/scheduling/node-info.ts';
+import { host } from '../../sim/host.ts';
+import type { ComparisonOptions, DayOutcome } from './comparison.ts';
+import type { Workload } from './workload.ts';
+
+export type Figures = NonNullable<ComparisonOptions['figures']>;
+
+export function measure(
+  figures: Figures,
+  workload: Workload,
+  { places }: Pick<DayOutcome, 'places'>,
+): Record<string, number> {
+  const entries = Object.entries(figures).map(([name, figure]) => {
+    const nodes = workload.nodes.map((node) => new NodeInfo(node));
+    for (const [index, pod] of workload.pods.entries()) {
+      const node = nodes[Number(places[index])];
+      node?.addPod({ ...podInfoOf(pod), pod: { ...pod, spec: { ...pod.spec, nodeName: node.name } } });
+    }
+    host.entering(name);
+    const value = figure(nodes);
+    if (!Number.isFinite(value))
+      throw new TypeError(`The figure "${name}" returned ${String(value)}, but it has to return a number.`);
+    return [name, value];
+  });
+  return Object.fromEntries(entries);
+}

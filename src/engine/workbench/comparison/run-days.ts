@@ -1,0 +1,151 @@
+/** Runs a comparison's days, and reports each one in a trace as soon as it's over. */
+import { deepEqual, deepFreeze, objectKey } from '../../api/object.ts';
+import {
+  anything,
+  callback,
+  duration,
+  number,
+  options,
+  recordOf,
+  shape,
+  string,
+} from '../../api/validation/shapes.ts';
+import type { Displayable } from '../../display/display.ts';
+import { podInfoOf } from '../../plugin-api/scheduling/node-info.ts';
+import { host } from '../../sim/host.ts';
+import { Simulation } from '../../sim/simulation.ts';
+import { parseDuration } from '../../sim/time.ts';
+import type { TraceEvent } from '../../trace/events.ts';
+import { Trace } from '../../trace/trace.ts';
+import { readClusterFile } from '../export/cluster-file.ts';
+import { isTrimmed } from '../export/cluster-yaml.ts';
+import { appOf, checksum, isFixed } from '../export/owners.ts';
+import type { ComparedDay, Comparison, ComparisonOptions, DayOutcome } from './comparison.ts';
+import { figuresOf } from './figures.ts';
+import { fromFile } from './from-file.ts';
+import { withKeptPods } from './kept-pods.ts';
+import { knownDays } from './known-days.ts';
+import { missingForCode, missingForConfiguration } from './missing-fields.ts';
+import { notesOn, notesOnFile } from './notes.ts';
+import { planDay, type ScheduledDay, scheduleDay } from './one-day.ts';
+import { measure } from './own-figures.ts';
+import { Rule } from './rule.ts';
+import { countsOf, findingsOf } from './summary.ts';
+import { type Workload, workloadOf } from './workload.ts';
+
+const checkComparison = options<ComparisonOptions>(
+  {
+    cluster: string,
+    scheduler: anything,
+    profile: string,
+    figures: recordOf(callback),
+    days: shape(
+      'a whole number from 1 to 100',
+      (days) => Number.isInteger(days) && Number(days) >= 1 && Number(days) <= 100,
+    ),
+    seed: number,
+    interval: duration,
+  },
+  'cluster',
+);
+
+/** The trace has the scheduler's attempts until it has covered this many pairs of a Pod and a node. */
+const TRACED_PAIRS_MAX = 30_000;
+
+export async function runDays(
+  given: ComparisonOptions,
+): Promise<Comparison & Displayable & { readonly findings: Displayable }> {
+  checkComparison(given, 'options');
+  const { scheduler = {}, figures = {}, days: plannedDays = 30, seed = host.seed } = given;
+  const interval = parseDuration(given.interval ?? '10ms');
+  const workload = await withKeptPods(fromFile(given.cluster, () => readWorkload(given.cluster)));
+  const [standard, rule] = [new Rule(), fromFile(scheduler.config, () => new Rule(scheduler, given.profile))];
+  const digest = checksum(JSON.stringify([workload, seed, interval]));
+  const { nodes } = workload;
+  const used = new Set(workload.pods.filter(({ spec }) => !spec.nodeName).map((pod) => rule.profileOf(pod)));
+  const isChosen = rule.schedulerNames.includes(given.profile ?? '');
+  const missing = new Set([
+    ...missingForConfiguration(rule, workload),
+    ...(isTrimmed(given.cluster)
+      ? await missingForCode(rule, figures, workload, planDay(workload, seed, 0))
+      : []),
+  ]);
+  const start = deepFreeze({
+    nodes,
+    pods: podsOf(workload),
+    seed,
+    digest,
+    isConfigured: rule.isConfigured,
+    unusedProfiles: isChosen ? [] : rule.schedulerNames.filter((name) => !used.has(name)),
+    ...(missing.size > 0 && { missing: [...missing] }),
+    plannedDays,
+  });
+  for (const note of notesOn(start)) host.note(note);
+  if (rule.refusal)
+    host.note(
+      `A real kube-scheduler wouldn't start, because of a setting that a day doesn't use: ${rule.refusal}`,
+    );
+  if (isChosen)
+    host.note(`Every Pod goes to the profile ${given.profile}, because of the option \`profile\`.`);
+  const trace = new Trace(new Simulation());
+  const emit = trace.emitter('kube-scheduler');
+  host.traceCreated?.(trace);
+  emit('comparison.started', 14, start);
+
+  const outcomeOf = ({
+    events: _,
+    ...day
+  }: Omit<ScheduledDay, 'events'> & { events?: unknown }): DayOutcome => ({
+    ...day,
+    figures: { ...figuresOf(start, day.places), own: measure(figures, workload, day) },
+  });
+  const known = knownDays(digest);
+  const days: ComparedDay[] = [];
+  while (days.length < plannedDays && !days.at(-1)?.with.error) {
+    const plan = planDay(workload, seed, days.length);
+    const without = outcomeOf(known[days.length] ?? (await scheduleDay(workload, plan, standard, interval)));
+    const scheduled = await scheduleDay(workload, plan, rule, interval);
+    const day = deepFreeze({ order: plan.order, without, with: outcomeOf(scheduled) });
+    days.push(day);
+    const isTraced = days.length * nodes.length * plan.order.length <= TRACED_PAIRS_MAX;
+    emit('comparison.day', 14, { ...day, ...(isTraced && { attempts: attemptsIn(scheduled.events) }) });
+    await host.checkpoint?.();
+  }
+
+  const again = days.at(-1)?.with.error
+    ? undefined
+    : await scheduleDay(workload, planDay(workload, seed, 0), rule, interval);
+  const end = again ? { repeats: deepEqual(again.places, days[0]?.with.places) } : {};
+  if (end.repeats === false)
+    host.note(
+      'Day 1 ended differently when it ran again, so your plugin uses random numbers, or remembers earlier days. Keep its state inside `create`, which is called again for each day.',
+    );
+  emit('comparison.ended', 14, end);
+  const comparison: Comparison = { ...start, days, ...end };
+  return {
+    ...comparison,
+    view: () => countsOf(comparison),
+    findings: { view: () => findingsOf(comparison) },
+  };
+}
+
+function readWorkload(text: string): Workload {
+  const file = readClusterFile(text);
+  for (const note of notesOnFile(file)) host.note(note);
+  return workloadOf(file);
+}
+
+const podsOf = ({ pods, kept, diskZones }: Workload): Comparison['pods'] =>
+  pods.map((pod, index) => ({
+    key: objectKey(pod),
+    app: appOf(pod),
+    requests: Object.fromEntries(podInfoOf(pod).requests),
+    ...(pod.spec.nodeSelector && { nodeSelector: pod.spec.nodeSelector }),
+    isFixed: isFixed(pod),
+    ...(kept[index] && { keptBecause: kept[index] }),
+    ...(diskZones[index] && { diskZone: diskZones[index] }),
+  }));
+
+/** One string is much quicker to send to a page than thousands of objects, of which it opens a few. */
+const attemptsIn = (events: readonly TraceEvent[]): string =>
+  JSON.stringify(events.map(({ kind, data }) => ({ kind, data })));

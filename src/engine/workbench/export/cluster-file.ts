@@ -1,0 +1,238 @@
+/** Reads a comparison's cluster file, and checks the fields that scheduling needs. An export keeps only those. */
+
+import { isJsonObject, type KubeObject, objectKey } from '../../api/object.ts';
+import { type Kinds, labelSelector, readKinds, requirements, texts } from './fields.ts';
+import { allFields } from './kubectl-yaml.ts';
+import { PasteError, parseYamlOrJson, readPasted } from './pasted-yaml.ts';
+import { FieldError, type Fields, InputError, pick, type Shape } from './shape.ts';
+import { unknownFieldsOf } from './unknown-fields.ts';
+import { type ObjectSink, YamlObjects } from './yaml-objects.ts';
+
+export const NODES_MAX = 200;
+export const PODS_MAX = 5_000;
+
+const labels: Shape = { '*': 'text' };
+const quantities: Shape = { '*': 'quantity' };
+const nodeTerm: Shape = { matchExpressions: requirements, matchFields: requirements };
+const podTerm: Shape = {
+  labelSelector,
+  namespaceSelector: labelSelector,
+  namespaces: ['text'],
+  topologyKey: 'text',
+};
+const podAffinity: Shape = {
+  requiredDuringSchedulingIgnoredDuringExecution: [podTerm],
+  preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 'number', podAffinityTerm: podTerm }],
+};
+const container: Shape = {
+  ...texts('name', 'restartPolicy'),
+  resources: { requests: quantities, limits: quantities },
+  ports: [{ ...texts('hostIP', 'protocol'), hostPort: 'number', containerPort: 'number' }],
+};
+const exported = (kind: string): Fields => readKinds.get(kind)?.fields ?? {};
+const {
+  resourceClaims: _claims,
+  readinessGates: _gates,
+  ...exportedSpec
+} = exported('Pod')['spec'] as Fields;
+const podSpec: Fields = {
+  ...exportedSpec,
+  volumes: [{ name: 'text', persistentVolumeClaim: {} }],
+  containers: [container],
+  initContainers: [container],
+  affinity: {
+    nodeAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [nodeTerm] },
+      preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 'number', preference: nodeTerm }],
+    },
+    podAffinity,
+    podAntiAffinity: podAffinity,
+  },
+};
+const metadata: Fields = {
+  ...texts('name', 'namespace', 'creationTimestamp', 'deletionTimestamp'),
+  labels,
+  ownerReferences: [{ ...texts('apiVersion', 'kind', 'name'), controller: 'boolean' }],
+};
+const template: Shape = { metadata: { labels }, spec: podSpec };
+const owner: Fields = { spec: { replicas: 'number', selector: labelSelector, template } };
+
+/** The fields that an export keeps. */
+export const clusterKinds: Kinds = new Map(
+  Object.entries<Fields>({
+    Node: {
+      ...exported('Node'),
+      status: { allocatable: quantities, capacity: quantities, declaredFeatures: ['text'] },
+    },
+    Pod: { spec: podSpec, status: texts('phase') },
+    Deployment: owner,
+    ReplicaSet: owner,
+    StatefulSet: owner,
+    DaemonSet: { spec: { selector: labelSelector, template } },
+    Job: { spec: { parallelism: 'number', template }, status: texts('completionTime') },
+    Namespace: {},
+    Service: exported('Service'),
+    PriorityClass: exported('PriorityClass'),
+    PodDisruptionBudget: exported('PodDisruptionBudget'),
+  }).map(([kind, fields]) => [kind, { fields: { ...texts('apiVersion', 'kind'), ...fields, metadata } }]),
+);
+
+/** An export loses these, but the scheduler or the comparison reads them if they're typed in. */
+const typedFields: Fields = {
+  metadata: { annotations: labels },
+  spec: { containers: [texts('image')], template: { spec: { containers: [texts('image')] } } },
+  status: { images: [{ names: ['text'], sizeBytes: 'number' }] },
+};
+
+/** A mistake in the cluster file. */
+export class ClusterFileError extends InputError {
+  /** Where the object with the mistake starts. */
+  readonly line: number;
+  /** The path of the field with the mistake, if there is one. */
+  readonly path: readonly string[];
+
+  constructor(line: number, message: string, path: readonly string[] = []) {
+    super(message);
+    this.line = line;
+    this.path = path;
+  }
+}
+
+export const tooLarge = (line: number): Error =>
+  new ClusterFileError(
+    line,
+    'A comparison can have up to 200 nodes and 5,000 Pods, and this cluster has more. Try one node pool, or fewer namespaces.',
+  );
+
+export class ClusterFile implements ObjectSink {
+  readonly kinds: Kinds = clusterKinds;
+  /** Each object, and the line that it starts on. */
+  readonly objects: Map<KubeObject, number> = new Map();
+  readonly skippedKinds: Set<string> = new Set();
+  /** The path of each unknown field, and the objects that have it, such as `the Deployment web`. */
+  readonly unknownFields: Map<string, string[]> = new Map();
+  readonly #names = new Set<string>();
+  #nodes = 0;
+  #pods = 0;
+  readonly #keepsAll: boolean;
+
+  /** @param keeps which fields of an object to keep */
+  constructor(keeps: 'all' | 'needed') {
+    this.#keepsAll = keeps === 'all';
+  }
+
+  add(value: unknown, itemKind?: string, line = 1): void {
+    if (Array.isArray(value)) for (const item of value) this.add(item, itemKind, line);
+    if (!isJsonObject(value)) return;
+    const kind = typeof value['kind'] === 'string' ? value['kind'] : itemKind;
+    if (!kind) throw new ClusterFileError(line, 'This object has no `kind`. Was the file edited or cut off?');
+    if ('items' in value) return this.add(value['items'], kind.replace(/List$/, ''), line);
+    const fields = clusterKinds.get(kind)?.fields;
+    if (!fields) return void this.skippedKinds.add(kind);
+    const name = isJsonObject(value['metadata']) && value['metadata']['name'];
+    if (!name) throw new ClusterFileError(line, `This ${kind} needs a \`metadata.name\`.`);
+    for (const path of this.#keepsAll ? unknownFieldsOf(value, kind) : []) {
+      const object = `the ${kind} ${name}`;
+      if (!this.unknownFields.get(path)?.push(object)) this.unknownFields.set(path, [object]);
+    }
+    try {
+      const needed = pick(value, fields);
+      const object = this.#keepsAll ? overlaid(overlaid(value, needed), pick(value, typedFields)) : needed;
+      this.#keep({ ...(object as KubeObject), kind }, line);
+    } catch (error) {
+      if (!(error instanceof FieldError)) throw error;
+      throw new ClusterFileError(
+        line,
+        `In the ${kind} ${name}, \`${error.path.join('.')}\` ${error.message}.`,
+        error.path,
+      );
+    }
+  }
+
+  #keep(object: KubeObject, line: number): void {
+    const { kind, metadata } = object;
+    if (hasEnded(object)) return;
+    const name = `${kind} ${metadata.namespace ?? 'default'}/${metadata.name}`;
+    if (this.#names.has(name))
+      throw new ClusterFileError(
+        line,
+        `There's already a ${kind} called ${metadata.name}. Give this one another name.`,
+      );
+    this.#names.add(name);
+    if (kind === 'Node' && ++this.#nodes > NODES_MAX) throw tooLarge(line);
+    if (kind === 'Pod' && ++this.#pods > PODS_MAX) throw tooLarge(line);
+    this.objects.set(object, line);
+  }
+
+  ofKind<T>(...wanted: string[]): T[] {
+    return [...this.objects.keys()].filter(({ kind }) => wanted.includes(kind)) as T[];
+  }
+}
+
+const hasEnded = ({
+  metadata,
+  status,
+}: Partial<KubeObject> & { status?: { phase?: string; completionTime?: string } }): boolean =>
+  Boolean(
+    metadata?.deletionTimestamp ||
+      status?.completionTime ||
+      ['Succeeded', 'Failed'].includes(status?.phase ?? ''),
+  );
+
+/** A value without its nulls, and with the checked fields of `picked` in place of its own. */
+function overlaid(value: unknown, picked: unknown): unknown {
+  if (Array.isArray(value)) return value.map((item, index) => overlaid(item, Object(picked)[index]));
+  if (!isJsonObject(value)) return picked ?? value;
+  const fields = Object.entries(value).map(([key, field]) => [
+    key,
+    overlaid(field, Object.hasOwn(picked ?? {}, key) ? Object(picked)[key] : undefined),
+  ]);
+  return Object.fromEntries(fields.filter(([, field]) => field !== null));
+}
+
+/** A shorter file goes through the full parser, which finds every mistake. */
+const LARGE_FROM = 30_000;
+
+/** Throws a ClusterFileError if the text has a mistake, or is beyond the limits. */
+export function readClusterFile(text: string): ClusterFile {
+  const file = new ClusterFile('all');
+  try {
+    const parse = text.length > LARGE_FROM ? quickParser() : parseYamlOrJson;
+    for (const { value, text: own, firstLine } of readPasted(text, parse))
+      file.add(
+        value,
+        undefined,
+        firstLine - 1 + own.slice(0, own.search(/^ *[^\s#]/m) + 1).split('\n').length,
+      );
+  } catch (error) {
+    throw error instanceof PasteError ? new ClusterFileError(error.line, error.message) : error;
+  }
+  return file;
+}
+
+const wholeKinds: Kinds = new Map([...clusterKinds.keys()].map((kind) => [kind, { fields: allFields }]));
+
+/**
+ * Reads a List one item at a time, with the shortcut for what kubectl prints. Once it has seen too many nodes or Pods,
+ * it skips the rest of the file, which `ClusterFile` is going to refuse.
+ */
+function quickParser(): (text: string) => unknown {
+  // These have names, because a text in a code fence is parsed twice.
+  const seen = { Node: new Set<string>(), Pod: new Set<string>() };
+  const isFull = (): boolean => seen.Node.size > NODES_MAX || seen.Pod.size > PODS_MAX;
+  return (text) => {
+    if (isFull()) return null;
+    const values: unknown[] = [];
+    const add = (value: unknown): void => {
+      values.push(value);
+      const object = Object(value) as KubeObject;
+      if ((object.kind === 'Node' || object.kind === 'Pod') && object.metadata && !hasEnded(object))
+        seen[object.kind].add(objectKey(object));
+    };
+    const objects = new YamlObjects({ kinds: wholeKinds, add }, true);
+    if (/^\s*[{[]/.test(text)) add(parseYamlOrJson(text));
+    else for (const line of text.split('\n')) if (!isFull()) objects.line(line);
+    if (!isFull()) objects.end();
+    return values.length > 1 ? values : values[0];
+  };
+}

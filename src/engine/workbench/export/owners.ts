@@ -1,0 +1,91 @@
+/** Makes the Pods of a Deployment, a StatefulSet, a Job or a DaemonSet, as their controllers would. */
+import type { Node, Pod } from '../../api/generated/core-v1.ts';
+import { deepCopy, type KubeObject } from '../../api/object.ts';
+import { matchesRequiredNodeAffinity } from '../../plugin-api/scheduling/node-affinity.ts';
+import { findUntoleratedTaint } from '../../plugin-api/scheduling/taints.ts';
+import { RandomStream } from '../../sim/random.ts';
+import { ClusterFileError, PODS_MAX, tooLarge } from './cluster-file.ts';
+
+export const OWNER_KINDS: readonly string[] = ['Deployment', 'ReplicaSet', 'StatefulSet', 'Job', 'DaemonSet'];
+
+/** An owner's annotation with a line for each of its Pods: the name, the node or `-`, and maybe the creationTimestamp. */
+export const LISTED_PODS = 'one-pod/pods';
+
+export interface Owner extends KubeObject {
+  spec?: { replicas?: number; parallelism?: number; selector?: object; template?: Partial<Pod> };
+}
+
+export const ownerOf = ({ metadata }: KubeObject): { kind: string; name: string } | undefined =>
+  metadata.ownerReferences?.find(({ controller }) => controller) ?? metadata.ownerReferences?.[0];
+
+export const isFixed = (pod: Pod): boolean => ['DaemonSet', 'Node'].includes(ownerOf(pod)?.kind ?? '');
+
+export const inNamespace = ({ metadata: { namespace = 'default' } }: KubeObject, name = ''): string =>
+  namespace === 'default' ? name : `${namespace}/${name}`;
+
+/** A Pod's app is its owner. A Deployment names its ReplicaSets after itself and a hash, which is left out. */
+export function appOf(pod: Pod): string {
+  const { name, labels = {} } = pod.metadata;
+  const owner = ownerOf(pod)?.name.replace(`-${labels['pod-template-hash']}`, '');
+  return inNamespace(pod, owner ?? labels['app'] ?? labels['app.kubernetes.io/name'] ?? name);
+}
+
+export const checksum = (text: string): string => new RandomStream(0, text).hex(8);
+
+/** The names of the nodes on which a DaemonSet with this template runs. */
+export const daemonNodes = (template: Pod, nodes: readonly Node[]): string[] =>
+  nodes
+    .filter(({ metadata: { name = '', labels = {} }, spec }) => {
+      // The controller adds tolerations for a node's conditions, and for a cordon.
+      const taints = (spec?.taints ?? []).filter(({ key }) => !key?.startsWith('node.kubernetes.io/'));
+      return (
+        matchesRequiredNodeAffinity(template, { name, labels }) &&
+        !findUntoleratedTaint(taints, template.spec.tolerations)
+      );
+    })
+    .map(({ metadata }) => metadata.name ?? '');
+
+/** @param keys the names that are taken. The new Pods' names are added. */
+export function podsOf(owner: Owner, nodes: readonly Node[], keys: Set<string>, line = 1): Pod[] {
+  const { name, namespace = 'default' } = owner.metadata;
+  const { template } = owner.spec ?? {};
+  if (!template?.spec?.containers?.length)
+    throw new ClusterFileError(line, `The ${owner.kind} ${name} needs \`spec.template.spec.containers\`.`);
+  const listed = listedPods(owner, nodes);
+  const { parallelism = 1, replicas = parallelism } =
+    owner.kind === 'DaemonSet' ? { replicas: listed.length } : (owner.spec ?? {});
+  if (!Number.isInteger(replicas) || replicas < 0)
+    throw new ClusterFileError(
+      line,
+      `In the ${owner.kind} ${name}, \`replicas\` should be 0 or a larger whole number.`,
+    );
+  if (keys.size + replicas > PODS_MAX) throw tooLarge(line);
+  const kind = owner.kind === 'Deployment' ? 'ReplicaSet' : owner.kind;
+  const ownerReferences = [
+    { apiVersion: kind === 'Job' ? 'batch/v1' : 'apps/v1', kind, name, controller: true },
+  ];
+  const labels = {
+    ...(owner.kind === 'Deployment' && { 'pod-template-hash': checksum(`${name}`) }),
+    ...template.metadata?.labels,
+  };
+  const shared = { ...template.metadata, uid: undefined, namespace, labels, ownerReferences };
+  let number = kind === 'StatefulSet' ? 0 : 1;
+  return Array.from({ length: replicas }, (_, index) => {
+    let [own = '', nodeName, creationTimestamp] = listed[index] ?? [];
+    while (!own || keys.has(inNamespace(owner, own))) own = `${name}-${number++}`;
+    keys.add(inNamespace(owner, own));
+    return deepCopy<Pod>({
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { ...shared, name: own, ...(creationTimestamp && { creationTimestamp }) },
+      spec: { ...template.spec, ...(nodeName && { nodeName }) },
+    } as unknown as Pod);
+  });
+}
+
+function listedPods(owner: Owner, nodes: readonly Node[]): string[][] {
+  const lines = owner.metadata.annotations?.[LISTED_PODS]?.split('\n').filter((line) => line.trim());
+  if (lines) return lines.map((line) => line.trim().split(/\s+/));
+  if (owner.kind !== 'DaemonSet') return [];
+  return daemonNodes(owner.spec?.template as Pod, nodes).map((node) => ['', node]);
+}

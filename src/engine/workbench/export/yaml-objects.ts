@@ -1,0 +1,91 @@
+/** Splits YAML into documents, and a large List into its items, so that only one object is parsed at a time. */
+import { readYaml } from '../../api/go-yaml/read-yaml.ts';
+import type { Kinds } from './fields.ts';
+import { indentOf, isDash, isEmpty, readKubectlYaml } from './kubectl-yaml.ts';
+import { InputError } from './shape.ts';
+
+/** Takes the objects of a file, each with the line that it starts on. */
+export interface ObjectSink {
+  readonly kinds: Kinds;
+  add(value: unknown, itemKind?: string, line?: number): void;
+}
+
+interface Part {
+  readonly firstLine: number;
+  readonly lines: string[];
+}
+
+export class YamlObjects {
+  readonly #cluster: ObjectSink;
+  readonly #isLarge: boolean;
+  #lineNumber = 0;
+  #document: Part | undefined;
+  #firstKey: string | undefined;
+  #item: Part | undefined;
+  #inItems = false;
+  #itemIndent: number | undefined;
+
+  /** @param isLarge if not, the full parser gets whole documents, and so it finds every mistake */
+  constructor(cluster: ObjectSink, isLarge: boolean) {
+    this.#cluster = cluster;
+    this.#isLarge = isLarge;
+  }
+
+  line(line: string): void {
+    this.#lineNumber++;
+    if (this.#inItems && this.#itemLine(line)) return;
+    if (/^(?:---|\.\.\.)(?:\s|$)|^%YAML/.test(line)) {
+      this.end();
+      if (/^---\s+[{[]/.test(line)) this.#documentLine(line.slice(3));
+    } else if (this.#document || !isEmpty(line, indentOf(line))) this.#documentLine(line);
+  }
+
+  end(): void {
+    this.#endItem();
+    if (this.#document) this.#cluster.add(this.#parse(this.#document), undefined, this.#document.firstLine);
+    this.#document = undefined;
+    this.#firstKey = undefined;
+  }
+
+  #documentLine(line: string): void {
+    const key = /^(?:apiVersion|kind):/.exec(line)?.[0];
+    // Output that was appended with `>>` has no `---` in front.
+    if (key && key === this.#firstKey) this.end();
+    this.#firstKey ??= key;
+    this.#document ??= { firstLine: this.#lineNumber, lines: [] };
+    this.#document.lines.push(line);
+    this.#inItems = this.#isLarge && /^items:\s*$/.test(line);
+    this.#itemIndent = undefined;
+  }
+
+  /** Takes a line after `items:`. Returns false if the items have ended. */
+  #itemLine(line: string): boolean {
+    const indent = indentOf(line);
+    if (isEmpty(line, indent) || indent > (this.#itemIndent ??= indent)) {
+      this.#item?.lines.push(line);
+      return true;
+    }
+    this.#endItem();
+    this.#inItems = isDash(line, indent);
+    if (this.#inItems) this.#item = { firstLine: this.#lineNumber, lines: [line.replace('-', ' ')] };
+    return this.#inItems;
+  }
+
+  #endItem(): void {
+    if (this.#item) this.#cluster.add(this.#parse(this.#item), undefined, this.#item.firstLine);
+    this.#item = undefined;
+  }
+
+  #parse({ lines, firstLine }: Part): unknown {
+    const quick = this.#isLarge ? readKubectlYaml(lines, this.#cluster.kinds) : undefined;
+    // The copy has strings of its own. Slices would keep the whole file in memory.
+    if (quick) return JSON.parse(JSON.stringify(quick));
+    try {
+      return readYaml(`${lines.join('\n')}\n`).value;
+    } catch (error) {
+      // The rest of the parser's message can quote the file.
+      const line = firstLine - 1 + Number(/^yaml: line (\d+)/.exec((error as Error).message)?.[1] ?? 1);
+      throw new InputError(`The YAML isn't valid near line ${line}. Was the file edited or cut off?`);
+    }
+  }
+}

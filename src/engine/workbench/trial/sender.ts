@@ -1,0 +1,319 @@
+/** Sends a trial's requests, and marks each one in the trace. */
+import type { ApiRequest, Transport } from '../../api/client/client.ts';
+import { utf8 } from '../../api/encoding/utf8.ts';
+import { isJsonObject, type KubeObject } from '../../api/object.ts';
+import { patchSchema } from '../../api/patch/patch-schema.ts';
+import type { ApiStatus } from '../../api/status.ts';
+import { LAST_APPLIED, withLastApplied } from '../../kubectl/apply/last-applied.ts';
+import { threeWayPatch } from '../../kubectl/apply/three-way-patch.ts';
+import { impersonation } from '../../kubectl/clientcmd/identity.ts';
+import { CommandError } from '../../kubectl/errors/errors.ts';
+import {
+  apiVersionOf,
+  kindName,
+  type ResourceType,
+  resourcePath,
+  resourceTypes,
+} from '../../kubectl/resource/resources.ts';
+import type { Emit, Trace } from '../../trace/trace.ts';
+import { SETUP_USER } from './access.ts';
+import { withoutAssignedField } from './assigned-fields.ts';
+import { errorIn, type Manifest } from './manifest-file.ts';
+import type { TrialParts } from './parts.ts';
+import type { SendOptions, TrialRequest } from './send-options.ts';
+
+/** Without a user, that's the administrator. The rules don't see the requests of `assumed` and `policy`. */
+export type Who = 'assumed' | 'policy' | Pick<SendOptions, 'user' | 'groups' | 'extra'>;
+
+export interface Place {
+  readonly type: ResourceType;
+  readonly namespace: string;
+  readonly collection: string;
+  /** Empty if the API server still has to generate the name. */
+  readonly path: string;
+}
+
+export interface Reply {
+  readonly operation: TrialRequest;
+  /** The id of the request's `manifest.sent`. */
+  readonly sent?: number;
+  readonly refusal?: ApiStatus | undefined;
+  readonly body?: KubeObject;
+}
+
+const STRICT = { fieldValidation: 'Strict' };
+/** The limit for all of an object's annotations. */
+const ANNOTATIONS_BYTES_MAX = 256 * 1024;
+/** Other objects need what a controller does for these kinds, such as a quota's `status`. */
+const NEEDS_CONTROLLER = ['CustomResourceDefinition', 'Namespace', 'ResourceQuota'];
+
+export class Sender {
+  readonly parts: TrialParts;
+  readonly transport: Transport;
+  readonly emit: Emit;
+  /** What there is to print, line by line. */
+  readonly output: string[] = [];
+  /** The paths of the objects that the reader has created, with the last manifest that was accepted for each. */
+  readonly #own: Map<string, KubeObject | undefined>;
+  #setup: Transport | undefined;
+
+  constructor(parts: TrialParts, transport: Transport) {
+    this.parts = parts;
+    this.transport = transport;
+    this.emit = parts.trace.emitter('program');
+    this.#own = createdIn(parts.trace);
+  }
+
+  note({ file }: Pick<Manifest, 'file'>, line: number, message: string, isWarning = false): void {
+    const text = `${isWarning ? `Warning: ${file}, line ${line}` : 'Note'}: ${message}`;
+    if (this.output.includes(text)) return;
+    this.emit('manifest.noted', 9, { file, line, message, isWarning });
+    this.output.push(text);
+  }
+
+  /** Throws a FileError if the cluster doesn't have the kind, or if no path can hold the name. */
+  placeOf(manifest: Manifest): Place {
+    const { apiVersion, kind, metadata } = manifest.object;
+    const type = this.typeOf(manifest.object);
+    if (!type) {
+      const other = resourceTypes.find((each) => each.kind === kind);
+      const advice = other ? `Use ${apiVersionOf(other)}.` : 'Check the spelling of both.';
+      throw errorIn(manifest, 'kind', `This cluster has no kind ${kind} in ${apiVersion}. ${advice}`);
+    }
+    const namespace = type.namespaced ? metadata.namespace || 'default' : '';
+    try {
+      const path = metadata.name ? resourcePath({ type, name: metadata.name }, namespace) : '';
+      return { type, namespace, collection: resourcePath({ type }, namespace), path };
+    } catch (error) {
+      throw error instanceof CommandError ? errorIn(manifest, 'metadata', error.message) : error;
+    }
+  }
+
+  typeOf({ apiVersion, kind }: Pick<KubeObject, 'apiVersion' | 'kind'>): ResourceType | undefined {
+    const builtIn = resourceTypes.find((type) => type.kind === kind && apiVersionOf(type) === apiVersion);
+    const custom = builtIn ? undefined : this.parts.server.moreKinds?.findKind(apiVersion, kind);
+    if (!custom) return builtIn;
+    const { group, version, resource: plural, namespaced } = custom;
+    return { group, version, kind, plural, namespaced, short: [] };
+  }
+
+  stored(manifest: Manifest): KubeObject | undefined {
+    const { type, namespace } = this.placeOf(manifest);
+    return this.parts.server.lookup(type.group, type.plural, namespace, manifest.object.metadata.name ?? '');
+  }
+
+  /** Whether the reader has created this object, so that sending it again is an update. */
+  isOwn(manifest: Manifest): boolean {
+    return this.#own.has(this.placeOf(manifest).path) && this.stored(manifest) !== undefined;
+  }
+
+  /** What `kubectl apply` would change in the stored object. */
+  patchFor(manifest: Manifest): object {
+    const { type, path } = this.placeOf(manifest);
+    const stored = this.stored(manifest) ?? manifest.object;
+    return threeWayPatch(this.#own.get(path), manifest.object, stored, patchSchema(type.group, type.kind));
+  }
+
+  /** The manifest as `kubectl apply` sends it: with its namespace, and with a copy of itself in an annotation. */
+  applied(manifest: Manifest): Manifest {
+    const { type, namespace } = this.placeOf(manifest);
+    const { namespace: _, ...metadata } = manifest.object.metadata;
+    // The API server drops the status of the other kinds.
+    const status = type.kind === 'Node' || !resourceTypes.includes(type) ? manifest.status : undefined;
+    const given = {
+      ...manifest.object,
+      metadata: { ...metadata, ...(namespace && { namespace }) },
+      ...(isJsonObject(status) && { status }),
+    };
+    if (!metadata.name || !isJsonObject(metadata.annotations ?? {})) return { ...manifest, object: given };
+    const object = withLastApplied(given);
+    const bytes = utf8(
+      Object.entries(object.metadata.annotations ?? {})
+        .flat()
+        .join(''),
+    ).length;
+    if (bytes <= ANNOTATIONS_BYTES_MAX) return { ...manifest, object };
+    const words = `The ${object.kind} ${metadata.name} is too large for kubectl apply's annotation, so we left that out, as --server-side does.`;
+    this.note(manifest, manifest.lineOf(), words);
+    return { ...manifest, object: given };
+  }
+
+  async send(object: KubeObject, request: ApiRequest, who: Who, operation: TrialRequest): Promise<Reply> {
+    const isSetup = typeof who === 'string';
+    // Policies don't apply to policies, so those need no other connection.
+    const transport =
+      isSetup && !/AdmissionPolicy/.test(object.kind) ? await this.#dialSetup() : this.transport;
+    const sent = this.emit('manifest.sent', 4, { object, purpose: isSetup ? who : 'trial' });
+    const { status, body } = await transport.roundTrip(isSetup ? request : impersonating(request, who));
+    if (status < 400) return { operation, sent, body: body as KubeObject };
+    return { operation, sent, refusal: { code: status, message: String(body), ...Object(body) } };
+  }
+
+  /** Creates or updates the object. If a field from another cluster gets it refused, it's sent again without. */
+  async write(
+    manifest: Manifest,
+    operation: 'create' | 'update',
+    who: Who,
+    isDryRun = false,
+  ): Promise<Reply> {
+    const { object } = manifest;
+    const { type, collection, path } = this.placeOf(manifest);
+    const query = {
+      ...(object.metadata.annotations?.[LAST_APPLIED] && { fieldManager: 'kubectl-client-side-apply' }),
+      ...STRICT,
+      ...(isDryRun && { dryRun: 'All' }),
+    };
+    const format = resourceTypes.includes(type) ? 'strategic-merge' : 'merge';
+    const headers = { 'content-type': `application/${format}-patch+json` };
+    const request: ApiRequest =
+      operation === 'create'
+        ? { method: 'POST', path: collection, query, body: object }
+        : { method: 'PATCH', path, query, headers, body: this.patchFor(manifest) };
+    const answer = await this.send(object, request, who, operation);
+    const without = answer.refusal && withoutAssignedField(object, answer.refusal);
+    if (without) {
+      const words = `The ${object.kind} ${manifestName(object)} would be refused here because of its ${without.field}, so we left that out.`;
+      this.note(manifest, manifest.lineOf(), words);
+      // Otherwise, the patch would delete the value that this cluster has filled in.
+      if (operation === 'update') this.adopt({ ...manifest, object: without.object });
+      return this.write({ ...manifest, object: without.object }, operation, who, isDryRun);
+    }
+    if (!answer.refusal && NEEDS_CONTROLLER.includes(object.kind)) {
+      await this.#skipConversionWebhook(manifest);
+      await this.parts.sim.sleep('100ms');
+    }
+    return answer;
+  }
+
+  /** A chart's conversion webhook has no server here, so it would fail every object in another version. */
+  async #skipConversionWebhook(manifest: Manifest): Promise<void> {
+    const { object } = manifest;
+    if (
+      Object(object).spec?.conversion?.strategy !== 'Webhook' ||
+      this.parts.options.admission?.servers?.length
+    )
+      return;
+    const request: ApiRequest = {
+      method: 'PATCH',
+      path: this.placeOf(manifest).path,
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: { spec: { conversion: { strategy: 'None', webhook: null } } },
+    };
+    await this.send(object, request, 'assumed', 'update');
+    const words = `The conversion webhook of ${manifestName(object)} doesn't run here, so its objects keep their fields in every version.`;
+    this.note(manifest, manifest.lineOf(), words);
+  }
+
+  /** Stores the object without asking the rules. */
+  store(manifest: Manifest, purpose: 'assumed' | 'policy'): Promise<Reply> {
+    return this.write(manifest, this.stored(manifest) ? 'update' : 'create', purpose);
+  }
+
+  /** Gives a stored object the status that it was pasted with, and returns whether it has that now. */
+  async storeStatus(manifest: Manifest): Promise<boolean> {
+    const { object, status } = manifest;
+    if (!isJsonObject(status) || Object.keys(status).length === 0) return false;
+    const request: ApiRequest = {
+      method: 'PATCH',
+      path: `${this.placeOf(manifest).path}/status`,
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: { status },
+    };
+    const { refusal } = await this.send(object, request, 'assumed', 'update');
+    // Without that subresource, the status was stored with the object.
+    if (!refusal || refusal.reason === 'NotFound') return true;
+    this.note(manifest, manifest.lineOf('status'), `We couldn't store this status: ${refusal.message}`, true);
+    return false;
+  }
+
+  /** Stores an object that `manifest` needs, and says so. */
+  async assume(manifest: Manifest<unknown>, object: KubeObject, words: string): Promise<void> {
+    const { refusal } = await this.store({ ...manifest, object }, 'assumed');
+    const message = refusal ? `${words} But that failed: ${refusal.message}` : words;
+    this.note(manifest, manifest.lineOf(), message, refusal !== undefined);
+  }
+
+  /** Deletes the object at once, without asking the rules. */
+  async remove(manifest: Manifest): Promise<void> {
+    const request = {
+      method: 'DELETE',
+      path: this.placeOf(manifest).path,
+      query: { gracePeriodSeconds: '0' },
+    } as const;
+    await this.send(manifest.object, request, 'assumed', 'delete');
+  }
+
+  /** From now on, sending this object again is an update. */
+  adopt(manifest: Manifest): void {
+    this.#own.set(this.placeOf(manifest).path, manifest.object);
+  }
+
+  print({ object }: Manifest, { operation, sent, refusal }: Reply): void {
+    const type = this.typeOf(object) ?? { kind: object.kind, group: '' };
+    const title = `${kindName(type)}/${manifestName(object)}`;
+    if (!refusal) this.output.push(`${title} ${pastOf[operation] ?? `${operation} allowed`}`);
+    else
+      this.output.push(
+        `${sent === undefined ? `${title} wasn't tested` : 'Error from server'}: ${refusal.message}`,
+      );
+  }
+
+  /** Makes this answer the object's result, and returns the id of that event. */
+  report(manifest: Manifest, answer: Reply, workload?: number): number {
+    const { object } = manifest;
+    const { operation, sent, refusal } = answer;
+    if (workload === undefined) this.print(manifest, answer);
+    return this.emit('manifest.tried', 9, {
+      object,
+      namespace: this.typeOf(object)?.namespaced === false ? '' : object.metadata.namespace || 'default',
+      operation,
+      ...(sent !== undefined && { sent }),
+      ...(refusal && { refusal: refusal.message ?? '' }),
+      ...(workload !== undefined && { workload }),
+    });
+  }
+
+  async #dialSetup(): Promise<Transport> {
+    const certificate = { commonName: SETUP_USER, organizations: ['system:masters'] };
+    return (this.#setup ??= await this.parts.network.dial('program', certificate));
+  }
+}
+
+const pastOf: Partial<Record<TrialRequest, string>> = {
+  create: 'created',
+  update: 'configured',
+  delete: 'deleted',
+  scale: 'scaled',
+};
+
+export const manifestName = ({ metadata }: KubeObject): string =>
+  metadata.name ?? metadata.generateName ?? '';
+
+/** The answer for an object that never gets to the API server. */
+export const unsent = (operation: TrialRequest, message = ''): Reply => ({
+  operation,
+  refusal: { code: 400, message } as ApiStatus,
+});
+
+const impersonating = (request: ApiRequest, { user, groups = [], extra = {} }: SendOptions): ApiRequest => {
+  if (!user) return request;
+  const { headers, repeatedHeaders = {} } = impersonation({
+    as: user,
+    'as-groups': groups,
+    'as-user-extra': extra,
+  });
+  return { ...request, headers: { ...request.headers, ...headers }, repeatedHeaders };
+};
+
+/** A Pod can hardly be updated, so one that kubectl created, such as the book's nginx, doesn't count. */
+export function createdIn(trace: Trace): Map<string, undefined> {
+  const paths = new Map<string, undefined>();
+  for (const { actor, cause = 0, data } of trace.ofKind('request.sent')) {
+    if (data.method !== 'POST' || (actor !== 'program' && actor !== 'kubectl')) continue;
+    const { kind, metadata } = Object(data.body) as Partial<KubeObject>;
+    const mark = trace.events[cause - 1];
+    if (mark?.kind === 'manifest.sent' ? mark.data.purpose !== 'assumed' : kind !== 'Pod')
+      paths.set(`${data.path.split('?')[0]}/${metadata?.name}`, undefined);
+  }
+  return paths;
+}

@@ -1,0 +1,97 @@
+/** Tries admission rules on a file of objects. This is the code behind `cluster.applyPolicies` and `cluster.sendEach`. */
+import type { Transport } from '../../api/client/client.ts';
+import { FileError, readFile } from '../../workstation/program-files.ts';
+import { openAccess } from './access.ts';
+import { Assumptions } from './assumptions.ts';
+import { isWebhookConfiguration, type Trial } from './attempt.ts';
+import { createEach } from './create-each.ts';
+import { Guesses } from './guesses.ts';
+import { installPolicies, isPolicy } from './install-policies.ts';
+import { errorIn, type Manifest, manifestsIn, refuseForeignPolicy } from './manifest-file.ts';
+import type { TrialParts } from './parts.ts';
+import { requestEach } from './request-each.ts';
+import { rulesOf, summaryOf } from './rules.ts';
+import { type SendOptions, TRIAL_REQUESTS } from './send-options.ts';
+import { manifestName, Sender } from './sender.ts';
+import { webhookAdvice } from './webhook-advice.ts';
+
+type Wanted = 'policies' | 'objects';
+
+/** Either kind of file can have both policies and other objects. `wanted` says what it must have. */
+export async function tryFile(
+  parts: TrialParts,
+  transport: Transport,
+  file: string,
+  wanted: Wanted,
+  given: SendOptions = {},
+): Promise<string> {
+  const { request = 'create', groups = [], extra = {} } = given;
+  const user = given.user || (groups.length + Object.keys(extra).length > 0 ? 'kubernetes-admin' : '');
+  if (!TRIAL_REQUESTS.includes(request))
+    throw new TypeError(
+      `cluster.sendEach can't send '${request}'. Use one of these: ${TRIAL_REQUESTS.join(', ')}.`,
+    );
+  const sender = new Sender(parts, transport);
+  const guesses = new Guesses(parts, given);
+  const closeAccess = openAccess(parts, user, (chain) => guesses.watched(chain));
+  const { outages } = parts.sim;
+  const before = outages.names;
+  // Starting the Pods would take several times as long as admitting them, so the scheduler waits. Objects that are only
+  // stored for another request must stay as they are, so then the controllers wait, too.
+  outages.set([...before, 'kube-scheduler', ...(request === 'create' ? [] : ['kube-controller-manager'])]);
+  let wasRead = false;
+  try {
+    const manifests = read(file, wanted);
+    wasRead = true;
+    guesses.settleWith(manifests);
+    const assumptions = new Assumptions(sender, manifests, guesses);
+    const options = { request, user, groups, extra };
+    await run({ sender, assumptions, guesses, options }, file, wanted, manifests);
+    return [...sender.output, ...guesses.notes].join('\n');
+  } catch (error) {
+    if (error instanceof FileError)
+      sender.emit('trial.failed', 9, { file, line: error.line, message: error.message, wasRead });
+    throw error;
+  } finally {
+    outages.set(before);
+    closeAccess();
+  }
+}
+
+function read(file: string, wanted: Wanted): Manifest[] {
+  const manifests = manifestsIn(file, readFile(file));
+  if (wanted === 'policies') for (const manifest of manifests) refuseForeignPolicy(manifest);
+  if (wanted === 'policies' && !manifests.some(isPolicy)) {
+    const webhooks = manifests.find(({ object }) => isWebhookConfiguration(object));
+    if (webhooks) throw errorIn(webhooks, 'kind', webhookAdvice(webhooks.object.kind));
+    const words = `${file} has no ValidatingAdmissionPolicy or MutatingAdmissionPolicy. Paste one here.`;
+    throw new FileError(file, 1, words);
+  }
+  if (manifests.length === 0) throw new FileError(file, 1, `${file} has no objects. Paste a manifest here.`);
+  return manifests;
+}
+
+async function run(
+  trial: Trial,
+  file: string,
+  wanted: Wanted,
+  manifests: readonly Manifest[],
+): Promise<void> {
+  const { sender, assumptions } = trial;
+  const { request = 'create' } = trial.options;
+  const objects = await installPolicies(sender, assumptions, manifests);
+  if (wanted === 'objects' && objects.length === 0) {
+    const words =
+      "This file has a policy, but no objects to try it on. Add some below a line with ---, or paste the policy into step 9's policy.yaml.";
+    sender.note({ file }, 1, words, true);
+  } else if (wanted === 'objects')
+    for (const policy of manifests.filter(isPolicy)) {
+      const words = `${manifestName(policy.object)} in ${file} is a policy, so it runs as one of your rules and isn't tested itself.`;
+      sender.note(policy, policy.lineOf(), words);
+    }
+  const rules = rulesOf(sender.parts);
+  trial.guesses.rules = rules;
+  sender.emit('trial.started', 9, { file, wanted, rules: rules.map(summaryOf) });
+  await assumptions.labelNamespace(objects);
+  await (request === 'create' ? createEach(trial, objects) : requestEach(trial, objects, request));
+}

@@ -1,0 +1,195 @@
+import { readFileSync } from 'node:fs';
+import { afterEach, expect, test, vi } from 'vitest';
+import {
+  type AnyPlugin,
+  Cluster,
+  type ComparisonOptions,
+  compareSchedulers,
+  type Handle,
+  host,
+  Status,
+} from '#engine';
+import { seriesOf, verdictOf } from '../../../../src/engine/workbench/comparison/figures.ts';
+import { clusterYamlOf } from '../../../../src/engine/workbench/comparison/from-export.ts';
+import { planDay } from '../../../../src/engine/workbench/comparison/one-day.ts';
+import { ruleNameOf } from '../../../../src/engine/workbench/comparison/summary.ts';
+import { workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
+import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
+import { decodedChunks } from '../../../../src/runtime/bridge/decoded-text.ts';
+import { cloudExport } from './clusters.ts';
+
+const book = readFileSync('content/cells/steps/score/cluster.yaml', 'utf8');
+const mostAllocated = readFileSync('content/cells/steps/score/starter-4-most-allocated.yaml', 'utf8');
+const withPriority = `${book.replace(/containers:\s+- name: ml/, 'priorityClassName: high\n      $&')}---\nkind: PriorityClass\nmetadata: { name: high }\nvalue: 9\n`;
+
+const using = (create: (handle: Handle) => Omit<AnyPlugin, 'name'>) => ({
+  plugins: [
+    {
+      weight: 3,
+      plugin: {
+        name: 'Mine',
+        defaultArgs: {},
+        create: (_: unknown, handle: Handle) => ({ name: 'Mine', ...create(handle) }),
+      },
+    },
+  ],
+});
+const compare = (options: Partial<ComparisonOptions>) =>
+  compareSchedulers({ cluster: book, days: 2, ...options });
+const packing = using(() => ({
+  score: (_, node) => Math.round((100 * node.requested.milliCpu) / node.allocatable.milliCpu),
+}));
+const bothOrNone = using((handle) => ({
+  permit(pod) {
+    if (pod.metadata.labels?.['app'] !== 'ml') return undefined;
+    const [other] = handle
+      .list('pods')
+      .flatMap(({ metadata }) => handle.waitingPod(metadata.uid ?? '') ?? []);
+    return other ? void other.allow('Mine') : { status: Status.wait(), timeout: '10s' };
+  },
+}));
+
+const { files } = host;
+afterEach(() => {
+  host.files = files;
+  vi.restoreAllMocks();
+});
+
+test('the seed decides the days, and both sides get the same ones', async () => {
+  const [one, again, other] = [await compare({}), await compare({}), await compare({ seed: 2 })];
+  expect(again.days).toEqual(one.days);
+  expect(new Set([...one.days, ...other.days].map(({ order }) => order.join())).size).toBe(4);
+  expect(other.digest).not.toBe(one.digest);
+  for (const day of one.days) expect(day.with).toEqual(day.without);
+});
+
+test('state outside of create gets a warning', async () => {
+  const note = vi.spyOn(host, 'note').mockImplementation(() => {});
+  const counting = (state: { calls: number }) => ({ score: () => (37 * state.calls++) % 101 });
+  expect((await compare({ scheduler: using(() => counting({ calls: 0 })) })).repeats).toBe(true);
+  expect(note).not.toHaveBeenCalled();
+  const shared = { calls: 0 };
+  expect((await compare({ scheduler: using(() => counting(shared)) })).repeats).toBe(false);
+  expect(note).toHaveBeenCalledWith(expect.stringContaining('remembers earlier days'));
+});
+
+test('a Pod that waits in Permit isn’t one that didn’t fit', async () => {
+  const comparison = await compare({ scheduler: bothOrNone, days: 1 });
+  expect(comparison.days[0]?.with.figures).toMatchObject({ pending: 1, waiting: 1 });
+  expect(comparison.view()).toMatchObject({
+    caption: expect.stringContaining('On 1 day, a Pod is still held back.'),
+  });
+});
+
+test('an important Pod preempts others, which come back', async () => {
+  expect((await compare({})).days.map((day) => day.with.figures.pending)).not.toContain(0);
+  for (const day of (await compare({ cluster: withPriority })).days)
+    expect(day.with.figures).toMatchObject({ pending: 0, waiting: 0 });
+});
+
+test('the credit goes to what acted', async () => {
+  const ownWeight = { profiles: [{ plugins: { score: { enabled: [{ name: 'Mine', weight: 9 }] } } }] };
+  for (const [scheduler, name] of [
+    [{ ...using(() => ({ score: () => 7 })), config: mostAllocated }, 'your configuration'],
+    [{ ...packing, config: mostAllocated }, 'your changes'],
+    [{ ...packing, config: ownWeight }, 'your plugin'],
+    [{ ...packing, config: '# Nothing yet.' }, 'your plugin'],
+  ] as const)
+    expect(ruleNameOf(await compare({ scheduler, days: 1 }))).toBe(name);
+});
+
+test.each([
+  [0, 0, 'same'],
+  [7, 0, 'could be chance'],
+  [8, 0, 'better'],
+  [22, 8, 'could be chance'],
+  [23, 7, 'better'],
+  [7, 23, 'worse'],
+])('%i better days and %i worse ones: %s', (wins, losses, verdict) => {
+  const after = Array.from({ length: 30 }, (_, day) => (day < wins ? 0 : day < wins + losses ? 2 : 1));
+  expect(verdictOf(Array(30).fill(1), after)).toBe(verdict);
+});
+
+test('a rule that turns Pods away doesn’t get credit for the cost', async () => {
+  const comparison = await compare({
+    days: 8,
+    scheduler: using(() => ({ filter: () => Status.unresolvable('no') })),
+  });
+  expect(seriesOf(comparison).find(({ name }) => name === 'cost')?.verdict).toBe('fewer Pods');
+});
+
+test('in an export, an app is an owner, and a DaemonSet’s Pods stay', async () => {
+  const cluster = `\ufeff---\n---\n${cloudExport(6, 30)}`.replaceAll('\n', '\r\n');
+  const { pods, days } = await compare({ cluster, scheduler: packing });
+  expect(pods.filter(({ app }) => app === 'shop/checkout')).toHaveLength(3);
+  expect(days[0]?.with.places.slice(0, 6)).toEqual([0, 1, 2, 3, 4, 5]);
+  expect(days[0]?.without.figures).toMatchObject({ pending: 0, appsAtRisk: 0 });
+});
+
+test.each([30, 90])('a pasted export of %i Pods keeps only what scheduling needs', async (count) => {
+  const cluster = cloudExport(6, count);
+  const { yaml } = await clusterYamlOf(decodedChunks([Buffer.from(`\ufeff${cluster}`, 'utf16le')]));
+  expect(yaml).not.toContain('private');
+  const podsIn = async (text: string): Promise<string[]> =>
+    (await compare({ cluster: text, days: 1 })).pods.map(({ key: _, ...pod }) => JSON.stringify(pod)).sort();
+  expect(await podsIn(yaml)).toEqual(await podsIn(cluster));
+});
+
+test.each([
+  ['has no nodes', '', 1],
+  ['up to 200 nodes and 5,000 Pods', book.replace('replicas: 10', 'replicas: 1000000000'), 69],
+  ['up to 200 nodes', cloudExport(201, 0), expect.any(Number)],
+  ['should be a quantity', book.replace('cpu: 4', 'cpu: four'), 23],
+  ['already a Node', book.replace('node-2', 'node-1'), 14],
+  ["isn't valid", book.replace('disk: ssd', 'disk: a: b'), 9],
+])('a cluster is refused with “%s”', async (words, cluster, line) => {
+  host.files = { 'cluster.yaml': cluster };
+  await expect(compare({ cluster })).rejects.toMatchObject({
+    file: 'cluster.yaml',
+    line,
+    message: expect.stringContaining(words),
+  });
+});
+
+test('a mistake in the configuration is on its line', async () => {
+  const config = mostAllocated.replace('scoringStrategy', 'strategy');
+  host.files = { 'scheduler.yaml': config };
+  await expect(compare({ scheduler: { config } })).rejects.toMatchObject({
+    file: 'scheduler.yaml',
+    line: 11,
+  });
+});
+
+test.for([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
+  'a whole cluster places the Pods in the same way, with seed %i',
+  { tags: ['slow'] },
+  async (seed) => {
+    const scheduler = [{}, packing, { config: mostAllocated }, bothOrNone][seed % 4] ?? {};
+    const workload = workloadOf(readClusterFile(book));
+    const plan = planDay(workload, seed, 0);
+    // A cluster lists its nodes by name, so these names give them the day's order.
+    const nodes = plan.nodes.map(({ metadata, status }, at) => ({
+      name: `n${at}.${metadata.name}`,
+      labels: metadata.labels ?? {},
+      ...status.allocatable,
+    }));
+    const cluster = new Cluster({ nodes, scheduler });
+    const deployments = book.slice(book.indexOf('apiVersion: apps')).replace(/replicas: \d+/g, 'replicas: 0');
+    await cluster.kubectl('apply -f apps.yaml', { files: { 'apps.yaml': deployments } });
+    const apps = plan.order.map((index) => workload.pods[index]?.metadata.labels?.['app']);
+    for (const [at, app] of apps.entries()) {
+      await cluster.kubectl(
+        `scale deployment ${app} --replicas ${apps.slice(0, at + 1).filter((each) => each === app).length}`,
+      );
+      await cluster.sleep('200ms');
+    }
+    const bound = new Map(
+      cluster.trace.ofKind('pod.bound').map(({ data }) => [data.pod, data.node.slice(3)]),
+    );
+    const arrived = new Set(cluster.trace.ofKind('cycle.started').map(({ data }) => data.pod));
+    const { days } = await compare({ scheduler, seed, days: 1 });
+    expect([...arrived].map((pod) => bound.get(pod))).toEqual(
+      plan.order.map((index) => workload.nodes[Number(days[0]?.with.places[index])]?.metadata.name),
+    );
+  },
+);

@@ -1,0 +1,53 @@
+/** The sentence, for made-up days. Nodes 0 and 1 are in one zone, and nodes 2 and 3 in another. */
+import { expect, test } from 'vitest';
+import type { Comparison, DayOutcome } from '#engine';
+import { figuresOf } from '../../../../src/engine/workbench/comparison/figures.ts';
+import { findingOf } from '../../../../src/engine/workbench/comparison/finding.ts';
+
+/** A character for each Pod: its node, `p` for pending, or `w` for waiting. The days repeat until there are 30. */
+function findingFor(
+  before: string,
+  after: string,
+  apps = 'shop/auth shop/auth cart cart',
+  price?: string,
+): string {
+  const nodes = [...'aabb'].map((zone) => ({
+    metadata: { labels: { 'topology.kubernetes.io/zone': zone, price } },
+  }));
+  const cluster = { nodes, pods: apps.split(' ').map((app) => ({ app })) } as unknown as Comparison;
+  const outcome = (days: string, day: number): DayOutcome => {
+    const letters = [...(days.split(' ')[day % days.split(' ').length] ?? '')];
+    const places = letters.map((letter) =>
+      letter === 'p' ? 'pending' : letter === 'w' ? 'waiting' : Number(letter),
+    );
+    return { places, figures: figuresOf(cluster, places), hasPluginActed: true };
+  };
+  const days = Array.from({ length: 30 }, (_, day) => ({
+    order: [],
+    without: outcome(before, day),
+    with: outcome(after, day),
+  }));
+  return findingOf({ ...cluster, days });
+}
+
+test.for([
+  ['0213', '0213', 'After 30 days, every figure is the same on both sides.'],
+  ['0213 0202', '0202 0213', 'After 30 days, chance could explain every difference.'],
+  ['0213', '0202', 'Frees 2 of 4 nodes.'],
+  ['0213', '0000', 'Frees 3 of 4 nodes, but auth and cart end up in one zone.'],
+  ['0213', '0213 0213 0013', 'Frees a node on 10 of 30 days, but auth often ends up in one zone.'],
+  ['0000', '0213', 'Spreads auth and cart over zones, but it takes 3 more nodes.'],
+  ['020p', '0202', 'Makes room for cart.'],
+  ['020w', '0202', 'Holds back fewer Pods.'],
+  ['0213', '020p', 'There’s no clear gain, and cart lacks a node.'],
+  ['0202', '020w', 'There’s no clear gain, and Pods are held back.'],
+  ['0202', '0202 0203', 'There’s no clear gain, and it takes one more node on 15 of 30 days.'],
+])('from %s to %s: %s', ([before = '', after = '', sentence]) => {
+  expect(findingFor(before, after)).toBe(sentence);
+});
+
+test('a price is named, and so is a namespace that tells two apps apart', () => {
+  expect(findingFor('0213', '0002', 'a/db a/db b/db b/db', '5')).toBe(
+    'Frees 2 of 4 nodes and lowers the cost from 20 to 10, but a/db ends up in one zone.',
+  );
+});

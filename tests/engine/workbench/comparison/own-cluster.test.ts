@@ -1,0 +1,304 @@
+/** What a comparison makes of a reader's cluster: where its Pods run, their disks, and what they typed. */
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { type ComparisonOptions, compareSchedulers, host, type NodeInfo, type ReadonlyPod } from '#engine';
+import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
+import { clusterYamlOf } from '../../../../src/engine/workbench/comparison/from-export.ts';
+import { KNOWN_DAYS_FILE, knownDaysText } from '../../../../src/engine/workbench/comparison/known-days.ts';
+import { membersOf } from '../../../../src/engine/workbench/comparison/members.ts';
+import { planDay } from '../../../../src/engine/workbench/comparison/one-day.ts';
+import { workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
+import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
+import { runText } from '../../../content/run-cell.ts';
+import { containers, fileOf, node, ownedBy, pod, ZONE } from './objects.ts';
+
+const exported = async (items: readonly object[]): Promise<string> =>
+  (await clusterYamlOf([toYaml({ apiVersion: 'v1', items, kind: 'List' })])).yaml;
+
+async function compare(cluster: string | readonly object[], options: Partial<ComparisonOptions> = {}) {
+  const text = typeof cluster === 'string' ? cluster : fileOf(cluster);
+  const comparison = await compareSchedulers({ cluster: text, days: 4, ...options });
+  /** Everywhere that a Pod went, on any day and side. */
+  const placesOf = (name: string): string[] => {
+    const index = comparison.pods.findIndex(({ key }) => key.endsWith(`/${name}`));
+    const places = comparison.days.flatMap((day) => [day.without.places[index], day.with.places[index]]);
+    return [
+      ...new Set(places.map((place) => comparison.nodes[Number(place)]?.metadata.name ?? `${place}`)),
+    ].sort();
+  };
+  return { ...comparison, placesOf };
+}
+
+let notes: string[] = [];
+const { files } = host;
+beforeEach(() => {
+  notes = [];
+  vi.spyOn(host, 'note').mockImplementation((text) => void notes.push(text));
+});
+afterEach(() => {
+  host.files = files;
+  vi.restoreAllMocks();
+});
+
+test('each day has its own order of nodes, so ties fall differently', async () => {
+  const objects = [node('a1'), node('a2'), node('a3'), pod('web')];
+  const workload = workloadOf(readClusterFile(fileOf(objects)));
+  const orders = [0, 1, 2, 3].map((day) =>
+    planDay(workload, 1, day).nodes.map(({ metadata }) => metadata.name),
+  );
+  for (const order of orders) expect(order.toSorted()).toEqual(['a1', 'a2', 'a3']);
+  expect(new Set(orders.map(String)).size).toBeGreaterThan(2);
+  expect((await compare(objects, { days: 8 })).placesOf('web')).toEqual(['a1', 'a2', 'a3']);
+});
+
+test('Pods that have ended or are being deleted aren’t scheduled', async () => {
+  const gone = [
+    pod('failed', {}, {}, { phase: 'Failed' }),
+    pod('done', {}, {}, { phase: 'Succeeded' }),
+    pod('deleted', {}, { deletionTimestamp: '2026-01-01T00:00:00Z' }),
+  ];
+  expect((await compare([node('a1'), pod('web'), ...gone])).pods.map(({ key }) => key)).toEqual([
+    'default/web',
+  ]);
+});
+
+test('a Pod that the filters refuse on its own node stays there, and counts for its node and its app', async () => {
+  const { pods, days, placesOf } = await compare(
+    await exported([
+      node('a1', { unschedulable: true }),
+      node('a2'),
+      pod('web-1', { nodeName: 'a1' }),
+      pod('web-2', { nodeName: 'a2' }),
+    ]),
+  );
+  expect(pods.map(({ keptBecause }) => keptBecause)).toEqual(['node(s) were unschedulable', undefined]);
+  expect([placesOf('web-1'), placesOf('web-2')]).toEqual([['a1'], ['a2']]);
+  expect(days[0]).toMatchObject({
+    order: [1],
+    with: { figures: { pending: 0, nodesInUse: 2, appsInOneZone: 1 } },
+  });
+  expect(notes).toEqual([
+    'default/web-1 stays where it runs, on both sides, because the default filters would refuse it there: node(s) were unschedulable.',
+  ]);
+});
+
+test('a Pod isn’t in its own way, and nothing preempts one that stays', async () => {
+  const labelSelector = { matchLabels: { app: 'db' } };
+  const alone = [{ labelSelector, topologyKey: 'kubernetes.io/hostname' }];
+  const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: alone } };
+  const full = await compare([
+    node('a1'),
+    pod('db', { nodeName: 'a1', affinity, containers: containers(4) }),
+  ]);
+  expect(full.pods[0]?.keptBecause).toBeUndefined();
+  const { placesOf } = await compare([
+    node('a1'),
+    pod('old', { nodeName: 'a1', nodeSelector: { gone: 'yes' } }),
+    pod('big', { priority: 9, containers: containers(4) }),
+  ]);
+  expect([placesOf('old'), placesOf('big')]).toEqual([['a1'], ['pending']]);
+});
+
+test('a Pod that arrives before the one that it needs, in another namespace, gets a node', async () => {
+  const term = {
+    labelSelector: { matchLabels: { app: 'kafka' } },
+    namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'data' } },
+    topologyKey: ZONE,
+  };
+  const affinity = { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
+  const { pods, days, placesOf } = await compare([
+    node('a1'),
+    pod('warmer', { affinity, nodeName: 'a1' }),
+    pod('kafka', { nodeName: 'a1' }, { namespace: 'data' }),
+  ]);
+  expect(pods[0]?.keptBecause).toBeUndefined();
+  expect(days.map(({ order }) => order[0])).toContain(0);
+  expect(placesOf('warmer')).toEqual(['a1']);
+});
+
+test.for(['as it is', 'pasted'])('a Pod with a claim stays in its zone, in an export %s', async (how) => {
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'private' } }];
+  const objects = [
+    ...['a1', 'a2', 'b1', 'c1'].map((name) => node(name)),
+    pod('db-0', { nodeName: 'a1', volumes }),
+    pod('db-1', { nodeName: 'b1', volumes }),
+    pod('new', {
+      volumes: [...volumes, { name: 'scratch', ephemeral: {} }],
+      resourceClaims: [{ name: 'gpu' }],
+    }),
+  ];
+  const cluster = how === 'pasted' ? await exported(objects) : fileOf(objects);
+  expect(cluster.includes('private')).toBe(how !== 'pasted');
+  const { pods, placesOf } = await compare(cluster, { days: 12 });
+  expect(pods.map(({ diskZone }) => diskZone)).toEqual(['a', 'b', undefined]);
+  expect([placesOf('db-0'), placesOf('db-1')]).toEqual([['a1', 'a2'], ['b1']]);
+  expect(placesOf('new')).not.toContain('pending');
+  expect(notes).toEqual([
+    "The Pods of db have volume claims. We assumed that their disks can't move, so each Pod stays in its zone.",
+  ]);
+});
+
+test.for([0, 30_000])(
+  'what’s typed into the file reaches the plugin, with %i more characters',
+  async (padding) => {
+    const images = [{ names: ['shop:1'], sizeBytes: 9e8 }];
+    const template = {
+      metadata: { annotations: { size: 7 } },
+      spec: { containers: [{ name: 'c', image: 'shop:1', args: ['a'] }] },
+    };
+    const objects = [
+      node('a1', {}, { annotations: { load: '10' } }),
+      node('a2', { providerID: 'mine' }, {}, { images }),
+      { kind: 'Deployment', metadata: { name: 'web' }, spec: { template } },
+    ];
+    const seen = new Set<string>();
+    const score = ({ metadata, spec }: ReadonlyPod, { node }: NodeInfo): number => {
+      const own = node.metadata.annotations?.['load'] ?? node.spec?.providerID;
+      seen.add(JSON.stringify([metadata.annotations, spec.containers[0]?.args, own]));
+      return 0;
+    };
+    const scheduler = { plugins: [{ plugin: { name: 'Mine', score } }] };
+    const { placesOf } = await compare(`#${'-'.repeat(padding)}\n${fileOf(objects)}`, { scheduler });
+    expect([...seen].sort()).toEqual(['[{"size":7},["a"],"10"]', '[{"size":7},["a"],"mine"]']);
+    expect(placesOf('web-1')).toEqual(['a2']);
+  },
+);
+
+test('an export keeps each Pod’s name, node and age, and writes its owner once', async () => {
+  const at = (day: number) => ({ creationTimestamp: `2026-01-0${day}T00:00:00Z` });
+  const daemon = (app: string, nodeName: string) =>
+    pod(`${app}-${nodeName[1]}`, { nodeName }, ownedBy('DaemonSet', app));
+  const yaml = await exported([
+    node('a1', {}, at(1)),
+    node('a2'),
+    node('a3', { taints: [{ key: 'gpu', effect: 'NoSchedule' }] }),
+    ...[daemon('logs', 'a1'), daemon('logs', 'a2'), daemon('cni', 'a2')],
+    pod('web-7', { nodeName: 'a2' }, { ...ownedBy('ReplicaSet', 'web'), ...at(2) }),
+    pod('web-8', {}, { ...ownedBy('ReplicaSet', 'web'), ...at(3) }),
+    pod('web-9', { nodeName: 'a1', containers: containers(2) }, ownedBy('ReplicaSet', 'web')),
+  ]);
+  expect(yaml.match(/(?<=^kind: )(?!Node)\w+/gm)).toEqual(['DaemonSet', 'DaemonSet', 'Deployment', 'Pod']);
+  expect(yaml.match(/one-pod\/pods/g)).toHaveLength(2);
+  const { nodes, pods, runsOn } = workloadOf(readClusterFile(yaml));
+  expect(nodes[0]?.metadata).toMatchObject(at(1));
+  expect(
+    pods.map(({ metadata }, index) => [metadata.name, runsOn[index], metadata.creationTimestamp?.[9]]),
+  ).toEqual([
+    ['web-9', 'a1', undefined],
+    ['logs-1', 'a1', undefined],
+    ['logs-2', 'a2', undefined],
+    ['cni-2', 'a2', undefined],
+    ['web-7', 'a2', '2'],
+    ['web-8', undefined, '3'],
+  ]);
+});
+
+test('a Pod without a node has its reason, and isn’t also an app in one zone', async () => {
+  const big = { containers: containers(3), nodeSelector: { [ZONE]: 'a' } };
+  const gated = pod('gated', { schedulingGates: [{ name: 'a' }] });
+  const comparison = await compare([node('a1'), node('b1'), pod('ml-1', big), pod('ml-2', big), gated]);
+  expect(comparison.days[0]?.with.figures).toMatchObject({
+    pending: 1,
+    waiting: 1,
+    appsInOneZone: 0,
+    appsAtRisk: 1,
+  });
+  const note = expect.stringContaining('0/2 nodes are available: 1 Insufficient cpu');
+  expect(membersOf(comparison, 'pending')).toEqual([{ name: 'ml', note, without: 4, with: 4 }]);
+  expect(membersOf(comparison, 'waiting')).toMatchObject([
+    { name: 'gated', note: expect.stringContaining('gate') },
+  ]);
+  expect(membersOf(comparison, 'nodes')).toEqual([{ name: 'a1', note: 'a', without: 4, with: 4 }]);
+  expect(comparison.findings.view()).toMatchObject({
+    caption: expect.stringMatching(/ml lacks a node on 4 of 4 days: 0\/2 nodes .* affinity\/selector\.$/),
+  });
+});
+
+test('the default side doesn’t run again for days that the page knows', async () => {
+  const objects = [node('a1'), node('a2'), pod('web')];
+  const first = await compare(objects, { days: 2 });
+  const marked = first.days.map((day) => ({
+    ...day,
+    without: { ...day.without, places: ['waiting' as const] },
+  }));
+  host.files = { [KNOWN_DAYS_FILE]: knownDaysText({ ...first, days: marked }) };
+  const waiting = async (seed: number) =>
+    (await compare(objects, { seed })).days.map((day) => day.without.figures.waiting);
+  expect(await waiting(1)).toEqual([1, 1, 0, 0]);
+  expect(await waiting(2)).toEqual([0, 0, 0, 0]);
+});
+
+const head = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n';
+const packs = `    pluginConfig: [{ name: NodeResourcesFit, args: { scoringStrategy: { type: MostAllocated } } }]
+    plugins: { score: { enabled: [{ name: NodeResourcesFit, weight: 10 }] } }\n`;
+const twoProfiles = `${head}profiles:\n  - schedulerName: default-scheduler\n  - schedulerName: tight\n${packs}`;
+const inConfigMap = (text: string): string =>
+  `kind: ServiceAccount\n---\nkind: ConfigMap\ndata:\n  other: a\n  config.yaml: |\n${text.replace(/^(?=.)/gm, '    ')}`;
+
+test('a profile that no Pod names is reported, and can be tried on all of them', async () => {
+  const objects = [node('a1'), node('a2'), pod('a'), pod('b')];
+  const scheduler = { config: inConfigMap(twoProfiles) };
+  const [asked, tried] = [
+    await compare(objects, { scheduler }),
+    await compare(objects, { scheduler, profile: 'tight' }),
+  ];
+  expect([asked, tried].map((each) => [each.unusedProfiles, each.days[0]?.with.figures.nodesInUse])).toEqual([
+    [['tight'], 2],
+    [[], 1],
+  ]);
+  expect(notes[0]).toBe("No Pod's schedulerName is tight, so that profile places nothing.");
+});
+
+test.for([
+  `kind: ServiceAccount\n---\nkind: ConfigMap\ndata:\n  config.yaml: ${JSON.stringify(twoProfiles)}`,
+  `# Has the kind: KubeSchedulerConfiguration\n${inConfigMap(twoProfiles)}`,
+])('a configuration is found among other objects (%#)', async (config) => {
+  const { unusedProfiles } = await compare([node('a1'), pod('a')], { scheduler: { config } });
+  expect(unusedProfiles).toEqual(['tight']);
+});
+
+test('a Job that has completed makes no Pods', async () => {
+  const spec = { template: { spec: { containers: [{ name: 'a' }] } } };
+  const job = (name: string, status: object) => ({ kind: 'Job', metadata: { name }, spec, status });
+  const jobs = [job('done', { completionTime: '2026-01-01T00:00:00Z' }), job('next', {})];
+  const { pods } = await compare([node('a1'), ...jobs]);
+  expect(pods.map(({ app }) => app)).toEqual(['next']);
+});
+
+test.for<[string, string, number]>([
+  ['no longer reads `v1alpha1`', head.replace(/kubescheduler\S+/, 'componentconfig/v1alpha1'), 1],
+  ['no longer reads `v1beta3`', `# Mine\n${head.replace('/v1', '/v1beta3')}`, 2],
+  ['no longer reads `v1beta1`', inConfigMap(head.replace('/v1', '/v1beta1')), 7],
+  ['unknown field', inConfigMap(`${head}profile: []\n`), 9],
+  ["isn't valid YAML", `${head}a: b: c`, 3],
+])('a configuration is refused with “%s”', async ([words, config, line]) => {
+  host.files = { 'scheduler.yaml': config };
+  await expect(compare([node('a1'), pod('a')], { scheduler: { config } })).rejects.toMatchObject({
+    line,
+    message: expect.stringContaining(words),
+  });
+});
+
+test('on 20 nodes, the ranges cover those of kube-scheduler 1.34.3', { tags: ['slow'] }, async () => {
+  const cluster = readFileSync('tests/engine/workbench/comparison/twenty-nodes.yaml', 'utf8');
+  const config = `${head}profiles:\n  - schedulerName: default-scheduler\n${packs}`;
+  const comparison = await compare(cluster, { scheduler: { config }, days: 30 });
+  const seen = (side: 'without' | 'with', figure: 'pending' | 'nodesInUse' | 'appsInOneZone') =>
+    comparison.days.map((day) => day[side].figures[figure]);
+  for (const [side, figure, real] of [
+    ['without', 'pending', [0, 1]],
+    ['without', 'nodesInUse', [20]],
+    ['without', 'appsInOneZone', [2]],
+    ['with', 'pending', [0]],
+    ['with', 'nodesInUse', [14, 15]],
+    ['with', 'appsInOneZone', [3, 4, 5]],
+  ] as const)
+    expect(seen(side, figure)).toEqual(expect.arrayContaining([...real]));
+  expect(membersOf(comparison, 'pending').map(({ name }) => name)).toEqual(['ml/train']);
+});
+
+test('the example in the docs prints what it says', { tags: ['slow'] }, async () => {
+  const [, example = ''] = /```ts\n(.*?)```/s.exec(readFileSync('docs/scheduling.md', 'utf8')) ?? [];
+  const { shown } = await runText(example.replace("'one-pod'", "'#engine'"));
+  expect(shown.join()).toContain(/"(.*)", and a table/.exec(example)?.[1]);
+});

@@ -1,0 +1,44 @@
+/** The requests that the scheduler and a reader's plugin can make during a day. */
+import { expect, test } from 'vitest';
+import type { Pod } from '#engine';
+import type { ApiRequest } from '../../../../src/engine/api/client/client.ts';
+import { Simulation } from '../../../../src/engine/sim/simulation.ts';
+import { PodStore } from '../../../../src/engine/workbench/comparison/pod-store.ts';
+import { pod } from './objects.ts';
+
+const WEB = '/api/v1/namespaces/default/pods/web';
+
+function storeWithWeb() {
+  const store = new PodStore(new Simulation(), []);
+  store.put(pod('web', {}, { namespace: 'default' }) as unknown as Pod);
+  const send = async (method: ApiRequest['method'], path: string, body?: object) =>
+    (await store.roundTrip({ method, path, body })).body;
+  return { store, send, web: () => store.pods.get('default/web') };
+}
+
+test('a nominated node lasts until the scheduler clears it, or binds the Pod', async () => {
+  const { send, web } = storeWithWeb();
+  const statusAfter = async (status?: object) => {
+    await send('PATCH', `${WEB}/status`, status && { status });
+    return web()?.status;
+  };
+  const nominated = { phase: 'Pending', nominatedNodeName: 'a1' };
+  for (const status of [{ nominatedNodeName: 'a1' }, { conditions: [] }, undefined])
+    expect(await statusAfter(status)).toEqual(nominated);
+  expect(await statusAfter({ nominatedNodeName: '' })).toEqual({ phase: 'Pending' });
+  await statusAfter(nominated);
+  await send('POST', `${WEB}/binding`, { target: { name: 'a2' } });
+  expect([web()?.spec.nodeName, web()?.status]).toEqual(['a2', { phase: 'Pending' }]);
+});
+
+test('a plugin can read Pods and write events, and is told if it tries more', async () => {
+  const { send, web } = storeWithWeb();
+  expect(await send('GET', WEB)).toBe(web());
+  expect(await send('GET', '/api/v1/pods')).toEqual({ metadata: { resourceVersion: '1' }, items: [web()] });
+  expect(await send('POST', '/apis/events.k8s.io/v1/namespaces/default/events', { note: 'a' })).toEqual({
+    note: 'a',
+  });
+  await expect(send('PUT', WEB, {})).rejects.toThrow('can only read, bind and delete Pods');
+  await expect(send('POST', '/api/v1/nodes', {})).rejects.toThrow('not found');
+  await expect(send('GET', WEB.replace('pods', 'secrets'))).rejects.toThrow('secrets "web" not found');
+});

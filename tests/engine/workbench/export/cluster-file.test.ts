@@ -1,0 +1,157 @@
+/** Which objects and fields of a cluster file count, and what's filled in. */
+import { expect, test } from 'vitest';
+import type { KubeObject } from '../../../../src/engine/api/object.ts';
+import { ClusterFile, readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
+import { setDefaults } from '../../../../src/engine/workbench/export/defaults.ts';
+
+const object = (kind: string, name: string, rest: object = {}) => ({ kind, metadata: { name }, ...rest });
+function fileOf(keeps: 'all' | 'needed', ...objects: unknown[]): ClusterFile {
+  const file = new ClusterFile(keeps);
+  file.add(objects, undefined, 7);
+  return file;
+}
+
+test('an export keeps the listed fields, and a typed file keeps all', () => {
+  const container = { name: 1, image: 2, args: ['a', 'b'], env: null, resources: { requests: { cpu: 1 } } };
+  const pod = {
+    kind: 'Pod',
+    metadata: { name: 'a', labels: { b: null } },
+    spec: { priority: 0, hostNetwork: false, nodeName: null, containers: [container] },
+  };
+  const kept = (more: object) => ({
+    kind: 'Pod',
+    metadata: { name: 'a', labels: { b: '' } },
+    spec: {
+      priority: 0,
+      hostNetwork: false,
+      containers: [{ name: '1', resources: { requests: { cpu: '1' } }, ...more }],
+    },
+  });
+  expect(fileOf('needed', pod).ofKind('Pod')).toEqual([kept({})]);
+  expect(fileOf('all', pod).ofKind('Pod')).toEqual([kept({ image: '2', args: ['a', 'b'] })]);
+});
+
+test('other kinds, and what has ended, are left out', () => {
+  const file = fileOf(
+    'needed',
+    null,
+    object('Secret', 'a'),
+    object('Node', 'a'),
+    object('Pod', 'a', { status: { phase: 'Running' } }),
+    { kind: 'Pod', metadata: { name: 'a', namespace: 'b' } },
+    object('Pod', 'b', { status: { phase: 'Failed' } }),
+    object('Pod', 'c', { status: { phase: 'Succeeded' } }),
+    object('Job', 'd', { status: { completionTime: 'then' } }),
+    { kind: 'Pod', metadata: { name: 'e', deletionTimestamp: 'then' } },
+  );
+  expect(file.ofKind<KubeObject>('Pod', 'Job').map(({ metadata }) => metadata.name)).toEqual(['a', 'a']);
+  expect([...file.skippedKinds]).toEqual(['Secret']);
+});
+
+test('a misplaced field is noted with its objects', () => {
+  const spec = { containers: [{ name: 'a', requests: {} }], nodeSelector: { a: 'b' } };
+  const pods = [object('Pod', 'a', { spec }), object('Pod', 'b', { spec })];
+  expect([...fileOf('all', ...pods).unknownFields]).toEqual([
+    ['spec.containers[0].requests', ['the Pod a', 'the Pod b']],
+  ]);
+  expect(fileOf('needed', ...pods).unknownFields.size).toBe(0);
+});
+
+test.for<[object, string]>([
+  [{ metadata: { name: 'a' } }, 'has no `kind`'],
+  [{ kind: 'Pod' }, 'needs a `metadata.name`'],
+  [object('Node', 'first'), 'already a Node called first'],
+  [{ kind: 'Node', metadata: { name: 'first', namespace: 'default' } }, 'already a Node called first'],
+  [object('Pod', 'a', { spec: [] }), '`spec` should be an object'],
+  [object('Pod', 'a', { spec: { containers: {} } }), '`spec.containers` should be a list'],
+  [object('Pod', 'a', { spec: { priority: '1' } }), '`spec.priority` should be a number'],
+  [object('Pod', 'a', { spec: { hostNetwork: 1 } }), '`spec.hostNetwork` should be true or false'],
+  [object('Pod', 'a', { spec: { nodeName: [] } }), '`spec.nodeName` should be a single value'],
+  [object('Pod', 'a', { spec: { overhead: { cpu: 'a' } } }), '`spec.overhead.cpu` should be a quantity'],
+])('%j is refused', ([wrong, words]) => {
+  expect(() => fileOf('needed', object('Node', 'first'), wrong)).toThrow(
+    expect.objectContaining({ line: 7, message: expect.stringContaining(words) }),
+  );
+});
+
+test.for([
+  ['Node', 200],
+  ['Pod', 5_000],
+] as const)('the limit for the kind %s is %i', ([kind, most]) => {
+  const file = fileOf(
+    'needed',
+    object('Service', 'a'),
+    ...Array.from({ length: most }, (_, at) => object(kind, `a${at}`)),
+  );
+  expect(() => file.add(object(kind, 'b'))).toThrow('up to 200 nodes');
+});
+
+test('a label called __proto__ is dropped', () => {
+  const node = JSON.parse('{"kind": "Node", "metadata": {"name": "a", "labels": {"__proto__": {"b": "c"}}}}');
+  expect(fileOf('needed', node).ofKind<KubeObject>('Node')[0]?.metadata.labels).toEqual({});
+});
+
+test('a large file of Pods isn’t read beyond the limit', () => {
+  const pods = Array.from({ length: 5_001 }, (_, at) => `- kind: Pod\n  metadata:\n    name: a${at}\n`);
+  expect(() => readClusterFile(`kind: List\nitems:\n${pods.join('')}- a: b\n- a: b: c\n- a: b`)).toThrow(
+    '5,000 Pods',
+  );
+});
+
+test('a large file of nodes isn’t read beyond the limit', () => {
+  const nodes = (count: number): string =>
+    `kind: List\nitems:\n${Array.from({ length: count }, (_, at) => `- kind: Node\n  metadata:\n    name: a${at}\n`).join('')}#${' '.repeat(30_000)}\n`;
+  expect(readClusterFile(nodes(200)).objects.size).toBe(200);
+  expect(() => readClusterFile(`${nodes(202)}- a: b: c\n---\na: b: c`)).toThrow('up to 200 nodes');
+});
+
+const ports = [{ containerPort: 80 }];
+const limited = { resources: { limits: { cpu: '2', memory: '1' }, requests: { cpu: '1' } }, ports };
+const filled = {
+  resources: { ...limited.resources, requests: { cpu: '1', memory: '1' } },
+  ports: [{ containerPort: 80, hostPort: 80 }],
+};
+const [inDefault, withUid] = [
+  { name: 'a', namespace: 'default' },
+  { name: 'a', namespace: 'default', uid: 'default/a' },
+];
+
+test.for<[string, object, object]>([
+  ['Pod', {}, { metadata: withUid, spec: { containers: [] } }],
+  ['Pod', { spec: { containers: [{ ports }, {}] } }, { metadata: withUid }],
+  [
+    'Pod',
+    { spec: { hostNetwork: true, containers: [{}], initContainers: [limited] } },
+    { metadata: withUid, spec: { hostNetwork: true, containers: [{}], initContainers: [filled] } },
+  ],
+  ['Pod', { metadata: { name: 'a', namespace: 'b', uid: 'c' }, spec: { containers: [limited] } }, {}],
+  ['Node', {}, { spec: {} }],
+  [
+    'Node',
+    { status: { capacity: { cpu: '1' } } },
+    { spec: {}, status: { capacity: { cpu: '1' }, allocatable: { cpu: '1' } } },
+  ],
+  ['Node', { spec: {}, status: { capacity: { cpu: '2' }, allocatable: { cpu: '1' } } }, {}],
+  ['PersistentVolume', { spec: {}, status: { capacity: {} } }, {}],
+  ['StorageClass', {}, { volumeBindingMode: 'Immediate' }],
+  [
+    'Event',
+    { regarding: { name: 'b' }, note: 'c', eventTime: '1', series: { lastObservedTime: '2' } },
+    {
+      metadata: inDefault,
+      involvedObject: { name: 'b' },
+      message: 'c',
+      firstTimestamp: '1',
+      lastTimestamp: '2',
+    },
+  ],
+  [
+    'Event',
+    { deprecatedFirstTimestamp: '1', deprecatedLastTimestamp: '2' },
+    { metadata: inDefault, involvedObject: {}, message: '', firstTimestamp: '1', lastTimestamp: '2' },
+  ],
+])('a %s with %j gets the API server’s defaults', ([kind, given, added]) => {
+  const own = structuredClone(object(kind, 'a', given)) as KubeObject;
+  setDefaults(own);
+  expect(own).toEqual(object(kind, 'a', { ...given, ...added }));
+});
