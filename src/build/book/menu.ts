@@ -23,7 +23,7 @@ export const menu: readonly Use[] = [
       { path: 'workbench/score/', name: 'Scheduler plugin' },
       { path: 'workbench/mutate/', name: 'Admission hook' },
       { path: 'rehearsal/', name: 'Rehearsal', note: 'Test your manifest' },
-      { path: 'playground/', name: 'Playground', note: 'Your own cluster' },
+      { path: 'playground/', name: 'Playground', note: 'A practice cluster' },
       ...(offersWebContainer ? [{ path: 'lab/', name: 'The Lab', note: 'A shell, with npm' }] : []),
       { path: 'errors/', name: 'Fix my Pod' },
       { path: 'reference/', name: 'Engine reference' },
