@@ -272,15 +272,25 @@ test('the short path leads through six steps, and only its readers are offered i
   const questions = page.getByRole('navigation', { name: /^The short path/ }).getByRole('link');
   const all = await questions.allTextContents();
   expect(all).toHaveLength(6);
+  let before = new URL('#short-path', page.url()).href;
   await questions.first().click();
-  const onward = page.locator('.step-ending').getByRole('link');
-  await expect(onward).toHaveText([/^Next on the short path: Who answers/, /^Next: .* \(step 23\)/]);
-  for (const question of all) {
+  const [count, onward] = [page.locator('.bar .count'), page.locator('.step-ending').getByRole('link')];
+  const targetsOf = (rel: string) =>
+    page
+      .locator(`a[rel="${rel}"]`)
+      .evaluateAll((links) => [...new Set(links.map((link) => (link as HTMLAnchorElement).href))]);
+  for (const [at, question] of all.entries()) {
+    await expect(count).toHaveText(`Short path, ${at + 1} of 6`);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(question);
-    await onward.first().click();
+    expect(await targetsOf('prev')).toEqual([before]);
+    // The header, the ending, the exercise and the end of the page all lead to the same step.
+    expect(await targetsOf('next')).toHaveLength(1);
+    before = page.url();
+    await onward.click();
   }
   await expect(page).toHaveURL(/8-small\/$/);
   await page.goto('5-first-breath/pleg/');
+  await expect(count).toHaveText('22 of 28');
   await expect(onward).toHaveText([/^Next: .* \(step 23\)/]);
 });
 

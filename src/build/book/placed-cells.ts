@@ -19,6 +19,8 @@ export interface PlacedCell {
   readonly evidence: readonly string[];
   /** The title of the exercise, if it is one. */
   readonly exercise: string | undefined;
+  /** About how long the exercise takes. */
+  readonly minutes?: number | undefined;
   /** The heading above it, or the title of the item under More that it's in. */
   readonly heading: string;
   readonly isRetired?: true;
@@ -69,6 +71,7 @@ function readCells(text: string): PlacedCell[] {
       outcome: attribute(node, 'outcome'),
       evidence: JSON.parse(attribute(node, 'evidence') ?? '[]') as string[],
       exercise: name === 'Exercise' ? (titled.exec(above)?.[1] ?? file) : undefined,
+      minutes: Number(attribute(node, 'minutes')) || undefined,
       heading: above,
     });
   };

@@ -1,9 +1,23 @@
 /** The short path: the steps that a developer needs most, for someone who has only read the story. */
+import { cellsIn } from './placed-cells.ts';
 import { type BookStep, bookSteps } from './steps.ts';
 
 const names = ['pleg', 'first-request', 'deleting', 'coming-back', 'rollout', 'node-dies'];
 
+/** Five to read a step, and two to try its program. */
+const MINUTES_PER_STEP = 7;
+
 export const shortPath = (): BookStep[] => bookSteps().filter(({ name }) => names.includes(name));
 
-/** The query tells the step's ending that the reader came by the path. */
+/** The query tells the step's page that the reader came by the path. */
 export const onShortPath = ({ path }: BookStep): string => `${path}?short-path`;
+
+/** How long these steps take, to the nearest five minutes. Only each step's "Your turn" counts, not the exercises under More. */
+export function minutesOf(steps: readonly Pick<BookStep, 'text'>[]): { reading: number; exercises: number } {
+  const exercises = steps.map(({ text }) => cellsIn(text).find(({ exercise }) => exercise)?.minutes ?? 0);
+  const rounded = (minutes: number): number => 5 * Math.round(minutes / 5);
+  return {
+    reading: rounded(MINUTES_PER_STEP * steps.length),
+    exercises: rounded(exercises.reduce((sum, minutes) => sum + minutes, 0)),
+  };
+}
