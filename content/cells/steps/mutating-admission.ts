@@ -24,6 +24,7 @@ const cluster = new Cluster({
   admission: { mutating: [webhook], disabled: [] },
 });
 display(await cluster.kubectl('run nginx --image nginx'));
+await cluster.until({ pod: 'nginx', settled: true });
 
 const pod = cluster.pod('nginx');
 display(pod?.metadata.labels ?? 'No labels.');
