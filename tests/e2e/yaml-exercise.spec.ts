@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { cell, codeOf, pageOf, rewrite, run, statusOf, use, write } from './cell-card.ts';
+import { cell, codeOf, editorOf, pageOf, rewrite, run, statusOf, use, write } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
 const file = 'node/soup.ts';
@@ -31,6 +31,22 @@ test('the editor marks a mistake on its line, completes a field, and keeps the t
 
   await run(card);
   await expect(card.locator('[data-part="checks"]')).toContainText('kubectl couldn’t apply web.yaml.');
+});
+
+test('typing over a line doesn’t move it to the right', async ({ page }) => {
+  await page.goto(pageOf('life/no-endpoints.ts'));
+  const card = cell(page, 'life/no-endpoints.ts');
+  await card.locator('[data-part="code"] .line', { hasText: 'tier: front-end' }).first().click();
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
+  const leftOf = async (text: string): Promise<number | undefined> =>
+    (await card.locator('.cm-line', { hasText: text }).first().locator('.hl-key').boundingBox())?.x;
+  const before = await leftOf('tier: front-end');
+  await page.keyboard.press('End');
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.type('team: web');
+  await expect.poll(() => codeOf(card)).toContain('\n    team: web\n');
+  expect(await leftOf('team: web')).toBe(before);
+  await expect(card.locator('.cm-line[style]')).toHaveCount(0);
 });
 
 test('a program from a work file keeps its text and its check mark, and leads to the YAML', async ({

@@ -28,10 +28,8 @@ export const lineWrapping: Extension = [
   marks,
   indents,
   // CodeMirror's own padding would replace the one in code.css.
-  EditorView.theme({
-    '.cm-line': { paddingLeft: 'calc(6px + var(--hang))', paddingRight: '6px' },
-    '.cm-line *': { textIndent: '0' },
-  }),
+  // Nothing inside a line may have its own `text-indent`: if you type over it, the browser copies that to the line.
+  EditorView.theme({ '.cm-line': { paddingLeft: 'calc(6px + var(--hang))', paddingRight: '6px' } }),
   // A space without width, which isn't part of the program.
   EditorView.theme({ '.joint::after': { content: '"\\200b"' } }),
 ];
