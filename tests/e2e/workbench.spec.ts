@@ -45,8 +45,14 @@ test('console.log in score shows its first lines, and counts the others', async 
   await run(card);
   const printed = page.getByRole('region', { name: 'Console' });
   await expect(printed.locator('pre')).toHaveText(/^node-\d\nnode-\d\nnode-\d$/);
-  await expect(printed.getByRole('button', { name: /^\d,\d{3} more lines$/ })).toBeInViewport();
+  const more = printed.getByRole('button', { name: /^\d,\d{3} more lines$/ });
+  await expect(more).toBeInViewport();
   await expect(problems).toContainText('None');
+  const before = await printed.boundingBox();
+  await more.press('Enter');
+  expect((await printed.boundingBox())?.height).toBeGreaterThan(300);
+  await printed.getByRole('button', { name: 'Show less' }).press('Enter');
+  expect(await printed.boundingBox()).toEqual(before);
 });
 
 test('the divider gives the editor more room, and kubectl talks to the run', async ({ page }) => {

@@ -1,7 +1,7 @@
-/** The line between the editor and the report. Dragging it, or the arrow keys, share out their height. */
+/** The line between the editor and the report. Dragging it, or the arrow keys, share out their height. The console's button does too. */
 
 /** The editor's share of the column, in percent. The style sheet keeps both parts usable. */
-const SHARE = { min: 25, max: 90, perKey: 5 } as const;
+const SHARE = { min: 25, max: 90, perKey: 5, nextToConsole: 30 } as const;
 
 export function connectDivider(divider: HTMLElement): void {
   const column = divider.parentElement as HTMLElement;
@@ -25,4 +25,15 @@ export function connectDivider(divider: HTMLElement): void {
     event.preventDefault();
     resize(wanted);
   });
+  let before: number | undefined;
+  // This runs before the button's own listener, so `aria-expanded` still has its old value.
+  const makeRoom = ({ target }: Event): void => {
+    const button = (target as Element).closest('.console > button');
+    if (!button) return;
+    const now = Number(divider.ariaValueNow);
+    const isOpening = button.getAttribute('aria-expanded') === 'false';
+    resize(isOpening ? Math.min(now, SHARE.nextToConsole) : (before ?? now));
+    before = isOpening ? now : undefined;
+  };
+  column.addEventListener('click', makeRoom, { capture: true });
 }
