@@ -1,10 +1,11 @@
 /** What a phone needs: fields that don't zoom or autocorrect, room above the keyboard, and copying during the tap. */
 import type { Locator, Page } from '@playwright/test';
-import { cell, codeOf, openEditor, runBy, use } from './cell-card.ts';
+import { cell, codeOf, editorOf, openEditor, runBy, use } from './cell-card.ts';
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { score } from './run-column.ts';
 import { terminalOf } from './terminal.ts';
+import { openWorkbench } from './workbench.ts';
 
 test.use({ viewport: { width: 390, height: 660 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' });
 
@@ -73,6 +74,29 @@ test('the line being edited stays above the keyboard', async ({ page }) => {
     .poll(() => isUncovered(card.locator('.cm-line', { hasText: 'Further down' }), ABOVE_KEYBOARD))
     .toBe(true);
 });
+
+for (const how of ['covers', 'shrinks'])
+  test(`a workbench keeps six lines of code, and Run, if the keyboard ${how} the window`, async ({
+    page,
+  }) => {
+    const { card, headline } = await openWorkbench(page, 'score');
+    await openEditor(card, 'tap');
+    if (how === 'covers') await openKeyboard(page);
+    else await page.setViewportSize({ width: 390, height: ABOVE_KEYBOARD });
+    const runButton = card.getByRole('button', { name: 'Run', exact: true });
+    const linesInView = async (): Promise<number> => {
+      const [editor, below] = [await editorOf(card).boundingBox(), await card.locator('.go').boundingBox()];
+      if (!editor || !below) return 0;
+      const line = await editorOf(card).evaluate((element) => getComputedStyle(element).lineHeight);
+      const bottom = Math.min(editor.y + editor.height, below.y, ABOVE_KEYBOARD);
+      return (bottom - Math.max(0, editor.y)) / Number.parseFloat(line);
+    };
+    await expect.poll(linesInView).toBeGreaterThanOrEqual(6);
+    await expect.poll(() => isUncovered(runButton, ABOVE_KEYBOARD)).toBe(true);
+    await expect(headline).toBeInViewport();
+    await runButton.tap();
+    await expect(page.getByRole('button', { name: 'Result', exact: true })).toBeVisible();
+  });
 
 test('the pinned caption stays on the screen when iOS moves the window for its keyboard', async ({
   page,

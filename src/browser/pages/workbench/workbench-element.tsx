@@ -6,12 +6,14 @@ import type { Colors } from '../../widgets/cell/code-lines.tsx';
 import { connectDivider } from './divider.ts';
 import { connectSides } from './sides.ts';
 import { Starters } from './starters.tsx';
+import { connectTyping } from './typing.ts';
 
 export class WorkbenchElement extends CellElement {
   override connectedCallback(): void {
     super.connectedCallback();
     connectDivider(this.querySelector('.divider') as HTMLElement);
     connectSides();
+    connectTyping();
     void this.cell.load('the results', async () =>
       (await import('./connect-results.tsx')).connectResults(this),
     );
