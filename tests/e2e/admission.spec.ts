@@ -36,8 +36,8 @@ for (const width of [1366, 390])
     await page.keyboard.press('Enter');
     await expect(row).toHaveAttribute('aria-expanded', 'false');
     await expect(row).toBeFocused();
-    await page.keyboard.press('ArrowUp');
-    await expect(panel.getByRole('button', { name: '(update)' })).toBeFocused();
+    await page.keyboard.press('ArrowDown');
+    await expect(panel.locator('.request').nth(1)).toBeFocused();
   });
 
 test('a click sends the request that a policy is about, and a count filters the table', async ({ page }) => {

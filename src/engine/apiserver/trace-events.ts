@@ -80,7 +80,7 @@ export interface ApiServerEvents {
     readonly body?: unknown;
     readonly failure?: string;
   };
-  /** A hook's response has a warning, or an annotation for the audit log. */
+  /** A hook or a plugin has a warning, or a hook has an annotation for the audit log. */
   'hook.remarked': {
     readonly request: RequestId;
     readonly hook: string;
@@ -98,6 +98,12 @@ export interface ApiServerEvents {
     /** `ignored` is a failure that doesn't reject the request. */
     readonly result: 'not matched' | 'allowed' | 'audited' | 'warned' | 'denied' | 'failed' | 'ignored';
     readonly message?: string;
+    /** For an error, the message without the expression. */
+    readonly reason?: string;
+    /** The error is that there's no field with this name. */
+    readonly missingKey?: string;
+    /** What it added to the response's warnings. */
+    readonly warnings?: readonly string[];
     readonly object?: unknown;
     /** The first expression that was false, or had an error. */
     readonly expression?: string;
@@ -127,9 +133,16 @@ export interface ApiServerEvents {
     readonly plugin: string;
     readonly hook?: string;
     readonly message: string;
+    /** The message without the webhook's name. */
+    readonly reason?: string;
     readonly ignored: boolean;
     /** The operation of a webhook's patch that couldn't be applied or decoded, and the object at that point. */
-    readonly unapplied?: { readonly operation: PatchOperation; readonly object: unknown };
+    readonly unapplied?: {
+      readonly operation: PatchOperation;
+      readonly object: unknown;
+      /** It has a number or a boolean where a string belongs. */
+      readonly needsQuotes?: boolean;
+    };
   };
   'object.validated': {
     readonly request: RequestId;
@@ -143,6 +156,8 @@ export interface ApiServerEvents {
     readonly hook?: string;
     readonly allowed: boolean;
     readonly message?: string;
+    /** A denial's message, without the webhook's or the object's name. It's empty if a webhook gave no reason. */
+    readonly reason?: string;
   };
   'response.sent': {
     readonly request: RequestId;

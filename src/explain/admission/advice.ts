@@ -25,10 +25,9 @@ export function clusterUseWarning(events: readonly TraceEvent[]): string | undef
 }
 
 function patchAdvice({ events, kind }: Admission): string | undefined {
-  const { unapplied, message = '' } =
-    ofKind(events, 'admission.failed').find(({ data }) => data.unapplied)?.data ?? {};
+  const { unapplied } = ofKind(events, 'admission.failed').find(({ data }) => data.unapplied)?.data ?? {};
   if (!unapplied) return undefined;
-  if (/cannot unmarshal (?:number|bool) .* of type string$/.test(message))
+  if (unapplied.needsQuotes)
     return `A value in \`${unapplied.operation.path}\` has to be a string. Put it in quotes.`;
   return whyUnapplied(unapplied, kind);
 }
@@ -67,12 +66,18 @@ function whyUnapplied(
 }
 
 function reasonAdvice({ verdicts }: Admission): string | undefined {
-  if (!verdicts[0]?.message?.endsWith('denied the request without explanation')) return undefined;
+  if (verdicts[0]?.result !== 'denied' || verdicts[0].reason !== '') return undefined;
   return "Your webhook gave no reason. Kubernetes reads it from `status.message`, so return `{ allowed: false, status: { message: '…' } }`. To let a Pod in, return `allowed: true`.";
 }
 
-function duplicateAdvice({ events, verdicts }: Admission): string | undefined {
-  const name = /ontainers\[\d+\]\.name: Duplicate value: "(.*?)"/.exec(verdicts[0]?.message ?? '')?.[1];
+function duplicateAdvice({ events, object, isAccepted }: Admission): string | undefined {
+  if (isAccepted) return undefined;
+  const { spec } = Object(object);
+  const { initContainers, containers } = spec?.template?.spec ?? spec ?? {};
+  const name = [initContainers ?? [], containers ?? []]
+    .flat()
+    .map((container) => container?.name)
+    .find((each, at, all) => all.indexOf(each) < at);
   const adding = ofKind(events, 'admission.mutated').filter(
     ({ data }) => data.hook && JSON.stringify(data.patch).includes(`"name":"${name}"`),
   );
@@ -85,7 +90,7 @@ function duplicateAdvice({ events, verdicts }: Admission): string | undefined {
 }
 
 function missingFieldAdvice({ verdicts }: Admission): string | undefined {
-  const key = /: no such key: (\w+)$/m.exec(verdicts.map(({ message }) => message).join('\n'))?.[1];
+  const key = verdicts.find(({ missingKey = '' }) => /^\w+$/.test(missingKey))?.missingKey;
   return (
     key &&
     `In CEL, reading a missing field is an error. Check the spelling of \`${key}\`, or ask for it first with \`has(…)\`.`

@@ -216,6 +216,12 @@ const templateOf = ({ sent }: Admission): string => JSON.stringify(Object(sent).
 const decodedIn = (events: readonly TraceEvent[]): Partial<KubeObject> | undefined =>
   ofKind(events, 'object.decoded')[0]?.data.object as Partial<KubeObject> | undefined;
 
+/** What validation found wrong with the object, if anything. */
+const mistakesIn = (events: readonly TraceEvent[]): string | undefined =>
+  ofKind(events, 'object.validated')[0]
+    ?.data.causes.map(({ field, message }) => `${field}: ${message}`)
+    .join(', ') || undefined;
+
 const nameIn = (object: Partial<KubeObject> | undefined): string =>
   object?.metadata?.name ?? `${object?.metadata?.generateName ?? ''}…`;
 
@@ -249,16 +255,19 @@ export function admissionOf(write: Write, tried?: Tried, hasValidating = false):
   const isTaken = reason === 'AlreadyExists' && !isOwn(write);
   const isAccepted = tried ? tried.refusal === undefined : status < 400 || isTaken;
   const all = events.flatMap(verdictsIn).filter(({ by }) => by !== OTHER_WEBHOOK);
-  for (const warning of warnings) {
-    if (warning.startsWith('Validation failed for') || all.some((each) => each.message === warning)) continue;
-    all.push({
-      result: 'warned',
-      by: warning.includes('PodSecurity') ? 'PodSecurity' : API_SERVER,
-      message: warning,
-    });
-  }
+  const claimed = [
+    ...ofKind(events, 'hook.remarked').map(({ data }) => data.message),
+    ...ofKind(events, 'policy.evaluated').flatMap(({ data }) => data.warnings ?? []),
+  ];
+  for (const warning of warnings)
+    if (!claimed.includes(warning)) all.push({ result: 'warned', by: API_SERVER, message: warning });
   if (!isAccepted && !all.some(isRefusal))
-    all.push({ result: status < 500 ? 'denied' : 'failed', by: API_SERVER, message });
+    all.push({
+      result: status < 500 ? 'denied' : 'failed',
+      by: API_SERVER,
+      message,
+      reason: mistakesIn(events),
+    });
   const verdicts = ordered(all, events, hasValidating);
   return {
     operation:

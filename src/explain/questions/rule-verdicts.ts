@@ -19,11 +19,13 @@ export const RESULTS = [
 ] as const;
 export type Result = (typeof RESULTS)[number];
 
-export interface RuleVerdict extends Pick<Evaluation, 'expression' | 'reads'> {
+export interface RuleVerdict extends Pick<Evaluation, 'expression' | 'reads' | 'missingKey'> {
   readonly result: Result;
   readonly by: string;
   /** The denial, warning or error. For `depends`, it says what to paste or type to settle the guess. */
   readonly message?: string | undefined;
+  /** The message without the names and the expression, if it has any. */
+  readonly reason?: string | undefined;
   /** For `depends`, what was guessed. */
   readonly about?: string;
 }
@@ -39,17 +41,16 @@ export const isObjection = (verdict: Pick<RuleVerdict, 'result'>): boolean =>
   weightOf(verdict) >= weightOf({ result: 'audited' });
 
 export const resultOf = ([first]: readonly RuleVerdict[]): Result =>
-  first && !isDeprecation(first) ? first.result : 'not matched';
+  first && !isAside(first) ? first.result : 'not matched';
 
-/** A warning about a deprecated API is shown, but doesn't change the result. */
-const isDeprecation = ({ by, result, message = '' }: RuleVerdict): boolean =>
-  by === API_SERVER && result === 'warned' && /deprecated/i.test(message);
+/** The API server's own warnings, such as one about a deprecated API, are shown. They don't change the result. */
+const isAside = ({ by, result }: RuleVerdict): boolean => by === API_SERVER && result === 'warned';
 
 /** If two verdicts have the same result, the reader's policy or webhook comes before a built-in plugin. */
 const byWeight = (verdicts: readonly RuleVerdict[]): RuleVerdict[] =>
   verdicts.toSorted(
     (a, b) =>
-      Number(isDeprecation(a)) - Number(isDeprecation(b)) ||
+      Number(isAside(a)) - Number(isAside(b)) ||
       weightOf(b) - weightOf(a) ||
       Number(isRules(b)) - Number(isRules(a)),
   );
@@ -112,7 +113,7 @@ export function ordered(
 export function verdictsIn({ kind, data }: TraceEvent): RuleVerdict[] {
   switch (kind) {
     case 'policy.evaluated': {
-      const { request: _request, object: _object, policy, ...verdict } = data;
+      const { request: _request, object: _object, warnings: _warnings, policy, ...verdict } = data;
       return [{ ...verdict, by: policy }];
     }
     case 'admission.skipped':
@@ -123,12 +124,21 @@ export function verdictsIn({ kind, data }: TraceEvent): RuleVerdict[] {
       return [{ result: data.isWarning ? 'warned' : 'audited', by: data.hook, message: data.message }];
     case 'admission.mutated':
       return isBuiltInPlugin(authorOf(data)) ? [] : [{ result: 'changed', by: authorOf(data) }];
-    case 'admission.failed':
-      return [{ result: data.ignored ? 'ignored' : 'failed', by: authorOf(data), message: data.message }];
+    case 'admission.failed': {
+      const { ignored, message, reason } = data;
+      return [{ result: ignored ? 'ignored' : 'failed', by: authorOf(data), message, reason }];
+    }
     case 'admission.validated':
       if (data.plugin.endsWith('AdmissionPolicy') || (data.allowed && isBuiltInPlugin(data.plugin)))
         return [];
-      return [{ result: data.allowed ? 'allowed' : 'denied', by: authorOf(data), message: data.message }];
+      return [
+        {
+          result: data.allowed ? 'allowed' : 'denied',
+          by: authorOf(data),
+          message: data.message,
+          reason: data.reason,
+        },
+      ];
     default:
       return [];
   }

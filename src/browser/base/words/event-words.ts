@@ -76,7 +76,7 @@ export function describe(event: TraceEvent): string {
         ? `The webhook ${data.hook} doesn't answer (${data.failure})`
         : `The webhook ${data.hook} answers with status ${data.status}`;
     case 'hook.remarked':
-      return `The webhook ${data.hook} ${data.isWarning ? 'warns' : 'notes'}: ${data.message}`;
+      return `${data.hook} ${data.isWarning ? 'warns' : 'notes'}: ${data.message}`;
     case 'hook.queried':
       return `The webhook ${data.hook} calls ${data.call}`;
     case 'admission.skipped':

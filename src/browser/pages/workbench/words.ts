@@ -5,52 +5,19 @@ import { count, series } from '../../../explain/words.ts';
 import type { Workbench } from '../../../explain/workbenches.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
-import type { Row, RowAnswer, Table } from '../../pictures/close-ups/steps/admission/rows.ts';
+import { headlineFor, resultLines } from '../../pictures/close-ups/steps/admission/outcome-words.ts';
+import type { Table } from '../../pictures/close-ups/steps/admission/rows.ts';
 import type { Day, Row as Figure } from '../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { resultOf } from '../../pictures/close-ups/steps/scheduling/day/words.tsx';
 
 /** A program that the reader has rewritten may have neither. */
 export const busyDayIn = ({ facts }: Scene): { readonly day?: Day; readonly table?: Table } => facts ?? {};
 
-/** What a rule does to a request, and the same as a label for a list of requests. */
-const deeds: readonly (readonly [Row['result'], string, string])[] = [
-  ['denied', 'denies', 'Denied'],
-  ['failed', 'fails on', 'Failed'],
-  ['ignored', 'fails but is ignored on', 'Failed, but let through'],
-  ['changed', 'changes', 'Changed'],
-  ['warned', 'warns about', 'Warned'],
-  ['audited', 'audits', 'Audited'],
-];
-
-/** If PodSecurity or several rules took part, only the rows say who did what. */
-function actorIn({ rows, rules: [rule, another] }: Table): string {
-  const isOthers = ({ by, result }: RowAnswer): boolean =>
-    by !== rule?.name && deeds.some(([deed]) => deed === result);
-  const answers = rows.flatMap((row) => [row, ...(row.dependents ?? [])]).flatMap(({ answers }) => answers);
-  return rule && !another && !answers.some(isOthers) ? 'Your rule' : 'Admission';
-}
-
 export function headlineOf({ name }: Workbench, scene: Scene): string {
   const { day, table } = busyDayIn(scene);
   if (day) return resultOf(day, name === 'filter' ? 'filter' : 'score');
   if (!table) return 'This program runs no busy day.';
-  if (table.failure) return `Couldn’t use ${table.failure.file}.`;
-  const { rows } = table;
-  const countOf = (result: Row['result']): number => rows.filter((row) => row.result === result).length;
-  const [first, ...others] = deeds.flatMap(([result, verb]) =>
-    countOf(result) > 0 ? `${verb} ${countOf(result)}` : [],
-  );
-  const actor = actorIn(table);
-  const guessed = countOf('depends');
-  const depend = `${guessed === 1 ? 'depends' : 'depend'} on a guess.`;
-  if (first)
-    return `${actor} ${series([`${first} of ${count(rows.length, 'request')}`, ...others], 'and', deeds.length)}.${guessed > 0 ? ` Another ${guessed} ${depend}` : ''}`;
-  if (guessed > 0) return `The answer for ${guessed} of ${count(rows.length, 'request')} depends on a guess.`;
-  if (countOf('allowed') > 0)
-    return `${actor} denies none of ${count(rows.length, 'request')}, and changes none.`;
-  return rows.length > 0
-    ? 'Your rule ran on none of the requests.'
-    : 'There are no requests to try your rule on.';
+  return table.failure ? `Couldn’t use ${table.failure.file}.` : headlineFor(table.outcome);
 }
 
 /** The outcome in words, without the numbers that the picture has. */
@@ -58,18 +25,7 @@ export function outcomesOf(scene: Scene): string[] {
   const { day, table } = busyDayIn(scene);
   const listed = (label: string, names: readonly string[]): string[] =>
     names.length > 0 ? [`${label}: ${series(names)}.`] : [];
-  if (table) {
-    const titlesOf = (result: Row['result']): string[] =>
-      table.rows.filter((row) => row.result === result).map(({ title }) => title);
-    const outcomes = deeds.flatMap(([result, , label]) => listed(label, titlesOf(result)));
-    return table.rows.length > 0
-      ? [
-          ...outcomes,
-          ...listed('Depends on a guess', titlesOf('depends')),
-          'Select a row of the table for details.',
-        ]
-      : [];
-  }
+  if (table) return resultLines(table.outcome);
   if (!day || day.error) return [];
   const changes = (...wanted: Figure['verdict'][]): string[] =>
     day.series.filter(({ verdict }) => wanted.includes(verdict)).map(changeWords);

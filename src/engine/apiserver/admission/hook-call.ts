@@ -50,9 +50,10 @@ async function call(
     throw new CallFailed(`failed to call webhook: Post "${url}": context deadline exceeded`);
   }
   if ('error' in outcome) {
-    const text = JSON.stringify(thrownText(outcome.error));
+    const text = thrownText(outcome.error);
     throw new CallFailed(
-      `failed to call webhook: an error on the server (${text}) has prevented the request from succeeding`,
+      `failed to call webhook: an error on the server (${JSON.stringify(text)}) has prevented the request from succeeding`,
+      text,
     );
   }
   const error = errorOf(outcome.value);

@@ -30,6 +30,8 @@ export async function runPlugin(
   call: () => void | Promise<void>,
   context: AdmissionContext,
 ): Promise<void> {
+  const { warnings } = context;
+  const earlier = warnings.length;
   try {
     const done = readers.has(plugin) ? context.server.sim.readerCode(plugin.name, call) : call();
     if (done) await done;
@@ -37,6 +39,8 @@ export async function runPlugin(
     const { refusedBy } = await context.server.sim.load(() => import('./plugin-refusal.ts'));
     throw refusedBy(plugin.name, error, context);
   }
+  for (const message of warnings.slice(earlier))
+    context.emit('hook.remarked', { hook: plugin.name, message, isWarning: true });
   const { sim } = context.server;
   if (sim.now >= (context.deadline ?? Number.POSITIVE_INFINITY) && readers.has(plugin))
     throw (await sim.load(() => import('./request-deadline.ts'))).timedOut();

@@ -6,7 +6,9 @@ import { host } from '../../sim/host.ts';
 /** A StatusError is returned unchanged. Any other error is treated like a panic in the real server. */
 export function refusedBy(name: string, error: unknown, context: AdmissionContext): StatusError {
   if (error instanceof StatusError) {
-    context.emit('admission.validated', { plugin: name, allowed: false, message: error.message });
+    const { message } = error;
+    const reason = message.replace(/^\S+ "[^"]*" is (?:invalid|forbidden): /, '');
+    context.emit('admission.validated', { plugin: name, allowed: false, message, reason });
     return error;
   }
   host.readerError(name, error);

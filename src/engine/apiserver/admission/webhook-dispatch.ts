@@ -12,6 +12,7 @@ import {
   type AdmissionContext,
   refused,
 } from '../../plugin-api/admission/admission.ts';
+import type { EventData } from '../../trace/events.ts';
 import type { ExpectedKind } from '../decoding/codec.ts';
 import { kindOf, registeredType } from '../decoding/decode.ts';
 import { goCodec } from '../decoding/go-codec.ts';
@@ -173,7 +174,7 @@ async function ask(
     if (!(error instanceof CallFailed)) throw error;
     const message = `failed calling webhook "${hook}": ${error.message}`;
     const ignored = webhook.failurePolicy === 'Ignore';
-    context.emit('admission.failed', { plugin, hook, message, ignored });
+    context.emit('admission.failed', { plugin, hook, message, reason: error.reason, ignored });
     if (ignored) return undefined;
     throw internalError(message);
   }
@@ -188,22 +189,23 @@ async function ask(
   }
   const refusal = response.allowed ? undefined : denial(hook, response.status);
   if (plugin === VALIDATING_WEBHOOKS || refusal) {
-    const message = refusal?.message;
     context.emit('admission.validated', {
       plugin,
       hook,
       allowed: response.allowed,
-      ...(message && { message }),
+      ...(refusal && { message: refusal.message, reason: reasonIn(response.status) }),
     });
   }
   if (refusal) throw refusal;
   return response;
 }
 
+const reasonIn = (status: ReviewResponse['status']): string => status?.message || status?.reason || '';
+
 /** Source: webhook/errors/statuserror.go `ToStatusErr`. */
 function denial(name: string, status: ReviewResponse['status']): StatusError {
-  const { code = 0, message, reason = '', details } = status ?? {};
-  const why = message || reason;
+  const { code = 0, reason = '', details } = status ?? {};
+  const why = reasonIn(status);
   const text = `admission webhook "${name}" denied the request${why ? `: ${why}` : ' without explanation'}`;
   return new StatusError(Math.max(code, 400), reason, text, details);
 }
@@ -257,7 +259,10 @@ async function applyPatch(
       const operation = operations.findLast(
         (_, at) => !decodeError(applyJsonPatch(base, operations.slice(0, at)), kind),
       );
-      if (operation) traceUnapplied(hook, message, { operation, object: result }, context);
+      if (operation) {
+        const needsQuotes = NOT_A_STRING.test(message);
+        traceUnapplied(hook, message, { operation, object: result, needsQuotes }, context);
+      }
     }
     const patched = goCodec.draft(result, kind);
     // The changes are copied, because defaults are added to the draft later.
@@ -281,13 +286,15 @@ async function applyPatch(
   return object;
 }
 
+const NOT_A_STRING = /cannot unmarshal (?:number|bool) .* of type string$/;
+
 /** Why a patched object can't be decoded, such as a number in a label. */
 function decodeError(object: unknown, kind: ExpectedKind): string | undefined {
   try {
     goCodec.draft(object, kind);
     return undefined;
   } catch (error) {
-    if (error instanceof StatusError) return error.message;
+    if (error instanceof StatusError) return error.status.details?.causes?.[0]?.message ?? error.message;
     throw error;
   }
 }
@@ -323,7 +330,7 @@ function applyOperation(
 function traceUnapplied(
   hook: string,
   message: string,
-  unapplied: { operation: PatchOperation; object: unknown },
+  unapplied: NonNullable<EventData['admission.failed']['unapplied']>,
   context: AdmissionContext,
 ): void {
   context.emit('admission.failed', { plugin: MUTATING_WEBHOOKS, hook, message, ignored: false, unapplied });

@@ -40,6 +40,13 @@ export interface MatchCondition {
 /** The webhook could not be asked, or gave no answer that can be read. */
 export class CallFailed extends Error {
   override readonly name = 'CallFailed';
+  /** The cause in short, such as the error that a hook threw. */
+  readonly reason: string;
+
+  constructor(message: string, reason = message) {
+    super(message);
+    this.reason = reason;
+  }
 }
 
 /** The result of a call, or undefined if the webhook never answers. */

@@ -15,6 +15,7 @@ import type { TrialRule } from './trace-events.ts';
 export interface Rule {
   readonly name: string;
   readonly isValidating: boolean;
+  readonly isHook?: boolean;
   readonly match: MatchResources;
   /** The `matchResources` of a policy's bindings. */
   readonly bindings: readonly MatchResources[];
@@ -51,6 +52,7 @@ export const rulesOf = ({ server, options }: TrialParts): Rule[] =>
     const hooks = (options.admission?.[phase] ?? []).map((hook) => ({
       name: hook.name,
       isValidating,
+      isHook: true,
       match: { ...hook, resourceRules: hook.rules },
       bindings: [],
       conditions: [],

@@ -41,7 +41,11 @@ export async function tryFile(
   outages.set([...before, 'kube-scheduler', ...(request === 'create' ? [] : ['kube-controller-manager'])]);
   let wasRead = false;
   try {
-    const manifests = read(file, wanted);
+    const manifests = manifestsIn(file, readFile(file));
+    // A hook is a rule too, so its program doesn't need a policy.
+    if (wanted === 'policies' && manifests.length === 0 && rulesOf(parts).some(({ isHook }) => isHook))
+      return '';
+    check(file, wanted, manifests);
     wasRead = true;
     guesses.settleWith(manifests);
     const assumptions = new Assumptions(sender, manifests, guesses);
@@ -58,8 +62,7 @@ export async function tryFile(
   }
 }
 
-function read(file: string, wanted: Wanted): Manifest[] {
-  const manifests = manifestsIn(file, readFile(file));
+function check(file: string, wanted: Wanted, manifests: readonly Manifest[]): void {
   if (wanted === 'policies') for (const manifest of manifests) refuseForeignPolicy(manifest);
   if (wanted === 'policies' && !manifests.some(isPolicy)) {
     const webhooks = manifests.find(({ object }) => isWebhookConfiguration(object));
@@ -68,7 +71,6 @@ function read(file: string, wanted: Wanted): Manifest[] {
     throw new FileError(file, 1, words);
   }
   if (manifests.length === 0) throw new FileError(file, 1, `${file} has no objects. Paste a manifest here.`);
-  return manifests;
 }
 
 async function run(

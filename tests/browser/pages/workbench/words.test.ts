@@ -4,7 +4,6 @@ import { parseAllDocuments } from 'yaml';
 import { compareSchedulers } from '#engine';
 import { countOf } from '../../../../src/browser/base/words/count-words.ts';
 import {
-  headlineOf,
   inputFileOf,
   inputWords,
   outcomesOf,
@@ -12,7 +11,7 @@ import {
 } from '../../../../src/browser/pages/workbench/words.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { findingsOf } from '../../../../src/engine/workbench/comparison/summary.ts';
-import { lessonKey, type Workbench, workbenches } from '../../../../src/explain/workbenches.ts';
+import { lessonKey, workbenches } from '../../../../src/explain/workbenches.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
 
 // These sentences are handwritten, so this counts what's in the files.
@@ -56,13 +55,5 @@ test('Result rewords the package’s caveat', async () => {
   const findings = findingsOf(await compareSchedulers({ cluster, scheduler: {}, days: 1 }));
   expect(sentencesIn(findings.kind === 'table' ? `${findings.caption}` : '')[0]).toBe(
     'On a real cluster, your rule would only affect new Pods.',
-  );
-});
-
-test('a headline gives the total after its first number', () => {
-  const rows = ['denied', 'changed', 'changed', 'allowed'].map((result) => ({ result, answers: [] }));
-  const scene = { subjects: [], facts: { table: { rows, rules: [] } } };
-  expect(headlineOf(workbenches[2] as Workbench, scene)).toBe(
-    'Admission denies 1 of 4 requests and changes 2.',
   );
 });

@@ -103,9 +103,21 @@ export function traceEvaluation(
   context.emit('policy.evaluated', {
     policy: metadata.name ?? '',
     ...evaluation,
+    ...(evaluation.message !== undefined &&
+      /^(?:failed|ignored)$/.test(result) &&
+      partsOf(evaluation.message)),
     result,
     object: object ?? oldObject,
   });
+}
+
+/** Kubernetes wraps CEL's error in a sentence about the expression. */
+function partsOf(error: string): Pick<Evaluation, 'reason' | 'missingKey'> {
+  const missingKey = /no such key: (.+)$/.exec(error)?.[1];
+  return {
+    reason: error.replace(/^(?:Internal error occurred|expression '.*?' resulted in error): /s, ''),
+    ...(missingKey && { missingKey }),
+  };
 }
 
 /** How the trace names the policy and its binding. */

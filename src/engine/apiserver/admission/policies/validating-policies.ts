@@ -105,7 +105,7 @@ function outcome(
   let warned: string | undefined;
   for (const each of params) {
     const result = evaluate(policy, each, attributes, context);
-    traceEvaluation(policy, withActions(result, binding?.spec.validationActions), attributes, context);
+    const earlier = context.warnings.length;
     for (const [index, denial] of result.denials.entries()) {
       if (!denial) continue;
       for (const action of binding?.spec.validationActions ?? []) {
@@ -127,6 +127,9 @@ function outcome(
         }
       }
     }
+    const warnings = context.warnings.slice(earlier);
+    const evaluation = withActions(result, binding?.spec.validationActions);
+    traceEvaluation(policy, { ...evaluation, ...(warnings.length > 0 && { warnings }) }, attributes, context);
     for (const [key, value] of result.annotations) {
       const name = `${policy.metadata.name}/${key}`;
       annotations.set(name, (annotations.get(name) ?? new Set()).add(value));

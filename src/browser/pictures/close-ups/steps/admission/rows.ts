@@ -1,6 +1,7 @@
 /** The table of steps 7 and 9: one row for each of the reader's requests. */
 import type { EventData } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
+import { type Outcome, outcomeOf } from '../../../../../explain/admission/outcome.ts';
 import { type Admission, deciding } from '../../../../../explain/questions/admission.ts';
 import {
   authorOf,
@@ -30,6 +31,8 @@ export interface Row {
   /** A request has none if it wasn't tested, or if it depends on a guess. */
   readonly ending?: 'accepted' | 'rejected' | undefined;
   readonly answers: readonly RowAnswer[];
+  /** It counts with the result of its Pods. */
+  readonly isCountedByPods?: boolean;
   /** Such as a Deployment's Pods. */
   readonly dependents?: readonly Row[] | undefined;
 }
@@ -45,7 +48,10 @@ export interface Detail extends Omit<Row, 'result'> {
 }
 
 export interface Table {
+  /** Those that need attention come first. */
   readonly rows: readonly Row[];
+  /** What the headline, Result and the counts say. */
+  readonly outcome: Outcome;
   /** What was assumed, and warnings about the rules. */
   readonly notes: readonly string[];
   /** The reader's rules, if the program sent a file of objects. */
@@ -95,8 +101,12 @@ export function tableOf(
       .flatMap(({ verdicts }) => verdicts)
       .flatMap(({ by, result }) => (result === 'not matched' ? [] : by)),
   );
+  const outcome = outcomeOf(requests, started?.rules ?? []);
   return {
-    rows: [...requests].map(([title, admission]) => rowOf(title, admission)),
+    rows: outcome.groups.flatMap(({ titles }) =>
+      titles.map((title) => rowOf(title, requests.get(title) as Admission)),
+    ),
+    outcome,
     notes: [
       kept ? 'This run is too long for the table, so the last requests may be missing.' : [],
       clusterUseWarning(events) ?? [],
@@ -117,11 +127,18 @@ export function tableOf(
 }
 
 export function failureIn({ events }: Pick<Run, 'events'>): Table['failure'] {
-  for (const { kind, data } of ofKind(events, 'trial.failed', 'command.finished')) {
+  let hasWritten = false;
+  for (const { kind, actor, data } of ofKind(events, 'trial.failed', 'request.sent', 'command.finished')) {
     if (kind === 'trial.failed')
       return { file: data.file, words: `${data.file}, line ${data.line}: ${data.message}` };
-    const file = / -f (\S+\.yaml)/.exec(data.line ?? '')?.[1];
-    if (file && data.stdout === '' && data.stderr.startsWith('error: ')) return { file, words: data.stderr };
+    if (kind === 'request.sent') {
+      hasWritten ||= actor === 'kubectl' && data.method !== 'GET';
+      continue;
+    }
+    // kubectl gave up before it sent any of the file's objects.
+    const file = /\b(?:apply|create|replace) .*?-f (\S+\.yaml)/.exec(data.line)?.[1];
+    if (file && data.exitCode !== 0 && data.stdout === '' && !hasWritten) return { file, words: data.stderr };
+    hasWritten = false;
   }
   return undefined;
 }
@@ -140,19 +157,24 @@ const endingOf = ({ result, isAccepted }: Admission): Row['ending'] =>
 
 function rowOf(title: string, admission: Admission): Row {
   const { verdicts, result, dependents } = admission;
+  const decided = deciding(admission);
   const notable = verdicts.filter(isNotable).map((verdict) => answerOf(verdict, admission));
   const names = verdicts.filter((each) => each.result === result && isRules(each)).map(({ by }) => by);
   const by = names.length > 2 ? `${names.length} rules` : names.join(' and ') || 'any rule';
   return {
     title,
-    result: deciding(admission).result,
+    result: decided.result,
+    ...(decided !== admission && decided.kind === 'Pod' && { isCountedByPods: true }),
     ending: endingOf(admission),
     answers: isNotable(admission) ? notable : [{ result, by, words: '' }, ...notable],
     dependents: dependents.map((each) => rowOf(dependentTitle(each, admission), each)),
   };
 }
 
-function answerOf({ result, by, message = '', about }: RuleVerdict, { events }: Admission): RowAnswer {
+function answerOf(
+  { result, by, message = '', reason = message, about }: RuleVerdict,
+  { events }: Admission,
+): RowAnswer {
   if (about) return { result, by, about, words: message };
   const operation =
     ofKind(events, 'admission.failed').find(({ data }) => data.hook === by)?.data.unapplied?.operation ??
@@ -160,9 +182,9 @@ function answerOf({ result, by, message = '', about }: RuleVerdict, { events }: 
       ?.data.unapplied;
   if (operation) {
     const value = 'value' in operation ? ` with the value ${JSON.stringify(operation.value)}` : '';
-    return { result, by, words: `${operation.op} ${operation.path}${value}: ${shortReason(message)}` };
+    return { result, by, words: `${operation.op} ${operation.path}${value}: ${reason}` };
   }
-  if (result !== 'changed') return { result, by, words: shortReason(message) };
+  if (result !== 'changed') return { result, by, words: reason };
   const calls = ofKind(events, 'admission.mutated').filter(({ data }) => authorOf(data) === by);
   const [first = '', second] = calls.map((call) => changesIn([call]).map(changeWords).join(', '));
   return {
@@ -191,12 +213,3 @@ function detailOf(title: string, admission: Admission): Detail {
     lines: markedLines(admission),
   };
 }
-
-/** Kubernetes' message, without the names and the expression that the row already shows. */
-const shortReason = (message: string): string =>
-  message
-    .replace(/^Internal error occurred: /, '')
-    .replace(/^expression '.*?' resulted in error: /s, '')
-    .replace(/^\S+ "[^"]*" is (?:invalid|forbidden): /, '')
-    .replace(/^(?:admission|failed calling) webhook \S+ (?:denied the request:? )?/, '')
-    .replace(/^failed to call webhook: an error on the server \("(.*)"\).*/s, '$1');

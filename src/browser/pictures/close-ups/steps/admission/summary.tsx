@@ -5,11 +5,12 @@ import { HEIGHT, type Stop } from '../../close-up.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box } from '../../kit/things.tsx';
+import { countsOf } from './outcome-words.ts';
 import type { Row, Table } from './rows.ts';
-import { countsOf, toneOfResult } from './table.tsx';
+import { toneOfResult } from './table.tsx';
 
-export function tableStops({ rows, open, failure, waiting }: Table): Stop[] {
-  const counts = countsOf(rows)
+export function tableStops({ rows, outcome, open, failure, waiting }: Table): Stop[] {
+  const counts = countsOf(outcome)
     .map(({ words }) => words)
     .join(', ');
   const tested = rows.filter(({ result }) => result !== 'not tested');

@@ -1,12 +1,13 @@
 /** The table of requests, and an open row. They're HTML, so that long messages wrap and many rows scroll. */
 import type { ComponentChildren } from 'preact';
 import { useContext, useState } from 'preact/hooks';
-import { RESULTS, type Result } from '../../../../../explain/questions/rule-verdicts.ts';
+import type { Result } from '../../../../../explain/questions/rule-verdicts.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { BUSY_DAY } from '../../close-up.ts';
 import { PickContext } from '../../kit/openable.tsx';
 import type { MarkedLine } from './marked-lines.ts';
+import { countsOf, wordsOf } from './outcome-words.ts';
 import type { Detail, Row, RowAnswer, Table } from './rows.ts';
 import { SendControls } from './send-controls.tsx';
 
@@ -25,19 +26,6 @@ export const toneOfResult: Readonly<Record<Result, Tone>> = {
 
 const NOTES_IN_VIEW = 2;
 
-const wordsOf = (result: Result): string => (result === 'ignored' ? 'failed (ignored)' : result);
-
-/** The results that occur, each with its number of rows. */
-export const countsOf = (rows: readonly Row[]): { result: Result; words: string }[] =>
-  RESULTS.flatMap((result) => {
-    const { length } = rows.filter((row) => row.result === result);
-    return length > 0 ? { result, words: `${length} ${wordsOf(result)}` } : [];
-  });
-
-const isCountedByPods = ({ result, answers, dependents = [] }: Row): boolean =>
-  answers.every((answer) => answer.result !== result) &&
-  dependents.some((each) => each.title === 'Its Pods' && each.result === result);
-
 interface Props {
   readonly table: Table;
   readonly time: number;
@@ -48,8 +36,8 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
   const time = table.open ? Number.POSITIVE_INFINITY : played;
   const pick = useContext(PickContext);
   const [wanted, setWanted] = useState<Result | undefined>(undefined);
-  const { rows, notes, waiting, failure, rules, open, details } = table;
-  const counts = countsOf(rows);
+  const { rows, outcome, notes, waiting, failure, rules, open, details } = table;
+  const counts = countsOf(outcome);
   const filter = counts.find(({ result }) => result === wanted)?.result;
   return (
     <div class="close-up-panel requests">
@@ -74,7 +62,11 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
       <Notes notes={[...waiting, ...notes]} />
       {rows.length > 0 && (
         <p class="request-heading">
-          <span>{rows.length > 1 && rows.some(isCountedByPods) && 'A workload is counted by its Pods.'}</span>
+          <span>
+            {rows.length > 1 &&
+              rows.some((row) => row.isCountedByPods) &&
+              'A workload is counted by its Pods.'}
+          </span>
           <span>API server</span>
         </p>
       )}

@@ -1,0 +1,68 @@
+/** The outcome of the reader's requests in words: a workbench's headline, its Result, and the table's counts. */
+import type { Outcome } from '../../../../../explain/admission/outcome.ts';
+import type { Result } from '../../../../../explain/questions/rule-verdicts.ts';
+import { count, series } from '../../../../../explain/words.ts';
+
+/** What a rule does to a request. */
+const deeds: Partial<Record<Result, string>> = {
+  denied: 'denies',
+  failed: 'fails on',
+  ignored: 'fails but is ignored on',
+  warned: 'warns about',
+  audited: 'audits',
+  changed: 'changes',
+};
+
+/** A headline only names these if the rule did nothing else. */
+const passes: Partial<Record<Result, string>> = { allowed: 'allows', 'not matched': 'skips' };
+
+const labels: Partial<Record<Result, string>> = {
+  denied: 'Denied',
+  failed: 'Failed',
+  ignored: 'Failed, but let through',
+  warned: 'Warned',
+  audited: 'Audited',
+  depends: 'Depends on a guess',
+  'not tested': 'Not tested',
+  changed: 'Changed',
+};
+
+export const wordsOf = (result: Result): string => (result === 'ignored' ? 'failed (ignored)' : result);
+
+/** The results that occur, each with its number of rows. */
+export const countsOf = ({ groups }: Outcome): { result: Result; words: string }[] =>
+  groups.map(({ result, titles }) => ({ result, words: `${titles.length} ${wordsOf(result)}` }));
+
+export function headlineFor({ groups, isOneRule, canMutate }: Outcome): string {
+  const total = groups.reduce((sum, { titles }) => sum + titles.length, 0);
+  if (total === 0) return 'There are no requests to try your rule on.';
+  const requests = count(total, 'request');
+  const countOf = (wanted: Result): number =>
+    groups.find(({ result }) => result === wanted)?.titles.length ?? 0;
+  const phrases = (verbs: typeof deeds): string[] =>
+    groups.flatMap(({ result, titles }) => (verbs[result] ? `${verbs[result]} ${titles.length}` : []));
+  const [guessed, untested] = [countOf('depends'), countOf('not tested')];
+  const depend = guessed > 0 && `${guessed} ${guessed === 1 ? 'depends' : 'depend'} on a guess`;
+  const unseen = untested > 0 && `${untested} ${untested === 1 ? 'wasn’t' : 'weren’t'} tested`;
+  const another = (...open: (string | false)[]): string =>
+    open.some(Boolean) ? ` Another ${open.filter(Boolean).join(', and ')}.` : '';
+  const sentence = ([first, ...others]: readonly string[]): string =>
+    `${isOneRule ? 'Your rule' : 'Admission'} ${series([`${first} of ${requests}`, ...others], 'and', groups.length)}.`;
+
+  if (phrases(deeds).length > 0) return sentence(phrases(deeds)) + another(depend, unseen);
+  if (depend) return `The answer for ${guessed} of ${requests} depends on a guess.${another(unseen)}`;
+  if (countOf('allowed') > 0)
+    return sentence([...phrases(passes), ...(canMutate ? ['changes none'] : [])]) + another(unseen);
+  if (untested === total)
+    return `Your rule wasn’t tested on ${total === 1 ? 'the request' : `any of ${requests}`}.`;
+  return unseen ? sentence(phrases(passes)) + another(unseen) : 'Your rule ran on none of the requests.';
+}
+
+/** Names the requests that need attention. Code is in backquotes. */
+export function resultLines({ groups }: Outcome): string[] {
+  if (groups.length === 0) return [];
+  const lines = groups.flatMap(({ result, titles }) =>
+    labels[result] ? `${labels[result]}: ${series(titles)}.` : [],
+  );
+  return [...lines, 'Select a row of the table for details.'];
+}

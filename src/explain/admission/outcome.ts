@@ -1,0 +1,54 @@
+/** What admission did with the reader's requests, summed up. The headline, Result and the table are all made from it. */
+import type { EventData } from '#engine';
+import { type Admission, deciding } from '../questions/admission.ts';
+import { isObjection, type Result } from '../questions/rule-verdicts.ts';
+
+/** The results that need the most attention come first. */
+const ORDER: readonly Result[] = [
+  'denied',
+  'failed',
+  'ignored',
+  'warned',
+  'audited',
+  'depends',
+  'not tested',
+  'changed',
+  'allowed',
+  'not matched',
+];
+
+export interface Group {
+  readonly result: Result;
+  /** Its requests, in the order in which they were sent. */
+  readonly titles: readonly string[];
+}
+
+export interface Outcome {
+  /** Each request is in one group, and no group is empty. */
+  readonly groups: readonly Group[];
+  /** The reader has one rule, and nothing else objected to a request or changed it. */
+  readonly isOneRule: boolean;
+  readonly canMutate: boolean;
+}
+
+/** @param requests by their titles */
+export function outcomeOf(
+  requests: ReadonlyMap<string, Admission>,
+  rules: EventData['trial.started']['rules'],
+): Outcome {
+  const rows = [...requests].map(([title, admission]) => ({ title, decided: deciding(admission) }));
+  const groups = ORDER.flatMap((result): Group[] => {
+    const own = rows.filter(({ decided }) => decided.result === result);
+    return own.length > 0 ? [{ result, titles: own.map(({ title }) => title) }] : [];
+  });
+  const hasActed = ({ result }: { result: Result }): boolean =>
+    result === 'changed' || isObjection({ result });
+  const actors = rows.flatMap(({ decided }) =>
+    hasActed(decided) ? decided.verdicts.filter(({ result }) => result === decided.result) : [],
+  );
+  return {
+    groups,
+    isOneRule: rules.length === 1 && actors.every(({ by }) => by === rules[0]?.name),
+    canMutate: rules.some(({ isValidating }) => !isValidating),
+  };
+}

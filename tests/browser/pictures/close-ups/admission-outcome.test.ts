@@ -1,0 +1,105 @@
+/** The headline, Result and the table's rows tell the same story. */
+import { expect, test } from 'vitest';
+import type { MutatingHook } from '#engine';
+import {
+  changesIn,
+  changeWords,
+} from '../../../../src/browser/pictures/close-ups/steps/admission/changes.ts';
+import { markedLines } from '../../../../src/browser/pictures/close-ups/steps/admission/marked-lines.ts';
+import {
+  countsOf,
+  headlineFor,
+  resultLines,
+} from '../../../../src/browser/pictures/close-ups/steps/admission/outcome-words.ts';
+import {
+  byTitle,
+  type Table,
+  tableOf,
+} from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import { binding, pod, policy, rule, service, trial } from '../../../engine/workbench/trial/trial.ts';
+
+async function table(...args: Parameters<typeof trial>): Promise<Table> {
+  const { cluster, admissions } = await trial(...args);
+  return tableOf(cluster.trace, byTitle(admissions), '');
+}
+
+const invalid = (name: string): object => pod(name, { containers: [] });
+const notBad = policy(
+  "object.metadata.name != 'bad' && (object.metadata.name != 'own' || request.userInfo.username != 'bob')",
+  rule('pods', 'CREATE'),
+);
+
+test.each([
+  [[pod('a'), invalid('b'), invalid('c')], 'Your rule allows 1 of 3 requests. Another 2 weren’t tested.'],
+  [[pod('a'), service('b')], 'Your rule allows 1 of 2 requests and skips 1.'],
+  [[invalid('a'), invalid('b')], 'Your rule wasn’t tested on any of 2 requests.'],
+  [[service('a'), invalid('b')], 'Your rule skips 1 of 2 requests. Another 1 wasn’t tested.'],
+  [[service('a')], 'Your rule ran on none of the requests.'],
+  [[pod('own'), invalid('b')], 'The answer for 1 of 2 requests depends on a guess. Another 1 wasn’t tested.'],
+])('only a pass counts as a pass (%#)', async (objects, headline) => {
+  expect(headlineFor((await table(notBad, objects)).outcome)).toBe(headline);
+});
+
+test('the rows that need attention come first, and all three places count them alike', async () => {
+  const { rows, outcome } = await table(notBad, [
+    service('s'),
+    pod('a'),
+    invalid('b'),
+    pod('own'),
+    pod('bad'),
+  ]);
+  expect(rows.map(({ title }) => title)).toEqual(['Pod bad', 'Pod own', 'Pod b', 'Pod a', 'Service s']);
+  expect(headlineFor(outcome)).toBe(
+    'Your rule denies 1 of 5 requests. Another 1 depends on a guess, and 1 wasn’t tested.',
+  );
+  expect(resultLines(outcome).slice(0, -1)).toEqual([
+    'Denied: Pod bad.',
+    'Depends on a guess: Pod own.',
+    'Not tested: Pod b.',
+  ]);
+  expect(countsOf(outcome).map(({ words }) => words)).toEqual(
+    ['denied', 'depends', 'not tested', 'allowed', 'not matched'].map((result) => `1 ${result}`),
+  );
+});
+
+test('a warning belongs to whoever gave it', async () => {
+  const { rows, outcome } = await table(
+    [policy("object.metadata.name != 'a'", rule('pods', 'CREATE')), binding({ validationActions: ['Warn'] })],
+    [pod('a'), pod('b', { hostNetwork: true })],
+    { before: ['label namespace default pod-security.kubernetes.io/warn=baseline'] },
+  );
+  expect(rows.map(({ answers }) => answers.map(({ result, by }) => `${result} by ${by}`))).toEqual([
+    ['warned by p'],
+    ['warned by PodSecurity'],
+  ]);
+  expect(headlineFor(outcome)).toBe('Admission warns about 2 of 2 requests.');
+});
+
+test('the details tell what a hook added from what it changed', async () => {
+  const patch = [
+    { op: 'add', path: '/spec/dnsConfig', value: { searches: ['new.test'] } },
+    { op: 'replace', path: '/spec/hostAliases/0/ip', value: '192.0.2.2' },
+    { op: 'add', path: '/metadata/labels/team', value: 'web' },
+    { op: 'replace', path: '/metadata/labels/app', value: 'new' },
+    { op: 'remove', path: '/metadata/labels/gone' },
+  ];
+  const hook: MutatingHook = {
+    name: 'own.example.com',
+    rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+    review: () => ({ allowed: true, patch }),
+  };
+  const hostAliases = [{ ip: '192.0.2.1', hostnames: ['a'] }];
+  const { admissions } = await trial([], [pod('a', { hostAliases }, { labels: { app: 'old', gone: 'x' } })], {
+    cluster: { admission: { mutating: [hook] } },
+  });
+  const own = admissions.flatMap(({ events }) => events).filter(({ data }) => Object(data).hook);
+  expect(changesIn(own).map(changeWords).sort()).toEqual([
+    'added dnsConfig',
+    'added the label team=web',
+    'changed hostAliases',
+    'removed the label gone',
+    'set the label app to new',
+  ]);
+  const marked = admissions.flatMap(markedLines).map(({ text, mark }) => `${mark} ${text.trim()}`);
+  expect(marked).toEqual(expect.arrayContaining(['removed app: old', 'added app: new', 'added team: web']));
+});
