@@ -12,6 +12,7 @@ import type { Container, Node, Pod, PodSpec } from '../api/generated/core-v1.ts'
 import type { DeepReadonly, KubeObject } from '../api/object.ts';
 import type { AuditEvent } from '../api/types/audit-v1.ts';
 import { type AdmissionRecord, admissionRecordOf } from '../apiserver/admission/record.ts';
+import { requestInfo } from '../apiserver/request/request-info.ts';
 import type { PodVersions } from '../apiserver/storage/pod-versions.ts';
 import type { StoredValue } from '../apiserver/storage/stored-value.ts';
 import type { Layers } from '../containerd/images/layers.ts';
@@ -169,7 +170,9 @@ export class Cluster implements Displayable {
   ): Promise<ApiResponse> {
     checkArguments('request', request, client);
     return this.#call(`cluster.request(${request.method} ${request.path})`, async () => {
-      return (await this.#dial(client)).roundTrip(request);
+      const transport = await this.#dial(client);
+      if (requestInfo(request).verb !== 'watch') return transport.roundTrip(request);
+      return (await this.#sim.load(() => import('./on-demand.ts'))).wholeWatch(transport, request);
     });
   }
 

@@ -16,7 +16,7 @@ export { specOfContainer } from '../containerd/tasks/made-containers.ts';
 export { controlEtcd, etcdOperator } from './etcd-members.ts';
 export { answerPrompt } from './prompt.ts';
 export { requestLogOf } from './request-log.ts';
-export { openWatchLog } from './watch-log.ts';
+export { openWatchLog, wholeWatch } from './watch-log.ts';
 
 /** Creates an object, and returns it as it was stored. Throws a StatusError if the API server rejects it. */
 export async function create<T extends KubeObject>(

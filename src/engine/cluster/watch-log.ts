@@ -1,6 +1,7 @@
 /** The result of `cluster.watch`: a watch that keeps its events. This file loads on demand. */
 
-import type { Transport, Watch } from '../api/client/client.ts';
+import type { ApiRequest, ApiResponse, Transport, Watch } from '../api/client/client.ts';
+import { piecesOf, send } from '../api/client/open-body.ts';
 import type { Pod } from '../api/generated/core-v1.ts';
 import type { KubeObject, WatchEvent } from '../api/object.ts';
 import type { ApiStatus } from '../api/status.ts';
@@ -104,4 +105,17 @@ function says(type: WatchEvent['type'], object: KubeObject): string {
   if (object.kind !== 'Pod') return name;
   const { spec, status } = object as unknown as Pod;
   return `${name}: ${status?.phase ?? 'no phase'}, ${spec.nodeName ? `on ${spec.nodeName}` : 'no node'}`;
+}
+
+/** Answers `cluster.request` for a watch: once the server has ended it, the body has a line for each event. */
+export async function wholeWatch(transport: Transport, request: ApiRequest): Promise<ApiResponse> {
+  const { open, ...response } = await send(transport, request);
+  if (!open) return response;
+  if (!Number(request.query?.timeoutSeconds)) {
+    open.close();
+    throw new Error("A watch stays open. Add timeoutSeconds: '10' to the query, or use cluster.watch(path).");
+  }
+  let body = '';
+  for await (const line of piecesOf(open)) body += line;
+  return { ...response, body };
 }

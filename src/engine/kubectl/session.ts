@@ -178,5 +178,6 @@ export class Session {
 /** Whether the command's flags can make managedFields appear in its output. */
 const showsManagedFields = (flags: Flags): boolean =>
   flags.on('show-managed-fields') ||
+  flags.changed('raw') ||
   flags.int('v') > 7 ||
   /jsonpath|custom-|template/.test(flags.get('output'));

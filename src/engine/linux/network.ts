@@ -1,5 +1,6 @@
 /** The types that a Pod's processes use to listen on ports, look up names and open connections. */
 
+import type { OpenBody } from '../api/client/open-body.ts';
 import type { DnsAnswer, DnsRecord, DnsServer, RecordType } from '../api/dns.ts';
 import { type PerSimulation, perSimulation } from '../sim/per-simulation.ts';
 import type { NetworkStack } from './network-stack.ts';
@@ -20,6 +21,8 @@ export interface HttpResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
+  /** The rest of the body, if the response stays open. */
+  readonly open?: OpenBody | undefined;
 }
 
 /** A program that listens on a port. */

@@ -47,7 +47,7 @@ function isVerb([name = '', ...args]: readonly string[]): boolean {
 
 /** Their output is shown as it comes. */
 const RUNS_UNTIL_STOPPED =
-  /^(watch|ping) |^(journalctl|tail|crictl logs)( .*)? (-[a-z]*f[a-z]*|--follow)( |$)/;
+  /^(watch|ping) |^(curl|wget) .*(\/watch\/|[?&](watch|follow)=)|^(journalctl|tail|crictl logs)( .*)? (-[a-z]*f[a-z]*|--follow)( |$)/;
 
 const ON_THE_INTERNET = /^https?:\/\/([\w-]+\.)+(com|dev|io|net|org|sh)(\/|$)/;
 

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { createServer, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
+import { piecesOf } from '../../engine/api/client/open-body.ts';
 import { type LocalServer, localPorts } from '../../engine/kubectl/terminal/local-ports.ts';
 import type { Simulation } from '../../engine/sim/simulation.ts';
 import { loopbackAdministrator } from './caller.ts';
@@ -34,5 +35,14 @@ const httpServer = (sim: Simulation, { http }: LocalServer) =>
     const { method, headers = {} } = requestOf(incoming);
     const request = { method, path: incoming.url ?? '/', headers, body: String(await readBody(incoming)) };
     const response = await sim.call('kubectl', async () => http?.(request)).catch(() => undefined);
-    outgoing.writeHead(response?.status ?? 500, response?.headers).end(response?.body);
+    outgoing.writeHead(response?.status ?? 500, response?.headers);
+    const open = response?.open;
+    if (open) {
+      outgoing.flushHeaders();
+      outgoing.once('close', () => sim.call('kubectl', async () => open.close()));
+      await sim.call('kubectl', async () => {
+        for await (const text of piecesOf(open)) outgoing.write(text);
+      });
+    }
+    outgoing.end(response?.body);
   });

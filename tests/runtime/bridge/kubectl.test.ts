@@ -199,6 +199,11 @@ describe('kubectl over HTTP', () => {
       await start(`proxy --port ${port}`).shows(/Starting to serve/);
       const pod = () => fetch(`http://127.0.0.1:${port}/api/v1/namespaces/default/pods/web`);
       expect(await (await pod()).json()).toMatchObject({ metadata: { name: 'web' } });
+      const watch = await fetch(`http://127.0.0.1:${port}/api/v1/namespaces/default/pods?watch=true`);
+      const lines = watch.body?.pipeThrough(new TextDecoderStream()).getReader();
+      expect((await lines?.read())?.value).toMatch(/^\{"type":"ADDED"/);
+      await lines?.cancel();
+      expect((await pod()).status).toBe(200);
     });
   });
 

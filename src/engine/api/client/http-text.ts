@@ -1,5 +1,6 @@
 /** Sends plain HTTP requests to the API server, for clients such as curl and wget. */
 import type { ApiRequest, Transport } from './client.ts';
+import { type OpenBody, send } from './open-body.ts';
 
 export interface TextRequest {
   readonly method: string;
@@ -13,18 +14,23 @@ export interface TextResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
+  /** The rest of the body, if the response stays open. */
+  readonly open?: OpenBody | undefined;
 }
 
 /** Splits a target such as `/api/v1/pods?limit=1` into its path and its query. */
 export function splitTarget(target: string): { path: string; query: Record<string, string> } {
-  const [path = '', search = ''] = target.split('?');
-  const pairs = search.split('&').filter(Boolean);
-  return { path, query: Object.fromEntries(pairs.map((pair) => pair.split('=').map(decodeURIComponent))) };
+  const [path = '', search = ''] = target.split(/\?(.*)/s);
+  const pairs = search
+    .split('&')
+    .filter(Boolean)
+    .map((pair) => pair.split(/=(.*)/s).map(decodeURIComponent));
+  return { path, query: Object.fromEntries(pairs.map(([name, value = '']) => [name, value])) };
 }
 
 export async function sendText(transport: Transport, request: TextRequest): Promise<TextResponse> {
   const { method, path, headers, body } = request;
-  const answer = await transport.roundTrip({
+  const answer = await send(transport, {
     method: method as ApiRequest['method'],
     ...splitTarget(path),
     headers,
@@ -32,5 +38,10 @@ export async function sendText(transport: Transport, request: TextRequest): Prom
   });
   // The real API server indents its JSON for curl and wget. We indent it for every caller.
   const text = typeof answer.body === 'string' ? answer.body : `${JSON.stringify(answer.body, null, 2)}\n`;
-  return { status: answer.status, headers: { 'content-type': 'application/json' }, body: text };
+  return {
+    status: answer.status,
+    headers: { 'content-type': 'application/json' },
+    body: text,
+    open: answer.open,
+  };
 }

@@ -1,10 +1,11 @@
 /** `--raw`: a request to a path, with the response printed as it is. Source: k8s.io/kubectl/pkg/rawhttp. */
 
 import type { ApiRequest } from '../../api/client/client.ts';
+import { bodyOfWatch, isWatch, piecesOf } from '../../api/client/open-body.ts';
 import type { OutputStream } from '../../api/client/pod-streams.ts';
 import { goJson } from '../../api/encoding/go-values.ts';
 import { quote } from '../command-line/flags.ts';
-import { CommandError, usageError } from '../errors/errors.ts';
+import { CommandError, ExitError, INTERRUPTED, usageError } from '../errors/errors.ts';
 import { textOf } from '../resource/manifests.ts';
 import type { Session } from '../session.ts';
 import { showStream } from '../terminal/streaming.ts';
@@ -22,13 +23,14 @@ export async function sendRaw(session: Session, method: ApiRequest['method']): P
   if (!url.startsWith('/'))
     throw new CommandError(`--raw must be a valid URL path: parse ${quote(url)}: invalid URI for request`);
   const [path = '', search = ''] = url.split(/\?(.*)/s);
+  const query = Object.fromEntries(search.split('&').filter(Boolean).flatMap(parameter));
+  if (isWatch({ method, path, query })) return printWatch(session, path, query);
   const body = await session.request({
     method,
     path,
-    query: Object.fromEntries(search.split('&').filter(Boolean).flatMap(parameter)),
+    query,
     accept: accept.any,
     client: 'stream',
-    managedFields: true,
     ...(file !== undefined && { bodyText: textOf(session, file) }),
   });
   if (typeof body === 'string') session.stdout += body;
@@ -38,6 +40,22 @@ export async function sendRaw(session: Session, method: ApiRequest['method']): P
     });
   // The server indents its version, and ends objects with a line break.
   else session.stdout += path === '/version' ? goJson(body, '  ', false) : `${goJson(body, '', false)}\n`;
+}
+
+async function printWatch(session: Session, path: string, query: Record<string, string>): Promise<void> {
+  const { terminal, interruptAfter } = session.environment;
+  const watch = await session.watch(path, query, accept.any);
+  const ends =
+    terminal || interruptAfter !== undefined || session.config.timeout || Number(query.timeoutSeconds);
+  if (!ends && !watch.events.closed) {
+    watch.stop();
+    throw new CommandError(
+      'a watch runs until you interrupt it. To say when to stop, add &timeoutSeconds=10',
+    );
+  }
+  session.streams = true;
+  for await (const line of piecesOf(bodyOfWatch(watch))) session.stdout += line;
+  if (session.interrupted) throw new ExitError(INTERRUPTED);
 }
 
 /** Go drops a parameter that it can't decode. */

@@ -1,10 +1,12 @@
 /** Programs that connect to others. Source: busybox 1.37, curl 8.14. */
 
+import { piecesOf } from '../../api/client/open-body.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import { ConnectionError, type HttpResponse } from '../../linux/network.ts';
 import { waitUntil } from '../../linux/open-requests.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind, openClientSocket, openPingSocket, serve } from '../../linux/sockets.ts';
+import type { Output, Wait } from '../../linux/streams.ts';
 import { type Options, optionOf, readOptions } from '../options.ts';
 import { printf } from '../printf.ts';
 import { addressOf, type Program } from '../program.ts';
@@ -14,6 +16,8 @@ import { parseSeconds } from './dates.ts';
 interface Fetched {
   readonly address: string;
   readonly response: HttpResponse;
+  /** Waits until the client's timeout at most. */
+  readonly wait: Wait;
 }
 
 interface Sent {
@@ -33,7 +37,9 @@ interface Sent {
 const NEEDS_TLS = { status: 400, headers: {}, body: 'Client sent an HTTP request to an HTTPS server.\n' };
 
 /** The server accepted the connection, but didn't answer in time. */
-class AnswerTimeout extends ConnectionError {}
+class AnswerTimeout extends ConnectionError {
+  bytesReceived = 0;
+}
 
 /** Sends an HTTP request. Rejects with a ConnectionError. */
 async function fetchUrl(process: LinuxProcess, target: Target, sent: Sent): Promise<Fetched> {
@@ -49,7 +55,7 @@ async function fetchUrl(process: LinuxProcess, target: Target, sent: Sent): Prom
   if (!listener.http) throw new ConnectionError('refused');
   if (secure && !listener.tls) throw new ConnectionError('not TLS');
   if (listener.tls === true && secure && !sent.trusting) throw new ConnectionError('unknown authority');
-  if (listener.tls === true && !secure) return { address, response: NEEDS_TLS };
+  if (listener.tls === true && !secure) return { address, response: NEEDS_TLS, wait };
   const request = {
     method: sent.method,
     path,
@@ -58,11 +64,31 @@ async function fetchUrl(process: LinuxProcess, target: Target, sent: Sent): Prom
     client: address.startsWith('127.') ? address : network.address,
   };
   try {
-    return { address, response: await listener.http(request, wait) };
+    return { address, response: await listener.http(request, wait), wait };
   } catch (error) {
     throw error instanceof ConnectionError && error.reason === 'timeout'
       ? new AnswerTimeout('timeout')
       : error;
+  }
+}
+
+/** Writes the rest of a response that stays open, such as a watch, as it arrives. */
+async function writeRest(
+  process: LinuxProcess,
+  { response: { open }, wait }: Fetched,
+  to: Output,
+): Promise<void> {
+  if (!open) return;
+  const timeout = new AnswerTimeout('timeout');
+  const read = (): Promise<string | undefined> =>
+    wait('more of the answer', (wake) => process.sim.spawn('response', () => open.read().then(wake)));
+  try {
+    for await (const text of piecesOf(open, read)) {
+      timeout.bytesReceived += text.length;
+      await to.write(text, process.wait);
+    }
+  } catch (error) {
+    throw error instanceof ConnectionError ? timeout : error;
   }
 }
 
@@ -90,7 +116,7 @@ export const wget: Program = async (process, args) => {
     (target.path.split('/').pop()?.split('?')[0] || 'index.html');
   const fail = (message: string): Promise<number> => process.fail(`wget: ${message}`);
   try {
-    const { address, response } = await fetchFinal(process, target, {
+    const fetched = await fetchFinal(process, target, {
       method: flags.has('post-data') ? 'POST' : 'GET',
       headers: { 'user-agent': 'Wget', connection: 'close', ...headersOf(args) },
       body: flags.get('post-data') ?? '',
@@ -98,6 +124,7 @@ export const wget: Program = async (process, args) => {
       isPatientWithNames: true,
       timeoutSeconds: parseSeconds(flags.get('T') ?? flags.get('timeout') ?? '900') ?? 900,
     });
+    const { address, response } = fetched;
     if (!quiet)
       await process.complain(`Connecting to ${target.host}:${target.port} (${address}:${target.port})`);
     if (response.status >= 400) return fail(`server returned error: ${statusLine(response)}`);
@@ -106,9 +133,11 @@ export const wget: Program = async (process, args) => {
     if (output === '-') {
       if (!quiet) await process.complain('writing to stdout');
       await process.print(response.body);
+      await writeRest(process, fetched, process.output);
     } else {
       process.files.write(process.path(output), process.user, response.body);
       if (!quiet) await process.complain(`saving to '${output}'`);
+      await writeRest(process, fetched, process.files.create(process.path(output), process.user, true));
     }
     if (quiet) return 0;
     const bar = '*'.repeat(32);
@@ -169,7 +198,7 @@ export const curl: Program = async (process, args) => {
     const { status } = fetched.response;
     if (status >= 400 && (flags.has('f') || flags.has('fail')))
       failure = [22, `The requested URL returned error: ${status}`];
-    else await showResponse(process, fetched.response, method, flags);
+    else await showResponse(process, fetched, method, flags);
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
     failure = curlFailure(error, target, Math.floor((process.sim.now - began) / 1_000));
@@ -230,24 +259,29 @@ function exchange(
 
 async function showResponse(
   process: LinuxProcess,
-  response: HttpResponse,
+  fetched: Fetched,
   method: string,
   flags: Options['flags'],
 ): Promise<void> {
+  const { response } = fetched;
   const fields = Object.entries(response.headers).map(([name, value]) => `${name}: ${value}\r\n`);
   const head = `${statusLine(response)}\r\n${fields.join('')}\r\n`;
   const shown =
     (flags.has('I') || flags.has('i') || flags.has('head') ? head : '') +
     (method === 'HEAD' ? '' : response.body);
   const output = flags.get('o') ?? flags.get('output');
-  if (output === undefined) await process.print(shown);
-  else await process.files.create(process.path(output), process.user).write(shown, process.wait);
+  const file = output === undefined ? undefined : process.files.create(process.path(output), process.user);
+  await (file ? file.write(shown, process.wait) : process.print(shown));
+  await writeRest(process, fetched, file ?? process.output);
 }
 
 function curlFailure(error: ConnectionError, { host, port }: Target, millis: number): [number, string] {
   const { reason } = error;
   if (error instanceof AnswerTimeout)
-    return [28, `Operation timed out after ${millis + 1} milliseconds with 0 bytes received`];
+    return [
+      28,
+      `Operation timed out after ${millis + 1} milliseconds with ${error.bytesReceived} bytes received`,
+    ];
   if (reason === 'unknown host') return [6, `Could not resolve host: ${host}`];
   if (reason === 'timeout') return [28, `Connection timed out after ${millis + 1} milliseconds`];
   if (reason === 'reset') return [52, 'Empty reply from server'];
