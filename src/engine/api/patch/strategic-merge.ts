@@ -178,7 +178,7 @@ function validateOrder(patch: readonly unknown[], order: readonly unknown[], mer
     if (mergeKey !== '' && isJsonObject(item) && !Object.hasOwn(item, mergeKey))
       throw noMergeKey(item, mergeKey);
     while (at < order.length && !sameElement(order[at], item, mergeKey)) at++;
-    if (at === order.length) {
+    if (at++ === order.length) {
       throw new PatchError(
         `The order in patch list:\n${goText(patch)}\n doesn't match $setElementOrder list:\n${goText(order)}\n`,
       );

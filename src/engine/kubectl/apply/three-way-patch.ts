@@ -7,7 +7,10 @@ import { deepEqual, isJsonObject } from '../../api/object.ts';
 import type { PatchSchema } from '../../api/patch/strategic-merge.ts';
 import { type Json, sortedEntries } from '../cmd/records.ts';
 
-/** Keys come out sorted. An empty object means that nothing is to be changed. */
+/**
+ * Returns the patch with sorted keys. It's empty if nothing has to change. For a two-way patch, as in `kubectl edit`,
+ * pass the same object as `original` and `current`.
+ */
 export function threeWayPatch(original: unknown, modified: unknown, current: unknown, schema: PatchSchema) {
   return patchOf(isJsonObject(original) ? original : {}, modified as Json, current as Json, schema);
 }
@@ -27,8 +30,11 @@ function patchOf(original: Json, modified: Json, current: Json, schema: PatchSch
       patch[key] = wanted;
     }
   }
-  return Object.fromEntries(sortedEntries(patch));
+  return withSortedKeys(patch);
 }
+
+const withSortedKeys = (patch: Json): Json => Object.fromEntries(sortedEntries(patch));
+const isEmpty = (patch: Json): boolean => Object.keys(patch).length === 0;
 
 /** These are unions. A patch names the fields to keep, so that the server drops those of the other variant. */
 const unions = ['strategy', 'volumes', 'resourceClaims'];
@@ -62,23 +68,32 @@ function patchList(
     if (added.length > 0) patch[key] = added;
     return;
   }
-  const named = (items: readonly unknown[], name: unknown): Json[] =>
-    (items as readonly Json[]).filter((item) => item?.[mergeKey] === name);
+  // Go's sort reverses items with the same key, such as port 53 for TCP and for UDP. So they're paired from the end.
+  const twins = (items: readonly unknown[], { [mergeKey]: name }: Json): Json[] =>
+    (items as readonly Json[]).filter((item) => item?.[mergeKey] === name).reverse();
   // An empty item of a YAML list is null.
   const wanted = modified.map((item) => (item ?? {}) as Json);
-  const changes = wanted.flatMap((item) => {
-    // Items with the same key, such as port 53 for UDP and for TCP, are compared in order.
-    const twin = named(wanted, item[mergeKey]).indexOf(item);
-    const now = named(current, item[mergeKey])[twin];
-    if (!now) return [item];
-    const nested = patchOf(named(original, item[mergeKey])[twin] ?? {}, item, now, schema.below(key));
-    const change = withRetainKeys(key, nested, item, now, schema);
-    if (Object.keys(change).length === 0) return [];
-    return [Object.fromEntries(sortedEntries({ ...change, [mergeKey]: item[mergeKey] }))];
-  });
   const gone = (original as readonly Json[])
-    .filter((item) => isJsonObject(item) && named(wanted, item[mergeKey]).length === 0)
-    .map((item) => ({ $patch: 'delete', [mergeKey]: item[mergeKey] }));
+    .filter((item) => isJsonObject(item) && twins(original, item).indexOf(item) >= twins(wanted, item).length)
+    .map((item): Json => ({ $patch: 'delete', [mergeKey]: item[mergeKey] }));
+  const below = schema.below(key);
+  const changesTo = (first: Json): Json[] => {
+    const [before, now] = [twins(original, first), twins(current, first)];
+    const changes = twins(wanted, first).flatMap((item, twin) => {
+      const live = now[twin];
+      if (!live) return [item];
+      const change = withRetainKeys(key, patchOf(before[twin] ?? {}, item, live, below), item, live, schema);
+      return isEmpty(change) ? [] : [withSortedKeys({ ...change, [mergeKey]: item[mergeKey] })];
+    });
+    // `apply` merges each change into the first deletion for its key. If that's a directive, it swallows the change.
+    const directive = twins(gone, first).at(-1);
+    const losesNoField = (item: Json, twin: number) =>
+      isEmpty(patchOf(before[twin] ?? {}, item, item, below));
+    if (!directive || original === current || !twins(wanted, first).every(losesNoField)) return changes;
+    gone[gone.indexOf(directive)] = withSortedKeys(Object.assign({}, directive, ...changes));
+    return [];
+  };
+  const changes = wanted.filter((item) => twins(wanted, item).at(-1) === item).flatMap(changesTo);
   const order = (items: readonly unknown[]): unknown[] => items.map((item) => (item as Json)[mergeKey]);
   if (changes.length + gone.length === 0 && deepEqual(order(wanted), order(current))) return;
   patch[`$setElementOrder/${key}`] = wanted.map((item) => ({ [mergeKey]: item[mergeKey] }));

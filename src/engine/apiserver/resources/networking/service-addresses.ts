@@ -6,7 +6,7 @@
 import { goQuote } from '../../../api/encoding/go-quote.ts';
 import type { Service, ServicePort, ServiceSpec } from '../../../api/generated/core-v1.ts';
 import { type DeepReadonly, deepCopy, deepEqual } from '../../../api/object.ts';
-import { internalError, invalid } from '../../../api/status.ts';
+import { internalError, invalid, StatusError } from '../../../api/status.ts';
 import { ErrorList } from '../../../api/validation/field-errors.ts';
 import { pathSegmentErrors } from '../../../api/validation/names.ts';
 import type { RandomStream } from '../../../sim/random.ts';
@@ -161,7 +161,10 @@ function recordAddress({ metadata: { name = '' }, spec }: Service, errors: Error
   errors.invalid('spec.clusterIPs', [''], `failed to allocate IP: ${what}: spec.parentRef.name: ${sentence}`);
 }
 
-/** Ports with the same number, one for each protocol, share a node port. Source: `initNodePorts`. */
+/**
+ * In a new Service, ports with the same number share a node port. In an update, each new port gets its own.
+ * Source: `initNodePorts`, `updateNodePorts`.
+ */
 function allocatePorts(
   spec: ServiceSpec,
   old: Old,
@@ -178,18 +181,22 @@ function allocatePorts(
     taken.add(port);
   };
   const next = (): number => {
-    const port = unused(taken, () => NODE_PORT_FIRST + random.below(NODE_PORTS));
+    const port = unused(new Set([...taken, ...own]), () => NODE_PORT_FIRST + random.below(NODE_PORTS));
     taken.add(port);
     return port;
   };
   spec.ports?.forEach((port: ServicePort, i) => {
     if (!port.nodePort && !needsNodePorts(spec)) return;
     const shared = old ? undefined : byPort.get(port.port);
-    const given = port.nodePort || shared || askedFor(port, spec);
+    const given = port.nodePort || shared || (old ? undefined : askedFor(port, spec));
     if (given && given !== shared && !own.has(given)) reserve(`spec.ports[${i}].nodePort`, given);
     own.add(given || 0);
     port.nodePort = given || next();
     byPort.set(port.port, port.nodePort);
+    const isSame = (other: ServicePort): boolean =>
+      other.nodePort === given && other.protocol === port.protocol;
+    if (old && errors.causes.length === 0 && spec.ports?.slice(0, i).some(isSame) && given)
+      throw new StatusError(500, '', `duplicate nodePort: {${port.protocol} ${given}}`);
   });
   if (!needsHealthCheck(spec) || errors.causes.length > 0) return;
   const asked = spec.healthCheckNodePort;

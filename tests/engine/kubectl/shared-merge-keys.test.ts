@@ -1,0 +1,44 @@
+/** Two ports with one number share their merge key, so kubectl's patches mix them up, here as in Kubernetes. */
+import { expect, test } from 'vitest';
+import { Cluster } from '#engine';
+
+const TCP = '{name: tcp, port: 53, protocol: TCP}';
+const UDP = '{name: udp, port: 53, protocol: UDP}';
+const WEB = '{name: web, port: 80, protocol: TCP}';
+
+/** Applies a Service with each list of ports in turn. Returns the last command's error, and the ports' `field`. */
+async function applied(lists: readonly string[][], flags = '', field = 'name'): Promise<[string, string[]]> {
+  const cluster = new Cluster({ nodes: 1 });
+  let error = '';
+  for (const ports of lists) {
+    const yaml = `{apiVersion: v1, kind: Service, metadata: {name: dns}, spec: {type: NodePort, ports: [${ports}]}}`;
+    error = (await cluster.kubectl(`apply ${flags} -f a.yaml`, { files: { 'a.yaml': yaml } })).stderr;
+  }
+  const { stdout } = await cluster.kubectl(`get service dns -o jsonpath={.spec.ports[*].${field}}`);
+  return [error, stdout.split(' ')];
+}
+
+test.each([
+  ['adding UDP after TCP changes nothing', [TCP], [TCP, UDP], /^$/, ['tcp']],
+  ['adding UDP before TCP replaces TCP', [TCP], [UDP, TCP], /^$/, ['udp']],
+  ['the same two ports stay', [TCP, UDP], [TCP, UDP], /^$/, ['tcp', 'udp']],
+  ['removing one leaves no port', [TCP, UDP], [TCP], /spec\.ports: Required value/, ['tcp', 'udp']],
+  ['removing one removes both', [TCP, UDP, WEB], [TCP, WEB], /^$/, ['web']],
+  ['a port between the two', ['{name: a, port: 1}'], [TCP, WEB, UDP], /The order in patch list/, ['a']],
+])('apply: %s', async (_, before, after, error, names) => {
+  expect(await applied([before, after])).toEqual([expect.stringMatching(error), names]);
+});
+
+test('TCP and UDP only share a node port if the Service is created with both', async () => {
+  const [, together] = await applied([[TCP, UDP]], '--server-side', 'nodePort');
+  const [, inTurn] = await applied([[TCP], [TCP, UDP]], '--server-side', 'nodePort');
+  expect([together.length, new Set(together).size]).toEqual([2, 1]);
+  expect(new Set(inTurn).size).toBe(2);
+});
+
+test('an update may ask for the same node port again, but only for another protocol', async () => {
+  const at = (port: string): string => port.replace('}', ', nodePort: 30053}');
+  const after = (port: string) => applied([[at(TCP)], [at(TCP), at(port)]], '--server-side', 'nodePort');
+  expect(await after(UDP)).toEqual(['', ['30053', '30053']]);
+  expect((await after(WEB))[0]).toContain('duplicate nodePort: {TCP 30053}');
+});
