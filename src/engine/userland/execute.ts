@@ -33,6 +33,7 @@ import { noteMemoryNeeds } from './servers/memory-needs.ts';
 import { dockerEntrypoint, nginx } from './servers/nginx.ts';
 import { nodeStandIn } from './servers/node.ts';
 import { unknownServer } from './servers/unknown-server.ts';
+import { noteReadOnlyFolders } from './servers/written-folders.ts';
 import { noteFlag, noteFlags } from './simulated-flags.ts';
 import { test } from './test-expression.ts';
 
@@ -171,6 +172,7 @@ async function standIn(
   }
   if (isServer(process, main)) {
     noteMemoryNeeds(process);
+    noteReadOnlyFolders(process);
     return attempt(process, appOf(process) ?? (isNode ? nodeStandIn : unknownServer), args);
   }
   return process.fail(

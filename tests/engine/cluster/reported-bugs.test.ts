@@ -1,6 +1,6 @@
-/** Mistakes from public bug reports, which need a disk, a Service or a probe to show. */
+/** Mistakes from public bug reports, which need a whole cluster to show. */
 import { describe, expect, test } from 'vitest';
-import { type Container, host } from '#engine';
+import { Cluster, Cluster, type Container, host, type PromptAnswer } from '#engine';
 import { Pods } from '../containerd/pods.ts';
 
 async function apply(pods: Pods, yaml: string): Promise<void> {
@@ -105,4 +105,45 @@ test.for([
     { volumes: [{ name: 'site', configMap: { name: 'site' } }] },
   );
   expect(await pods.kubectl('events --types Warning')).toContain(error);
+});
+
+/** Types a line at the prompt, and returns what it says on stderr, including notes. */
+const typed = async (cluster: Cluster, line: string): Promise<string> =>
+  ((await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')) as PromptAnswer).stderr;
+
+test.for<[string, string[], string | undefined]>([
+  ['postgres:16', [], '/var/run/postgresql'],
+  ['postgres:16', ['/var/run/postgresql'], undefined],
+  ['postgres:16', ['/run'], undefined],
+  ['mysql:8.4', ['/tmp'], '/var/run/mysqld'],
+  ['mariadb', [], '/var/run/mysqld and /tmp'],
+  ['redis', [], undefined],
+])('%s with a read-only root and emptyDirs at %j lacks %s', async ([image, paths, lacking]) => {
+  const pods = new Pods();
+  await typed(pods.cluster, 'get pods');
+  const container = {
+    image,
+    env: ['POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD'].map((name) => ({ name, value: 'a' })),
+    securityContext: { readOnlyRootFilesystem: true },
+    volumeMounts: paths.map((mountPath) => ({ name: 'scratch', mountPath })),
+  };
+  await pods.run('db', container, { volumes: [{ name: 'scratch', emptyDir: {} }] });
+  await pods.cluster.sleep('30s');
+  const said = await typed(pods.cluster, 'get pods');
+  expect(/read-only root file system.* Mount an emptyDir at (.*)\./.exec(said)?.[1]).toBe(lacking);
+});
+
+test('a list that continues late gets a note, and a 410 once etcd is compacted', async () => {
+  const cluster = new Cluster({ nodes: 1, etcd: { members: 1 } });
+  await cluster.kubectl('create configmap a');
+  const url = '/api/v1/namespaces/default/configmaps?limit=1';
+  const { metadata } = JSON.parse((await cluster.kubectl(`get --raw '${url}'`)).stdout);
+  const next = `get --raw '${url}&continue=${metadata.continue}'`;
+  await cluster.kubectl('create configmap b');
+  await cluster.sleep('4m');
+  expect(await typed(cluster, next)).toBe('');
+  await cluster.sleep('2m');
+  expect(await typed(cluster, next)).toContain("doesn't simulate etcd's regular compaction");
+  await cluster.etcd.compact();
+  expect(await typed(cluster, next)).toContain('(Expired): The provided continue parameter is too old');
 });

@@ -47,6 +47,7 @@ export async function list(context: RequestContext, resource: Resource): Handler
     throw (await paging(server)).tooLargeRevision(wanted, server.storage.revision);
   const isExact = (query.resourceVersionMatch || (limit && wanted ? 'Exact' : '')) === 'Exact';
   const at = revision ?? (isExact ? wanted : undefined);
+  if (at) (await paging(server)).checkAge(server, at, at === revision);
   const page = await context.storage.list(resource, info.namespace, {
     from,
     limit: selects ? 0 : limit,

@@ -7,6 +7,9 @@ import { parseJson } from '../../api/go-json/json-text.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { badRequest, StatusError } from '../../api/status.ts';
+import { notesOf, notSimulated } from '../../sim/notes.ts';
+import { seconds } from '../../sim/time.ts';
+import type { Server } from '../request/request-context.ts';
 import type { SelectableFields } from '../resource.ts';
 
 export { fieldSelectorError } from '../../api/validation/field-selector-error.ts';
@@ -44,6 +47,27 @@ export function pageStart(query: Readonly<Record<string, string>>): { from?: str
   if (query.resourceVersion && query.resourceVersion !== '0')
     throw badRequest('specifying resource version is not allowed when using continue');
   return { from, ...(rv > 0 && { revision: rv }) };
+}
+
+/** Every five minutes, a real server compacts etcd up to the revision of five minutes before. */
+const COMPACTION_PERIOD = seconds(300);
+
+/** Checks a list that reads a past revision. Throws a 410 for a page that's compacted, and notes one that would be. */
+export function checkAge({ sim, trace, storage }: Server, revision: number, isContinued: boolean): void {
+  if (isContinued && revision < storage.compactedRevision)
+    throw new StatusError(
+      410,
+      'Expired',
+      'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter.',
+    );
+  const next = trace.events.find((event) => event.kind === 'etcd.put' && event.data.revision > revision);
+  if (next && sim.now - next.at >= COMPACTION_PERIOD && revision >= storage.compactedRevision)
+    notesOf(sim).add(
+      notSimulated(
+        "etcd's regular compaction",
+        'A real one forgets a revision after 5 to 10 minutes, and then this list fails with 410 Expired.',
+      ),
+    );
 }
 
 const wrongToken = (why: string): StatusError =>

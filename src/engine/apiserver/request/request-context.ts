@@ -47,7 +47,7 @@ export interface Server extends ObjectLister {
   readonly admission: AdmissionChain;
   readonly authorizers: readonly Authorizer[];
   readonly auditPolicy: AuditPolicy | undefined;
-  readonly trace: Pick<Trace, 'paused'>;
+  readonly trace: Pick<Trace, 'paused' | 'events'>;
   readonly emit: Emit;
   readonly random: RandomStream;
   readonly tokens: TokenIssuer;

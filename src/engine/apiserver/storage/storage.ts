@@ -48,6 +48,10 @@ export class Storage {
     return this.#etcd.revision;
   }
 
+  get compactedRevision(): number {
+    return this.#etcd.compactedRevision;
+  }
+
   cache(resource: StoredResource): WatchCache {
     const prefix = storagePrefix(resource);
     let cache = this.#caches.get(prefix);

@@ -9,6 +9,7 @@ import { bind, serve } from '../../linux/sockets.ts';
 import { optionOf, readOptions } from '../options.ts';
 import { addressOf, linesOf, type Program } from '../program.ts';
 import { noteMemoryNeeds } from './memory-needs.ts';
+import { noteReadOnlyFolders } from './written-folders.ts';
 
 interface Database {
   readonly port: number;
@@ -93,6 +94,7 @@ async function serveDatabase(
   const port = Number(optionOf(args, ...database.portFlags) ?? database.port);
   const addresses = bind(process, port, optionOf(args, ...database.addressFlags));
   noteMemoryNeeds(process);
+  noteReadOnlyFolders(process);
   await process.print(ready.replace(String(database.port), String(port)));
   return serve(process, [port], { text: () => '', addresses }, STOP_SIGNALS);
 }
