@@ -4,8 +4,9 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { type IncomingHttpHeaders, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { gunzipSync } from 'node:zlib';
-import { encode } from 'uqr';
+import { encode, renderUnicodeCompact } from 'uqr';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { contentTypes } from '../../../src/cli/workshop/content-types.ts';
 import { greeting } from '../../../src/cli/workshop/greeting.ts';
@@ -184,6 +185,31 @@ describe('what the terminal shows', () => {
     expect(greeting(4321, reachOf('127.0.0.1'))).toMatch(/on 127.0.0.1 only.*localhost:4321.*can’t open it/s);
     expect(greeting(4321, reachOf('192.168.1.17'))).not.toContain('localhost');
     expect(greeting(4321, reachOf('fd00::7'))).toContain('in this network   http://[fd00::7]:4321/');
+  });
+
+  const codeIn = (said: string): string =>
+    said
+      .split('\n')
+      .filter((line) => line.startsWith('\u001b'))
+      .map(stripVTControlCharacters)
+      .join('\n');
+
+  test('the QR code has the first address in the network, which a phone can open', () => {
+    for (const reach of [everywhere(['192.168.1.17', '10.0.0.2']), reachOf('192.168.1.17')])
+      expect(codeIn(greeting(5000, reach))).toBe(
+        renderUnicodeCompact('http://192.168.1.17:5000/', { border: 2 }),
+      );
+    for (const reach of [everywhere([]), reachOf('127.0.0.1')])
+      expect(codeIn(greeting(5000, reach))).toBe('');
+  });
+
+  test.skipIf(!python)('so does the QR code of the server in Python', () => {
+    const program = `import json, serve
+said = serve.greeting(5000, None, "localhost", ["192.168.1.17", "10.0.0.2"])
+print(json.dumps([said, serve.drawn(serve.qr_code("http://192.168.1.17:5000/"))]))`;
+    const { stdout } = spawnSync(python ?? '', ['-B', '-c', program], { cwd: folder, encoding: 'utf8' });
+    const [said, code] = JSON.parse(stdout) as [string, string];
+    expect(codeIn(said)).toBe(stripVTControlCharacters(code));
   });
 
   test.skipIf(!python)('both say the same with --host', () => {
