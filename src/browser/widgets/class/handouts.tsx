@@ -1,6 +1,7 @@
 /** Offers a participant the files that the instructor has handed out. A card only changes if they open them. */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import type { Lesson } from '../../../cli/workshop/class/lesson.ts';
 import type { Handout, WithText } from '../../../cli/workshop/class/shared-code.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { reveal } from '../../base/dom/reveal.ts';
@@ -14,9 +15,14 @@ import { leadToCell } from '../permalink/lead-to-cell.ts';
 /** The time of the newest handout that the participant has opened or turned down. */
 const SEEN = 'one-pod.class-handout';
 
+type Offered = Lesson['handouts'][number];
+
+const addressOf = ({ path, id, cell }: Offered): string => bookAddress(`${path}#handout/${id}/${cell}`);
+
+/** Offers the newest handout once. Someone who joins late finds the earlier ones below it. */
 export function HandoutOffer(): VNode | null {
   const [seenAt, setSeenAt] = useState(() => Number(browserStorage()?.getItem(SEEN) ?? 0));
-  const handout = pageLesson().value?.handouts.at(-1);
+  const [handout, ...earlier] = pageLesson().value?.handouts.toReversed() ?? [];
   if (!handout || handout.at <= seenAt) return null;
   const close = (): void => {
     setSeenAt(handout.at);
@@ -28,7 +34,7 @@ export function HandoutOffer(): VNode | null {
   };
   const open = (): void => {
     close();
-    location.assign(bookAddress(`${handout.path}#handout/${handout.id}/${handout.cell}`));
+    location.assign(addressOf(handout));
   };
   return (
     <section class="class-invitation" aria-label="Handout">
@@ -42,7 +48,37 @@ export function HandoutOffer(): VNode | null {
       <button type="button" onClick={close}>
         Not now
       </button>
+      <HandoutLinks label="Earlier handouts" handouts={earlier} onOpen={close} />
     </section>
+  );
+}
+
+/** For the contents, where they stay after the offer is gone. */
+export const AllHandouts = (): VNode => (
+  <HandoutLinks label="Handouts" handouts={pageLesson().value?.handouts ?? []} />
+);
+
+interface LinksProps {
+  readonly label: string;
+  readonly handouts: readonly Offered[];
+  onOpen?(): void;
+}
+
+function HandoutLinks({ label, handouts, onOpen }: LinksProps): VNode | null {
+  if (handouts.length === 0) return null;
+  return (
+    <div class="class-handouts">
+      <b>{label}</b>
+      <ul role="list" aria-label={label}>
+        {handouts.map((handout) => (
+          <li key={handout.id}>
+            <a href={addressOf(handout)} onClick={onOpen}>
+              {handout.title}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </div>
   );
 }
 

@@ -11,7 +11,7 @@ import type { CellElement } from '../cell/cell-element.tsx';
 import { InstructorButtons, ParticipantButtons } from './card-buttons.tsx';
 import { CONTEST_CELL } from './contest.ts';
 import { choiceFollower } from './follow-choice.tsx';
-import { HandoutOffer, openLinkedHandout } from './handouts.tsx';
+import { AllHandouts, HandoutOffer, openLinkedHandout } from './handouts.tsx';
 import { showOwnBills } from './own-bills.tsx';
 import { followOwnRun } from './own-run.ts';
 
@@ -39,6 +39,7 @@ export async function takePart(): Promise<void> {
   mount(<MemberLine membership={membership} />, (host) =>
     document.querySelector('body > footer')?.prepend(host),
   );
+  mount(<AllHandouts />, (host) => document.querySelector('.contents-menu .side')?.prepend(host));
   membership.start();
   const cards = await liveCards();
   for (const { cell } of cards) {

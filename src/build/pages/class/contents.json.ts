@@ -1,5 +1,4 @@
 /** The book's steps, tasks and cards, for the server of a class. */
-import { basename } from 'node:path';
 import { isStepProgram } from '../../../browser/widgets/cell/source.ts';
 import type { Contents } from '../../../cli/workshop/class/contents.ts';
 import { goalKey } from '../../../explain/progress-keys.ts';
@@ -9,6 +8,14 @@ import { bookMysteries } from '../../book/mysteries.ts';
 import { outline } from '../../book/outline.ts';
 import { cellsOnPage } from '../../book/placed-cells.ts';
 import { goalsOf } from '../../book/step-goals.ts';
+
+/** The agenda has the same names. */
+const workbenchTasks = {
+  mutate: 'Write a webhook',
+  validate: 'Write a policy',
+  filter: 'Write a Filter plugin',
+  score: 'Write a Score plugin',
+};
 
 export async function GET(): Promise<Response> {
   const chapters = await outline();
@@ -36,14 +43,14 @@ export async function GET(): Promise<Response> {
       })),
     ),
     cards: [
-      ...steps.flatMap(({ name, number, text, path }) =>
-        cellsOnPage({ name, text }).map(({ file, exercise }) => {
+      ...steps.flatMap(({ name, number, title, text, path }) =>
+        cellsOnPage({ name, text }).map(({ file, exercise, heading }) => {
           // A step's last goal is its workbench's, if it has one.
           const goal = isStepProgram({ key: file }) && goalsOfStep(number).at(workbenchOf(file) ? -2 : -1);
           const task = goal ? goal.cell : exercise && file;
           return {
             cell: file,
-            title: `Step ${number}: ${exercise ?? basename(file)}`,
+            title: `Step ${number}: ${(exercise ?? (isStepProgram({ key: file }) ? title : heading)).replaceAll('`', '')}`,
             path,
             ...(task && { task }),
           };
@@ -54,7 +61,7 @@ export async function GET(): Promise<Response> {
           .filter(({ step }) => step === name)
           .map((workbench) => ({
             cell: workbenchKey(workbench),
-            title: `Step ${number}: the workbench`,
+            title: `Step ${number}: ${workbenchTasks[workbench.name]}`,
             path: workbenchPath(workbench),
             task: goalKey(name, goalsOfStep(number).length),
           })),
