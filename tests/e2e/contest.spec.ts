@@ -1,4 +1,5 @@
 /** From the zip, in a room without the internet: the room writes a scheduler, and the best one is on the projector. */
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
 import { listsNames, readsPrices, scoring } from '../browser/pages/class/plugins.ts';
@@ -85,6 +86,8 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   await expect(ada.getByRole('region', { name: 'Handout' })).toBeVisible();
   expect(await codeOf(cardOf(ada))).toBe(adasOwn);
   await kim.goto('mysteries/');
+  const handouts = kim.getByRole('list', { name: 'Handouts', includeHidden: true });
+  await expect(handouts).toHaveText('Step 14: Write a Score plugin');
   await press(sam, 'Not now');
   for (const [page, button] of [
     [ada, 'Open'],
@@ -131,19 +134,36 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   await press(view, 'Run the finale');
   await expect(view.getByText('Ran 3 of 3 in the finale')).toBeVisible();
   // Ada's plugin only lists the nodes' names, so it now pays what the default scheduler pays.
-  const ranked = [/^1Sam/, /^2Kim/, /^The default scheduler/, /^3<b>Ada<\/b>/];
+  const ranked = [/^1Sam.*the book’s solution/, /^2Kim/, /^The default scheduler/, /^3<b>Ada<\/b>/];
   await expect(rows).toHaveText(ranked);
   await expect(projector.locator('tbody tr')).toHaveText(ranked);
   await expect(projector.getByRole('row', { name: 'Kim' })).toContainText('$22.65$27.07$24.32$74.03');
+  const results = view.locator('[data-part="results"] tbody tr');
+  await expect(results).toHaveText([/\$127\.80$/, /\$74\.03$/, /\$43\.98 S$/]);
   expect(await violations(projector)).toEqual([]);
   expect(await violations(view)).toEqual([]);
   await view.setViewportSize(phone);
   expect(await overflow(view)).toBe(0);
 
+  const csv = async (): Promise<string> => {
+    const [download] = await Promise.all([view.waitForEvent('download'), press(view, 'Export as CSV')]);
+    return readFileSync(await download.path(), 'utf8');
+  };
+  const finale = await csv();
+  expect(finale).toMatch(/,Kim,.*,finale,2,74\.03,/);
+
+  // Code that asks for Node.js stays in the sandbox, which has no storage and no origin.
+  await submit(kim, "throw new Error([origin, typeof localStorage].join(' and '));");
+  await submit(sam, "import { tmpdir } from 'node:os';\nconsole.log(tmpdir());");
+  await expect(view.getByText('The room has sent 2 newer plugins')).toBeVisible();
+  await press(view, 'Run');
+  await expect(rows).toHaveText([/Ada/, /default/, /null and undefined/, /node:os/]);
+
   await room.crash();
   await view.goto((await serve(address.port)).href);
   await expect(view.getByText('Ran 3 of 3 in the finale')).toBeVisible();
   await expect(rows).toHaveText(ranked);
+  expect(await csv()).toBe(finale);
 
   await view.getByRole('link', { name: 'Project: <b>Ada' }).click();
   const [bar, projected] = [projector.locator('.projector-bar'), cardOf(projector)];
@@ -154,12 +174,7 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   for (const hasText of ['function score', 'return list?.some'])
     await expect(projected.locator('.line', { hasText })).toBeInViewport({ ratio: 0.9 });
 
-  // Code that asks for Node.js stays in the sandbox, which has no storage and no origin.
-  await submit(kim, "throw new Error([origin, typeof localStorage].join(' and '));");
-  await submit(sam, "import { tmpdir } from 'node:os';\nconsole.log(tmpdir());");
-  await expect(view.getByText('Ran 1 of 3')).toBeVisible();
-  await press(view, 'Run the finale');
-  await expect(rows).toHaveText([/default/, /Ada/, /null and undefined/, /node:os/]);
+  await view.getByLabel('Show practice').check();
   await view.getByRole('link', { name: 'Project unnamed: Sam' }).click();
   await expect(bar).toContainText('Code from the room');
   await run(projected);

@@ -19,8 +19,10 @@ const file = join(folder, 'class.sqlite');
 let store: ClassStore;
 let server: RunningServer;
 let now = Date.UTC(2026, 9, 1, 9);
+let requests = 0;
 
-async function start(): Promise<void> {
+/** By default, a second passes with each request, so that the limit on requests holds back none. */
+async function start(elapsed = () => 1_000 * requests++): Promise<void> {
   const exercises = withExercises(['gate/door.ts', 'gate/once.ts', 'handoff/gather.ts']);
   server = await serve({
     folder: join(folder, 'book'),
@@ -34,6 +36,7 @@ async function start(): Promise<void> {
       key: KEY,
       ...exercises,
       now: () => now,
+      elapsed,
       lanAddress: () => '192.0.2.7',
     }),
   });
@@ -149,11 +152,11 @@ describe('a class', () => {
     });
     const at = new Date(now).toISOString();
     expect(body.split('\r\n').map((line) => line.replace(/^\d+/, 'N'))).toEqual([
-      '\uFEFFnumber,name,joined,exercise,solved,used_solution,title,kind,round,place,bill,bill_1,bill_2,bill_3,verdict',
-      `N,"'=HYPERLINK(""http://evil"",""x"")",${at},,,,,,,,,,,,`,
-      `N,"a,b",${at},,,,,,,,,,,,`,
-      `N,<script>alert(1)</script>,${at},,,,,,,,,,,,`,
-      `N,"'@SUM(A1)",${at},gate/door.ts,${at},no,Title,exercise,,,,,,,`,
+      '\uFEFFnumber,name,joined,exercise,solved,used_solution,title,kind,round,place,bill,bill_1,bill_2,bill_3,verdict,books_solution,stuck',
+      `N,"'=HYPERLINK(""http://evil"",""x"")",${at},,,,,,,,,,,,,,`,
+      `N,"a,b",${at},,,,,,,,,,,,,,`,
+      `N,<script>alert(1)</script>,${at},,,,,,,,,,,,,,`,
+      `N,"'@SUM(A1)",${at},gate/door.ts,${at},no,Title,exercise,,,,,,,,,`,
       '',
     ]);
   });
@@ -196,7 +199,8 @@ describe('a flood', () => {
     // What the tests before have asked for is no part of it.
     await server.close();
     store.deleteAll();
-    await start();
+    // With a clock that stands still, a slow machine allows as many requests as a fast one.
+    await start(() => 0);
   });
 
   test('an address is held back, another is not, and soon the first may go on', () => {
@@ -208,13 +212,13 @@ describe('a flood', () => {
   });
 
   test('of requests leaves the pages readable, and ends in words', async () => {
-    const flood = Promise.all(Array.from({ length: 600 }, () => call('POST', 'join', { name: 'Flood' })));
+    const flood = Promise.all(Array.from({ length: 400 }, () => call('POST', 'join', { name: 'Flood' })));
     expect(await send({ path: '/' })).toMatchObject({ status: 200 });
     const answers = await flood;
-    const statuses = new Set(answers.map(({ status }) => status));
-    expect([...statuses].sort()).toEqual([201, 429, 503]);
+    const counts = [201, 503, 429].map((each) => answers.filter(({ status }) => status === each).length);
     // One address takes a part of the places.
-    expect(store.participants().filter(({ name }) => name === 'Flood').length).toBeLessThanOrEqual(100);
+    expect(counts).toEqual([100, 100, 200]);
+    expect(store.participants().filter(({ name }) => name === 'Flood')).toHaveLength(100);
   });
 
   test('of connections that ask for nothing leaves the pages readable', async () => {

@@ -142,10 +142,10 @@ test('the results and the CSV say who used the solution, and a title stays text'
   ]);
   const csv = await (await ask('GET', 'participants.csv')).text();
   expect(csv.replace(/\d{4}-[^,]+Z/g, 'TIME').split('\r\n')).toEqual([
-    'number,name,joined,exercise,solved,used_solution,title,kind,round,place,bill,bill_1,bill_2,bill_3,verdict',
-    '1,Ada,TIME,client/robot.ts,TIME,no,A robot,exercise,,,,,,,',
-    `1,Ada,TIME,mysteries/shop,TIME,yes,"'=1+1",mystery,,,,,,,`,
-    '1,Ada,TIME,gate/forbidden.ts,,yes,Forbidden,mystery,,,,,,,',
+    'number,name,joined,exercise,solved,used_solution,title,kind,round,place,bill,bill_1,bill_2,bill_3,verdict,books_solution,stuck',
+    '1,Ada,TIME,client/robot.ts,TIME,no,A robot,exercise,,,,,,,,,',
+    `1,Ada,TIME,mysteries/shop,TIME,yes,"'=1+1",mystery,,,,,,,,,`,
+    '1,Ada,TIME,gate/forbidden.ts,,yes,Forbidden,mystery,,,,,,,,,',
     '',
   ]);
 });
@@ -179,7 +179,7 @@ test('a class.sqlite of version 1 keeps its participants, their tokens and their
     await stop();
   }
   const database = new DatabaseSync(file);
-  expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 5 });
+  expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 6 });
   database.close();
 });
 
@@ -217,9 +217,9 @@ test('a class.sqlite of version 3 keeps its code, too, and takes verdicts', asyn
   copyFileSync(new URL('class-3.sqlite', import.meta.url), join(folder, 'class.sqlite'));
   const { ask, get } = await startClass(folder);
   expect((await (await ask('GET', 'participants.csv')).text()).split('\r\n')).toEqual([
-    'number,name,joined,exercise,solved,used_solution,title,kind,round,place,bill,bill_1,bill_2,bill_3,verdict',
-    '1,Ada,1970-01-01T00:00:01.000Z,goals/kubeconfig/1,1970-01-01T00:00:02.000Z,no,Reach prod.,goal,,,,,,,',
-    '1,Ada,1970-01-01T00:00:01.000Z,client/robot.ts,,yes,A robot,exercise,,,,,,,',
+    'number,name,joined,exercise,solved,used_solution,title,kind,round,place,bill,bill_1,bill_2,bill_3,verdict,books_solution,stuck',
+    '1,Ada,1970-01-01T00:00:01.000Z,goals/kubeconfig/1,1970-01-01T00:00:02.000Z,no,Reach prod.,goal,,,,,,,,,',
+    '1,Ada,1970-01-01T00:00:01.000Z,client/robot.ts,,yes,A robot,exercise,,,,,,,,,',
     '',
   ]);
   expect(await get('lesson')).toMatchObject({ hiddenSteps: [1], handouts: [{ cell: 'card-1.ts' }] });
@@ -244,6 +244,6 @@ test('the CSV has goals and questions', async () => {
     cells: ['goals/kubeconfig/1', 'questions/1-client/typo'],
   });
   expect(await (await ask('GET', 'participants.csv')).text()).toMatch(
-    /no,Reach prod\.,goal,{7}\r\n.*no,Who noticed\?,question,{7}\r\n$/,
+    /no,Reach prod\.,goal,{9}\r\n.*no,Who noticed\?,question,{9}\r\n$/,
   );
 });

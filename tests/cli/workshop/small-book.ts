@@ -8,14 +8,20 @@ export const contents: Contents = {
     { number: 2, title: 'kubeconfig', chapter: 'The client' },
   ],
   exercises: [{ cell: 'client/robot.ts', title: 'A robot', step: 2 }],
-  goals: [{ cell: 'goals/kubeconfig/1', title: 'Reach prod.', step: 2 }],
+  goals: [
+    { cell: 'goals/kubeconfig/1', title: 'Reach prod.', step: 2 },
+    { cell: 'goals/score/2', title: 'Use four nodes.', step: 2 },
+  ],
   questions: [{ cell: 'questions/1-client/typo', title: 'Who noticed?', step: 2 }],
-  cards: Array.from({ length: 25 }, (_, at) => ({
-    cell: `card-${at}.ts`,
-    title: `Card ${at}`,
-    path: 'step/',
-    ...(at === 1 && { task: 'client/robot.ts' }),
-  })),
+  cards: [
+    ...Array.from({ length: 25 }, (_, at) => ({
+      cell: `card-${at}.ts`,
+      title: `Card ${at}`,
+      path: 'step/',
+      ...(at === 1 && { task: 'client/robot.ts' }),
+    })),
+    { cell: 'workbench/score.ts', title: 'The contest', path: 'step/', task: 'goals/score/2' },
+  ],
   mysteries: [
     { id: 'forbidden', title: 'Forbidden', difficulty: 'medium' },
     { id: 'no-answer', title: 'No answer', difficulty: 'easy' },

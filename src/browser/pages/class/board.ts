@@ -12,6 +12,7 @@ export interface Board {
   readonly rows: readonly {
     readonly name: string;
     readonly place?: number;
+    readonly isBooksSolution?: true;
     readonly bill: Bill;
     /** Each cluster's share of the bill. */
     readonly bills: readonly Bill[];
@@ -22,6 +23,7 @@ export interface Board {
 
 export const BOARD_HASH = '#board';
 export const DEFAULT_SCHEDULER = 'The default scheduler';
+export const BOOKS_SOLUTION = 'the book’s solution';
 const PLUGINS_MAX = 10;
 const CHANNEL = 'one-pod.board';
 const ASK = 'ask';
@@ -34,9 +36,15 @@ export function boardOf(rows: readonly Row[], round: Round | undefined): Board |
   return {
     isFinale: round.isFinale,
     rows: rows.flatMap((row) => {
-      const { submission, place, bill, bills = [] } = row;
+      const { submission, place, bill, bills = [], isBooksSolution } = row;
       if (!bill || lower.includes(row)) return [];
-      return { name: submission?.name ?? DEFAULT_SCHEDULER, bill, bills, ...(place && { place }) };
+      return {
+        name: submission?.name ?? DEFAULT_SCHEDULER,
+        bill,
+        bills,
+        ...(place && { place }),
+        ...(isBooksSolution && { isBooksSolution }),
+      };
     }),
     rest: [
       lower.length > 0 && counted(lower.length, 'more plugin'),

@@ -7,7 +7,7 @@ import { askServer, errorIn, getJson } from '../../state/class/ask-server.ts';
 import { takeKey } from '../../state/class/instructor-key.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
-import { CONTEST_CELL, contestEntries } from '../../widgets/class/contest.ts';
+import { CONTEST_CELL } from '../../widgets/class/contest.ts';
 import { runEntry } from '../../widgets/class/run-entry.ts';
 import { BOARD_HASH, type Board, boardOf, receiveBoard, sendBoard } from './board.ts';
 import { BoardView } from './board-view.tsx';
@@ -34,10 +34,7 @@ export class ClassElement extends HTMLElement {
     if (!key) return;
     const ranking = rankingOf(this.dataset, key);
     const instructor = new Instructor(key, ranking);
-    sendBoard(() => {
-      const submissions = instructor.state.value?.submissions;
-      return submissions && boardOf(ranking.rows(contestEntries(submissions)), ranking.round);
-    });
+    sendBoard(() => instructor.state.value && boardOf(instructor.contestRows, ranking.round));
     this.replaceChildren();
     render(<ClassView instructor={instructor} />, this);
     void instructor.poll();
@@ -52,17 +49,23 @@ export class ClassElement extends HTMLElement {
   }
 }
 
-function rankingOf({ contest = '', others = '[]' }: DOMStringMap, key: string): Ranking {
+function rankingOf({ contest = '', others = '[]', solutions = '[]' }: DOMStringMap, key: string): Ranking {
   const load = fetchAssets(runtimeFolder);
   return new Ranking({
     original: contest,
     others: JSON.parse(others),
+    solutions: JSON.parse(solutions),
     async ownText() {
       const newest = (await (await pageWork()).history(CONTEST_CELL)).at(-1);
       return newest?.reason === 'reset' ? undefined : newest?.text;
     },
     fetchText: (id) => getJson<WithText<Submission>>(`submissions/${id}`, key),
     run: (texts, options) => runEntry(createSandbox({ load }), texts, options),
+    async startFinale(round) {
+      const response = await askServer('POST', 'finale', key, { round });
+      const finale = response?.ok ? await response.json().catch(() => undefined) : undefined;
+      return finale ?? { error: await errorIn(response) };
+    },
     async save(ranking) {
       const response = await askServer('PUT', 'ranking', key, ranking);
       return response?.ok ? undefined : errorIn(response);

@@ -66,7 +66,12 @@ function RunningClass({ instructor, ...state }: ClassState & { readonly instruct
         </div>
       )}
       <section data-part="results" tabIndex={0} aria-label="Solved exercises and mysteries">
-        <ResultsTable groups={columnGroups(plan, participants, assigned)} {...state} />
+        <ResultsTable
+          groups={columnGroups(plan, participants, assigned)}
+          rows={instructor.contestRows}
+          round={instructor.ranking.round}
+          {...state}
+        />
       </section>
       <p class="label">
         <span class="solved">✓</span> solved. <span class="trying">?</span> sent code that doesn’t solve it

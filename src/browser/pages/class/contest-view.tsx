@@ -3,25 +3,27 @@ import type { VNode } from 'preact';
 import type { Round } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { totalOf } from '../../../explain/questions/bill.ts';
+import { counted } from '../../base/words/count-words.ts';
 import { BILL_RULES, inDollars } from '../../widgets/class/bill-words.ts';
 import { contestClusters } from '../../widgets/class/contest.ts';
 import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
-import { BOARD_HASH, DEFAULT_SCHEDULER } from './board.ts';
+import { BOARD_HASH, BOOKS_SOLUTION, DEFAULT_SCHEDULER } from './board.ts';
 import { type CardProps, CodeLinks, PROJECTOR_WINDOW } from './code-links.tsx';
-import type { Row } from './ranking.ts';
+import type { Ranking, Row } from './ranking.ts';
 
 type ContestProps = CardProps & { readonly submissions: readonly Submission[] };
 
 export function ContestView({ instructor, card, submissions }: ContestProps): VNode {
   const { ranking } = instructor;
-  const [running, rows] = [ranking.running.value, ranking.rows(submissions)];
+  const [running, rows] = [ranking.running.value, instructor.contestRows];
+  const newer = submissions.filter(({ id }) => !rows.some(({ submission }) => submission?.id === id));
   const finished = rows.filter(({ submission, bill, error }) => submission && (bill || error !== undefined));
   return (
     <>
       <p class="explanation">
         Each plugin gets the same 30 days on <a href={`../${card.path}`}>your cluster.yaml</a> and on two
         other clusters, and the lowest sum of the three bills wins. {BILL_RULES} The finale has 30 other days,
-        and renames the book’s nodes.
+        and renames the book’s nodes. Its result stays until you run it again.
       </p>
       <p class="buttons">
         <button
@@ -32,21 +34,38 @@ export function ContestView({ instructor, card, submissions }: ContestProps): VN
           {running ? 'Stop' : 'Run'}
         </button>
         <button type="button" aria-disabled={Boolean(running)} onClick={() => ranking.run(submissions, true)}>
-          Run the finale
+          {ranking.hasFinale ? 'Run the finale again' : 'Run the finale'}
         </button>
         <a href={BOARD_HASH} target={PROJECTOR_WINDOW}>
           Project the ranking
         </a>
         <span role="status">
-          {ranking.trouble.value ||
-            `Ran ${finished.length} of ${submissions.length}${whereOf(ranking.round)}.`}
+          {ranking.trouble.value || `Ran ${finished.length} of ${rows.length - 1}${whereOf(ranking.round)}.`}
+          {newer.length > 0 && ` The room has sent ${counted(newer.length, 'newer plugin')}.`}
         </span>
       </p>
+      {ranking.hasFinale && <RoundChoice ranking={ranking} />}
       <RankingTable instructor={instructor} card={card} rows={rows} />
       <BillLegend />
     </>
   );
 }
+
+const RoundChoice = ({ ranking: { shown, running } }: { readonly ranking: Ranking }): VNode => (
+  <fieldset class="buttons" aria-label="Which ranking to show" disabled={Boolean(running.value)}>
+    {(['finale', 'practice'] as const).map((round) => (
+      <label key={round}>
+        <input
+          type="radio"
+          name="round"
+          checked={shown.value === round}
+          onChange={() => (shown.value = round)}
+        />{' '}
+        {round === 'finale' ? 'Show the finale' : 'Show practice'}
+      </label>
+    ))}
+  </fieldset>
+);
 
 function whereOf(round: Round | undefined): string {
   if (!round) return '';
@@ -71,10 +90,13 @@ function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: r
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ submission, place, bill, bills = [], error, isRunning }) => (
+        {rows.map(({ submission, place, bill, bills = [], error, isRunning, isBooksSolution }) => (
           <tr key={submission?.id ?? 0} class={submission ? undefined : 'default'}>
             <td>{place}</td>
-            <th scope="row">{submission?.name ?? DEFAULT_SCHEDULER}</th>
+            <th scope="row">
+              {submission?.name ?? DEFAULT_SCHEDULER}
+              {isBooksSolution && <small class="helped">{BOOKS_SOLUTION}</small>}
+            </th>
             {bill ? (
               <td class="bill">
                 <BillBar bill={bill} full={full} />

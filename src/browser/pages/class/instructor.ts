@@ -2,15 +2,16 @@
 import { type Signal, signal } from '@preact/signals';
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
 import type { Plan } from '../../../cli/workshop/class/contents.ts';
+import { contestEntries } from '../../../cli/workshop/class/contest-entries.ts';
 import type { Choice } from '../../../cli/workshop/class/lesson.ts';
-import type { SavedRanking } from '../../../cli/workshop/class/saved-ranking.ts';
+import { NO_RANKINGS, type SavedRankings } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
 import { programOfText } from '../../../runtime/card-text.ts';
 import { download } from '../../base/dom/download.ts';
 import { askServer, getJson } from '../../state/class/ask-server.ts';
-import type { Ranking } from './ranking.ts';
+import type { Ranking, Row } from './ranking.ts';
 import type { Reading } from './read-code.tsx';
-import { labelOf, summaryOf } from './results.ts';
+import { labelOf, stillInClass, summaryOf } from './results.ts';
 
 const TROUBLE_HEADER = 'one-pod-trouble';
 const ADDRESS_HEADER = 'one-pod-address';
@@ -43,6 +44,13 @@ export class Instructor {
   constructor(key: string, ranking: Ranking) {
     this.ranking = ranking;
     this.#key = key;
+  }
+
+  /** The rows of the ranking that's shown. */
+  get contestRows(): Row[] {
+    const { participants = [], submissions = [] } = this.state.value ?? {};
+    const { entries } = this.ranking;
+    return this.ranking.rows(entries ? stillInClass(entries, participants) : contestEntries(submissions));
   }
 
   async poll(): Promise<void> {
@@ -96,7 +104,7 @@ export class Instructor {
   async deleteAll(): Promise<void> {
     await this.ranking.stop();
     const response = await this.#ask('DELETE', 'participants');
-    if (response?.ok) this.ranking.restore({ results: {} });
+    if (response?.ok) this.ranking.restore(NO_RANKINGS);
     else this.status.value = `${troubleOf(response)} Nothing was deleted.`;
   }
 
@@ -114,7 +122,7 @@ export class Instructor {
       Participant[],
       Plan,
       Submission[],
-      SavedRanking?,
+      SavedRankings?,
     ];
     if (saved) this.ranking.restore(saved);
     const submissions = sent.map((each) => ({

@@ -4,12 +4,16 @@ import type { Comparison } from '#engine';
 import {
   type EntryResult,
   ERROR_CHARS_MAX,
+  NO_RANKINGS,
   placeOf,
   type Round,
   type SavedRanking,
+  type SavedRankings,
+  withPlaces,
 } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { type Bill, meanBillOf, sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
+import { fileIn } from '../../../runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import {
   contestCluster,
@@ -19,6 +23,7 @@ import {
   PRACTICE_SEED,
 } from '../../widgets/class/contest.ts';
 import { type EntryOptions, type Failure, failureIn } from '../../widgets/class/run-entry.ts';
+import { isBooksSolution } from './books-solution.ts';
 import { withRenamedNodes } from './renamed-nodes.ts';
 
 export interface RankingOptions {
@@ -27,9 +32,13 @@ export interface RankingOptions {
   ownText(): Promise<string | undefined>;
   /** The second and the third cluster. */
   readonly others: readonly string[];
+  /** The book's answers, which anyone can open. */
+  readonly solutions: readonly string[];
   fetchText(id: number): Promise<{ readonly text: string } | Failure>;
   /** Runs one plugin's texts in order, and stops after the first that fails. */
   run(texts: readonly string[], options: EntryOptions): Promise<(Comparison | Failure)[]>;
+  /** Has the server put everyone's newest plugin into the finale. */
+  startFinale(round: Round): Promise<SavedRanking | Failure>;
   /** Resolves to a sentence if that failed. */
   save(ranking: SavedRanking): Promise<string | undefined>;
   /** How many plugins run at the same time. */
@@ -45,13 +54,12 @@ interface Baseline {
   readonly tookMs: number;
 }
 
+/** Each plugin with a bill has a place. The default scheduler has none. */
 export interface Row extends EntryResult {
   /** Undefined for the default scheduler. */
   readonly submission?: Submission;
   /** The sum of its bills. */
   readonly bill?: Bill;
-  /** Equal bills share a place. The default scheduler has none. */
-  readonly place?: number;
   readonly isRunning?: boolean;
 }
 
@@ -60,7 +68,9 @@ export class Ranking {
   readonly running: Signal<AbortController | undefined> = signal(undefined);
   /** Why nothing could be ranked or saved, or `''`. */
   readonly trouble: Signal<string> = signal('');
-  readonly #ranked = signal<SavedRanking>({ results: {} });
+  /** The ranking on the screen, and the one that's running. */
+  readonly shown: Signal<keyof SavedRankings> = signal('practice');
+  readonly #saved = signal(NO_RANKINGS);
   /** The IDs of the submissions that are running. */
   readonly #underWay = signal<readonly number[]>([]);
   readonly #options: RankingOptions;
@@ -71,13 +81,27 @@ export class Ranking {
     this.#options = options;
   }
 
-  get round(): Round | undefined {
-    return this.#ranked.value.round;
+  get #ranked(): SavedRanking {
+    return this.#saved.value[this.shown.value];
   }
 
-  /** Shows what the server has kept. */
-  restore(saved: SavedRanking): void {
-    this.#ranked.value = saved;
+  get round(): Round | undefined {
+    return this.#ranked.round;
+  }
+
+  /** The finale's plugins, if it's shown. */
+  get entries(): readonly Submission[] | undefined {
+    return this.#ranked.entries;
+  }
+
+  get hasFinale(): boolean {
+    return this.#saved.value.finale.round !== undefined;
+  }
+
+  /** Shows what the server has kept: the finale, if there is one. */
+  restore(saved: SavedRankings): void {
+    this.#saved.value = saved;
+    this.shown.value = saved.finale.round ? 'finale' : 'practice';
   }
 
   /** Resolves when the results so far are saved. */
@@ -88,7 +112,7 @@ export class Ranking {
 
   /** The lowest bill first, and then the rows without one. */
   rows(submissions: readonly Submission[]): Row[] {
-    const { round, results } = this.#ranked.value;
+    const { round, results } = this.#ranked;
     const entries = submissions.map((submission): Row => {
       const isRunning = this.#underWay.value.includes(submission.id);
       return isRunning ? { submission, isRunning } : { submission, ...results[submission.id] };
@@ -100,7 +124,7 @@ export class Ranking {
             ...row,
             bills,
             bill: sumOfBills(bills),
-            ...(row.submission && { place: placeOf(bills, entries) }),
+            ...(row.submission && { place: row.place ?? placeOf(bills, entries) }),
           }
         : [],
     );
@@ -115,7 +139,7 @@ export class Ranking {
     try {
       const baseline = await this.#startRound(submissions, isFinale, stop);
       if (!baseline) return;
-      const queue = submissions.filter(({ id }) => !this.#ranked.peek().results[id]?.bills);
+      const queue = (this.entries ?? submissions).filter(({ id }) => !this.#ranked.results[id]?.bills);
       const work = async (): Promise<void> => {
         for (let next = queue.shift(); next && !stop.aborted; next = queue.shift()) {
           const { id } = next;
@@ -124,8 +148,8 @@ export class Ranking {
           const result = await this.#resultOf(id, baseline, stop).catch(() => ({
             error: 'Its result can’t be read.',
           }));
-          const { round, results } = this.#ranked.peek();
-          if (!stop.aborted) this.#keep({ round, results: { ...results, [id]: result } });
+          const ranked = this.#ranked;
+          if (!stop.aborted) this.#keep({ ...ranked, results: { ...ranked.results, [id]: result } });
           this.#underWay.value = this.#underWay.peek().filter((other) => other !== id);
         }
       };
@@ -151,15 +175,23 @@ export class Ranking {
     if (!baseline || stop.aborted) return undefined;
     const digests = baseline.comparisons.map(({ digest }) => digest).join();
     const bills = baseline.comparisons.map((comparison) => meanBillOf(comparison, 'without'));
-    const { round, results } = this.#ranked.peek();
-    const stillValid = Object.entries(round?.digests === digests ? results : {}).filter(([id]) =>
-      submissions.some((each) => `${each.id}` === id),
+    const round = { isFinale, isBooksCluster, digests, bills };
+    if (isFinale) return (await this.#startFinale(round)) ? baseline : undefined;
+    this.shown.value = 'practice';
+    const stillValid = Object.entries(this.round?.digests === digests ? this.#ranked.results : {}).filter(
+      ([id]) => submissions.some((each) => `${each.id}` === id),
     );
-    this.#keep({
-      round: { isFinale, isBooksCluster, digests, bills },
-      results: Object.fromEntries(stillValid),
-    });
+    this.#keep({ round, results: Object.fromEntries(stillValid) });
     return baseline;
+  }
+
+  async #startFinale(round: Round): Promise<boolean> {
+    const starting = this.#options.startFinale(round).then((finale) => {
+      if ('error' in finale) this.trouble.value = `Couldn’t start the finale. ${finale.error}`;
+      else this.restore({ ...this.#saved.peek(), finale });
+    });
+    await (this.#saving = starting);
+    return this.trouble.peek() === '';
   }
 
   async #baselineFor(
@@ -208,15 +240,17 @@ export class Ranking {
         };
       bills.push(bill);
     }
-    return { bills };
+    const isBooks = isBooksSolution(fileIn(sent.text) ?? '', this.#options.solutions);
+    return { bills, ...(isBooks && { isBooksSolution: true }) };
   }
 
   /** Saves the newest ranking on the class's server, one request at a time. */
-  #keep(ranked: SavedRanking): void {
-    this.#ranked.value = ranked;
+  #keep(ranking: SavedRanking): void {
+    const ranked = withPlaces(ranking);
+    this.#saved.value = { ...this.#saved.peek(), [this.shown.peek()]: ranked };
     this.#saving = this.#saving.then(async () => {
-      if (ranked !== this.#ranked.peek()) return;
-      const trouble = await this.#options.save(ranked);
+      if (!Object.values(this.#saved.peek()).includes(ranked)) return;
+      const trouble = await this.#options.save({ round: ranked.round, results: ranked.results });
       this.trouble.value = trouble
         ? `The ranking wasn’t saved. ${trouble} Run it again when that’s fixed.`
         : '';

@@ -1,20 +1,30 @@
-/** Draws who has solved what, who is still trying, and who used the solution. */
+/** Draws who has solved what, who is still trying, who used the solution, and each bill in the contest. */
 import type { VNode } from 'preact';
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
+import { isContestGoal, isForContest } from '../../../cli/workshop/class/contest-entries.ts';
+import type { Round } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
-import { type Column, type ColumnGroup, hasSolved, labelOf } from './results.ts';
+import { totalOf } from '../../../explain/questions/bill.ts';
+import { inDollars } from '../../widgets/class/bill-words.ts';
+import type { Row } from './ranking.ts';
+import { BILLS, type Column, type ColumnGroup, hasSolved, labelOf } from './results.ts';
 
 interface ResultsProps {
   readonly groups: readonly ColumnGroup[];
   readonly participants: readonly Participant[];
   readonly submissions: readonly Submission[];
+  /** The ranking that's shown. */
+  readonly rows: readonly Row[];
+  readonly round: Round | undefined;
 }
 
 const fixedTitles = ['Name', 'Solved', 'Used the solution'];
 
-export function ResultsTable({ groups, participants, submissions }: ResultsProps): VNode {
+export function ResultsTable({ groups, participants, submissions, rows, round }: ResultsProps): VNode {
   const columns = groups.flatMap((group) => group.columns);
+  const lowest = rows.find(({ place }) => place)?.bill;
+  const when = round && (round.isFinale ? ' in the finale' : ' in practice');
   return (
     <table>
       <thead>
@@ -36,7 +46,10 @@ export function ResultsTable({ groups, participants, submissions }: ResultsProps
               {groups.flatMap((group) =>
                 group.columns.map(({ cell, title }) => (
                   <th key={cell} scope="col" class={group.isAssigned ? 'assigned' : 'task'} title={title}>
-                    <span>{title}</span>
+                    <span>
+                      {title}
+                      {cell === BILLS.cell && when}
+                    </span>
                   </th>
                 )),
               )}
@@ -46,7 +59,11 @@ export function ResultsTable({ groups, participants, submissions }: ResultsProps
                 Everyone
               </th>
               {columns.map(({ cell }) => (
-                <td key={cell}>{participants.filter((each) => hasSolved(each, cell)).length}</td>
+                <td key={cell}>
+                  {cell === BILLS.cell
+                    ? lowest && `from ${inDollars(totalOf(lowest))}`
+                    : participants.filter((each) => hasSolved(each, cell)).length}
+                </td>
               ))}
             </tr>
           </>
@@ -61,12 +78,40 @@ export function ResultsTable({ groups, participants, submissions }: ResultsProps
               <th scope="row">{name}</th>
               <td>{participant.solved.length}</td>
               <td>{participant.usedSolutions.length}</td>
-              {columns.map((column) => markOf(participant, name, column, sent))}
+              {columns.map((column) =>
+                column === BILLS
+                  ? billOf(participant, name, rows, sent)
+                  : markOf(participant, name, column, sent),
+              )}
             </tr>
           );
         })}
       </tbody>
     </table>
+  );
+}
+
+/** Only a plugin that fails is stuck. */
+function billOf(
+  { number, usedSolutions }: Participant,
+  name: string,
+  rows: readonly Row[],
+  sent: readonly Submission[],
+): VNode {
+  const { bill, error, isBooksSolution } = rows.find((row) => row.submission?.participant === number) ?? {};
+  if (error !== undefined)
+    return (
+      <td key={BILLS.cell} class="trying" title={`${name}: ${error}`}>
+        no bill
+      </td>
+    );
+  const words = bill ? inDollars(totalOf(bill)) : sent.some(isForContest) ? 'sent' : '';
+  if (!isBooksSolution && !usedSolutions.some(isContestGoal)) return <td key={BILLS.cell}>{words}</td>;
+  const help = isBooksSolution ? 'sent the book’s solution' : 'opened the solution';
+  return (
+    <td key={BILLS.cell} class="helped" title={`${name}: ${help}`}>
+      {`${words} S`.trim()}
+    </td>
   );
 }
 

@@ -1,6 +1,7 @@
 /** The columns of the class view's table, its summary, and who's stuck on the same thing. */
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
 import type { ClassExercise, ClassMystery, Plan } from '../../../cli/workshop/class/contents.ts';
+import { CONTEST_CELL, isContestGoal } from '../../../cli/workshop/class/contest-entries.ts';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { tasksOf } from '../../../cli/workshop/class/tasks.ts';
 import { progressKey } from '../../../explain/mystery/mystery-progress.ts';
@@ -22,6 +23,9 @@ export interface ColumnGroup {
 export const hasSolved = ({ solved }: Participant, cell: string): boolean =>
   solved.some((each) => each.cell === cell);
 
+/** It takes the place of the Score workbench's goals, which a class doesn't see. */
+export const BILLS: Column = { cell: CONTEST_CELL, title: 'Bill' };
+
 const columnOf = ({ id, title }: ClassMystery): Column => ({ cell: progressKey(id), title });
 
 /**
@@ -39,8 +43,10 @@ export function columnGroups(
       ...usedSolutions,
     ]),
   );
+  const hasContest = [...assigned, ...cells].some(isContestGoal);
+  for (const cell of cells) if (isContestGoal(cell)) cells.delete(cell);
   const hasResult = ({ cell }: Column): boolean => cells.has(cell);
-  const isAssigned = ({ cell }: Column): boolean => assigned.includes(cell);
+  const isAssigned = ({ cell }: Column): boolean => assigned.includes(cell) && !isContestGoal(cell);
   const own = plan.own.filter(
     (mystery) => !plan.choice.hiddenMysteries.includes(mystery.id) || hasResult(columnOf(mystery)),
   );
@@ -54,6 +60,7 @@ export function columnGroups(
     });
   const groups = [
     ...ofSteps(isAssigned).map((group) => ({ ...group, isAssigned: true })),
+    { title: 'The contest', columns: hasContest ? [BILLS] : [], isAssigned: true },
     ...ofSteps((column) => hasResult(column) && !isAssigned(column)),
     { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(hasResult) },
     { title: 'Your mysteries', columns: own.map(columnOf) },
@@ -109,3 +116,10 @@ export function labelOf(
   if (!name) return `Participant ${number}`;
   return all.some((other) => other.name === name && other.number !== number) ? `${name} (${number})` : name;
 }
+
+/** The finale's plugins without those whose authors have left. Someone who joins later can get the same number. */
+export const stillInClass = (entries: readonly Submission[], all: readonly Participant[]): Submission[] =>
+  entries.flatMap((entry) => {
+    const author = all.find(({ number, joined }) => number === entry.participant && joined <= entry.at);
+    return author ? { ...entry, name: labelOf(author, all) } : [];
+  });

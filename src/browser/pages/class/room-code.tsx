@@ -65,7 +65,11 @@ const timeOf = (at: number): string => new Date(at).toLocaleTimeString([], { tim
 
 function Senders({ instructor, card, verdict, isSolved, submissions }: CardProps & VerdictGroup): VNode {
   return (
-    <div class="verdict" data-solved={isSolved || undefined}>
+    <div
+      class="verdict"
+      data-solved={isSolved || undefined}
+      data-contest={card.cell === CONTEST_CELL || undefined}
+    >
       <p>
         <b>{counted(submissions.length, 'participant')}</b>
         {verdict && `: ${verdict}`}

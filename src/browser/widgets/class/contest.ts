@@ -1,13 +1,10 @@
 /** The workshop's contest: the lowest bill on three clusters wins. People write their plugins on the Score workbench. */
-import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
-import { goalKey } from '../../../explain/progress-keys.ts';
 import { fileIn, joinFiles, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { withSettings } from '../../pictures/close-ups/settings.ts';
 import { busyDay } from '../../pictures/close-ups/steps/scheduling/day/setting.ts';
 
-export const CONTEST_CELL = 'workbench/score.ts';
-/** The workbench starts from this program, and earlier releases had the contest on its card. */
-export const LESSON_CELL = 'steps/score.ts';
+export { CONTEST_CELL, contestEntries, LESSON_CELL } from '../../../cli/workshop/class/contest-entries.ts';
+
 export const CONTEST_CLUSTER = 'cluster.yaml';
 
 export const contestClusters: readonly { readonly file: string; readonly title: string }[] = [
@@ -20,17 +17,6 @@ export const contestClusters: readonly { readonly file: string; readonly title: 
 export const PRACTICE_SEED = 1;
 export const FINALE_SEED = 2;
 export const DAYS = 30;
-
-/** Each participant's newest plugin. What they sent for the lesson's own goal isn't one. */
-export function contestEntries(submissions: readonly Submission[]): Submission[] {
-  const entries = submissions.filter(
-    ({ cell, task }) => cell === CONTEST_CELL || (cell === LESSON_CELL && task !== goalKey('score', 1)),
-  );
-  const rank = ({ cell }: Submission): number => Number(cell === CONTEST_CELL);
-  return entries.filter(
-    (entry) => !entries.some((other) => other.participant === entry.participant && rank(other) > rank(entry)),
-  );
-}
 
 /** The cluster in someone's own card, or else the book's. */
 export const contestCluster = (own: string | undefined, original: string): string =>

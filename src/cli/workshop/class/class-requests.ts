@@ -13,8 +13,9 @@
  *     GET    submissions                       the instructor  Submission[]; submissions/ID is one, with its text
  *     POST   handouts { cell, text }           the instructor
  *     DELETE handouts/ID                       the instructor
- *     GET    ranking                           the instructor  SavedRanking
- *     PUT    ranking SavedRanking              the instructor
+ *     GET    ranking                           the instructor  SavedRankings
+ *     PUT    ranking SavedRanking              the instructor  saves the results of the practice or the finale
+ *     POST   finale  { round }                 the instructor  SavedRanking, with everyone's newest plugin
  *     GET    plan                              the instructor  Plan
  *     PUT    choice  Choice                    the instructor
  *     GET    participants                      the instructor  Participant[]; participants.csv is the same as a table
@@ -26,6 +27,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Beside } from '../site-server.ts';
 import type { ClassStore } from './class-store.ts';
 import type { Contents } from './contents.ts';
+import { contestEntries, isContestGoal } from './contest-entries.ts';
 import { Course, type Folder } from './course.ts';
 import { csvOf } from './csv.ts';
 import { NAME_LETTERS_MAX, shownName } from './participant-name.ts';
@@ -58,6 +60,8 @@ export interface ClassOptions {
   readonly lanAddress?: () => string | undefined;
   /** Milliseconds since 1970. */
   readonly now?: () => number;
+  /** Milliseconds on a clock that never goes back, for the limit on requests. */
+  readonly elapsed?: () => number;
   /** How long a request waits while another program has locked the file. */
   readonly lockWaitMs?: number;
 }
@@ -99,7 +103,7 @@ export class ClassRequests implements Beside {
       body,
       type = 'application/json; charset=utf-8',
       headers,
-    } = this.#limit.allows(address, performance.now())
+    } = this.#limit.allows(address, this.#options.elapsed?.() ?? performance.now())
       ? await this.#answerTo(request, path.slice(PATH.length), address)
       : refused(429, 'Too many requests. Try again in a few seconds.');
     const trouble = this.#recentTrouble();
@@ -193,7 +197,8 @@ export class ClassRequests implements Beside {
         const { cells, usedSolutions = [] } = body.value;
         if (!Array.isArray(cells) || !Array.isArray(usedSolutions))
           return refused(400, 'Send { "cells": [ … ] }, the files of the exercises.');
-        store.solve(number, course.known(cells), now(), course.known(usedSolutions));
+        const solved = course.known(cells).filter((cell) => !isContestGoal(cell));
+        store.solve(number, solved, now(), course.known(usedSolutions));
         const missing = course.missingMysteries([...cells, ...usedSolutions]);
         return missing.length > 0 ? { status: 202, body: { missing } } : { status: 204 };
       }
@@ -255,6 +260,13 @@ export class ClassRequests implements Beside {
         if (!ranking) return refused(400, 'Send { "round": …, "results": … }, with a bill for each cluster.');
         store.ranking.write(ranking);
         return { status: 204 };
+      },
+      'POST finale': () => {
+        if ('status' in body) return body;
+        const round = rankingIn({ round: body.value['round'], results: {} })?.round;
+        if (!round?.isFinale) return refused(400, 'Send { "round": … }, with a bill for each cluster.');
+        store.ranking.startFinale(round, contestEntries(store.code.submissions()));
+        return { status: 200, body: store.ranking.read().finale };
       },
       'GET backup': () => ({ status: 200, body: store.backup(), type: 'application/vnd.sqlite3' }),
       'DELETE participants': () => {

@@ -105,7 +105,7 @@ export class ClassStore {
   /** Deletes everybody, and lets the file forget what it held. The instructor's choice stays. */
   deleteAll(): void {
     this.#database.exec(
-      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name = 'round'; VACUUM",
+      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale'); VACUUM",
     );
   }
 

@@ -8,8 +8,8 @@ import {
   type WithText,
 } from './shared-code.ts';
 
-const SUBMISSIONS =
-  'id, cell, at, participant, name, task, verdict FROM submissions JOIN participants ON number = participant';
+const COLUMNS = 'id, cell, at, participant, name, task, verdict';
+const WITH_NAMES = 'JOIN participants ON number = participant';
 
 export class CodeStore {
   readonly #database: DatabaseSync;
@@ -40,11 +40,14 @@ export class CodeStore {
 
   /** Oldest first. */
   submissions(): Submission[] {
-    return this.#rows(`SELECT ${SUBMISSIONS} ORDER BY id`);
+    return this.#rows(`SELECT ${COLUMNS} FROM submissions ${WITH_NAMES} ORDER BY id`);
   }
 
+  /** A plugin that's in the finale is still there after its author has sent another. */
   submission(id: number): WithText<Submission> | undefined {
-    return this.#withText(`SELECT text, ${SUBMISSIONS} WHERE id = ?`, id);
+    const from = (table: string): WithText<Submission> | undefined =>
+      this.#withText(`SELECT text, ${COLUMNS} FROM ${table} ${WITH_NAMES} WHERE id = ?`, id);
+    return from('submissions') ?? from('finalists');
   }
 
   handOut(cell: string, text: string, now: number): void {

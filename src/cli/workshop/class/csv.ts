@@ -1,66 +1,109 @@
 /**
- * The class as a table for a spreadsheet. A participant gets a line for each task that they solved or whose
- * solution they used, or one line if there's none. Each of their lines ends with how they did in the ranking.
+ * The class as a table for a spreadsheet. A participant gets a line for each task that they solved, sent code for, or
+ * whose solution they used, or one line if there's none. Each of their lines says how they did in the contest.
  */
 import { sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
 import type { Participant } from './class-store.ts';
-import { placeOf, type SavedRanking } from './saved-ranking.ts';
+import { contestEntries, isForContest } from './contest-entries.ts';
+import { placeOf, type SavedRanking, type SavedRankings } from './saved-ranking.ts';
 import type { Submission } from './shared-code.ts';
 import type { Task } from './tasks.ts';
 
-const TASK_COLUMNS = ['exercise', 'solved', 'used_solution', 'title', 'kind'];
-const RANKING_COLUMNS = ['round', 'place', 'bill', 'bill_1', 'bill_2', 'bill_3', 'verdict'];
+const COLUMNS = [
+  ...(['number', 'name', 'joined', 'exercise', 'solved', 'used_solution', 'title', 'kind'] as const),
+  ...([
+    'round',
+    'place',
+    'bill',
+    'bill_1',
+    'bill_2',
+    'bill_3',
+    'verdict',
+    'books_solution',
+    'stuck',
+  ] as const),
+];
+type Line = Partial<Record<(typeof COLUMNS)[number], string | undefined>>;
 
+/** Once there's a finale, nothing but the next finale changes the contest's columns. */
 export function csvOf(
   participants: readonly Participant[],
   tasks: ReadonlyMap<string, Task>,
   submissions: readonly Submission[],
-  ranking: SavedRanking,
+  { practice, finale }: SavedRankings,
 ): string {
-  const rows = participants.flatMap(({ number, name, joined, solved, usedSolutions }) => {
-    const who = [String(number), asText(name), timeOf(joined)];
-    const entry = submissions.findLast(
-      ({ id, participant }) => participant === number && ranking.results[id],
-    );
-    const ranked = entry ? rankingCells(entry, ranking) : RANKING_COLUMNS.map(() => '');
-    const solvedAt = new Map(solved.map(({ cell, at }) => [cell, timeOf(at)]));
-    const cells = [...new Set([...solvedAt.keys(), ...usedSolutions])];
-    if (cells.length === 0) return [[...who, ...TASK_COLUMNS.map(() => ''), ...ranked]];
-    return cells.map((cell) => [
+  const ranking = finale.round ? finale : practice;
+  const entries = ranking.entries ?? contestEntries(submissions);
+  const lines = participants.flatMap((participant): Line[] => {
+    const { number, name, joined } = participant;
+    const isTheirs = (submission: Submission): boolean => submission.participant === number;
+    const entry = entries.find(isTheirs);
+    const who = { number: String(number), name: asText(name), joined: timeOf(joined) };
+    const own = taskLines(participant, tasks, submissions.filter(isTheirs));
+    return (own.length > 0 ? own : [{}]).map((line) => ({
       ...who,
-      asText(cell),
-      solvedAt.get(cell) ?? '',
-      usedSolutions.includes(cell) ? 'yes' : 'no',
-      asText(tasks.get(cell)?.title ?? ''),
-      tasks.get(cell)?.kind ?? '',
-      ...ranked,
-    ]);
+      ...line,
+      ...(entry && contestLine(entry, ranking)),
+    }));
   });
-  const lines = [['number', 'name', 'joined', ...TASK_COLUMNS, ...RANKING_COLUMNS], ...rows];
+  const rows = [COLUMNS, ...lines.map((line) => COLUMNS.map((column) => line[column] ?? ''))];
   // The mark at the beginning tells Excel that this is UTF-8.
-  return `\uFEFF${lines.map((cells) => cells.map(quoted).join(',')).join('\r\n')}\r\n`;
+  return `\uFEFF${rows.map((cells) => cells.map(quoted).join(',')).join('\r\n')}\r\n`;
+}
+
+/** Someone is stuck if they've sent code for a task, and haven't solved it. The contest has nothing to solve. */
+function taskLines(
+  { solved, usedSolutions }: Participant,
+  tasks: ReadonlyMap<string, Task>,
+  sent: readonly Submission[],
+): Line[] {
+  const solvedAt = new Map(solved.map(({ cell, at }) => [cell, timeOf(at)]));
+  const stuck = new Map(
+    sent
+      .filter((each) => each.task && !solvedAt.has(each.task) && !isForContest(each))
+      .map(({ task, verdict }) => [task, verdict || 'The code doesn’t solve it yet.']),
+  );
+  return [...new Set([...solvedAt.keys(), ...usedSolutions, ...stuck.keys()])].map((cell) => ({
+    exercise: asText(cell),
+    solved: solvedAt.get(cell),
+    used_solution: yesOrNo(usedSolutions.includes(cell)),
+    title: asText(tasks.get(cell)?.title ?? ''),
+    kind: tasks.get(cell)?.kind,
+    stuck: asText(stuck.get(cell) ?? ''),
+  }));
 }
 
 /** If a plugin got no bill, its verdict is the error. */
-function rankingCells({ id, verdict }: Submission, { round, results }: SavedRanking): string[] {
-  const { bills, error = verdict } = results[id] ?? {};
-  const amounts = bills
-    ? [
-        String(placeOf(bills, Object.values(results))),
-        ...[sumOfBills(bills), ...bills].map((bill) => totalOf(bill).toFixed(2)),
-      ]
-    : ['', '', '', '', ''];
-  return [round?.isFinale ? 'finale' : 'practice', ...amounts, asText(error.replace(/[\s\p{Cc}]+/gu, ' '))];
+function contestLine(entry: Submission, { round, results }: SavedRanking): Line {
+  const result = results[entry.id];
+  const verdict = asText((result?.error ?? entry.verdict).replace(/[\s\p{Cc}]+/gu, ' '));
+  if (!result) return { verdict };
+  const ranked = { round: round?.isFinale ? 'finale' : 'practice', verdict };
+  const { bills, place, isBooksSolution = false } = result;
+  if (!bills) return ranked;
+  const [bill, bill_1, bill_2, bill_3] = [sumOfBills(bills), ...bills].map((each) =>
+    totalOf(each).toFixed(2),
+  );
+  return {
+    ...ranked,
+    ...{ bill, bill_1, bill_2, bill_3 },
+    place: String(place ?? placeOf(bills, Object.values(results))),
+    books_solution: yesOrNo(isBooksSolution),
+  };
 }
 
 const timeOf = (at: number): string => new Date(at).toISOString();
+const yesOrNo = (isTrue: boolean): string => (isTrue ? 'yes' : 'no');
 
-/**
- * An apostrophe keeps a spreadsheet from reading a name, title or verdict as a formula, a number or a truth value. Quotes don't: with
- * `;` or a space as the separator, a cell can start in the middle of a name, after anything but a letter or digit.
- */
-const asText = (name: string): string =>
-  name.replace(/(?<![\p{L}\p{M}\p{N}])(?=[=+\-@＝＋－＠])|^(?=[.,($€]?\d|(?:true|false)$)/giu, "'");
+/** With `;` or a space as the separator, a cell can start in the middle of a name, even one in quotes. */
+const formula = /(?<![\p{L}\p{M}\p{N}]\+*)(?=[=+\-@＝＋－＠])/u;
+/** The sign in "Ada + Bo" can only become a cell by itself, which isn't a formula. */
+const signBetweenWords = /(?<=[^\s,;|:"'] +). /u;
+const numberOrTruth = /^(?=[.,($€]?\d|(?:true|false)$)/u;
+const misread = RegExp(`(?!${signBetweenWords.source})${formula.source}|${numberOrTruth.source}`, 'giu');
+
+/** An apostrophe keeps a spreadsheet from reading a name, title or verdict as anything but text. */
+const asText = (text: string): string => text.replace(misread, "'");
 
 const quoted = (text: string): string =>
   /[",;\t\r\n']/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;

@@ -1,5 +1,6 @@
-/** The contest's last ranking. The instructor's browser runs the plugins, and the server keeps their bills. */
+/** The contest's last practice, and its last finale. The instructor's browser runs the plugins, and the server keeps their bills. */
 import { type Bill, sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
+import type { Submission } from './shared-code.ts';
 
 /** What all plugins of a ranking were run on. */
 export interface Round {
@@ -16,6 +17,10 @@ export interface Round {
 export interface EntryResult {
   readonly bills?: readonly Bill[];
   readonly error?: string;
+  /** Most of its code is on the page of solutions. */
+  readonly isBooksSolution?: true;
+  /** Only a finale saves its places, so that they stay when someone leaves the class. */
+  readonly place?: number;
 }
 
 export interface SavedRanking {
@@ -23,7 +28,13 @@ export interface SavedRanking {
   readonly round?: Round | undefined;
   /** By the submission's ID. */
   readonly results: Readonly<Record<number, EntryResult>>;
+  /** A finale's plugins, as they were when it started. Practice ranks everyone's newest. */
+  readonly entries?: readonly Submission[];
 }
+
+export type SavedRankings = Readonly<Record<'practice' | 'finale', SavedRanking>>;
+
+export const NO_RANKINGS: SavedRankings = { practice: { results: {} }, finale: { results: {} } };
 
 export const CLUSTER_COUNT = 3;
 export const ERROR_CHARS_MAX = 200;
@@ -32,6 +43,17 @@ export const ERROR_CHARS_MAX = 200;
 export function placeOf(bills: readonly Bill[], all: readonly EntryResult[]): number {
   const total = totalOf(sumOfBills(bills));
   return 1 + all.filter((other) => other.bills && totalOf(sumOfBills(other.bills)) < total).length;
+}
+
+/** Gives a finale's bills their places. */
+export function withPlaces(ranking: SavedRanking): SavedRanking {
+  if (!ranking.round?.isFinale) return ranking;
+  const all = Object.values(ranking.results);
+  const placed = Object.entries(ranking.results).map(([id, result]) => [
+    id,
+    result.bills ? { ...result, place: placeOf(result.bills, all) } : result,
+  ]);
+  return { ...ranking, results: Object.fromEntries(placed) };
 }
 
 /** Undefined if what was sent isn't a ranking. */
@@ -47,9 +69,13 @@ export function rankingIn({ round, results }: Readonly<Record<string, unknown>>)
   };
 }
 
-function resultIn({ bills: sent, error }: Readonly<Record<string, unknown>>): EntryResult | undefined {
+function resultIn({
+  bills: sent,
+  error,
+  isBooksSolution,
+}: Readonly<Record<string, unknown>>): EntryResult | undefined {
   const bills = billsIn(sent);
-  if (bills) return { bills };
+  if (bills) return { bills, ...(isBooksSolution === true && { isBooksSolution }) };
   return typeof error === 'string' ? { error: error.slice(0, ERROR_CHARS_MAX) } : undefined;
 }
 

@@ -1,4 +1,4 @@
-/** The tables of class.sqlite, version by version. A migration only adds, so an older server can still open the file. */
+/** The tables of class.sqlite, version by version. Tables and columns are only added, so an older server can still open the file. */
 import type { DatabaseSync } from 'node:sqlite';
 import { inTransaction } from './transaction.ts';
 
@@ -29,6 +29,15 @@ const migrations: readonly string[] = [
   ALTER TABLE submissions ADD COLUMN verdict TEXT NOT NULL DEFAULT '';`,
   // The submission's bills or error in the ranking, as JSON.
   'ALTER TABLE submissions ADD COLUMN result TEXT;',
+  // The finale has a copy of each submission that's in it. A finale that was saved as the last ranking moves there.
+  `CREATE TABLE finalists (
+    id INTEGER PRIMARY KEY, participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
+    cell TEXT NOT NULL, at INTEGER NOT NULL, text BLOB NOT NULL, task TEXT NOT NULL, verdict TEXT NOT NULL, result TEXT
+  ) STRICT;
+  UPDATE settings SET name = 'finale' WHERE name = 'round' AND json_extract(value, '$.isFinale');
+  INSERT INTO finalists SELECT id, participant, cell, at, text, task, verdict, result FROM submissions
+    WHERE result IS NOT NULL AND EXISTS (SELECT 1 FROM settings WHERE name = 'finale');
+  UPDATE submissions SET result = NULL WHERE id IN (SELECT id FROM finalists);`,
 ];
 
 export function migrate(database: DatabaseSync): void {

@@ -1,5 +1,6 @@
 // @module-tag slow
 /** The agenda's finale, with real runs of the starters and the answers. tests/e2e/contest.spec.ts has the sandbox. */
+import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import { host } from '#engine';
 import { Ranking } from '../../../../src/browser/pages/class/ranking.ts';
@@ -10,7 +11,7 @@ import { startersOf } from '../../../../src/build/book/starters.ts';
 import { totalOf } from '../../../../src/explain/questions/bill.ts';
 import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
 import { runText } from '../../../content/run-cell.ts';
-import { booksAnswer, listsNames, namesNodes, original, readsPrices } from './plugins.ts';
+import { booksAnswer, followHints, listsNames, namesNodes, original, readsPrices } from './plugins.ts';
 
 afterEach(() => void (host.seed = 1));
 
@@ -21,6 +22,8 @@ async function ranked(texts: Readonly<Record<string, string>>, isFinale: boolean
   const ranking = new Ranking({
     original,
     others: otherClusters(),
+    solutions: [],
+    startFinale: async (round) => ({ round, results: {}, entries: submissions }),
     save: async () => undefined,
     ownText: async () => undefined,
     fetchText: async (id) => ({ text: Object.values(texts)[id] ?? '' }),
@@ -77,6 +80,23 @@ test('a clearly lower bill in practice wins the finale, unless it comes from the
     ['default', 45.4, 41.4, 41],
     ['listsNames', 45.4, 41.4, 41],
   ]);
+});
+
+test('each of the agenda’s hints lowers the bill, to the amount that it names', async () => {
+  const rows = await ranked(Object.fromEntries(followHints.entries()), false);
+  const sums = rows.map(([name, ...bills]) => [
+    name,
+    Math.round(bills.reduce((sum: number, bill) => sum + Number(bill), 0)),
+  ]);
+  expect(sums).toEqual([
+    ['3', 48],
+    ['2', 51],
+    ['1', 54],
+    ['0', 59],
+    ['default', 125],
+  ]);
+  const hints = readFileSync('content/workshop/agenda.mdx', 'utf8').matchAll(/^\d\. .*\$(\d+)\.\r?$/gm);
+  expect([...hints].map(([, bill]) => Number(bill))).toEqual([59, 54, 51, 48]);
 });
 
 test('a plugin pays for the Pods that it refuses, and another seed doesn’t count', async () => {

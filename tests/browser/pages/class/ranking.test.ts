@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
 import { boardOf } from '../../../../src/browser/pages/class/board.ts';
 import { Ranking, type RankingOptions } from '../../../../src/browser/pages/class/ranking.ts';
+import { NO_RANKINGS } from '../../../../src/cli/workshop/class/saved-ranking.ts';
 import { totalOf } from '../../../../src/explain/questions/bill.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../../src/runtime/protocol.ts';
@@ -49,7 +50,23 @@ function contest(
       ? { text: withFile(JSON.stringify(plugin), 'cluster.yaml', '0 0 0') }
       : { error: 'Deleted.' };
   };
-  const ranking = new Ranking({ original, others, ownText, fetchText, run, save, parallelism: 1, ...given });
+  const startFinale: RankingOptions['startFinale'] = async (round) => ({
+    round,
+    results: {},
+    entries: submissions,
+  });
+  const options = {
+    original,
+    others,
+    solutions: [],
+    ownText,
+    fetchText,
+    run,
+    startFinale,
+    save,
+    parallelism: 1,
+  };
+  const ranking = new Ranking({ ...options, ...given });
   const rows = () =>
     ranking.rows(submissions).map(({ submission, place = '', bill, error = '', isRunning }) => {
       const result = bill ? totalOf(bill) : isRunning ? 'running' : error;
@@ -58,6 +75,7 @@ function contest(
   const start = (isFinale = false) => ranking.run(submissions, isFinale);
   return {
     ranking,
+    submissions,
     ownText,
     run,
     save,
@@ -123,15 +141,63 @@ test('the instructor’s own cluster replaces the first, and a broken one leaves
 
 test('a saved ranking comes back in a new page, which only runs what has no bill', async () => {
   const before = contest({ a: [0], b: [{ error: 'No.' }] });
-  await before.start(true);
+  await before.start();
   const { ranking, start, rows, run, save } = contest({ a: [2], b: [2] });
-  ranking.restore(JSON.parse(JSON.stringify(before.save.mock.lastCall?.[0])));
+  ranking.restore({ ...NO_RANKINGS, practice: JSON.parse(JSON.stringify(before.save.mock.lastCall?.[0])) });
   expect(rows()).toEqual(['1 a 2', 'default 5', 'b No.']);
   save.mockResolvedValue('The disk is full.');
-  await start(true);
+  await start();
   expect(rows()).toEqual(['1 a 2', 'default 5', '2 b 9']);
   expect(run).toHaveBeenCalledTimes(2);
   expect(ranking.trouble.value).toContain('The ranking wasn’t saved. The disk is full.');
+});
+
+test('a practice run leaves the finale as it was, and a new page opens on the finale', async () => {
+  const { ranking, start, rows, save, ownText } = contest({ a: [0], b: [2] });
+  await start(true);
+  const finale = save.mock.lastCall?.[0] ?? NO_RANKINGS.finale;
+  save.mockClear();
+  ownText.mockResolvedValue(withFile('', 'cluster.yaml', '8 4 1'));
+  await start();
+  expect(rows()).toEqual(['1 b 1', 'default 4', '2 a 8']);
+  expect(new Set(save.mock.calls.map(([{ round }]) => round?.isFinale))).toEqual(new Set([false]));
+  ranking.shown.value = 'finale';
+  expect(rows()).toEqual(['1 a 2', 'default 5', '2 b 9']);
+
+  const reloaded = contest({ a: [0], b: [2] });
+  reloaded.ranking.restore({ finale, practice: save.mock.lastCall?.[0] ?? finale });
+  expect(reloaded.rows()).toEqual(rows());
+  // The winner has left.
+  expect(reloaded.ranking.rows(reloaded.submissions.slice(1)).map(({ place }) => place)).toEqual([
+    undefined,
+    2,
+  ]);
+});
+
+test('the finale runs the plugins that the server has, and only those without a bill', async () => {
+  const bills = [1, 0, 0].map((nodes) => ({ nodes, pods: 0, zones: 0 }));
+  const startFinale = vi.fn<RankingOptions['startFinale']>(async () => ({ error: 'The disk is full.' }));
+  const { ranking, submissions, rows, run } = contest({ known: [2], late: [0] }, { startFinale });
+  await ranking.run([], true);
+  expect([ranking.trouble.value, ranking.hasFinale]).toEqual([
+    'Couldn’t start the finale. The disk is full.',
+    false,
+  ]);
+  startFinale.mockImplementation(async (round) => ({
+    round,
+    entries: submissions,
+    results: { 0: { bills } },
+  }));
+  await ranking.run([], true);
+  expect(rows()).toEqual(['1 known 1', '2 late 2', 'default 5']);
+  expect(run).toHaveBeenCalledTimes(2);
+});
+
+test('the book’s solution is marked, in the class view and on the board', async () => {
+  const { start, board, save } = contest({ own: [0, 1, 2], copied: [2, 2, 2] }, { solutions: ['2, 2, 2'] });
+  await start();
+  expect(board()?.rows.filter((row) => row.isBooksSolution)).toMatchObject([{ name: 'copied' }]);
+  expect(save.mock.lastCall?.[0].results[1]?.isBooksSolution).toBe(true);
 });
 
 test('a plugin that fails or changes the rules only loses its own row', async () => {

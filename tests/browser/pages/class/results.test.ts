@@ -1,6 +1,11 @@
 /** The columns and the summary of the class view. */
 import { expect, test } from 'vitest';
-import { columnGroups, summaryOf, verdictGroups } from '../../../../src/browser/pages/class/results.ts';
+import {
+  columnGroups,
+  stillInClass,
+  summaryOf,
+  verdictGroups,
+} from '../../../../src/browser/pages/class/results.ts';
 import type { Plan } from '../../../../src/cli/workshop/class/contents.ts';
 import { contents } from '../../../cli/workshop/small-book.ts';
 
@@ -66,7 +71,7 @@ test('equal verdicts are one group, and the largest one that’s stuck comes fir
 });
 
 test('goals and questions have columns, and are counted', () => {
-  const solved = [...contents.goals, ...contents.questions].map(({ cell }) => ({ cell, at: 0 }));
+  const solved = [...contents.goals.slice(0, 1), ...contents.questions].map(({ cell }) => ({ cell, at: 0 }));
   const people = [{ ...ada, solved, usedSolutions: [] }];
   expect(titles(people)).toEqual([
     ['Step 2', 'Reach prod.'],
@@ -74,4 +79,32 @@ test('goals and questions have columns, and are counted', () => {
     ['Your mysteries', 'shop'],
   ]);
   expect(summaryOf(plan, people)).toBe('1 participant, 1 goal and 1 question solved');
+});
+
+test('the contest has one column for the bills, and none for the workbench’s goals', () => {
+  const expected = [
+    ['The contest', 'Bill'],
+    ['Your mysteries', 'shop'],
+  ];
+  expect(titles([], ['goals/score/2'])).toEqual(expected);
+  expect(titles([{ ...ada, solved: [], usedSolutions: ['goals/score/2', 'goals/score/3'] }])).toEqual(
+    expected,
+  );
+});
+
+test('the finale doesn’t show someone who has left, even if a newcomer has their number', () => {
+  const entries = [1, 2, 3].map((id) => ({
+    id,
+    participant: id,
+    name: '',
+    cell: '',
+    at: 5,
+    task: '',
+    verdict: '',
+  }));
+  const people = [
+    { ...ada, name: '' },
+    { ...ada, number: 3, joined: 9 },
+  ];
+  expect(stillInClass(entries, people)).toMatchObject([{ id: 1, name: 'Participant 1' }]);
 });
