@@ -1,6 +1,6 @@
 /** Mistakes from public bug reports, which need a whole cluster to show. */
 import { describe, expect, test } from 'vitest';
-import { Cluster, Cluster, type Container, host, type PromptAnswer } from '#engine';
+import { Cluster, type Container, host, type PromptAnswer } from '#engine';
 import { Pods } from '../containerd/pods.ts';
 
 async function apply(pods: Pods, yaml: string): Promise<void> {
