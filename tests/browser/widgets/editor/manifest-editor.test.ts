@@ -5,6 +5,7 @@ import { Cluster } from '#engine';
 import { fieldNameAt, suggestionsAt } from '../../../../src/browser/widgets/editor/manifest/completions.ts';
 import { descriptionOf } from '../../../../src/browser/widgets/editor/manifest/descriptions.ts';
 import { mistakesIn } from '../../../../src/browser/widgets/editor/manifest/mistakes.ts';
+import { defaultReferences } from '../../../../src/engine/scheduler/configuration/plugin-sets.ts';
 
 const pod = `apiVersion: v1
 kind: Pod
@@ -145,4 +146,42 @@ test.each([
   const field = fieldNameAt(file, file.lastIndexOf(`${name}:`) + 1);
   expect(field && file.slice(field.from, field.to)).toBe(name);
   expect(field && descriptionOf(field)).toMatch(words);
+});
+
+describe('a scheduler’s configuration', () => {
+  const start = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n';
+  const profile = `${start}profiles:\n- schedulerName: default-scheduler\n`;
+  const fit = `${profile}  pluginConfig:\n  - name: NodeResourcesFit\n    args:\n`;
+  /** The cursor is at the `|`. */
+  const offers = (text: string) => suggestionsAt(text.replace('|', ''), text.indexOf('|'), text.indexOf('|'));
+  const labels = async (text: string): Promise<string[]> => (await offers(text)).map(({ label }) => label);
+
+  test.each([
+    ['apiVersion: kubescheduler.config.k8s.io/v1\nkind: |', ['KubeSchedulerConfiguration']],
+    [`${profile}  |`, ['percentageOfNodesToScore', 'plugins', 'pluginConfig']],
+    [`\ufeff${profile}  plugins:\n    score:\n      |`.replaceAll('\n', '\r\n'), ['enabled', 'disabled']],
+    [`${fit}      |`, ['ignoredResources', 'ignoredResourceGroups', 'scoringStrategy']],
+    [`${profile}  pluginConfig:\n  - args:\n      |\n    name: NodeAffinity`, ['addedAffinity']],
+    [`${profile}  pluginConfig:\n  - name: Mine\n    args:\n      |`, []],
+    [
+      `${fit}      scoringStrategy:\n        type: |`,
+      ['LeastAllocated', 'MostAllocated', 'RequestedToCapacityRatio'],
+    ],
+    [`${fit}      scoringStrategy:\n        resources:\n        - { name: cpu, | }`, ['weight']],
+    [`${start}enableProfiling: |`, ['true', 'false']],
+  ])('%j', async (text, expected) => expect(await labels(text)).toEqual(expected));
+
+  test('it offers the scheduler’s plugins', async () => {
+    expect(await labels(`${profile}  plugins:\n    score:\n      disabled:\n      - name: |`)).toEqual(
+      defaultReferences()
+        .map(({ name }) => name)
+        .sort(),
+    );
+  });
+
+  test('a list starts with its first dash', async () => {
+    expect(await offers(`${profile}  |`)).toContainEqual(
+      expect.objectContaining({ detail: 'a list', apply: 'pluginConfig:\n  - ' }),
+    );
+  });
 });

@@ -16,6 +16,10 @@ export interface Suggestion {
 /** Takes the place of the word that's being typed, so that it can be found in the parsed document. */
 const CURSOR = 'the-cursor-is-here';
 
+/** The API server doesn't serve this kind, so it has tables of its own. */
+const SCHEDULER = { apiVersion: 'kubescheduler.config.k8s.io/v1', kind: 'KubeSchedulerConfiguration' };
+const loadScheduler = () => import('./scheduler-fields.ts');
+
 /** @param from where the word starts that's being typed, up to `to` */
 export async function suggestionsAt(file: string, from: number, to: number): Promise<Suggestion[]> {
   const [before, after] = [file.slice(0, from), file.slice(to).replace(/^[\w./-]+/, '')];
@@ -24,7 +28,7 @@ export async function suggestionsAt(file: string, from: number, to: number): Pro
     manifestsIn(before + word + after).findLast(({ offset }) => offset <= from);
   const hasColon = after.startsWith(':');
   const mayBeKey = /^[\ufeff ]*(?:- +)*$|[{,] *$/.test(line);
-  const fields = mayBeKey ? fieldsAt(manifestWith(hasColon ? CURSOR : `${CURSOR}: `)) : [];
+  const fields = mayBeKey ? await fieldsAt(manifestWith(hasColon ? CURSOR : `${CURSOR}: `)) : [];
   if (fields.length === 0) return valuesAt(manifestWith(CURSOR));
   const isInBraces = /[{,] *$/.test(line);
   return fields.map(([label, type, field]) => ({
@@ -36,7 +40,7 @@ export async function suggestionsAt(file: string, from: number, to: number): Pro
 }
 
 /** Goes to where the value belongs. */
-function afterColon(type: GoType | undefined, column: number): string {
+function afterColon(type: Pick<GoType, 'kind'> | undefined, column: number): string {
   const newLine = `\n${' '.repeat(column)}`;
   if (type?.kind === 'list') return `${newLine}- `;
   return type?.kind === 'struct' || type?.kind === 'map' ? `${newLine}  ` : ' ';
@@ -44,10 +48,13 @@ function afterColon(type: GoType | undefined, column: number): string {
 
 const keysOf = (map: YAMLMap): string[] => map.items.map(({ key }) => textOf(key));
 
+type Offer = readonly [name: string, type?: Pick<GoType, 'kind'>, field?: Field];
+
 /** The fields that the map with the cursor doesn't have yet. */
-function fieldsAt(manifest: Manifest | undefined): (readonly [name: string, type?: GoType, field?: Field])[] {
+async function fieldsAt(manifest: Manifest | undefined): Promise<Offer[]> {
   const top = manifest?.document.contents;
   if (!manifest || !isMap(top)) return [];
+  if (manifest.kind === SCHEDULER.kind) return (await loadScheduler()).schedulerFields(top, CURSOR);
   const root = typeOfKind(manifest);
   if (!root)
     return keysOf(top).includes(CURSOR)
@@ -84,10 +91,13 @@ async function valuesAt(manifest: Manifest | undefined): Promise<Suggestion[]> {
   const { apiVersion, kind, document } = manifest;
   const labeled = (labels: readonly string[]): Suggestion[] =>
     [...new Set(labels)].filter(Boolean).map((label) => ({ label }));
+  const all = [...kinds, SCHEDULER];
   if (kind === CURSOR)
-    return labeled(kinds.flatMap((each) => (apiVersion && each.apiVersion !== apiVersion ? [] : each.kind)));
+    return labeled(all.flatMap((each) => (apiVersion && each.apiVersion !== apiVersion ? [] : each.kind)));
   if (apiVersion === CURSOR)
-    return labeled(kinds.flatMap((each) => (kind && each.kind !== kind ? [] : each.apiVersion)));
+    return labeled(all.flatMap((each) => (kind && each.kind !== kind ? [] : each.apiVersion)));
+  if (kind === SCHEDULER.kind)
+    return labeled((await loadScheduler()).schedulerValues(document.contents, CURSOR));
   const root = typeOfKind(manifest);
   const { type, owner } =
     (root && [...typedNodes(document.contents, root)].find(({ node }) => textOf(node) === CURSOR)) ?? {};

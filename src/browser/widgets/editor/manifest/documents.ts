@@ -62,7 +62,7 @@ export function* typedNodes(node: unknown, type: GoType, owner?: TypedNode['owne
 }
 
 /** A type in the words of someone who writes YAML. */
-export function typeWords({ kind }: GoType): string {
+export function typeWords({ kind }: Pick<GoType, 'kind'>): string {
   const words: Partial<Record<GoType['kind'], string>> = {
     bool: 'true or false',
     int: 'a whole number',
