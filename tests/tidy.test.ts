@@ -21,6 +21,7 @@ import {
   type SourceFile,
   tellingNames,
 } from '../scripts/lint/tidy.ts';
+import { oneWayOut } from '../scripts/lint/way-out.ts';
 import { projectFiles } from './project-files.ts';
 
 const root = resolve(import.meta.dirname, '..');
@@ -36,6 +37,7 @@ const rules = {
   noImportCycles,
   importsNameTheirFiles,
   everyFileIsUsed,
+  oneWayOut,
 };
 
 describe('the tree', () => {
@@ -65,6 +67,23 @@ describe('the rules', () => {
     expect(noUnfinishedWork([file('src/a.ts', `a\n// ${'TO'}${'DO'}: b`)])).toEqual([
       `src/a.ts:2: ${'TO'}${'DO'} cannot be merged: do it, or write an issue`,
     ]);
+  });
+
+  test('a link or a handout can’t skip the question', () => {
+    const start = "import { encodeLink } from '../../widgets/permalink/link.ts';\n";
+    const refused = (code: string): number =>
+      oneWayOut([file('src/browser/pages/a/b.ts', start + code)]).length;
+    expect(refused('sendOut(parcel, () => copy(encodeLink(link)));')).toBe(0);
+    for (const code of [
+      'copy(encodeLink(link));',
+      'await sendOut(parcel, () => true); encodeLink(link);',
+      'sendOut(encodeLink(link), () => true);',
+      "import { pack as squeeze } from '../../widgets/permalink/packing.ts';",
+      "(await import('../story/link.ts')).fragmentOf(story);",
+      "askServer('POST', 'handouts', key, { text });",
+      "new CompressionStream('gzip');",
+    ])
+      expect(refused(code), code).toBe(1);
   });
 
   test('a name that says nothing is refused, one that contains it is not', () => {

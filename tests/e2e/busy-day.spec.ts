@@ -58,32 +58,41 @@ test('a pasted export is cut down before it’s saved, and Copy link says that i
   expect(history).toContain('checkout');
   expect(history).not.toContain('private');
   await use(card, 'Copy link');
+  await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
   await expect(card).toContainText('Copied the link. It holds everything that you added');
 });
 
-test('a pasted Deployment stays whole, and its link waits for the question', async ({ page, context }) => {
+test('a pasted Deployment stays whole, its link waits for the question, and can leave it out', async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { card, closeUp } = await openWorkbench(page, 'score');
   await card.getByRole('tab', { name: 'cluster.yaml' }).click();
   await card.locator('.line', { hasText: 'name: node-1' }).click();
   await expect(card.locator('.cm-content')).toBeFocused();
   await page.keyboard.press('ControlOrMeta+Home');
-  const deployment = readFileSync('tests/explain/passwords/deployment-with-env.yaml', 'utf8');
+  const deployment = readFileSync('tests/explain/sharing/deployment-with-env.yaml', 'utf8');
   await page.evaluate((text) => navigator.clipboard.writeText(text), `${deployment}---\n`);
   await page.keyboard.press('ControlOrMeta+v');
   await expect(closeUp).toContainText(/Your cluster.yaml has 6 nodes. Every day, the scheduler gets (?!20 )/);
   const text = await card.evaluate(({ cell }: CellElement) => cell.text.value);
   expect(text).toContain(`cluster.yaml\n${deployment}`);
-  const question = page.getByRole('dialog', { name: /may hold a password/ });
+  const question = page.getByRole('dialog', { name: 'Put your changes in a link?' });
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
   await use(card, 'Copy link');
+  await expect(question).toContainText(/cluster.yaml\s*74 new lines, with 1 object/);
   await expect(question.getByText('value: CANARY_ENV')).toBeInViewport();
   await page.keyboard.press('Escape');
   await expect(card).toContainText('Nothing was copied');
   expect(await copied()).not.toContain('#v1.');
   await card.getByRole('button', { name: 'Copy link' }).dblclick();
-  await question.getByRole('button', { name: 'Copy link anyway' }).click();
+  await question.getByRole('checkbox', { name: 'Leave out cluster.yaml' }).check();
+  await question.getByRole('button', { name: 'Copy link' }).click();
   await expect.poll(copied).toContain('#v1.');
+  await page.goto(await copied());
+  await expect(card).toContainText('It leaves out the sender’s cluster.yaml');
+  expect(await card.evaluate(({ cell }: CellElement) => cell.text.value)).not.toContain('CANARY');
 });
 
 test('a large cluster can be stopped after its first days, and a larger one is refused', async ({ page }) => {

@@ -178,7 +178,13 @@ test('an instructor fixes a mistake and hands out a link, whose text stays text'
   ).toBeVisible();
   await replaceText(page.getByRole('textbox', { name: 'The mystery’s YAML' }), text);
   await page.reload();
+  await button(page, 'Copy link').click();
+  const link = await page.getByLabel('Link to this mystery').inputValue();
   await page.getByRole('link', { name: 'Try it' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(title.replaceAll('`', ''));
+  expect(page.url()).not.toContain('#m1.');
+  await page.goto('about:blank');
+  await page.goto(link);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title.replaceAll('`', ''));
   await expect(page.locator('one-pod-mystery :is(img, b)')).toHaveCount(0);
 

@@ -107,6 +107,7 @@ test('a file in UTF-16 gets stand-ins, and its link runs after a click, without 
   await scene(page, 'bind').evaluate((section) => section.scrollIntoView());
   await at(page, 'bind');
   await button(page, 'Copy link').click();
+  await button(page.getByRole('dialog', { name: 'Put your changes in a link?' }), 'Copy link').click();
   await expect(page.getByText('without the values of Secrets')).toBeVisible();
 
   const friend = await context.newPage();

@@ -19,7 +19,7 @@ import type { Notice } from '../../widgets/cell/notices.tsx';
 import { FROM_LINK, isForeign, OWN } from '../../widgets/cell/origin.ts';
 import { fileNameOf, tabsOf } from '../../widgets/cell/source.ts';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
-import { decodeLink, type Link, LinkError, type Place } from '../../widgets/permalink/link.ts';
+import { decodeLink, type Link, LinkError, leftOutWords, type Place } from '../../widgets/permalink/link.ts';
 import { findPlace } from '../../widgets/permalink/place.ts';
 
 /** A broken link gets a message at the top of the text. */
@@ -43,7 +43,7 @@ export async function openLink(hash: string): Promise<void> {
 async function show(cell: Cell, link: Link): Promise<void> {
   const own = (await cell.keep())?.text;
   if (link.seed !== undefined) cell.seed.value = link.seed;
-  const code = link.code ?? (await formerOpening(cell, link));
+  const code = link.code ?? (link.leftOut ? cell.source.original : await formerOpening(cell, link));
   if (code !== undefined && code !== cell.text.value) {
     cell.cancelRerun();
     cell.origin.value = FROM_LINK;
@@ -92,7 +92,7 @@ async function formerOpening({ source }: Cell, { cell, defaults }: Link): Promis
   return closeUp && programOfFragment('', source.original, 2, closeUp.settings, version2[step]);
 }
 
-function wordsOf({ code, seed, runtime, place }: Link, hasOwn: boolean): string {
+function wordsOf({ code, leftOut, seed, runtime, place }: Link, hasOwn: boolean): string {
   const what = [
     code === undefined ? 'the book’s program' : 'a program that someone else wrote',
     ...(seed === undefined ? [] : [`the seed ${seed}`]),
@@ -101,7 +101,8 @@ function wordsOf({ code, seed, runtime, place }: Link, hasOwn: boolean): string 
   ];
   const list = what.length === 1 ? what[0] : `${what.slice(0, -1).join(', ')} and ${what.at(-1)}`;
   const saved = code !== undefined && hasOwn ? ' Your own program is saved.' : '';
-  return `This link contains ${list}. It doesn’t run until you press Run.${saved}`;
+  const missing = leftOut ? ` ${leftOutWords(leftOut, 'the sender’s')}` : '';
+  return `This link contains ${list}.${missing} It doesn’t run until you press Run.${saved}`;
 }
 
 function goToAfterRun(cell: Cell, place: Place): void {

@@ -11,6 +11,9 @@ export interface Address {
   readonly seed: number;
 }
 
+/** The name for the file that the reader is writing. Such an address holds none of its text. */
+export const DRAFT = 'your.draft';
+
 export const SEED_MAX = 999_999_999;
 
 export const hashOf = ({ name, seed }: Address): string => `#${name}/${seed}`;

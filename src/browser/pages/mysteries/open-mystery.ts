@@ -3,8 +3,9 @@ import type { Mystery } from '../../../explain/mystery/format.ts';
 import { linkedProgressKey, progressKey } from '../../../explain/mystery/mystery-progress.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
 import { folderMysteryText, hasClass } from '../../state/class/lesson.ts';
+import { draftToTry } from '../../state/saved-work/mystery-draft.ts';
 import { LinkError } from '../../widgets/permalink/packing.ts';
-import { isPackedFile, unpackFile } from './address.ts';
+import { DRAFT, isPackedFile, unpackFile } from './address.ts';
 
 export interface OpenedMystery {
   readonly mystery: Mystery;
@@ -21,8 +22,10 @@ export interface Shelf {
 
 /** Rejects with a LinkError if there's no such mystery, or with another Error if something couldn't be loaded. */
 export async function openMystery(name: string, { ids, list }: Shelf): Promise<OpenedMystery> {
-  if (isPackedFile(name)) {
-    const text = await unpackFile(name);
+  if (isPackedFile(name) || name === DRAFT) {
+    const text = name === DRAFT ? draftToTry() : await unpackFile(name);
+    if (text === undefined)
+      throw new LinkError('This address only works for the mystery’s author. Ask them to press “Copy link”.');
     return { mystery: await parsed(text), origin: 'link', key: linkedProgressKey(shortHash(text)) };
   }
   const key = progressKey(name);

@@ -2,12 +2,12 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { type ComponentChildren, render } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { download } from '../../base/dom/download.ts';
-import { mayLeave } from '../../base/dom/may-leave.tsx';
+import { keepToTry } from '../../state/saved-work/mystery-draft.ts';
 import { yamlSupport } from '../../widgets/editor/yaml.ts';
-import { hashOf } from './address.ts';
+import { DRAFT, hashOf } from './address.ts';
 import { OwnMystery } from './own-mystery.ts';
 
 export class OwnElement extends HTMLElement {
@@ -24,9 +24,6 @@ interface Props {
   /** The page where mysteries are played. */
   readonly play: URL;
 }
-
-const mayShare = ({ text }: OwnMystery, verb: string): Promise<boolean> =>
-  mayLeave(verb, [['mystery.yaml', text.value]]);
 
 function OwnView({ own, play }: Props): ComponentChildren {
   const field = useRef<HTMLDivElement>(null);
@@ -47,10 +44,7 @@ function OwnView({ own, play }: Props): ComponentChildren {
     if (input.files?.[0]) await own.open(input.files[0]);
     input.value = '';
   };
-  const save = async (): Promise<void> => {
-    if (await mayShare(own, 'Save'))
-      download(new Blob([own.text.value], { type: 'text/yaml' }), 'mystery', 'yaml');
-  };
+  const save = (): void => download(new Blob([own.text.value], { type: 'text/yaml' }), 'mystery', 'yaml');
   const replaced = own.replaced.value;
   return (
     <>
@@ -95,29 +89,42 @@ function OwnView({ own, play }: Props): ComponentChildren {
 
 function Link({ own, play }: Props): ComponentChildren {
   const field = useRef<HTMLInputElement>(null);
-  const checked = own.checked.value;
-  if (!checked?.packed) return null;
-  const { href } = new URL(hashOf({ name: checked.packed, seed: 1 }), play);
-  const copy = async (): Promise<void> => {
-    if (!(await mayShare(own, 'Copy link'))) return;
-    field.current?.select();
+  const [made, setMade] = useState<{ readonly text: string; readonly href: string }>();
+  useLayoutEffect(() => field.current?.select(), [made]);
+  const [checked, text] = [own.checked.value, own.text.value];
+  if (!checked?.isPlayable) return null;
+  const copy = async (): Promise<string> => {
+    const making = own.link().then((hash) => {
+      if (!hash) throw new Error('Nothing was copied.');
+      return new URL(hash, play).href;
+    });
+    const copied = (await copyText(making)) ? 'Copied the link.' : 'Copy the selected link.';
+    setMade({ text, href: await making });
     const isLocal =
       location.protocol === 'file:' || /^(?:localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname);
-    const copied = (await copyText(href)) ? 'Copied the link.' : 'Copy the selected link.';
-    own.status.value = isLocal
+    return isLocal
       ? `${copied} It only works on this computer. For others, open this page at the address that they use.`
       : copied;
   };
+  const press = async (): Promise<void> => {
+    own.status.value = await copy().catch(({ message }: Error) => message);
+  };
   return (
-    // The link is for the old text until the check has made a new one.
-    <p class="buttons" inert={checked.text !== own.text.value}>
-      <a class="button main-button" href={href}>
+    // The new text may have mistakes.
+    <p class="buttons" inert={checked.text !== text}>
+      <a
+        class="button main-button"
+        href={new URL(hashOf({ name: DRAFT, seed: 1 }), play).href}
+        onClick={() => keepToTry(text)}
+      >
         Try it
       </a>
-      <button type="button" class="button" onClick={() => void copy()}>
+      <button type="button" class="button" onClick={press}>
         Copy link
       </button>
-      <input type="text" aria-label="Link to this mystery" readOnly value={href} ref={field} />
+      {made?.text === text && (
+        <input type="text" aria-label="Link to this mystery" readOnly value={made.href} ref={field} />
+      )}
     </p>
   );
 }

@@ -1,11 +1,12 @@
-/** The mystery that an instructor is writing: checks it as they type, and packs it for a link. Nothing in it runs. */
+/** The mystery that an instructor is writing: checks it as they type, and makes its link. Nothing in it runs. */
 import { type Signal, signal } from '@preact/signals';
 import { fileText } from '../../../engine/api/encoding/file-text.ts';
 import { type Problem, parseMystery, READ_BYTES_MAX, textProblem } from '../../../explain/mystery/parse.ts';
 import { seedsToCover } from '../../../explain/mystery/variant.ts';
+import { sendOut } from '../../base/dom/way-out.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { readDraft, saveDraft } from '../../state/saved-work/mystery-draft.ts';
-import { packFile } from './address.ts';
+import { hashOf, packFile } from './address.ts';
 
 const CHECK_AFTER_MS = 300;
 
@@ -13,8 +14,7 @@ export interface Checked {
   /** The text that was checked. */
   readonly text: string;
   readonly problems: readonly Problem[];
-  /** The file as part of an address, if it's valid. */
-  readonly packed?: string;
+  readonly isPlayable: boolean;
 }
 
 export class OwnMystery {
@@ -25,18 +25,20 @@ export class OwnMystery {
   readonly isKept: Signal<boolean> = signal(true);
   /** The text from before a file was opened. */
   readonly replaced: Signal<string | undefined> = signal();
+  readonly #example: string;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(example: string) {
+    this.#example = example;
     this.text = signal(readDraft() ?? example);
-    void this.#check();
+    this.#check();
   }
 
   edited(text: string): void {
     this.text.value = text;
     this.isKept.value = saveDraft(text);
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#check(), CHECK_AFTER_MS);
+    this.#timer = setTimeout(() => this.#check(), CHECK_AFTER_MS);
   }
 
   replace(text: string): void {
@@ -52,24 +54,30 @@ export class OwnMystery {
     else this.replace(fileText(bytes));
   }
 
-  async #check(): Promise<void> {
+  /** The hash that plays this mystery. Undefined if the reader canceled. Rejects with a LinkError. */
+  link(): Promise<string | undefined> {
+    const text = this.text.value;
+    return sendOut({ way: 'link', files: { 'mystery.yaml': text }, known: [this.#example] }, async () =>
+      hashOf({ name: await packFile(text), seed: 1 }),
+    );
+  }
+
+  #check(): void {
     const text = this.text.value;
     const result = parseMystery(text);
     if (!('mystery' in result)) {
-      this.checked.value = { text, problems: result.problems };
+      this.checked.value = { text, problems: result.problems, isPlayable: false };
       this.status.value = `This file has ${counted(result.problems.length, 'mistake')}.`;
       return;
     }
-    const packed = await packFile(text).catch((error: Error) => error);
-    if (text !== this.text.value) return;
     const variants = seedsToCover(result.mystery);
     const advice = variants > 1 ? ` Try variants 1 to ${variants} to see every cause.` : '';
-    this.checked.value = { text, problems: result.warnings, ...(typeof packed === 'string' && { packed }) };
+    this.checked.value = { text, problems: result.warnings, isPlayable: true };
     const { length } = result.warnings;
     const verdict =
       length > 0
         ? `The file can be played, but it has ${counted(length, 'warning')}.`
         : '✓ The file is valid.';
-    this.status.value = typeof packed === 'string' ? verdict + advice : packed.message;
+    this.status.value = verdict + advice;
   }
 }

@@ -6,6 +6,7 @@ import {
   sigterms,
   usualSetup,
 } from '../../../explain/rehearsal/report.ts';
+import type { Cleaned } from '../../../explain/story/without-secrets.ts';
 import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from '../../widgets/permalink/packing.ts';
 import { rehearsalExamples } from './examples.ts';
 
@@ -19,15 +20,39 @@ export interface RehearsalLink {
   readonly setup: Setup;
 }
 
-/** Rejects with a LinkError if the link would be too long. */
-export async function rehearsalFragment({
-  manifest,
-  setup,
-}: RehearsalLink): Promise<{ fragment: string; hadSecrets: boolean }> {
+interface Made {
+  readonly fragment: string;
+  readonly hadSecrets: boolean;
+}
+
+/** Undefined if the reader canceled. Rejects with a LinkError if the link would be too long. */
+export async function sendRehearsal(link: RehearsalLink): Promise<Made | undefined> {
+  const [{ sendOut }, { input }] = await Promise.all([
+    import('../../base/dom/way-out.ts'),
+    cleaned(link.manifest),
+  ]);
+  const examples = rehearsalExamples.map(({ manifest }) => manifest);
+  // A changed example has been written again, so it's compared with examples that were too.
+  const known = examples.includes(link.manifest)
+    ? examples
+    : (await Promise.all(examples.map(rewrite))).map((each) => each.input.manifest ?? '');
+  const files = { 'manifest.yaml': input.manifest ?? '' };
+  return sendOut({ way: 'link', files, known, isCleaned: true }, () => rehearsalFragment(link));
+}
+
+const rewrite = async (manifest: string): Promise<Cleaned> =>
+  (await import('../../../explain/story/without-secrets.ts')).withoutSecrets({ command: '', manifest });
+
+async function cleaned(manifest: string): Promise<Cleaned> {
   if (manifest.length > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
-  const { input, hadSecrets } = rehearsalExamples.some((example) => example.manifest === manifest)
-    ? { input: { manifest }, hadSecrets: false }
-    : (await import('../../../explain/story/without-secrets.ts')).withoutSecrets({ command: '', manifest });
+  return rehearsalExamples.some((example) => example.manifest === manifest)
+    ? { input: { command: '', manifest }, hadSecrets: false }
+    : rewrite(manifest);
+}
+
+/** Rejects with a LinkError if the link would be too long. */
+export async function rehearsalFragment({ manifest, setup }: RehearsalLink): Promise<Made> {
+  const { input, hadSecrets } = await cleaned(manifest);
   const json = JSON.stringify({ manifest: input.manifest, ...setup });
   const fragment = `#rehearsal${VERSION}.${await pack(json)}`;
   if (fragment.length > LINK_CHARS_MAX || new Blob([json]).size > UNPACKED_BYTES_MAX)

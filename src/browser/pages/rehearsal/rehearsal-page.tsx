@@ -11,7 +11,7 @@ import { CopyButton } from './copy-button.tsx';
 import { rehearsalExamples } from './examples.ts';
 import { Assumptions, ManifestChoice } from './inputs.tsx';
 import { INTRODUCTION } from './introduction.ts';
-import { rehearsalFragment, rehearsalIn } from './link.ts';
+import { rehearsalIn, sendRehearsal } from './link.ts';
 import { RehearsalStore, type StoreProps } from './rehearsal-store.ts';
 import { Screen } from './screen.tsx';
 
@@ -114,11 +114,10 @@ function Workloads({ store }: StoreProps): ComponentChildren {
 function Sharing({ store, root }: StoreProps & { readonly root: string }): ComponentChildren {
   const report = store.report.value;
   const link = async () => {
-    const { fragment, hadSecrets } = await rehearsalFragment({
-      manifest: store.manifest.value,
-      setup: store.setup.value,
-    });
-    const words = `Link copied. It holds the manifest${hadSecrets ? ', without the values of Secrets' : ''}. Check it for passwords in other places, such as env. Nothing was sent to a server.`;
+    const made = await sendRehearsal({ manifest: store.manifest.value, setup: store.setup.value });
+    if (!made) throw new Error('Nothing was copied.');
+    const { fragment, hadSecrets } = made;
+    const words = `Link copied. It holds the manifest${hadSecrets ? ', without the values of Secrets' : ''}. Nothing was sent to a server.`;
     return { text: location.href.replace(/#.*|$/, fragment), words };
   };
   const markdown = async () => ({

@@ -2,7 +2,6 @@
 import { splitFiles } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
-import { mayShare } from '../../widgets/cell/may-share.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import { zipOf } from './zip.ts';
 
@@ -19,7 +18,6 @@ export async function downloadControlPlane(page: Document): Promise<string> {
     files[name] = text;
     if (text === splitFiles(cell.source.original).first) continue;
     if (cell.origin.peek().waitsForRun) return `${name} came from a link. Read it, and press Run first.`;
-    if (!(await mayShare(cell, 'Download', { [name]: text }))) return '';
     edited.push(name);
   }
   downloadAs(new Blob([zipOf(files)], { type: 'application/zip' }), 'control-plane.zip');

@@ -16,17 +16,9 @@ export function CopyLink({ page: { telling } }: PageProps): ComponentChildren {
   const [premise, scene] = [telling.shownPremise.value, telling.scene.value];
   useEffect(() => setSaid(undefined), [premise, scene]);
   const makeLink = async () => {
-    const [{ fragmentOf }, { mayLeave }] = await Promise.all([
-      import('./link.ts'),
-      import('../../base/dom/may-leave.tsx'),
-    ]);
-    const programs = Object.entries(premise.programs).map(
-      ([name, text = '']) => [`Your ${name}`, text] as const,
-    );
-    if (!(await mayLeave('Copy link', programs, Object.values(telling.originals))))
-      throw new Error('Nothing was copied.');
-    const { fragment, hadSecrets } = await fragmentOf({ ...premise, scene }, telling.originals);
-    return { address: location.href.replace(/#.*|$/, fragment), hadSecrets };
+    const made = await (await import('./link.ts')).sendStory({ ...premise, scene }, telling.originals);
+    if (!made) throw new Error('Nothing was copied.');
+    return { address: location.href.replace(/#.*|$/, made.fragment), hadSecrets: made.hadSecrets };
   };
   const copy = async (): Promise<Said> => {
     const link = makeLink();
@@ -34,7 +26,7 @@ export function CopyLink({ page: { telling } }: PageProps): ComponentChildren {
     const { address, hadSecrets } = await link;
     const contents = exampleOf(premise.input)
       ? ''
-      : ` It holds your ${premise.input.manifest === undefined ? 'command' : 'manifest'}${hadSecrets ? ', without the values of Secrets' : ''}. Check it for passwords in other places, such as env. Nothing was sent to a server.`;
+      : ` It holds your ${premise.input.manifest === undefined ? 'command' : 'manifest'}${hadSecrets ? ', without the values of Secrets' : ''}. Nothing was sent to a server.`;
     return isCopied ? { words: `Link copied.${contents}` } : { words: `Copy this link.${contents}`, address };
   };
   return (

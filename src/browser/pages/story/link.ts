@@ -5,8 +5,9 @@
  */
 import type { StoryInput } from '../../../explain/story/input.ts';
 import { isIntervention } from '../../../explain/story/interventions/intervention.ts';
+import type { Cleaned } from '../../../explain/story/without-secrets.ts';
 import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from '../../widgets/permalink/packing.ts';
-import { exampleOf, switchNames } from './examples.ts';
+import { exampleOf, examples, switchNames } from './examples.ts';
 import type { Premise, Sources } from './telling.ts';
 
 const VERSION = 2;
@@ -19,15 +20,44 @@ export interface StoryLink extends Premise {
   readonly scene: string;
 }
 
+interface Made {
+  readonly fragment: string;
+  readonly hadSecrets: boolean;
+}
+
+/** Undefined if the reader canceled. Rejects with a LinkError if the link would be too long. */
+export async function sendStory(link: StoryLink, originals: Sources['originals']): Promise<Made | undefined> {
+  const [{ sendOut }, { input }] = await Promise.all([
+    import('../../base/dom/way-out.ts'),
+    cleaned(link.input),
+  ]);
+  const isExample = !!exampleOf(link.input);
+  const { command, manifest } = input;
+  const files = {
+    ...(!isExample && (manifest === undefined ? { command } : { 'manifest.yaml': manifest })),
+    ...Object.fromEntries(Object.entries(link.programs).map(([name, text = '']) => [`${name}.ts`, text])),
+  };
+  const manifests = isExample ? [] : examples.flatMap((example) => example.input.manifest ?? []);
+  // A changed example has been written again, so it's compared with examples that were too.
+  const rewritten = await Promise.all(manifests.map((text) => rewrite({ command: '', manifest: text })));
+  const known = [...Object.values(originals), ...rewritten.map((each) => each.input.manifest ?? '')];
+  return sendOut({ way: 'link', files, known, isCleaned: !isExample }, () => fragmentOf(link, originals));
+}
+
+const rewrite = async (input: StoryInput): Promise<Cleaned> =>
+  (await import('../../../explain/story/without-secrets.ts')).withoutSecrets(input);
+
+async function cleaned(input: StoryInput): Promise<Cleaned> {
+  if ((input.manifest?.length ?? 0) > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
+  return exampleOf(input) ? { input, hadSecrets: false } : rewrite(input);
+}
+
 /** Rejects with a LinkError if the link would be too long. */
 export async function fragmentOf(
   { input: whole, programs, interventions = [], scene }: StoryLink,
   originals: Sources['originals'],
-): Promise<{ fragment: string; hadSecrets: boolean }> {
-  if ((whole.manifest?.length ?? 0) > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
-  const { input, hadSecrets } = exampleOf(whole)
-    ? { input: whole, hadSecrets: false }
-    : (await import('../../../explain/story/without-secrets.ts')).withoutSecrets(whole);
+): Promise<Made> {
+  const { input, hadSecrets } = await cleaned(whole);
   const own = switchNames.map((name) => [name, programs[name] === originals[name] || programs[name]]);
   const isTouched = interventions.length > 0;
   const json = JSON.stringify({

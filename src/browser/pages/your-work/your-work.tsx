@@ -58,7 +58,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
         onDelete={() => act(deleteAll)}
       >
         <button type="button" class="main-button" onClick={() => act(saveFile)}>
-          Save as a file
+          Save as a file, with its history
         </button>
         <label class="file plain-button">
           Open a file <input type="file" accept="application/json,.json" onChange={open} />
@@ -78,7 +78,8 @@ async function saveFile(): Promise<string> {
     import('../../widgets/cell/save-work-file.ts'),
   ]);
   const contents = await work.contents();
-  return (await saveWorkFile(contents)) ? `Saved: ${sizeOf(contents)}.` : 'Nothing was saved.';
+  saveWorkFile(contents);
+  return `Saved: ${sizeOf(contents)}.`;
 }
 
 async function addFile(file: File): Promise<string> {

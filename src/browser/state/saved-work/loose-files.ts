@@ -4,6 +4,7 @@
  */
 
 import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { deleteAnswers } from '../../base/dom/earlier-answers.ts';
 import { deleteKeptFiles, keptFiles, PageFiles } from '../terminal/page-files.ts';
 import { keepProgram, keptPrograms } from './lab-programs.ts';
 import { deleteDraft, readDraft, saveDraft } from './mystery-draft.ts';
@@ -73,4 +74,5 @@ export function deleteLooseFiles(): void {
   for (const file of Object.keys(keptPrograms())) keepProgram(file, undefined);
   deleteKeptFiles(browserStorage());
   deleteDraft();
+  deleteAnswers();
 }

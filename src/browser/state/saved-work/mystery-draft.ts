@@ -16,3 +16,20 @@ export function saveDraft(text: string): boolean {
 }
 
 export const deleteDraft = (): void => browserStorage()?.removeItem(KEY);
+
+/** Keeps the text for "Try it" in this tab. The text may be the unchanged example, which isn't saved. */
+export function keepToTry(text: string): void {
+  try {
+    sessionStorage.setItem(KEY, text);
+  } catch {
+    // The saved draft is played instead.
+  }
+}
+
+export function draftToTry(): string | undefined {
+  try {
+    return sessionStorage.getItem(KEY) ?? readDraft();
+  } catch {
+    return undefined;
+  }
+}

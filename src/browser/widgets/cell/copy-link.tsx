@@ -3,20 +3,20 @@
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
-import { encodeLink, type Link, LinkError } from '../permalink/link.ts';
+import { type Link, LinkError, leftOutWords } from '../permalink/link.ts';
 import { placeAt } from '../permalink/place.ts';
+import { sendLink } from './card-link.ts';
 import type { Cell } from './cell.ts';
-import { mayShare } from './may-share.ts';
-import { isStepProgram } from './source.ts';
 
 interface Copied {
   readonly words: string;
   readonly address?: string;
+  readonly hasLeftOut?: boolean;
 }
 
 export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   const field = useRef<HTMLInputElement>(null);
-  const [{ words, address }, setState] = useState<Partial<Copied>>({});
+  const [{ words, address, hasLeftOut }, setState] = useState<Partial<Copied>>({});
   // A layout effect still runs during the click.
   useLayoutEffect(() => void copy(cell).then(setState), []);
   useEffect(() => {
@@ -37,38 +37,46 @@ export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
           aria-label="Link to this program as it is now"
         />
       )}
+      {hasLeftOut && (
+        <button type="button" class="plain-button" onClick={() => void copy(cell, true).then(setState)}>
+          Choose files again
+        </button>
+      )}
     </>
   );
 }
 
-function linkOf({ source, store, text, seed }: Cell): Link {
+async function copy({ source, store, text, seed }: Cell, asksAgain = false): Promise<Copied> {
   const [run, moment] = [store.run.value, store.moment.value];
   const place = run?.cell?.key === source.key && moment ? placeAt(run.events, moment.position) : undefined;
-  return {
-    cell: source.key,
-    ...(text.value !== source.original ? { code: text.value } : isStepProgram(source) && { defaults: 3 }),
-    ...(seed.value !== undefined && { seed: seed.value }),
-    ...(store.runtimes.kind.value === 'webcontainer' && { runtime: 'webcontainer' }),
-    ...(place && { place }),
-  };
-}
-
-async function copy(cell: Cell): Promise<Copied> {
-  const link = linkOf(cell);
-  if (!(await mayShare(cell, 'Copy link'))) return { words: 'Nothing was copied.' };
   try {
-    const encoding = encodeLink(link).then((hash) => location.origin + location.pathname + hash);
-    const [address, isCopied] = await Promise.all([encoding, copyText(encoding)]);
-    const words = [
-      isCopied ? 'Copied the link.' : 'Copy the selected link.',
-      `It holds everything that you added to this program and its files${link.place ? ', and the moment on the map' : ''}.`,
-      address.startsWith('file:')
-        ? 'It only works on this computer, because you opened the book from a file.'
-        : '',
-    ];
-    return { address, words: words.filter(Boolean).join(' ') };
+    const copied = await sendLink(
+      { source, text: text.value, asksAgain },
+      {
+        ...(seed.value !== undefined && { seed: seed.value }),
+        ...(store.runtimes.kind.value === 'webcontainer' && { runtime: 'webcontainer' }),
+        ...(place && { place }),
+      },
+      copyAddress,
+    );
+    return copied ?? { words: 'Nothing was copied.' };
   } catch (error) {
     if (!(error instanceof LinkError)) throw error;
     return { words: error.message };
   }
+}
+
+async function copyAddress(hash: Promise<string>, link: Link): Promise<Copied> {
+  const encoding = hash.then((ready) => location.origin + location.pathname + ready);
+  const [address, isCopied] = await Promise.all([encoding, copyText(encoding)]);
+  const words = [
+    isCopied ? 'Copied the link.' : 'Copy the selected link.',
+    link.leftOut
+      ? leftOutWords(link.leftOut, 'your')
+      : `It holds everything that you added to this program and its files${link.place ? ', and the moment on the map' : ''}.`,
+    address.startsWith('file:')
+      ? 'It only works on this computer, because you opened the book from a file.'
+      : '',
+  ];
+  return { address, words: words.filter(Boolean).join(' '), hasLeftOut: !!link.leftOut };
 }

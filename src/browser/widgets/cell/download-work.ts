@@ -9,10 +9,8 @@ import { hasEditedCode, settingsIn, withSettings } from '../../pictures/close-up
 import { longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 import { loadPlaces } from './load-places.ts';
-import { mayShare } from './may-share.ts';
 
 const [WEBHOOK_FILE, POLICY_FILE] = ['webhook.ts', 'policy.yaml'];
-const CANCELED = 'Nothing was downloaded.';
 
 /** Returns what to tell the reader. `fileName` is the one that the button names, and other files may come with it. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
@@ -30,12 +28,9 @@ export async function downloadWork(cell: Cell, fileName: string): Promise<string
   return downloadRule(cell, program, fileName, isEdited);
 }
 
-/** False if the reader canceled. */
-async function save(cell: Cell, files: Files): Promise<boolean> {
-  if (!(await mayShare(cell, 'Download', files))) return false;
+function save(files: Files): void {
   for (const [name, text] of Object.entries(files))
     downloadAs(new Blob([text], { type: 'application/octet-stream' }), name);
-  return true;
 }
 
 /** A scheduling rule is a plugin, a configuration, or both. The book's plugin stays behind if it did nothing. */
@@ -59,7 +54,7 @@ async function downloadRule(
     ...((hasPlugin || !configuration) && { [fileName]: program }),
     ...(configuration && { [CONFIGURATION_FILE]: configuration }),
   };
-  if (!(await save(cell, files))) return CANCELED;
+  save(files);
   if (!configuration) return '';
   return hasPlugin
     ? `You also got your configuration. Add --config ${CONFIGURATION_FILE} to the extender’s command.`
@@ -82,7 +77,7 @@ async function downloadAdmission(cell: Cell, program: string, fileName: string):
     ...(policyText !== undefined && { [POLICY_FILE]: policyText }),
     ...(hasWebhook && { [WEBHOOK_FILE]: program }),
   };
-  if (!(await save(cell, files))) return CANCELED;
+  save(files);
   const other = Object.keys(files).find((name) => name !== fileName);
   const warnings = [policy?.warning, clusterUseWarning(run?.events ?? [])?.replaceAll('`', '')];
   return [other && `You also got your ${other}.`, ...warnings].filter(Boolean).join(' ');

@@ -107,13 +107,13 @@ export class SavedText {
 
   async #suggestBackup(): Promise<void> {
     if (await askToKeep()) return;
-    const save = async (): Promise<boolean> =>
+    const save = async (): Promise<void> =>
       (await import('./save-work-file.ts')).saveWorkFile(await this.work.contents());
     this.#cell.notices.show('backup', {
       tone: 'plain',
       words:
         'Your browser may delete your work if you’re away for a week, or if this is a private window. To be safe, save it as a file.',
-      actions: [{ label: 'Save as a file', press: () => void save() }],
+      actions: [{ label: 'Save as a file, with its history', press: () => void save() }],
     });
   }
 

@@ -7,7 +7,6 @@ import type { Cell } from './cell.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Diff } from './diff.tsx';
 import { History } from './history.tsx';
-import { mayShare } from './may-share.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -71,14 +70,11 @@ export function Tools({ cell }: Props): VNode {
 }
 
 function Download({ cell }: Props): VNode {
-  const [isCanceled, setCanceled] = useState(false);
   const save = async (): Promise<void> => {
     const { program } = cell;
-    if (!(await mayShare(cell, 'Download'))) return setCanceled(true);
     (await cell.load('the download', () => import('./download-program.ts')))?.downloadProgram(program);
   };
   useEffect(() => void save(), []);
-  if (isCanceled) return <p>Nothing was downloaded.</p>;
   return (
     <p>
       Unzip the files in a folder where the <code>one-pod</code> package is installed, and run{' '}

@@ -9,7 +9,7 @@ import { pageLesson } from '../../state/class/lesson.ts';
 import type { Membership } from '../../state/class/membership.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
-import { tabsOf } from '../cell/source.ts';
+import { leftOutWords } from '../permalink/link.ts';
 import { openHandout } from './handouts.tsx';
 import type { Practice } from './practice.ts';
 import { filesToSend } from './sent-files.ts';
@@ -23,28 +23,39 @@ interface ParticipantProps {
   readonly membership: Membership;
 }
 
-/** The files that would leave the computer, or a sentence that says why none can. */
-type Parcel = string | { readonly text: string; send(): Promise<string> };
+/** Resolves to what to tell the reader, or to undefined if they canceled. */
+type Send = (
+  text: string,
+  wayOut: typeof import('../cell/send-card.ts'),
+  onSending: (leftOut: readonly string[]) => void,
+  asksAgain: boolean,
+) => Promise<string | undefined>;
 
 export function ParticipantButtons({ cell, ownRun, practice, membership }: ParticipantProps): VNode {
   const { key } = cell.source;
   const handout = pageLesson().value?.handouts.find((each) => each.cell === key);
-  const pack = (whole: string): Parcel => {
+  const send: Send = async (whole, { sendCard }, onSending) => {
     if (!membership.member.peek()) {
       membership.hasDeclined.value = false;
       return 'Join the class first, and then press this again.';
     }
     const { text, tooLarge } = filesToSend(key, whole);
     const except = tooLarge.map((name) => ` ${name} was too large, so they’ll use their own.`).join('');
-    const send = async (): Promise<string> => {
-      // The code is worth sending even if it can't be judged.
-      const verdict = await verdictOf(cell, whole, ownRun, practice).catch(() => ({ task: '', verdict: '' }));
-      return outcomeOf(
-        await membership.submit(key, text, verdict),
-        `Sent. Your instructor has this version.${except}`,
-      );
-    };
-    return whyTooLong('submissions', text) ?? { text, send };
+    return (
+      whyTooLong('submissions', text) ??
+      sendCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
+        onSending([]);
+        // The code is worth sending even if it can't be judged.
+        const verdict = await verdictOf(cell, whole, ownRun, practice).catch(() => ({
+          task: '',
+          verdict: '',
+        }));
+        return outcomeOf(
+          await membership.submit(key, cleared, verdict),
+          `Sent. Your instructor has this version.${except}`,
+        );
+      })
+    );
   };
   return (
     <>
@@ -53,24 +64,29 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
           Open the handout
         </button>
       )}
-      <SendButton cell={cell} label="Show the instructor" pack={pack} />
+      <SendButton cell={cell} label="Show the instructor" send={send} />
     </>
   );
 }
 
 export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
   const { key } = cell.source;
-  const pack = (text: string): Parcel => {
+  const send: Send = async (text, { sendCard }, onSending, asksAgain) => {
     if (cell.origin.peek().waitsForRun)
       return 'Someone else wrote this program. Read it, and press Run first.';
-    const send = async (): Promise<string> =>
-      outcomeOf(
-        await askServer('POST', 'handouts', savedKey(), { cell: key, text }),
-        'The room can open this version now.',
+    return sendCard({ way: 'handout', source: cell.source, text, asksAgain }, async (cleared, leftOut) => {
+      onSending(leftOut);
+      const except = leftOut.length > 0 ? ` ${leftOutWords(leftOut, 'your')}` : '';
+      return (
+        whyTooLong('handouts', cleared) ??
+        outcomeOf(
+          await askServer('POST', 'handouts', savedKey(), { cell: key, text: cleared }),
+          `The room can open this version now.${except}`,
+        )
       );
-    return whyTooLong('handouts', text) ?? { text, send };
+    });
   };
-  return <SendButton cell={cell} label="Hand to the room" pack={pack} />;
+  return <SendButton cell={cell} label="Hand to the room" send={send} />;
 }
 
 const outcomeOf = async (response: Response | undefined, success: string): Promise<string> =>
@@ -79,37 +95,45 @@ const outcomeOf = async (response: Response | undefined, success: string): Promi
 interface SendProps {
   readonly cell: Cell;
   readonly label: string;
-  pack(text: string): Parcel;
+  readonly send: Send;
 }
 
 /** What the last press did. It's about one text, so it goes away with the next edit. */
 interface Press {
   readonly text: string;
   readonly words: string;
+  readonly hasLeftOut?: boolean;
 }
 
-function SendButton({ cell, label, pack }: SendProps): VNode {
+function SendButton({ cell, label, send }: SendProps): VNode {
   const [last, setLast] = useState<Press>({ text: '', words: '' });
-  const press = async (): Promise<void> => {
-    const [module] = await Promise.all([
-      cell.load('a check of your files', () => import('../cell/may-share.ts')),
+  const press = async (asksAgain: boolean): Promise<void> => {
+    const [wayOut] = await Promise.all([
+      cell.load('a check of your files', () => import('../cell/send-card.ts')),
       cell.keep(),
     ]);
-    if (!module) return;
+    if (!wayOut) return;
     const text = cell.text.peek();
-    const parcel = pack(text);
-    if (typeof parcel === 'string') return setLast({ text, words: parcel });
-    if (!(await module.mayShare(cell, 'Send', tabsOf(cell.source, parcel.text))))
-      return setLast({ text, words: 'Nothing was sent.' });
-    setLast({ text, words: 'Sending…' });
-    setLast({ text, words: await parcel.send() });
+    let hasLeftOut = false;
+    const onSending = (leftOut: readonly string[]): void => {
+      hasLeftOut = leftOut.length > 0;
+      setLast({ text, words: 'Sending…' });
+    };
+    const words = (await send(text, wayOut, onSending, asksAgain)) ?? 'Nothing was sent.';
+    setLast({ text, words, hasLeftOut });
   };
+  const isCurrent = last.text === cell.text.value;
   return (
     <>
-      <button type="button" onClick={press}>
+      <button type="button" onClick={() => press(false)}>
         {label}
       </button>
-      <span role="status">{last.text === cell.text.value && last.words}</span>
+      <span role="status">{isCurrent && last.words}</span>
+      {isCurrent && last.hasLeftOut && (
+        <button type="button" onClick={() => press(true)}>
+          Choose files again
+        </button>
+      )}
     </>
   );
 }

@@ -31,10 +31,15 @@ export interface Link {
   readonly code?: string;
   /** For a step's program without `code`: the version of embeds whose default settings it has. Without this, it's 2. */
   readonly defaults?: 3;
+  /** The sender's files that stayed behind. `code` has the book's version of each. */
+  readonly leftOut?: readonly string[];
   readonly seed?: number;
   readonly runtime?: 'sandbox' | 'webcontainer';
   readonly place?: Place;
 }
+
+export const leftOutWords = (names: readonly string[], whose: string): string =>
+  `It leaves out ${whose} ${names.join(' and ')}, and uses the book’s instead.`;
 
 /** What a link may unpack to. */
 const TEXT_BYTES_MAX = 200_000;
@@ -88,11 +93,12 @@ function parse(text: string): unknown {
 /** The link with what it may hold and nothing else. */
 function checked(value: unknown): Link {
   if (!isJsonObject(value)) throw new LinkError(broken);
-  const { cell, code, defaults, seed, runtime, place } = value;
+  const { cell, code, defaults, leftOut, seed, runtime, place } = value;
   const isSound =
     isText(cell, 200) &&
     /^[\w-]+(?:[./][\w-]+)*$/.test(cell) &&
     (code === undefined || isText(code, TEXT_BYTES_MAX)) &&
+    (leftOut === undefined || isFileList(leftOut)) &&
     (seed === undefined || isCount(seed, 0, 2 ** 32 - 1)) &&
     (runtime === undefined || runtime === 'sandbox' || runtime === 'webcontainer') &&
     (place === undefined || isPlace(place));
@@ -101,6 +107,7 @@ function checked(value: unknown): Link {
     cell,
     ...(code !== undefined && { code }),
     ...(defaults === 3 && { defaults }),
+    ...(leftOut !== undefined && { leftOut }),
     ...(seed !== undefined && { seed }),
     ...(runtime !== undefined && { runtime }),
     ...(place !== undefined && { place }),
@@ -119,6 +126,11 @@ function isPlace(value: unknown): value is Place {
     isText(engine, 100)
   );
 }
+
+const isFileList = (value: unknown): value is string[] =>
+  Array.isArray(value) &&
+  isCount(value.length, 1, 10) &&
+  value.every((name) => isText(name, 40) && /^[\w-]+\.yaml$/.test(name));
 
 const isText = (value: unknown, max: number): value is string =>
   typeof value === 'string' && value.length <= max;

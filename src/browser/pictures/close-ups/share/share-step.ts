@@ -26,10 +26,10 @@ export async function copyEmbed(
   program: string,
   places?: Places,
 ): Promise<Shared> {
-  const code = iframeFor(embedAddress(step.embed, original, program, places), step.title);
-  const asking = mayEmbed(original, program, places);
-  const isCopied = await copyText(asking.then((isYes) => (isYes ? code : Promise.reject())));
-  if (!(await asking)) return { words: 'Nothing was copied.' };
+  const making = embedCode(step, original, program, places);
+  const isCopied = await copyText(making.then((made) => made ?? Promise.reject()));
+  const code = await making;
+  if (!code) return { words: 'Nothing was copied.' };
   const words = [
     isCopied ? 'Copied.' : 'Copy this code.',
     'It works in your own HTML pages and slides, unless they sandbox or isolate their frames.',
@@ -40,12 +40,18 @@ export async function copyEmbed(
   return { words: words.join(' '), code };
 }
 
-/** An embed holds the settings, and a setting can be a command that the reader typed. */
-async function mayEmbed(original: string, program: string, places?: Places): Promise<boolean> {
+/** An embed holds the settings, and a setting can be a command that the reader typed. Undefined if they canceled. */
+export async function embedCode(
+  step: SharedStep,
+  original: string,
+  program: string,
+  places?: Places,
+): Promise<string | undefined> {
   const text = withSettings(original, settingsIn(program, places), places);
-  if (text === original) return true;
-  const { mayLeave } = await import('../../../base/dom/may-leave.tsx');
-  return mayLeave('Copy', [['Your settings', text]], [original]);
+  const { sendOut } = await import('../../../base/dom/way-out.ts');
+  return sendOut({ way: 'embed', files: { 'Your settings': text }, known: [original] }, () =>
+    iframeFor(embedAddress(step.embed, original, program, places), step.title),
+  );
 }
 
 export async function saveAsImage(step: SharedStep, figure: HTMLElement): Promise<Shared> {

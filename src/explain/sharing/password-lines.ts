@@ -1,4 +1,4 @@
-/** The book's one definition of a line that may hold a password. It's a guess, and prefers to flag too much. */
+/** Finds the lines that say they hold a password: a Secret's values, a name such as `token`, or a URL with a login. */
 import { type Line, outlineOf } from './outline.ts';
 
 export interface PasswordLine {
@@ -17,25 +17,18 @@ const SECRET_NAME =
   /pass(?:w|phrase|code)|pwd|secret|token|credential|(?:api|access|private|client|license|signing|encryption|ssh|tls|account).?key|authorization|cookie|connection.?string|(?:^|[_.-])(?:pass|pw|auth|dsn|creds)$|[_-]key$/i;
 /** Such as `secretName` and `tokenFile`. */
 const REFERENCE_NAME = /(?:name|ref|file|path|seconds)$/i;
-const ENV = /^(?:extra)?env(?:s|vars|ironment)?$/i;
-const ARGS = /^(?:extra)?(?:args|command)$/i;
-/** Inside `env` or a volume, these say where a value is kept. */
+/** Below a name such as `secret`, these say where a value is kept. */
 const REFERENCE_FIELD =
-  /^(?:name|\w+Name|\w+Ref|valueFrom|path|fieldPath|apiVersion|resource|divisor|items|mode|defaultMode|expirationSeconds|audience|namespace)$/;
-/** Nothing, the start of a block, a keyword, a type, or a placeholder. */
+  /^(?:name|\w+Name|\w+Ref|valueFrom|path|items|mode|defaultMode|expirationSeconds|audience|namespace)$/;
+/** Nothing, the start of a block, a keyword, a type, or a placeholder. `e30=` is `{}` in base64. */
 const NO_VALUE =
-  /^(?:[\s"'`[\]{}(),;]*$|[|>][+-]?$|["'`]?(?:true|false|null|undefined|string|\{\{[^"}]*\}\}|\$[{(][\w.]+[})]|<[^>]*>)["'`]?\s*(?:$|[,;)}#]))/;
+  /^(?:[\s"'`[\]{}(),;]*$|[|>][+-]?$|["'`]?(?:true|false|null|undefined|string|e30=|\{\}|\{\{[^"}]*\}\}|\$[{(][\w.]+[})]|<[^>]*>)["'`]?\s*(?:$|[,;)}#]))/;
 
 /** These are suspect wherever they stand. */
 const PATTERNS: readonly RegExp[] = [
   /:\/\/[^\s/:@]*:[^\s@]{1,200}@|:[^\s:@]+@tcp\(|[?&](?:key|sig)=/,
-  /\b(?:Bearer|Basic) +[\w+/.=-]{6}/,
-  /\bpassword +[^\s=:?&|]|\b(?:token|secret|key) is \S/i,
-  // A flag or a variable with a value, also without the `args` or `env` above it.
-  /^["']?--?\w[\w.-]*=|^(?:export )?["']?[A-Z][A-Z\d_]+=\S|--(?:from-literal|env|[\w-]{0,40}(?:token|secret|key))[= ]|\bcurl .{0,200}(?:-u|--user) /,
-  /\.(?:env|args|command)\b[^.\w]*(?:\.push\(|= *\[)[^)\]]*["'`]/,
-  // Private keys, JSON web tokens, the keys of AWS, GitHub and Slack, and base64.
-  /PRIVATE KEY|\beyJ[\w-]{10}|\bAKIA[A-Z\d]{16}|\b(?:gh[pos]_|xox[bp]-)\w{8}|(?<![\w+/])(?=[a-zA-Z+/]*\d)(?=[a-z\d+/]*[A-Z])[a-zA-Z\d+/]{40}/,
+  /\bpassword +[^\s=:?&|]|\b(?:token|secret) is \S|PRIVATE KEY/i,
+  /--[\w-]{0,40}(?:password|token|secret|api-key)(?: +|["'], *)[^\s$-]|\bcreate secret .{0,200}--from-literal[= ]\S{1,200}?=(?!removed\b)/,
 ];
 
 /** A name with `:` or `=` behind it, anywhere in a line. TypeScript may have a type in between. */
@@ -47,10 +40,12 @@ const ASSIGNMENT = /(?<![\w.-])([\w.-]+)["'`\]]*(?:: string)? *(:|=+(?!>))\s*/g;
  */
 export function passwordLines(text: string, known: ReadonlySet<string> = new Set()): PasswordLine[] {
   const found = new Map<number, { whole: string; positions: number[] }>();
-  for (const line of outlineOf(text)) {
+  const lines = outlineOf(text);
+  for (const [index, line] of lines.entries()) {
     const { number, whole, end, code } = line;
     if (known.has(code)) continue;
-    for (const at of [...(isInSecretBlock(line) ? [0] : []), ...suspectsIn(line)]) {
+    const isValue = isInSecretBlock(line) || followsSecretFlag(line, lines[index - 1]);
+    for (const at of [...(isValue ? [0] : []), ...suspectsIn(line)]) {
       if (!found.has(number)) found.set(number, { whole, positions: [] });
       found.get(number)?.positions.push(end - code.length + at);
     }
@@ -81,35 +76,45 @@ const isSecretName = (name: string): boolean => {
 };
 
 /** What a key holds, if that's suspect: only values, or also references to values that are kept elsewhere. */
-function contentOf(key: string, fields: Fields): 'values' | 'values and references' | undefined {
-  if (key === 'stringData' || ARGS.test(key)) return 'values';
-  if (key === 'data') return fields.get('kind')?.includes('ConfigMap') ? undefined : 'values';
-  if (key === 'value') return isPlainValue(fields) ? undefined : 'values and references';
-  return ENV.test(key) || isSecretName(key) ? 'values and references' : undefined;
+function contentOf(
+  key: string,
+  fields: Fields,
+  isInSecrets: boolean,
+): 'values' | 'references too' | undefined {
+  if (key === 'stringData') return 'values';
+  // The kind is empty if two objects have run together.
+  const kind = fields.get('kind');
+  if (key === 'data')
+    return (kind === undefined ? isInSecrets : /^$|Secret/.test(kind)) ? 'values' : undefined;
+  return (key === 'value' ? isValueOfSecretName(fields) : isSecretName(key)) ? 'references too' : undefined;
 }
 
-/** Whether this object's `value` belongs to a toleration, a taint, a PriorityClass, or a patch of a harmless field. */
-function isPlainValue(fields: Fields): boolean {
-  const [key, path] = [fields.get('key'), fields.get('path')];
-  if (fields.has('name')) return false;
-  if (path !== undefined) return !path.split(/[/"',]/).some((part) => contentOf(part, new Map()));
-  if (fields.has('effect') || fields.has('operator')) return true;
-  return key === undefined ? /^\d+\b/.test(fields.get('value') ?? '') : !SECRET_NAME.test(key);
+/** Whether this object is a variable, a header or a patch whose name is suspect. A taint's key says nothing. */
+function isValueOfSecretName(fields: Fields): boolean {
+  if (fields.has('effect') || fields.has('operator')) return false;
+  return ['name', 'key', 'path'].some((key) =>
+    isSecretName(/[\w./-]+/.exec(fields.get(key) ?? '')?.[0] ?? ''),
+  );
+}
+
+/** The items of a SecretList have no kind. */
+const isInSecretList = ({ parent }: Line): boolean => !!parent?.fields.get('kind')?.includes('SecretList');
+
+/** In a list of arguments, a flag's value can be the next item. */
+function followsSecretFlag({ code, parent }: Line, above: Line | undefined): boolean {
+  const [, flag = ''] = /^["']?--?([\w-]+)["']?,?$/.exec(above?.code ?? '') ?? [];
+  return above?.parent === parent && isSecretName(flag) && !/^["']?-/.test(code) && !NO_VALUE.test(code);
 }
 
 const isReference = (key: string, fields: Fields): boolean =>
   REFERENCE_FIELD.test(key) || (key === 'key' && (fields.has('name') || fields.has('path')));
 
-/** A scheduler plugin's `args` are an object of settings, where a container's are a list. */
-const isPluginArgs = (key: string, firstKey: string | undefined): boolean =>
-  key === 'args' && firstKey !== undefined;
-
 function isInSecretBlock(line: Line): boolean {
   if (NO_VALUE.test(line.value)) return false;
-  for (let child = line, { parent } = line; parent; child = parent, { parent } = parent) {
+  for (let { parent } = line; parent; { parent } = parent) {
     const { key = '', value, fields } = parent;
-    const content = contentOf(key, fields);
-    if (!content || (isPluginArgs(key, child.key) && !child.isItem)) continue;
+    const content = contentOf(key, fields, isInSecretList(parent));
+    if (!content) continue;
     if (content === 'values' || /^[|>]/.test(value)) return true;
     const isFlow = line.code.startsWith('{');
     if (isFlow ? hasValues(line.code) : !isReference(line.key ?? '', line.fields)) return true;
@@ -147,24 +152,26 @@ function fieldsAround({ code, fields }: Line, at: number): Fields {
 /** The positions of what makes a line suspect by itself. */
 function* suspectsIn(line: Line): Generator<number> {
   const { code } = line;
+  // In a long line, an object's kind can be out of reach.
+  const isInSecrets = isInSecretList(line) || /\bkind["']? *: *["']?Secret/.test(code);
   for (const { 0: all, 1: name = '', 2: sign, index } of code.matchAll(ASSIGNMENT)) {
     const value = code.slice(index + all.length, index + all.length + REACH);
     if (NO_VALUE.test(value)) continue;
     // In a program, only a string can be a password.
     const isProgram = sign !== '=' || /^(?:const|let|var) | = .*;$/.test(code);
+    const key = line.key?.endsWith(name) ? line.key : name;
     const isSuspect =
       sign === ':'
-        ? isSuspectField(line.key?.endsWith(name) ? line.key : name, value, () => fieldsAround(line, index))
+        ? isSuspectField(key, value, () => fieldsAround(line, index), isInSecrets)
         : isSecretName(name) && (!isProgram || /^["'`]/.test(value));
     if (isSuspect) yield index;
   }
   yield* PATTERNS.map((pattern) => code.search(pattern)).filter((at) => at >= 0);
 }
 
-function isSuspectField(key: string, value: string, around: () => Fields): boolean {
-  const content = contentOf(key, new Map()) && contentOf(key, around());
-  if (!content || isPluginArgs(key, /^\{\s*["']?(\w+)/.exec(value)?.[1])) return false;
-  // `env: prod` is a label.
-  if (!/^[[{]/.test(value)) return !ENV.test(key) || value.includes('=');
+function isSuspectField(key: string, value: string, around: () => Fields, isInSecrets: boolean): boolean {
+  const content = contentOf(key, /^(?:data|value)$/.test(key) ? around() : new Map(), isInSecrets);
+  if (!content) return false;
+  if (!/^[[{]/.test(value)) return true;
   return !/^(?:\[\s*\]|\{\s*\})/.test(value) && (content === 'values' || hasValues(value));
 }

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { linesIn, passwordLines } from '../../../src/explain/passwords/password-lines.ts';
+import { clusterYamlOf } from '../../../src/engine/workbench/comparison/from-export.ts';
+import { linesIn, passwordLines } from '../../../src/explain/sharing/password-lines.ts';
+import { cloudExport } from '../../engine/workbench/comparison/clusters.ts';
 
 /** Short and in lowercase, so that only its place can give it away. */
 const MARK = 'hunter2';
@@ -11,66 +13,34 @@ const marked = (text: string): number[] =>
 
 /** Each @@ is a password. No other line may be flagged. */
 const withPasswords: Record<string, string[]> = {
-  env: [
-    'env:\n- name: A\n  value: @@\n- name: B\n  valueFrom:\n    secretKeyRef:\n      key: b\n      name: db\nimage: a',
-    '  env:\n    - { name: A, value: @@ }\n    - { name: B, valueFrom: { secretKeyRef: { name: a, key: b } } }',
-    'env:\n  A: @@\n\n  B: @@\nimage: a',
-    'env:\n  - name: PIN\n    value: 1234 # @@',
-    'extraEnvVars:\n  a: @@',
-    'environment:\n  - a=@@',
-    'env: { a: @@ }',
-    'env: [@@]',
-    'env: a=@@',
-    'env:\n- { a: @@ }',
-    'env:\n- name: A\n  value: |\n    name: @@\n    @@\n- name: B',
-    'env:\n- name: A\n  value:\n    @@',
-    'env:\n  key: @@',
-    'env:\n  name: a\n  b: @@',
-    'env: { name: a, b: @@ }',
-    'env: [{ a: @@, b: [] }]',
-    'env:  \n-   name: A\n    value: @@\n-   name: B',
-  ],
-  fragments: [
-    '        - name: A\n          value: @@',
-    '- value: @@\n  name: A',
-    'value: @@',
-    'value : "@@"',
-    '- name: PIN\n  value: 1234 # @@',
-    '- name: A\n  value: >-\n    @@',
+  'variables and flags with such a name': [
+    'env:\n- name: DB_PASSWORD\n  value: @@\n- name: B\n  valueFrom:\n    secretKeyRef:\n      key: b\n      name: db\n- name: C\n  value: c',
+    '  env:\n    - { name: TOKEN, value: @@ }\n    - { name: PASSWORD, valueFrom: { secretKeyRef: { name: a, key: b } } }',
+    'env:\n  API_KEY: @@\n\n  B: b',
+    'environment:\n  - DB_PASS=@@',
+    'env:\n- name: TOKEN\n  value: |\n    name: @@\n    @@\n- name: B',
+    'env:\n- name: "TOKEN"\n  value:\n    @@',
+    '- value: @@\n  name: PASSWORD',
     '- key: password\n  value: @@',
-    '- key: a\n  value: b\n- value: @@',
-    'effect: NoSchedule\n---\nvalue: @@',
-    '- --db=@@',
-    '- "-p=@@"',
-    'DB=@@',
-    'export DB="@@"',
-  ],
-  'args and command': [
-    'args:\n- -p@@\n- @@\nimage: a',
-    '- args:\n  - @@\n  name: a\n- name: b',
-    'args:\n  - name: @@',
-    'args:\n-\n  @@',
-    'command: [sh, -c, @@]',
-    'args: @@',
-    'args: [@@, { a: b }]',
-    'command:\n  - |\n    @@\n    name: @@',
-    'extraArgs:\n  name: @@',
-    'extraArgs: { name: @@ }',
-    '"args": [\n"@@",\n"@@"\n],\n"image": "a"',
+    'export DB_PASSWORD="@@"',
+    'args:\n- --password=@@\n- --port=80',
+    'args:\n- --api-token\n- @@\n- --password\n- --port',
+    'args: ["--password", "@@"]',
+    '"args": [\n"--token",\n"@@",\n"b"\n]',
   ],
   Secrets: [
     'data:\n  a: @@\n  name: @@\nkind: Secret\nmetadata:\n  name: db',
     'kind: Secret\nstringData:\n  a: |\n    @@\ntype: Opaque',
-    'data:\n  a: @@',
+    'kind: SecretList\nitems:\n- data:\n    a: @@',
     'stringData:\na: @@\n---\nkind: Pod',
     'kind: Secret\ndata: { name: @@ }',
     '{ kind: Secret, metadata: { name: a }, data: { a: @@ } }',
     '{ data: { a: @@ }, kind: Secret }',
     'items:\n- data:\n    a: b\n  kind: ConfigMap\n- data:\n    a: @@\n  kind: Secret',
-    'kind: ConfigMap\ndata:\n  a: b\n---\ndata:\n  a: @@',
+    'kind: ConfigMap\ndata:\n  a: b\n---\ndata:\n  a: @@\nkind: Secret',
     'kind: Secret\ndata:\n  a: @@\nkind: ConfigMap',
     'kind: ConfigMap\nkind: Secret\ndata:\n  a: @@',
-    '[{"kind":"ConfigMap","data":{"a":"b"}},{"data":{"a":"@@"}}]',
+    '[{"kind":"ConfigMap","data":{"a":"b"}},{"data":{"a":"@@"},"kind":"Secret"}]',
   ],
   names: [
     ...'password DB_PASSWD apiKey api-key client-key-data example.com/token clientSecret pass db_pass DSN stripe_key Authorization Cookie connectionString tokenForFiles'
@@ -87,9 +57,7 @@ const withPasswords: Record<string, string[]> = {
     'kind: ConfigMap\ndata:\n  a.ini: |\n    host = db\n    token = @@\n    db.pwd=@@',
   ],
   'headers, URLs and commands': [
-    'httpHeaders:\n- name: X-Mine\n  value: @@',
-    'a: Bearer @@',
-    'a: Basic @@',
+    'httpHeaders:\n- name: Authorization\n  value: Bearer @@',
     'url: postgres://mail:@@@db/mail',
     'url: redis://:@@@db',
     'a: root:@@@tcp(db)/shop',
@@ -97,49 +65,36 @@ const withPasswords: Record<string, string[]> = {
     'path: /ready?a=b&access_token=@@',
     'a: Server=db;Password=@@;',
     'kubectl create secret generic a --from-literal a=@@',
-    'kubectl run a --env=a=@@',
+    'kubectl run a --env=TOKEN=@@',
     'login --api-token @@',
-    'curl -s -u me:@@ a',
     'machine db login me password @@',
   ],
-  keys: [
-    '-----BEGIN RSA PRIVATE KEY----- @@',
-    'a: eyJhbGciOiJSUzI1@@',
-    `a: AKIA${'A'.repeat(16)} @@`,
-    'a: ghp_@@abc',
-    `a: ${'Ab'.repeat(18)}@@`,
-  ],
+  keys: ['-----BEGIN RSA PRIVATE KEY----- @@'],
   JSON: [
-    String.raw`a: "{\\\"args\\\":[\\\"@@\\\"]}"`,
-    String.raw`a: "args:\\r\\n- @@"`,
+    String.raw`a: "{\\\"token\\\":[\\\"@@\\\"]}"`,
+    String.raw`a: "tokens:\\r\\n- @@"`,
     String.raw`a: "stringData:\n  b: @@"`,
-    '"args": [\n"@@ [1]",\n"@@"\n]',
-    '{\n  "env": [\n    {\n      "name": "A",\n      "value": "@@"\n    }\n  ],\n  "image": "a"\n}',
-    '{"tolerations":[{"key":"a","value":"b"}],"env":[{"name":"A","value":"@@"}]}',
-    '{"env":[{"value":"@@"}],"tolerations":[{"effect":"NoSchedule"}]}',
+    '{\n  "env": [\n    {\n      "name": "TOKEN",\n      "value": "@@"\n    }\n  ],\n  "image": "a"\n}',
+    '{"tolerations":[{"key":"a","value":"b"}],"env":[{"name":"TOKEN","value":"@@"}]}',
     '"password":"@@"',
-    'annotations:\n  copy: "{\\"args\\":[\\"@@\\"]}"',
     'annotations:\n  copy: "kind: Secret\\ndata:\\n  a: @@\\n"',
-    '[{"op":"add","path":"/spec/containers/0/env/0/value","value":"@@"}]',
-    '- op: add\n  path: /data/a\n  value: @@',
-    '- op: add\n  path: /spec/containers/0/args/-\n  value: @@',
-    '- op: add\n  path: /spec/containers/-\n  value:\n    image: a\n    args: [@@]',
+    '- op: add\n  path: /data/password\n  value: @@',
   ],
   'comments, templates and diffs': [
-    '# env:\n#   a: @@\n  image: a',
-    '  // args:\n  //   - @@',
-    '/*\n * args:\n *   - @@\n */',
-    '  env:\n#    b: @@\n# Mine\n    a: @@\n  image: a',
+    '# stringData:\n#   a: @@\n  image: a',
+    '  // tokens:\n  //   - @@',
+    '/*\n * tokens:\n *   - @@\n */',
+    '  stringData:\n#    b: @@\n# Mine\n    a: @@\n  image: a',
     'image: a # password: @@',
     '# The token is @@',
-    '  env:\n{{- if .Values.a }}\n    a: @@\n{{- end }}\n  image: a',
-    '+  args:\n+  - @@\n   image: a',
-    '> args:\n> - @@',
-    'args:\n\u00a0\u00a0-\u00a0@@',
-    'env:\n\ta: @@',
+    '  stringData:\n{{- if .Values.a }}\n    a: @@\n{{- end }}\n  image: a',
+    '+  tokens:\n+  - @@\n   image: a',
+    '> tokens:\n> - @@',
+    'tokens:\n\u00a0\u00a0-\u00a0@@',
+    'stringData:\n\ta: @@',
   ],
   'kubectl describe': [
-    '    Command:\n      @@\n    Args:\n      a: @@\n    State: Running\n    Environment:\n      A:  @@\n      B:  <set to the key b>\n    Mounts: a',
+    '    Environment:\n      DB_PASSWORD:  @@\n      TOKEN:  <set to the key b>\n    Mounts: a',
   ],
   TypeScript: [
     'token = @@; let it be',
@@ -147,10 +102,8 @@ const withPasswords: Record<string, string[]> = {
     'const apiKey: string = `@@`;',
     "headers['Authorization'] = '@@';",
     "if (token === '@@') return;",
-    "container.env.push({ name: 'A', value: '@@' });",
-    "container.args?.push('@@');",
-    "container.command = ['@@'];",
-    'const yaml = `\nargs:\n- @@\n`;',
+    "container.env.push({ name: 'TOKEN', value: '@@' });",
+    'const yaml = `\nstringData:\n  a: @@\n`;',
   ],
 };
 
@@ -162,6 +115,10 @@ describe.each(Object.entries(withPasswords))('%s', (_, cases) => {
 });
 
 test.each([
+  'env:\n- name: MODE\n  value: fast\n- { name: A, value: b }\n- name: TOKEN_FILE\n  value: /a',
+  'args:\n- --port=80\n- serve\ncommand: [sh, -c, sleep 5]',
+  "container.env.push({ name: 'A', value: 'b' });\ncontainer.args = ['a'];\nuse({ data: { a: 1 } });",
+  'kubectl run a --env=MODE=fast\nkubectl create configmap a --from-literal=b=c',
   'tolerations:\n- key: dedicated\n  value: db\n- operator: Equal\n  value: db\n- value: db\n  effect: NoSchedule',
   'tolerations: [{ key: token, operator: Equal, value: db }, { value: a, key: b }]',
   'taints:\n- { key: secret, value: db, effect: NoSchedule }',
@@ -207,14 +164,14 @@ test.each([
     (text: string) => Buffer.from(text.replaceAll('\n', '\r\n'), 'utf16le').toString(),
   ],
 ])('%s gives the same lines', (_, save) => {
-  const text = readFileSync('tests/explain/passwords/deployment-with-env.yaml', 'utf8');
+  const text = readFileSync('tests/explain/sharing/deployment-with-env.yaml', 'utf8');
   expect(passwordLines(text).map((line) => line.text)).toContain('value: CANARY_ENV');
   expect(passwordLines(save(text))).toEqual(passwordLines(text));
 });
 
 test('only the lines that the reader added count, wherever they moved the others', () => {
-  const known = linesIn(['env:\n- name: MODE\n  value: fast']);
-  expect(passwordLines(`  env:\n  - value: fast\n  - name: MODE\n    value: ${MARK}  `, known)).toEqual([
+  const known = linesIn(['env:\n- name: TOKEN\n  value: fast']);
+  expect(passwordLines(`  env:\n  - value: fast\n  - name: TOKEN\n    value: ${MARK}  `, known)).toEqual([
     { number: 4, text: `value: ${MARK}` },
   ]);
 });
@@ -227,7 +184,7 @@ test('a long line is shown in pieces, one around each suspect place', () => {
   );
   expect(shown(`  - {${filler}"token":"a","pwd":"b"}`)).toMatch(/^….{30}token":"a","pwd":"b"\}$/);
   expect(shown(`  token: ${'a '.repeat(200)}`)).toMatch(/^token: .{53}…$/);
-  expect(shown(`a: "${'b: c\\n'.repeat(50)}args:\\r\\n- ${MARK}\\n"`)).toMatch(/^….{30}hunter2\\n"$/);
+  expect(shown(`a: "${'b: c\\n'.repeat(50)}tokens:\\r\\n- ${MARK}\\n"`)).toMatch(/^….{30}hunter2\\n"$/);
   expect(shown(`"pwd":"a",${filler}`.repeat(100))?.split('…')).toHaveLength(21);
 });
 
@@ -237,14 +194,18 @@ test('a line of up to 200 characters is shown whole', () => {
 });
 
 test('a string’s lines don’t end the block that it’s in', () => {
-  expect(flagged(`  args:\n  - "a\\nb: c"\n  - ${MARK}`)).toEqual([2, 3]);
+  expect(flagged(`  tokens:\n  - "a\\nb: c"\n  - ${MARK}`)).toEqual([2, 3]);
 });
 
 test('in a long line, a toleration is still a toleration', () => {
   expect(flagged(`{${'"a":"b",'.repeat(200)}"tolerations":[{"key":"a","value":"b"}]}`)).toEqual([]);
 });
 
-test('in a long line, a far-away kind doesn’t make a Secret harmless', () => {
+test('in a long line, a Secret’s kind can be far away', () => {
   const filler = '"a":"b",'.repeat(200);
-  expect(flagged(`kind: ConfigMap\nb: {${filler}"data":{"a":"${MARK}"}}`)).toEqual([2]);
+  expect(flagged(`kind: ConfigMap\nb: {"kind":"Secret",${filler}"data":{"a":"${MARK}"}}`)).toEqual([2]);
+});
+
+test('a cleaned export has no such lines', async () => {
+  expect(flagged((await clusterYamlOf([cloudExport(12, 60)])).yaml)).toEqual([]);
 });
