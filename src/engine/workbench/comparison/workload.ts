@@ -2,11 +2,13 @@
 
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import { deepCopy, deepFreeze, type KubeObject, objectKey } from '../../api/object.ts';
+import { qosClass } from '../../api/qos-class.ts';
 import type { PriorityClass } from '../../api/types/scheduling-v1.ts';
 import { type ClusterFile, ClusterFileError } from '../export/cluster-file.ts';
 import { setDefaults } from '../export/defaults.ts';
 import {
   appOf,
+  coveredBy,
   inNamespace,
   isFixed,
   LISTED_PODS,
@@ -55,17 +57,21 @@ export function workloadOf(file: ClusterFile): Workload {
   return deepFreeze({ nodes, pods, others, runsOn, diskZones: disks.zones, kept: {} });
 }
 
+/** The API server sets this when it creates a Pod. */
+export const withQosClasses = (workload: Workload): Workload =>
+  deepFreeze({
+    ...workload,
+    pods: workload.pods.map((pod) => ({ ...pod, status: { ...pod.status, qosClass: qosClass(pod) } })),
+  });
+
 /** An owner whose Pods are in the file makes no more, unless it lists others. */
 function allPods(file: ClusterFile, nodes: readonly Node[]): Pod[] {
   const pods = deepCopy(file.ofKind<Pod>('Pod'));
-  const appsWithPods = new Set(pods.filter(ownerOf).map(appOf));
+  const isCovered = coveredBy(pods);
   const keys = new Set(pods.map((pod) => inNamespace(pod, pod.metadata.name)));
-  for (const owner of file.ofKind<Owner>(...OWNER_KINDS)) {
-    const { name, annotations } = owner.metadata;
-    const isCovered = ownerOf(owner)?.kind === 'Deployment' || appsWithPods.has(inNamespace(owner, name));
-    if (annotations?.[LISTED_PODS] || !isCovered)
+  for (const owner of file.ofKind<Owner>(...OWNER_KINDS))
+    if (owner.metadata.annotations?.[LISTED_PODS] || !isCovered(owner))
       pods.push(...podsOf(owner, nodes, keys, file.objects.get(owner)));
-  }
   return pods;
 }
 

@@ -69,7 +69,10 @@ export const clusterKinds: Kinds = new Map(
     ReplicaSet: owner,
     StatefulSet: owner,
     DaemonSet: { spec: { selector: labelSelector, template } },
-    Job: { spec: { parallelism: 'number', template }, status: texts('completionTime') },
+    Job: {
+      spec: { parallelism: 'number', completions: 'number', suspend: 'boolean', template },
+      status: { completionTime: 'text', succeeded: 'number', conditions: [texts('type', 'status')] },
+    },
     Namespace: {},
     Service: exported('Service'),
     PriorityClass: exported('PriorityClass'),
@@ -169,15 +172,18 @@ export class ClusterFile implements ObjectSink {
   }
 }
 
-const hasEnded = ({
-  metadata,
-  status,
-}: Partial<KubeObject> & { status?: { phase?: string; completionTime?: string } }): boolean =>
-  Boolean(
-    metadata?.deletionTimestamp ||
-      status?.completionTime ||
-      ['Succeeded', 'Failed'].includes(status?.phase ?? ''),
-  );
+/** With one of these, a Job starts no more Pods. */
+const JOB_ENDINGS = ['Complete', 'Failed', 'FailureTarget', 'SuccessCriteriaMet'];
+
+/** A suspended Job counts too, because it has no Pods until it's resumed. */
+function hasEnded(object: KubeObject): boolean {
+  const { kind, metadata, spec, status } = Object(object);
+  if (metadata?.deletionTimestamp) return true;
+  if (kind !== 'Job') return ['Succeeded', 'Failed'].includes(status?.phase);
+  const isEnding = (condition: { type: string; status: string }): boolean =>
+    JOB_ENDINGS.includes(condition.type) && /^true$/i.test(condition.status);
+  return Boolean(spec?.suspend || status?.completionTime || status?.conditions?.some(isEnding));
+}
 
 /** A value without its nulls, and with the checked fields of `picked` in place of its own. */
 function overlaid(value: unknown, picked: unknown): unknown {

@@ -1,9 +1,8 @@
 /** Turns an export into a busy day's cluster.yaml, which has only the fields that scheduling needs. */
 import { toYaml } from '../../api/encoding/yaml.ts';
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
-import type { KubeObject } from '../../api/object.ts';
 import type { ClusterFile } from './cluster-file.ts';
-import { appOf, daemonNodes, inNamespace, LISTED_PODS, OWNER_KINDS, ownerOf } from './owners.ts';
+import { appOf, coveredBy, daemonNodes, LISTED_PODS, ownerOf } from './owners.ts';
 
 export const REMOVED_FIELDS = 'env, command, args, images, annotations and the details of volumes';
 
@@ -24,10 +23,7 @@ export async function shortYamlOf(
   pause: () => Promise<unknown>,
 ): Promise<string> {
   const apps = groupsOf(file.ofKind<Pod>('Pod'), appOf);
-  // An owner's Pods already stand for it.
-  const isCovered = (object: KubeObject): boolean =>
-    OWNER_KINDS.includes(object.kind) &&
-    (ownerOf(object)?.kind === 'Deployment' || apps.has(inNamespace(object, object.metadata.name)));
+  const isCovered = coveredBy(file.ofKind<Pod>('Pod'));
   const others = [...file.objects.keys()].filter((object) => object.kind !== 'Pod' && !isCovered(object));
   const documents = others.map((object) => toYaml(object));
   for (const [index, [app, replicas]] of [...apps].entries()) {

@@ -6,6 +6,8 @@ import type { ObjectSink } from './yaml-objects.ts';
 const [QUOTE, BACKSLASH, OPEN_LIST, CLOSE_LIST, OPEN_MAP, CLOSE_MAP] = [34, 92, 91, 93, 123, 125];
 /** A List's items are inside an object and an array. */
 const ITEM_DEPTH = 2;
+/** The most space between a value's first bracket and its first key. */
+const GAP_MAX = 200;
 
 export class JsonObjects {
   readonly #cluster: ObjectSink;
@@ -16,6 +18,8 @@ export class JsonObjects {
   /** The outermost value so far, with `null` in place of each item. */
   #outer = '';
   #item = '';
+  /** The end of the last piece, if a value may start there. */
+  #between = '';
   /** The API server leaves `kind` out of the items of a PodList. */
   #itemKind: string | undefined;
 
@@ -23,9 +27,11 @@ export class JsonObjects {
     this.#cluster = cluster;
   }
 
-  write(text: string): void {
+  write(chunk: string): void {
+    const text = this.#between + chunk;
+    this.#between = '';
     let from = 0;
-    for (let at = this.#nextBracket(text, 0); at < text.length; at = this.#nextBracket(text, at + 1)) {
+    for (let at = this.#next(text, 0); at < text.length; at = this.#next(text, at + 1)) {
       const opens = text[at] === '{' || text[at] === '[';
       const depth = opens ? this.#depth++ : --this.#depth;
       if (depth > ITEM_DEPTH || (depth === ITEM_DEPTH && !this.#inItems)) continue;
@@ -35,11 +41,12 @@ export class JsonObjects {
       from = to;
     }
     if (this.#inItems && this.#depth > ITEM_DEPTH) this.#item += text.slice(from);
-    else this.#outer += text.slice(from);
+    else if (this.#depth > 0) this.#outer += text.slice(from);
   }
 
   end(): void {
-    if (this.#depth !== 0) throw new InputError('The JSON ends too early. Was the file cut off?');
+    if (this.#depth !== 0 || this.#between.includes('{'))
+      throw new InputError('The JSON ends too early. Was the file cut off?');
   }
 
   #opened(depth: number, before: string): void {
@@ -59,6 +66,15 @@ export class JsonObjects {
     this.#outer += rest;
     this.#inItems = false;
     if (depth <= 0) this.#cluster.add(parse(this.#outer));
+  }
+
+  /** Between two values, there may be a prompt such as `[user@host ~]$`, whose brackets and quotes don't count. */
+  #next(text: string, from: number): number {
+    if (this.#depth > 0) return this.#nextBracket(text, from);
+    const rest = text.slice(from);
+    const start = rest.search(/(?:\[\s*)?\{\s*"/);
+    if (start < 0) this.#between = /[[{][\s{]*$/.exec(rest.slice(-GAP_MAX))?.[0] ?? '';
+    return start < 0 ? text.length : from + start;
   }
 
   /** The position of the next bracket outside of strings, or the text's length. */

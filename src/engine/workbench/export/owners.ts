@@ -12,7 +12,14 @@ export const OWNER_KINDS: readonly string[] = ['Deployment', 'ReplicaSet', 'Stat
 export const LISTED_PODS = 'one-pod/pods';
 
 export interface Owner extends KubeObject {
-  spec?: { replicas?: number; parallelism?: number; selector?: object; template?: Partial<Pod> };
+  spec?: {
+    replicas?: number;
+    parallelism?: number;
+    completions?: number;
+    selector?: object;
+    template?: Partial<Pod>;
+  };
+  status?: { succeeded?: number };
 }
 
 export const ownerOf = ({ metadata }: KubeObject): { kind: string; name: string } | undefined =>
@@ -28,6 +35,30 @@ export function appOf(pod: Pod): string {
   const { name, labels = {} } = pod.metadata;
   const owner = ownerOf(pod)?.name.replace(`-${labels['pod-template-hash']}`, '');
   return inNamespace(pod, owner ?? labels['app'] ?? labels['app.kubernetes.io/name'] ?? name);
+}
+
+/** A ReplicaSet whose Pods have a template's hash stands for its Deployment. */
+export function ownerKindOf(pod: Pod): string | undefined {
+  const kind = ownerOf(pod)?.kind;
+  return kind === 'ReplicaSet' && pod.metadata.labels?.['pod-template-hash'] ? 'Deployment' : kind;
+}
+
+/** Tells whether an object makes no Pods of its own, because these Pods or its Deployment already stand for it. */
+export function coveredBy(pods: readonly Pod[]): (object: KubeObject) => boolean {
+  const owners = new Set(
+    pods.flatMap((pod) => {
+      const { kind, name } = ownerOf(pod) ?? {};
+      if (!kind) return [];
+      return [
+        `${kind} ${inNamespace(pod, name)}`,
+        ...(kind === 'ReplicaSet' ? [`Deployment ${appOf(pod)}`] : []),
+      ];
+    }),
+  );
+  return (object) =>
+    OWNER_KINDS.includes(object.kind) &&
+    (ownerOf(object)?.kind === 'Deployment' ||
+      owners.has(`${object.kind} ${inNamespace(object, object.metadata.name)}`));
 }
 
 export const checksum = (text: string): string => new RandomStream(0, text).hex(8);
@@ -52,8 +83,7 @@ export function podsOf(owner: Owner, nodes: readonly Node[], keys: Set<string>, 
   if (!template?.spec?.containers?.length)
     throw new ClusterFileError(line, `The ${owner.kind} ${name} needs \`spec.template.spec.containers\`.`);
   const listed = listedPods(owner, nodes);
-  const { parallelism = 1, replicas = parallelism } =
-    owner.kind === 'DaemonSet' ? { replicas: listed.length } : (owner.spec ?? {});
+  const replicas = owner.kind === 'DaemonSet' ? listed.length : (owner.spec?.replicas ?? podsAtOnce(owner));
   if (!Number.isInteger(replicas) || replicas < 0)
     throw new ClusterFileError(
       line,
@@ -81,6 +111,12 @@ export function podsOf(owner: Owner, nodes: readonly Node[], keys: Set<string>, 
       spec: { ...template.spec, ...(nodeName && { nodeName }) },
     } as unknown as Pod);
   });
+}
+
+/** A Job doesn't start more Pods than it still needs. */
+function podsAtOnce({ spec, status }: Owner): number {
+  const { parallelism = 1, completions = Number.POSITIVE_INFINITY } = spec ?? {};
+  return Math.min(parallelism, Math.max(0, completions - (status?.succeeded ?? 0)));
 }
 
 function listedPods(owner: Owner, nodes: readonly Node[]): string[][] {

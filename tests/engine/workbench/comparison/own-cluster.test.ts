@@ -257,12 +257,73 @@ test.for([
   expect(unusedProfiles).toEqual(['tight']);
 });
 
-test('a Job that has completed makes no Pods', async () => {
-  const spec = { template: { spec: { containers: [{ name: 'a' }] } } };
-  const job = (name: string, status: object) => ({ kind: 'Job', metadata: { name }, spec, status });
-  const jobs = [job('done', { completionTime: '2026-01-01T00:00:00Z' }), job('next', {})];
-  const { pods } = await compare([node('a1'), ...jobs]);
-  expect(pods.map(({ app }) => app)).toEqual(['next']);
+test.for(['as it is', 'pasted'])(
+  'a Job makes only the Pods that it still needs, in a file %s',
+  async (how) => {
+    const template = { spec: { containers: [{ name: 'a' }] } };
+    const job = (name: string, status: object, spec = {}) => ({
+      kind: 'Job',
+      metadata: { name },
+      spec: { template, ...spec },
+      status,
+    });
+    const objects = [
+      node('a1'),
+      job('done', { completionTime: '2026-01-01T00:00:00Z' }),
+      job('failed', { conditions: [{ type: 'Failed', status: 'True' }] }),
+      job('failing', { conditions: [{ type: 'FailureTarget', status: 'True' }] }),
+      job('suspended', {}, { suspend: true }),
+      job('resumed', { conditions: [{ type: 'Suspended', status: 'False' }] }, { suspend: false }),
+      job('nearly', { succeeded: 8 }, { parallelism: 5, completions: 10 }),
+    ];
+    const { pods } = await compare(how === 'pasted' ? await exported(objects) : objects);
+    expect(pods.map(({ app }) => app)).toEqual(['resumed', 'nearly', 'nearly']);
+  },
+);
+
+test.for(['as it is', 'pasted'])('only an owner’s own Pods stand for it, in a file %s', async (how) => {
+  const template = { spec: { containers: containers(0.1) } };
+  const owner = (kind: string, name: string) => ({
+    kind,
+    metadata: { name },
+    spec: { replicas: 2, template },
+  });
+  const objects = [
+    node('a1'),
+    ...['web', 'batch', 'api'].map((name) => owner('Deployment', name)),
+    owner('ReplicaSet', 'api-7c'),
+    pod('debug', {}, { labels: { app: 'web' } }),
+    pod('run', {}, ownedBy('Job', 'batch')),
+    pod('api-7c-x', {}, { ...ownedBy('ReplicaSet', 'api-7c'), labels: { 'pod-template-hash': '7c' } }),
+  ];
+  const { pods } = await compare(how === 'pasted' ? await exported(objects) : objects);
+  expect(pods.map(({ key }) => key.slice('default/'.length)).sort()).toEqual(
+    'api-7c-x batch-1 batch-2 debug run web-1 web-2'.split(' '),
+  );
+});
+
+test.for([
+  '[user@host ~]$ ',
+  '[root@host tmp]# exit',
+  'me@host:~$ ',
+  '[12:03] "dev" ❯ [',
+  '\u001b[01;32mme\u001b[0m$',
+])('an export in JSON may be followed by the prompt %j', async (prompt) => {
+  const list = (items: object[]): string =>
+    JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, null, 2);
+  const text = `${list([node('a1')])}\n[user@host ~]$ kubectl get pods -o json\n${list([pod('web')])}\n${prompt}`;
+  // A large file comes in pieces, which can end anywhere.
+  const large = text
+    .replace('\n', `\n${' '.repeat(150)}`)
+    .replace('"kind": "Node"', `${' '.repeat(100_000)}$&`);
+  const cut = large.indexOf('"kind": "Node"');
+  for (const pieces of [[text], [large.slice(0, cut), ...large.slice(cut)]])
+    expect(await clusterYamlOf(pieces)).toMatchObject({ nodes: 1, pods: 1 });
+});
+
+test('a prompt after JSON in the cluster file itself is left out', async () => {
+  const text = `${JSON.stringify({ items: [node('a1'), pod('web')], kind: 'List' }, null, 2)}\n[user@host ~]$ `;
+  expect((await compare(text)).pods).toHaveLength(1);
 });
 
 test.for<[string, string, number]>([
