@@ -175,3 +175,18 @@ test('plugins have the same default arguments as in an empty configuration', () 
     expect(plugin && 'defaultArgs' in plugin ? plugin.defaultArgs : {}, name).toEqual(values);
   }
 });
+
+test.for([
+  ['10m0s', '10m0s'],
+  ['1h30m', '1h30m0s'],
+  ['90.5s', '1m30.5s'],
+])('the duration %s is accepted, and read as %s', ([given, read]) => {
+  const config = loadConfigurationText(`${header}leaderElection: { leaseDuration: ${given} }`);
+  expect(config.leaderElection).toMatchObject({ leaseDuration: read });
+});
+
+test.for(['10m0', '10 m', 'm', '1d'])('the duration "%s" is refused', (given) => {
+  expect(() => loadConfigurationText(`${header}leaderElection: { leaseDuration: "${given}" }`)).toThrow(
+    `time: invalid duration "${given}"`,
+  );
+});
