@@ -15,6 +15,7 @@ import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../plugin-api/scheduling/status.ts';
 import type { EventData } from '../trace/events.ts';
 import { fitErrorMessage } from './framework/fit-error.ts';
+import { PluginFailure } from './framework/plugin-errors.ts';
 import type { QueuedPodInfo } from './queue/queue.ts';
 import type { ScheduleResult, SchedulingContext, SearchContext } from './scheduling-context.ts';
 
@@ -100,7 +101,13 @@ export function failedCycle(pod: ReadonlyPod, [status, diagnosis]: Failure): Eve
   const named = new Set(diagnosis?.unschedulablePlugins);
   if (!status.rejected && status.plugin !== '') named.add(status.plugin);
   const plugins = [...named].sort();
-  return { pod: objectKey(pod), reason: reasonOf(status), message: status.message, plugins };
+  return {
+    pod: objectKey(pod),
+    reason: reasonOf(status),
+    message: status.message,
+    plugins,
+    ...(status instanceof PluginFailure && { error: status.error }),
+  };
 }
 
 const reasonOf = (status: Status): 'Unschedulable' | 'SchedulerError' =>

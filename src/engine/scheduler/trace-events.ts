@@ -16,6 +16,13 @@ export interface ScoreColumn {
   readonly normalized: readonly number[];
 }
 
+/** The error of a plugin that ended an attempt. `message` is the plugin's own. */
+export interface PluginError {
+  readonly plugin: string;
+  readonly point: 'PreFilter' | 'Filter' | 'PreScore' | 'Score' | 'Reserve' | 'Permit' | 'PreBind' | 'Bind';
+  readonly message: string;
+}
+
 export interface SchedulerEvents {
   'queue.moved': {
     readonly pod: string;
@@ -97,5 +104,6 @@ export interface SchedulerEvents {
     readonly reason: string;
     readonly message: string;
     readonly plugins: readonly string[];
+    readonly error?: PluginError;
   };
 }

@@ -13,9 +13,9 @@ function formsOf({ plugin, reasons: [reason = ''] }: NodeRefusal): Forms {
     const resource = missing === 'cpu' ? 'CPU' : missing;
     return [`doesn't have enough ${resource}`, `don't have enough ${resource}`];
   }
-  if (/untolerated taint/.test(reason)) return ['has a taint', 'have a taint'];
-  if (reason === 'Too many pods') return ['is full', 'are full'];
-  if (reason === 'node(s) were unschedulable') return ['is cordoned', 'are cordoned'];
+  if (plugin === 'TaintToleration') return ['has a taint', 'have a taint'];
+  if (plugin === 'NodeResourcesFit') return ['is full', 'are full'];
+  if (plugin === 'NodeUnschedulable') return ['is cordoned', 'are cordoned'];
   // Kubernetes words its other reasons so that they fit any number of nodes.
   const past = /^node\(s\) (.+)$/.exec(reason)?.[1];
   if (past !== undefined) return [past, past];
@@ -40,7 +40,7 @@ export function refusalsInWords(refusals: readonly NodeRefusal[]): string {
 }
 
 /** Why a Pod gets no node though Filter left some: a plugin failed, or turned it down later. */
-export function failureWords({ message, plugins }: TraceEvent<'cycle.failed'>['data']): string {
-  const failed = /(?:plugin|running) "([^"]+)"/.exec(message)?.[1];
-  return failed ? `${failed} failed` : `${plugins[0] ?? 'the scheduler'} rejects it`;
+export function failureWords({ reason, error, plugins }: TraceEvent<'cycle.failed'>['data']): string {
+  const plugin = error?.plugin ?? plugins[0] ?? 'the scheduler';
+  return `${plugin} ${reason === 'SchedulerError' ? 'failed' : 'rejects it'}`;
 }

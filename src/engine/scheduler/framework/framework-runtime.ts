@@ -23,9 +23,17 @@ import { PASSES, UNKNOWN, type VerdictColumn } from '../fast-path/columns.ts';
 import { nameList, rangeOf } from '../fast-path/compact-lists.ts';
 import { FastPath } from '../fast-path/fast-path.ts';
 import { defaultPlugins } from '../plugins/registry.ts';
+import type { PluginError } from '../trace-events.ts';
 import { type PluginOrder, type ProfilePlugin, points } from './extension-points.ts';
 import type { PermitWait } from './permit-wait.ts';
-import { scoreOutOfRange, thrown, wrongAnswer, wrongScore } from './plugin-errors.ts';
+import {
+  PluginFailure,
+  scoreOutOfRange,
+  thrown,
+  wrongAnswer,
+  wrongScore,
+  wrongStatus,
+} from './plugin-errors.ts';
 import { type PluginScores, type ScoreTable, scoreColumn, scoreTable } from './score-table.ts';
 import { followsSharedRule } from './shared-rules.ts';
 
@@ -161,7 +169,7 @@ export class Framework {
     for (const plugin of this.#at('preEnqueue')) {
       const answer = this.#guard(plugin.name, () => plugin.preEnqueue(pod));
       const status = isThenable(answer)
-        ? wrongAnswer(plugin.name, 'preEnqueue', 'a promise', "it can't return one")
+        ? wrongAnswer(plugin.name, 'preEnqueue', 'a promise', "it can't return one. Remove async")
         : this.#checked(plugin.name, 'preEnqueue', answer);
       if (status) return status.withPlugin(plugin.name);
     }
@@ -204,7 +212,7 @@ export class Framework {
       if (status.code === 'Skip') skipped.add(plugin.name);
       else if (status.code === 'UnschedulableAndUnresolvable') return { status, narrowedBy };
       else if (status.code === 'Unschedulable') refusal = status;
-      else return { status: wrapped(`running PreFilter plugin ${quoted(plugin.name)}`, status), narrowedBy };
+      else return { status: broken('PreFilter', plugin.name, status), narrowedBy };
     }
     state.skippedFilterPlugins = skipped;
     return { ...(refusal && { status: refusal }), ...(nodeNames && { nodeNames }), narrowedBy };
@@ -298,7 +306,8 @@ export class Framework {
   #refusal(plugin: string, answer: unknown): PluginStatus {
     const status = this.#checked(plugin, 'filter', answer);
     if (!status || status.rejected) return status?.withPlugin(plugin);
-    return wrapped(`running ${quoted(plugin)} filter plugin`, status).withPlugin(plugin);
+    const failure = wrapped(`running ${quoted(plugin)} filter plugin`, status).withPlugin(plugin);
+    return new PluginFailure(failure, 'Filter', plugin, status);
   }
 
   runAddPod(pod: ReadonlyPod, added: PodInfo, node: NodeInfo, state: CycleState): Promise<PluginStatus> {
@@ -342,7 +351,7 @@ export class Framework {
     for (const plugin of this.#at('preScore')) {
       const status = await this.#run(plugin.name, 'preScore', () => plugin.preScore(pod, nodes, state));
       if (status?.code === 'Skip') skipped.add(plugin.name);
-      else if (status) return wrapped(`running PreScore plugin ${quoted(plugin.name)}`, status);
+      else if (status) return broken('PreScore', plugin.name, status);
     }
     state.skippedScorePlugins = skipped;
     return undefined;
@@ -359,7 +368,12 @@ export class Framework {
     for (let index = 0; index < nodes.length; index++) positions[index] = nodes[index]?.position ?? -1;
     const scoring = { pod, nodes, positions, state };
     const failed = (what: string, plugin: string, error: Status): Status =>
-      wrapped(what, wrapped(`plugin ${quoted(plugin)} failed with`, error));
+      new PluginFailure(
+        wrapped(`${what}: plugin ${quoted(plugin)} failed with`, error),
+        'Score',
+        plugin,
+        error,
+      );
     const raws = new Map<Having<'score'>, Float64Array>();
     for (const plugin of plugins) {
       const raw = this.#memory(`${plugin.name} raw`, nodes.length);
@@ -375,11 +389,12 @@ export class Framework {
       scores.push({ plugin: plugin.name, weight: this.weightOf(plugin.name), raw, normalized });
     }
     const totals = this.#memory('totals', nodes.length).fill(0);
-    for (const { plugin, weight, normalized } of scores) {
+    for (const { plugin, weight, raw, normalized } of scores) {
       const { least, most } = rangeOf(normalized);
       if (least < 0 || most > MAX_NODE_SCORE) {
-        const error = scoreOutOfRange(plugin, least < 0 ? least : most, MAX_NODE_SCORE);
-        return wrapped('applying score defaultWeights on Score plugins', error);
+        const error = scoreOutOfRange(plugin, least < 0 ? least : most, MAX_NODE_SCORE, normalized !== raw);
+        const failure = wrapped('applying score defaultWeights on Score plugins', error);
+        return new PluginFailure(failure, 'Score', plugin, error);
       }
       for (let index = 0; index < totals.length; index++)
         totals[index] = (totals[index] ?? 0) + (normalized[index] ?? 0) * weight;
@@ -439,7 +454,7 @@ export class Framework {
     );
     if (status) return status;
     for (const { score } of scores) {
-      const error = wrongScore(plugin.name, score);
+      const error = wrongScore(plugin.name, score, 'normalizeScore');
       if (error) return error;
     }
     const normalized = this.#memory(`${plugin.name} normalized`, raw.length);
@@ -607,9 +622,7 @@ export class Framework {
   #checked(plugin: string, point: string, answer: unknown): PluginStatus {
     if (answer === undefined || answer === null) return undefined;
     if (answer instanceof Status) return answer.code === 'Success' ? undefined : answer;
-    const expected =
-      "it has to return undefined for Success, or a Status such as Status.unschedulable('why')";
-    return wrongAnswer(plugin, point, answer, expected);
+    return wrongStatus(plugin, point, answer);
   }
 }
 
@@ -619,8 +632,11 @@ const quoted = (name: string): string => JSON.stringify(name);
 const wrapped = (what: string, status: Status): Status =>
   new Status('Error', [`${what}: ${status.message}`], status.plugin);
 
-const refusedOrBroken = (point: string, plugin: string, status: Status): Status =>
-  status.rejected ? status.withPlugin(plugin) : wrapped(`running ${point} plugin ${quoted(plugin)}`, status);
+const broken = (point: PluginError['point'], plugin: string, status: Status): Status =>
+  new PluginFailure(wrapped(`running ${point} plugin ${quoted(plugin)}`, status), point, plugin, status);
+
+const refusedOrBroken = (point: PluginError['point'], plugin: string, status: Status): Status =>
+  status.rejected ? status.withPlugin(plugin) : broken(point, plugin, status);
 
 const isPreFilterResult = (answer: unknown): answer is PreFilterResult =>
   typeof answer === 'object' && answer !== null && 'nodeNames' in answer;

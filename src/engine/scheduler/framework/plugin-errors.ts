@@ -7,6 +7,18 @@ import { Status } from '../../plugin-api/scheduling/status.ts';
 import { host } from '../../sim/host.ts';
 import { isLanguageError } from '../../sim/language-errors.ts';
 import { NeverSettledError } from '../../sim/simulation.ts';
+import type { PluginError } from '../trace-events.ts';
+
+/** An Error status that keeps the plugin's own error, for the trace. */
+export class PluginFailure extends Status {
+  readonly error: PluginError;
+
+  /** @param status has the scheduler's message, which wraps the plugin's */
+  constructor(status: Status, point: PluginError['point'], plugin: string, { message }: Status) {
+    super(status.code, status.reasons, status.plugin);
+    this.error = { plugin, point, message };
+  }
+}
 
 export function thrown(plugin: string, error: unknown): Status {
   host.readerError(plugin, error);
@@ -26,19 +38,34 @@ export function wrongAnswer(plugin: string, point: string, answer: unknown, expe
   return Status.error(message);
 }
 
+/** At these points, a plugin can't turn a Pod down. */
+const expectations: Readonly<Record<string, string>> = {
+  normalizeScore: 'it has to return nothing. Change each entry of the list: entry.score = …',
+  preScore: 'it has to return undefined for Success, or Status.skip()',
+};
+
+/** Reports an answer that should have been a Status, or nothing. */
+export function wrongStatus(plugin: string, point: string, answer: unknown): Status {
+  const usual = "it has to return undefined for Success, or a Status such as Status.unschedulable('why')";
+  return wrongAnswer(plugin, point, answer, expectations[point] ?? usual);
+}
+
 /** Returns an Error status if the score isn't a whole number. */
-export function wrongScore(plugin: string, score: unknown): Status | undefined {
+export function wrongScore(plugin: string, score: unknown, point = 'score'): Status | undefined {
   if (Number.isSafeInteger(score)) return undefined;
   const advice =
-    typeof score === 'number' && Number.isFinite(score)
+    Number.isFinite(score) && !Number.isInteger(score)
       ? 'a score has to be a whole number. Use Math.round(…) or Math.floor(…)'
       : 'a score has to be a whole number from 0 to 100';
-  return wrongAnswer(plugin, 'score', score, advice);
+  return wrongAnswer(plugin, point, score, advice);
 }
 
 /** Reports a score that is too small or too large once it is normalized. */
-export function scoreOutOfRange(plugin: string, score: number, max: number): Status {
-  const advice = `it has to be from 0 to ${max}. Use Math.min(${max}, Math.max(0, …)), or add normalizeScore`;
+export function scoreOutOfRange(plugin: string, score: number, max: number, isNormalized: boolean): Status {
+  const clamp = `Math.min(${max}, Math.max(0, …))`;
+  const advice = isNormalized
+    ? `normalizeScore has to make it from 0 to ${max}. There, set each entry.score to ${clamp}`
+    : `it has to be from 0 to ${max}. Use ${clamp}, or add normalizeScore to your plugin, next to score`;
   host.readerError(plugin, new RangeError(`The score is ${score}, but ${advice}`));
   return Status.error(
     `plugin ${JSON.stringify(plugin)} returns an invalid score ${score}, it should in the range of [0, ${max}] after normalizing`,

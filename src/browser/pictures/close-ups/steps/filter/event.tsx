@@ -10,11 +10,11 @@ const FEWEST_LINES = 4;
 /** For one reason or error. The sheet grows upward. */
 const MOST_LINES = 18;
 
-/** The words that tell the longest reasons apart. */
+/** The words that tell the longest reasons apart, by plugin. */
 const gists: ReadonlyMap<string, string> = new Map([
-  ['node(s) were unschedulable', 'unschedulable'],
-  ['node(s) had untolerated taint(s)', 'untolerated taint(s)'],
-  ["node(s) didn't match Pod's node affinity/selector", 'wrong affinity/selector'],
+  ['NodeUnschedulable', 'unschedulable'],
+  ['TaintToleration', 'untolerated taint(s)'],
+  ['NodeAffinity', 'wrong affinity/selector'],
 ]);
 
 interface Line {
@@ -30,7 +30,11 @@ function linesOf({ lanes }: Facts): Line[] {
       const same = reasons.filter((reason) => reason.text === text);
       const count = same.reduce((sum, reason) => sum + reason.count, 0);
       const from = same.map(({ lane }) => lane);
-      return { order: `${count} ${text}`, text: `${count} ${gists.get(text) ?? text}`, from };
+      return {
+        order: `${count} ${text}`,
+        text: `${count} ${gists.get(from[0]?.stoppedBy ?? '') ?? text}`,
+        from,
+      };
     })
     .sort((a, b) => (a.order < b.order ? -1 : 1));
 }

@@ -77,11 +77,11 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
     each.length > MAX_LANES ? `${result} ${stoppedBy}` : name,
   );
   const lanes = groups.map(laneOf);
-  const message = cycle.failed?.data.message ?? '';
-  const [, inPreFilter, failed, error = ''] =
-    /^running (PreFilter plugin )?"([^"]+)"(?: filter plugin)?: (.*)/s.exec(message) ?? [];
+  const error = cycle.failed?.data.error;
+  const inPreFilter = error?.point === 'PreFilter';
+  const failed = inPreFilter || error?.point === 'Filter' ? error : undefined;
   const { custom = [] } = started.data;
-  const stoppers = failed ? [failed] : lanes.flatMap(({ stoppedBy }) => stoppedBy ?? []);
+  const stoppers = failed ? [failed.plugin] : lanes.flatMap(({ stoppedBy }) => stoppedBy ?? []);
   const { plugins = pluginsWithTraits, skipped = [] } = filtered?.data ?? {};
   // PreFilter plugins come before the Filter plugins, and extenders after them.
   const early = ofKind(events, 'nodes.prefiltered').map(({ data }) => data.plugin);
@@ -101,7 +101,7 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
     lanes,
     ...((letsAllThrough || ruledOut.length > 0) && { ruledOut }),
     ...(filtered && { event: filtered.id }),
-    ...(failed && { failure: { plugin: failed, error } }),
+    ...(failed && { failure: { plugin: failed.plugin, error: failed.message } }),
   };
 }
 

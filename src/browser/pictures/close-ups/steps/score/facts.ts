@@ -52,9 +52,9 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
   if (!scored || winner === undefined) {
     const nothing = { pod: nameOf(pod), plugins: [], nodes: [], moreNodes: 0 };
     if (winner !== undefined) return { ...nothing, winner };
-    const message = failed?.data.message ?? '';
-    const plugin = /Score plugins?:? .*?"([^"]+)"/.exec(message)?.[1];
-    if (plugin !== undefined) return { ...nothing, failure: { plugin, message } };
+    const { message = '', error } = failed?.data ?? {};
+    if (error?.point === 'Score' || error?.point === 'PreScore')
+      return { ...nothing, failure: { plugin: error.plugin, message } };
     return failed?.data.reason === 'Unschedulable' ? { ...nothing, failure: { message } } : undefined;
   }
   const { totals, nodes: names } = scored.data;
