@@ -100,6 +100,7 @@ export type {
   ComparisonOptions,
   DayFigures,
   DayOutcome,
+  UntestedField,
 } from './workbench/comparison/comparison.ts';
 export type { SendOptions } from './workbench/trial/send-options.ts';
 export { FileError, readFile } from './workstation/program-files.ts';

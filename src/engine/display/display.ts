@@ -67,6 +67,8 @@ export type View =
       readonly rows: readonly (readonly TableCell[])[];
       /** A sentence below the table. */
       readonly caption?: string;
+      /** It's from `compareSchedulers`. A workbench draws the same figures, so it doesn't print this. */
+      readonly isComparison?: boolean;
     }
   | { readonly kind: 'object'; readonly title?: string; readonly value: unknown }
   | { readonly kind: 'diff'; readonly title?: string; readonly before: unknown; readonly after: unknown }

@@ -25,6 +25,7 @@ import { programOf } from '../../widgets/close-up/programs.ts';
 import { saveGoals } from '../../widgets/close-up/save-goals.ts';
 import { warmProgram } from '../../widgets/close-up/warm-program.ts';
 import { Findings } from './findings.tsx';
+import { withOwnFigure } from './own-figure.ts';
 import { problemsOf } from './problems.tsx';
 import { offerProfiles } from './profiles.ts';
 import { Report } from './report.tsx';
@@ -83,17 +84,26 @@ export async function connectResults(element: CellElement): Promise<void> {
     void cell.edit(line, column, file);
   };
 
+  const canAddFigure = computed(() => withOwnFigure(cell.result.value?.code ?? '') !== undefined);
+  const addFigure = async (): Promise<void> => {
+    const added = withOwnFigure(cell.text.peek());
+    if (!added) return;
+    await cell.write(added.text, 'solution');
+    edit(added.line, 5);
+  };
+
   let told = built.scene;
   /** What the headline and Result are about: the last whole run, unless the next one is slow. */
-  function useToldScene(): { scene: Scene; isPartial: boolean } {
+  function useToldScene(): { scene: Scene; isPartial: boolean; isOld: boolean } {
     const [scene, isFillingIn] = [playback.scene.value, state.isFillingIn.value];
     const isPartial = useLasting(isFillingIn, SLOW_DAYS_MS);
     if (!isFillingIn || isPartial) told = scene;
-    return { scene: told, isPartial };
+    const isWaiting = useLasting(state.isPending.value) && !isPartial;
+    return { scene: told, isPartial, isOld: isWaiting || (isSetAside.value && !trouble.value) };
   }
   function LiveFindings(): VNode {
     const [scene, isFillingIn] = [playback.scene.value, state.isFillingIn.value];
-    const headline = headlineOf(workbench, useToldScene().scene);
+    const { scene: toldScene, isOld } = useToldScene();
     return (
       <Findings
         workbench={workbench}
@@ -103,7 +113,8 @@ export async function connectResults(element: CellElement): Promise<void> {
         original={source.original}
         program={state.program.value}
         label={state.label.value}
-        headline={headline}
+        headline={headlineOf(workbench, toldScene)}
+        isOld={isOld}
         waitsForRun={waitsForRun(cell)}
         trouble={trouble.value}
         isPending={state.isPending.value}
@@ -117,7 +128,7 @@ export async function connectResults(element: CellElement): Promise<void> {
     );
   }
   function LiveReport(): VNode {
-    const { scene, isPartial } = useToldScene();
+    const { scene, isPartial, isOld } = useToldScene();
     let noResult: string | undefined;
     if (waitsForRun(cell)) noResult = 'None until you press Run.';
     else if (isPartial) noResult = 'Still running. The headline is about the days so far.';
@@ -130,6 +141,8 @@ export async function connectResults(element: CellElement): Promise<void> {
         calls={cell.calls.value.length > 0 && !busyDayIn(scene).table && <Calls cell={cell} />}
         advice={cell.result.value ? undefined : built.advice}
         noResult={noResult}
+        isOld={isOld && !noResult}
+        onAddFigure={canAddFigure.value ? () => void addFigure() : undefined}
       />
     );
   }

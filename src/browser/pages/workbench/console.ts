@@ -1,17 +1,8 @@
 /** Sorts a run's outputs. The comparison's table is already in the picture, and the rest is for the console. */
-import type { View } from '#engine';
 import type { Output } from '../../../runtime/protocol.ts';
 
-type Table = Extract<View, { kind: 'table' }>;
-
-/** A reader's `view()` can return anything, so this doesn't trust the types. */
-const isFindings = (output: Output): output is Output & { view: Table } =>
-  output.kind === 'view' &&
-  output.view.kind === 'table' &&
-  output.view.columns?.[0]?.title === 'mean (range)';
-
-export const findingsIn = (outputs: readonly Output[]): Table | undefined =>
-  outputs.findLast(isFindings)?.view;
+const isFindings = (output: Output): boolean =>
+  output.kind === 'view' && output.view.kind === 'table' && output.view.isComparison === true;
 
 interface Console {
   readonly printed: readonly Output[];

@@ -18,6 +18,8 @@ interface Props extends FrameProps {
   readonly trouble?: Trouble | undefined;
   /** The finding of the last whole run, while the next one's days fill in. */
   readonly headline?: string | undefined;
+  /** The headline is about an earlier text than the editor's. */
+  readonly isOld?: boolean;
   /** The scene is from a run that has ended without errors. */
   readonly isJudged?: boolean;
   /** The code is someone else's, so the picture isn't about it yet. */
@@ -39,7 +41,7 @@ export function Findings(props: Props): VNode {
     : (trouble?.headline ?? props.headline ?? headlineOf(workbench, scene));
   return (
     <>
-      <div class="finding" data-failed={trouble ? '' : undefined}>
+      <div class="finding" data-failed={trouble ? '' : undefined} data-old={props.isOld || undefined}>
         <h2 aria-live="polite">{headline}</h2>
         {trouble && <p translate={false}>{trouble.message}</p>}
       </div>

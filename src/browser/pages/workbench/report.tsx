@@ -5,8 +5,8 @@ import { count } from '../../../explain/words.ts';
 import type { Output as ProgramOutput } from '../../../runtime/protocol.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { Output } from '../../pictures/output/output.tsx';
-import { consoleOf, findingsIn } from './console.ts';
-import { outcomesOf, sentencesIn } from './words.ts';
+import { consoleOf } from './console.ts';
+import { busyDayIn, outcomesOf } from './words.ts';
 
 interface Props {
   readonly scene: Scene;
@@ -18,14 +18,18 @@ interface Props {
   readonly noResult?: string | undefined;
   /** What the build's run has in place of `problems`. */
   readonly advice?: string | undefined;
+  /** The scene is from an earlier run. */
+  readonly isOld?: boolean;
+  /** Undefined if the program has no place for a first figure. */
+  readonly onAddFigure?: (() => void) | undefined;
 }
 
-export function Report({ scene, outputs, problems, calls, noResult, advice }: Props): VNode {
-  // The table's caption begins with a caveat. The picture already has its averages.
-  const [caveat, ...notes] = sentencesIn(`${findingsIn(outputs)?.caption ?? ''}`);
-  const lines = noResult
-    ? []
-    : [...outcomesOf(scene), ...notes.filter((note) => !note.endsWith('on average.'))];
+export function Report(props: Props): VNode {
+  const { scene, outputs, problems, calls, noResult, advice, isOld, onAddFigure } = props;
+  const { day } = noResult ? {} : busyDayIn(scene);
+  const lines = noResult ? [] : outcomesOf(scene);
+  const isMeasured = day?.outcome === 'changed' || day?.outcome === 'chance';
+  const caveat = isMeasured && 'On a real cluster, your rule would only affect new Pods.';
   const last = noResult ?? (caveat || (lines.length === 0 && 'None'));
   return (
     <>
@@ -39,10 +43,18 @@ export function Report({ scene, outputs, problems, calls, noResult, advice }: Pr
             <p class="none">None</p>
           ))}
       </Part>
-      <Part name="Result">
+      <Part name="Result" isOld={isOld}>
         {lines.map((line) => (
-          <p key={line}>{line}</p>
+          <p key={line}>{withCode(line)}</p>
         ))}
+        {isMeasured && onAddFigure && (
+          <p class="offer">
+            Is your rule about something else?{' '}
+            <button type="button" onClick={onAddFigure}>
+              Add your own figure
+            </button>
+          </p>
+        )}
         {last && <p class="none">{last}</p>}
       </Part>
       <Part name="Console">
@@ -59,12 +71,21 @@ export function Report({ scene, outputs, problems, calls, noResult, advice }: Pr
 }
 
 /** Code is in backquotes. */
+const withCode = (words: string): ComponentChildren =>
+  words.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part));
+
 export const Advice = ({ words }: { readonly words: string }): VNode => (
-  <p class="advice">{words.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}</p>
+  <p class="advice">{withCode(words)}</p>
 );
 
-const Part = ({ name, children }: { readonly name: string; readonly children: ComponentChildren }): VNode => (
-  <section aria-label={name} data-part={name.toLowerCase()}>
+interface PartProps {
+  readonly name: string;
+  readonly isOld?: boolean | undefined;
+  readonly children: ComponentChildren;
+}
+
+const Part = ({ name, isOld, children }: PartProps): VNode => (
+  <section aria-label={name} data-part={name.toLowerCase()} data-old={isOld || undefined}>
     <h2>{name}</h2>
     <div class="output" tabIndex={0}>
       {children}

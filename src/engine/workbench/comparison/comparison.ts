@@ -52,6 +52,8 @@ export interface DayOutcome {
   readonly places: readonly (number | 'pending' | 'waiting')[];
   /** Why Pods have no node, with indexes into the comparison's `pods`. */
   readonly unplaced?: readonly { readonly reason: string; readonly pods: readonly number[] }[];
+  /** An index into the comparison's `pods` for each preemption, even if the Pod came back. */
+  readonly preempted?: readonly number[];
   readonly figures: DayFigures;
   /** Whether a custom plugin did more than let every node through, with equal scores. */
   readonly hasPluginActed: boolean;
@@ -67,6 +69,17 @@ export interface ComparedDay {
   readonly with: DayOutcome;
 }
 
+/** Something that your code needs, and that a comparison's days don't have. */
+export interface UntestedField {
+  readonly kind?: 'Pod' | 'Node';
+  /** Such as `status.nodeInfo`. Without a `kind`, it's a few words, such as `volume limits`. */
+  readonly path: string;
+  /** A paste `removed` it, it's `absent` from the file, only a Pod that has started has it, or a day leaves it out. */
+  readonly cause: 'removed' | 'absent' | 'unstarted' | 'unsimulated';
+  /** The name of your figure, if that reads the field, and not your rule. */
+  readonly figure?: string;
+}
+
 /** The result of `compareSchedulers`. */
 export interface Comparison {
   readonly nodes: readonly DeepReadonly<Node>[];
@@ -75,6 +88,10 @@ export interface Comparison {
     readonly key: string;
     /** The name of the Pod's owner, with its namespace unless that's `default`. */
     readonly app: string;
+    /** Such as `Deployment` or `Job`. It's empty for a Pod without an owner. */
+    readonly ownerKind?: string;
+    /** Its `priorityClassName`, or else its priority. */
+    readonly priorityClass?: string;
     /** As `podRequests` counts them. */
     readonly requests: Readonly<Record<string, number>>;
     readonly nodeSelector?: Readonly<Record<string, string>>;
@@ -90,10 +107,14 @@ export interface Comparison {
   readonly digest: string;
   /** Whether the configuration changes more than the custom plugins' own settings. */
   readonly isConfigured: boolean;
+  /** Whether the configuration changes how Pods are preempted. */
+  readonly changesPreemption?: boolean;
   /** The names of the configuration's profiles that get no Pod. */
   readonly unusedProfiles?: readonly string[];
   /** What the rule needs and the cluster file lacks, such as `annotations` or `images`. That part wasn't tested. */
   readonly missing?: readonly string[];
+  /** The same in detail. */
+  readonly untested?: readonly UntestedField[];
   readonly plannedDays: number;
   readonly days: readonly ComparedDay[];
   /** Whether the first day ended the same way when it ran once more. Undefined unless all days have run. */

@@ -66,6 +66,13 @@ export interface Series extends Readonly<Record<Side, readonly number[]>> {
   readonly verdict: 'better' | 'worse' | 'same' | 'could be chance' | 'fewer Pods';
 }
 
+/** Whether more Pods lack a node with the rule, by more than chance. */
+export function placesFewer(days: Comparison['days']): boolean {
+  const on = (side: Side): number[] =>
+    days.map((day) => day[side].figures.pending + day[side].figures.waiting);
+  return verdictOf(on('without'), on('with')) === 'worse';
+}
+
 /** The figures that say something about this cluster, with the reader's own last. */
 export function seriesOf(
   { nodes, days }: Pick<Comparison, 'nodes' | 'days'>,
@@ -81,7 +88,7 @@ export function seriesOf(
     );
     return { figure, name, without: before, with: after, verdict: verdictOf(before, after) };
   };
-  const placesFewer = series('pending', '', ({ pending, waiting }) => pending + waiting).verdict === 'worse';
+  const hasFewer = placesFewer(days);
   const { cost, own = {} } = days[0]?.with.figures ?? {};
   const waiting = series('waiting', 'Pods that wait', (figures) => figures.waiting);
   return [
@@ -93,7 +100,7 @@ export function seriesOf(
       : []),
     ...(cost === undefined ? [] : [series('cost', 'cost', (figures) => figures.cost)]),
     ...Object.keys(own).map((name) => series('own', name, (figures) => figures.own?.[name])),
-  ].map((each) => (placesFewer && each.verdict === 'better' ? { ...each, verdict: 'fewer Pods' } : each));
+  ].map((each) => (hasFewer && each.verdict === 'better' ? { ...each, verdict: 'fewer Pods' } : each));
 }
 
 export const meanOf = (values: readonly number[]): number =>

@@ -1,76 +1,87 @@
 /** What a rule changes, in a sentence or two. It only names differences that chance doesn't explain. */
 import { listed } from '../../display/listed.ts';
 import type { Comparison, DayOutcome } from './comparison.ts';
-import {
-  appsInOneZone,
-  meanOf,
-  type Series,
-  type Side,
-  seriesOf,
-  shortNumber,
-  verdictOf,
-} from './figures.ts';
-import { changeOf, shiftOf } from './shift.ts';
+import { appsInOneZone, meanOf, type Side, shortNumber, verdictOf } from './figures.ts';
+import { shownNumber } from './more-figures.ts';
+import { type ComparisonResult, type Row, resultOf } from './result.ts';
+import { changeOf, type Shift } from './shift.ts';
 import { shortName } from './short-name.ts';
+import { lackOf } from './untested-words.ts';
 
 const NAMES_MAX = 2;
 /** More wouldn't make a headline. The table has the rest. */
 const FACTS_MAX = 3;
+/** With fewer days, a headline that finds nothing says how many there were. */
+const DAYS_ENOUGH = 30;
 
 export const inDays = (count: number): string => (count === 1 ? '1 day' : `${count} days`);
 
-export const hasMovedPods = ({ days }: Pick<Comparison, 'days'>): boolean =>
-  days.some((day) => day.with.places.some((place, pod) => place !== day.without.places[pod]));
+/** A resource such as `nvidia.com/gpu` keeps its spelling. */
+const capitalized = (words: string): string =>
+  words.replace(/^[a-z](?![^\s]*[/-])/, (first) => first.toUpperCase());
 
-export function findingOf(comparison: Comparison): string {
-  const { days, missing = [] } = comparison;
-  const hasFailed = days.at(-1)?.with.error !== undefined;
-  const lack = `this cluster file has no ${listed(missing, NAMES_MAX).replace(' and ', ' or ')}`;
-  if (missing.length > 0)
-    return hasFailed || !hasMovedPods(comparison)
-      ? `Your rule couldn’t be tested, because ${lack}.`
-      : `${changesOf(comparison)} Part of your rule couldn’t be tested: ${lack}.`;
-  if (hasFailed) return `A plugin failed on day ${days.length}, so the comparison stopped there.`;
-  return changesOf(comparison);
+export function findingOf(comparison: Comparison, result: ComparisonResult = resultOf(comparison)): string {
+  const gaps = result.untested.filter(({ figure }) => figure === undefined);
+  if (result.outcome === 'untested') return `Your rule couldn’t be tested, because ${lackOf(gaps)}.`;
+  if (result.outcome === 'failed')
+    return `A plugin failed on day ${comparison.days.length}, so the comparison stopped there.`;
+  const found = result.outcome === 'changed' ? changesOf(comparison, result) : noChangeOf(comparison, result);
+  if (gaps.length > 0) return `${found} Part of your rule couldn’t be tested: ${lackOf(gaps)}.`;
+  return result.untested.length > 0
+    ? `${found} Your figure couldn’t be counted: ${lackOf(result.untested)}.`
+    : found;
 }
 
-function changesOf(comparison: Comparison): string {
-  const series = seriesOf(comparison);
-  const clear = series.filter(({ verdict }) => verdict === 'better' || verdict === 'worse');
-  const own = clear.find(({ figure }) => figure === 'own');
-  const those = (verdict: Series['verdict']): Series[] =>
-    clear.filter((each) => each.figure !== 'own' && each.verdict === verdict);
+function noChangeOf({ days, changesPreemption }: Comparison, { outcome, rows }: ComparisonResult): string {
+  const after = `After ${inDays(days.length)}, `;
+  if (outcome === 'unmoved') return `${after}every figure is the same on both sides.`;
+  const hasOwn = rows.some(({ figure, verdict }) => figure === 'own' && verdict !== 'not tested');
+  const none = `${hasOwn ? 'neither our figures nor yours' : 'none of our figures'} changed by more than chance.`;
+  const sentence = days.length < DAYS_ENOUGH ? after + none : capitalized(none);
+  return changesPreemption ? `${preemptionsOf(days)} ${sentence}` : sentence;
+}
+
+/** Preemption is rare, so a rule about it seldom gets enough days to rule out chance. */
+function preemptionsOf(days: Comparison['days']): string {
+  const on = (side: Side): number => days.filter((day) => day[side].preempted).length;
+  return on('without') + on('with') === 0
+    ? 'Preemption couldn’t be tested, because no day needed it.'
+    : `Pods are preempted on ${on('without')} of ${inDays(days.length)} without your rule, and on ${on('with') || 'none'} with it.`;
+}
+
+function changesOf(comparison: Comparison, { rows, leading, shift }: ComparisonResult): string {
+  const those = (verdict: Row['verdict']): Row[] => rows.filter((each) => each.verdict === verdict);
+  const isOwn = leading?.figure === 'own';
   // A gain is never named without its first cost.
-  const room = FACTS_MAX - (own ? 1 : 0);
+  const room = FACTS_MAX - (isOwn ? 1 : 0);
   const gains = those('better').slice(0, Math.min(2, room - Math.min(1, those('worse').length)));
   const costs = those('worse').slice(0, Math.min(2, room - gains.length));
-  const shift = !own && (gains.length === 0 || gains.length + costs.length < 2) && shiftOf(comparison);
-  // We can't tell whether more is better for these two, so they only rise or fall.
-  const neutral = own
-    ? `“${own.name}” ${changeOf(own) > 0 ? 'rises' : 'falls'} ${fromTo(own)}`
-    : shift && shiftWords(shift);
-  const gained = listed(gains.map((each) => gainOf(each, comparison)));
+  const hasRoom = isOwn || gains.length === 0 || gains.length + costs.length < 2;
+  const neutral = leading && hasRoom ? movementOf(leading, shift) : '';
+  const gained = capitalized(listed(gains.map((each) => gainOf(each, comparison))));
   const lost = costs.map((each) => costOf(each, comparison)).join(', and ');
-  if (gained)
-    return `${gained[0]?.toUpperCase()}${gained.slice(1)}${lost && `, but ${lost}`}.${neutral ? ` ${neutral}.` : ''}`;
-  if (neutral || lost) return `${neutral || 'There’s no clear gain'}${lost && `, and ${lost}`}.`;
-  const days = inDays(comparison.days.length);
-  if (series.some(({ verdict }) => verdict !== 'same'))
-    return `After ${days}, chance could explain every difference.`;
-  return hasMovedPods(comparison)
-    ? `Pods go to other nodes, but after ${days}, every figure is the same on both sides.`
-    : `After ${days}, every figure is the same on both sides.`;
+  if (gained) return `${gained}${lost && `, but ${lost}`}.${neutral && ` ${neutral}.`}`;
+  return neutral ? `${neutral}${lost && `, and ${lost}`}.` : `With your rule, ${lost}.`;
 }
 
-export const shiftWords = (shift: Pick<Series, Side> & { readonly words: string }): string =>
-  `Pods on ${shift.words} ${changeOf(shift) > 0 ? 'rise' : 'fall'} ${fromTo(shift)}`;
+/** Such as "Nodes with Job Pods fall from 7.1 to 3 on average". */
+export function movementOf(row: Omit<Row, 'verdict'>, shift?: Pick<Shift, 'words'>): string {
+  const { figure, name } = row;
+  const subjects: Partial<Record<Row['figure'], string>> = {
+    own: `“${name}”`,
+    shift: `Pods on ${shift?.words}`,
+    stack: `The ${name}`,
+  };
+  const ending = figure === 'own' || figure === 'fullest' ? 's' : '';
+  return `${subjects[figure] ?? capitalized(name)} ${changeOf(row) > 0 ? 'rise' : 'fall'}${ending} ${fromTo(row)}`;
+}
 
-function fromTo(series: Pick<Series, Side>): string {
+function fromTo(series: Pick<Row, 'figure' | Side>): string {
   const varies = new Set(series.without).size > 1 || new Set(series.with).size > 1;
-  return `from ${shortNumber(meanOf(series.without))} to ${shortNumber(meanOf(series.with))}${varies ? ' on average' : ''}`;
+  return `from ${shownNumber(series, meanOf(series.without))} to ${shownNumber(series, meanOf(series.with))}${varies ? ' on average' : ''}`;
 }
 
-function gainOf(series: Series, comparison: Comparison): string {
+function gainOf(series: Row, comparison: Comparison): string {
   if (series.figure === 'waiting') return 'holds back fewer Pods';
   if (series.figure === 'nodes') return `frees ${nodesOf(series, comparison)}`;
   if (series.figure === 'cost') return `lowers the cost ${fromTo(series)}`;
@@ -82,7 +93,7 @@ function gainOf(series: Series, comparison: Comparison): string {
     : `spreads ${names || 'more apps'} over zones${often}`;
 }
 
-function costOf(series: Series, comparison: Comparison): string {
+function costOf(series: Row, comparison: Comparison): string {
   if (series.figure === 'waiting') return 'Pods are held back';
   if (series.figure === 'nodes') return `it takes ${nodesOf(series, comparison)}`;
   if (series.figure === 'cost') return `the cost rises ${fromTo(series)}`;
@@ -107,7 +118,7 @@ function rangeOf(values: readonly number[]): string {
   return least === most ? `${least}` : least === 0 ? `up to ${most}` : `${least}–${most}`;
 }
 
-function nodesOf(series: Series, { nodes, days }: Comparison): string {
+function nodesOf(series: Row, { nodes, days }: Comparison): string {
   const sign = Math.sign(changeOf(series));
   const changes = series.with.map((each, day) => sign * (each - (series.without[day] ?? 0)));
   const isMixed = changes.some((change) => change < 0);
@@ -119,10 +130,7 @@ function nodesOf(series: Series, { nodes, days }: Comparison): string {
 }
 
 /** The apps that changed the same way as the figure, the clearest first, each with its number of days under the rule. */
-function appsBehind(
-  { figure, verdict }: Series,
-  comparison: Comparison,
-): { names: string[]; days: number[] } {
+function appsBehind({ figure, verdict }: Row, comparison: Comparison): { names: string[]; days: number[] } {
   const { pods, days } = comparison;
   const appsOf = ({ places }: DayOutcome): string[] =>
     figure === 'zones'

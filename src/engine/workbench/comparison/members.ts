@@ -2,6 +2,8 @@
 import type { Comparison, DayOutcome } from './comparison.ts';
 import { appsInOneZone, nodesInUse, priceOf, type Series, type Side, zoneOf } from './figures.ts';
 
+type Counted = Exclude<Series['figure'], 'own'> | 'preempted';
+
 export interface Member extends Record<Side, number> {
   readonly name: string;
   /** For an app's Pods, the scheduler's reason. For a node, its zone, type and price. */
@@ -9,7 +11,7 @@ export interface Member extends Record<Side, number> {
 }
 
 /** The largest differences come first. Pods are listed by app, because replicas are alike. */
-export function membersOf(comparison: Comparison, figure: Exclude<Series['figure'], 'own'>): Member[] {
+export function membersOf(comparison: Comparison, figure: Counted): Member[] {
   const members = new Map<string, Member>();
   for (const side of ['without', 'with'] as const)
     for (const day of comparison.days)
@@ -24,11 +26,12 @@ export function membersOf(comparison: Comparison, figure: Exclude<Series['figure
 }
 
 function countedOn(
-  { places, unplaced = [] }: DayOutcome,
+  { places, unplaced = [], preempted = [] }: DayOutcome,
   comparison: Comparison,
-  figure: Series['figure'],
+  figure: Counted,
 ): (readonly [name: string, note: string])[] {
   const { nodes, pods } = comparison;
+  if (figure === 'preempted') return preempted.map((index) => [pods[index]?.app ?? '', '']);
   if (figure === 'zones') return appsInOneZone(comparison, places).map((app) => [app, '']);
   if (figure === 'nodes' || figure === 'cost')
     return nodesInUse(comparison, places).flatMap((index) => {

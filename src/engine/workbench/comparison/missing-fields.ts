@@ -1,6 +1,6 @@
 /**
- * Finds what a rule needs and the cluster file lacks. A pasted export loses most fields, so a short extra day shows
- * which of those the reader's plugins and figures try to read.
+ * Finds what a rule needs and a day lacks. A pasted export loses most fields, and no Pod ever starts. A short extra
+ * day shows which of those fields the reader's plugins and figures try to read.
  */
 import { type GoType, kindType } from '../../api/go-types/go-types.ts';
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
@@ -10,6 +10,7 @@ import { micros } from '../../sim/time.ts';
 import { clusterKinds } from '../export/cluster-file.ts';
 import { appOf } from '../export/owners.ts';
 import { isList, type Shape, shapeOfField } from '../export/shape.ts';
+import type { UntestedField } from './comparison.ts';
 import { type DayPlan, scheduleDay } from './one-day.ts';
 import { type Figures, measure } from './own-figures.ts';
 import type { Rule } from './rule.ts';
@@ -19,7 +20,6 @@ const IMAGES = 'Node status images';
 
 /** What the built-in plugins need, apart from the fields that an export keeps. */
 const needs: Readonly<Record<string, string>> = {
-  ImageLocality: 'images',
   DynamicResources: 'devices',
   NodeVolumeLimits: 'volume limits',
   VolumeBinding: 'PersistentVolumes',
@@ -27,23 +27,39 @@ const needs: Readonly<Record<string, string>> = {
 };
 
 /** What the built-in plugins that the configuration changes would need. */
-export const missingForConfiguration = (rule: Rule, workload: Workload): string[] =>
-  Object.entries(needs).flatMap(([plugin, need]) =>
-    rule.changes(plugin) && !(need === 'images' && hasField(workload, IMAGES)) ? need : [],
-  );
+export function missingForConfiguration(rule: Rule, workload: Workload, isTrimmed: boolean): UntestedField[] {
+  const images = rule.changes('ImageLocality') ? [IMAGES, 'Pod spec containers image'] : [];
+  const lacking = hasField(workload, IMAGES) ? [] : images.filter((path) => !hasField(workload, path));
+  return [
+    ...lacking.map((path) => fieldAt(path, isTrimmed ? 'removed' : 'absent')),
+    ...Object.entries(needs).flatMap(([plugin, path]): UntestedField | [] =>
+      rule.changes(plugin) ? { path, cause: 'unsimulated' } : [],
+    ),
+  ];
+}
+
+function fieldAt(path: string, cause: UntestedField['cause']): UntestedField {
+  const [kind, ...keys] = path.split(' ');
+  return { kind: kind === 'Node' ? kind : 'Pod', path: keys.join('.'), cause };
+}
 
 /** The extra day has a Pod of each app, and then more Pods up to this number. */
-const PODS_ENOUGH = 200;
+export const PODS_ENOUGH = 200;
 
-/** The names of the removed fields that the reader's code reads, unless the reader has added them to some object. */
+/**
+ * The fields that the reader's code reads in vain, unless the reader has added them to some object.
+ * @param isTrimmed the file is from a paste. Any other file has all the fields that its author wanted.
+ */
 export async function missingForCode(
   rule: Rule,
   figures: Figures,
   workload: Workload,
   plan: DayPlan,
-): Promise<string[]> {
+  isTrimmed: boolean,
+): Promise<UntestedField[]> {
   if (!rule.options.plugins?.length && Object.keys(figures).length === 0) return [];
   const reads = new MissedReads();
+  const byFigure = Object.keys(figures).map((figure) => ({ figure, reads: new MissedReads() }));
   const firsts = new Map(workload.pods.map((pod, index) => [appOf(pod), index]));
   const arriving = new Set(plan.order);
   const order = [...new Set([...firsts.values(), ...plan.order])]
@@ -54,16 +70,23 @@ export async function missingForCode(
   host.readerError = () => {};
   try {
     const day = await scheduleDay(workload, { ...plan, order }, rule.withPlugins(reads.watch), micros(0));
-    const watched = Object.keys(figures).map((name) => [name, reads.watch(figures)[name]]);
-    measure(Object.fromEntries(watched), workload, day);
+    for (const { figure, reads } of byFigure)
+      measure({ [figure]: reads.watch(figures)[figure] } as Figures, workload, day);
   } catch {
     // The reads so far still count.
   } finally {
     host.readerError = readerError;
   }
-  return [...reads.paths]
-    .filter((path) => !hasField(workload, path))
-    .map((path) => path.replace(/.* /, '').replace(/^image$/, 'images'));
+  const fieldsOf = ({ paths }: MissedReads): UntestedField[] =>
+    paths.flatMap((path) => {
+      if (path.startsWith('Pod status ')) return fieldAt(path, 'unstarted');
+      if (!isTrimmed || hasField(workload, path)) return [];
+      return fieldAt(path, path === 'Pod spec resourceClaims' ? 'unsimulated' : 'removed');
+    });
+  return [
+    ...fieldsOf(reads),
+    ...byFigure.flatMap(({ figure, reads }) => fieldsOf(reads).map((field) => ({ ...field, figure }))),
+  ];
 }
 
 /** @param path a kind and its fields, such as `Pod spec containers image` */
@@ -75,13 +98,26 @@ function hasField({ nodes, pods }: Workload, path: string): boolean {
   );
 }
 
-/** `podRequests` reads these of any Pod. */
-const RESIZE_STATUS = /^Pod status (?:conditions|\w*ontainerStatuses)$/;
+/** `podRequests` reads both of these, once each, of any Pod. */
+const CONTAINER_STATUSES = ['Pod status containerStatuses', 'Pod status initContainerStatuses'];
+/** The parts of a Pod's status that don't wait for a kubelet. */
+const EARLY_STATUS = ['nominatedNodeName', 'qosClass'];
 
-/** Hands the reader's code copies of Pods and nodes, which record each read of a field that an export loses. */
+/** Hands the reader's code copies of Pods and nodes, which record each read of a field that a day may lack. */
 class MissedReads {
-  readonly paths = new Set<string>();
+  readonly #counts = new Map<string, number>();
   readonly #copies = new WeakMap<object, unknown>();
+
+  get paths(): string[] {
+    const byRequests = Math.min(...CONTAINER_STATUSES.map((path) => this.#counts.get(path) ?? 0));
+    return [...this.#counts].flatMap(([path, count]) =>
+      CONTAINER_STATUSES.includes(path) && count === byRequests ? [] : path,
+    );
+  }
+
+  #read(path: string): void {
+    this.#counts.set(path, 1 + (this.#counts.get(path) ?? 0));
+  }
 
   /** The same plugin, factory or figures, whose functions get such copies. */
   readonly watch = <T extends object>(code: T): T =>
@@ -122,7 +158,7 @@ class MissedReads {
   #nodeInfo(node: NodeInfo): NodeInfo {
     return new Proxy(node, {
       get: (_, key) => {
-        if (key === 'images') this.paths.add(IMAGES);
+        if (key === 'images') this.#read(IMAGES);
         return key === 'node' || key === 'pods' ? this.#copy(node[key]) : Reflect.get(node, key);
       },
     });
@@ -141,13 +177,15 @@ class MissedReads {
       key,
       this.#fields(field, `${path} ${key}`, type.fields.get(key)?.type, keptOf(key)),
     ]);
+    // Printing or copying an object lists its keys and then reads each one, which doesn't make a rule depend on them.
+    let listed = new Set<string>();
     return new Proxy(Object.fromEntries(fields), {
+      ownKeys: (copy) => [...(listed = new Set(Object.keys(copy)))],
       get: (copy, key) => {
-        if (typeof key === 'string' && !(key in copy) && type.fields.has(key)) {
-          // An export drops every volume that isn't a claim.
-          const isRemoved = !keptOf(key) || key === 'volumes';
-          if (isRemoved && !RESIZE_STATUS.test(`${path} ${key}`)) this.paths.add(`${path} ${key}`);
-        }
+        if (typeof key !== 'string' || !type.fields.has(key) || listed.delete(key)) return copy[key];
+        // An export drops every volume that isn't a claim.
+        const isRemoved = !(key in copy) && (!keptOf(key) || key === 'volumes');
+        if (path === 'Pod status' ? !EARLY_STATUS.includes(key) : isRemoved) this.#read(`${path} ${key}`);
         return copy[key];
       },
     });

@@ -94,8 +94,13 @@ export async function scheduleDay(
     }
   });
   const error = errorOf();
+  const indexes = new Map(
+    store.deleted.length > 0 ? workload.pods.map((pod, at) => [objectKey(pod), at]) : [],
+  );
+  const preempted = store.deleted.flatMap((key) => indexes.get(key) ?? []);
   return {
     ...placesOf(workload, store, trace),
+    ...(preempted.length > 0 && { preempted }),
     events: trace.events,
     hasPluginActed: rule.hasActed(trace),
     ...(error && { error }),

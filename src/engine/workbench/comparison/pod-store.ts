@@ -9,10 +9,17 @@ import { isFixed, ownerOf } from '../export/owners.ts';
 
 const ok = (body: unknown): ApiResponse => ({ status: 200, headers: {}, body });
 
+const statusOf = ({ status: { qosClass } = {} }: Pod): Pod['status'] => ({
+  phase: 'Pending',
+  ...(qosClass && { qosClass }),
+});
+
 export class PodStore implements Transport {
   readonly pods: Map<string, Pod> = new Map();
   /** Counts the writes. */
   revision = 0;
+  /** The key of each Pod that was deleted, once for each time. */
+  readonly deleted: string[] = [];
   readonly #sim: Simulation;
   readonly #objects: readonly KubeObject[];
   readonly #watches: Channel<WatchEvent>[] = [];
@@ -44,12 +51,12 @@ export class PodStore implements Transport {
     if (method === 'DELETE') this.#replace(pod);
     else if (subresource === 'binding') {
       const nodeName = (body as { target: { name: string } }).target.name;
-      this.put({ ...pod, spec: { ...pod.spec, nodeName }, status: { phase: 'Pending' } });
+      this.put({ ...pod, spec: { ...pod.spec, nodeName }, status: statusOf(pod) });
     } else if (subresource === 'status') {
       // The nominated node is the only part of a status that decides where a Pod goes.
       const { nominatedNodeName } = (body as Partial<Pod> | undefined)?.status ?? {};
       if (nominatedNodeName !== undefined)
-        this.put({ ...pod, status: { phase: 'Pending', ...(nominatedNodeName && { nominatedNodeName }) } });
+        this.put({ ...pod, status: { ...statusOf(pod), ...(nominatedNodeName && { nominatedNodeName }) } });
     } else if (method !== 'GET')
       throw new Error('In a comparison, a plugin can only read, bind and delete Pods.');
     return ok(pod);
@@ -69,6 +76,7 @@ export class PodStore implements Transport {
   /** A preempted Pod is gone at once, and its owner creates another. A DaemonSet's could only go to the same, full node. */
   #replace(pod: Pod): void {
     this.pods.delete(objectKey(pod));
+    this.deleted.push(objectKey(pod));
     for (const watch of this.#watches) watch.send({ type: 'DELETED', object: pod });
     if (!ownerOf(pod) || isFixed(pod)) return;
     const { nodeName: _, ...spec } = pod.spec;

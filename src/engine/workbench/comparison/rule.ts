@@ -62,6 +62,13 @@ export class Rule {
     return !deepEqual(own, standard);
   }
 
+  get changesPreemption(): boolean {
+    const [own = [], standard = []] = this.#configurations.map(({ profiles }) =>
+      profiles.map(({ plugins }) => plugins.postFilter),
+    );
+    return this.changes('DefaultPreemption') || own.some((each) => !deepEqual(each, standard[0]));
+  }
+
   hasActed(trace: Trace): boolean {
     if (this.#actsUnseen || this.#names.length === 0) return this.#actsUnseen;
     const isOwn = ({ plugin }: { readonly plugin: string }): boolean => this.#names.includes(plugin);

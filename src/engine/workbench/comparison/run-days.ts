@@ -19,19 +19,20 @@ import type { TraceEvent } from '../../trace/events.ts';
 import { Trace } from '../../trace/trace.ts';
 import { readClusterFile } from '../export/cluster-file.ts';
 import { isTrimmed } from '../export/cluster-yaml.ts';
-import { appOf, checksum, isFixed } from '../export/owners.ts';
+import { appOf, checksum, isFixed, ownerKindOf } from '../export/owners.ts';
 import type { ComparedDay, Comparison, ComparisonOptions, DayOutcome } from './comparison.ts';
 import { figuresOf } from './figures.ts';
-import { fromFile } from './from-file.ts';
+import { fromFile, ruleFromFile } from './from-file.ts';
 import { withKeptPods } from './kept-pods.ts';
 import { knownDays } from './known-days.ts';
-import { missingForCode, missingForConfiguration } from './missing-fields.ts';
+import { missingForCode, missingForConfiguration, PODS_ENOUGH } from './missing-fields.ts';
 import { notesOn, notesOnFile } from './notes.ts';
 import { planDay, type ScheduledDay, scheduleDay } from './one-day.ts';
 import { measure } from './own-figures.ts';
 import { Rule } from './rule.ts';
 import { countsOf, findingsOf } from './summary.ts';
-import { type Workload, workloadOf } from './workload.ts';
+import { shortFieldOf } from './untested-words.ts';
+import { type Workload, withQosClasses, workloadOf } from './workload.ts';
 
 const checkComparison = options<ComparisonOptions>(
   {
@@ -58,26 +59,33 @@ export async function runDays(
   checkComparison(given, 'options');
   const { scheduler = {}, figures = {}, days: plannedDays = 30, seed = host.seed } = given;
   const interval = parseDuration(given.interval ?? '10ms');
-  const workload = await withKeptPods(fromFile(given.cluster, () => readWorkload(given.cluster)));
-  const [standard, rule] = [new Rule(), fromFile(scheduler.config, () => new Rule(scheduler, given.profile))];
-  const digest = checksum(JSON.stringify([workload, seed, interval]));
+  const read = fromFile(given.cluster, () => readWorkload(given.cluster));
+  const kept = await withKeptPods(read);
+  const [standard, rule] = [new Rule(), await ruleFromFile(scheduler, given.profile)];
+  const digest = checksum(JSON.stringify([kept, seed, interval]));
+  const workload = withQosClasses(kept);
   const { nodes } = workload;
   const used = new Set(workload.pods.filter(({ spec }) => !spec.nodeName).map((pod) => rule.profileOf(pod)));
   const isChosen = rule.schedulerNames.includes(given.profile ?? '');
-  const missing = new Set([
-    ...missingForConfiguration(rule, workload),
-    ...(isTrimmed(given.cluster)
-      ? await missingForCode(rule, figures, workload, planDay(workload, seed, 0))
-      : []),
-  ]);
+  const isPasted = isTrimmed(given.cluster);
+  const findMissing = async (): Promise<Pick<Comparison, 'missing' | 'untested'>> => {
+    const untested = [
+      ...missingForConfiguration(rule, workload, isPasted),
+      ...(await missingForCode(rule, figures, workload, planDay(workload, seed, 0), isPasted)),
+    ];
+    return untested.length > 0 ? { missing: [...new Set(untested.map(shortFieldOf))], untested } : {};
+  };
+  // A page reports a large cluster's days as they come. For a small one, the first day shouldn't have to wait.
+  const missing = workload.pods.length > PODS_ENOUGH ? await findMissing() : undefined;
   const start = deepFreeze({
     nodes,
-    pods: podsOf(workload),
+    pods: podsOf({ ...workload, pods: read.pods }),
     seed,
     digest,
     isConfigured: rule.isConfigured,
+    ...(rule.changesPreemption && { changesPreemption: true }),
     unusedProfiles: isChosen ? [] : rule.schedulerNames.filter((name) => !used.has(name)),
-    ...(missing.size > 0 && { missing: [...missing] }),
+    ...missing,
     plannedDays,
   });
   for (const note of notesOn(start)) host.note(note);
@@ -115,7 +123,10 @@ export async function runDays(
   const again = days.at(-1)?.with.error
     ? undefined
     : await scheduleDay(workload, planDay(workload, seed, 0), rule, interval);
-  const end = again ? { repeats: deepEqual(again.places, days[0]?.with.places) } : {};
+  const end = {
+    ...(again && { repeats: deepEqual(again.places, days[0]?.with.places) }),
+    ...(missing ?? (await findMissing())),
+  };
   if (end.repeats === false)
     host.note(
       'Day 1 ended differently when it ran again, so your plugin uses random numbers, or remembers earlier days. Keep its state inside `create`, which is called again for each day.',
@@ -139,6 +150,8 @@ const podsOf = ({ pods, kept, diskZones }: Workload): Comparison['pods'] =>
   pods.map((pod, index) => ({
     key: objectKey(pod),
     app: appOf(pod),
+    ownerKind: ownerKindOf(pod) ?? '',
+    priorityClass: pod.spec.priorityClassName || `${pod.spec.priority}`,
     requests: Object.fromEntries(podInfoOf(pod).requests),
     ...(pod.spec.nodeSelector && { nodeSelector: pod.spec.nodeSelector }),
     isFixed: isFixed(pod),

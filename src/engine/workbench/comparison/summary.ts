@@ -1,10 +1,10 @@
 /** A comparison as a table. */
 import type { View } from '../../display/display.ts';
 import type { Comparison } from './comparison.ts';
-import { meanOf, type Series, type Side, seriesOf, shortNumber } from './figures.ts';
-import { findingOf, inDays, shiftWords } from './finding.ts';
-import { membersOf } from './members.ts';
-import { shiftOf } from './shift.ts';
+import { meanOf, type Side, seriesOf, shortNumber } from './figures.ts';
+import { findingOf, inDays, movementOf } from './finding.ts';
+import { type ComparisonResult, type Row, resultOf } from './result.ts';
+import { adviceFor } from './untested-words.ts';
 
 /** What makes the two sides differ. A plugin that treats all nodes alike gets no credit. */
 export function ruleNameOf({ isConfigured, days }: Comparison): string {
@@ -12,18 +12,37 @@ export function ruleNameOf({ isConfigured, days }: Comparison): string {
   return days.some((day) => day.with.hasPluginActed) ? 'your changes' : 'your configuration';
 }
 
-/** What `display(comparison.findings)` shows. */
+/** The sentences that neither the headline nor the table has. Code is in backquotes. */
+export function remarksOf(comparison: Comparison, { untested, unfit }: ComparisonResult): string[] {
+  const days = inDays(comparison.days.length);
+  return [
+    ...adviceFor(untested),
+    ...(unfit
+      ? [
+          `With ${ruleNameOf(comparison)}, ${unfit.app} lacks a node on ${unfit.days} of ${days}: ${unfit.reason}`,
+        ]
+      : []),
+  ];
+}
+
+/** What `display(comparison.findings)` shows. Saved programs print its rows, so other figures go in the caption. */
 export function findingsOf(comparison: Comparison): View {
-  const [unfit] = membersOf(comparison, 'pending').sort((a, b) => b.with - a.with);
-  const reason = unfit?.with
-    ? ` With ${ruleNameOf(comparison)}, ${unfit.name} lacks a node on ${unfit.with} of ${inDays(comparison.days.length)}: ${unfit.note.replace(/ (?:no new claims to deallocate, )?preemption: .*/, '')}`
-    : '';
-  const [title, shift] = [findingOf(comparison), shiftOf(comparison)];
-  const moved = shift && !title.includes(shiftWords(shift)) ? ` ${shiftWords(shift)}.` : '';
+  const result = resultOf(comparison);
+  const title = findingOf(comparison, result);
+  const series = seriesOf(comparison);
+  const others = result.rows
+    .slice(series.length)
+    .filter(({ verdict }) => verdict === 'rises' || verdict === 'falls')
+    .map((row) => movementOf(row, result.shift))
+    .flatMap((words) => (title.includes(words) ? [] : `${words}.`));
+  const caveat = 'Each day places the Pods from scratch, but a real scheduler never moves a running Pod.';
   return {
-    ...tableOf(seriesOf(comparison)),
+    // This table takes less as better for the reader's own figures.
+    ...tableOf(
+      series.map((each, at) => (result.rows[at]?.verdict === 'not tested' ? result.rows[at] : each)),
+    ),
     title,
-    caption: `Each day places the Pods from scratch, but a real scheduler never moves a running Pod.${moved}${reason}`,
+    caption: [caveat, ...others, ...remarksOf(comparison, result)].join(' '),
   };
 }
 
@@ -45,8 +64,9 @@ function meanAndRange(values: readonly number[]): string {
   return least === most ? `${least}` : `${shortNumber(meanOf(values))} (${least}–${most})`;
 }
 
-const tableOf = (series: readonly Series[]): View & { kind: 'table' } => ({
+const tableOf = (series: readonly Row[]): View & { kind: 'table' } => ({
   kind: 'table',
+  isComparison: true,
   columns: ['mean (range)', 'without', 'with', 'verdict'].map((title) => ({ title })),
   rows: series.map(({ name, verdict, ...sides }) => [
     { text: name },

@@ -1,16 +1,9 @@
 /** What a workbench says about its files and about a run. */
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { compareSchedulers } from '#engine';
 import { countOf } from '../../../../src/browser/base/words/count-words.ts';
-import {
-  inputFileOf,
-  inputWords,
-  outcomesOf,
-  sentencesIn,
-} from '../../../../src/browser/pages/workbench/words.ts';
+import { inputFileOf, inputWords, outcomesOf } from '../../../../src/browser/pages/workbench/words.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { findingsOf } from '../../../../src/engine/workbench/comparison/summary.ts';
 import { lessonKey, workbenches } from '../../../../src/explain/workbenches.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
 
@@ -42,18 +35,8 @@ test('Result says which way each figure went', () => {
     ['nodes', 'nodes in use', 'could be chance', 2],
     ['zones', 'apps in one zone', 'could be chance', 1],
   ].map(([figure, name, verdict, after]) => ({ figure, name, verdict, without: [1], with: [after] }));
-  expect(outcomesOf({ subjects: [], facts: { day: { series } } })).toEqual([
-    'Better: fewer Pods that don’t fit.',
-    'Worse: a higher cost.',
-    'Changed: a higher “spread” and fewer Pods on node-1.',
-    'Could be chance: more nodes in use and a change in apps in one zone.',
+  expect(outcomesOf({ subjects: [], facts: { day: { series, remarks: ['A remark.'] } } })).toEqual([
+    'Better: fewer Pods that don’t fit. Worse: a higher cost. Up: “spread”. Down: Pods on node-1.',
+    'A remark.',
   ]);
-});
-
-test('Result rewords the package’s caveat', async () => {
-  const cluster = fileIn(readCardText('steps/score.ts'), 'cluster.yaml') ?? '';
-  const findings = findingsOf(await compareSchedulers({ cluster, scheduler: {}, days: 1 }));
-  expect(sentencesIn(findings.kind === 'table' ? `${findings.caption}` : '')[0]).toBe(
-    'On a real cluster, your rule would only affect new Pods.',
-  );
 });

@@ -42,7 +42,7 @@ test.each([
   ["node.name === 'node-3' ? 9 : 0", false, 'preferred node-3, but not by enough. node-1 still wins.'],
   ["node.name === 'node-1' ? 9 : 0", false, 'backed node-1, which would have won anyway.'],
   ["node.name === 'node-2' ? 3 : 0", false, 'wins a tie with'],
-  [`Math.round(100 * ${share})`, true, 'but after 3 days, every figure is the same on both sides.'],
+  [`Math.round(100 * ${share})`, true, 'After 3 days, none of our figures changed by more than chance.'],
   ['allNodes().length', true, 'Your plugin preferred no node.'],
   ['2000', true, 'Your plugin failed on day 1'],
 ])('a score of %s, with busyDay = %s', async (points, busyDay, words) => {

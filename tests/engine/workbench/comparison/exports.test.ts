@@ -90,18 +90,21 @@ test.for<[string, Score]>([
   ['images', ({ spec }) => spec.containers[0]?.image?.includes('java')],
   ['images', ({ spec }) => (spec.containers[0] as { image: string }).image.includes('java')],
   ['images', (_, node) => node.images.size],
-  ['env or volumes', ({ spec }) => spec.containers[0]?.env ?? spec.volumes?.some(({ emptyDir }) => emptyDir)],
+  [
+    'env and volumes',
+    ({ spec }) => spec.containers[0]?.env ?? spec.volumes?.some(({ emptyDir }) => emptyDir),
+  ],
   ['providerID', (_pod, _node, handle) => handle.nodes().some(({ node }) => node.spec?.providerID)],
-  ['qosClass', ({ status }) => status?.qosClass],
+  ['nodeInfo', (_, { node }) => node.status?.nodeInfo?.kernelVersion],
 ])('a plugin that needs %s couldn’t be tested (%#)', async ([field, read]) => {
   vi.spyOn(host, 'readerError').mockImplementation(() => {});
   expect((await compare(scoring(read))).sentence).toBe(
-    `Your rule couldn’t be tested, because this cluster file has no ${field}.`,
+    `Your rule couldn’t be tested, because the paste removed ${field}.`,
   );
 });
 
 test('a rule that also moves Pods was partly tested, and so was one whose figure needs a removed field', async () => {
-  const part = / Part of your rule couldn’t be tested: this cluster file has no annotations\.$/;
+  const part = / Part of your rule couldn’t be tested: the paste removed annotations\.$/;
   const read: Score = ({ metadata }, { name }) => metadata.annotations ?? name === 'a1';
   expect((await compare(scoring(read))).sentence).toMatch(part);
   const figures = {

@@ -32,16 +32,16 @@ function findingFor(
 
 test.for([
   ['0213', '0213', 'After 30 days, every figure is the same on both sides.'],
-  ['0213 0202', '0202 0213', 'After 30 days, chance could explain every difference.'],
+  ['0213 0202', '0202 0213', 'None of our figures changed by more than chance.'],
   ['0213', '0202', 'Frees 2 of 4 nodes.'],
   ['0213', '0000', 'Frees 3 of 4 nodes, but auth and cart end up in one zone.'],
   ['0213', '0213 0213 0013', 'Frees a node on 10 of 30 days, but auth often ends up in one zone.'],
   ['0000', '0213', 'Spreads auth and cart over zones, but it takes 3 more nodes.'],
   ['020p', '0202', 'Makes room for cart.'],
   ['020w', '0202', 'Holds back fewer Pods.'],
-  ['0213', '020p', 'There’s no clear gain, and cart lacks a node.'],
-  ['0202', '020w', 'There’s no clear gain, and Pods are held back.'],
-  ['0202', '0202 0203', 'There’s no clear gain, and it takes one more node on 15 of 30 days.'],
+  ['0213', '020p', 'With your rule, cart lacks a node.'],
+  ['0202', '020w', 'With your rule, Pods are held back.'],
+  ['0202', '0202 0203', 'With your rule, it takes one more node on 15 of 30 days.'],
 ])('from %s to %s: %s', ([before = '', after = '', sentence]) => {
   expect(findingFor(before, after)).toBe(sentence);
 });

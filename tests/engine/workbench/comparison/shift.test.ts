@@ -1,7 +1,7 @@
 /** Where the Pods went, for made-up days. */
 import { expect, test } from 'vitest';
 import type { Comparison } from '#engine';
-import { shiftWords } from '../../../../src/engine/workbench/comparison/finding.ts';
+import { movementOf } from '../../../../src/engine/workbench/comparison/finding.ts';
 import { shiftOf } from '../../../../src/engine/workbench/comparison/shift.ts';
 
 /** A label's text has a character for each node, or `-` if the node lacks it. A side's has each Pod's node, or `p`. */
@@ -20,7 +20,7 @@ function wordsFor(
   });
   const day = { without: side(before), with: side(after) };
   const shift = shiftOf({ nodes, pods: [], days: Array(days).fill(day) } as unknown as Comparison);
-  return shift && shiftWords(shift);
+  return shift && movementOf({ ...shift, figure: 'shift' }, shift);
 }
 
 test.for<[Record<string, string>, string, string, string | undefined]>([

@@ -10,14 +10,16 @@ import { Box, Reason } from '../../../kit/things.tsx';
 import { ClusterSide, PodBlock } from './cluster-side.tsx';
 import { resourceWords } from './columns.ts';
 import { type Day, viewOf } from './facts.ts';
-import { FigureRows, ROW_HEIGHT, rowsOf } from './figure-rows.tsx';
+import { layoutOf, ROW_HEIGHT } from './figure-layout.ts';
+import { FigureRows } from './figure-rows.tsx';
 
 const MARGIN = 5;
 const HEADER = 14;
 
 export function DayDrawing({ facts: day, progress, width }: DrawingProps<Day>): ComponentChildren {
   const half = (width - 3 * MARGIN) / 2;
-  const bottom = HEIGHT - 8 - ROW_HEIGHT * (day.error ? 4 : rowsOf(day).length);
+  const { height } = useMemo(() => layoutOf(day.series, width), [day, width]);
+  const bottom = HEIGHT - 8 - (day.error ? 4 * ROW_HEIGHT : height);
   const figures = useMemo(() => <FigureRows day={day} width={width} />, [day, width]);
   return (
     <>

@@ -1,15 +1,14 @@
 /** What a busy day's picture shows of a comparison: one day's Pods on both sides, and the figures of all days. */
 import type { ComparedDay, Comparison, DayFigures } from '#engine';
-import {
-  meanOf,
-  type Series,
-  type Side,
-  seriesOf,
-} from '../../../../../../engine/workbench/comparison/figures.ts';
-import { findingOf, hasMovedPods } from '../../../../../../engine/workbench/comparison/finding.ts';
+import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
+import { findingOf } from '../../../../../../engine/workbench/comparison/finding.ts';
 import { type Member, membersOf } from '../../../../../../engine/workbench/comparison/members.ts';
-import { changeOf, type Shift, shiftOf } from '../../../../../../engine/workbench/comparison/shift.ts';
-import { ruleNameOf } from '../../../../../../engine/workbench/comparison/summary.ts';
+import {
+  type ComparisonResult,
+  type Row,
+  resultOf,
+} from '../../../../../../engine/workbench/comparison/result.ts';
+import { remarksOf, ruleNameOf } from '../../../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
 import { COLUMNS_MAX, type Column, columnsOf, resourcesOf } from './columns.ts';
@@ -25,12 +24,6 @@ export interface Block {
   readonly column: number | 'pending' | 'waiting';
 }
 
-/** A figure on the page. The reader's own and the shift of Pods aren't better or worse: they rise or fall. */
-export interface Row extends Pick<Series, 'name' | Side> {
-  readonly figure: Series['figure'] | 'shift';
-  readonly verdict: Series['verdict'] | 'rises' | 'falls';
-}
-
 export interface OpenFigure extends Pick<Row, 'figure' | 'name'> {
   /** An index into the day's `series`. */
   readonly index: number;
@@ -38,8 +31,7 @@ export interface OpenFigure extends Pick<Row, 'figure' | 'name'> {
 }
 
 export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConfigured'> {
-  /** The rule needs something that the cluster file lacks. */
-  readonly isUntested: boolean;
+  readonly outcome: ComparisonResult['outcome'];
   readonly unusedProfiles: readonly string[];
   /** The day that's drawn, counted from 1. */
   readonly number: number;
@@ -59,6 +51,8 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
   readonly series: readonly Row[];
   readonly ruleName: string;
   readonly sentence: string;
+  /** What neither the sentence nor the table says. */
+  readonly remarks: readonly string[];
   readonly hasMovedPods: boolean;
   readonly hasPluginActed: boolean;
   readonly repeats: boolean | undefined;
@@ -101,8 +95,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     }
     return loads;
   };
-  const shift = shiftOf(comparison);
-  const series = rowsOf(comparison, shift);
+  const result = resultOf(comparison);
   const blocksOf = (side: Side): Block[] => {
     const blocks = arrived.flatMap((index): Block | [] => {
       const [pod, place] = [pods[index], day[side].places[index] ?? 'pending'];
@@ -123,46 +116,30 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     arrivals: day.order.length,
     blocks: { without: blocksOf('without'), with: blocksOf('with') },
     loads: { without: loadsOf('without'), with: loadsOf('with') },
-    open: opened(comparison, series, Number(figure), shift),
+    open: opened(comparison, result, Number(figure)),
     figures: {
       without: days.map((each) => each.without.figures),
       with: days.map((each) => each.with.figures),
     },
-    series,
+    series: result.rows,
     ruleName: ruleNameOf(comparison),
-    sentence: findingOf(comparison),
-    isUntested: comparison.missing !== undefined,
+    sentence: findingOf(comparison, result),
+    remarks: remarksOf(comparison, result),
+    outcome: result.outcome,
     unusedProfiles: comparison.unusedProfiles ?? [],
-    hasMovedPods: hasMovedPods(comparison),
+    hasMovedPods: result.hasMovedPods,
     hasPluginActed: days.some((each) => each.with.hasPluginActed),
     error: day.with.error,
   };
 }
 
-function rowsOf(comparison: Comparison, shift: Shift | undefined): Row[] {
-  const directionOf = (row: Pick<Row, Side>): Row['verdict'] => (changeOf(row) > 0 ? 'rises' : 'falls');
-  const rows = seriesOf(comparison).map(
-    (row): Row =>
-      row.figure === 'own' && ['better', 'worse'].includes(row.verdict)
-        ? { ...row, verdict: directionOf(row) }
-        : row,
-  );
-  if (!shift) return rows;
-  const { name, without } = shift;
-  return [
-    ...rows,
-    { figure: 'shift', name: `Pods on ${name}`, without, with: shift.with, verdict: directionOf(shift) },
-  ];
-}
-
-/** We can't tell what the reader's own figure counts, so it lists its days. */
+/** A figure that isn't made of Pods, apps or nodes lists its days. */
 function opened(
   comparison: Comparison,
-  series: readonly Row[],
+  { rows, shift }: ComparisonResult,
   index: number,
-  shift?: Shift,
 ): OpenFigure | undefined {
-  const row = series[index];
+  const row = rows[index];
   if (!row) return undefined;
   const { figure, name } = row;
   if (figure === 'shift') {
@@ -175,7 +152,7 @@ function opened(
     return { index, figure, name: `Pods by ${shift?.label}`, members: members ?? [] };
   }
   const members =
-    figure === 'own'
+    figure === 'own' || figure === 'fullest' || figure === 'spread' || figure === 'stack'
       ? row.with.map((value, day) => ({
           name: `Day ${day + 1}`,
           note: '',

@@ -1,18 +1,18 @@
 /** An open figure: its Pods, apps or nodes. It's HTML, so that long reasons wrap and many rows scroll. */
 import type { ComponentChildren } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
-import { shortNumber } from '../../../../../../engine/workbench/comparison/figures.ts';
+import { shownNumber } from '../../../../../../engine/workbench/comparison/more-figures.ts';
 import { VIEW } from '../../../close-up.ts';
 import { PickContext } from '../../../kit/openable.tsx';
 import { type Day, type OpenFigure, viewOf } from './facts.ts';
 
-const meanings: Readonly<
-  Record<Exclude<OpenFigure['figure'], 'own'>, readonly [rows: string, none: string]>
-> = {
+const meanings: Partial<Record<OpenFigure['figure'], readonly [rows: string, none: string]>> = {
   pending: ['Days on which a Pod of each app had no node', 'Every Pod had a node on every day.'],
   waiting: ['Days on which a Pod of each app was held back', 'No Pod was held back.'],
   nodes: ['Days on which each node was in use', 'No node was in use.'],
   zones: ['Days on which each app ran in only one zone', 'No app ran in only one zone.'],
+  preempted: ['Days on which a Pod of each app was preempted', ''],
+  fullest: ['The share that its Pods request on each day', ''],
   shift: ['Pods on each group of nodes, on average', ''],
   cost: ['Days on which each node was paid for', 'No node was in use.'],
 };
@@ -36,7 +36,7 @@ export function FigurePanel({
       buttons.find(({ dataset }) => dataset['view'] === view)?.focus({ preventScroll: true }),
     );
   };
-  const [rows, none] = open.figure === 'own' ? ['Your figure on each day', ''] : meanings[open.figure];
+  const [rows, none] = meanings[open.figure] ?? ['This figure on each day', ''];
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape comes from the button inside.
     <div class="close-up-panel requests" onKeyDown={({ key }) => key === 'Escape' && close()}>
@@ -56,7 +56,7 @@ export function FigurePanel({
           </b>
           <span class="request-answers">{member.note}</span>
           <b>
-            {shortNumber(member.without)} → {shortNumber(member.with)}
+            {shownNumber(open, member.without)} → {shownNumber(open, member.with)}
           </b>
         </div>
       ))}

@@ -1,23 +1,22 @@
 /** A busy day's figures. On each side, a row has the mean, and a dot for each day if they differ. A higher dot is a larger number. */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
-import { meanOf, type Side, shortNumber } from '../../../../../../engine/workbench/comparison/figures.ts';
+import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
+import { shownNumber } from '../../../../../../engine/workbench/comparison/more-figures.ts';
+import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import type { Tone } from '../../../../shapes/tone.ts';
-import { VIEW, WIDE } from '../../../close-up.ts';
+import { VIEW } from '../../../close-up.ts';
 import { PickContext, ViewButton } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';
 import { Text } from '../../../kit/text.tsx';
 import { Box } from '../../../kit/things.tsx';
-import { type Day, type Row, viewOf } from './facts.ts';
+import { type Day, viewOf } from './facts.ts';
+import { layoutOf, PADDING, ROW_HEIGHT } from './figure-layout.ts';
 
-export const ROW_HEIGHT = 22;
-const ROWS_MAX = 6;
 const MARGIN = 7;
 const SWING = 11;
 const SIDES = ['without', 'with'] as const;
-
-export const rowsOf = ({ series }: Day): readonly Row[] => series.slice(0, ROWS_MAX);
 
 const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
   better: ['good', 'Better, by more than chance explains'],
@@ -27,12 +26,12 @@ const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
   same: ['quiet', 'The same on every day'],
   'could be chance': ['quiet', 'Chance could explain this difference'],
   'fewer Pods': ['quiet', 'Lower, but fewer Pods got a node'],
+  'not tested': ['quiet', 'This says nothing about your rule'],
 };
 
 export function FigureRows({ day, width }: { readonly day: Day; readonly width: number }): ComponentChildren {
   const pick = useContext(PickContext);
-  const rows = rowsOf(day);
-  const [label, mean] = width === WIDE ? [132, 46] : [116, 34];
+  const { rows, label, mean, height } = layoutOf(day.series, width);
   const strip = (width - label) / 2 - mean - MARGIN;
   const pitch = (strip - 4) / day.plannedDays;
   const leftOf = (side: Side): number => (side === 'with' ? width - MARGIN - strip : MARGIN);
@@ -70,8 +69,8 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
               isDashed={tone === 'bad'}
             />
           )}
-          <Text tone={tone} width={mean} isBold>
-            {shortNumber(meanOf(row[side]))}
+          <Text tone={tone} isBold>
+            {shownNumber(row, meanOf(row[side]))}
           </Text>
         </At>
       </g>
@@ -79,12 +78,12 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
   };
   return (
     <>
-      {rows.map((row, at) => (
-        <At key={at} spot={[0, (at + 0.5) * ROW_HEIGHT]}>
+      {rows.map(({ row, index, lines, middle, height }) => (
+        <At key={index} spot={[0, middle]}>
           <At spot={[width / 2, 0]}>
-            <ViewButton view={viewOf(day.number, day.resource, at)} label={`Open ${row.name}`}>
-              <Box width={label - 4} height={ROW_HEIGHT - 3} fill="var(--card)" />
-              <Text width={label + 4} color="var(--ink)">
+            <ViewButton view={viewOf(day.number, day.resource, index)} label={`Open ${row.name}`}>
+              <Box width={label - 2} height={height - 3} fill="var(--card)" />
+              <Text width={label - PADDING} lines={lines} color="var(--ink)">
                 {row.name}
               </Text>
             </ViewButton>
@@ -101,7 +100,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
               data-day={index + 1}
               x={rounded(xOf(side, index) - pitch / 2)}
               width={rounded(pitch)}
-              height={rows.length * ROW_HEIGHT}
+              height={height}
               rx={2}
               fill="var(--ink)"
               fill-opacity={index + 1 === day.number ? 0.12 : 0}
@@ -110,7 +109,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
               <title>
                 {[
                   `Day ${index + 1}`,
-                  ...rows.map((row) => `${row.name}: ${shortNumber(row[side][index] ?? 0)}`),
+                  ...rows.map(({ row }) => `${row.name}: ${shownNumber(row, row[side][index] ?? 0)}`),
                 ].join('\n')}
               </title>
             </rect>

@@ -19,11 +19,15 @@ export function dayGoal(
   return {
     text: `On ${NEEDED} of ${DAYS} busy days, ${task}.`,
     needsBusyDay: true,
-    isMet: ({ day }) => day?.repeats === true && isBooks(day) && goodDays(day.figures.with) >= NEEDED,
+    isMet: ({ day }) =>
+      day?.repeats === true &&
+      day.outcome !== 'untested' &&
+      isBooks(day) &&
+      goodDays(day.figures.with) >= NEEDED,
     finding: ({ day }) =>
       `Your rule does it on ${goodDays(day?.figures.with)} of ${DAYS} days, and the default scheduler on ${goodDays(day?.figures.without)}.`,
     hint({ day }) {
-      if (day?.repeats === undefined) return undefined;
+      if (day?.repeats === undefined || day.outcome === 'untested') return undefined;
       if (!isBooks(day)) return 'This goal only counts with the book’s cluster.yaml and its 30 days.';
       if (!day.repeats) return 'Random numbers don’t count, and state belongs inside create().';
       if (!day.hasMovedPods) return undefined;

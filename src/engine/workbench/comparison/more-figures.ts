@@ -1,0 +1,126 @@
+/** Looks for what a rule is about, among figures that would be too many for a table. */
+import { allocatableOf } from '../../plugin-api/scheduling/pod-requests.ts';
+import type { Comparison, DayOutcome } from './comparison.ts';
+import { meanOf, type Series, type Side, shortNumber, verdictOf } from './figures.ts';
+
+type Cluster = Pick<Comparison, 'nodes' | 'pods'>;
+type Places = DayOutcome['places'];
+
+export interface MoreFigure extends Pick<Series, 'name' | Side> {
+  /** `fullest` is in percent. `spread` counts the nodes that some Pods use, and `stack` the most of them on one node. */
+  readonly figure: 'fullest' | 'spread' | 'stack';
+}
+
+interface Measure extends Pick<MoreFigure, 'figure' | 'name'> {
+  of(places: Places): number;
+}
+
+const SHOWN_MAX = 2;
+
+/** The change as a share of the larger mean, so that figures in different units can be ranked. */
+export function relativeChangeOf(series: Pick<Series, Side>): number {
+  const [before, after] = [meanOf(series.without), meanOf(series.with)];
+  return Math.abs(after - before) / (Math.max(before, after) || 1);
+}
+
+export const shownNumber = ({ figure }: { readonly figure: string }, value: number): string =>
+  figure === 'fullest' ? `${Math.round(value)}%` : shortNumber(value);
+
+/** The two largest changes that chance doesn't explain. */
+export function moreFiguresOf(comparison: Cluster & Pick<Comparison, 'days'>): MoreFigure[] {
+  const measures = measuresOf(comparison);
+  const isClear = (each: MoreFigure): boolean =>
+    ['better', 'worse'].includes(verdictOf(each.without, each.with, measures.length)) &&
+    shownNumber(each, meanOf(each.without)) !== shownNumber(each, meanOf(each.with));
+  return measures
+    .map(({ figure, name, of }) => {
+      const on = (side: Side): number[] => comparison.days.map((day) => of(day[side].places));
+      return { figure, name, without: on('without'), with: on('with') };
+    })
+    .filter(isClear)
+    .sort((a, b) => relativeChangeOf(b) - relativeChangeOf(a))
+    .slice(0, SHOWN_MAX);
+}
+
+/** A page asks again after each day, with the same objects for the Pods and the earlier days. */
+const known = new WeakMap<Cluster['pods'], Measure[]>();
+
+function measuresOf(cluster: Cluster): Measure[] {
+  const measures =
+    known.get(cluster.pods) ?? [...fullestNodes(cluster), ...groupsOfPods(cluster)].map(remembering);
+  known.set(cluster.pods, measures);
+  return measures;
+}
+
+function remembering(measure: Measure): Measure {
+  const values = new WeakMap<Places, number>();
+  const of = (places: Places): number => {
+    const value = values.get(places) ?? measure.of(places);
+    values.set(places, value);
+    return value;
+  };
+  return { ...measure, of };
+}
+
+/** For each node, the sum of its Pods' amounts. */
+function sumsOf({ nodes }: Cluster, amounts: readonly number[], places: Places): number[] {
+  const sums = nodes.map(() => 0);
+  for (let pod = 0; pod < amounts.length; pod++) {
+    const node = places[pod];
+    if (typeof node === 'number') sums[node] = (sums[node] ?? 0) + (amounts[pod] ?? 0);
+  }
+  return sums;
+}
+
+const resourceNames: Readonly<Record<string, string>> = { cpu: 'CPU', 'ephemeral-storage': 'disk space' };
+
+function fullestNodes(cluster: Cluster): Measure[] {
+  const { nodes, pods } = cluster;
+  const allocatables = nodes.map(({ status }) => {
+    const { milliCpu, memory, ephemeralStorage, scalar } = allocatableOf(status?.allocatable);
+    return new Map([
+      ['cpu', milliCpu],
+      ['memory', memory],
+      ['ephemeral-storage', ephemeralStorage],
+      ...scalar,
+    ]);
+  });
+  return [...new Set(pods.flatMap(({ requests = {} }) => Object.keys(requests)))].map((resource) => {
+    const amounts = pods.map(({ requests }) => requests[resource] ?? 0);
+    const shareOf = (sum: number, node: number): number =>
+      sum / (allocatables[node]?.get(resource) || Number.POSITIVE_INFINITY);
+    return {
+      figure: 'fullest',
+      name: `${resourceNames[resource] ?? resource} on the fullest node`,
+      of: (places) => Math.round(100 * Math.max(...sumsOf(cluster, amounts, places).map(shareOf))),
+    };
+  });
+}
+
+/** All Pods, and those of each kind of owner and each priority. Groups with the same Pods count once. */
+function groupsOfPods(cluster: Cluster): Measure[] {
+  const groupsByPod = cluster.pods.map(({ isFixed, ownerKind, priorityClass }) =>
+    isFixed || !priorityClass
+      ? []
+      : ['Pods', `${ownerKind || 'bare'} Pods`, `Pods of priority ${priorityClass}`],
+  );
+  const seen = new Set<string>();
+  return [...new Set(groupsByPod.flat())].flatMap((group): Measure[] => {
+    const amounts = groupsByPod.map((groups) => Number(groups.includes(group)));
+    if (seen.has(`${amounts}`)) return [];
+    seen.add(`${amounts}`);
+    const countsOf = (places: Places): number[] => sumsOf(cluster, amounts, places);
+    const stack: Measure = {
+      figure: 'stack',
+      name: `most ${group} on one node`,
+      of: (places) => Math.max(...countsOf(places)),
+    };
+    const spread: Measure = {
+      figure: 'spread',
+      name: `nodes with ${group}`,
+      of: (places) => countsOf(places).filter(Boolean).length,
+    };
+    // The table has the nodes in use.
+    return group === 'Pods' ? [stack] : [spread, stack];
+  });
+}

@@ -1,0 +1,100 @@
+/** What a comparison found. The headline, the sentences below it and the table all come from this, so they agree. */
+import type { Comparison, UntestedField } from './comparison.ts';
+import { placesFewer, type Series, type Side, seriesOf, verdictOf } from './figures.ts';
+import { membersOf } from './members.ts';
+import { type MoreFigure, moreFiguresOf, relativeChangeOf } from './more-figures.ts';
+import { changeOf, type Shift, shiftOf } from './shift.ts';
+
+export interface Row extends Pick<Series, 'name' | Side> {
+  readonly figure: Series['figure'] | MoreFigure['figure'] | 'shift' | 'preempted';
+  /** If we can't tell whether more is better, a figure only rises or falls. */
+  readonly verdict: Series['verdict'] | 'rises' | 'falls' | 'not tested';
+}
+
+export interface ComparisonResult {
+  /** `untested`: the days say nothing about the rule. `unmoved`: both sides put every Pod in the same place. */
+  readonly outcome: 'untested' | 'failed' | 'changed' | 'chance' | 'unmoved';
+  readonly hasMovedPods: boolean;
+  readonly rows: readonly Row[];
+  /** The row that rises or falls which says most about the rule: the reader's own, or the largest change. */
+  readonly leading: Row | undefined;
+  readonly shift: Shift | undefined;
+  readonly untested: readonly UntestedField[];
+  /** The app that lacks a node most often with the rule, on how many days, and the scheduler's reason. */
+  readonly unfit: { readonly app: string; readonly days: number; readonly reason: string } | undefined;
+}
+
+export const isChange = ({ verdict }: Row): boolean =>
+  ['better', 'worse', 'rises', 'falls'].includes(verdict);
+
+export function resultOf(comparison: Comparison): ComparisonResult {
+  const { days, untested = [] } = comparison;
+  const hasFailed = days.at(-1)?.with.error !== undefined;
+  const hasMovedPods = days.some((day) =>
+    day.with.places.some((place, pod) => place !== day.without.places[pod]),
+  );
+  const gaps = untested.filter(({ figure }) => figure === undefined);
+  // Without a field, a rule often refuses every node, or treats all alike. With a wrong status, it can do anything.
+  const isUntested =
+    gaps.some(({ cause }) => cause === 'unstarted') ||
+    (gaps.length > 0 && (hasFailed || !hasMovedPods || placesFewer(days)));
+  const series = seriesOf(comparison);
+  if (isUntested || hasFailed) {
+    const rows = series.map((row): Row => ({ ...row, verdict: 'not tested' }));
+    const outcome = isUntested ? 'untested' : 'failed';
+    return { outcome, hasMovedPods, rows, untested, leading: undefined, shift: undefined, unfit: undefined };
+  }
+  const isBlind = (name: string): boolean => untested.some(({ figure }) => figure === name);
+  const table = series.map((row): Row => {
+    if (row.figure !== 'own') return row;
+    return isBlind(row.name) ? { ...row, verdict: 'not tested' } : neutral(row);
+  });
+  const shift = hasMovedPods ? shiftOf(comparison) : undefined;
+  const found = [
+    ...(shift ? [{ figure: 'shift' as const, name: `Pods on ${shift.name}`, ...sidesOf(shift) }] : []),
+    ...(hasMovedPods ? moreFiguresOf(comparison) : []),
+  ].map((row) => neutral({ ...row, verdict: 'better' }));
+  const rows = [...table, ...preemptions(comparison), ...found];
+  // One group's gain is another's loss, and the smaller group shows better how much has moved.
+  const sizeOf = (row: Row): number =>
+    Math.max(...(row.figure === 'shift' ? (shift?.groups ?? []) : [row]).map(relativeChangeOf));
+  const moving = rows.filter(({ verdict }) => verdict === 'rises' || verdict === 'falls');
+  const [unfit] = membersOf(comparison, 'pending').sort((a, b) => b.with - a.with);
+  return {
+    outcome: rows.some(isChange)
+      ? 'changed'
+      : hasMovedPods || comparison.changesPreemption
+        ? 'chance'
+        : 'unmoved',
+    hasMovedPods,
+    rows,
+    leading: moving.find(({ figure }) => figure === 'own') ?? moving.sort((a, b) => sizeOf(b) - sizeOf(a))[0],
+    shift,
+    untested,
+    unfit: unfit?.with
+      ? {
+          app: unfit.name,
+          days: unfit.with,
+          reason: unfit.note.replace(/ (?:no new claims to deallocate|preemption: ).*/, ''),
+        }
+      : undefined,
+  };
+}
+
+const sidesOf = (series: Pick<Series, Side>): Pick<Series, Side> => ({
+  without: series.without,
+  with: series.with,
+});
+
+const neutral = (row: Row): Row =>
+  row.verdict === 'better' || row.verdict === 'worse'
+    ? { ...row, verdict: changeOf(row) > 0 ? 'rises' : 'falls' }
+    : row;
+
+function preemptions({ days }: Comparison): Row[] {
+  const on = (side: Side): number[] => days.map((day) => day[side].preempted?.length ?? 0);
+  const [before, after] = [on('without'), on('with')];
+  if (![...before, ...after].some(Boolean)) return [];
+  const verdict = verdictOf(before, after);
+  return [neutral({ figure: 'preempted', name: 'preempted Pods', without: before, with: after, verdict })];
+}
