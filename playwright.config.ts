@@ -8,12 +8,16 @@ import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/chromium.ts';
 import { freePort } from './scripts/free-port.ts';
 import { JOURNEYS } from './scripts/testing/suites.ts';
+import { countFileChange } from './src/build/prerender/file-changes.ts';
 import { isSoak } from './tests/soak.ts';
 
 // Playwright reads this file again in every worker, which inherits the environment: the choices are made once.
 process.env.CHROMIUM_PATH ??= findChromium() ?? '';
 process.env.SITE_PORT ??= String(await freePort());
 process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, '.cache/compiled');
+
+// No test changes the book's files, so each worker reads them once.
+countFileChange();
 
 const executablePath = process.env.CHROMIUM_PATH;
 const root = import.meta.dirname;

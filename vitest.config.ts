@@ -13,7 +13,7 @@ export default defineConfig({
     exclude: ['tests/e2e/**', 'tests/bench/**'],
     // The poster reads its colors from style sheets, and Vitest empties those by default.
     css: { include: [/\.css\?raw$/] },
-    setupFiles: ['tests/seed-random-tests.ts', 'tests/restore-host.ts'],
+    setupFiles: ['tests/seed-random-tests.ts', 'tests/restore-host.ts', 'tests/read-book-once.ts'],
     tags: [
       { name: 'slow', description: 'Left for npm run test:slow.' },
       { name: 'soak', description: 'Left for npm run soak.', skip: !isSoak },

@@ -5,7 +5,7 @@
 const COUNT = Symbol.for('one-pod.file-changes');
 const counted = globalThis as { [COUNT]?: number };
 
-/** Called by the dev server, which watches the files: once when it begins, and at each change. */
+/** The dev server calls this when it begins, and at each change. Tests change no files, and call it when they begin. */
 export function countFileChange(): void {
   counted[COUNT] = (counted[COUNT] ?? 0) + 1;
 }
