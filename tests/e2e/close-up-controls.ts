@@ -27,6 +27,24 @@ export const scrollToMiddle = (part: Locator): Promise<void> =>
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
   });
 
+/** The figure is inside the window, nothing covers it, nothing in it has to be scrolled to, and its text has 13 px. */
+export async function expectWhole(closeUp: Locator): Promise<void> {
+  await expect(closeUp).not.toHaveAttribute('aria-busy');
+  await expect(closeUp).toBeInViewport({ ratio: 0.999 });
+  const measure = () =>
+    closeUp.evaluate((figure) => {
+      const drawing = figure.querySelector<SVGSVGElement>('.close-up-stage > svg');
+      const { left, right, top, bottom } = figure.getBoundingClientRect();
+      const corners = [left + 4, right - 4].flatMap((x) => [top + 4, bottom - 4].map((y) => [x, y] as const));
+      return {
+        hiddenPixels: Math.max(0, figure.scrollHeight - figure.clientHeight - 1),
+        isReadable: 14 * (drawing?.getScreenCTM()?.a ?? 1) >= 13,
+        isCovered: corners.some(([x, y]) => !figure.contains(document.elementFromPoint(x, y))),
+      };
+    });
+  await expect.poll(measure).toEqual({ hiddenPixels: 0, isReadable: true, isCovered: false });
+}
+
 /** The goal that the step's card shows. */
 export const goalOf = (page: Page): Locator => page.locator('.tasks .close-up-goal');
 

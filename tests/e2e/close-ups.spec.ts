@@ -4,15 +4,7 @@ import { bookSteps } from '../../src/build/book/steps.ts';
 import { workbenchOf } from '../../src/explain/workbenches.ts';
 import { soakUnless } from '../soak.ts';
 import { cell, codeOf, rewrite, run } from './cell-card.ts';
-import {
-  clockOf,
-  closeUpOf,
-  enlarge,
-  goalOf,
-  liveCloseUp,
-  scrollToMiddle,
-  setControl,
-} from './close-up-controls.ts';
+import { clockOf, closeUpOf, goalOf, liveCloseUp, scrollToMiddle, setControl } from './close-up-controls.ts';
 import { expect, overflow, test, violations } from './fixtures.ts';
 import { kubectl } from './terminal.ts';
 
@@ -26,22 +18,6 @@ const everyKindOfControl = ['command-line', 'filter', 'score'];
 
 for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)) {
   const solution = Object.entries(solutions[name]?.[0] ?? {});
-
-  test(`${name}: a control changes the picture, which fits a desktop and a phone`, async ({ page }) => {
-    await page.goto(path);
-    const closeUp = await closeUpOf(page);
-    const stage = closeUp.locator('.close-up-stage');
-    const before = await stage.innerHTML();
-    for (const [setting, value] of solution.slice(0, 1)) await setControl(closeUp, setting, value, 'mouse');
-    await expect.poll(() => stage.innerHTML()).not.toBe(before);
-    expect(await overflow(page)).toBe(0);
-    await page.setViewportSize({ width: 390, height: 660 });
-    await expect.poll(() => overflow(page)).toBe(0);
-    await enlarge(page);
-    await expect(closeUp).toBeInViewport({ ratio: 0.999 });
-    await expect(page.getByRole('button', { name: 'Fold away' })).toBeInViewport({ ratio: 1 });
-    await expect(closeUp.locator('.close-up-clock')).toBeVisible();
-  });
 
   test(
     `${name}: the goal is reached by mouse, and by keyboard on a phone`,

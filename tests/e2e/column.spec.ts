@@ -1,9 +1,7 @@
 /** A step's page: the picture has the right column to itself, and output and the terminal stay with the text. */
 
-import type { Locator, Page } from '@playwright/test';
-import { bookSteps } from '../../src/build/book/steps.ts';
-import { cell, outputOf, run, runBy } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
+import type { Page } from '@playwright/test';
+import { cell, outputOf, run } from './cell-card.ts';
 import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
 import { expect, overflow, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
@@ -24,80 +22,6 @@ const laptop = { width: 1280, height: 720 };
 const smallest = { width: 1024, height: 640 };
 
 test.use({ viewport: laptop, reducedMotion: 'reduce' });
-
-/** The figure is inside the window, nothing covers it, nothing in it has to be scrolled to, and its text has 13 px. */
-async function expectWhole(closeUp: Locator): Promise<void> {
-  await expect(closeUp).not.toHaveAttribute('aria-busy');
-  await expect(closeUp).toBeInViewport({ ratio: 0.999 });
-  const measure = () =>
-    closeUp.evaluate((figure) => {
-      const drawing = figure.querySelector<SVGSVGElement>('.close-up-stage > svg');
-      const { left, right, top, bottom } = figure.getBoundingClientRect();
-      const corners = [left + 4, right - 4].flatMap((x) => [top + 4, bottom - 4].map((y) => [x, y] as const));
-      return {
-        hiddenPixels: Math.max(0, figure.scrollHeight - figure.clientHeight - 1),
-        isReadable: 14 * (drawing?.getScreenCTM()?.a ?? 1) >= 13,
-        isCovered: corners.some(([x, y]) => !figure.contains(document.elementFromPoint(x, y))),
-      };
-    });
-  await expect.poll(measure).toEqual({ hiddenPixels: 0, isReadable: true, isCovered: false });
-}
-
-for (const { name, number, path } of bookSteps())
-  test(`step ${number}: after Run, the suggested change and a command, the controls, the whole picture and the newest output are on the screen`, async ({
-    page,
-  }) => {
-    await chooseEditor(page, 'codemirror');
-    await page.setViewportSize(smallest);
-    await page.goto(path);
-    const closeUp = await liveCloseUp(page);
-    await expectWhole(closeUp);
-    await page.setViewportSize(laptop);
-
-    const card = cell(page, `steps/${name}.ts`);
-    const toCode = page.getByRole('link', { name: 'Edit the code' });
-    await expect(toCode).toBeInViewport({ ratio: 1 });
-    await toCode.click();
-    await expect(card.locator('.cm-editor, .monaco-editor').first()).toBeInViewport();
-    const controls = await closeUp.locator('[data-setting]').count();
-    for (const button of ['Run', 'Make this change']) {
-      await runBy(card, () => card.getByRole('button', { name: button, exact: true }).click());
-      await expect(closeUp.locator('.close-up-name p')).toHaveText(
-        button === 'Run' ? '' : 'Showing your changes.',
-      );
-      await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
-      await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
-    }
-    await expect(card.getByRole('button', { name: 'Make this change' })).toBeHidden();
-    await expect(card.locator('.task-bar')).toContainText('Warm-up, done');
-    await expect(answerOf(page)).toContainText('With your change');
-    await expect(answerOf(page)).toBeInViewport({ ratio: 0.99 });
-    await expect(outputOf(card)).toBeInViewport();
-    await expectWhole(closeUp);
-
-    await kubectl(page, 'get pods -o wide');
-    await expect(lastAnswer(page)).toHaveAttribute('data-exit-code');
-    // A wide table scrolls sideways, so it's enough that its start is there.
-    await expect(lastAnswer(page)).toBeInViewport();
-    expect((await look(page)).overlaps).toEqual([]);
-    await expectWhole(closeUp);
-  });
-
-for (const { number, path } of bookSteps())
-  test(`step ${number}: the first screen has at most 20 controls`, async ({ page }) => {
-    await page.goto(path);
-    await liveCloseUp(page);
-    // The steps with a reader's plugin or hook also count the links in their sentences.
-    const links = [7, 9, 13, 14].includes(number) ? 'a[href]' : 'a[href]:not(p:not(.close-up *) a)';
-    const controls = await page.locator(`${links}, button, input, select, summary, textarea`).evaluateAll(
-      (all) =>
-        all.filter((control) => {
-          const { top, bottom } = control.getBoundingClientRect();
-          return control.checkVisibility() && bottom > 0 && top < innerHeight;
-        }).length,
-    );
-    expect(controls).toBeLessThanOrEqual(20);
-  });
 
 test('the header says where you are, and leads back, on, and to the rest of the book', async ({ page }) => {
   await page.goto(score);

@@ -54,3 +54,27 @@ export async function runCell(page: Page, file: string): Promise<{ milliseconds:
     return { milliseconds: outputAt - started, outputAt };
   });
 }
+
+declare global {
+  interface Window {
+    /** The requests for the engine's files. A request's round is one more than that of any answer before it. */
+    engineRequests: { file: string; round: number }[];
+  }
+}
+
+/** An init script that fills in `engineRequests`. */
+export function countRounds(): void {
+  // The page then fetches nothing in advance.
+  Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
+  const { fetch } = window;
+  let answered = 0;
+  window.engineRequests = [];
+  window.fetch = async (address, options) => {
+    const file = /\/runtime\/([^?]+)/.exec(String(address))?.[1];
+    const round = answered + 1;
+    if (file) window.engineRequests.push({ file, round });
+    const response = await fetch(address, options);
+    if (file) answered = Math.max(answered, round);
+    return response;
+  };
+}

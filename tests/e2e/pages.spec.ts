@@ -1,75 +1,35 @@
 /** Every page at every width: nothing sticks out, nothing moves, nothing complains; and the ways between them. */
 
-import type { Page } from '@playwright/test';
 import { site } from '../../src/explain/site.ts';
 import { soakUnless } from '../soak.ts';
 import {
   cutOff,
   desktop,
   expect,
-  layoutShift,
   lookups,
   onePageOfEachKind,
   overflow,
   pages,
   phone,
-  readThrough,
   smallest,
   stepPages,
   test,
 } from './fixtures.ts';
 import { openContents } from './header.ts';
+import { expectSteadyOnDesktop, expectSteadyOnPhone, requestsToOtherHosts } from './steady-page.ts';
 
-const viewports = Object.entries({ desktop, phone });
-/** A desktop at 200 % zoom. */
-const zoomedIn = { width: desktop.width / 2, height: desktop.height / 2 };
-const tablet = { width: 820, height: 1180 };
+const title = 'nothing is cut off, nothing moves, and no other host is asked';
 
-function requestsToOtherHosts(page: Page, baseURL = ''): string[] {
-  const foreign: string[] = [];
-  page.on('request', (request) => {
-    if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(baseURL))
-      foreign.push(request.url());
-  });
-  return foreign;
-}
+// each-step.spec.ts does the same for the steps on a phone.
+for (const path of pages) test(`/${path} on phone: ${title}`, ({ page }) => expectSteadyOnPhone(page, path));
 
-// Each step has a close-up of its own, and a phone is where it may not fit.
-for (const path of [...pages, ...stepPages]) {
-  for (const [name, viewport] of viewports) {
-    const details = soakUnless(viewport === phone || onePageOfEachKind.includes(path));
-    test(
-      `/${path} on ${name}: nothing is cut off, nothing moves, and no other host is asked`,
-      details,
-      async ({ page, baseURL }) => {
-        const foreign = requestsToOtherHosts(page, baseURL);
-        await page.setViewportSize(viewport);
-        await page.goto(path);
-        await readThrough(page);
-        expect(await overflow(page)).toBeLessThanOrEqual(0);
-        expect(await cutOff(page.getByRole('main'))).toEqual([]);
-        expect(await layoutShift(page)).toBeLessThan(0.01);
-        expect(foreign).toEqual([]);
-        if (viewport === phone) {
-          await page.setViewportSize(smallest);
-          expect(await overflow(page), 'at 320 px').toBeLessThanOrEqual(0);
-          return;
-        }
-        for (const size of [zoomedIn, tablet]) {
-          await page.setViewportSize(size);
-          expect(await overflow(page), `at ${size.width} px`).toBeLessThanOrEqual(0);
-          expect(await cutOff(page.getByRole('main')), `at ${size.width} px`).toEqual([]);
-        }
-      },
-    );
-  }
-}
+for (const path of [...pages, ...stepPages])
+  test(`/${path} on desktop: ${title}`, soakUnless(onePageOfEachKind.includes(path)), ({ page }) =>
+    expectSteadyOnDesktop(page, path),
+  );
 
-test('where things are looked up nothing sticks out, and no other host is asked', async ({
-  page,
-  baseURL,
-}) => {
-  const foreign = requestsToOtherHosts(page, baseURL);
+test('where things are looked up nothing sticks out, and no other host is asked', async ({ page }) => {
+  const foreign = requestsToOtherHosts(page);
   for (const path of lookups) {
     await page.goto(path);
     for (const viewport of [desktop, phone, smallest]) {

@@ -1,28 +1,11 @@
-/** The picture belongs to the text next to it. tests/browser/pictures/close-ups/shown-run.test.ts has the rules without a browser. */
-import { bookSteps } from '../../src/build/book/steps.ts';
 import { cell, codeOf, editorOf, pageOf } from './cell-card.ts';
 import { clockOf, closeUpOf, goalOf, liveCloseUp, scrollToMiddle, setControl } from './close-up-controls.ts';
 import { expect, holdBack, test, violations } from './fixtures.ts';
-import { readStep } from './read-step.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
 const FILTER = 'steps/filter.ts';
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1366, height: 768 } });
-
-for (const viewport of [
-  { width: 1366, height: 768 },
-  { width: 390, height: 664 },
-])
-  test.describe(`${viewport.width} px`, () => {
-    test.use({ viewport });
-    for (const { number, path } of bookSteps())
-      test(`step ${number}: each paragraph, what-if and the ending has its picture`, async ({ page }) => {
-        await page.goto(path);
-        await liveCloseUp(page);
-        expect(await page.evaluate(readStep)).toEqual([]);
-      });
-  });
 
 test('a control in the text changes a copy, and “Edit the code” only brings along what the reader moved', async ({
   page,

@@ -1,8 +1,6 @@
 /** What makes a step quick, as counts that don't depend on the machine. `npm run bench -- close-up` has the times. */
 import type { Locator, Page } from '@playwright/test';
-import { bookSteps } from '../../src/build/book/steps.ts';
 import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
-import { runCell } from './downloaded.ts';
 import { everythingFetched, expect, test } from './fixtures.ts';
 import { openMap, playerOf, score } from './run-column.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
@@ -12,43 +10,10 @@ test.use({ reducedMotion: 'reduce' });
 
 declare global {
   interface Window {
-    /** The requests for the engine's files. A request's round is one more than that of any answer before it. */
-    engineRequests: { file: string; round: number }[];
     /** The page's side of the sandbox's port. While `held` is a list, messages to the page wait there. */
     sandboxPort: { programs: string[]; held: (() => void)[] | undefined };
   }
 }
-
-function countRounds(): void {
-  // The page then fetches nothing in advance.
-  Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
-  const { fetch } = window;
-  let answered = 0;
-  window.engineRequests = [];
-  window.fetch = async (address, options) => {
-    const file = /\/runtime\/([^?]+)/.exec(String(address))?.[1];
-    const round = answered + 1;
-    if (file) window.engineRequests.push({ file, round });
-    const response = await fetch(address, options);
-    if (file) answered = Math.max(answered, round);
-    return response;
-  };
-}
-
-for (const { name, number, path } of bookSteps())
-  test(`step ${number} (${name}): at most three rounds of requests before its first run`, async ({
-    page,
-  }) => {
-    await page.addInitScript(countRounds);
-    await page.goto(path);
-    await runCell(page, `steps/${name}.ts`);
-    const requests = await page.evaluate(() => window.engineRequests);
-    // The rest of the engine comes after the run, for reading offline.
-    const needed = requests.filter(({ file }) => file !== 'on-demand.js');
-    expect(needed[0]?.file).toBe('first-run.json');
-    expect(needed.filter(({ round }) => round > 3)).toEqual([]);
-    expect(needed.length).toBeLessThanOrEqual(32);
-  });
 
 /** Runs in the sandbox's frame too, and logs when a worker starts a program, or can't be restored after one. */
 function logWorkers(): void {

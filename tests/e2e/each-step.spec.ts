@@ -1,0 +1,145 @@
+/**
+ * What holds on every step's page. Loading a step and its engine takes longer than most checks, so the checks share three
+ * visits, and a failure names its check. Add a check for all steps to one of these visits.
+ */
+import type { Page } from '@playwright/test';
+import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
+import { solutions } from '../../src/build/book/goal-solutions.ts';
+import { type BookStep, bookSteps } from '../../src/build/book/steps.ts';
+import { cell, outputOf, runBy } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { closeUpOf, enlarge, expectWhole, liveCloseUp, setControl } from './close-up-controls.ts';
+import { countRounds, runCell } from './downloaded.ts';
+import { expect, overflow, test } from './fixtures.ts';
+import { readStep } from './read-step.ts';
+import { answerOf } from './run-column.ts';
+import { look } from './screen.ts';
+import { expectSteadyOnPhone } from './steady-page.ts';
+import { kubectl, lastAnswer } from './terminal.ts';
+
+const laptop = { width: 1280, height: 720 };
+
+// A picture then waits at its start, and cuts to the end of each new run.
+test.use({ viewport: laptop, reducedMotion: 'reduce' });
+
+for (const step of bookSteps())
+  test.describe(`step ${step.number} (${step.name})`, () => {
+    test('is read and changed on a laptop', async ({ page }) => {
+      await chooseEditor(page, 'codemirror');
+      await test.step('the whole picture is in the smallest window with two columns', async () => {
+        await page.setViewportSize({ width: 1024, height: 640 });
+        await page.goto(step.path);
+        await expectWhole(await liveCloseUp(page));
+      });
+      await test.step('the first screen has at most 20 controls', () => expectFewControls(page, step));
+      await expectPicturesFollowText(page, { width: 1366, height: 768 });
+      await test.step('after Run, the suggested change and a command, the controls, the whole picture and the newest output are on the screen', () =>
+        expectResultsInView(page, step));
+    });
+
+    test('is read on a phone', async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      await test.step('nothing is cut off, nothing moves, and no other host is asked', () =>
+        expectSteadyOnPhone(page, step.path));
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await expectPicturesFollowText(page, { width: 390, height: 664 });
+    });
+
+    test('runs, and follows a control', async ({ page }) => {
+      await test.step('at most three rounds of requests come before the first run', () =>
+        expectFewRounds(page, step));
+      if (step.name in solutions)
+        await test.step('a control changes the picture, which fits a desktop and a phone', () =>
+          expectControlToWork(page, step));
+    });
+  });
+
+async function expectFewControls(page: Page, { number }: BookStep): Promise<void> {
+  await page.setViewportSize(laptop);
+  await expectWhole(await liveCloseUp(page));
+  // The steps with a reader's plugin or hook also count the links in their sentences.
+  const links = [7, 9, 13, 14].includes(number) ? 'a[href]' : 'a[href]:not(p:not(.close-up *) a)';
+  const controls = await page.locator(`${links}, button, input, select, summary, textarea`).evaluateAll(
+    (all) =>
+      all.filter((control) => {
+        const { top, bottom } = control.getBoundingClientRect();
+        return control.checkVisibility() && bottom > 0 && top < innerHeight;
+      }).length,
+  );
+  expect.soft(controls).toBeLessThanOrEqual(20);
+}
+
+const expectPicturesFollowText = (page: Page, size: typeof laptop): Promise<void> =>
+  test.step(`${size.width} px: each paragraph, what-if and the ending has its picture`, async () => {
+    await page.setViewportSize(size);
+    await liveCloseUp(page);
+    expect.soft(await page.evaluate(readStep)).toEqual([]);
+  });
+
+async function expectResultsInView(page: Page, { name }: BookStep): Promise<void> {
+  await page.setViewportSize(laptop);
+  await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
+  const closeUp = await liveCloseUp(page);
+  await expect(closeUp.locator('.close-up-name')).toHaveAttribute('data-book');
+  const card = cell(page, `steps/${name}.ts`);
+  const toCode = page.getByRole('link', { name: 'Edit the code' });
+  await expect(toCode).toBeInViewport({ ratio: 1 });
+  await toCode.click();
+  await expect(card.locator('.cm-editor, .monaco-editor').first()).toBeInViewport();
+  const controls = await closeUp.locator('[data-setting]').count();
+  for (const button of ['Run', 'Make this change']) {
+    await runBy(card, () => card.getByRole('button', { name: button, exact: true }).click());
+    await expect(closeUp.locator('.close-up-name p')).toHaveText(
+      button === 'Run' ? '' : 'Showing your changes.',
+    );
+    await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
+    await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
+  }
+  await expect(card.getByRole('button', { name: 'Make this change' })).toBeHidden();
+  await expect(card.locator('.task-bar')).toContainText('Warm-up, done');
+  await expect(answerOf(page)).toContainText('With your change');
+  await expect(answerOf(page)).toBeInViewport({ ratio: 0.99 });
+  await expect(outputOf(card)).toBeInViewport();
+  await expectWhole(closeUp);
+
+  await kubectl(page, 'get pods -o wide');
+  await expect(lastAnswer(page)).toHaveAttribute('data-exit-code');
+  // A wide table scrolls sideways, so it's enough that its start is there.
+  await expect(lastAnswer(page)).toBeInViewport();
+  expect((await look(page)).overlaps).toEqual([]);
+  await expectWhole(closeUp);
+}
+
+async function expectFewRounds(page: Page, { name, path }: BookStep): Promise<void> {
+  await page.addInitScript(countRounds);
+  await page.goto(path);
+  await runCell(page, `steps/${name}.ts`);
+  const requests = await page.evaluate(() => window.engineRequests);
+  // The rest of the engine comes after the run, for reading offline.
+  const needed = requests.filter(({ file }) => file !== 'on-demand.js');
+  expect.soft(needed[0]?.file).toBe('first-run.json');
+  expect.soft(needed.filter(({ round }) => round > 3)).toEqual([]);
+  expect.soft(needed.length).toBeLessThanOrEqual(32);
+}
+
+async function expectControlToWork(page: Page, { name }: BookStep): Promise<void> {
+  // The first output comes before the end of the run.
+  await page.waitForFunction(
+    (file) => !document.querySelector<CellElement>(`one-pod-cell[data-file="${file}"]`)?.cell.running.value,
+    `steps/${name}.ts`,
+  );
+  const closeUp = await closeUpOf(page);
+  await expect(closeUp).not.toHaveAttribute('aria-busy');
+  const stage = closeUp.locator('.close-up-stage');
+  const before = await stage.innerHTML();
+  for (const [setting, value] of Object.entries(solutions[name]?.[0] ?? {}).slice(0, 1))
+    await setControl(closeUp, setting, value, 'mouse');
+  await expect.poll(() => stage.innerHTML()).not.toBe(before);
+  expect(await overflow(page)).toBe(0);
+  await page.setViewportSize({ width: 390, height: 660 });
+  await expect.poll(() => overflow(page)).toBe(0);
+  await enlarge(page);
+  await expect(closeUp).toBeInViewport({ ratio: 0.999 });
+  await expect(page.getByRole('button', { name: 'Fold away' })).toBeInViewport({ ratio: 1 });
+  await expect(closeUp.locator('.close-up-clock')).toBeVisible();
+}

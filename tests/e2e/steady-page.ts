@@ -1,0 +1,54 @@
+/** Opens a page and scrolls through it: nothing may stick out, be cut off or move, and no other host may be asked. */
+import type { Page, ViewportSize } from '@playwright/test';
+import {
+  cutOff,
+  desktop,
+  expect,
+  layoutShift,
+  overflow,
+  phone,
+  readThrough,
+  smallest,
+  test,
+} from './fixtures.ts';
+
+/** A desktop at 200 % zoom. */
+const zoomedIn = { width: desktop.width / 2, height: desktop.height / 2 };
+const tablet = { width: 820, height: 1180 };
+
+/** The list grows as the page makes them. */
+export function requestsToOtherHosts(page: Page): string[] {
+  const { baseURL = '' } = test.info().project.use;
+  const foreign: string[] = [];
+  page.on('request', (request) => {
+    if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(baseURL))
+      foreign.push(request.url());
+  });
+  return foreign;
+}
+
+async function expectSteady(page: Page, path: string, viewport: ViewportSize): Promise<void> {
+  const foreign = requestsToOtherHosts(page);
+  await page.setViewportSize(viewport);
+  await page.goto(path);
+  await readThrough(page);
+  expect(await overflow(page)).toBeLessThanOrEqual(0);
+  expect(await cutOff(page.getByRole('main'))).toEqual([]);
+  expect(await layoutShift(page)).toBeLessThan(0.01);
+  expect(foreign).toEqual([]);
+}
+
+export async function expectSteadyOnPhone(page: Page, path: string): Promise<void> {
+  await expectSteady(page, path, phone);
+  await page.setViewportSize(smallest);
+  expect(await overflow(page), 'at 320 px').toBeLessThanOrEqual(0);
+}
+
+export async function expectSteadyOnDesktop(page: Page, path: string): Promise<void> {
+  await expectSteady(page, path, desktop);
+  for (const size of [zoomedIn, tablet]) {
+    await page.setViewportSize(size);
+    expect(await overflow(page), `at ${size.width} px`).toBeLessThanOrEqual(0);
+    expect(await cutOff(page.getByRole('main')), `at ${size.width} px`).toEqual([]);
+  }
+}
