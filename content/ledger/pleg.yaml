@@ -47,7 +47,7 @@ claims:
     - { claim: pleg/on-demand }
     - { claim: pleg/sandbox-too }
   wakes-sync:
-    - { source: pkg/kubelet/kubelet.go, function: Kubelet.syncLoopIteration }
+    - { source: pkg/kubelet/kubelet.go, function: Kubelet.syncLoopIteration and isSyncPodWorthy }
 waived:
   said again:
     - PLEG keeps asking

@@ -22,6 +22,8 @@ claims:
     - { ledger: c17 }
   no-orders:
     - { claim: created/no-orders }
+  controller:
+    - { claim: coming-back/counts }
   deployment:
     - { claim: coming-back/owners }
     - { source: pkg/controller/deployment/sync.go, function: DeploymentController.getNewReplicaSet }
@@ -84,6 +86,7 @@ claims:
     - { source: pkg/printers/internalversion/printers.go, function: printPod }
   service:
     - { claim: first-request/slice }
+    - { source: staging/src/k8s.io/endpointslice/util/controller_utils.go, function: ShouldPodBeInEndpoints }
   rules:
     - { claim: first-request/writes-rules }
     - { claim: first-request/random }
