@@ -141,3 +141,26 @@ test('a manifest may ask for 200 Pods, but not for 201', async () => {
   expect((await storyOf(200)).documents).toMatchObject([{ outcome: 'created' }]);
   await expect(storyOf(201)).rejects.toThrow('more than 200 Pods');
 });
+
+const good = pod(`containers: [${NGINX}]`);
+const badPod = (metadata = ''): string => pod('containers: [{name: Web, image: nginx}]', metadata);
+const deployment = workload('Deployment', '');
+
+test.for<[string, string[], string[]]>([
+  ['kinds', [service('app: web', 'port: 0'), good], ['rejected', 'created']],
+  ['kinds, the other way around', [badPod(), service('app: web', 'port: 80')], ['rejected', 'created']],
+  ['namespaces', [good, badPod('namespace: kube-public')], ['created', 'rejected']],
+  ['namespaces, the other way around', [badPod('namespace: kube-public'), good], ['rejected', 'created']],
+  ['versions', [deployment.replace('apps/v1', 'apps/v1beta2'), deployment], ['unknown', 'created']],
+  ['specs', [badPod(), good], ['rejected', 'created']],
+])('objects of one name each have their own outcome: different %s', async ([, documents, outcomes]) => {
+  const story = await tellStory(pasted(...documents));
+  expect(story.documents.map(({ outcome }) => outcome)).toEqual(outcomes);
+});
+
+test.for([
+  ['documents', `${'kind: Pod\n---\n'.repeat(1_001)}a: [`],
+  ['items', `kind: List\nitems:\n${'- apiVersion: v1\n'.repeat(1_001)}a: [`],
+])('too many %s are refused before the YAML is parsed', async ([, manifest = '']) => {
+  await expect(tellStory({ command: '', manifest })).rejects.toThrow('more than 1,000 objects');
+});

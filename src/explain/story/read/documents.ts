@@ -52,10 +52,19 @@ export function attemptsOf(run: RunIndex, objects: readonly KubeObject[], stderr
   });
 }
 
-const isSame = ({ kind, metadata }: Partial<KubeObject>, object: KubeObject): boolean =>
+/** Whether a request's body is this object. Several objects of a manifest may have one name. */
+const isSame = ({ apiVersion, kind, metadata }: Partial<KubeObject>, object: KubeObject): boolean =>
+  apiVersion === object.apiVersion &&
   kind === object.kind &&
+  mayShareNamespace(metadata, object.metadata) &&
   metadata?.name === object.metadata?.name &&
   metadata?.generateName === object.metadata?.generateName;
+
+type Metadata = KubeObject['metadata'] | undefined;
+
+/** kubectl fills in a namespace that's missing, and drops that of a cluster-wide object. */
+const mayShareNamespace = (a: Metadata, b: Metadata): boolean =>
+  !a?.namespace || !b?.namespace || a.namespace === b.namespace;
 
 /** Why kubectl didn't create an object. Undefined if it's there anyway, such as the namespace `default`. */
 function clientError(
@@ -63,11 +72,9 @@ function clientError(
   { kind, metadata }: KubeObject,
   errors: readonly string[],
 ): string | undefined {
-  if (
-    metadata?.name &&
-    run.current().some((each) => each.kind === kind && each.metadata?.name === metadata.name)
-  )
-    return undefined;
+  const isThis = (each: KubeObject): boolean =>
+    each.kind === kind && each.metadata?.name === metadata.name && mayShareNamespace(each.metadata, metadata);
+  if (metadata?.name && run.current().some(isThis)) return undefined;
   const own = errors.filter(
     (line) => line !== '' && !/^Error from server|^Warning|^ensure CRDs|no matches for/.test(line),
   );
