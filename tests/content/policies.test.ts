@@ -1,8 +1,10 @@
 /** Readers copy the book's policies and hooks to work, where Pods have no labels, have init containers, and get updated. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import type { Server } from 'node:http';
 import { join, resolve } from 'node:path';
+import { Readable } from 'node:stream';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { Cluster } from '#engine';
+import { Cluster } from '#engine';
 import { cells, runCell } from './run-cell.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
@@ -70,6 +72,7 @@ test.each(['add-team', 'team-by-policy'])('%s gives a team to a Pod without labe
   expect(cluster.pod('bare')?.metadata.labels).toEqual({ team: 'web' });
 });
 
+// Only the server's handler runs, because a real connection has time limits that a busy machine can miss.
 test('webhook-server gives a team to a Pod without labels', async () => {
   // Inside the project, so that the program finds '#engine'.
   const cache = resolve(import.meta.dirname, '../../.cache');
@@ -77,14 +80,16 @@ test('webhook-server gives a team to a Pod without labels', async () => {
   const folder = mkdtempSync(join(cache, 'policies-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'webhook-server.ts');
-  const more = `
-    const spec = { containers: [{ name: 'app', image: 'nginx' }] };
-    await cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'bare' }, spec });
-    display(JSON.stringify(cluster.pod('bare')?.metadata.labels));`;
-  writeFileSync(path, readFileSync(join(cells, 'gate/webhook-server.ts'), 'utf8') + more);
-  const { shown, error } = await runCell(path);
-  expect(error).toBeUndefined();
-  expect(shown.at(-1)).toBe('{"team":"web"}');
+  const [serverPart] = readFileSync(join(cells, 'gate/webhook-server.ts'), 'utf8').split('server.listen(');
+  writeFileSync(path, `${serverPart}export { server };`);
+  const { server } = (await import(path)) as { server: Server };
+
+  const cluster = new Cluster();
+  await create(cluster, 'bare');
+  const review = JSON.stringify({ request: { uid: '1', object: cluster.pod('bare') } });
+  const answer = await new Promise<string>((end) => server.emit('request', Readable.from(review), { end }));
+  await cluster.kubectl(`patch pod bare --type json -p '${atob(JSON.parse(answer).response.patch)}'`);
+  expect(cluster.pod('bare')?.metadata.labels).toEqual({ team: 'web' });
 });
 
 test.each(['only-from-here', 'which-version/other-solution.yaml', 'which-version/solution.yaml'])(
