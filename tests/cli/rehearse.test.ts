@@ -28,6 +28,7 @@ test('a folder with files from Windows fails with 1, and names the line', () => 
     1,
     { start: 'ok', rollout: 'ok', drain: 'blocked', 'node-loss': 'ok' },
   ]);
+  expect(workloads[0].findings[0].rule).toBe('budget');
   expect(workloads[0].findings[0].lines).toContainEqual({
     at: `${join(folder, 'budget.yml')}:10`,
     text: '  minAvailable: 3',
@@ -120,6 +121,7 @@ test('--namespace is for the objects that name none, and refuses another one', (
 
 test.for([
   ['-', 'a: [', "stdin: That isn't valid YAML"],
+  ['-', '[{"kind": "Pod"}]', 'stdin:1: This is an array of objects'],
   ['-', budget({}), 'nothing to rehearse'],
   ['-', app({ spec: { replica: 2 } }), 'unknown field'],
   ['-', blocked + budget({}), 'The other copy is at stdin:'],

@@ -17,6 +17,7 @@ import {
   worstFirst,
 } from '../../explain/rehearsal/report.ts';
 import { reportText } from '../../explain/rehearsal/report-text.ts';
+import { ruleOf } from '../../explain/rehearsal/rules.ts';
 import type { Sources } from '../../explain/rehearsal/sources/sources.ts';
 import { oneOf, wholeNumber } from '../arguments.ts';
 import { surroundings } from '../surroundings.ts';
@@ -156,7 +157,8 @@ function jsonOf(report: Report, nameLine: (number: number) => string): object {
     name,
     outcomes: Object.fromEntries(results.map(({ event, ending }) => [event, ending])),
     sentences: Object.fromEntries(results.map(({ event, sentence }) => [event, sentence])),
-    findings: findings.map(({ rank, title, text, step, events, lines, fix }) => ({
+    findings: findings.map(({ id, rank, title, text, step, events, lines, fix }) => ({
+      rule: ruleOf({ id }),
       rank,
       title,
       text,

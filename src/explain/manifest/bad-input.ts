@@ -1,6 +1,6 @@
 /** The largest manifest, in characters. It leaves room for a Helm chart with all its definitions. */
 export const MANIFEST_CHARS_MAX = 10_000_000;
-export const DOCUMENTS_MAX = 1_000;
+const DOCUMENTS_MAX = 1_000;
 export const REPLICAS_MAX = 200;
 
 /** Why input can't be used. */
@@ -21,6 +21,13 @@ export class BadInput extends Error implements Problem {
     this.quote = quote;
     this.line = line;
   }
+}
+
+export function checkCount(objects: number): void {
+  if (objects > DOCUMENTS_MAX)
+    throw new BadInput(
+      `That's more than ${DOCUMENTS_MAX.toLocaleString('en-US')} objects, which is the limit.`,
+    );
 }
 
 export function checkSize(characters: number): void {

@@ -8,7 +8,7 @@ import {
   PasteError,
   readPasted,
 } from '../../engine/workbench/export/pasted-yaml.ts';
-import { BadInput, checkSize, DOCUMENTS_MAX } from './bad-input.ts';
+import { BadInput, checkCount, checkSize } from './bad-input.ts';
 import { withoutInvalidPlaceholders, withoutMisreadPlaceholders } from './placeholder-syntax.ts';
 
 /** Keys and indexes, such as `['spec', 'ports', 0]`. */
@@ -36,9 +36,13 @@ export function readManifest(pasted: string): Manifest {
   const objects = items.map(({ value }) => objectOf(value));
   if (objects.length === 0)
     throw new BadInput("There's no object in this text. Paste a manifest with a `kind`.");
-  if (objects.length > DOCUMENTS_MAX)
+  checkCount(objects.length);
+  const array = parts.find(({ value }) => Array.isArray(value) && hasKind(value));
+  if (array)
     throw new BadInput(
-      `That's more than ${DOCUMENTS_MAX.toLocaleString('en-US')} objects, which is the limit.`,
+      "This is an array of objects, which kubectl can't read. Make it the `items` of a `kind: List`, or separate the objects with `---`.",
+      undefined,
+      array.firstLine,
     );
   if (objects.some(({ kind, apiVersion }) => kind === 'Kustomization' && !/fluxcd/.test(apiVersion)))
     throw new BadInput('This is a kustomization. Paste the output of `kubectl kustomize` instead.');
@@ -49,8 +53,20 @@ export function readManifest(pasted: string): Manifest {
   return { text, parts, objects, origins: items };
 }
 
+/** Whether a document is an object with a `kind`, or an array that has one. */
+export const hasKind = (value: unknown): boolean => [value].flat().some((item) => Object(item).kind);
+
+/** Counts the objects that can be found without parsing YAML, which takes seconds for thousands of them. */
+export function leastObjectsIn(text: string): number {
+  const json = jsonIfValid(text);
+  if (json !== undefined) return itemsOf(json).length;
+  const count = (pattern: RegExp): number => text.match(pattern)?.length ?? 0;
+  return /^kind: List\s*$/m.test(text) ? count(/^- apiVersion:/gm) : count(/^kind:/gm);
+}
+
 export function partsOf(pasted: string): Pick<Manifest, 'text' | 'parts'> {
   checkSize(pasted.length);
+  checkCount(leastObjectsIn(pasted));
   const respelled = new Set<string>();
   const parse = (text: string): unknown => {
     const { value, isRespelled } = readWithPlaceholders(withWholeEmoji(text));

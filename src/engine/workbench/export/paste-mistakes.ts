@@ -84,7 +84,7 @@ const hasOddKey = (value: unknown): boolean =>
   Object.entries(value ?? {}).some(([key, inner]) => ODD_SPACE.test(key) || hasOddKey(inner));
 
 /** Names a character that looks like a space. A tab is fine in a script, so it only counts next to the error. */
-function wrongSpace(
+export function wrongSpace(
   part: string,
   firstLine: number,
   errorLine = Number.NaN,

@@ -2,6 +2,7 @@
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import type { Kinds } from './fields.ts';
 import { indentOf, isDash, isEmpty, readKubectlYaml } from './kubectl-yaml.ts';
+import { wrongSpace } from './paste-mistakes.ts';
 import { InputError } from './shape.ts';
 
 /** Takes the objects of a file, each with the line that it starts on. */
@@ -80,12 +81,16 @@ export class YamlObjects {
     const quick = this.#isLarge ? readKubectlYaml(lines, this.#cluster.kinds) : undefined;
     // The copy has strings of its own. Slices would keep the whole file in memory.
     if (quick) return JSON.parse(JSON.stringify(quick));
+    const text = `${lines.join('\n')}\n`;
     try {
-      return readYaml(`${lines.join('\n')}\n`).value;
+      return readYaml(text).value;
     } catch (error) {
       // The rest of the parser's message can quote the file.
-      const line = firstLine - 1 + Number(/^yaml: line (\d+)/.exec((error as Error).message)?.[1] ?? 1);
-      throw new InputError(`The YAML isn't valid near line ${line}. Was the file edited or cut off?`);
+      const inner = Number(/^yaml: line (\d+)/.exec((error as Error).message)?.[1] ?? 1);
+      throw new InputError(
+        wrongSpace(text, firstLine, inner)?.message ??
+          `The YAML isn't valid near line ${firstLine - 1 + inner}. Was the file edited or cut off?`,
+      );
     }
   }
 }

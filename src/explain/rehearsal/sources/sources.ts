@@ -1,5 +1,6 @@
 /** Makes one manifest out of files and folders, for the command and for the page. */
-import { BadInput, checkSize } from '../../manifest/bad-input.ts';
+import { BadInput, checkCount, checkSize } from '../../manifest/bad-input.ts';
+import { hasKind, leastObjectsIn } from '../../manifest/read.ts';
 import { type Disk, type FileLine, parsedFile } from './disk.ts';
 import { buildOverlay, folderOf, isKustomization, overlaysAmong } from './kustomize.ts';
 
@@ -36,9 +37,12 @@ export async function readSources(disk: Disk, files: readonly SourceFile[]): Pro
   ];
   const overlays = await overlaysAmong(disk, folders);
   const pieces: (Omit<Sources, 'overlays'> & { firstLine: number })[] = [];
-  let [firstLine, size] = [1, 0];
+  let firstLine = 1;
+  let size = 0;
+  let objects = 0;
   const add = (piece: Omit<Sources, 'overlays'>): void => {
     checkSize((size += piece.text.length));
+    checkCount((objects += leastObjectsIn(piece.text)));
     pieces.push({ ...piece, firstLine });
     firstLine += piece.text.split('\n').length + 1;
   };
@@ -49,7 +53,7 @@ export async function readSources(disk: Disk, files: readonly SourceFile[]): Pro
       : overlays.some((overlay) => overlay.files.has(path));
     if (isKustomized) continue;
     const { text, parts } = await parsedFile(disk, path);
-    if (!isFromFolder || parts.some(({ value }) => Object(value).kind))
+    if (!isFromFolder || parts.some(({ value }) => hasKind(value)))
       add({ text, locate: (line) => ({ file: disk.nameOf(path), line }) });
   }
   const [first] = pieces;

@@ -68,6 +68,7 @@ describe.each([
   test.each([
     [`${list()}---\n${'\n'.repeat(10)}a: b\nb: c: d\n`, "isn't valid near line 29"],
     [list([...items, '- a: b\n  b: c: d\n']), "isn't valid near line 17"],
+    ['kind: Pod\nmetadata:\n\tname: a\n', 'Line 3 is indented with a tab'],
     ['{"a": b}', "The JSON isn't valid"],
     [json.slice(0, -1), 'ends too early'],
     [` \n$ kubectl get pods -o json\n  \n${json.slice(0, -1)}`, 'ends too early'],
