@@ -65,7 +65,7 @@ async function pageScript(dist: string, names: readonly string[]): Promise<strin
     format: 'iife',
     minify: true,
     codeSplitting: false,
-    // What a page has not asked for has not run.
+    // Evaluates a module only when it's imported.
     strictExecutionOrder: true,
     banner: "const BOOK = new URL('../', document.currentScript.src).href;",
   });

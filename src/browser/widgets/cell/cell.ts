@@ -237,7 +237,11 @@ export class Cell {
       return await load();
     } catch (error) {
       console.warn(error);
-      const words = `Couldn't load ${what}. Check your connection and reload.`;
+      const advice =
+        globalThis.location?.protocol === 'file:'
+          ? 'It needs a server. Run node serve.mjs in the workshop pack.'
+          : 'Check your connection and reload.';
+      const words = `Couldn't load ${what}. ${advice}`;
       this.notices.show('load', { tone: 'warning', words });
       this.say("Couldn't load", 'failed');
       return undefined;
