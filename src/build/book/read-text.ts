@@ -1,11 +1,18 @@
 /** Reads the project's own files the same way, whichever editor or checkout wrote them. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import type { Plugin } from 'vite';
 
 /** Without a byte order mark, and with Unix line endings. */
 export const plainText = (text: string): string => text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
 
-export const readText = (file: string): string => plainText(readFileSync(file, 'utf8'));
+export function readText(file: string): string {
+  if (!existsSync(file))
+    throw new Error(
+      `There's no file ${relative('.', file)}. Create it, or correct the name where it's used.`,
+    );
+  return plainText(readFileSync(file, 'utf8'));
+}
 
 /** The same for files that are imported: MDX, and any file with `?raw`. */
 export const importedText: Plugin = {

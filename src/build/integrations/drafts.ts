@@ -1,6 +1,9 @@
 /** Lets an author keep writing in `npm run dev`, without restarts or surprise reloads. */
-import { resolve } from 'node:path';
+import { globSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import type { AstroIntegration } from 'astro';
+
+const IMAGE = /\.(?:png|jpe?g|gif|svg|webp|avif)$/i;
 
 export const drafts = (): AstroIntegration => ({
   name: 'drafts',
@@ -15,6 +18,12 @@ export const drafts = (): AstroIntegration => ({
       server.watcher.on('all', (_event, file) => {
         if (!file.startsWith(resolve('content'))) return;
         for (const { hot } of Object.values(server.environments)) hot.send('astro:content-changed', {});
+      });
+      // Vite remembers that a text's image was missing, until that text changes.
+      server.watcher.on('add', (file) => {
+        if (!file.startsWith(resolve('content')) || !IMAGE.test(file)) return;
+        const cwd = dirname(file);
+        for (const text of globSync('*.mdx', { cwd })) server.watcher.emit('change', resolve(cwd, text));
       });
     },
   },
