@@ -1,5 +1,7 @@
 /** Splits JSON into the items of its Lists. A large cluster's export is longer than a JavaScript string can be. */
 
+import { parseJson } from '../../api/go-json/json-text.ts';
+import { ParseError } from '../../api/go-json/json-values.ts';
 import { InputError } from './shape.ts';
 import type { ObjectSink } from './yaml-objects.ts';
 
@@ -15,16 +17,19 @@ export class JsonObjects {
   #inString = false;
   #escaped = false;
   #inItems = false;
-  /** The outermost value so far, with `null` in place of each item. */
+  /** The outermost value so far, with `null` and its line breaks in place of each item. */
   #outer = '';
+  /** The line that `#outer` starts on. */
+  #line: number;
   #item = '';
   /** The end of the last piece, if a value may start there. */
   #between = '';
   /** The API server leaves `kind` out of the items of a PodList. */
   #itemKind: string | undefined;
 
-  constructor(cluster: ObjectSink) {
+  constructor(cluster: ObjectSink, firstLine: number) {
     this.#cluster = cluster;
+    this.#line = firstLine;
   }
 
   write(chunk: string): void {
@@ -42,14 +47,19 @@ export class JsonObjects {
     }
     if (this.#inItems && this.#depth > ITEM_DEPTH) this.#item += text.slice(from);
     else if (this.#depth > 0) this.#outer += text.slice(from);
+    else this.#line += lineBreaksIn(text.slice(from)) - lineBreaksIn(this.#between);
   }
 
   end(): void {
-    if (this.#depth !== 0 || this.#between.includes('{'))
-      throw new InputError('The JSON ends too early. Was the file cut off?');
+    if (this.#depth === 0 && !this.#between.includes('{')) return;
+    // A missing quote or bracket also leaves the value open.
+    const mistake =
+      this.#depth > 0 && (this.#mistakeIn(this.#outer) ?? this.#mistakeIn(this.#item, this.#outer));
+    throw mistake || new InputError('The JSON ends too early. Was the file cut off?');
   }
 
   #opened(depth: number, before: string): void {
+    if (depth === 0) this.#line += lineBreaksIn(this.#outer + before);
     this.#outer = depth === 0 ? '' : this.#outer + before;
     if (depth !== 1) return;
     this.#inItems = /"items"\s*:\s*$/.test(this.#outer.slice(-40));
@@ -58,14 +68,37 @@ export class JsonObjects {
 
   #closed(depth: number, rest: string): void {
     if (depth === ITEM_DEPTH) {
-      this.#cluster.add(parse(this.#item + rest), this.#itemKind);
+      const item = this.#item + rest;
+      this.#cluster.add(this.#parse(item, this.#outer), this.#itemKind);
       this.#item = '';
-      this.#outer += 'null';
+      this.#outer += `null${'\n'.repeat(lineBreaksIn(item))}`;
       return;
     }
     this.#outer += rest;
     this.#inItems = false;
-    if (depth <= 0) this.#cluster.add(parse(this.#outer));
+    if (depth <= 0) this.#cluster.add(this.#parse(this.#outer));
+  }
+
+  /** @param before the part of the outermost value that's in front of `text` */
+  #parse(text: string, before = ''): unknown {
+    try {
+      return JSON.parse(text);
+    } catch {
+      throw this.#mistakeIn(text, before) ?? new InputError("The JSON isn't valid. Was the file cut off?");
+    }
+  }
+
+  /** Names the line of a mistake that's before the text's end. The parser's own message would quote the file. */
+  #mistakeIn(text: string, before = ''): InputError | undefined {
+    try {
+      parseJson(text);
+    } catch (error) {
+      if (!(error instanceof ParseError)) throw error;
+      const line = this.#line + lineBreaksIn(before + text.slice(0, error.at));
+      if (error.at < text.trimEnd().length)
+        return new InputError(`The JSON isn't valid near line ${line}. Was the file edited?`);
+    }
+    return undefined;
   }
 
   /** Between two values, there may be a prompt such as `[user@host ~]$`, whose brackets and quotes don't count. */
@@ -94,11 +127,8 @@ export class JsonObjects {
   }
 }
 
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    // The parser's own message quotes the file.
-    throw new InputError("The JSON isn't valid. Was the file edited or cut off?");
-  }
+function lineBreaksIn(text: string): number {
+  let count = 0;
+  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++;
+  return count;
 }

@@ -43,12 +43,13 @@ function startReading(head: string, cluster: ObjectSink, other?: LineReader): Re
   const lines = pasted ?? head.split('\n');
   const text = lines.join('\n');
   const code = pasted ? insideFences(pasted) : lines;
-  const content = code.slice(code.findIndex((line) => line.trim() !== '' && !isNoise(line))).join('\n');
+  const first = code.findIndex((line) => line.trim() !== '' && !isNoise(line));
+  const content = code.slice(first).join('\n');
   const started = (reader: Reader, start: string): Reader => {
     reader.write(start);
     return reader;
   };
-  if (/^[\s[]*\{\s*"/.test(content)) return started(new JsonObjects(cluster), content);
+  if (/^[\s[]*\{\s*"/.test(content)) return started(new JsonObjects(cluster, first + 1), content);
   const isDescription =
     /^\s*Name:\s|\nName:\s/.test(text) ||
     !/^[ -]*["']?(?:apiVersion|kind|items)["']? *:|[{,] *"?kind"?:/m.test(text);

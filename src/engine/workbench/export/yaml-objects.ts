@@ -87,10 +87,8 @@ export class YamlObjects {
     } catch (error) {
       // The rest of the parser's message can quote the file.
       const inner = Number(/^yaml: line (\d+)/.exec((error as Error).message)?.[1] ?? 1);
-      throw new InputError(
-        wrongSpace(text, firstLine, inner)?.message ??
-          `The YAML isn't valid near line ${firstLine - 1 + inner}. Was the file edited or cut off?`,
-      );
+      const cause = wrongSpace(text, firstLine, inner)?.message ?? 'Was the file edited or cut off?';
+      throw new InputError(`The YAML isn't valid near line ${firstLine - 1 + inner}. ${cause}`);
     }
   }
 }
