@@ -23,7 +23,7 @@ export function failureMessage(failure: SandboxFailure): string {
     case 'worker-refused':
       return 'Your browser refused to start the worker that programs run in. Try another browser.';
     case 'timeout':
-      return 'The program couldn’t start. Reload the page and run it again.';
+      return 'The program couldn’t start in time. Your computer may be busy, so run it again.';
     case 'frame-replaced':
       return 'Another program on this page got stuck, and this one stopped with it. Run it again.';
     case 'unexpected':

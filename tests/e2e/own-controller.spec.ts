@@ -31,7 +31,7 @@ const cases: readonly (readonly [body: string, message: RegExp, line: number])[]
     /keeper: .*hot loop/,
     3,
   ],
-  ['while (true) {}', /keeper never returned/, 3],
+  ['while (true) {}', /keeper hadn't returned/, 3],
 ];
 
 test('a controller that throws or loops gets one message, at its own line', async ({ page }) => {

@@ -290,7 +290,7 @@ export const contract: ContractCase[] = [
     {
       name: 'TimedOut',
       message: "Stopped after 0.5 s: the program didn't finish.",
-      hint: 'Look for a loop that never ends.',
+      hint: 'Your computer may be busy, or the program may have a loop that never ends.',
       longerMs: 3_000,
     },
     124,
@@ -301,7 +301,7 @@ export const contract: ContractCase[] = [
     {
       name: 'TimedOut',
       message: "Stopped after 0.5 s: the program didn't finish.",
-      hint: 'Look for a loop that never ends.',
+      hint: 'Your computer may be busy, or the program may have a loop that never ends.',
       longerMs: 3_000,
     },
     124,
@@ -318,11 +318,11 @@ export const contract: ContractCase[] = [
     },
     {
       name: 'TimedOut',
-      message: 'Stopped after 2 s: Loops never returned.',
+      message: "Stopped after 2 s: Loops hadn't returned.",
       file: 'cell.ts',
       line: 2,
       column: 45,
-      hint: 'Look for a loop that never ends in Loops.',
+      hint: 'Your computer may be busy, or Loops may have a loop that never ends.',
       longerMs: 12_000,
     },
     124,
@@ -332,7 +332,7 @@ export const contract: ContractCase[] = [
     { ...cell('await new Promise(() => {});'), timeoutMs: 500 },
     {
       name: 'TimedOut',
-      message: 'Stopped after 0.5 s: the program is waiting for something that never happens.',
+      message: 'Stopped after 0.5 s: the program was still waiting for something.',
       hint: 'Check that every promise you await is resolved.',
       longerMs: 3_000,
     },
@@ -365,7 +365,7 @@ export const contract: ContractCase[] = [
       expect(result.exit).toBe(0);
       expect(result.commands[0]).toEqual({
         stdout: '',
-        stderr: 'Stopped after 2 s: Late never returned.\n',
+        stderr: "Stopped after 2 s: Late hadn't returned.\n",
         exitCode: 124,
       });
       expect(result.commands[1]?.exitCode).toBe(143);

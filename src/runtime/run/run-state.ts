@@ -253,7 +253,7 @@ function timeoutError(
   if (activity === 'waiting') {
     return {
       name: 'TimedOut',
-      message: `${after}: the program is waiting for something that never happens.`,
+      message: `${after}: the program was still waiting for something.`,
       hint: 'Check that every promise you await is resolved.',
     };
   }
@@ -267,15 +267,15 @@ function timeoutError(
   if (entered !== undefined) {
     return {
       name: 'TimedOut',
-      message: `${after}: ${entered} never returned.`,
-      hint: `Look for a loop that never ends in ${entered}.`,
+      message: `${after}: ${entered} hadn't returned.`,
+      hint: `Your computer may be busy, or ${entered} may have a loop that never ends.`,
       readerCode: entered,
     };
   }
   return {
     name: 'TimedOut',
     message: `${after}: the program didn't finish.`,
-    hint: 'Look for a loop that never ends.',
+    hint: 'Your computer may be busy, or the program may have a loop that never ends.',
   };
 }
 

@@ -119,6 +119,7 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
       end,
     });
     states.set(id, state);
+    let triesLeft = START_TRIES;
     const begin = () => {
       openedFrame()
         .then((opened) => {
@@ -132,8 +133,10 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
           return opened.ready;
         })
         .catch((error: Error) => {
+          const failure = failureOf(error);
+          if (mayPass(failure) && unbegun.has(id) && --triesLeft > 0) return begin();
           end();
-          state.failed(errorOf(failureOf(error)));
+          state.failed(errorOf(failure));
         });
     };
     unbegun.set(id, begin);
@@ -157,6 +160,9 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
     },
   };
 }
+
+/** A busy computer can cause these, so a new frame may start. */
+const mayPass = ({ reason }: SandboxFailure): boolean => reason === 'timeout' || reason === 'unexpected';
 
 function errorOf(failure: SandboxFailure): CellError {
   return { name: 'BrowserError', message: failureMessage(failure), failure };
@@ -184,6 +190,7 @@ interface Frame {
 /** The page downloads files for the frame, so it only accepts names in the runtime's folder. */
 const BUILT_FILE = /^[\w-]+\.js$/;
 const BOOT_MS = 15_000;
+const START_TRIES = 2;
 /** If a new frame is silent for this long, a policy may have blocked its script. */
 const SILENT_MS = 1_500;
 /** This has to be shorter than `STOP_MS` in run-state.ts. */
@@ -252,7 +259,7 @@ async function openFrame(options: SandboxOptions, receive: (message: FrameToPage
 /** Checks whether the server's Content-Security-Policy is the real cause. */
 async function policyFailure(symptom?: SandboxFailure): Promise<SandboxFailure | undefined> {
   const probe = await import('./policy-in-the-way.ts').catch(() => undefined);
-  const directive = await probe?.policyInTheWay(symptom?.reason === 'worker-refused');
+  const directive = await probe?.policyInTheWay(symptom?.reason === 'worker-refused').catch(() => undefined);
   return directive ? { reason: 'policy', directive } : undefined;
 }
 

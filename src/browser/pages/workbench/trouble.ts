@@ -14,6 +14,7 @@ export const SETTLED_MS = 1_500;
 function troubleIn({ outputs, problems = [] }: Result, isSetAside: boolean): Trouble | undefined {
   const error = outputs.find((output) => output.kind === 'error')?.error;
   const where = error?.file && isYaml(error.file) ? error.file : 'program';
+  if (error?.failure) return { headline: 'Couldn’t run your program.', message: error.message };
   if (error)
     return {
       headline: error.longerMs ? 'Your program took too long.' : `Your ${where} has an error.`,
