@@ -20,6 +20,7 @@ claims:
   counts:
     - { source: pkg/controller/replicaset/replica_set.go, function: ReplicaSetController.syncReplicaSet }
     - { source: pkg/controller/controller_utils.go, function: IsPodActive }
+    - { source: pkg/controller/controller_ref_manager.go, function: PodControllerRefManager.ClaimPods }
   no-wait:
     - { recording: life/coming-back.json, at: [a18, a21, a29], holds: ['gracePeriod: 30', Pending] }
     - { source: pkg/controller/replicaset/replica_set.go, function: ReplicaSetController.updatePod }

@@ -34,6 +34,9 @@ claims:
   held:
     - { recording: life/deleting-finalizer.json, at: a21, holds: Completed }
     - { cell: life/hold-a-pod.ts, holds: [Completed, 2m1s] }
+  only-a-limit:
+    - { claim: deleting/nginx }
+    - { claim: deleting/saves }
   force:
     - { recording: story/scenarios/delete-force.json, at: [e0115, e0132], holds: ['gracePeriodSeconds: 0', 'ms: 2090.262'] }
     - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.updateForGracefulDeletionAndFinalizers }

@@ -47,6 +47,11 @@ claims:
   scope:
     - { source: pkg/apis/admissionregistration/v1/defaults.go, function: SetDefaults_MutatingWebhook }
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/generic/webhook.go, function: Webhook.ShouldCallHook }
+  still-has-account:
+    - { claim: mutating-admission/opt-out }
+  look-again:
+    - { claim: mutating-admission/second-round }
+    - { claim: mutating-admission/token-volume }
   opt-out:
     - { ledger: c05 }
     - { cell: steps/mutating-admission.ts, whatIf: Turn automount off, holds: No mounts. }

@@ -54,6 +54,7 @@ waived:
     - Then the sync finds
     - The name doesn't tell you
   direction:
+    - A probe goes next to
     - These commands use your first node
     - PLEG compares what containerd says now
     - And this is how long

@@ -33,6 +33,8 @@ claims:
   one-cpu:
     - { recording: story/nginx.json, at: [e0013, e0014], holds: ["100", "209715200", "2000", "1000"] }
     - { recording: story/nginx.json, at: [e0017, e0021], holds: ["97", "94"] }
+  requests-not-use:
+    - { source: pkg/scheduler/framework/plugins/noderesources/least_allocated.go, function: leastResourceScorer }
   called-for-each-node:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunScorePlugins }
   plugin-of-your-own:

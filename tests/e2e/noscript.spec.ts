@@ -43,11 +43,11 @@ test('nothing that needs a script pretends to work without one', async ({ page }
 test('a true-or-false question shows why after an answer', async ({ page }) => {
   await page.goto('3-handoff/score/');
   const question = page.getByRole('group', { name: 'True or false?' }).first();
-  await expect(question).toContainText('picks one at random');
-  await expect(question.getByText('False, at least for a Pod like yours')).toBeHidden();
+  await expect(question).toContainText('more CPU than it requested');
+  await expect(question.getByText('The plugin counts what Pods request')).toBeHidden();
   await question.getByText('True', { exact: true }).click();
   await expect(question.getByText('✕ Incorrect')).toBeVisible();
-  await expect(question.getByText('False, at least for a Pod like yours')).toBeVisible();
+  await expect(question.getByText('The plugin counts what Pods request')).toBeVisible();
   await question.getByText('False', { exact: true }).click();
   await expect(question.getByText('✓ Correct')).toBeVisible();
 });
