@@ -38,7 +38,7 @@ function Gray({ setting, label }: { readonly setting: string; readonly label: st
   if (!doubt) return null;
   return (
     <span class="gray-control" data-gray={setting} title="Change it in the code, or press Reset.">
-      <b>{label}</b> {doubt}
+      <b>“{label}”</b> {doubt}
     </span>
   );
 }
@@ -125,10 +125,20 @@ interface OptionsProps {
 
 const OWN_LABEL_MAX = 12;
 
+/** Gives a number the unit of the last option: `7 s`, if that's `5 s`. */
+function likeLastOf(options: readonly Option[]): (value: number) => string {
+  const [last, words = ''] = options.at(-1) ?? [];
+  return (value) => (words.includes(`${last}`) ? words.replace(`${last}`, `${value}`) : `${value}`);
+}
+
 /** A value that the reader typed gets an option of its own, so that it doesn't look like one of the others. */
-function withOwnValue(options: readonly Option[], value: Setting = ''): readonly Option[] {
+function withOwnValue(
+  options: readonly Option[],
+  value: Setting = '',
+  format = likeLastOf(options),
+): readonly Option[] {
   if (options.some(([option]) => isSameSetting(option, value))) return options;
-  const words = [value].flat().join(' ') || 'none';
+  const words = typeof value === 'number' ? format(value) : [value].flat().join(' ') || 'none';
   const next = options.findIndex(([option]) => typeof value === 'number' && Number(option) > value);
   const at = next < 0 ? options.length : next;
   return [
@@ -160,10 +170,15 @@ export function Choice({ setting, label, options }: OptionsProps): ComponentChil
   );
 }
 
-export function Slider({ setting, label, options: usual }: OptionsProps): ComponentChildren {
+interface SliderProps extends OptionsProps {
+  /** The label of a number that the reader has typed, if the options' labels don't have their numbers in them. */
+  readonly format?: (value: number) => string;
+}
+
+export function Slider({ setting, label, options: usual, format }: SliderProps): ComponentChildren {
   const { value, isGone, disabled, set } = useControl(setting);
   if (isGone) return <Gray setting={setting} label={label} />;
-  const options = withOwnValue(usual, value);
+  const options = withOwnValue(usual, value, format);
   const index = options.findIndex(([option]) => isSameSetting(option, value));
   const words = options[index]?.[1];
   const widest = Math.max(...options.map(([, each]) => each.length));

@@ -42,7 +42,7 @@ export class Unsure extends Error {
   }
 
   static edited(text: string, offset: number): Unsure {
-    return new Unsure(`is edited near line ${lineAt(text, offset)}`);
+    return new Unsure(`is set by your code near line ${lineAt(text, offset)}`);
   }
 }
 
