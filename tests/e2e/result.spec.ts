@@ -1,5 +1,6 @@
 /** The result of the last program: what the reader's change did, whose result it is, and that it's in view. */
 
+import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { oneThenSoak } from '../soak.ts';
 import { cell, rewrite, run, solve, statusOf } from './cell-card.ts';
 import { liveCloseUp, setControl } from './close-up-controls.ts';
@@ -135,4 +136,20 @@ test('a result that the reader has scrolled away from doesn’t pull the page ba
   await setControl(closeUp, 'taintWeight', 1, 'mouse');
   await expect(without).toBeHidden();
   await expect(heading).toBeInViewport();
+});
+
+test('on a step, a changed caption is the answer, before Run and after it', async ({ page }) => {
+  await page.goto('7-life/deleting/');
+  await liveCloseUp(page);
+  const card = cell(page, 'steps/deleting.ts');
+  await card.evaluate(({ cell }: CellElement) =>
+    cell.write(cell.source.original.replace('- sleep 1h', "- trap 'sleep 40' TERM; sleep 1h"), 'typed'),
+  );
+  await expect(answerOf(page)).toContainText('The handler wasn’t done', { timeout: 20_000 });
+  await run(card);
+  const without = card.getByRole('button', { name: 'Without it' });
+  await expect(without).toBeVisible({ timeout: 20_000 });
+  await expect(answerOf(page)).toContainText('The handler wasn’t done');
+  await without.click();
+  await expect(answerOf(page)).toContainText('PID 1 has no SIGTERM handler');
 });

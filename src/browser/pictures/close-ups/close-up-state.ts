@@ -46,9 +46,9 @@ interface Drawn {
 export class CloseUpState {
   readonly closeUp: CloseUp;
   readonly original: string;
+  readonly bookScene: Scene;
   readonly #store: PageStore;
   readonly #program: StepProgram;
-  readonly #bookScene: Scene;
   readonly #runs = new OneAtATime(async () => void (await this.#program.run()));
   /** The text that the controls have asked for. */
   readonly #wanted = signal('');
@@ -59,7 +59,7 @@ export class CloseUpState {
   constructor(closeUp: CloseUp, bookScene: Scene, store: PageStore, program: StepProgram) {
     this.closeUp = closeUp;
     this.original = program.original;
-    this.#bookScene = bookScene;
+    this.bookScene = bookScene;
     this.#store = store;
     this.#program = program;
     store.run.subscribe((run) => batch(() => run && this.#take(run)));
@@ -92,7 +92,7 @@ export class CloseUpState {
     const [without, picked] = [this.#without.value, this.#picked.value];
     const run = this.#version.value === undefined ? undefined : this.#run.peek();
     if (without) return { scene: this.#sceneOf(without, picked) };
-    if (!run) return { scene: this.#bookScene };
+    if (!run) return { scene: this.bookScene };
     const events =
       run.events.length > run.programEvents ? run.events.slice(0, run.programEvents) : run.events;
     const scene = this.#sceneOf({ ...run, events }, picked);

@@ -1,6 +1,7 @@
 /** What a step's close-up consists of. Each file in `steps` exports one as `closeUp`. */
 import type { ComponentChildren } from 'preact';
 import type { Call } from '../../../explain/questions/calls.ts';
+import type { PodFailure } from '../../../explain/questions/pod-failure.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import type { Stop as ClockStop } from '../clock/clock.ts';
 import type { Tone } from '../shapes/tone.ts';
@@ -35,6 +36,8 @@ export interface CloseUp<Facts = unknown> {
   read(run: Run, subject: string, isEdited?: boolean, view?: string): Facts | undefined;
   /** The moments of this run that matter, in order. The first one is how things start. */
   stops(facts: Facts): readonly Stop[];
+  /** Whether the last stop shows this failure and its reason. If it doesn't, the card adds them. */
+  tells?(facts: Facts, failure: PodFailure): boolean;
   /** The color behind the drawing, which says where in the cluster it is. */
   readonly ground: Tone;
   /** What the drawing looks like, for someone who can't see it. */
@@ -77,6 +80,8 @@ export interface Goal<Facts> {
   readonly text: string;
   /** The goal is on the workbench and in embeds, and not in the lesson. */
   readonly needsBusyDay?: boolean;
+  /** The goal speaks of Pods that work, so it isn't met if one has failed. */
+  readonly needsWorkingPods?: boolean;
   isMet(facts: Facts): boolean;
   /** Follows "Done:", and states only what the run shows. Use a function if there are several ways to meet the goal. */
   readonly finding: string | ((facts: Facts) => string);

@@ -1,6 +1,7 @@
 /** What a close-up has read from a run. It's plain JSON, so the build can put the book's run into the page. */
 
 import { type Call, callsOf } from '../../../explain/questions/calls.ts';
+import { type PodFailure, podFailureOf } from '../../../explain/questions/pod-failure.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
 import { BUSY_DAY, type CloseUp, type Goal, type Stop, VIEW } from './close-up.ts';
@@ -16,6 +17,8 @@ export interface Scene {
   readonly facts?: unknown;
   /** What happened instead. */
   readonly stopped?: string;
+  /** The first of the run's Pods that has failed, whether or not it's the subject. */
+  readonly failure?: PodFailure;
   readonly calls?: readonly Call[];
 }
 
@@ -34,13 +37,15 @@ export function sceneOf(
   const subjects = closeUp.subjects?.(run, view) ?? podsOf(run);
   const subject = subjects.find((each) => each === wanted) ?? onlyMatch(subjects, named);
   const calls = closeUp.calls?.(run, view) ?? callsOf(run);
-  if (subject === undefined) return { subjects, calls };
+  const failure = subjects.includes(BUSY_DAY) ? undefined : podFailureOf(run);
+  if (subject === undefined) return { subjects, calls, ...(failure && { failure }) };
   const facts = closeUp.read(run, subject, isEdited, view);
   return {
     subjects,
     subject,
     ...(view && { view }),
     calls,
+    ...(failure && { failure }),
     ...(facts === undefined ? { stopped: whereItStopped(run, subject) } : { facts }),
   };
 }
@@ -54,8 +59,8 @@ function onlyMatch(subjects: readonly string[], named: string): string | undefin
   return matches.length === 1 ? matches[0] : undefined;
 }
 
-export const meetsGoal = (goal: Goal<unknown> | undefined, { facts }: Scene): boolean =>
-  facts !== undefined && (goal?.isMet(facts) ?? false);
+export const meetsGoal = (goal: Goal<unknown> | undefined, { facts, failure }: Scene): boolean =>
+  facts !== undefined && !(failure && goal?.needsWorkingPods) && (goal?.isMet(facts) ?? false);
 
 export const findingOf = (goal: Goal<unknown> | undefined, { facts }: Scene): string | undefined =>
   typeof goal?.finding === 'function' ? goal.finding(facts) : goal?.finding;

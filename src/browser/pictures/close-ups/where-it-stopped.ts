@@ -6,11 +6,15 @@ import { createRequestOf, podsOf } from '../../../explain/questions/requests.ts'
 import { aboutPod, nameOf, ofKind, type Run } from '../../../explain/questions/run.ts';
 import { writesOf } from '../../../explain/questions/versions.ts';
 
+/** kubectl's log lines, which begin with their level and the date, such as `E1123`. */
+const LOG_LINES = /^[EWI]\d{4} .*\n(?=.)/gm;
+
 export function whereItStopped(run: Run, subject: string): string {
   const pods = podsOf(run);
   const pod = pods.includes(subject) ? subject : pods.length === 1 ? pods[0] : undefined;
   const failed = ofKind(run.events, 'command.finished').findLast(({ data }) => data.exitCode !== 0);
-  if (failed && (pod === undefined || subject === '')) return `kubectl failed: ${failed.data.stderr.trim()}`;
+  if (failed && (pod === undefined || subject === ''))
+    return `kubectl failed: ${failed.data.stderr.replace(LOG_LINES, '').trim()}`;
   if (pod === undefined)
     return pods.length > 0
       ? 'This run has nothing that this picture can draw.'

@@ -4,15 +4,15 @@
  */
 
 import type { TraceEvent } from '#engine';
-import { nameOf } from '../../../explain/questions/run.ts';
 import type { Output } from '../../../runtime/protocol.ts';
 import { timeWords } from '../../../runtime/time-words.ts';
-import { countOf } from '../../base/words/count-words.ts';
+import { counted, countOf } from '../../base/words/count-words.ts';
 import { objectIn } from '../../base/words/kind-words.ts';
-import { type FieldChange, fieldChanges } from './object-changes.ts';
+import { type FieldChange, fieldChanges, fieldWords, weightOf } from './object-changes.ts';
+import { outputWords } from './output-changes.ts';
 import { printed } from './printed.ts';
 import { factsOf, type PodFacts, type RunFacts } from './run-facts.ts';
-import type { Part } from './sentence.ts';
+import type { Answer, Part } from './sentence.ts';
 
 export interface Ran {
   readonly events: readonly TraceEvent[];
@@ -38,32 +38,34 @@ interface Compared {
 
 type Difference = (compared: Compared) => ChangeSummary | undefined;
 
-export function summarizeChange(before: Ran, after: Ran): ChangeSummary {
+/** The sentence for the reader's run, and the one for the book's. */
+export const compareRuns = (book: Ran, own: Ran): Answer => ({
+  sentence: summarizeChange(book, own).parts,
+  without: summarizeChange(own, book, 'Without').parts,
+});
+
+export function summarizeChange(before: Ran, after: Ran, side: 'With' | 'Without' = 'With'): ChangeSummary {
+  const facts = { before: factsOf(before.events), after: factsOf(after.events) };
   const compared: Compared = {
-    before: factsOf(before.events),
-    after: factsOf(after.events),
-    printedBefore: printed(before.outputs),
-    printedAfter: printed(after.outputs),
+    ...facts,
+    printedBefore: facts.before.shorten(printed(before.outputs)),
+    printedAfter: facts.after.shorten(printed(after.outputs)),
   };
   for (const difference of differences) {
     const found = difference(compared);
-    if (found) return { ...found, parts: ['With your change, ', ...found.parts, '.'] };
+    if (found) return { ...found, parts: [`${side} your change, `, ...found.parts, '.'] };
   }
-  const isSame =
-    compared.printedBefore === compared.printedAfter && happensAlike(before.events, after.events);
+  if (printed(before.outputs) !== printed(after.outputs)) return { parts: [] };
   return {
-    parts: isSame
+    parts: areEqual(before.events, after.events)
       ? ['Your change makes no difference: the same things happen, and the output is the same.']
-      : [],
+      : ['Your change affects some details of the run, but the output is the same.'],
   };
 }
 
-const happensAlike = (before: readonly TraceEvent[], after: readonly TraceEvent[]): boolean =>
+const areEqual = (before: readonly TraceEvent[], after: readonly TraceEvent[]): boolean =>
   before.length === after.length &&
-  after.every(({ kind, actor, at }, index) => {
-    const other = before[index];
-    return other?.kind === kind && other.actor === actor && other.at === at;
-  });
+  after.every((event, index) => JSON.stringify(event) === JSON.stringify(before[index]));
 
 /** "one", "one and two", "one, two, and three". */
 function listed(names: readonly string[]): string {
@@ -91,11 +93,31 @@ const differentAnswers: Difference = ({ before, after }) => {
 const lowerFirst = (words: string): string =>
   words.replace(/^(The|There's|You|Your)\b/, (word) => word.toLowerCase());
 
+const podCounts = (count: number, was: number): Part[] => [
+  { mark: counted(count, 'Pod') },
+  was > 0 ? ` instead of ${was}` : '',
+];
+
+/** Pods with generated names can only be told apart by their order, so their number comes first. */
+const differentFamilies: Difference = ({ before, after }) => {
+  const sizeOf = ({ pods }: RunFacts, family: string): number =>
+    [...pods.values()].filter((pod) => pod.family === family && !pod.stopping).length;
+  for (const { family } of [...after.pods.values(), ...before.pods.values()]) {
+    const [size, was] = family ? [sizeOf(after, family), sizeOf(before, family)] : [0, 0];
+    if (size !== was) return { parts: [`${family} ends up with `, ...podCounts(size, was)] };
+  }
+  for (const [family, count] of after.created) {
+    const was = before.created.get(family) ?? 0;
+    if (count !== was) return { parts: [`the run creates `, ...podCounts(count, was), ` for ${family}`] };
+  }
+  return undefined;
+};
+
 /** A container that's killed, stuck or added matters more than where the Pods go. */
 const differentContainers: Difference = ({ before, after }) => {
   for (const pod of after.pods.values()) {
     const parts = containerWords(pod, before.pods.get(pod.key));
-    if (parts) return { parts: [`${nameOf(pod.key)} `, ...parts] };
+    if (parts) return { parts: [`${pod.name} `, ...parts] };
   }
   return undefined;
 };
@@ -139,7 +161,8 @@ function movedWords(moved: readonly Moved[], pods: readonly PodFacts[]): readonl
   if (pods.length > 2 && nodes.size === 1 && only)
     return [`all ${countOf(pods.length, 'Pod')} go to `, { mark: only }];
   if (first && moved.length === 1) return placeWords(first);
-  const names = moved.map(({ pod: { key } }) => nameOf(key));
+  if (moved.some(({ pod }) => pod.family)) return spreadWords(moved, pods);
+  const names = moved.map(({ pod }) => pod.name);
   const targets = new Set(moved.map(({ pod: { node } }) => node));
   const [target] = targets;
   if (targets.size === 1 && names.length <= 4)
@@ -147,30 +170,37 @@ function movedWords(moved: readonly Moved[], pods: readonly PodFacts[]): readonl
       ? [`${listed(names)} go to `, { mark: target }, ' instead']
       : [`${listed(names)} get `, { mark: 'no node' }];
   if (moved.length === 2)
-    return moved.flatMap(({ pod: { key, node } }, index): Part[] => [
-      `${index === 0 ? '' : ', and '}${nameOf(key)} ${node ? 'goes to' : 'gets'} `,
+    return moved.flatMap(({ pod: { name, node } }, index): Part[] => [
+      `${index === 0 ? '' : ', and '}${name} ${node ? 'goes to' : 'gets'} `,
       { mark: node ?? 'no node' },
     ]);
-  return [`${moved.length} of ${countOf(pods.length, 'Pod')} go to `, { mark: 'other nodes' }];
+  return spreadWords(moved, pods);
+}
+
+function spreadWords(moved: readonly Moved[], pods: readonly PodFacts[]): readonly Part[] {
+  const unplaced = moved.filter(({ pod }) => !pod.node).length;
+  const some = (count: number): string => `${count} of ${counted(pods.length, 'Pod')}`;
+  return unplaced > 0
+    ? [`${some(unplaced)} ${unplaced === 1 ? 'gets' : 'get'} `, { mark: 'no node' }]
+    : [`${some(moved.length)} go to `, { mark: 'other nodes' }];
 }
 
 function placeWords({ pod, other }: Moved): readonly Part[] {
-  const name = nameOf(pod.key);
+  const name = pod.name;
   if (!pod.node) return [`${name} gets `, { mark: 'no node' }, pod.unplaced ? `: ${pod.unplaced}` : ''];
   if (!other.node) return [`${name} gets a node: `, { mark: pod.node }];
   return [`${name} goes to `, { mark: pod.node }, ` instead of ${other.node}`];
 }
 
 const differentPods: Difference = ({ before, after }) => {
-  const added = [...after.pods.values()].filter(({ key }) => !before.pods.has(key));
-  const gone = [...before.pods.values()].filter(({ key }) => !after.pods.has(key));
+  const added = [...after.pods.values()].filter(({ key, family }) => !family && !before.pods.has(key));
+  const gone = [...before.pods.values()].filter(({ key, family }) => !family && !after.pods.has(key));
   const [one, other] = [added[0], gone[0]];
   const places = { ...(one && { after: one.decidedAt }), ...(other && { before: other.decidedAt }) };
-  const parts = podsWords(
-    added.map(({ key }) => nameOf(key)),
-    gone.map(({ key }) => nameOf(key)),
-    before.pods.size,
-  );
+  // If only the namespace differs, the names alone would be the same.
+  const namesOf = (pods: readonly PodFacts[]): string[] =>
+    pods.map(({ key, name }) => (one?.name === other?.name ? key : name));
+  const parts = podsWords(namesOf(added), namesOf(gone), before.pods.size);
   return parts && { parts, ...places };
 };
 
@@ -199,7 +229,7 @@ const differentEnds: Difference = ({ before, after }) => {
     const [end, was] = [endOf(pod), endOf(other)];
     if (end.now === was.now) continue;
     const verb = end.now === end.instead ? 'is ' : '';
-    return { parts: [`${nameOf(pod.key)} ${verb}`, { mark: end.now }, ` instead of ${was.instead}`] };
+    return { parts: [`${pod.name} ${verb}`, { mark: end.now }, ` instead of ${was.instead}`] };
   }
   return undefined;
 };
@@ -229,10 +259,9 @@ function endOf({ stage, stopping, stuck, lacksImage, exitCodes, restarts }: PodF
 
 /** A Pod that's running in both runs may still have been restarted, or not be ready. */
 const differentHealth: Difference = ({ before, after }) => {
-  for (const { key, stage, restarts, isReady } of after.pods.values()) {
+  for (const { key, name, stage, restarts, isReady } of after.pods.values()) {
     const other = before.pods.get(key);
     if (!other || stage !== 'running') continue;
-    const name = nameOf(key);
     if (restarts !== other.restarts)
       return {
         parts:
@@ -247,65 +276,40 @@ const differentHealth: Difference = ({ before, after }) => {
 };
 
 const differentObjects: Difference = ({ before, after }) => {
-  for (const [key, { value, position }] of after.objects) {
+  const shorten = (text: string): string => before.shorten(after.shorten(text));
+  const shortened = (part: Part): Part =>
+    typeof part === 'string' ? shorten(part) : { mark: shorten(part.mark) };
+  for (const [key, { value, position, isDeleted }] of after.objects) {
     const other = before.objects.get(key);
-    if (!other) return { parts: ['etcd also stores ', { mark: objectIn(key) }], after: position };
+    if (!other && isDeleted) continue;
+    if (!other || (other.isDeleted && !isDeleted))
+      return { parts: ['etcd also stores ', { mark: objectIn(key) }], after: position };
+    if (isDeleted && !other.isDeleted)
+      return { parts: [`${objectIn(key)} is `, { mark: 'deleted' }], after: position };
     const [first, ...more] = [...fieldChanges(other.value, value)].sort((a, b) => weightOf(b) - weightOf(a));
     if (!first) continue;
-    const rest = countOf(more.length, 'more field');
+    const wordsOf = (change: FieldChange): Part[] =>
+      fieldWords(change, objectIn(key).replace(/^Pod /, '')).map(shortened);
+    const rest =
+      more.length > 1 ? [`${countOf(more.length, 'more field')} are different`] : more.flatMap(wordsOf);
     return {
-      parts: [
-        ...fieldWords(first, objectIn(key).replace(/^Pod /, '')),
-        more.length === 0 ? '' : `, and ${rest} ${more.length === 1 ? 'is' : 'are'} different`,
-      ],
+      parts: [...wordsOf(first), ...(rest.length > 0 ? [', and ', ...rest] : [])],
       after: position,
       before: other.position,
     };
   }
-  const gone = [...before.objects].find(([key]) => !after.objects.has(key));
+  const gone = [...before.objects].find(([key, { isDeleted }]) => !isDeleted && !after.objects.has(key));
   return gone && { parts: ["etcd doesn't store ", { mark: objectIn(gone[0]) }], before: gone[1].position };
 };
 
-/** We prefer to mention labels, then the spec, and a field that's set before one that's missing. */
-const weightOf = ({ path, after }: FieldChange): number =>
-  (/^metadata\.labels/.test(path) ? 4 : /^(spec|data)\b/.test(path) ? 2 : 0) + (after === undefined ? 0 : 1);
-
-function fieldWords({ path, before, after }: FieldChange, object: string): readonly Part[] {
-  const label = /^metadata\.(label|annotation)s\.(.+)$/.exec(path);
-  if (label) {
-    const [, kind, key] = label;
-    if (after === undefined) return [`${object} has no ${kind} `, { mark: `${key}` }];
-    const was = before === undefined ? '' : ` instead of ${key}=${before}`;
-    return [`${object} has the ${kind} `, { mark: `${key}=${after}` }, was];
-  }
-  const field = path.replace(/^spec\.(containers\[0\]\.)?/, '');
-  if (after === undefined) return [`${object} has no `, { mark: field }];
-  const value = valueWords(after);
-  if (value === undefined)
-    return [`${object} has ${before === undefined ? '' : 'another '}`, { mark: field }];
-  const was = valueWords(before);
-  return [
-    `${/^\w+$/.test(field) ? 'the ' : ''}${field} of ${object} is `,
-    { mark: value },
-    was === undefined ? '' : ` instead of ${was}`,
-  ];
-}
-
-/** Undefined for objects, lists and long text, which don't fit into a sentence. */
-function valueWords(value: unknown): string | undefined {
-  if (value === undefined || typeof value === 'object') return undefined;
-  const text = String(value);
-  return text.length <= 40 ? text : undefined;
-}
-
 /** Different scores, with the same winner. */
 const differentScores: Difference = ({ before, after }) => {
-  for (const { key, node: winner, points, decidedAt } of after.pods.values()) {
+  for (const { key, name, node: winner, points, decidedAt } of after.pods.values()) {
     const other = before.pods.get(key);
     if (!other || !winner) continue;
     const changed = [...points].filter(([node, total]) => other.points.get(node) !== total);
     if (changed.length === 0 && points.size === other.points.size) continue;
-    const still = `, and ${nameOf(key)} still goes to ${winner}`;
+    const still = `, and ${name} still goes to ${winner}`;
     const places = { after: decidedAt, before: other.decidedAt };
     if (points.size > 1 && new Set(points.values()).size === 1)
       return {
@@ -325,13 +329,13 @@ const differentScores: Difference = ({ before, after }) => {
 const NOTICEABLE_US = 50_000;
 
 const differentTimes: Difference = ({ before, after }) => {
-  for (const { key, runningAt } of after.pods.values()) {
+  for (const { key, name, runningAt } of after.pods.values()) {
     const other = before.pods.get(key)?.runningAt;
     if (runningAt === undefined || other === undefined || Math.abs(runningAt - other) < NOTICEABLE_US)
       continue;
     return {
       parts: [
-        `${nameOf(key)} starts after `,
+        `${name} starts after `,
         { mark: timeWords(runningAt, { isPrecise: true }) },
         ` instead of ${timeWords(other, { isPrecise: true })}`,
       ],
@@ -340,28 +344,27 @@ const differentTimes: Difference = ({ before, after }) => {
   return undefined;
 };
 
-/** One short line that differs. If more lines differ, we leave it to the output. */
-const differentOutput: Difference = ({ printedBefore, printedAfter }) => {
-  if (printedBefore === printedAfter) return undefined;
-  const linesOf = (text: string): string[] =>
-    text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim()]));
-  const [before, after] = [linesOf(printedBefore), linesOf(printedAfter)];
-  const added = after.filter((line) => !before.includes(line));
-  const gone = before.filter((line) => !after.includes(line));
-  const [line, other] = [added[0], gone[0]];
-  const isShort = [line, other].every((each = '') => each.length <= 60);
-  if (isShort && added.length <= 1 && gone.length <= 1) {
-    if (line !== undefined && other !== undefined)
-      return { parts: ['the program prints “', { mark: line }, `” instead of “${other}”`] };
-    if (line !== undefined) return { parts: ['the program also prints “', { mark: line }, '”'] };
-    if (other !== undefined) return { parts: ["the program doesn't print “", { mark: other }, '”'] };
-  }
-  return undefined;
+/** A run that's this much longer or shorter prints other ages, so its length comes first. */
+const LONGER_US = 2_000_000;
+
+const differentOutput: Difference = ({ before, after, printedBefore, printedAfter }) => {
+  const parts = outputWords(printedBefore, printedAfter);
+  if (Math.abs(after.end - before.end) < LONGER_US) return parts && { parts };
+  const [length, was] = [after, before].map(({ end }) => `${Math.round(end / 1_000_000)} s`);
+  return {
+    parts: [
+      'the run lasts ',
+      { mark: `${length}` },
+      ` instead of ${was}`,
+      ...(parts ? [', and ', ...parts] : []),
+    ],
+  };
 };
 
 /** In order of importance. */
 const differences: readonly Difference[] = [
   differentAnswers,
+  differentFamilies,
   differentContainers,
   differentNodes,
   differentPods,

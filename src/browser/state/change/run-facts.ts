@@ -1,15 +1,20 @@
 /** The facts in a run's trace that we compare with another run's: its Pods, requests and stored objects. */
 
 import type { Pod, TraceEvent } from '#engine';
-import { etcdAt } from '../../../engine/history/history.ts';
 import { type PodProgress, podsAfter } from '../../../explain/questions/pod-progress.ts';
 import { containerStatusesOf, isReady } from '../../../explain/questions/pod-state.ts';
-import { PODS } from '../../../explain/questions/run.ts';
+import { nameOf, ofKind, PODS } from '../../../explain/questions/run.ts';
 import { type Cycle, decisionsOf } from '../../../explain/questions/scheduling.ts';
 import { answerWords } from '../../base/words/answer-words.ts';
 import { failureWords, refusalsInWords } from '../../base/words/refusal-words.ts';
+import { podWords, shortenerOf } from './generated-names.ts';
 
+/** A Pod with a generated name has a `key` such as `default/web-… 2`, so that it has a counterpart in another run. */
 export interface PodFacts extends Readonly<PodProgress> {
+  /** What a sentence calls it. */
+  readonly name: string;
+  /** The start of its name, if the rest is generated. */
+  readonly family?: string | undefined;
   /** How many events had happened when the scheduler decided, or when the Pod was stored. */
   readonly decidedAt: number;
   readonly points: ReadonlyMap<string, number>;
@@ -39,17 +44,25 @@ export interface RequestFacts {
 export interface StoredObject {
   readonly position: number;
   readonly value: unknown;
+  readonly isDeleted?: boolean;
 }
 
 export interface RunFacts {
   readonly pods: ReadonlyMap<string, PodFacts>;
+  /** How many Pods each family has had. */
+  readonly created: ReadonlyMap<string, number>;
   readonly requests: readonly RequestFacts[];
-  /** Objects in etcd at the end that aren't the cluster's own bookkeeping, by their keys. */
+  /** The cluster's time at the last event. */
+  readonly end: number;
+  /** The last version of each object, by its key in etcd, without the cluster's bookkeeping and generated names. */
   readonly objects: ReadonlyMap<string, StoredObject>;
+  /** Takes the endings off the run's generated names. */
+  readonly shorten: (text: string) => string;
 }
 
 /** Keys that components write all the time, whatever the reader does. */
-const bookkeeping = /^(?!\/registry\/)|^\/registry\/(events|leases|minions|masterleases|csinodes|ranges)\//;
+const bookkeeping =
+  /^(?!\/registry\/)|^\/registry\/(events|services\/endpoints|leases|minions|masterleases|csinodes|ranges)\//;
 
 interface OpenRequest {
   readonly actor: string;
@@ -60,6 +73,7 @@ interface OpenRequest {
 }
 
 export function factsOf(events: readonly TraceEvent[]): RunFacts {
+  const shorten = shortenerOf(events);
   const running = new Map<string, number>();
   const asked = new Map<number, OpenRequest>();
   const requests: RequestFacts[] = [];
@@ -89,10 +103,10 @@ export function factsOf(events: readonly TraceEvent[]): RunFacts {
         const { status, message = '' } = event.data;
         const { actor, verb, resource, name } = request;
         requests.push({
-          identity: `${actor} ${verb} ${resource} ${name}`,
+          identity: `${actor} ${verb} ${resource} ${shorten(name)}`,
           position,
           status,
-          ...(status >= 400 && { refused: answerWords(status, message, request) }),
+          ...(status >= 400 && { refused: shorten(answerWords(status, message, request)) }),
         });
         break;
       }
@@ -102,27 +116,58 @@ export function factsOf(events: readonly TraceEvent[]): RunFacts {
         break;
     }
   }
-  const objects = new Map<string, StoredObject>();
-  for (const { key, value, event = 0 } of etcdAt({ events, untraced: [] }).keys.values())
-    if (!bookkeeping.test(key)) objects.set(key, { position: event, value });
+  const objects = objectsIn(events);
+  const familyOf = (key: string): string | undefined => /([^/]+?)-?…$/.exec(shorten(key))?.[1];
+  const created = new Map<string, number>();
+  for (const key of objects.keys()) {
+    const family = key.startsWith(PODS) && familyOf(key);
+    if (family) created.set(family, (created.get(family) ?? 0) + 1);
+  }
   const decisions = decisionsOf({ events });
-  const pods = new Map(
-    [...podsAfter(events)].map(([key, pod]): [string, PodFacts] => {
-      const runningAt = running.get(key);
-      const stored = objects.get(PODS + key);
-      const storedAt = stored?.position ?? events.length;
-      return [
-        key,
-        {
-          ...pod,
-          ...decisionFacts(decisions.get(key), storedAt),
-          ...storedFacts(stored?.value as Pod | undefined),
-          ...(runningAt !== undefined && { runningAt }),
-        },
-      ];
-    }),
-  );
-  return { pods, requests, objects };
+  const pods = [...podsAfter(events)].map(([key, pod]): PodFacts => {
+    const runningAt = running.get(key);
+    const stored = objects.get(PODS + key);
+    const storedAt = stored?.position ?? events.length;
+    return {
+      ...pod,
+      name: podWords(shorten(nameOf(key))),
+      family: familyOf(key),
+      ...decisionFacts(decisions.get(key), storedAt),
+      ...storedFacts(stored?.value as Pod | undefined),
+      ...(runningAt !== undefined && { runningAt }),
+    };
+  });
+  const named = [...objects].filter(([key]) => shorten(key) === key);
+  return {
+    pods: withStableKeys(pods, shorten),
+    created,
+    requests,
+    end: events.at(-1)?.at ?? 0,
+    objects: new Map(named),
+    shorten,
+  };
+}
+
+function objectsIn(events: readonly TraceEvent[]): Map<string, StoredObject> {
+  const objects = new Map<string, StoredObject>();
+  for (const { id, kind, data } of ofKind(events, 'etcd.put', 'etcd.deleted')) {
+    if (bookkeeping.test(data.key)) continue;
+    const value = 'value' in data ? data.value : objects.get(data.key)?.value;
+    objects.set(data.key, { position: id, value, isDeleted: kind === 'etcd.deleted' });
+  }
+  return objects;
+}
+
+/** The Pods of a family are numbered in the order of their nodes. Those that are being deleted have no counterpart. */
+function withStableKeys(pods: readonly PodFacts[], shorten: (text: string) => string): Map<string, PodFacts> {
+  const generated = pods
+    .filter(({ family, stopping }) => family && !stopping)
+    .sort((a, b) => (a.node ?? '~').localeCompare(b.node ?? '~'));
+  const numbered = generated.map((pod, at) => {
+    const earlier = generated.slice(0, at).filter(({ family }) => family === pod.family);
+    return { ...pod, key: `${shorten(pod.key)} ${earlier.length}` };
+  });
+  return new Map([...pods.filter(({ family }) => !family), ...numbered].map((pod) => [pod.key, pod]));
 }
 
 function decisionFacts(

@@ -3,6 +3,23 @@
 /** A part of the sentence. The marked one is what's new. */
 export type Part = string | { readonly mark: string };
 
+/** What a step's picture says about the reader's edit. */
+export interface Answer {
+  readonly sentence: readonly Part[];
+  /** The same for the book's run, if the picture ends differently there. */
+  readonly without?: readonly Part[];
+}
+
 /** Splits a sentence that has its news between `**` and `**`. */
 export const partsOf = (sentence: string): readonly Part[] =>
   sentence.split('**').map((text, index) => (index % 2 === 0 ? text : { mark: text }));
+
+/** The whole of a longer message is in the output. */
+const MESSAGE_MAX = 160;
+
+/** A message's first line, as the end of a sentence. */
+export function clipped(message: string): string {
+  const line = message.trim().split('\n')[0] ?? '';
+  if (line.length > MESSAGE_MAX) return `${line.slice(0, MESSAGE_MAX).replace(/\s+\S*$/, '')} …`;
+  return /[.?!]$/.test(line) ? line : `${line.replace(/[:,]$/, '')}.`;
+}

@@ -8,9 +8,9 @@ import { ofKind } from '../../../explain/questions/run.ts';
 import { fileIn, isYaml } from '../../../runtime/card-text.ts';
 import { settingsIn } from '../../pictures/close-ups/settings.ts';
 import { printed } from '../../state/change/printed.ts';
-import type { Part } from '../../state/change/sentence.ts';
+import type { Answer, Part } from '../../state/change/sentence.ts';
 import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
-import { longerMsOf, type PageRun } from '../../state/run/run.ts';
+import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Cell, Result } from './cell.ts';
 import { explainMistakes } from './mistakes.ts';
 import { isForeign } from './origin.ts';
@@ -20,7 +20,6 @@ import { suggestedText, tabsOf } from './source.ts';
 const SAVED_OUTPUT_MAX = 100_000;
 
 const COMPARING = ['Comparing with the run without your change…'];
-const WITH_CHANGE = 'With your change, ';
 
 export const warmComparison = () => import('../../state/change/change-summary.ts');
 
@@ -38,6 +37,7 @@ export function statusOf(run: PageRun, byReader: boolean): Parameters<Cell['say'
   const { status, cell, from, outputs } = run;
   if (status === 'stopped')
     return [byReader ? 'Stopped' : 'Stopped because you ran another program', 'failed'];
+  if (firstError(run)?.failure) return ['Didn’t run', 'failed'];
   if (status === 'failed') return [longerMsOf(run) ? 'Took too long' : 'Stopped with an error', 'failed'];
   if (cell?.original && (outputs.some(({ kind }) => kind === 'error') || hasBrokenYaml(run.events)))
     return ['Ran into an error', 'failed'];
@@ -66,8 +66,9 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     run: id,
     advice,
     wasAskedFor,
+    sentence: writtenSentence(cell, run),
     // The real sentence takes this line's place, so nothing below it moves.
-    sentence: writtenSentence(cell, run) ?? (isCompared ? COMPARING : undefined),
+    comparison: isCompared ? { sentence: COMPARING } : undefined,
     note:
       (hasError || hasBrokenYaml(run.events)) && !hasCluster && !cell.source.driver
         ? `The picture and kubectl still show ${before}.`
@@ -173,21 +174,12 @@ async function allEvents({ store }: Cell, { events, kept }: PageRun): Promise<re
 /** Runs the book's program too, and says what the reader's change did. */
 export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
   if (!isComparable(run, cell) || cell.store.run.peek()?.id !== run.id) return;
-  const instead = (sentence: readonly Part[]) => (result: Result) =>
-    result.sentence === COMPARING ? { sentence } : {};
+  const show = (comparison: Answer): void => revise(cell, run.id, () => ({ comparison }));
   try {
-    const [without, { summarizeChange }] = await Promise.all([cell.store.compare(), warmComparison()]);
-    revise(cell, run.id, instead(without ? summarizeChange(without, run).parts : []));
-    if (!without) return;
-    const { parts } = summarizeChange(run, without);
-    const sentenceWithout = parts[0] === WITH_CHANGE ? ['Without your change, ', ...parts.slice(1)] : parts;
-    revise(cell, run.id, () => ({ sentenceWithout }));
+    const [without, { compareRuns }] = await Promise.all([cell.store.compare(), warmComparison()]);
+    show(without ? compareRuns(without, run) : { sentence: [] });
   } catch (error) {
     console.warn(error);
-    revise(
-      cell,
-      run.id,
-      instead(["Couldn't compare the runs. Check your connection and run the program again."]),
-    );
+    show({ sentence: ["Couldn't compare the runs. Check your connection and run the program again."] });
   }
 }

@@ -28,10 +28,14 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const { store } = cell;
   const element = useRef<HTMLElement>(null);
   const without =
-    result.run === store.run.value?.id && result.sentenceWithout ? store.without.value : undefined;
+    result.run === store.run.value?.id && result.comparison?.without ? store.without.value : undefined;
   const isWithout = without !== undefined && store.side.value === 'without';
   const outputs = isWithout ? without.outputs : result.outputs;
-  const sentence = (isWithout ? result.sentenceWithout : result.sentence) ?? [];
+  const answer = cell.answer.value?.run === result.run ? cell.answer.value : undefined;
+  const sentence =
+    (isWithout
+      ? (answer?.without ?? result.comparison?.without)
+      : (result.sentence ?? answer?.sentence ?? result.comparison?.sentence)) ?? [];
   const isOld = cell.text.value !== result.code;
   const isLasting = useLasting(isOld || cell.running.value !== undefined);
   const waits = cell.origin.value.waitsForRun || needsNode(cell.program.files);

@@ -1,6 +1,7 @@
-/** Tells a step's card what the picture shows: the call that's playing, and its last caption. */
+/** Tells a step's card what the picture shows: the call that's playing, its last caption, and its answer to an edit. */
 import { computed, effect } from '@preact/signals';
 import { nameOf } from '../../../explain/questions/run.ts';
+import { answerOf } from '../../pictures/close-ups/answer.ts';
 import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
 import { callAt, stopsOf } from '../../pictures/close-ups/scene.ts';
@@ -22,6 +23,17 @@ export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): v
     const [run, shown] = [own.result.value?.run, own.store.run.value?.id];
     if (closeUp.calls && run && run === shown && own.store.side.value === 'yours')
       own.calls.value = scene.value.calls ?? [];
+  });
+
+  // The answer stays with its run while the picture shows another one, or the reader's commands.
+  const edited = computed(() => {
+    const { id, cell, status } = own.store.run.value ?? {};
+    return cell?.original && cell.key === own.source.key && status !== 'pending' ? id : undefined;
+  });
+  effect(() => {
+    const run = edited.value === undefined ? undefined : own.store.run.peek();
+    if (!run || card.label.value || own.store.side.value === 'without') return;
+    own.answer.value = { run: run.id, ...answerOf(closeUp, card.bookScene, scene.value, run) };
   });
 
   scene.subscribe(({ subject }) => (own.drawnPod.value = subject && nameOf(subject)));

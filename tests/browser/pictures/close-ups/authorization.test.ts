@@ -38,7 +38,9 @@ test('the role is drawn for a user who is bound to it', async () => {
 
 test('without the Pod, a kubelet can’t read the Secret', async () => {
   const question = 'get secret db --as system:node:node-1 --as-group system:nodes';
-  expect((await play(closeUp, { question })).caption).toBe('No Pod on node-1 uses this Secret.');
+  expect((await play(closeUp, { question })).caption).toBe(
+    'node-1 is refused. No Pod on node-1 uses this Secret.',
+  );
 });
 
 test('the Pod in the picture is the one that uses the Secret', async () => {
@@ -60,9 +62,9 @@ test.each([
 });
 
 test.each([
-  ['--role missing --user jane', 'The role missing doesn’t exist.'],
-  ['--role reader --user joe', 'The binding is for someone else: joe.'],
-  ['--role reader --user jane', 'The role only allows “get pods.”'],
+  ['--role missing --user jane', 'jane is refused. The role missing doesn’t exist.'],
+  ['--role reader --user joe', 'jane is refused. The binding is for someone else: joe.'],
+  ['--role reader --user jane', 'jane is refused. The role only allows “get pods.”'],
 ])('says what’s wrong with a binding: %s', async (flags, caption) => {
   const run = await runText(`import { Cluster } from '#engine';
     const cluster = new Cluster();
@@ -84,7 +86,7 @@ test.each([
     "({ decision: 'NoOpinion', reason: '' })",
     'NoOpinion',
     'NoOpinion',
-    'No binding gives this user a role here.',
+    'jane is refused. No binding gives this user a role here.',
   ],
   ["{ throw new Error('oops'); }", 'Error', 'NotAsked', 'Mine fails, so the request ends with an error.'],
 ])('draws a reader’s authorizer: %s', async (body, decision, rbac, caption) => {

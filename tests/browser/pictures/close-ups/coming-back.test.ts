@@ -69,9 +69,15 @@ test.each([true, false])(
 );
 
 test.each([
-  [{ secondPod: 'relabel' }, 'It replaced Pod 1 too quickly.'],
-  [{ secondPod: 'delete', isPaused: true }, 'It finds 0, but no old Pod still runs.'],
-  [{ firstPod: 'relabel', isPaused: true }, 'One Pod still counts.'],
+  [{ secondPod: 'relabel' }, 'It replaced Pod 1 before Pod 2 changed.'],
+  [
+    { secondPod: 'delete', isPaused: true },
+    'It finds 0, but no old Pod still runs. What does the selector look for?',
+  ],
+  [
+    { firstPod: 'relabel', isPaused: true },
+    'One Pod still counts. Which Pods does the controller leave out?',
+  ],
 ])('%j misses the second goal', async (settings, hint) => {
   expect(await play(closeUp, settings, 1)).toMatchObject({ isGoalMet: false, hint });
 });

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { lastCaptionOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { solutions } from '../../../../src/build/book/goal-solutions.ts';
@@ -94,6 +95,13 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
     const changed = draw(closeUp, run);
     expect(changed.facts).toBeDefined();
     expect(changed.facts).not.toEqual((await play(closeUp)).facts);
+  });
+
+  test('the card’s answer has the words of the last caption', async () => {
+    for (const settings of [{}, ...solved]) {
+      const { scene, caption } = await play(closeUp, settings);
+      expect(lastCaptionOf(closeUp, scene)).toBe(caption);
+    }
   });
 
   test('the card opens on the file that the suggested change is about', () => {

@@ -35,7 +35,7 @@ test('a Pod that isn’t ready gets no rule, and the reader gets a hint', async 
 });
 
 test.each([
-  [{ web2Sleeps: true }, 12, 'A Pod answers.'],
+  [{ web2Sleeps: true }, 12, '2 Pods share the 12 requests.'],
   [{ web1Sleeps: true, web2Sleeps: true, web3Sleeps: true }, 0, 'own node refuses'],
   [{ web1Sleeps: true, web2Sleeps: true, web3Sleeps: true, hasProbe: false }, 0, '12 of 12 requests fail'],
   [{ port: 8080 }, 0, 'No rule matches port 8080'],

@@ -14,9 +14,14 @@ test.each([
 });
 
 test.each([
-  [{ impostor: 'expired.crt' }, 'Dates', 'It has expired', 'until 2021-01-01'],
-  [{ flags: ['--tls-server-name example.com'] }, 'Address', 'It’s for other addresses', 'lists 8 others'],
-  [{ impostor: 'impostor.crt' }, 'Signer', 'Your CA didn’t sign it', 'lists 172.18.0.2'],
+  [{ impostor: 'expired.crt' }, 'Dates', 'The certificate has expired', 'until 2021-01-01'],
+  [
+    { flags: ['--tls-server-name example.com'] },
+    'Address',
+    'The certificate is for other addresses',
+    'lists 8 others',
+  ],
+  [{ impostor: 'impostor.crt' }, 'Signer', 'Your CA didn’t sign the certificate', 'lists 172.18.0.2'],
 ])('with %j, the run ends at %s, and only then shows the whole error', async (settings, stop, flaw, row) => {
   const { facts, stops, text, caption, at } = await play(closeUp, settings);
   expect([stops.at(-1), caption]).toEqual([stop, `${flaw}, so kubectl hangs up.`]);

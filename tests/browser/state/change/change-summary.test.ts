@@ -138,8 +138,39 @@ test('only the output differs', async () => {
   );
 });
 
-test('several different lines are left to the output', async () => {
-  expect(await summary({ prints: 'a\nb' }, { prints: 'c\nd' })).toBe('');
+test('of several different lines, the first is quoted', async () => {
+  expect(await summary({ prints: 'a\nb' }, { prints: 'c\nd' })).toBe(
+    'With your change, the program prints “[c]” instead of “a”, and one more line is different.',
+  );
+});
+
+const web = 'create deployment web --image nginx';
+
+test.each([
+  [`${web}:1.29`, 'image of Deployment web is [nginx:1.29] instead of nginx'],
+  [`${web} --replicas 3`, 'web ends up with [3 Pods] instead of 1'],
+  [`${web}:nope`, 'a Pod of web is stuck in [ErrImagePull]'],
+])('a generated name is never the news: %s', async (command, words) => {
+  const sentence = await summary({ commands: [web] }, { commands: [command] });
+  expect(sentence).toContain(words);
+  expect(sentence).not.toMatch(/web-\w{5}/);
+});
+
+test('a Pod that’s gone by the end is still compared', async () => {
+  const script = (seconds: number): Program => ({
+    commands: [`run app --image busybox -- sleep ${seconds}`, 'delete pod app --now'],
+  });
+  expect(await summary(script(100), script(200))).toBe(
+    'With your change, args[1] of app is [200] instead of 100.',
+  );
+});
+
+test('events of the same kinds at the same times can still differ', async () => {
+  const before = await ran({});
+  const events = before.events.map((event) =>
+    event.kind === 'command.started' ? { ...event, data: { ...event.data, line: 'another' } } : event,
+  );
+  expect(wordsOf(summarizeChange(before, { ...before, events }).parts)).not.toContain('no difference');
 });
 
 const pod = (container: object, ...others: object[]): Program => ({

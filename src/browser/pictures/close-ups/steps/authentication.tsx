@@ -14,6 +14,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  tells: ({ user }) => !user,
   ground: 'server',
   description:
     'The Pod waits at the API server’s first gate. The gate checks the certificate’s signature, copies its name and group, and opens.',

@@ -24,6 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  tells: (_, { kind }) => kind === 'no node',
   ground: 'scheduler',
   description:
     'The scheduler adds the Pod to a node in its own list. Then a binding travels to the API server, which fills in the stored Pod’s nodeName.',

@@ -25,6 +25,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  tells: ({ failure }) => failure !== undefined,
   ground: 'runtime',
   description:
     'A cable hangs between two trays: the node’s network and the Pod’s. The Pod’s end has the address, and a packet travels through the cable.',
@@ -40,16 +41,16 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make a Pod that has an address, although its container isn’t running.',
-      isMet: ({ cable, container, hasPause, packet }) =>
-        cable !== undefined &&
-        container === undefined &&
-        (hasPause || (!!packet && packet.outcome !== 'lost')),
+      isMet: (facts) =>
+        facts.cable !== undefined &&
+        isWithoutContainer(facts) &&
+        (facts.hasPause || (!!facts.packet && facts.packet.outcome !== 'lost')),
       finding: 'The address doesn’t need a container.',
       hint: ({ packet }) => (packet?.outcome === 'lost' ? 'It’s cut off, but nginx still runs.' : undefined),
     },
     {
       text: 'Get an answer from the Pod’s address while its container isn’t running.',
-      isMet: ({ packet, container }) => packet?.outcome === 'answered' && container === undefined,
+      isMet: (facts) => facts.packet?.outcome === 'answered' && isWithoutContainer(facts),
       finding: 'The address works without any container.',
       hint({ packet }) {
         if (packet?.outcome === 'lost') return 'With the link down, nothing gets there.';
@@ -59,3 +60,7 @@ export const closeUp: CloseUp<Facts> = {
     },
   ],
 };
+
+/** kubectl has to agree. For up to a second after an exit, it still says Running. */
+const isWithoutContainer = ({ container, status }: Facts): boolean =>
+  container === undefined && !status.endsWith(' Running');

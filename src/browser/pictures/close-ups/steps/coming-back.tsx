@@ -30,6 +30,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Get three running Pods, although the ReplicaSet asks for two.',
+      needsWorkingPods: true,
       isMet: (facts) => facts.count?.wanted === 2 && remainingIn(facts) >= 3,
       finding: (facts) =>
         hasRelabeled(facts) && (facts.next ?? facts).count?.found.length === 2
@@ -39,13 +40,17 @@ export const closeUp: CloseUp<Facts> = {
         items.filter(isDeleted).length > 1 ? 'Two again. Could a Pod run, but not count?' : undefined,
     },
     {
-      text: 'Make the controller count no Pods, although one is still running.',
+      text: 'Stop the controller while both Pods change, so that it counts none, although one still runs.',
+      needsWorkingPods: true,
       isMet: (facts) => facts.count?.found.length === 0 && hasRelabeled(facts),
       finding: 'The relabeled Pod runs, but doesn’t match the selector.',
       hint(facts) {
-        if (facts.count?.found.length === 0) return 'It finds 0, but no old Pod still runs.';
-        if (facts.wasStopped) return 'One Pod still counts.';
-        return facts.items.some(({ earlier }) => earlier) ? 'It replaced Pod 1 too quickly.' : undefined;
+        if (facts.count?.found.length === 0)
+          return 'It finds 0, but no old Pod still runs. What does the selector look for?';
+        if (facts.wasStopped) return 'One Pod still counts. Which Pods does the controller leave out?';
+        return facts.items.some(({ earlier }) => earlier)
+          ? 'It replaced Pod 1 before Pod 2 changed.'
+          : undefined;
       },
     },
   ],

@@ -19,6 +19,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  tells: (facts, { kind }) => kind === 'ignored' && (facts.isNodeUnknown || facts.isKubeletStopped),
   ground: 'quiet',
   description:
     'The API server stands between a laptop, etcd, the scheduler and a kubelet. Pipes carry copies of the Pod out, and roads carry writes back.',
@@ -34,13 +35,15 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make kubectl say “created” for a Pod that never gets a node.',
-      isMet: ({ stored, bound }) => stored !== undefined && !stored.node && !bound,
+      isMet: ({ stored, bound, foundNoNode, isSchedulerStopped, endsEarly }) =>
+        stored !== undefined && !stored.node && !bound && (foundNoNode || isSchedulerStopped || !endsEarly),
       finding: '“created” only means that it’s stored.',
       hint: ({ bound, startedAt }) =>
         bound && startedAt === undefined ? 'It still got a node. Who picked it?' : undefined,
     },
     {
       text: 'Get nginx running while the scheduler is stopped.',
+      needsWorkingPods: true,
       isMet: ({ isSchedulerStopped, startedAt }) => isSchedulerStopped && startedAt !== undefined,
       finding: 'A kubelet only needs the stored Pod.',
       hint: ({ stored, isSchedulerStopped, isKubeletStopped }) => {

@@ -19,6 +19,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  tells: ({ mistakes }) => mistakes?.length !== 0,
   ground: 'server',
   description:
     'The API server writes its defaults between your lines of the Pod. Then the Pod comes to a gate that checks it for mistakes.',

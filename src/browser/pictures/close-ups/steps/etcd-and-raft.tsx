@@ -20,6 +20,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  tells: ({ answer }) => answer?.error !== undefined,
   ground: 'server',
   description:
     'The Pod lands on the leader’s disk, and crosses to the other members. A timer runs until a majority has it.',

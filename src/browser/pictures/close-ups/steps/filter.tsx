@@ -30,6 +30,7 @@ const onePod: CloseUp<Facts> = {
   settings,
   read,
   stops,
+  tells: (_, { kind }) => kind === 'no node',
   ground: 'scheduler',
   description:
     'A checklist has a column for each node and a row for each plugin. A node is out at its first cross.',

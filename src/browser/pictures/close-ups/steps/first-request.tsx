@@ -2,7 +2,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './first-request/drawing.tsx';
-import { type Facts, failedIn, read, subjects } from './first-request/facts.ts';
+import { type Facts, failedIn, podsReached, read, subjects } from './first-request/facts.ts';
 import { settings } from './first-request/settings.ts';
 import { stops } from './first-request/stops.tsx';
 
@@ -10,8 +10,6 @@ const ports: readonly Option[] = [
   [80, '80'],
   [8080, '8080'],
 ];
-
-const podsReached = ({ requests }: Facts): number => new Set(requests.map(({ address }) => address)).size;
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/first-request.ts',

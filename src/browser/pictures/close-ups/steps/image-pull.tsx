@@ -24,6 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  tells: (_, { kind }) => kind === 'no image',
   ground: 'runtime',
   description:
     'The image’s name grows to its full length. A question goes from the node to the registry, and the image’s layers come back one by one.',
@@ -48,6 +49,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Start nginx without the node sending a single request to a registry.',
+      needsWorkingPods: true,
       isMet: ({ requests, error }) => requests === 0 && !error,
       finding: ({ policy }) => `With ${policy}, the node’s copy is enough.`,
       hint({ requests, policy, error }) {

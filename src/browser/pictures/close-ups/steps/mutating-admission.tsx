@@ -27,6 +27,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   ...onePod,
   ...withTable(onePod, (requests) => ({ limits: judgeLimits(requests) })),
   settings,
+  tells: (facts) => !facts.table && (facts.rejection ?? facts.invalid) !== undefined,
   Controls: () => (
     <>
       <BusyDaySwitch />
@@ -41,6 +42,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   goals: [
     {
       text: 'Get a Pod without a token, but leave automount on.',
+      needsWorkingPods: true,
       isMet: (facts) => !facts.table && hasNoToken(facts) && !podOptsOut(facts),
       finding: (facts) =>
         !facts.table && hadToken(facts)
@@ -64,7 +66,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
 function webhookHint({ lines, rejection }: Facts): string | undefined {
   if (rejection !== undefined) return undefined;
   if (lines.some(({ tokenOf, removed }) => tokenOf && removed))
-    return 'ServiceAccount ran again and put the token back. What would stop it?';
+    return 'ServiceAccount ran again and put the token back. What if it didn’t run at all?';
   const isLate =
     lines.some((line) => line.added > 0 && optsOut(line)) && lines.some(({ tokenOf }) => tokenOf);
   return isLate ? 'Too late: the token is already there.' : undefined;

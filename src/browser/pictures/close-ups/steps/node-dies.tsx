@@ -11,7 +11,8 @@ const failures: readonly Option[] = [
   ['network', 'network'],
   ['kubelet', 'kubelet'],
 ];
-const outages = [30, 120, 180, 240, 360].map((seconds): Option => [seconds, clock(seconds * 1000)]);
+const onClock = (seconds: number): string => clock(seconds * 1000);
+const outages = [30, 120, 180, 240, 360].map((seconds): Option => [seconds, onClock(seconds)]);
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/node-dies.ts',
@@ -26,7 +27,7 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="failure" label="node-1 loses" options={failures} />
-      <Slider setting="downSeconds" label="for" options={outages} />
+      <Slider setting="downSeconds" label="for" options={outages} format={onClock} />
       <Switch setting="isRepaired" label="then repair it" />
     </>
   ),
@@ -45,6 +46,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Get three copies of nginx to run at once, and then get back to two.',
+      needsWorkingPods: true,
       isMet: (facts) =>
         facts.evictedAt !== undefined && hasExtra(facts) && lastIn(facts).running === facts.wanted,
       finding: ({ snapshots }) =>

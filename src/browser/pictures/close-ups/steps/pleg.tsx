@@ -1,4 +1,5 @@
 /** Step 22: a container dies, the kubelet starts another, and the waits double. A probe can have the same effect. */
+import { isPlainExit } from '../../../../explain/questions/pod-failure.ts';
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './pleg/drawing.tsx';
@@ -23,6 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  tells: ({ lives }, failure) => lives.some(({ exit }) => exit) && isPlainExit(failure),
   ground: 'kubelet',
   description:
     'The kubelet puts one container after another into the Pod, and asks containerd about them. Each one that dies falls onto a time axis, where arches show the waits between them.',
@@ -38,7 +40,9 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Let the container finish and stay stopped, without restartPolicy: Never.',
       isMet: (facts) =>
-        exitsByItself(facts) && facts.lives.at(-1)?.exit?.code === 0 && facts.restartPolicy === 'OnFailure',
+        exitsByItself(facts) &&
+        facts.reports.at(-1)?.status === 'Completed' &&
+        facts.restartPolicy === 'OnFailure',
       finding: 'With OnFailure, a container that exits with 0 isn’t restarted.',
       hint({ lives, restartPolicy }) {
         if (restartPolicy === 'Never') return 'That’s Never. Try the other policy.';
@@ -47,15 +51,17 @@ export const closeUp: CloseUp<Facts> = {
       },
     },
     {
-      text: 'Get CrashLoopBackOff with a container that never exits by itself.',
-      isMet: (facts) => !exitsByItself(facts) && facts.lives.some(({ wait }) => wait),
-      finding: ({ lives }) =>
-        lives.some(({ exit }) => exit?.failedProbe)
-          ? 'A failing probe causes restarts, too.'
-          : 'The kubelet itself stopped the container.',
+      text: 'Turn on “liveness”, and get nginx restarted twice before it has ever answered.',
+      isMet: ({ lives, reports }) =>
+        lives.filter(({ exit }) => exit?.failedProbe).length >= 2 &&
+        (reports.at(-1)?.restarts ?? 0) >= 2 &&
+        lives.every(({ answers }) => answers.every(({ works }) => !works)),
+      finding: 'A failing probe causes restarts, even if the app is only slow.',
       hint(facts) {
         if (exitsByItself(facts)) return facts.probe && 'This script exits by itself.';
         if (facts.lives.length > 1) return 'Each restart helps for a while. When wouldn’t it?';
+        if (facts.probe && facts.lives[0]?.answers.every(({ works }) => works))
+          return 'The probe passes. When wouldn’t nginx answer in time?';
         const isSilent = facts.lives[0]?.answers.some(({ works }) => !works);
         return facts.probe || !isSilent ? undefined : 'Nothing ended the container. What could?';
       },

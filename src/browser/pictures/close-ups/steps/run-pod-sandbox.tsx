@@ -14,6 +14,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  tells: ({ previous }, { kind }) => kind === 'exited' && previous !== undefined,
   ground: 'runtime',
   description:
     'The sandbox is a stack of trays, one for each Linux namespace that the Pod shares. pause sleeps in them, and the containers sit next to it.',

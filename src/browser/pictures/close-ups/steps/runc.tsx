@@ -1,4 +1,5 @@
 /** Step 21: one process becomes a container, one system call at a time. */
+import { isPlainExit } from '../../../../explain/questions/pod-failure.ts';
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option } from '../kit/controls.tsx';
 import { Drawing } from './runc/drawing.tsx';
@@ -28,6 +29,8 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  tells: ({ failure, exitCode }, failed) =>
+    failure !== undefined || (exitCode !== undefined && isPlainExit(failed)),
   ground: 'runtime',
   description:
     'A process is put into a glass, its cgroup. The glass stands on the image, in two trays: its own Linux namespaces, and the Pod’s. A list ticks off its limits, view, files and privileges, and then the process becomes nginx.',

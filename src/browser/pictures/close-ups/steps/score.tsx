@@ -30,6 +30,7 @@ const onePod: CloseUp<Facts> = {
   settings,
   read,
   stops,
+  tells: ({ failure }) => failure?.plugin !== undefined,
   ground: 'scheduler',
   description: 'Each plugin throws bricks onto the nodes. The Pod jumps onto the highest stack.',
   Controls: () => (

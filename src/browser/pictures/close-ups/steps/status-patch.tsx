@@ -41,6 +41,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make nginx load slowly, and keep the Pod from being Ready until nginx can answer.',
+      needsWorkingPods: true,
       isMet: isReadyWhenItWorks,
       finding: ({ hasProbe }) =>
         hasProbe ? 'Ready waited for the probe.' : 'Ready waited, even without a readiness probe.',
@@ -49,6 +50,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Make a slow nginx Ready within 6 seconds, but not before it can answer.',
+      needsWorkingPods: true,
       isMet: (facts) => isReadyWhenItWorks(facts) && (facts.readyAt ?? 0) < SOON_MS,
       finding: 'Ready came soon after nginx could answer.',
       hint: (facts) =>

@@ -24,6 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  tells: ({ mountError, isHeard }, { kind }) => mountError !== undefined || !isHeard || kind === 'no image',
   ground: 'kubelet',
   description:
     'On the left is a list of what the kubelet wants, and on the right is what the node has. For each missing thing, a call goes to containerd. A bar shows how long it takes.',
@@ -40,6 +41,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: `Start nginx in less than ${GOAL_MILLIS} ms, on a node that has to download the image.`,
+      needsWorkingPods: true,
       isMet: (facts) => isFast(facts) && facts.hasDownloaded,
       finding: ({ mountedAfter }) =>
         mountedAfter === undefined
@@ -55,6 +57,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Start nginx without the token, but make the kubelet wait for another volume.',
+      needsWorkingPods: true,
       isMet: ({ volumes, mountedAfter }) => mountedAfter !== undefined && !volumes.some(isToken),
       finding: 'The kubelet waits for other volumes, too.',
       hint: ({ volumes }) => (volumes.length === 0 ? 'Is it only the token that’s slow?' : undefined),

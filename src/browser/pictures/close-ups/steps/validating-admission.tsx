@@ -3,7 +3,7 @@ import type { CloseUp } from '../close-up.ts';
 import { BusyDaySwitch, Choice, type Option, Switch, useSettings } from '../kit/controls.tsx';
 import { type WithTable, withTable } from './admission/with-table.tsx';
 import { Drawing } from './validating-admission/drawing.tsx';
-import { type Facts, read } from './validating-admission/facts.ts';
+import { type Facts, isClosed, read } from './validating-admission/facts.ts';
 import { judge } from './validating-admission/goals.ts';
 import { settings } from './validating-admission/settings.ts';
 import { stops } from './validating-admission/stops.tsx';
@@ -29,6 +29,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   ...onePod,
   ...withTable(onePod, judge),
   settings,
+  tells: (facts, { kind }) => kind === 'rejected' && !facts.table && facts.gates.some(isClosed),
   Controls: () => (
     <>
       <BusyDaySwitch off={useSettings()['sendsRisky'] ? 'Two Pods' : 'One Pod'} />

@@ -70,6 +70,11 @@ function answerTo({ asked, create, kubelet }: Facts): ComponentChildren {
           ’s Pod has the Secret.{' '}
         </>
       )}
+      {asked.closest && !kubelet?.isAllowed && (
+        <>
+          <Who of={asked} /> is refused.{' '}
+        </>
+      )}
       {verdictOn(asked)}
       {asked.isAllowed &&
         asked.resource === 'secrets' &&

@@ -12,7 +12,8 @@ export const stopOf = ({ role }: Word): string =>
 /** The name and the image can be the same word, so the image has the color of the runtime that pulls it. */
 export const toneOf = ({ role }: Word): Tone => (role === '--image' ? 'runtime' : 'reader');
 
-export function stops({ words, lines, isSent }: Facts): Stop[] {
+export function stops(facts: Facts): Stop[] {
+  const { words, lines, isSent } = facts;
   const filled = ['Name', 'Image', 'Flags'].flatMap((name): Stop[] => {
     const own = words.filter((word) => stopOf(word) === name);
     const count = own.flatMap(({ paths }) => paths).length;
@@ -31,18 +32,28 @@ export function stops({ words, lines, isSent }: Facts): Stop[] {
     );
     return count === 0 ? [] : [{ name, caption, shows: own, seconds: count > 1 ? 1.8 : 1.2 }];
   });
-  const typed = filled.some(({ name }) => name === 'Flags') ? 'name, image and flags' : 'name and image';
   return [
     { name: 'Typed', caption: 'You type one line, but the API server needs a whole Pod.' },
     { name: 'Template', caption: 'kubectl has a template with blanks.', shows: lines.length, seconds: 1.4 },
     ...filled,
     {
       name: 'Send',
-      caption: isSent
-        ? `kubectl sends its template for a Pod, with your ${typed} filled in.`
-        : 'kubectl filled in its template, but doesn’t send this Pod.',
+      caption: isSent ? sentCaption(facts) : 'kubectl filled in its template, but doesn’t send this Pod.',
       shows: isSent,
       seconds: 1.6,
     },
   ];
+}
+
+/** With more lines, or longer ones, the caption only counts them. */
+const QUOTED_MAX = 40;
+
+function sentCaption({ words, lines }: Facts): string {
+  const flags = words.filter((word) => stopOf(word) === 'Flags' && word.paths.length > 0);
+  if (flags.length === 0) return 'kubectl sends its template for a Pod, with your name and image filled in.';
+  const written = lines.filter(({ path }) => flags.some(({ paths }) => paths.includes(path)));
+  const values = written.map(({ text }) => text.replace(/^[\s-]+/, '')).filter((text) => !text.endsWith(':'));
+  const quoted = values.map((text) => `“${text}”`).join(' and ');
+  const what = values.length <= 2 && quoted.length <= QUOTED_MAX ? quoted : counted(written.length, 'line');
+  return `kubectl sends the Pod, with ${what} from your ${flags.length === 1 ? 'flag' : 'flags'}.`;
 }

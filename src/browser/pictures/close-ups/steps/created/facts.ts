@@ -37,12 +37,17 @@ export interface Facts {
   /** When its first container started. */
   readonly startedAt?: number;
   readonly foundNoNode: boolean;
+  /** The run ends before a scheduler could have picked a node. */
+  readonly endsEarly: boolean;
   /** The Pod names a node that the cluster doesn't have. */
   readonly isNodeUnknown: boolean;
   readonly isDeleted: boolean;
   readonly isSchedulerStopped: boolean;
   readonly isKubeletStopped: boolean;
 }
+
+/** A scheduler that's running needs far less time than this. */
+const SCHEDULING_US = 500_000;
 
 export function read(run: Run, pod: string): Facts | undefined {
   const request = podCreates(run)
@@ -88,6 +93,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     isDeleted: ofKind(run.events, 'etcd.deleted').some(
       ({ id, data }) => id > first.id && data.key === writes[0]?.data.key,
     ),
+    endsEarly: (run.events.at(-1)?.at ?? 0) - response.at < SCHEDULING_US,
     foundNoNode: !bound && ofKind(later, 'cycle.failed').length > 0,
     isSchedulerStopped: !bound && isSchedulerDown(run, response.id),
     // Until the Pod has a node, the picture shows the first node's kubelet.

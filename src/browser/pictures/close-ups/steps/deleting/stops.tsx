@@ -22,7 +22,7 @@ export function stops(facts: Facts): Stop[] {
   const removal: Stop = { name: 'Remove', caption: removalOf(facts), shows: goneAt, seconds: 1.4 };
   if (!stop) return [...start, { name: 'Wait', caption: 'No container gets a signal in this run.' }, removal];
   const left = (killedAt ?? exit?.at ?? facts.endAt) - stop.at;
-  return [
+  const all: Stop[] = [
     ...start,
     {
       name: 'Hook',
@@ -59,8 +59,10 @@ export function stops(facts: Facts): Stop[] {
       shows: exit?.code,
       isMissed: !exit,
     },
-    { ...removal, isMissed: !exit },
+    { ...removal, isMissed: !exit && goneAt === undefined },
   ];
+  // A forced deletion removes the Pod while its process still runs.
+  return goneAt === undefined ? all : all.filter(({ isMissed }) => !isMissed);
 }
 
 function signalOf({ signal, effect }: Signal): ComponentChildren {
@@ -69,16 +71,19 @@ function signalOf({ signal, effect }: Signal): ComponentChildren {
   return <>containerd sends {name} to the first process.</>;
 }
 
-function removalOf({ goneAt, isConfirmed, finalizers, killedAt, stop, exit }: Facts): string {
+function removalOf({ goneAt, isConfirmed, finalizers, hasPreStop, killedAt, stop, exit }: Facts): string {
   if (goneAt === undefined)
     return finalizers.length > 0
       ? 'The Pod stays, held by a finalizer.'
       : 'No kubelet confirms, so the Pod stays.';
-  if (!isConfirmed) return 'The Pod is removed without its kubelet.';
+  if (!isConfirmed)
+    return `The Pod is removed without its kubelet${stop && !exit ? ', while its process still runs' : ''}.`;
   if (!stop || !exit) return 'The kubelet removes the Pod.';
   if (killedAt === undefined)
     return `${stop.effect === 'handled' ? 'The handler exited' : 'The signal ended it'}, so the Pod is gone after ${secondsOf(goneAt)}.`;
   const left = secondsOf(killedAt - stop.at);
+  if (stop.effect === 'dropped' && hasPreStop)
+    return `preStop took ${secondsOf(stop.at)}. PID 1 ignored ${stop.signal} for ${left}, so containerd killed it.`;
   return stop.effect === 'dropped'
     ? `PID 1 has no ${stop.signal} handler, so containerd waited ${left}, then killed it.`
     : `The handler wasn’t done after ${left}, so containerd killed it.`;

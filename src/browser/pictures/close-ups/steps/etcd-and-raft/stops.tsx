@@ -18,6 +18,9 @@ export function stopOf({ name, isStopped, isCutOff }: Member, { leader }: Facts)
   return name === leader ? 'Leader' : isStopped || isCutOff ? 'Back' : 'Copy';
 }
 
+const shareOf = ({ majority, members }: Facts): string =>
+  `${majority} of ${counted(members.filter(({ isLearner }) => !isLearner).length, 'disk')}`;
+
 export function stops(facts: Facts): TimedStop[] {
   const { pod, members, majority, leader, isStuckInRead, storedAt, answer } = facts;
   const savedAt = (stop: string): number[] =>
@@ -25,7 +28,6 @@ export function stops(facts: Facts): TimedStop[] {
   const [written = 0] = savedAt('Leader');
   const copied = Math.min(Math.max(written, ...savedAt('Copy')), storedAt ?? Number.POSITIVE_INFINITY);
   const late = members.find((member) => stopOf(member, facts) === 'Back' && member.savedAt !== undefined);
-  const share = `${majority} of ${counted(members.filter(({ isLearner }) => !isLearner).length, 'disk')}`;
   const isLost = members.some(({ hasLostIt }) => hasLostIt);
 
   const later: (TimedStop | false | undefined)[] = [
@@ -42,7 +44,7 @@ export function stops(facts: Facts): TimedStop[] {
       caption: (
         <>
           {pod} is on {copiesOf(facts).length > majority && 'at least '}
-          {share}, so <Name tone="good">it’s stored</Name>
+          {shareOf(facts)}, so <Name tone="good">it’s stored</Name>
           {answer?.error && ' after all, despite the error'}.
         </>
       ),
@@ -84,7 +86,7 @@ function answerCaption(facts: Facts, { at, error }: NonNullable<Facts['answer']>
   const time = unbrokenTime(at);
   if (!error)
     return at < HANG_MICROS
-      ? `A majority has saved ${facts.pod}, so the API server gets its answer after ${time}.`
+      ? `${facts.pod} is on a majority, ${shareOf(facts)}, so the API server gets its answer after ${time}.`
       : `The request waited ${time} for a majority, and now it succeeds.`;
   const givesUp = <Name tone="bad">gives up</Name>;
   const disks = copiesOf(facts).filter(({ savedAt = 0 }) => savedAt <= at).length;

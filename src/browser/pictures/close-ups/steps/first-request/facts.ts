@@ -41,6 +41,8 @@ export interface Facts {
   readonly backends: readonly Backend[];
   /** The client's latest requests, in order. */
   readonly requests: readonly Request[];
+  /** It sent more before those. */
+  readonly hasEarlier: boolean;
   /** Every one of them reached a rule with an endpoint, and then timed out. */
   readonly areDropped: boolean;
   /** False if the requests went to a port that the Service doesn't have. */
@@ -89,9 +91,8 @@ export function read(run: Run, subject: string): Facts | undefined {
     (sync) => JSON.stringify(endpointsIn(sync)) !== JSON.stringify(endpoints),
   );
   const since = syncs[outdated + 1]?.at ?? 0;
-  const requests = traffic
-    .filter((each) => each.sentAt >= since && each.client === last?.client && each.port === last?.port)
-    .slice(-REQUESTS_MAX);
+  const sent = traffic.filter((each) => each.client === last?.client && each.port === last?.port);
+  const requests = sent.filter(({ sentAt }) => sentAt >= since).slice(-REQUESTS_MAX);
 
   return {
     service: nameOf(keyOf(service)),
@@ -115,11 +116,15 @@ export function read(run: Run, subject: string): Facts | undefined {
       address: endpoint?.address,
       isAnswered: outcome === 'answered',
     })),
+    hasEarlier: sent.length > requests.length,
     areDropped:
       requests.length > 0 && requests.every(({ endpoint, outcome }) => endpoint && outcome === 'timed out'),
     hasRule: requests.every((each) => each.service !== undefined),
   };
 }
+
+export const podsReached = ({ requests }: Facts): number =>
+  new Set(requests.map(({ address }) => address)).size;
 
 export const failedIn = ({ requests }: Facts): number =>
   requests.filter(({ isAnswered }) => !isAnswered).length;

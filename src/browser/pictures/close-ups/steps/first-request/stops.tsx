@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, failedIn } from './facts.ts';
+import { type Facts, failedIn, podsReached } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { service, selector, askedFor, unknownName, node, backends, requests, port } = facts;
@@ -89,20 +89,25 @@ function deliveryOf({ hasRule, port, areDropped, requests: [first] }: Facts): st
 }
 
 function summaryOf(facts: Facts): ComponentChildren {
-  const { requests, areDropped } = facts;
-  const failed = failedIn(facts);
+  const { requests, hasEarlier, areDropped } = facts;
+  const [failed, pods] = [failedIn(facts), podsReached(facts)];
   if (areDropped || !requests[0]?.address) return deliveryOf(facts);
   if (failed === 0)
     return (
       <>
-        <Name tone="good">A Pod answers.</Name> Rules on the client’s node swap in its address.
+        <Name tone="good">
+          {pods === 1 ? 'One Pod answers' : `${pods} Pods share`} the {hasEarlier && 'last '}
+          {requests.length} requests.
+        </Name>{' '}
+        Rules on the client’s node swap in {pods === 1 ? 'its address' : 'their addresses'}.
       </>
     );
   return (
     <>
       The rules pick Pods that don’t answer, so{' '}
       <Name tone="bad">
-        {failed} of {requests.length} requests fail
+        {failed} of {hasEarlier && 'the last '}
+        {requests.length} requests fail
       </Name>
       .
     </>

@@ -19,7 +19,7 @@ const WAY = 98;
 const SHEET = 116;
 
 export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
-  const { pod, mutators, lines, hasSecondRound, rejection, invalid } = facts;
+  const { pod, mutators, lines, hasSecondRound, rejection, invalid, failsLater } = facts;
   const count = mutators.length + 1;
   const [left, right] = width === WIDE ? [8, width - 8] : [2, width - 2];
   const xOf = (stop: number): number => slot(stop - 1, count, left, right);
@@ -91,7 +91,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         <Document bars={POD_BARS} />
       </At>
       <At spot={[width - 34, WAY - 10]} scale={0.8}>
-        <PassOrFail isGood={!invalid} shown={eased(progress('Done'), ARRIVED, 1)} />
+        <PassOrFail isGood={!invalid && !failsLater} shown={eased(progress('Done'), ARRIVED, 1)} />
       </At>
       <At spot={[10, SHEET]}>
         <PodSheet

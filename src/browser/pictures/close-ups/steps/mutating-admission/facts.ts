@@ -7,6 +7,7 @@ import {
   pluginOrder,
 } from '../../../../../engine/apiserver/admission/order.ts';
 import { linesOf } from '../../../../../explain/questions/lines.ts';
+import { podFailureOf } from '../../../../../explain/questions/pod-failure.ts';
 import { createRequestOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { podVersions } from '../../../../../explain/questions/versions.ts';
@@ -40,6 +41,8 @@ export interface Facts {
   readonly rejection?: string;
   /** Why validation rejected the Pod after this step, such as for two containers with one name. */
   readonly invalid?: string;
+  /** The Pod got through this step, and failed later. */
+  readonly failsLater?: true;
 }
 
 /** The Pod is sent, and gets its defaults. Each mutator has a stop from here on, and the second round follows them. */
@@ -104,6 +107,7 @@ export function read(run: Run, pod: string): Facts | undefined {
 
   const { containers = [] } = (versions.at(-1)?.object as Partial<Pod> | undefined)?.spec ?? {};
   const { message = '' } = ofKind(request, 'response.sent')[0]?.data ?? {};
+  const failure = podFailureOf(run);
   return {
     pod: nameOf(pod),
     mutators,
@@ -118,6 +122,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     })),
     ...(isRejected && { rejection: message }),
     ...(ofKind(request, 'object.validated')[0]?.data.causes[0] && { invalid: message }),
+    ...(failure && failure.kind !== 'rejected' && failure.pod === pod && { failsLater: true }),
   };
 }
 

@@ -18,11 +18,14 @@ function captionOf(
 ): ComponentChildren {
   const { name, pods, running, failure } = snapshot.nodes[0];
   const known = snapshots[0].nodes.flatMap((node) => node.pods).map(({ number }) => number);
+  const isLast = snapshot === snapshots.at(-1);
   switch (snapshot.name) {
     case 'Before':
       return 'Each kubelet sends a heartbeat every 10\u00a0seconds.';
     case 'Failure':
-      return `${name} goes silent, so its last report stays.`;
+      return isLast
+        ? `The run ends before the control plane misses ${name}, so its last report stays.`
+        : `${name} goes silent, so its last report stays.`;
     case 'Taint':
       return (
         <>
@@ -31,6 +34,8 @@ function captionOf(
       );
     case 'Wait':
       if (pods.length === 0) return `The API server lists no Pods on ${name}.`;
+      if (isLast && tolerationSeconds !== undefined)
+        return `${name} is NotReady, but the run ends within its Pod’s toleration of ${clock(1000 * tolerationSeconds)}.`;
       return tolerationSeconds === undefined
         ? 'Its Pod tolerates the taint forever.'
         : `Its Pod tolerates the taint for ${tolerationSeconds}\u00a0seconds (${clock(1000 * tolerationSeconds)}).`;
@@ -42,9 +47,10 @@ function captionOf(
       if (!failure) return `A replacement starts after ${clock(evictedAt ?? 0)}.`;
       return running.length > 0
         ? `The Pod runs, but its kubelet can’t report. It’s replaced after ${clock(evictedAt ?? 0)}.`
-        : `Its dead kubelet can’t update the Pod. It’s only replaced after ${clock(evictedAt ?? 0)}.`;
+        : `${name}’s dead kubelet can’t update the Pod. It’s only replaced after ${clock(evictedAt ?? 0)}.`;
     case 'Return':
-      if (evictedAt !== undefined) return `Only now can ${name}’s kubelet remove the old Pod.`;
+      if (evictedAt !== undefined)
+        return `${name} is back after the eviction. Only now can its kubelet remove the old Pod.`;
       return taintedAt === undefined
         ? `${name} is back before the control plane notices.`
         : `${name} is back before the toleration ends, and keeps its Pod.`;

@@ -6,6 +6,8 @@ import { type Facts, hasExited, hasOwnNetwork } from './facts.ts';
 export function stops(facts: Facts): Stop[] {
   const first = facts.previous ?? facts.sandbox;
   const { containers, namespaces } = first;
+  const joiners =
+    containers.length === 1 ? `${containers[0]?.name} joins` : `${containers.length} containers join`;
   return [
     {
       name: 'Request',
@@ -31,7 +33,9 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'Join',
-      caption: `Later, ${containers.length === 1 ? `${containers[0]?.name} joins` : 'the containers join'} the namespaces that containerd’s pause keeps open.`,
+      caption: hasOwnNetwork(first)
+        ? `Later, ${joiners} the namespaces that containerd’s pause keeps open.`
+        : `Later, ${joiners} pause’s namespaces, but the network is the node’s own.`,
       shows: containers.map(({ name }) => name),
       isMissed: containers.length === 0,
       seconds: 1.2,

@@ -15,15 +15,15 @@ const passed: Readonly<Record<Check, string>> = {
 };
 
 const flaws: Readonly<Record<Check, string>> = {
-  dates: 'It has expired',
-  address: 'It’s for other addresses',
-  signature: 'Your CA didn’t sign it',
+  dates: 'The certificate has expired',
+  address: 'The certificate is for other addresses',
+  signature: 'Your CA didn’t sign the certificate',
 };
 
 export function stops({ peer, failed, isUnchecked, hasPod, status }: Facts): Stop[] {
   const cargo = hasPod ? 'Pod' : 'request';
   const answer = isUnchecked
-    ? 'It is, but kubectl didn’t make sure.'
+    ? 'It’s the real API server, but kubectl didn’t make sure.'
     : 'Yes: your CA signed its certificate, and it has the matching key.';
   const last = checks.indexOf(failed ?? 'signature');
   const checked = checks.map((check, index) => ({

@@ -120,6 +120,14 @@ function captionOf(facts: Facts, stop: string, rows: readonly number[]): Compone
         With a node, {pod} is ADDED for one <Name tone="kubelet">kubelet</Name>.
       </>
     );
+  const all = readerOf(facts)?.deliveries ?? [];
+  const got = all.filter(({ type }) => type).length;
+  if (rows.includes(writes.length - 1) && got < all.length && all.every(({ wasAway }) => !wasAway))
+    return (
+      <>
+        {yours} gets {got || 'none'} of {pod}’s {all.length} changes, because of its filter.
+      </>
+    );
   if (stop === phase && isTold)
     return (
       <>

@@ -1,0 +1,55 @@
+/**
+ * What a step says about the reader's edit. The picture's last caption knows the step's question, so if the edit has
+ * changed it, that's the answer. A Pod that has failed is added. Neither needs a second run.
+ */
+import { type ComponentChildren, type FunctionComponent, isValidElement, toChildArray } from 'preact';
+import type { Run } from '../../../explain/questions/run.ts';
+import { failureSentence } from '../../state/change/failure-sentence.ts';
+import { shortenerOf } from '../../state/change/generated-names.ts';
+import { type Answer, clipped, type Part } from '../../state/change/sentence.ts';
+import type { CloseUp } from './close-up.ts';
+import { type Scene, stopsOf } from './scene.ts';
+
+/** Undefined if the picture has nothing new to say, which leaves the answer to the general comparison. */
+export function answerOf(closeUp: CloseUp, book: Scene, scene: Scene, run: Run): Answer | undefined {
+  const shorten = shortenerOf(run.events);
+  const { facts, failure, stopped } = scene;
+  const [caption, books] = [lastCaptionOf(closeUp, scene), lastCaptionOf(closeUp, book)];
+  const isTold = facts !== undefined && failure !== undefined && closeUp.tells?.(facts, failure);
+  const failed = failure && !isTold ? failureSentence(failure, shorten) : [];
+  if (facts === undefined) {
+    const sentence = failed.length === 0 && stopped ? [clipped(shorten(stopped))] : failed;
+    return sentence.length > 0 ? { sentence, without: [books] } : undefined;
+  }
+  // If the book's picture passes through this caption, the run has only ended sooner.
+  const isOld = stopsOf(closeUp, book).some((stop) => saysTheSame(caption, textOf(stop.caption)));
+  if (isOld) return failed.length > 0 ? { sentence: failed } : undefined;
+  const added: readonly Part[] = failed.length > 0 ? [' ', ...failed] : [];
+  return { sentence: [shorten(caption), ...added], without: [books] };
+}
+
+export const lastCaptionOf = (closeUp: CloseUp, scene: Scene): string =>
+  textOf(stopsOf(closeUp, scene).findLast(({ isMissed }) => !isMissed)?.caption);
+
+const textOf = (caption: ComponentChildren): string =>
+  toChildArray(caption)
+    .map((part) => {
+      if (!isValidElement(part)) return part;
+      const { type, props } = part;
+      // A caption's components are plain functions, without hooks.
+      return textOf(typeof type === 'string' ? props.children : (type as FunctionComponent)(props));
+    })
+    .join('');
+
+/** Any edit moves a run's times a little. A longer request, for example, takes longer to send. */
+const NOISE = 0.05;
+
+function saysTheSame(caption: string, other: string): boolean {
+  // Every second piece is a time.
+  const [pieces = [], others = []] = [caption, other].map((text) => text.split(/([\d.]+)\sms\b/));
+  const isClose = (a: number, b: number): boolean => Math.abs(a - b) <= Math.max(1, NOISE * b);
+  return (
+    pieces.length === others.length &&
+    pieces.every((piece, at) => (at % 2 ? isClose(Number(piece), Number(others[at])) : piece === others[at]))
+  );
+}

@@ -1,0 +1,59 @@
+/** Says that a Pod has failed, and why. */
+import type { PodFailure } from '../../../explain/questions/pod-failure.ts';
+import { nameOf } from '../../../explain/questions/run.ts';
+import { answerWords } from '../../base/words/answer-words.ts';
+import { refusalsInWords } from '../../base/words/refusal-words.ts';
+import { podWords } from './generated-names.ts';
+import { clipped, type Part } from './sentence.ts';
+
+/** @param shorten takes the endings off generated names */
+export function failureSentence(failure: PodFailure, shorten: (text: string) => string): readonly Part[] {
+  if (failure.kind === 'rejected') {
+    const words = answerWords(failure.status, failure.message, { verb: 'create', resource: 'pods' });
+    return [{ mark: shorten(words) }, '.'];
+  }
+  const name = podWords(shorten(nameOf(failure.pod))).replace(/^a Pod /, 'A Pod ');
+  const because = (words = failure.message ?? failure.reason): string =>
+    words ? `: ${clipped(shorten(words))}` : '.';
+  switch (failure.kind) {
+    case 'no node':
+      return [`${name} gets `, { mark: 'no node' }, because(refusalsInWords(failure.refusals) || undefined)];
+    case 'ignored':
+      return failure.node
+        ? [`${name} `, { mark: 'stays Pending' }, `: no kubelet on ${failure.node} has taken it.`]
+        : [
+            `${name} gets `,
+            { mark: 'no node' },
+            `: no scheduler called ${failure.scheduler} has looked at it.`,
+          ];
+    case 'no image':
+      return [
+        `${name} `,
+        { mark: 'can’t start' },
+        `: its node can’t get the image ${failure.image} (${failure.reason}).`,
+      ];
+    case 'stuck':
+      return [`${name} `, { mark: 'can’t start' }, because(failure.message && causeIn(failure.message))];
+    case 'ended':
+      return [`${name} has `, { mark: 'failed' }, because()];
+    case 'exited': {
+      const { pod, container, exitCode, reason, restarts, isReported } = failure;
+      const who = container === nameOf(pod) ? name : `The container ${container}`;
+      if (reason === 'OOMKilled') return [`${who} `, { mark: 'runs out of memory' }, ', and is killed.'];
+      const next = restarts ? ', so the kubelet has to restart it.' : '.';
+      return [
+        `${who} `,
+        { mark: `exits with code ${exitCode}` },
+        isReported ? next : ', which kubectl doesn’t show yet.',
+      ];
+    }
+  }
+}
+
+/** An error has its cause at the end, after each layer that passed it on. Some add the Pod's UID in parentheses. */
+const causeIn = (message: string): string =>
+  message
+    .replace(/ \(pod: .*/s, '')
+    .split(': ')
+    .slice(-2)
+    .join(': ');

@@ -1,0 +1,104 @@
+/** What a step's card says about an edit of the reader's own, as soon as typing pauses. */
+import { expect, test } from 'vitest';
+import { answerOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { sceneOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { play, programOf, runText } from './play.ts';
+
+type Edit = readonly [from: string | RegExp, to: string];
+
+async function answerTo(step: string, edit: Edit): Promise<string | undefined> {
+  const { closeUp }: { closeUp: CloseUp } = await import(
+    `../../../../src/browser/pictures/close-ups/steps/${step}.tsx`
+  );
+  const run = await runText(code({}, edit)(programOf(closeUp), closeUp.settings));
+  const answer = answerOf(closeUp, (await play(closeUp)).scene, sceneOf(closeUp, run), run);
+  return answer?.sentence
+    .map((part) => (typeof part === 'string' ? part : part.mark))
+    .join('')
+    .replaceAll('\u00a0', ' ');
+}
+
+const webhook = (line: string): Edit => [/metadata.labels = .*/, line];
+const container = (line: string): Edit => [/^( +)image: nginx$/m, `      image: nginx\n      ${line}`];
+const goldDisk = webhook("spec.nodeSelector = { disk: 'gold' };");
+
+test.each<[string, Edit, string]>([
+  [
+    'rollout',
+    ['image: nginx', 'image: nginx\n        lifecycle: { preStop: { sleep: { seconds: 5 } } }'],
+    'No request is lost: each Pod listened while it had a rule.',
+  ],
+  [
+    'deleting',
+    ['- sleep 1h', "- trap 'sleep 40; exit 0' TERM; sleep 1h"],
+    'The handler wasn’t done after 30 s, so containerd killed it.',
+  ],
+  [
+    'deleting',
+    ['delete -f', 'delete --force -f'],
+    'The Pod is removed without its kubelet, while its process still runs.',
+  ],
+  [
+    'node-dies',
+    ["'6m'", "'2m'"],
+    'node-1 is NotReady, but the run ends within its Pod’s toleration of 5:00.',
+  ],
+  ['image-pull', ['--image nginx', '--image nginx:nope'], 'containerd asks docker.io, and the pull fails.'],
+  [
+    'command-line',
+    ['--image nginx', '--image nginx --port 80'],
+    'kubectl sends the Pod, with “containerPort: 80” from your flag.',
+  ],
+])('%s: a changed caption is the whole answer (%#)', async (step, edit, answer) => {
+  expect(await answerTo(step, edit)).toBe(answer);
+});
+
+test.each<[string, Edit, string]>([
+  [
+    'mutating-admission',
+    goldDisk,
+    "disk=gold. nginx gets no node: 3 nodes didn't match Pod's node affinity/selector",
+  ],
+  [
+    'mutating-admission',
+    webhook("spec.containers[0].image = 'nginx:nope';"),
+    'can’t get the image nginx:nope',
+  ],
+  ['mutating-admission', webhook("spec.schedulerName = 'mine';"), 'no scheduler called mine'],
+  [
+    'mutating-admission',
+    webhook('spec.securityContext = { runAsNonRoot: true };'),
+    'start: container has runAsNonRoot and image will run as root.',
+  ],
+  ['authentication', ['O=system:masters', 'O=devs'], "You aren't allowed to create Pods."],
+  ['create-container', container('command: [nope]'), '"nope": executable file not found in $PATH.'],
+  ['runc', container('resources: { limits: { memory: 1Mi } }'), 'OOM-killed'],
+  [
+    'image-pull',
+    ['--image nginx', '--image busybox'],
+    'nginx exits with code 0, which kubectl doesn’t show yet.',
+  ],
+  ['coming-back', ['--image nginx', '--image nope'], 'A Pod of web can’t start'],
+])('%s: a failed Pod is added, with the reason (%#)', async (step, edit, words) => {
+  expect(await answerTo(step, edit)).toContain(words);
+});
+
+test.each<[string, Edit]>([
+  // The start takes a millisecond longer.
+  ['sync-pod', container(`env: [{ name: A, value: ${'b'.repeat(2000)} }]`)],
+  // The picture only ends at an earlier stop.
+  ['cni-add', ['-sSI 10.244.1.2', '-m 1 10.244.1.9']],
+  // A container that dies with its machine hasn't failed.
+  ['node-dies', ['--replicas 2', '--replicas 4']],
+])('%s: the picture leaves this edit to the comparison', async (step, edit) => {
+  expect(await answerTo(step, edit)).toBeUndefined();
+});
+
+test('step 7 has no tick for a Pod that fails later', async () => {
+  const [book, failed] = [await play(mutating), await play(mutating, code({}, goldDisk))];
+  const ticksIn = ({ html }: typeof book): number => html.split('<g data-tone="good"').length - 1;
+  expect([ticksIn(book), ticksIn(failed)]).toEqual([2, 0]);
+});
