@@ -109,6 +109,8 @@ export interface ApiServerEvents {
     readonly expression?: string;
     /** The fields that this expression read. Without one, it's the fields that the whole policy read. */
     readonly reads?: readonly FieldRead[];
+    /** If it objected or changed the object, the fields that its match conditions read. */
+    readonly conditionReads?: readonly FieldRead[];
     /** It read more fields than `reads` can hold. */
     readonly hasMoreReads?: true;
     /** The operation of a mutating policy's JSON patch that couldn't be applied. */

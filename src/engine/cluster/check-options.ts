@@ -108,6 +108,9 @@ const clusterOptions = options<ClusterOptions>({
     validating: hooks,
     plugins: listOf(spelledRight(['handles', 'admit', 'validate'])),
     disabled: strings,
+    podSecurity: shape('privileged, baseline or restricted', (level) =>
+      /^(?:privileged|baseline|restricted)$/.test(`${level}`),
+    ),
     servers: listOf(object),
   }),
   controllers: listOf(

@@ -21,9 +21,11 @@ export interface Group {
   readonly result: Result;
   /** Its requests, in the order in which they were sent. */
   readonly titles: readonly string[];
+  /** The same requests, by the guesses that their result rests on. Each guess is worded to follow "unless". */
+  readonly cases: readonly { readonly unless: readonly string[]; readonly titles: readonly string[] }[];
 }
 
-export interface Outcome {
+export interface Tally {
   /** Each request is in one group, and no group is empty. */
   readonly groups: readonly Group[];
   /** The reader has one rule, and nothing else objected to a request or changed it. */
@@ -31,15 +33,30 @@ export interface Outcome {
   readonly canMutate: boolean;
 }
 
+/** A result is certain if one rule gave it without a guess. */
+function unlessOf({ result, verdicts }: Admission): string[] {
+  const all = verdicts.filter((each) => each.result === result).map(({ guesses = [] }) => guesses);
+  return all.every(({ length }) => length > 0) ? (all[0] ?? []).map(({ unless }) => unless) : [];
+}
+
 /** @param requests by their titles */
 export function outcomeOf(
   requests: ReadonlyMap<string, Admission>,
   rules: EventData['trial.started']['rules'],
-): Outcome {
+): Tally {
   const rows = [...requests].map(([title, admission]) => ({ title, decided: deciding(admission) }));
   const groups = ORDER.flatMap((result): Group[] => {
     const own = rows.filter(({ decided }) => decided.result === result);
-    return own.length > 0 ? [{ result, titles: own.map(({ title }) => title) }] : [];
+    const cases = new Map<string, { unless: string[]; titles: string[] }>();
+    for (const { title, decided } of own) {
+      const unless = unlessOf(decided);
+      const known = cases.get(`${unless}`) ?? { unless, titles: [] };
+      known.titles.push(title);
+      cases.set(`${unless}`, known);
+    }
+    return own.length > 0
+      ? [{ result, titles: own.map(({ title }) => title), cases: [...cases.values()] }]
+      : [];
   });
   const hasActed = ({ result }: { result: Result }): boolean =>
     result === 'changed' || isObjection({ result });

@@ -17,6 +17,12 @@ export interface PolicyFile {
 
 const isRule = (object: KubeObject): object is Rule => /AdmissionPolicy(?:Binding)?$/.test(object.kind);
 
+const keyOf = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.name}`;
+
+/** The key of a binding's policy, or a policy's own. */
+const policyKeyOf = ({ kind, metadata, spec }: Rule): string =>
+  `${kind.replace('Binding', '')} ${spec.policyName ?? metadata.name}`;
+
 /** Undefined if the run created no policy. */
 export function policyFileOf(run: Run): PolicyFile | undefined {
   const stored = writeRequestsOf(run)
@@ -30,11 +36,20 @@ export function policyFileOf(run: Run): PolicyFile | undefined {
       } as KubeObject;
       return { object, purpose: write.mark?.data.purpose };
     });
-  const rules = stored.map(({ object }) => object).filter(isRule);
+  const all = stored.map(({ object }) => object).filter(isRule);
+  // A binding does nothing without its policy.
+  const rules = all.filter((rule) => all.some((each) => keyOf(each) === policyKeyOf(rule)));
   if (rules.length === 0) return undefined;
-  const kept = stored.filter(
-    ({ object, purpose }) => purpose === 'policy' || isRule(object) || isParam(object, rules),
+  const noted = ofKind(run.events, 'manifest.noted').map(({ data }) => data);
+  const versions = new Map(
+    noted.flatMap(({ pasted }) => (pasted ? [[`${pasted.kind} ${pasted.name}`, pasted.apiVersion]] : [])),
   );
+  const kept = stored.flatMap(({ object, purpose }): KubeObject[] => {
+    if (!isRule(object)) return purpose === 'policy' || isParam(object, rules) ? [object] : [];
+    // The reader's cluster may not serve v1 yet. A binding that we added goes with its policy.
+    const apiVersion = versions.get(purpose === 'assumed' ? policyKeyOf(object) : keyOf(object));
+    return rules.includes(object) ? [{ ...object, apiVersion: apiVersion ?? object.apiVersion }] : [];
+  });
   // With these in it, deleting the file's objects would delete a real namespace or definition, and all that's in it.
   const lacking = stored
     .filter(
@@ -49,13 +64,11 @@ export function policyFileOf(run: Run): PolicyFile | undefined {
     lacking.length > 0
       ? `The file leaves out what we assumed about your cluster: ${[...new Set(lacking)].join(', ')}.`
       : '';
-  const notes = ofKind(run.events, 'manifest.noted').flatMap(({ data }) =>
-    data.isWarning ? [] : data.message,
-  );
+  const notes = noted.flatMap(({ message, isWarning, pasted }) => (isWarning || pasted ? [] : message));
   const comments = [...notes, warning]
     .filter(Boolean)
     .map((note) => `# ${note.replace(/[\s\p{Cc}]+/gu, ' ')}\n`);
-  return { text: comments.join('') + kept.map(({ object }) => toYaml(object)).join('---\n'), warning };
+  return { text: comments.join('') + kept.map((object) => toYaml(object)).join('---\n'), warning };
 }
 
 const isParam = ({ kind, metadata }: KubeObject, rules: readonly Rule[]): boolean =>

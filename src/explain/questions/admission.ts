@@ -1,5 +1,6 @@
 /** What admission did with each of the reader's requests, for any kind of object, and with what controllers then sent. */
 import type { EventData, KubeObject, TraceEvent } from '#engine';
+import { withGuesses } from './admission-guesses.ts';
 import { OTHER_WEBHOOK } from './calls.ts';
 import { isOwn, type Request, requestsOf } from './requests.ts';
 import {
@@ -12,7 +13,6 @@ import {
   resultOf,
   verdictsIn,
   weightOf,
-  withGuesses,
 } from './rule-verdicts.ts';
 import { causesOf, ofKind, type Run } from './run.ts';
 

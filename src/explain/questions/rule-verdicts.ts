@@ -28,6 +28,8 @@ export interface RuleVerdict extends Pick<Evaluation, 'expression' | 'reads' | '
   readonly reason?: string | undefined;
   /** For `depends`, what was guessed. */
   readonly about?: string;
+  /** For any other result, the guesses that it rests on. */
+  readonly guesses?: readonly EventData['admission.guessed'][];
 }
 
 export const API_SERVER = 'the API server';
@@ -44,41 +46,16 @@ export const resultOf = ([first]: readonly RuleVerdict[]): Result =>
   first && !isAside(first) ? first.result : 'not matched';
 
 /** The API server's own warnings, such as one about a deprecated API, are shown. They don't change the result. */
-const isAside = ({ by, result }: RuleVerdict): boolean => by === API_SERVER && result === 'warned';
+export const isAside = ({ by, result }: RuleVerdict): boolean => by === API_SERVER && result === 'warned';
 
 /** If two verdicts have the same result, the reader's policy or webhook comes before a built-in plugin. */
-const byWeight = (verdicts: readonly RuleVerdict[]): RuleVerdict[] =>
+export const byWeight = (verdicts: readonly RuleVerdict[]): RuleVerdict[] =>
   verdicts.toSorted(
     (a, b) =>
       Number(isAside(a)) - Number(isAside(b)) ||
       weightOf(b) - weightOf(a) ||
       Number(isRules(b)) - Number(isRules(a)),
   );
-
-/** A pass or an error that rests on a guess becomes `depends`. A denial or a warning stays as it is. */
-export function withGuesses(
-  verdicts: readonly RuleVerdict[],
-  guesses: readonly EventData['admission.guessed'][],
-): RuleVerdict[] {
-  if (verdicts[0]?.result === 'not tested') return [...verdicts];
-  const isReplaced = ({ by, result }: RuleVerdict): boolean =>
-    guesses.some(
-      ({ rule, outcome }) =>
-        rule === by &&
-        (outcome === 'missing' ? result === 'failed' || result === 'ignored' : !isNotable({ result })),
-    );
-  const kept = verdicts.filter((verdict) => !isReplaced(verdict));
-  const refusals = kept.filter(isRefusal);
-  const added = guesses
-    // If the request was rejected, a guess only matters if the rule that rejected it read that guess.
-    .filter(({ rule, outcome }) => refusals.every(({ by }) => by === rule && outcome === 'objected'))
-    .filter((guess, at, all) => at === all.findIndex(({ about }) => about === guess.about))
-    .map(({ rule, about, advice }): RuleVerdict => {
-      const { reads = [] } = verdicts.find((each) => each.by === rule && isReplaced(each)) ?? {};
-      return { result: 'depends', by: rule, about, message: advice, reads };
-    });
-  return added.length > 0 ? byWeight([...kept, ...added]) : [...verdicts];
-}
 
 /** Whether one of the reader's rules said this, and not a part of Kubernetes. */
 export const isRules = ({ by }: Pick<RuleVerdict, 'by'>): boolean =>
@@ -113,7 +90,14 @@ export function ordered(
 export function verdictsIn({ kind, data }: TraceEvent): RuleVerdict[] {
   switch (kind) {
     case 'policy.evaluated': {
-      const { request: _request, object: _object, warnings: _warnings, policy, ...verdict } = data;
+      const {
+        request: _request,
+        object: _object,
+        warnings: _warnings,
+        conditionReads: _reads,
+        policy,
+        ...verdict
+      } = data;
       return [{ ...verdict, by: policy }];
     }
     case 'admission.skipped':

@@ -84,7 +84,7 @@ function placeInView(
 
 const policyHint = (code: string): string | undefined =>
   /^kind: \w+AdmissionPolicy/m.test(splitFiles(code).first)
-    ? 'This tab takes TypeScript. To try a policy, paste it into `policy.yaml` on the workbench “Validate”.'
+    ? 'This tab takes TypeScript. To try a policy, paste it into `policy.yaml` on the workbench “Mutate” or “Validate”.'
     : undefined;
 
 /** In a filter, the NaN causes no error, so this looks at the code instead of the run. */

@@ -7,6 +7,7 @@ import { checkDisabled, checkHooks, checkPlugins } from './check-options.ts';
 import type { MutatingHook, MutatingWebhook, ValidatingHook, ValidatingWebhook } from './hooks.ts';
 import { type Chain, isPlace, type Link } from './links.ts';
 import { isBuiltInPlugin, pluginOrder, VALIDATING_WEBHOOKS } from './order.ts';
+import { podSecurity } from './plugins/pod-security.ts';
 import { plugins as builtInPlugins } from './plugins/registry.ts';
 import type { WebhookServer } from './webhook-server.ts';
 import { Webhooks } from './webhooks.ts';
@@ -19,6 +20,8 @@ export interface AdmissionOptions {
   readonly plugins?: readonly AdmissionPlugin[];
   /** The names of built-in plugins to switch off. Same as kube-apiserver's `--disable-admission-plugins`. */
   readonly disabled?: readonly string[];
+  /** The level that PodSecurity enforces in each namespace that doesn't set its own. The default is `privileged`. */
+  readonly podSecurity?: 'privileged' | 'baseline' | 'restricted';
   /** The servers for the webhooks in MutatingWebhookConfigurations and ValidatingWebhookConfigurations. */
   readonly servers?: readonly WebhookServer[];
 }
@@ -29,8 +32,9 @@ export function createAdmissionChain(options: AdmissionOptions = {}): AdmissionC
   checkHooks('validating', validating);
   checkPlugins(plugins);
   checkDisabled(disabled);
+  const enforce = { level: options.podSecurity ?? 'privileged', version: 'latest' };
   const chain: Chain = {
-    links: linksInOrder(plugins),
+    links: linksInOrder([podSecurity({ defaults: { enforce } }), ...plugins]),
     readers: new Set(plugins),
     isDisabled: (link) => disabled.includes(typeof link === 'string' ? link : link.name),
   };

@@ -18,6 +18,11 @@ import { CallFailed, callReaderCode, TIMEOUT_SECONDS_DEFAULT, type Webhook } fro
 type HookFunction = MutatingHook<KubeObject> | ValidatingHook<KubeObject>;
 export type AnyHook = HookFunction | MutatingWebhook | ValidatingWebhook;
 
+/** A trial of the reader's rules sets this, to see what a hook reads. */
+export interface WatchedContext extends AdmissionContext {
+  watchReview?: (hook: string, review: AdmissionRequest<KubeObject>) => AdmissionRequest<KubeObject>;
+}
+
 export function webhookOf(hook: AnyHook, mutates: boolean): Webhook {
   const { name, rules, failurePolicy, namespaceSelector, objectSelector, sideEffects } = hook;
   const { timeoutSeconds = TIMEOUT_SECONDS_DEFAULT, reinvocationPolicy } = hook as MutatingWebhook;
@@ -42,9 +47,10 @@ async function call(
   hook: HookFunction,
   timeoutSeconds: number,
   review: AdmissionRequest<KubeObject>,
-  { server: { sim } }: AdmissionContext,
+  { server: { sim }, watchReview }: WatchedContext,
 ): Promise<ReviewResponse> {
-  const outcome = await callReaderCode<unknown>(sim, hook.name, timeoutSeconds, () => hook.review(review));
+  const request = watchReview?.(hook.name, review) ?? review;
+  const outcome = await callReaderCode<unknown>(sim, hook.name, timeoutSeconds, () => hook.review(request));
   if (!outcome) {
     const url = `https://${hook.name}/?timeout=${timeoutSeconds}s`;
     throw new CallFailed(`failed to call webhook: Post "${url}": context deadline exceeded`);

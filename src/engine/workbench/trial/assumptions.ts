@@ -3,6 +3,7 @@ import type { LabelSelector } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelSelector } from '../../api/selectors.ts';
 import { resourceTypes } from '../../kubectl/resource/resources.ts';
+import { isDefault } from './default-classes.ts';
 import type { Guesses } from './guesses.ts';
 import type { Manifest } from './manifest-file.ts';
 import { resourceRulesOf, rulesOf } from './rules.ts';
@@ -15,12 +16,14 @@ export class Assumptions {
   readonly #sender: Sender;
   /** All of the file's objects. One may need another that comes later, or that a rule has denied. */
   readonly #manifests: readonly Manifest[];
+  readonly #defaultClasses: readonly Manifest[];
   readonly #guesses: Guesses;
 
   constructor(sender: Sender, manifests: readonly Manifest[], guesses: Guesses) {
     this.#guesses = guesses;
     this.#sender = sender;
     this.#manifests = manifests;
+    this.#defaultClasses = manifests.filter(({ object }) => isDefault(object) && sender.typeOf(object));
   }
 
   /** Throws a FileError if the object can't be sent. */
@@ -35,6 +38,7 @@ export class Assumptions {
       kind: 'Namespace',
       metadata: { name: namespace },
     });
+    for (const each of this.#defaultClasses) await this.#need(each, undefined, each.object);
     const pod = podSpecOf(object);
     if (!pod) return;
     const name = String(pod.serviceAccountName || pod.serviceAccount || 'default');
@@ -45,39 +49,46 @@ export class Assumptions {
     const pods = this.#manifests.flatMap(({ object }) => (object.kind === 'Pod' && podSpecOf(object)) || []);
     const { priorityClassName, runtimeClassName } = pod;
     if (priorityClassName) {
-      const { priority = 0, preemptionPolicy } =
-        pods.find((each) => each.priorityClassName === priorityClassName && each.priority) ?? {};
-      await this.#need(manifest, 'PriorityClass', {
+      const { priority, preemptionPolicy } =
+        pods.find((each) => each.priorityClassName === priorityClassName && each.priority !== undefined) ??
+        {};
+      const isAssumed = await this.#need(manifest, 'PriorityClass', {
         apiVersion: 'scheduling.k8s.io/v1',
         kind: 'PriorityClass',
         metadata: { name: String(priorityClassName) },
-        ...{ value: priority, ...(preemptionPolicy && { preemptionPolicy }) },
+        ...{ value: priority ?? 0, ...(preemptionPolicy && { preemptionPolicy }) },
       });
+      if (isAssumed && priority === undefined) this.#guesses.addClass('PriorityClass', priorityClassName);
     }
     if (runtimeClassName) {
       const { overhead } =
         pods.find((each) => each.runtimeClassName === runtimeClassName && each.overhead) ?? {};
-      await this.#need(manifest, 'RuntimeClass', {
+      const isAssumed = await this.#need(manifest, 'RuntimeClass', {
         apiVersion: 'node.k8s.io/v1',
         kind: 'RuntimeClass',
         metadata: { name: String(runtimeClassName) },
         ...{ handler: 'runc', ...(overhead && { overhead: { podFixed: overhead } }) },
       });
+      if (isAssumed && !overhead) this.#guesses.addClass('RuntimeClass', runtimeClassName);
     }
   }
 
-  /** @param what how the note calls it. Without that, there's no note. */
-  async #need(manifest: Manifest, what: string | undefined, object: KubeObject): Promise<void> {
+  /**
+   * Returns whether it had to make the object up.
+   * @param what how the note calls it. Without that, there's no note.
+   */
+  async #need(manifest: Manifest, what: string | undefined, object: KubeObject): Promise<boolean> {
     const sender = this.#sender;
     const { name, namespace = 'default' } = object.metadata;
-    if (sender.stored({ ...manifest, object })) return;
+    if (sender.stored({ ...manifest, object })) return false;
     const isIt = ({ kind, metadata }: KubeObject): boolean =>
       kind === object.kind &&
       metadata.name === name &&
       (kind !== 'ServiceAccount' || (metadata.namespace || 'default') === namespace);
-    if (await this.#storeFromFile(isIt)) return;
+    if (await this.#storeFromFile(isIt)) return false;
     if (what) await sender.assume(manifest, object, `There's no ${what} ${name}, so we assumed one.`);
     else await sender.store({ ...manifest, object }, 'assumed');
+    return true;
   }
 
   async #storeFromFile(isIt: (object: KubeObject) => boolean): Promise<boolean> {

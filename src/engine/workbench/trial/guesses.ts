@@ -1,30 +1,21 @@
-/**
- * Records when a rule's answer rests on a guess, which is a value that the reader didn't supply. A guess counts if a
- * policy read it, or if it made a selector or a match condition skip the request.
- */
-import type { Namespace } from '../../api/generated/core-v1.ts';
+/** Knows which values are guesses. A guess is a value that the reader didn't supply, and that their cluster may not have. */
+import type { Namespace, Pod } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
-import { matchedBy } from '../../apiserver/admission/policies/bound-policies.ts';
-import type { MatchResources } from '../../apiserver/admission/policies/policy.ts';
-import type { RequestContext } from '../../apiserver/request/request-context.ts';
 import type { FieldRead } from '../../apiserver/trace-events.ts';
-import type {
-  AdmissionAttributes,
-  AdmissionChain,
-  AdmissionContext,
-} from '../../plugin-api/admission/admission.ts';
+import type { AdmissionAttributes } from '../../plugin-api/admission/admission.ts';
 import { perSimulation } from '../../sim/per-simulation.ts';
-import type { EventData } from '../../trace/events.ts';
+import { DefaultClasses } from './default-classes.ts';
+import { NAME_LABEL, onlyLeavesOut } from './left-out-namespaces.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { TrialParts } from './parts.ts';
 import type { Rule } from './rules.ts';
 import type { SendOptions } from './send-options.ts';
 import { createdIn } from './sender.ts';
 import type { Guess } from './trace-events.ts';
+import { podSpecOf } from './workloads.ts';
 
 type Kind = { readonly apiVersion?: string; readonly kind?: string };
 type RoleBinding = KubeObject & { readonly subjects?: readonly Readonly<Record<string, string>>[] };
-type GuessOutcome = EventData['admission.guessed']['outcome'];
 
 /** This outlives a trial, because policy.yaml may supply a namespace for objects.yaml. */
 const factsOf = perSimulation(() => ({
@@ -33,35 +24,38 @@ const factsOf = perSimulation(() => ({
   assumedLabels: new Set<string>(),
   /** Such as `example.com Widget`. */
   assumedDefinitions: new Set<string>(),
+  /** Such as `PriorityClass high`. */
+  assumedClasses: new Set<string>(),
 }));
 
 const kindKey = ({ apiVersion = '', kind }: Kind): string => `${apiVersion.split('/')[0]} ${kind}`;
 
-/** Where the reads of a policy may have gone after they were cut off, by the word that its expressions would have. */
-const PATHS_BY_WORD: readonly (readonly [RegExp, readonly string[]])[] = [
-  [/namespaceObject/, ['namespaceObject', 'metadata', 'labels']],
-  [/userInfo.*username/, ['request', 'userInfo', 'username']],
-  [/userInfo.*groups/, ['request', 'userInfo', 'groups']],
-  [/userInfo.*extra/, ['request', 'userInfo', 'extra']],
-  [/status/, ['oldObject', 'status']],
-  [/object/i, ['object', 'spec']],
-  [/params/, ['params', 'spec']],
-];
+/** The fields of a Pod that admission fills in from each class. */
+const POD_CLASSES = [
+  { kind: 'PriorityClass', nameField: 'priorityClassName', fields: ['priority', 'preemptionPolicy'] },
+  {
+    kind: 'RuntimeClass',
+    nameField: 'runtimeClassName',
+    fields: ['overhead', 'nodeSelector', 'tolerations'],
+  },
+] as const;
 
 export class Guesses {
-  /** The rules to watch. */
-  rules: readonly Rule[] = [];
-  /** One line for each guess that counted. */
-  readonly notes = new Set<string>();
   readonly #parts: TrialParts;
   readonly #given: SendOptions;
+  readonly #defaults: DefaultClasses;
   readonly #facts: ReturnType<typeof factsOf>;
   /** The uids of the objects that have the status that they were pasted with. */
   readonly #withStatus = new Set<string | undefined>();
+  /** For the objects in `default`, by keys such as `Pod web`: whether the reader named that namespace. */
+  readonly #placed = new Map<string, boolean>();
+  #hasUnplacedWorkload = false;
+  readonly #leavesOut = new Map<Rule, boolean>();
 
   constructor(parts: TrialParts, given: SendOptions) {
     this.#parts = parts;
     this.#given = given;
+    this.#defaults = new DefaultClasses(parts);
     this.#facts = factsOf(parts.sim);
     for (const path of createdIn(parts.trace).keys()) {
       const name = /^\/api\/v1\/namespaces\/([^/]+)$/.exec(path)?.[1];
@@ -71,10 +65,15 @@ export class Guesses {
 
   /** What a file has is no longer a guess. */
   settleWith(manifests: readonly Manifest[]): void {
-    const { suppliedNamespaces, assumedDefinitions } = this.#facts;
+    const { suppliedNamespaces, assumedDefinitions, assumedClasses } = this.#facts;
     for (const { object } of manifests) {
       const { spec } = Object(object);
-      if (object.kind === 'Namespace') suppliedNamespaces.add(object.metadata.name ?? '');
+      const { name = '', namespace } = object.metadata;
+      if ((namespace || 'default') === 'default') this.#placed.set(`${object.kind} ${name}`, !!namespace);
+      this.#hasUnplacedWorkload ||= !namespace && podSpecOf(object) !== undefined;
+      this.#defaults.settleWith(object);
+      assumedClasses.delete(`${object.kind} ${name}`);
+      if (object.kind === 'Namespace') suppliedNamespaces.add(name);
       if (object.kind === 'CustomResourceDefinition')
         assumedDefinitions.delete(`${spec?.group} ${spec?.names?.kind}`);
     }
@@ -96,111 +95,118 @@ export class Guesses {
     this.#facts.assumedDefinitions.add(kindKey(kind));
   }
 
-  /** The same chain, which also emits `admission.guessed`. */
-  watched(chain: AdmissionChain): AdmissionChain {
-    const watch =
-      <T>(
-        isValidating: boolean,
-        run: (attributes: AdmissionAttributes, context: AdmissionContext) => Promise<T>,
-      ) =>
-      async (attributes: AdmissionAttributes, context: AdmissionContext): Promise<T> => {
-        const start = this.#parts.trace.events.length;
-        try {
-          return await run(attributes, context);
-        } finally {
-          for (const rule of this.rules)
-            if (rule.isValidating === isValidating) this.#check(rule, start, attributes, context);
-        }
-      };
-    return {
-      ...chain,
-      admit: watch(false, chain.admit.bind(chain)),
-      validate: watch(true, chain.validate.bind(chain)),
-    };
+  addClass(kind: string, name: unknown): void {
+    this.#facts.assumedClasses.add(`${kind} ${name}`);
   }
 
-  /** @param start where the rule's events begin in the trace */
-  #check(rule: Rule, start: number, attributes: AdmissionAttributes, context: AdmissionContext): void {
-    const record = (guess: Guess, outcome: GuessOutcome): void => {
-      context.emit('admission.guessed', { ...guess, rule: rule.name, outcome });
-      if (attributes.resource.resource !== 'events')
-        this.notes.add(`Note: For ${rule.name}, we had to guess ${guess.about}. ${guess.advice}`);
-    };
-    if (this.#isSkippedForLabels(rule, attributes, context))
-      record(labelsGuess(attributes.namespace), 'passed');
-    for (const { kind, data } of this.#parts.trace.events.slice(start)) {
-      if (kind !== 'policy.evaluated' || data.policy !== rule.name) continue;
-      if (data.request !== (context as RequestContext).id) continue;
-      const { result, reads = [], hasMoreReads } = data;
-      const unseen = hasMoreReads ? PATHS_BY_WORD.filter(([word]) => word.test(rule.source)) : [];
-      const outcomes = new Map<string, readonly [Guess, GuessOutcome]>();
-      for (const read of [...reads, ...unseen.map(([, path]): FieldRead => ({ path }))]) {
-        const guess = this.#guessIn(read, rule, attributes);
-        if (!guess || outcomes.get(guess.about)?.[1] === 'missing') continue;
-        const isPass =
-          result === 'allowed' || result === 'not matched' || (result === 'audited' && !data.expression);
-        const isMissing =
-          read.value === undefined && data.message?.endsWith(`no such key: ${read.path.at(-1)}`);
-        outcomes.set(guess.about, [guess, isPass ? 'passed' : isMissing ? 'missing' : 'objected']);
-      }
-      for (const [guess, outcome] of outcomes.values()) record(guess, outcome);
-    }
+  /** Call this for each request. What a controller makes for an object goes wherever that object goes. */
+  see({ namespace, object }: AdmissionAttributes): void {
+    if (!object?.metadata) return;
+    this.#defaults.see(object);
+    if (namespace !== 'default') return;
+    const [owner] = object.metadata.ownerReferences ?? [];
+    const key = `${object.kind} ${object.metadata.name}`;
+    const isPlaced = owner && this.#placed.get(`${owner.kind} ${owner.name}`);
+    if (isPlaced !== undefined && !this.#placed.has(key)) this.#placed.set(key, isPlaced);
   }
 
-  /** Whether the rule would get the request, if only the namespace had other labels than the ones we guessed. */
-  #isSkippedForLabels(
-    { match, bindings }: Rule,
-    attributes: AdmissionAttributes,
-    context: AdmissionContext,
-  ): boolean {
-    const { namespace, resource } = attributes;
-    if (namespace === '' || resource.resource === 'namespaces' || this.hasNamespace(namespace)) return false;
-    const matches = (resources: MatchResources): boolean =>
-      matchedBy(resources, attributes, context) !== undefined;
-    const isKnown = (key: string): boolean => this.#knowsLabel(namespace, key);
-    const mayMatch = (resources: MatchResources): boolean => {
-      const { matchLabels = {}, matchExpressions = [] } = resources.namespaceSelector ?? {};
-      const namespaceSelector = {
-        matchLabels: Object.fromEntries(Object.entries(matchLabels).filter(([key]) => isKnown(key))),
-        matchExpressions: matchExpressions.filter(({ key }) => isKnown(key)),
-      };
-      return matches({ ...resources, namespaceSelector });
-    };
-    // A webhook has no bindings.
-    return (bindings.length > 0 ? bindings : [{}]).some(
-      (binding) => mayMatch(match) && mayMatch(binding) && !(matches(match) && matches(binding)),
-    );
+  /** Whether the request only goes to `default` because the reader's object names no namespace. */
+  lacksNamespace({ namespace, resource, name, object, oldObject }: AdmissionAttributes): boolean {
+    if (namespace !== 'default' || resource.resource === 'namespaces') return false;
+    const [owner] = (object ?? oldObject)?.metadata?.ownerReferences ?? [];
+    const isPlaced =
+      this.#placed.get(`${resource.kind} ${name}`) ?? this.#placed.get(`${owner?.kind} ${owner?.name}`);
+    // A StatefulSet's claims have no owner.
+    return isPlaced === undefined ? this.#hasUnplacedWorkload : !isPlaced;
   }
 
   /** The API server sets the name's label, and a program can set others with kubectl. */
-  #knowsLabel(namespace: string, key: string): boolean {
+  knowsLabel(namespace: string, key: string): boolean {
+    if (this.hasNamespace(namespace)) return true;
     const labels =
       this.#parts.server.lookup<Namespace>('', 'namespaces', '', namespace)?.metadata.labels ?? {};
     return Object.hasOwn(labels, key) && !this.#facts.assumedLabels.has(`${namespace} ${key}`);
   }
 
-  #guessIn(read: FieldRead, rule: Rule, attributes: AdmissionAttributes): Guess | undefined {
-    const { namespace, object, oldObject, user } = attributes;
+  /** That the namespace has no PodSecurity level of its own. */
+  levelGuess(namespace: string): Guess | undefined {
+    const isKnown = this.knowsLabel(namespace, 'pod-security.kubernetes.io/enforce');
+    return isKnown ? undefined : labelsGuess(namespace, 'sets its own level');
+  }
+
+  /** @param reads all that the rule read for this request */
+  guessIn(
+    read: FieldRead,
+    rule: Rule,
+    attributes: AdmissionAttributes,
+    reads: readonly FieldRead[],
+  ): Guess | undefined {
+    const { object, oldObject, user } = attributes;
     const [root, field, inner, key] = read.path.map(String);
+    if (isNamespaceName(root, field, inner, key)) return this.#namespaceGuess(rule, attributes, reads);
     switch (root) {
       case 'namespaceObject':
-        if (this.hasNamespace(namespace) || (inner !== 'labels' && inner !== 'annotations')) return undefined;
-        return inner === 'labels' && key && this.#knowsLabel(namespace, key)
-          ? undefined
-          : labelsGuess(namespace, inner);
+        return inner === 'labels' || inner === 'annotations'
+          ? this.#labelGuess(inner, key, read, attributes)
+          : undefined;
       case 'request':
         return field === 'userInfo' && this.#isReader(user.name) ? this.#userGuess(inner) : undefined;
       case 'authorizer':
         return this.#permissionsGuess(read, attributes);
       case 'params':
         return this.#definitionGuess(read, rule.paramKind);
-      default:
-        if (field !== 'status') return this.#definitionGuess(read, object ?? oldObject);
+      default: {
+        const subject = object ?? oldObject;
+        const ofClass = field === 'spec' && subject && this.#classGuess(subject, inner);
+        if (ofClass || rule.isHook) return ofClass || undefined;
+        if (field !== 'status') return this.#definitionGuess(read, subject);
         // The definition decides whether a new object keeps its status.
         return oldObject
           ? this.#statusGuess(read, oldObject)
           : this.#definitionGuess({ path: read.path }, object);
+      }
     }
+  }
+
+  #namespaceGuess(
+    rule: Rule,
+    attributes: AdmissionAttributes,
+    reads: readonly FieldRead[],
+  ): Guess | undefined {
+    if (!this.lacksNamespace(attributes)) return undefined;
+    const leavesOut = this.#leavesOut.get(rule) ?? onlyLeavesOut(rule);
+    this.#leavesOut.set(rule, leavesOut);
+    const isDefaultInParams = reads.some(
+      ({ path, value }) => path[0] === 'params' && value && /\bdefault\b/.test(`${path.at(-1)} ${value}`),
+    );
+    return leavesOut && !isDefaultInParams ? undefined : NAMESPACE_GUESS;
+  }
+
+  #labelGuess(
+    what: 'labels' | 'annotations',
+    key: string | undefined,
+    { value }: FieldRead,
+    attributes: AdmissionAttributes,
+  ): Guess | undefined {
+    const { namespace } = attributes;
+    if (what === 'labels' && key ? this.knowsLabel(namespace, key) : this.hasNamespace(namespace))
+      return this.lacksNamespace(attributes) ? NAMESPACE_GUESS : undefined;
+    const has = key ? `${value === undefined ? '' : 'another value for '}\`${key}\`` : `other ${what}`;
+    return labelsGuess(namespace, `has ${has}`, what);
+  }
+
+  /** @param field of the object's `spec` */
+  #classGuess(object: DeepReadonly<KubeObject>, field: string | undefined): Guess | undefined {
+    const spec: Pod['spec'] & Record<string, unknown> = Object(Object(object).spec);
+    const ofPod =
+      object.kind === 'Pod' && POD_CLASSES.find(({ fields }) => fields.some((each) => each === field));
+    if (ofPod) {
+      const name = `${ofPod.kind} ${spec[ofPod.nameField]}`;
+      if (!this.#facts.assumedClasses.has(name)) return undefined;
+      const advice = `Paste that ${ofPod.kind} into objects.yaml.`;
+      return { about: `the values of the ${name}`, advice, unless: `the ${name} has other values` };
+    }
+    return this.#defaults.guessIn(object, field);
   }
 
   /** A controller's name and permissions are the same on every cluster. */
@@ -213,12 +219,25 @@ export class Guesses {
     if (field === 'extra')
       return Object.keys(extra).length > 0
         ? undefined
-        : { about: "the user's extra", advice: 'Type it into Extra, as key=value.' };
-    if (field === 'uid') return { about: "the user's uid", advice: 'Try it as that user on a test cluster.' };
+        : {
+            about: "the user's extra",
+            advice: 'Type it into Extra, as key=value.',
+            unless: "the user's extra is different",
+          };
+    if (field === 'uid')
+      return {
+        about: "the user's uid",
+        advice: 'Try it as that user on a test cluster.',
+        unless: 'the user has another uid',
+      };
     if (field !== 'groups') return user ? undefined : USER_GUESS;
     // A service account's groups follow from its name.
     if (groups.length > 0 || user.startsWith('system:serviceaccount:')) return undefined;
-    return { about: "the user's groups", advice: 'Type them into Groups, or system:authenticated for none.' };
+    return {
+      about: "the user's groups",
+      advice: 'Type them into Groups, or system:authenticated for none.',
+      unless: 'the user is in other groups',
+    };
   }
 
   #permissionsGuess(
@@ -234,6 +253,7 @@ export class Guesses {
     return {
       about: `the permissions of ${subjects[0]}`,
       advice: 'Paste their roles and bindings into policy.yaml.',
+      unless: `${subjects[0]} has more permissions`,
     };
   }
 
@@ -256,6 +276,7 @@ export class Guesses {
     return {
       about: `the ${kind}'s status`,
       advice: `Paste it with its status, from kubectl get -o yaml${choice}.`,
+      unless: `the ${kind} has another status`,
     };
   }
 
@@ -266,13 +287,32 @@ export class Guesses {
     return {
       about: `the definition of ${kind.kind}`,
       advice: 'Paste its CustomResourceDefinition into policy.yaml.',
+      unless: `the definition of ${kind.kind} has a default`,
     };
   }
 }
 
-const USER_GUESS: Guess = { about: 'the user', advice: 'Type a name into User.' };
+const isNamespaceName = (...[root, field, inner, key]: (string | undefined)[]): boolean => {
+  if (root === 'namespaceObject') return inner === 'name' || (inner === 'labels' && key === NAME_LABEL);
+  if (root === 'request') return field === 'namespace';
+  return root !== 'params' && field === 'metadata' && inner === 'namespace';
+};
 
-const labelsGuess = (namespace: string, what = 'labels'): Guess => ({
+const USER_GUESS: Guess = {
+  about: 'the user',
+  advice: 'Type a name into User.',
+  unless: 'another user sends it',
+};
+
+export const NAMESPACE_GUESS: Guess = {
+  about: "the object's namespace",
+  advice: 'We sent it to default. Set its metadata.namespace.',
+  unless: 'it goes to another namespace',
+};
+
+/** @param unless what the namespace would have to do, such as "has `exempt`" */
+export const labelsGuess = (namespace: string, unless: string, what = 'labels'): Guess => ({
   about: `the ${what} of the namespace ${namespace}`,
   advice: 'Paste that Namespace into objects.yaml.',
+  unless: `the namespace ${unless}`,
 });

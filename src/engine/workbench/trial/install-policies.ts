@@ -100,10 +100,11 @@ function refusalOf(manifest: Manifest, refusal: string): FileError {
 }
 
 function inVersion1<T extends KubeObject>(sender: Sender, manifest: Manifest<T>): Manifest<T> {
-  const { apiVersion } = manifest.object;
+  const { apiVersion, kind } = manifest.object;
   if (![`${API_VERSION}alpha1`, `${API_VERSION}beta1`].includes(apiVersion)) return manifest;
   const words = `This cluster doesn't serve policies in ${apiVersion.split('/')[1]}, so we read that as v1.`;
-  sender.note(manifest, manifest.lineOf('apiVersion'), words);
+  const pasted = { apiVersion, kind, name: manifestName(manifest.object) };
+  sender.note(manifest, manifest.lineOf('apiVersion'), words, false, pasted);
   return { ...manifest, object: { ...manifest.object, apiVersion: API_VERSION } };
 }
 

@@ -8,8 +8,8 @@ import type {
   PolicyBinding,
   ValidatingAdmissionPolicy,
 } from '../../apiserver/admission/policies/policy.ts';
+import { matchedRequests } from './matched-requests.ts';
 import type { TrialParts } from './parts.ts';
-import { TRIAL_REQUESTS, type TrialRequest } from './send-options.ts';
 import type { TrialRule } from './trace-events.ts';
 
 export interface Rule {
@@ -17,13 +17,13 @@ export interface Rule {
   readonly isValidating: boolean;
   readonly isHook?: boolean;
   readonly match: MatchResources;
-  /** The `matchResources` of a policy's bindings. */
-  readonly bindings: readonly MatchResources[];
+  /** The `matchResources` of a policy's bindings, with their names. */
+  readonly bindings: readonly (MatchResources & { readonly name?: string | undefined })[];
   readonly conditions: readonly string[];
   /** Each of its bindings skips a request for which it finds no params. */
   readonly needsParams?: boolean;
   readonly paramKind?: ParamKind | undefined;
-  /** Its expressions or its code. */
+  /** A policy's `spec` as JSON, or a hook's code. */
   readonly source: string;
 }
 
@@ -37,8 +37,8 @@ export const rulesOf = ({ server, options }: TrialParts): Rule[] =>
         name,
         isValidating,
         match: spec.matchConstraints ?? {},
-        bindings: bindings.flatMap(({ spec }) =>
-          spec.policyName === name ? (spec.matchResources ?? {}) : [],
+        bindings: bindings.flatMap(({ metadata, spec }) =>
+          spec.policyName === name ? { ...spec.matchResources, name: metadata.name } : [],
         ),
         conditions: (spec.matchConditions ?? []).map(({ expression }) => expression),
         needsParams:
@@ -65,7 +65,7 @@ export const resourceRulesOf = (rules: readonly Rule[]): NamedRule[] =>
   rules.flatMap(({ match }) => match.resourceRules ?? []);
 
 export function summaryOf(rule: Rule): TrialRule {
-  const { name, isValidating, match, bindings, conditions, needsParams, source } = rule;
+  const { name, isValidating, isHook = false, match, bindings, conditions, needsParams, source } = rule;
   const ofBindings = bindings.map((each) => limitsOf(each, 'only ').join(', '));
   const limits = [
     ...limitsOf(match, ''),
@@ -76,37 +76,11 @@ export function summaryOf(rule: Rule): TrialRule {
   return {
     name,
     isValidating,
+    isHook,
     waitsFor: limits.filter(Boolean).join(', '),
-    requests: TRIAL_REQUESTS.filter((request) =>
-      resourceRulesOf([rule]).some((each) => names(each, request)),
-    ),
+    ...matchedRequests(match, bindings),
     readsUser: /userInfo|authorizer/.test(source),
   };
-}
-
-const operationOf: Readonly<Record<TrialRequest, string>> = {
-  create: 'CREATE',
-  update: 'UPDATE',
-  delete: 'DELETE',
-  scale: 'UPDATE',
-  exec: 'CONNECT',
-  attach: 'CONNECT',
-  portforward: 'CONNECT',
-  ephemeralcontainers: 'UPDATE',
-  eviction: 'CREATE',
-};
-
-function names({ operations, resources }: NamedRule, request: TrialRequest): boolean {
-  const operation = operationOf[request];
-  const wanted = operation.toLowerCase() === request ? '' : request;
-  return (
-    operations.some((each) => each === '*' || each === operation) &&
-    resources.some((resource) => {
-      const [plural, subresource = ''] = resource.split('/');
-      if (subresource !== '*') return subresource === wanted;
-      return wanted === '' || plural === '*' || (plural === 'pods') === (wanted !== 'scale');
-    })
-  );
 }
 
 function limitsOf(match: MatchResources, prefix: string): string[] {

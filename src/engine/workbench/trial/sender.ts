@@ -15,6 +15,7 @@ import {
   resourcePath,
   resourceTypes,
 } from '../../kubectl/resource/resources.ts';
+import type { EventData } from '../../trace/events.ts';
 import type { Emit, Trace } from '../../trace/trace.ts';
 import { SETUP_USER } from './access.ts';
 import { withoutAssignedField } from './assigned-fields.ts';
@@ -64,11 +65,19 @@ export class Sender {
     this.#own = createdIn(parts.trace);
   }
 
-  note({ file }: Pick<Manifest, 'file'>, line: number, message: string, isWarning = false): void {
+  /** Prints each note once. The trace gets one for each `pasted` object. */
+  note(
+    { file }: Pick<Manifest, 'file'>,
+    line: number,
+    message: string,
+    isWarning = false,
+    pasted?: EventData['manifest.noted']['pasted'],
+  ): void {
     const text = `${isWarning ? `Warning: ${file}, line ${line}` : 'Note'}: ${message}`;
-    if (this.output.includes(text)) return;
-    this.emit('manifest.noted', 9, { file, line, message, isWarning });
-    this.output.push(text);
+    const isNew = !this.output.includes(text);
+    if (isNew || pasted)
+      this.emit('manifest.noted', 9, { file, line, message, isWarning, ...(pasted && { pasted }) });
+    if (isNew) this.output.push(text);
   }
 
   /** Throws a FileError if the cluster doesn't have the kind, or if no path can hold the name. */

@@ -6,10 +6,15 @@ import type { TrialRequest } from './send-options.ts';
 export interface TrialRule {
   readonly name: string;
   readonly isValidating: boolean;
+  readonly isHook: boolean;
   /** Such as `DELETE of pods, in namespaces with env=prod`. */
   readonly waitsFor: string;
   /** The requests of `sendEach` that it names. */
   readonly requests: readonly TrialRequest[];
+  /** The subresources that it names, and that `sendEach` can't send, such as `status`. */
+  readonly otherRequests: readonly string[];
+  /** It matches requests that the cluster's own parts send all the time. */
+  readonly busyWith?: 'pod updates' | 'every resource' | undefined;
   readonly readsUser: boolean;
 }
 
@@ -19,20 +24,24 @@ export interface Guess {
   readonly about: string;
   /** What to paste or type to settle it. */
   readonly advice: string;
+  /** How it could be wrong, such as "the namespace has `exempt`". */
+  readonly unless: string;
 }
 
 export interface TrialEvents {
-  /** A rule read a guess, or a guess made it skip the request. */
+  /** A rule read a guess, or a guess decided whether it ran. */
   'admission.guessed': Guess & {
     readonly request: number;
     readonly rule: string;
-    /** What the rule made of the guess. `missing` is an error, because the guess lacks a field. */
+    readonly isValidating: boolean;
+    /** What the rule made of the guess. A change counts as `objected`. `missing` is an error, because the guess lacks a field. */
     readonly outcome: 'passed' | 'objected' | 'missing';
   };
   /** The rules are in place, and a file's objects are sent next. */
   'trial.started': {
     readonly file: string;
     readonly wanted: 'policies' | 'objects';
+    readonly request: TrialRequest;
     readonly rules: readonly TrialRule[];
   };
   /** A file can't be used, so the program stops with this error. */
@@ -67,5 +76,7 @@ export interface TrialEvents {
     readonly line: number;
     readonly message: string;
     readonly isWarning: boolean;
+    /** It's about a policy or a binding in an older version, which was read as `v1`. */
+    readonly pasted?: { readonly apiVersion: string; readonly kind: string; readonly name: string };
   };
 }

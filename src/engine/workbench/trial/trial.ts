@@ -13,6 +13,7 @@ import { requestEach } from './request-each.ts';
 import { rulesOf, summaryOf } from './rules.ts';
 import { type SendOptions, TRIAL_REQUESTS } from './send-options.ts';
 import { manifestName, Sender } from './sender.ts';
+import { RuleWatch } from './watch-rules.ts';
 import { webhookAdvice } from './webhook-advice.ts';
 
 type Wanted = 'policies' | 'objects';
@@ -33,7 +34,8 @@ export async function tryFile(
     );
   const sender = new Sender(parts, transport);
   const guesses = new Guesses(parts, given);
-  const closeAccess = openAccess(parts, user, (chain) => guesses.watched(chain));
+  const watch = new RuleWatch(parts.trace, guesses);
+  const closeAccess = openAccess(parts, user, (chain) => watch.watched(chain));
   const { outages } = parts.sim;
   const before = outages.names;
   // Starting the Pods would take several times as long as admitting them, so the scheduler waits. Objects that are only
@@ -50,8 +52,8 @@ export async function tryFile(
     guesses.settleWith(manifests);
     const assumptions = new Assumptions(sender, manifests, guesses);
     const options = { request, user, groups, extra };
-    await run({ sender, assumptions, guesses, options }, file, wanted, manifests);
-    return [...sender.output, ...guesses.notes].join('\n');
+    await run({ sender, assumptions, guesses, options }, watch, file, wanted, manifests);
+    return [...sender.output, ...watch.notes].join('\n');
   } catch (error) {
     if (error instanceof FileError)
       sender.emit('trial.failed', 9, { file, line: error.line, message: error.message, wasRead });
@@ -75,6 +77,7 @@ function check(file: string, wanted: Wanted, manifests: readonly Manifest[]): vo
 
 async function run(
   trial: Trial,
+  watch: RuleWatch,
   file: string,
   wanted: Wanted,
   manifests: readonly Manifest[],
@@ -92,8 +95,8 @@ async function run(
       sender.note(policy, policy.lineOf(), words);
     }
   const rules = rulesOf(sender.parts);
-  trial.guesses.rules = rules;
-  sender.emit('trial.started', 9, { file, wanted, rules: rules.map(summaryOf) });
+  watch.rules = rules;
+  sender.emit('trial.started', 9, { file, wanted, request, rules: rules.map(summaryOf) });
   await assumptions.labelNamespace(objects);
   await (request === 'create' ? createEach(trial, objects) : requestEach(trial, objects, request));
 }

@@ -1,10 +1,14 @@
 /** The headline, Result and the table's rows tell the same story. */
 import { expect, test } from 'vitest';
-import type { MutatingHook } from '#engine';
+import type { MutatingHook, SendOptions } from '#engine';
 import {
   changesIn,
   changeWords,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/changes.ts';
+import {
+  busyWarnings,
+  triedWords,
+} from '../../../../src/browser/pictures/close-ups/steps/admission/coverage-words.ts';
 import { markedLines } from '../../../../src/browser/pictures/close-ups/steps/admission/marked-lines.ts';
 import {
   countsOf,
@@ -16,7 +20,15 @@ import {
   type Table,
   tableOf,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
-import { binding, pod, policy, rule, service, trial } from '../../../engine/workbench/trial/trial.ts';
+import {
+  binding,
+  pod,
+  policy,
+  rule,
+  service,
+  trial,
+  workload,
+} from '../../../engine/workbench/trial/trial.ts';
 
 async function table(...args: Parameters<typeof trial>): Promise<Table> {
   const { cluster, admissions } = await trial(...args);
@@ -102,4 +114,38 @@ test('the details tell what a hook added from what it changed', async () => {
   ]);
   const marked = admissions.flatMap(markedLines).map(({ text, mark }) => `${mark} ${text.trim()}`);
   expect(marked).toEqual(expect.arrayContaining(['removed app: old', 'added app: new', 'added team: web']));
+});
+
+test('a denial names its guess in the headline, in Result and in its row', async () => {
+  const namespaceSelector = { matchExpressions: [{ key: 'trusted', operator: 'DoesNotExist' }] };
+  const { rows, outcome } = await table(
+    [notBad, binding({ matchResources: { namespaceSelector } })],
+    [pod('bad')],
+  );
+  expect(headlineFor(outcome)).toBe('Your rule denies 1 of 1 request, unless the namespace has trusted.');
+  expect(resultLines(outcome)[0]).toBe('Denied, unless the namespace has `trusted`: Pod bad.');
+  expect(rows[0]?.answers).toMatchObject([{ result: 'denied', unless: ['the namespace has `trusted`'] }]);
+});
+
+const onlyCreate = { matchResources: { resourceRules: [rule('*', 'CREATE')] } };
+const notPods = { matchResources: { excludeResourceRules: [rule('pods')] } };
+
+test.for<[object, object, SendOptions, string, string?]>([
+  [rule('pods', 'CREATE'), {}, {}, 'Tried: create.'],
+  [rule('pods', 'CREATE UPDATE'), {}, {}, 'Tried: create. Not tried: update.', 'updates of Pods'],
+  [rule('pods', 'UPDATE'), {}, { request: 'update' }, 'Tried: update.', 'updates of Pods'],
+  [rule('pods', 'CREATE UPDATE'), onlyCreate, {}, 'Tried: create.'],
+  [rule('pods/status', 'UPDATE'), {}, {}, 'Tried: create. Not tried: status.', 'updates of Pods'],
+  [rule('pods/exec', 'CONNECT'), {}, {}, 'Tried: create. Not tried: exec.'],
+  [rule('deployments deployments/scale', 'UPDATE'), {}, {}, 'Tried: create, update. Not tried: scale.'],
+  [rule('*', 'UPDATE', { apiGroups: ['apps'] }), {}, {}, 'Tried: create, update.'],
+  [rule('*', 'CREATE'), {}, {}, 'Tried: create.', 'every resource'],
+  [rule('pods deployments', 'UPDATE'), notPods, {}, 'Tried: create, update.'],
+])('the table says what wasn’t tried (%#)', async ([named, bound, options, words, warning]) => {
+  const objects = [pod('a'), workload('Deployment', 'd'), workload('Deployment', 'd', { replicas: 2 })];
+  const { coverage } = await table([policy('true', named), binding(bound)], objects, options);
+  expect(coverage && triedWords(coverage)).toBe(words);
+  expect(coverage && busyWarnings(coverage)).toEqual(
+    warning ? [expect.stringContaining(`p matches ${warning}`)] : [],
+  );
 });

@@ -79,7 +79,9 @@ test('a policy about deletions says what it waits for, and offers that request',
   };
   const { text, caption } = await tableFor(files);
   expect(caption).toBe('2 not matched. Your rule waits for another request.');
-  expect(text).toContain('Request create delete p didn’t run on any of these. It waits for DELETE of pods.');
+  expect(text).toContain(
+    'Request create delete Tried: create. Not tried: delete. p didn’t run on any of these. It waits for DELETE of pods.',
+  );
   const deleted = await tableFor(files, { busyDay: true, request: 'delete' });
   expect(deleted.caption).toMatch(/^1 denied, 1 allowed\./);
   expect(deleted.scene.calls?.at(0)).toMatchObject({ object: 'a', result: 'rejected' });

@@ -1,15 +1,7 @@
 /** An answer that rests on a value that the reader didn't supply says so, and supplying it settles the answer. */
 import { describe, expect, test } from 'vitest';
 import type { MutatingHook, SendOptions } from '#engine';
-import { deciding } from '../../../../src/explain/questions/admission.ts';
-import { binding, cronJob, object, pod, policy, rule, trial, workload } from './trial.ts';
-
-/** Each row's result, with the guess behind it. */
-const answers = async (...args: Parameters<typeof trial>): Promise<string[]> =>
-  (await trial(...args)).admissions.map(deciding).map(({ result, verdicts }) => {
-    const about = verdicts.find((each) => each.about)?.about;
-    return about ? `${result}: ${about}` : result;
-  });
+import { answers, binding, cronJob, object, pod, policy, rule, trial, workload } from './trial.ts';
 
 const pods = rule('pods', 'CREATE');
 const inShop = { namespace: 'shop' };
@@ -24,7 +16,7 @@ describe('a namespace’s labels', () => {
   test('count if a selector skipped the object, or its Pods', async () => {
     const objects = [pod('a'), workload('Deployment', 'b', {}, {}, inShop), cronJob('c', inShop)];
     expect(await answers(inProd, [...objects, object('Secret', 'd', {}, inShop)])).toEqual([
-      'denied',
+      'denied, unless the namespace lacks `env=prod`',
       SHOPS_LABELS,
       SHOPS_LABELS,
       'not matched',
@@ -57,7 +49,7 @@ describe('a namespace’s labels', () => {
     ["namespaceObject.metadata.labels[?'env'].orValue('') != 'prod'", SHOPS_LABELS],
     ["!namespaceObject.metadata.labels.exists(key, key == 'env')", SHOPS_LABELS],
     ["namespaceObject.metadata.labels.env == 'dev'", SHOPS_LABELS],
-    ["'env' in namespaceObject.metadata.labels", 'denied: the labels of the namespace shop'],
+    ["'env' in namespaceObject.metadata.labels", 'denied, unless the namespace has `env`'],
     ['!has(namespaceObject.metadata.annotations)', 'depends: the annotations of the namespace shop'],
     ["namespaceObject.metadata.name == 'shop'", 'allowed'],
     ["namespaceObject.metadata.labels['kubernetes.io/metadata.name'] == 'shop'", 'allowed'],
@@ -66,12 +58,12 @@ describe('a namespace’s labels', () => {
     expect(await answers(policy(expression, pods), [pod('a', {}, inShop)])).toEqual([answer]);
   });
 
-  test('count for a webhook’s selector, and nothing counts for its code', async () => {
+  test('count for a webhook’s selector', async () => {
     const hook: MutatingHook = {
       name: 'own.example.com',
       rules: [{ operations: ['CREATE'], resources: ['pods'] }],
       namespaceSelector: { matchLabels: { inject: 'yes' } },
-      review: ({ userInfo }) => ({ allowed: userInfo.username !== 'jane' }),
+      review: () => ({ allowed: true }),
     };
     const cluster = { admission: { mutating: [hook] } };
     expect(await answers([], [pod('a'), pod('b', {}, inShop)], { cluster })).toEqual([
@@ -80,7 +72,7 @@ describe('a namespace’s labels', () => {
     ]);
   });
 
-  test('don’t soften another rule’s denial', async () => {
+  test('don’t soften another rule’s certain denial', async () => {
     const other = { ...policy('false', pods), metadata: { name: 'other' } };
     expect(await answers([...inProd, other], [pod('a'), pod('b', {}, inShop)])).toEqual(['denied', 'denied']);
   });

@@ -166,6 +166,8 @@ describe('the trace says what a rule waits for', () => {
     expect(await ruleOf([own, bound], [service('a')])).toEqual({
       name: 'p',
       isValidating: true,
+      isHook: false,
+      otherRequests: [],
       requests: ['update', 'delete'],
       readsUser: true,
       waitsFor:

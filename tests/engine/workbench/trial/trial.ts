@@ -1,6 +1,7 @@
 /** Runs a policy and a file of objects on a new cluster, and sums up what became of each object. */
 import { Cluster, type ClusterOptions, host, type SendOptions } from '#engine';
 
+import { outcomeOf } from '../../../../src/explain/admission/outcome.ts';
 import { type Admission, admissionsOf, deciding } from '../../../../src/explain/questions/admission.ts';
 
 export const fileOf = (...objects: readonly object[]): string =>
@@ -109,3 +110,25 @@ export async function trial(
     host.files = files;
   }
 }
+
+/** Each row's result, with the guess that it depends on or names. */
+export const answers = async (...args: Parameters<typeof trial>): Promise<string[]> =>
+  (await trial(...args)).admissions.map((admission) => {
+    const { result, verdicts } = deciding(admission);
+    const [{ unless = [] } = {}] = outcomeOf(new Map([['', admission]]), []).groups[0]?.cases ?? [];
+    const about = verdicts.find((each) => each.about)?.about;
+    return `${result}${unless.map((words) => `, unless ${words}`).join('')}${about ? `: ${about}` : ''}`;
+  });
+
+/** A mutating policy `m` that sets the label `team` of new Pods to this expression. */
+export const labeling = (value = "'web'", spec: object = {}, constraints: object = {}): object => {
+  const expression = `Object{metadata: Object.metadata{labels: {'team': string(${value})}}}`;
+  return object('MutatingAdmissionPolicy admissionregistration.k8s.io/v1', 'm', {
+    spec: {
+      reinvocationPolicy: 'Never',
+      matchConstraints: { resourceRules: [rule('pods', 'CREATE')], ...constraints },
+      mutations: [{ patchType: 'ApplyConfiguration', applyConfiguration: { expression } }],
+      ...spec,
+    },
+  });
+};

@@ -3,6 +3,7 @@
  * Source: k8s.io/apiserver/pkg/admission/plugin/webhook/matchconditions.
  */
 import type { AdmissionAttributes, AdmissionContext } from '../../../plugin-api/admission/admission.ts';
+import type { EventData } from '../../../trace/events.ts';
 import { perObject } from '../../per-object.ts';
 import type { MatchCondition } from '../webhook.ts';
 import { activation } from './activation.ts';
@@ -69,6 +70,20 @@ export function conditionsHold(
   if (!failed) return { matches: true };
   const all = [...errors.keys()].join(', ');
   return { matches: false, error: errors.size > 1 ? `[${all}]` : all, unmet: unmetBy(failed) };
+}
+
+/** Evaluates conditions that hold once more, to find the fields that they read. */
+export function readsOfConditions(
+  { conditions, variables }: CompiledConditions,
+  attributes: AdmissionAttributes,
+  context: AdmissionContext,
+  params: Params,
+): Pick<EventData['policy.evaluated'], 'conditionReads'> {
+  if (conditions.length === 0) return {};
+  const reads = new FieldReads(activation(attributes, context, params, { withNamespace: false }));
+  const evaluator = new Evaluator(reads.values, variables);
+  for (const condition of conditions) evaluator.evaluate(condition);
+  return { conditionReads: reads.all.reads ?? [] };
 }
 
 export const compiledWebhookConditions = perObject((given: readonly MatchCondition[]): CompiledConditions => {

@@ -19,8 +19,9 @@ import { patchBetween } from '../patched.ts';
 import type { Reinvocation } from '../reinvocation.ts';
 import { activation } from './activation.ts';
 import { type Invocation, invocationName, invocationsOf, traceEvaluation } from './bound-policies.ts';
-import { Evaluator, OutOfBudget, type Variables } from './expression.ts';
-import { compileConditions, conditionsHold } from './match-conditions.ts';
+import { Evaluator, OutOfBudget } from './expression.ts';
+import { FieldReads, type Reads } from './field-reads.ts';
+import { compileConditions, conditionsHold, readsOfConditions } from './match-conditions.ts';
 import { type CompiledMutation, compileMutation, MutationFailed, mutated } from './mutation.ts';
 import type { MutatingAdmissionPolicy, Params } from './policy.ts';
 
@@ -30,6 +31,7 @@ interface PolicyError {
   /** Configuration errors don't have a reason. */
   readonly reason?: 'Invalid';
   readonly unapplied?: PatchOperation | undefined;
+  readonly reads?: Reads | undefined;
 }
 
 /** Runs the mutating policies for one request, and tracks which of them must run again. */
@@ -62,10 +64,10 @@ export class MutatingPolicyRound {
       }
     }
     this.#output = current.object;
-    for (const { invocation, message, unapplied } of errors)
+    for (const { invocation, message, unapplied, reads } of errors)
       traceEvaluation(
         invocation.policy,
-        { result: 'failed', message, ...(unapplied && { unapplied }) },
+        { result: 'failed', message, ...(unapplied && { unapplied }), ...reads },
         current,
         context,
       );
@@ -83,19 +85,25 @@ export class MutatingPolicyRound {
   ): AdmissionAttributes {
     const { policy } = invocation;
     const compiled = compiledPolicy(policy);
-    const fail = (message: string, unapplied?: PatchOperation): void =>
-      void errors.push({ invocation, message, reason: 'Invalid', unapplied });
+    const fail = (message: string, reads?: Reads, unapplied?: PatchOperation): void =>
+      void errors.push({ invocation, message, reason: 'Invalid', unapplied, reads });
     const { matches, error, unmet } = conditionsHold(compiled, attributes, context, params);
-    if (error !== undefined) fail(error);
+    if (error !== undefined) fail(error, unmet);
     else if (unmet) traceEvaluation(policy, { result: 'not matched', ...unmet }, attributes, context);
     if (!matches) return attributes;
     const key = keyOf(invocation, params);
     if (this.#reinvocation.second && !this.#due.has(key)) return attributes;
     let current = attributes;
+    let read: Reads = {};
     for (const mutation of compiled.mutations) {
       if (!current.object) continue;
+      const reads = new FieldReads(activation(current, context, params));
       try {
-        current = { ...current, object: apply(mutation, compiled.variables, params, current, context) };
+        current = {
+          ...current,
+          object: apply(mutation, new Evaluator(reads.values, compiled.variables), current),
+        };
+        read = { ...read, ...reads.all, reads: [read, reads.all].flatMap((each) => each.reads ?? []) };
       } catch (error) {
         // An object that can't be decoded fails the request, whatever the failurePolicy.
         if (error instanceof StatusError)
@@ -106,12 +114,15 @@ export class MutatingPolicyRound {
             context,
           );
         if (!(error instanceof MutationFailed || error instanceof OutOfBudget)) throw error;
-        fail(error.message, error instanceof MutationFailed ? error.unapplied : undefined);
+        fail(error.message, reads.all, error instanceof MutationFailed ? error.unapplied : undefined);
       }
     }
-    if (errors.at(-1)?.invocation !== invocation)
-      traceEvaluation(policy, { result: 'allowed' }, attributes, context);
-    if (!deepEqual(current.object, attributes.object)) {
+    const hasChanged = !deepEqual(current.object, attributes.object);
+    if (errors.at(-1)?.invocation !== invocation) {
+      const ofConditions = hasChanged && readsOfConditions(compiled, attributes, context, params);
+      traceEvaluation(policy, { result: 'allowed', ...read, ...ofConditions }, attributes, context);
+    }
+    if (hasChanged) {
       this.#askAgain();
       this.#reinvocation.wanted = true;
       context.emit('admission.mutated', {
@@ -143,12 +154,9 @@ const keyOf = ({ policy, binding }: Invocation<MutatingAdmissionPolicy>, params:
 /** The object after one mutation, decoded and defaulted. */
 function apply(
   mutation: CompiledMutation,
-  variables: Variables,
-  params: Params,
+  evaluator: Evaluator,
   attributes: AdmissionAttributes,
-  context: AdmissionContext,
 ): DeepReadonly<KubeObject> {
-  const evaluator = new Evaluator(activation(attributes, context, params), variables);
   const before = attributes.object as KubeObject;
   const { group, version } = attributes.resource;
   const kind = { group, version, kind: before.kind };

@@ -29,7 +29,12 @@ import {
   OutOfBudget,
 } from './expression.ts';
 import { FieldReads } from './field-reads.ts';
-import { compileConditions, conditionsHold, type MatchResult } from './match-conditions.ts';
+import {
+  compileConditions,
+  conditionsHold,
+  type MatchResult,
+  readsOfConditions,
+} from './match-conditions.ts';
 import type { Params, ValidatingAdmissionPolicy, Validation } from './policy.ts';
 
 /** Why a policy rejects a request. */
@@ -202,7 +207,10 @@ function evaluate(
       if (typeof messages === 'string') return errorDenial(`failed messageExpression: ${messages}`);
       return result.value === true ? undefined : denialOf(spec.validations?.[index], messages[index]);
     });
-    const evaluation = firstFailure(policy, results, denials, values) ?? passed;
+    const failure = firstFailure(policy, results, denials, values);
+    const evaluation = failure
+      ? { ...failure, ...readsOfConditions(compiled, attributes, context, params) }
+      : passed;
     return { denials, evaluation, ...annotationsOf(policy, new Evaluator(values, compiled.variables)) };
   } catch (error) {
     if (error instanceof OutOfBudget) return failed(error.message);

@@ -1,5 +1,5 @@
 /** The outcome of the reader's requests in words: a workbench's headline, its Result, and the table's counts. */
-import type { Outcome } from '../../../../../explain/admission/outcome.ts';
+import type { Tally } from '../../../../../explain/admission/outcome.ts';
 import type { Result } from '../../../../../explain/questions/rule-verdicts.ts';
 import { count, series } from '../../../../../explain/words.ts';
 
@@ -29,11 +29,15 @@ const labels: Partial<Record<Result, string>> = {
 
 export const wordsOf = (result: Result): string => (result === 'ignored' ? 'failed (ignored)' : result);
 
+/** What follows a result that rests on guesses. Code is in backquotes. */
+export const unlessWords = (unless: readonly string[] = []): string =>
+  unless.length > 0 ? `, unless ${unless.join(', or ')}` : '';
+
 /** The results that occur, each with its number of rows. */
-export const countsOf = ({ groups }: Outcome): { result: Result; words: string }[] =>
+export const countsOf = ({ groups }: Tally): { result: Result; words: string }[] =>
   groups.map(({ result, titles }) => ({ result, words: `${titles.length} ${wordsOf(result)}` }));
 
-export function headlineFor({ groups, isOneRule, canMutate }: Outcome): string {
+export function headlineFor({ groups, isOneRule, canMutate }: Tally): string {
   const total = groups.reduce((sum, { titles }) => sum + titles.length, 0);
   if (total === 0) return 'There are no requests to try your rule on.';
   const requests = count(total, 'request');
@@ -46,10 +50,14 @@ export function headlineFor({ groups, isOneRule, canMutate }: Outcome): string {
   const unseen = untested > 0 && `${untested} ${untested === 1 ? 'wasn’t' : 'weren’t'} tested`;
   const another = (...open: (string | false)[]): string =>
     open.some(Boolean) ? ` Another ${open.filter(Boolean).join(', and ')}.` : '';
-  const sentence = ([first, ...others]: readonly string[]): string =>
-    `${isOneRule ? 'Your rule' : 'Admission'} ${series([`${first} of ${requests}`, ...others], 'and', groups.length)}.`;
+  const sentence = ([first, ...others]: readonly string[], unless = ''): string =>
+    `${isOneRule ? 'Your rule' : 'Admission'} ${series([`${first} of ${requests}`, ...others], 'and', groups.length)}${unless}.`;
 
-  if (phrases(deeds).length > 0) return sentence(phrases(deeds)) + another(depend, unseen);
+  const [only, ...more] = groups.flatMap(({ result, cases }) => (deeds[result] ? cases : []));
+  // There's room for one guess. Result has the others.
+  const unless =
+    only?.unless.length === 1 && more.length === 0 ? unlessWords(only.unless).replaceAll('`', '') : '';
+  if (only) return sentence(phrases(deeds), unless) + another(depend, unseen);
   if (depend) return `The answer for ${guessed} of ${requests} depends on a guess.${another(unseen)}`;
   if (countOf('allowed') > 0)
     return sentence([...phrases(passes), ...(canMutate ? ['changes none'] : [])]) + another(unseen);
@@ -59,10 +67,12 @@ export function headlineFor({ groups, isOneRule, canMutate }: Outcome): string {
 }
 
 /** Names the requests that need attention. Code is in backquotes. */
-export function resultLines({ groups }: Outcome): string[] {
+export function resultLines({ groups }: Tally): string[] {
   if (groups.length === 0) return [];
-  const lines = groups.flatMap(({ result, titles }) =>
-    labels[result] ? `${labels[result]}: ${series(titles)}.` : [],
+  const lines = groups.flatMap(({ result, cases }) =>
+    labels[result]
+      ? cases.map(({ unless, titles }) => `${labels[result]}${unlessWords(unless)}: ${series(titles)}.`)
+      : [],
   );
   return [...lines, 'Select a row of the table for details.'];
 }

@@ -1,7 +1,8 @@
 /** The table of steps 7 and 9: one row for each of the reader's requests. */
 import type { EventData } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
-import { type Outcome, outcomeOf } from '../../../../../explain/admission/outcome.ts';
+import { type Coverage, coverageOf } from '../../../../../explain/admission/coverage.ts';
+import { outcomeOf, type Tally } from '../../../../../explain/admission/outcome.ts';
 import { type Admission, deciding } from '../../../../../explain/questions/admission.ts';
 import {
   authorOf,
@@ -21,6 +22,8 @@ export interface RowAnswer {
   readonly words: string;
   /** What a result of `depends` depends on. */
   readonly about?: string | undefined;
+  /** The guesses that any other result rests on. */
+  readonly unless?: readonly string[];
 }
 
 export interface Row {
@@ -51,11 +54,13 @@ export interface Table {
   /** Those that need attention come first. */
   readonly rows: readonly Row[];
   /** What the headline, Result and the counts say. */
-  readonly outcome: Outcome;
+  readonly outcome: Tally;
   /** What was assumed, and warnings about the rules. */
   readonly notes: readonly string[];
   /** The reader's rules, if the program sent a file of objects. */
   readonly rules: EventData['trial.started']['rules'];
+  /** Which of the requests that the rules match were tried, if the program sent a file of objects. */
+  readonly coverage?: Coverage | undefined;
   /** What the rules wait for that matched nothing. */
   readonly waiting: readonly string[];
   /** The file to check on a real cluster. Only creations and updates can be checked with `kubectl apply`. */
@@ -113,6 +118,10 @@ export function tableOf(
       [...new Set(noted)],
     ].flat(),
     rules: started?.wanted === 'objects' ? started.rules : [],
+    coverage:
+      started?.wanted === 'objects' && started.rules.length > 0
+        ? coverageOf([...requests.values()], started)
+        : undefined,
     waiting: (started?.rules ?? [])
       .filter(({ name }) => requests.size > 0 && !matched.has(name))
       .map(({ name, waitsFor }) => `${name} didn’t run on any of these. It waits for ${waitsFor}.`),
@@ -171,7 +180,12 @@ function rowOf(title: string, admission: Admission): Row {
   };
 }
 
-function answerOf(
+function answerOf(verdict: RuleVerdict, admission: Admission): RowAnswer {
+  const unless = verdict.guesses?.map((guess) => guess.unless) ?? [];
+  return { ...plainAnswerOf(verdict, admission), ...(unless.length > 0 && { unless }) };
+}
+
+function plainAnswerOf(
   { result, by, message = '', reason = message, about }: RuleVerdict,
   { events }: Admission,
 ): RowAnswer {
@@ -198,6 +212,7 @@ const EXEMPT = 'With `one-pod webhook`, `kube-system` is exempt, so your webhook
 
 function detailOf(title: string, admission: Admission): Detail {
   const { verdicts, isAccepted, namespace, events } = admission;
+  const guesses = verdicts.flatMap(({ guesses = [] }) => guesses);
   const isExempt = isAccepted && namespace === 'kube-system' && ofKind(events, 'hook.called').length > 0;
   return {
     title,
@@ -209,7 +224,11 @@ function detailOf(title: string, admission: Admission): Detail {
         .filter(({ path }) => path[0] !== rootOf(admission))
         .map(({ path, value = '(not set)' }) => `${path.join('.')}: ${value}`),
     })),
-    advice: [...adviceFor(admission), ...(isExempt ? [EXEMPT] : [])],
+    advice: [
+      ...new Set(guesses.map(({ about, advice }) => `We had to guess ${about}. ${advice}`)),
+      ...adviceFor(admission),
+      ...(isExempt ? [EXEMPT] : []),
+    ],
     lines: markedLines(admission),
   };
 }

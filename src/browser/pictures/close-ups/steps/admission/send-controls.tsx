@@ -2,20 +2,14 @@
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { Choice, ControlsContext, type Option } from '../../kit/controls.tsx';
+import { requestWord } from './coverage-words.ts';
 import type { Table } from './rows.ts';
-
-/** kubectl's names, where they differ from the API's. */
-const commands: Readonly<Record<string, string>> = {
-  portforward: 'port-forward',
-  ephemeralcontainers: 'debug',
-  eviction: 'evict',
-};
 
 export function SendControls({ rules }: Pick<Table, 'rules'>): ComponentChildren {
   const { request, user, groups, extra, busyDay } = useContext(ControlsContext).settings;
   if (!busyDay || request === undefined) return null;
   const requests = [...new Set(['create', ...rules.flatMap(({ requests }) => requests), `${request}`])];
-  const options = requests.map((name): Option => [name, commands[name] ?? name]);
+  const options = requests.map((name): Option => [name, requestWord(name)]);
   const hasUser = rules.some(({ readsUser }) => readsUser) || `${user}${groups}${extra}` !== '';
   if (options.length === 1 && !hasUser) return null;
   return (

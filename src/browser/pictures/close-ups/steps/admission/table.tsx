@@ -6,8 +6,9 @@ import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { BUSY_DAY } from '../../close-up.ts';
 import { PickContext } from '../../kit/openable.tsx';
+import { busyWarnings, triedWords } from './coverage-words.ts';
 import type { MarkedLine } from './marked-lines.ts';
-import { countsOf, wordsOf } from './outcome-words.ts';
+import { countsOf, unlessWords, wordsOf } from './outcome-words.ts';
 import type { Detail, Row, RowAnswer, Table } from './rows.ts';
 import { SendControls } from './send-controls.tsx';
 
@@ -36,7 +37,7 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
   const time = table.open ? Number.POSITIVE_INFINITY : played;
   const pick = useContext(PickContext);
   const [wanted, setWanted] = useState<Result | undefined>(undefined);
-  const { rows, outcome, notes, waiting, failure, rules, open, details } = table;
+  const { rows, outcome, coverage, notes, waiting, failure, rules, open, details } = table;
   const counts = countsOf(outcome);
   const filter = counts.find(({ result }) => result === wanted)?.result;
   return (
@@ -59,6 +60,8 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
         </fieldset>
       )}
       <SendControls rules={rules} />
+      {coverage && <p class="request-tried">{triedWords(coverage)}</p>}
+      {coverage && busyWarnings(coverage).map((text) => <Note key={text} text={text} />)}
       <Notes notes={[...waiting, ...notes]} />
       {rows.length > 0 && (
         <p class="request-heading">
@@ -184,15 +187,19 @@ const AnswerWords = (answer: RowAnswer): ComponentChildren => (
     <b data-tone={toneOfResult[answer.result]}>{wordsOf(answer.result)}</b>{' '}
     <i>
       {sourceOf(answer)}
+      {withCode(unlessWords(answer.unless))}
       {answer.by && answer.words && ':'}
     </i>{' '}
     {answer.words}
   </span>
 );
 
+const withCode = (text: string): ComponentChildren =>
+  text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part));
+
 const Note = ({ text, tone = 'reader' }: { text: string; tone?: Tone }): ComponentChildren => (
   <p class="request-note" data-tone={tone}>
-    {text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+    {withCode(text)}
   </p>
 );
 

@@ -1,0 +1,33 @@
+/** Says which requests were tried, and warns about a rule that gets the cluster's own. */
+import type { Coverage } from '../../../../../explain/admission/coverage.ts';
+import { series } from '../../../../../explain/words.ts';
+
+/** kubectl's names, where they differ from the API's. */
+const commands: Readonly<Record<string, string>> = {
+  portforward: 'port-forward',
+  ephemeralcontainers: 'debug',
+  eviction: 'evict',
+};
+
+export const requestWord = (request: string): string =>
+  (Object.hasOwn(commands, request) && commands[request]) || request;
+
+export const triedWords = ({ tried, untried }: Coverage): string =>
+  Object.entries({ Tried: tried, 'Not tried': untried })
+    .flatMap(([label, requests]) =>
+      requests.length > 0 ? `${label}: ${requests.map(requestWord).join(', ')}.` : [],
+    )
+    .join(' ');
+
+const warnings = {
+  'pod updates':
+    'updates of Pods. The cluster’s own parts send those all the time, and we didn’t try theirs. If one is rejected, a Job may never finish.',
+  'every resource':
+    'every resource. The cluster’s own parts write to those all the time, and we didn’t try all of their requests. If one is rejected, that part may stop working.',
+};
+
+export const busyWarnings = ({ busy }: Coverage): string[] =>
+  Object.entries(warnings).flatMap(([kind, words]) => {
+    const names = busy.flatMap(({ name, busyWith }) => (busyWith === kind ? name : []));
+    return names.length > 0 ? `${series(names)} ${names.length === 1 ? 'matches' : 'match'} ${words}` : [];
+  });

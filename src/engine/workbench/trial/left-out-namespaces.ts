@@ -1,0 +1,169 @@
+/**
+ * Tells whether a rule only reads the namespace to leave out a few, such as kube-system. Its answer for an object in
+ * `default` then holds in all the others.
+ */
+import type {
+  MutatingAdmissionPolicy,
+  ValidatingAdmissionPolicy,
+} from '../../apiserver/admission/policies/policy.ts';
+import { type Call, children, type Expression, qualifiedName } from '../../cel/ast.ts';
+import { parse } from '../../cel/parse.ts';
+import type { Rule } from './rules.ts';
+
+type Spec = ValidatingAdmissionPolicy['spec'] & MutatingAdmissionPolicy['spec'];
+
+export const NAME_LABEL = 'kubernetes.io/metadata.name';
+/** A pattern can match any number of namespaces, unless it's about the cluster's own. */
+const SYSTEM_PATTERN = /kube-|system/;
+
+export const onlyLeavesOut = ({ source, isHook }: Rule): boolean =>
+  isHook ? hookOnlyLeavesOut(source) : new PolicyAnalysis(JSON.parse(source)).onlyLeavesOut();
+
+const EARLY_RETURN = /\bif\s*\([^;{}]*\)\s*\{?\s*return\s*\{\s*allowed:\s*true,?\s*\}/g;
+const IS_ONE_OF =
+  /namespace\s*===?\s*['"]|namespace\??\.startsWith\(['"]kube-|(?<=[(|&]\s*)(?:\w+|\[[^\]]*\])\.(?:includes|has)\([\w.]*namespace\)/g;
+
+/** Knows the usual spelling, `if (namespace === 'kube-system') return { allowed: true }`, and a few like it. */
+function hookOnlyLeavesOut(source: string): boolean {
+  // Parameters, declarations, messages and comments don't decide anything.
+  const body = source.replace(/^[^)]*\)|\b(?:const|let)\s*\{[^}]*\}|\bmessage:\s*`[^`]*`|(?<=\s)\/\/.*/g, '');
+  const rest = body
+    .replace(EARLY_RETURN, (statement) =>
+      /['"]default['"]|!\(/.test(statement) ? statement : statement.replace(IS_ONE_OF, ''),
+    )
+    .replace(/namespace\s*!==?\s*['"]kube-/g, '');
+  // If its code has no sign of a namespace, the read was in a function that it calls.
+  return /\bnamespace\b/.test(source) && !/\bnamespace\b/.test(rest);
+}
+
+/** Where an expression is in a policy. */
+interface Position {
+  /** The value that lets the request pass. */
+  readonly passesIf: boolean;
+  /** The request can also pass in another way. Otherwise, a test of the namespace is the rule itself. */
+  readonly hasOtherWay: boolean;
+  /** The lists that the surrounding macros go through. */
+  readonly lists: readonly Expression[];
+}
+
+class PolicyAnalysis {
+  readonly #spec: Spec;
+  readonly #variables = new Map<string | undefined, Expression>();
+  readonly #nodes = new Map<Expression, ReadonlySet<Expression>>();
+
+  constructor(spec: Spec) {
+    this.#spec = spec;
+    for (const { name, expression } of spec.variables ?? [])
+      this.#variables.set(`variables.${name}`, this.#resolved(parse(expression).expression));
+  }
+
+  onlyLeavesOut(): boolean {
+    const { matchConditions = [], validations = [], mutations = [] } = this.#spec;
+    const holds = (expression: string, passesIf: boolean): boolean =>
+      this.#leavesOut(parse(expression).expression, { passesIf, hasOtherWay: !passesIf, lists: [] });
+    return (
+      matchConditions.every(({ expression }) => holds(expression, false)) &&
+      validations.every(({ expression }) => holds(expression, true)) &&
+      mutations
+        .flatMap(({ applyConfiguration, jsonPatch }) => (applyConfiguration ?? jsonPatch)?.expression ?? [])
+        .every((expression) => !this.#usesNamespace(parse(expression).expression))
+    );
+  }
+
+  #leavesOut(given: Expression, position: Position): boolean {
+    const node = this.#resolved(given);
+    if (!this.#usesNamespace(node)) return true;
+    if (node.kind === 'comprehension') {
+      // Only `all` and `exists` have such a step.
+      const [, predicate] = isCall(node.step, '_&&_', '_||_') ? node.step.args : [];
+      const lists = [...position.lists, node.range];
+      return (
+        !!predicate && !this.#usesNamespace(node.range) && this.#leavesOut(predicate, { ...position, lists })
+      );
+    }
+    if (node.kind !== 'call') return false;
+    const { passesIf } = position;
+    const [first, second, third] = node.args as [Expression, Expression, Expression];
+    if (node.name === '!_') return this.#leavesOut(first, { ...position, passesIf: !passesIf });
+    if (node.name === '_?_:_') {
+      const passes = [second, third].findIndex((each) => each.kind === 'literal' && each.value === passesIf);
+      const isFine =
+        passes < 0
+          ? !this.#usesNamespace(first)
+          : this.#leavesOut(first, { ...position, passesIf: passes === 0, hasOtherWay: true });
+      return isFine && [second, third].every((each) => this.#leavesOut(each, position));
+    }
+    if (node.name !== '_&&_' && node.name !== '_||_') return this.#isExemption(node, position);
+    const operands = operandsOf(node, node.name);
+    const isChoice = (node.name === '_||_') === passesIf;
+    const hasOtherWay =
+      position.hasOtherWay || (isChoice && operands.some((each) => !this.#usesNamespace(each)));
+    return operands.every((each) => this.#leavesOut(each, { ...position, hasOtherWay }));
+  }
+
+  /** Whether it's a test that lets a few namespaces pass, which don't include `default`. */
+  #isExemption(test: Call, { passesIf, hasOtherWay, lists }: Position): boolean {
+    const operands = children(test);
+    const others = operands.filter((each) => !this.#isNamespace(each));
+    const [other] = others;
+    if (!other || others.length !== operands.length - 1 || this.#usesNamespace(other)) return false;
+    // An object without a namespace is cluster-scoped on every cluster.
+    if (other.kind === 'literal' && other.value === '') return true;
+    const nodes = [other, ...lists].flatMap((each) => [...this.#nodesIn(each)]);
+    const names = nodes.flatMap((each) => (each.kind === 'literal' ? String(each.value) : []));
+    const isFew = isCall(test, 'startsWith', 'endsWith', 'contains', 'matches')
+      ? names.some((name) => SYSTEM_PATTERN.test(name))
+      : isCall(test, '_==_', '_!=_', '@in');
+    return (
+      isFew &&
+      hasOtherWay &&
+      (test.name !== '_!=_') === passesIf &&
+      !names.some((name) => /\bdefault\b/.test(name)) &&
+      !this.#has(other, /^(?:object|oldObject|request)$/)
+    );
+  }
+
+  #usesNamespace(node: Expression): boolean {
+    return [...this.#nodesIn(node)].some((each) => this.#isNamespace(each));
+  }
+
+  #isNamespace(given: Expression): boolean {
+    const node = this.#resolved(given);
+    if (node.kind === 'call' && /^(?:orValue|value)$/.test(node.name))
+      return !!node.target && this.#isNamespace(node.target);
+    const [operand] = children(node);
+    const field = fieldOf(node);
+    if (field === 'name') return !!operand && this.#has(operand, /^namespaceObject$/);
+    return field === 'namespace' || field === NAME_LABEL;
+  }
+
+  #has(node: Expression, name: RegExp): boolean {
+    return [...this.#nodesIn(node)].some((each) => each.kind === 'ident' && name.test(each.name));
+  }
+
+  /** With the nodes of the variables that it uses. */
+  #nodesIn(given: Expression): ReadonlySet<Expression> {
+    const node = this.#resolved(given);
+    const nodes =
+      this.#nodes.get(node) ?? new Set([node, ...children(node).flatMap((each) => [...this.#nodesIn(each)])]);
+    this.#nodes.set(node, nodes);
+    return nodes;
+  }
+
+  #resolved(node: Expression): Expression {
+    return this.#variables.get(qualifiedName(node)) ?? node;
+  }
+}
+
+const isCall = (node: Expression, ...names: string[]): node is Expression & Call =>
+  node.kind === 'call' && names.includes(node.name);
+
+/** The field that a node selects, as in `a.b`, `a.?b` or `a['b']`. */
+function fieldOf(node: Expression): unknown {
+  if (node.kind === 'select') return node.testOnly ? undefined : node.field;
+  const key = isCall(node, '_?._', '_[_]', '_[?_]') ? node.args[1] : undefined;
+  return key?.kind === 'literal' ? key.value : undefined;
+}
+
+const operandsOf = (node: Expression, operator: string): Expression[] =>
+  isCall(node, operator) ? node.args.flatMap((each) => operandsOf(each, operator)) : [node];

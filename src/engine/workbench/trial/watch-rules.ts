@@ -1,0 +1,145 @@
+/**
+ * Records each guess that a rule's answer rests on: the rule read it, or it decided whether the rule ran.
+ * explain/questions/admission-guesses.ts decides what that means for the request's result.
+ */
+import type { WatchedContext } from '../../apiserver/admission/hook-call.ts';
+import type { RequestContext } from '../../apiserver/request/request-context.ts';
+import type { FieldRead } from '../../apiserver/trace-events.ts';
+import type {
+  AdmissionAttributes,
+  AdmissionChain,
+  AdmissionContext,
+} from '../../plugin-api/admission/admission.ts';
+import type { EventData, TraceEvent } from '../../trace/events.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { selectorGuesses } from './guessed-selectors.ts';
+import type { Guesses } from './guesses.ts';
+import type { Rule } from './rules.ts';
+import type { Guess } from './trace-events.ts';
+import { HookReads, likelyReads } from './unseen-reads.ts';
+
+type GuessOutcome = EventData['admission.guessed']['outcome'];
+
+/** One request's way through either mutating or validating admission. */
+interface Phase {
+  readonly attributes: AdmissionAttributes;
+  readonly context: AdmissionContext;
+  readonly events: readonly TraceEvent[];
+  readonly hookReads: HookReads;
+  readonly isRefused: boolean;
+}
+
+/** One call of a hook, or one evaluation of a policy. */
+interface RuleAnswer {
+  readonly reads: readonly FieldRead[];
+  /** It objected, or changed the object. */
+  readonly hasActed: boolean;
+  /** It failed because there's no field with this name. */
+  readonly missingKey?: string | undefined;
+}
+
+export class RuleWatch {
+  rules: readonly Rule[] = [];
+  /** One line for each guess that counted. */
+  readonly notes = new Set<string>();
+  readonly #trace: Trace;
+  readonly #guesses: Guesses;
+
+  constructor(trace: Trace, guesses: Guesses) {
+    this.#trace = trace;
+    this.#guesses = guesses;
+  }
+
+  /** The same chain, which also emits `admission.guessed`. */
+  watched(chain: AdmissionChain): AdmissionChain {
+    const watch =
+      <T>(
+        isValidating: boolean,
+        run: (attributes: AdmissionAttributes, context: AdmissionContext) => Promise<T>,
+      ) =>
+      async (attributes: AdmissionAttributes, context: WatchedContext): Promise<T> => {
+        const start = this.#trace.events.length;
+        const hookReads = new HookReads();
+        context.watchReview = (hook, review) => hookReads.watched(hook, review);
+        if (!isValidating) this.#guesses.see(attributes);
+        let isRefused = true;
+        try {
+          const result = await run(attributes, context);
+          isRefused = false;
+          return result;
+        } finally {
+          const { id } = context as RequestContext;
+          const events = this.#trace.events.slice(start).filter(({ data }) => Object(data).request === id);
+          const phase = { attributes, context, events, hookReads, isRefused };
+          for (const rule of this.rules) if (rule.isValidating === isValidating) this.#check(rule, phase);
+          if (isRefused) this.#checkPodSecurity(phase);
+        }
+      };
+    return {
+      ...chain,
+      admit: watch(false, chain.admit.bind(chain)),
+      validate: watch(true, chain.validate.bind(chain)),
+    };
+  }
+
+  #check(rule: Rule, phase: Phase): void {
+    const { attributes, context, events, isRefused } = phase;
+    const answers = rule.isHook ? hookAnswers(rule, phase) : policyAnswers(rule, events);
+    const { skipped, matched } = selectorGuesses(rule, attributes, context, this.#guesses, events);
+    // A mutation that comes after a refusal couldn't have prevented it.
+    if (skipped && (rule.isValidating || !isRefused)) this.#record(rule, skipped, 'passed', phase);
+    if (matched && answers.some(({ hasActed }) => hasActed)) this.#record(rule, matched, 'objected', phase);
+    for (const { reads, hasActed, missingKey } of answers)
+      for (const read of reads) {
+        const guess = this.#guesses.guessIn(read, rule, attributes, reads);
+        if (!guess) continue;
+        const isMissing = read.value === undefined && read.path.at(-1) === missingKey;
+        this.#record(rule, guess, isMissing ? 'missing' : hasActed ? 'objected' : 'passed', phase);
+      }
+  }
+
+  #checkPodSecurity(phase: Phase): void {
+    const name = 'PodSecurity';
+    const guess =
+      phase.events.some(
+        ({ kind, data }) => kind === 'admission.validated' && data.plugin === name && !data.allowed,
+      ) && this.#guesses.levelGuess(phase.attributes.namespace);
+    if (guess) this.#record({ name, isValidating: true }, guess, 'objected', phase);
+  }
+
+  #record(
+    { name, isValidating }: Pick<Rule, 'name' | 'isValidating'>,
+    guess: Guess,
+    outcome: GuessOutcome,
+    { attributes, context }: Phase,
+  ): void {
+    context.emit('admission.guessed', { ...guess, rule: name, isValidating, outcome });
+    if (attributes.resource.resource !== 'events')
+      this.notes.add(`Note: For ${name}, we had to guess ${guess.about}. ${guess.advice}`);
+  }
+}
+
+const hasMutated = ({ name }: Rule, events: readonly TraceEvent[]): boolean =>
+  events.some(({ kind, data }) => kind === 'admission.mutated' && data.hook?.split(' ')[0] === name);
+
+const policyAnswers = (rule: Rule, events: readonly TraceEvent[]): RuleAnswer[] =>
+  events.flatMap(({ kind, data }) => {
+    if (kind !== 'policy.evaluated' || data.policy !== rule.name) return [];
+    const { result, expression, reads = [], conditionReads = [], hasMoreReads, missingKey } = data;
+    const isPass = result === 'allowed' || (result === 'audited' && !expression);
+    return {
+      reads: [...reads, ...conditionReads, ...(hasMoreReads ? likelyReads(rule) : [])],
+      hasActed: isPass ? hasMutated(rule, events) : result !== 'not matched',
+      missingKey,
+    };
+  });
+
+function hookAnswers(rule: Rule, { events, hookReads }: Phase): RuleAnswer[] {
+  const own = events.filter(({ data }) => Object(data).hook === rule.name);
+  if (own.length === 0) return [];
+  const hasActed = own.some(({ kind, data }) =>
+    kind === 'admission.validated' ? !data.allowed : /^(?:admission\.|hook\.remarked)/.test(kind),
+  );
+  const hasFailed = own.some(({ kind }) => kind === 'admission.failed');
+  return [{ reads: hookReads.of(rule), hasActed, missingKey: hasFailed ? 'extra' : undefined }];
+}

@@ -1,0 +1,46 @@
+/** Decides what a guess does to a request's result. A guess is a value that the reader didn't supply. */
+import type { EventData } from '#engine';
+import { byWeight, isAside, isNotable, isObjection, isRefusal, type RuleVerdict } from './rule-verdicts.ts';
+
+type Guess = EventData['admission.guessed'];
+
+/** A pass or an error that rests on a guess becomes `depends`. A denial, a warning or a change stays, and names its guess. */
+export function withGuesses(verdicts: readonly RuleVerdict[], guesses: readonly Guess[]): RuleVerdict[] {
+  if (verdicts[0]?.result === 'not tested') return [...verdicts];
+  const named = verdicts.map((verdict) => ({ ...verdict, guesses: guessesBehind(verdict, guesses) }));
+  const isReplaced = ({ by, result }: RuleVerdict): boolean =>
+    guesses.some(
+      ({ rule, outcome }) =>
+        rule === by &&
+        (outcome === 'missing'
+          ? result === 'failed' || result === 'ignored'
+          : outcome === 'passed' && !isNotable({ result })),
+    );
+  const kept = named.filter((verdict) => !isReplaced(verdict));
+  const refusals = kept.filter(isRefusal);
+  // If one refusal is certain, it doesn't matter what the other rules would say.
+  if (refusals.some(({ guesses }) => guesses.length === 0)) return named;
+  const isNamed = ({ about }: Guess): boolean =>
+    refusals.some(({ guesses }) => guesses.some((each) => each.about === about));
+  const open = guesses
+    .filter((guess) => guess.outcome !== 'objected' && !isNamed(guess))
+    .filter((guess, at, all) => at === all.findIndex(({ about }) => about === guess.about))
+    .map(({ rule, about, advice }): RuleVerdict => {
+      const { reads = [] } = verdicts.find((each) => each.by === rule && isReplaced(each)) ?? {};
+      return { result: 'depends', by: rule, about, message: advice, reads };
+    });
+  return open.length > 0 ? byWeight([...kept, ...open]) : named;
+}
+
+/** The guesses of the rule that gave the verdict. An objection also rests on those of the mutations before it. */
+function guessesBehind(verdict: RuleVerdict, guesses: readonly Guess[]): Guess[] {
+  if (!isNotable(verdict) || isAside(verdict)) return [];
+  return guesses
+    .flatMap((guess): Guess[] => {
+      const { rule, isValidating, outcome, unless } = guess;
+      if (rule === verdict.by) return outcome === 'passed' ? [] : [guess];
+      if (isValidating || !isObjection(verdict)) return [];
+      return [outcome === 'objected' ? guess : { ...guess, unless: `${unless}, and ${rule} changes it` }];
+    })
+    .filter((guess, at, all) => at === all.findIndex(({ unless }) => unless === guess.unless));
+}

@@ -1,0 +1,167 @@
+/** A pass depends on what the reader's cluster and kubectl would add: classes, a namespace, and the user that a hook gets. */
+import { describe, expect, test } from 'vitest';
+import type { SendOptions, ValidatingHook } from '#engine';
+import { answers, binding, cronJob, object, pod, policy, rule, workload } from './trial.ts';
+
+const pods = rule('pods', 'CREATE');
+
+const byHook = (review: ValidatingHook['review'], objects: readonly object[], options: SendOptions = {}) => {
+  const hook: ValidatingHook = {
+    name: 'own.example.com',
+    rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+    review,
+  };
+  return answers([], objects, { ...options, cluster: { admission: { validating: [hook] } } });
+};
+
+describe('a default class', () => {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const notFast = policy(
+    "object.spec.?storageClassName.orValue('') != 'fast'",
+    rule('persistentvolumeclaims', 'CREATE'),
+  );
+  const objects = [
+    object('PersistentVolumeClaim', 'a', { spec }),
+    object('PersistentVolumeClaim', 'b', { spec: { ...spec, storageClassName: '' } }),
+    workload('StatefulSet', 'c', { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec }] }),
+  ];
+  const GUESS = "depends: your cluster's default StorageClass";
+
+  test('counts for a claim that names none', async () => {
+    expect(await answers(notFast, objects)).toEqual([GUESS, 'allowed', GUESS]);
+  });
+
+  test('is settled by pasting it, even at the end of the file', async () => {
+    const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
+    const fast = object(
+      'StorageClass storage.k8s.io/v1',
+      'fast',
+      { provisioner: 'a.test/b' },
+      { annotations },
+    );
+    expect(await answers(notFast, [...objects, fast])).toEqual([
+      'denied',
+      'allowed',
+      'denied',
+      'not matched',
+    ]);
+  });
+
+  test('counts for an Ingress', async () => {
+    const defaultBackend = { service: { name: 'a', port: { number: 80 } } };
+    const ingress = object('Ingress networking.k8s.io/v1', 'a', { spec: { defaultBackend } });
+    expect(await answers(policy('has(object.spec.ingressClassName)', rule('ingresses')), [ingress])).toEqual([
+      'denied, unless your cluster has a default IngressClass',
+    ]);
+  });
+});
+
+describe('an assumed class', () => {
+  const modest = policy('object.spec.priority < 1000', pods);
+  const GUESS = 'depends: the values of the PriorityClass high';
+
+  test('counts unless it’s pasted, or an exported Pod has its value', async () => {
+    const objects = [
+      pod('a', { priorityClassName: 'high' }),
+      pod('b', { priorityClassName: 'pasted' }),
+      pod('c', { priorityClassName: 'exported', priority: 0 }),
+      pod('d'),
+      object('PriorityClass scheduling.k8s.io/v1', 'pasted', { value: 5 }),
+    ];
+    expect(await answers(modest, objects)).toEqual([GUESS, 'allowed', 'allowed', 'allowed', 'not matched']);
+  });
+
+  test('only counts for the fields that it fills in', async () => {
+    const objects = [pod('a', { runtimeClassName: 'kata', priorityClassName: 'high' })];
+    expect(await answers(policy("object.spec.priorityClassName == 'high'", pods), objects)).toEqual([
+      'allowed',
+    ]);
+    expect(await answers(policy('!has(object.spec.overhead)', pods), objects)).toEqual([
+      'depends: the values of the RuntimeClass kata',
+    ]);
+    expect(await byHook(({ object }) => ({ allowed: !object.spec.priority }), objects)).toEqual([GUESS]);
+  });
+});
+
+describe('the namespace of an object without one', () => {
+  const GUESS = "depends: the object's namespace";
+  const OK = "object.metadata.name == 'a'";
+  const variables = [
+    { name: 'home', expression: "request.?namespace.orValue('')" },
+    { name: 'isExempt', expression: "variables.home in ['kube-system', 'ops']" },
+  ];
+
+  test.each([
+    [`request.namespace == 'kube-system' || ${OK}`, 'allowed'],
+    [`variables.isExempt ? true : ${OK}`, 'allowed'],
+    [`!(object.metadata.namespace != 'ops' && !(${OK}))`, 'allowed'],
+    [`['ops', 'ci'].exists(n, n == namespaceObject.metadata.name) || ${OK}`, 'allowed'],
+    ["request.namespace.startsWith('kube-') || false", 'denied'],
+    ['has(object.metadata.namespace)', 'allowed'],
+    [`${OK} || request.namespace != 'prod'`, 'allowed'],
+    ["request.namespace != 'prod' || false", GUESS],
+    [`!variables.isExempt || ${OK}`, GUESS],
+    ["!variables.home.startsWith('live-') || false", GUESS],
+    ["request.namespace in ['default', 'ops'] || false", GUESS],
+    ['size(object.metadata.namespace) < 10', GUESS],
+    ["request.namespace in ['ops', 'ci']", 'denied, unless it goes to another namespace'],
+    ["request.namespace != 'default'", 'denied, unless it goes to another namespace'],
+  ])('%s', async (expression, answer) => {
+    expect(await answers(policy(expression, pods, { variables }), [pod('a')])).toEqual([answer]);
+  });
+
+  test.each([
+    ["request.namespace != 'kube-system'", 'denied'],
+    ["request.namespace == 'prod'", GUESS],
+  ])('in the match condition %s', async (expression, answer) => {
+    const matchConditions = [{ name: 'c', expression }];
+    expect(await answers(policy('false', pods, { matchConditions }), [pod('a')])).toEqual([answer]);
+  });
+
+  test.each([
+    ['In', GUESS],
+    ['NotIn', 'denied'],
+  ])('in a selector with %s', async (operator, answer) => {
+    const matchExpressions = [{ key: 'kubernetes.io/metadata.name', operator, values: ['prod'] }];
+    const bound = binding({ matchResources: { namespaceSelector: { matchExpressions } } });
+    expect(await answers([policy('false', pods), bound], [pod('a')])).toEqual([answer]);
+  });
+
+  test('counts for a workload’s Pods, and not if the object says default', async () => {
+    const placed = { namespace: 'default' };
+    const objects = [pod('a', {}, placed), cronJob('b'), workload('Deployment', 'c', {}, {}, placed)];
+    expect(await answers(policy("request.namespace != 'prod'", pods), objects)).toEqual([
+      'allowed',
+      GUESS,
+      'allowed',
+    ]);
+  });
+
+  test('counts for a hook, unless that only leaves out a few', async () => {
+    expect(await byHook(({ namespace }) => ({ allowed: namespace !== 'prod' }), [pod('a')])).toEqual([GUESS]);
+    const leavesOut: ValidatingHook['review'] = ({ namespace, name }) => {
+      if (namespace === 'kube-system' || ['ops', 'ci'].includes(namespace)) return { allowed: true };
+      return { allowed: name === 'a' };
+    };
+    expect(await byHook(leavesOut, [pod('a'), pod('b')])).toEqual(['allowed', 'denied']);
+  });
+});
+
+describe('the user that a hook gets', () => {
+  const isAdmin = (user: { groups: readonly string[] }): boolean => !user.groups.includes('guests');
+  const review: ValidatingHook['review'] = ({ name, userInfo }) => ({
+    allowed: name !== 'a' || isAdmin(userInfo),
+  });
+
+  test('counts for the requests in which it read a field', async () => {
+    const objects = [pod('a'), pod('b'), workload('Deployment', 'c')];
+    expect(await byHook(review, objects)).toEqual(["depends: the user's groups", 'allowed', 'allowed']);
+    expect(await byHook(review, [pod('a')], { groups: ['guests'] })).toEqual(['denied']);
+  });
+
+  test('doesn’t count if it only prints the request', async () => {
+    expect(await byHook((request) => ({ allowed: JSON.stringify(request) !== '' }), [pod('a')])).toEqual([
+      'allowed',
+    ]);
+  });
+});

@@ -1,0 +1,104 @@
+/** A denial that rests on a guess stays a denial, and names that guess. */
+import { expect, test } from 'vitest';
+import { answers, binding, labeling, object, pod, policy, rule, workload } from './trial.ts';
+
+const pods = rule('pods', 'CREATE');
+const inShop = [pod('a', {}, { namespace: 'shop' })];
+const denyAll = policy('false', pods);
+const renamed = (original: object, name: string): object => ({ ...original, metadata: { name } });
+const selector = (operator: string, key: string, ...values: string[]): object => ({
+  namespaceSelector: { matchExpressions: [{ key, operator, ...(values.length > 0 && { values }) }] },
+});
+const unlessTrusted = binding({ matchResources: selector('DoesNotExist', 'trusted') });
+const TRUSTED = 'denied, unless the namespace has `trusted`';
+const needsTeam = policy('has(object.metadata.labels)', pods);
+const when = (expression: string): object => ({ matchConditions: [{ name: 'c', expression }] });
+
+test.for<[string, object[], string]>([
+  ['a label that leaves a namespace out', [denyAll, unlessTrusted], TRUSTED],
+  [
+    'a value that leaves it out',
+    [denyAll, binding({ matchResources: selector('NotIn', 'env', 'dev', 'test') })],
+    'denied, unless the namespace has `env=dev` or `env=test`',
+  ],
+  [
+    'nothing for a name that leaves it out',
+    [denyAll, binding({ matchResources: selector('NotIn', 'kubernetes.io/metadata.name', 'kube-system') })],
+    'denied',
+  ],
+  ['nothing if the Namespace is there', [denyAll, unlessTrusted, object('Namespace', 'shop')], 'denied'],
+  ['nothing for a pass', [policy('true', pods), unlessTrusted], 'allowed'],
+  ['nothing if another binding denies', [denyAll, unlessTrusted, renamed(binding(), 'c')], 'denied'],
+  [
+    'the binding that denies, next to one that warns',
+    [denyAll, unlessTrusted, renamed(binding({ validationActions: ['Warn'] }), 'c')],
+    TRUSTED,
+  ],
+  ['nothing if a second policy is certain', [denyAll, unlessTrusted, renamed(denyAll, 'q')], 'denied'],
+  [
+    'the guess of two policies',
+    [denyAll, unlessTrusted, renamed(policy("'trusted' in namespaceObject.metadata.labels", pods), 'q')],
+    TRUSTED,
+  ],
+  [
+    'what a second policy’s pass depends on',
+    [denyAll, unlessTrusted, renamed(policy("request.userInfo.username != 'bob'", pods), 'q')],
+    `${TRUSTED}: the user`,
+  ],
+  [
+    'a match condition that held',
+    [policy('false', pods, when("request.userInfo.username != 'robot'"))],
+    'denied, unless another user sends it',
+  ],
+  [
+    'a mutation that a selector skipped',
+    [
+      needsTeam,
+      labeling(undefined, {}, selector('In', 'inject', 'yes')),
+      object('Namespace', 'x', {}, { labels: { inject: 'yes' } }),
+    ],
+    'denied, unless the namespace has `inject=yes`, and m changes it',
+  ],
+  [
+    'a mutation that a condition skipped',
+    [needsTeam, labeling(undefined, when("request.userInfo.username == 'robot'"))],
+    'denied, unless another user sends it, and m changes it',
+  ],
+  [
+    'what a mutation read',
+    [
+      policy("object.metadata.labels.team != 'none'", pods),
+      labeling("namespaceObject.metadata.labels[?'team'].orValue('none')"),
+    ],
+    'denied, unless the namespace has `team`',
+  ],
+  [
+    'it for a warning, too',
+    [denyAll, binding({ validationActions: ['Warn'], matchResources: selector('DoesNotExist', 'trusted') })],
+    'warned, unless the namespace has `trusted`',
+  ],
+  [
+    'it for a change, too',
+    [labeling(undefined, {}, selector('DoesNotExist', 'trusted'))],
+    'changed, unless the namespace has `trusted`',
+  ],
+])('a result names %s', async ([, policies, answer]) => {
+  expect((await answers(policies, inShop)).at(-1)).toBe(answer);
+});
+
+test('PodSecurity’s level covers every namespace that doesn’t set its own', async () => {
+  const labels = { 'pod-security.kubernetes.io/enforce': 'privileged' };
+  const objects = [
+    object('Namespace', 'plain'),
+    object('Namespace', 'own', {}, { labels }),
+    ...['plain', 'own', 'assumed'].map((namespace) => pod('a', {}, { namespace })),
+    workload('Deployment', 'd', {}, {}, { namespace: 'plain' }),
+  ];
+  const cluster = { admission: { podSecurity: 'restricted' } } as const;
+  expect((await answers(policy('true', pods), objects, { cluster })).slice(2)).toEqual([
+    'denied',
+    'allowed',
+    'denied, unless the namespace sets its own level',
+    'denied',
+  ]);
+});

@@ -1,0 +1,24 @@
+/** The file that a reader downloads has the policies that ran, as they were pasted. */
+import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { policyFileOf } from '../../../src/explain/admission/policy-file.ts';
+import { binding, labeling, pod, policy, trial } from '../../engine/workbench/trial/trial.ts';
+
+const inVersion = (version: string, object: object): object => ({
+  ...object,
+  apiVersion: `admissionregistration.k8s.io/${version}`,
+});
+
+test('each policy keeps its version, which an added binding gets too, and a binding without a policy is left out', async () => {
+  const stray = { ...binding({ policyName: 'gone' }), metadata: { name: 'stray' } };
+  const policies = [inVersion('v1beta1', labeling()), policy('true'), inVersion('v1beta1', binding()), stray];
+  const { text = '' } = policyFileOf((await trial(policies, [pod('a')])).cluster.trace) ?? {};
+  const objects = parseAllDocuments(text).map((each) => each.toJS());
+  expect(objects.map(({ apiVersion, kind }) => `${kind} ${apiVersion.split('/')[1]}`)).toEqual([
+    'MutatingAdmissionPolicy v1beta1',
+    'ValidatingAdmissionPolicy v1',
+    'ValidatingAdmissionPolicyBinding v1beta1',
+    'MutatingAdmissionPolicyBinding v1beta1',
+  ]);
+  expect(text).not.toContain('read that as v1');
+});
