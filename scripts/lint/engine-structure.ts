@@ -51,7 +51,16 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   // Sends a reader's objects through admission.
   'workbench/trial': [
     ...ground,
-    ...['plugin-api', 'apiserver', 'wire', 'controllers', 'kubectl', 'workstation', 'workbench/export'],
+    ...[
+      'plugin-api',
+      'apiserver',
+      'cel',
+      'wire',
+      'controllers',
+      'kubectl',
+      'workstation',
+      'workbench/export',
+    ],
   ],
   // Puts the components together.
   cluster: [
