@@ -15,6 +15,7 @@ import { publicSurface } from '../src/build/book/public-surface.ts';
 import { retiredPrograms } from '../src/build/book/retired.ts';
 import { bookSteps } from '../src/build/book/steps.ts';
 import * as engine from '../src/engine/index.ts';
+import { coursePages } from '../src/explain/course.ts';
 import { formerPrograms } from '../src/explain/mystery/mystery-progress.ts';
 
 export const LISTS = 'tests/released';
@@ -50,7 +51,7 @@ function pages(): string[] {
   return [
     ...fixed.map((path) => (path === '404.astro' ? '404.html' : path.replace(/\.astro$/, '/'))),
     ...chapterSlugs().map((name) => `${name}/`),
-    ...bookSteps().map(({ path }) => path),
+    ...[...coursePages, ...bookSteps()].map(({ path }) => path),
     ...textsIn('content/workshop').map((name) => (name === 'agenda' ? 'workshop/' : `workshop/${name}/`)),
     'source/',
     ...sources.map((path) => `source/${path}/`),

@@ -29,6 +29,10 @@ export const collections = {
   steps: defineCollection({
     loader: glob({ pattern: '*.mdx', base: 'content/steps' }),
   }),
+  course: defineCollection({
+    loader: glob({ pattern: '*.mdx', base: 'content/course' }),
+    schema: chapter.pick({ summary: true, needsEvidence: true }),
+  }),
   workbenches: defineCollection({
     loader: glob({ pattern: '*.mdx', base: 'content/workbenches' }),
   }),

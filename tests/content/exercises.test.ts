@@ -2,7 +2,7 @@
  * Every exercise: its starter fails, its solution and one other right answer pass, and each of its near misses fails
  * with words that no other one of them gets. A near miss is a wrong answer that readers give, kept beside the solution
  * as NAME/near-miss-WHAT.ts or .yaml. All this is so with other seeds and on nodes of other names as well, so that a check that
- * believes in either is found out.
+ * believes in either is found out. The small control plane's exercises are in small.test.ts.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ const files = readdirSync(cells, { recursive: true, encoding: 'utf8' })
   .map((name) => name.replaceAll('\\', '/'))
   .sort();
 const exercises = files
-  .filter((name) => name.endsWith('/check.ts'))
+  .filter((name) => name.endsWith('/check.ts') && !name.startsWith('small/'))
   .map((name) => name.replace(/\/check\.ts$/, ''));
 
 /** The order of names is kept: the scheduler asks nodes in it. */

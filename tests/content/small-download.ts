@@ -1,35 +1,48 @@
-/** Unzips the small control plane's download outside the project, and starts it on a free port. */
+/** Unzips the small control plane's download outside the project, and starts it. Both end with the test. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
+import { onTestFinished } from 'vitest';
+import { bookFiles } from '../../src/browser/pages/small/parts.ts';
 import { zipOf } from '../../src/browser/pages/small/zip.ts';
-import { smallFiles } from '../../src/build/book/small.ts';
-import { start } from '../interop/real-programs.ts';
+import type { Files } from '../../src/runtime/card-text.ts';
+import { type RunningProgram, start } from '../interop/real-programs.ts';
 
-export interface ServedDownload {
-  readonly url: string;
-  /** The path of the download's kubeconfig, with the port that it got. */
-  readonly kubeconfig: string;
-  stop(): Promise<void>;
-}
-
-export async function serveDownload(): Promise<ServedDownload> {
+/** Returns the folder `control-plane`. `own` takes the place of the book's files. */
+export function unzipDownload(own: Files = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-small-'));
-  for (const [name, bytes] of Object.entries(unzipSync(zipOf(smallFiles())))) {
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+  for (const [name, bytes] of Object.entries(unzipSync(zipOf({ ...bookFiles, ...own })))) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), bytes);
   }
-  const server = start(process.execPath, [join(folder, 'control-plane/serve.ts')], { PORT: '0' });
+  return join(folder, 'control-plane');
+}
+
+export interface ServeOptions {
+  readonly folder?: string;
+  readonly flags?: readonly string[];
+  readonly env?: NodeJS.ProcessEnv;
+}
+
+export interface ServedDownload {
+  readonly server: RunningProgram;
+  readonly folder: string;
+  readonly url: string;
+  /** The path of the download's kubeconfig, with the port that it got. */
+  readonly kubeconfig: string;
+}
+
+export async function serveDownload({
+  folder = unzipDownload(),
+  flags = [],
+  env,
+}: ServeOptions = {}): Promise<ServedDownload> {
+  const server = start(process.execPath, [join(folder, 'serve.ts'), ...flags], { PORT: '0', ...env });
+  onTestFinished(async () => void (await server.stop('SIGINT')));
   const [, url = ''] = await server.printed(/Listening at (http:\/\/127\.0\.0\.1:\d+)\n/);
-  const kubeconfig = join(folder, 'control-plane/kubeconfig.yaml');
+  const kubeconfig = join(folder, 'kubeconfig.yaml');
   writeFileSync(kubeconfig, readFileSync(kubeconfig, 'utf8').replace('http://127.0.0.1:8080', url));
-  return {
-    url,
-    kubeconfig,
-    async stop() {
-      await server.stop();
-      rmSync(folder, { recursive: true, force: true });
-    },
-  };
+  return { server, folder, url, kubeconfig };
 }

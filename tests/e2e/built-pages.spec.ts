@@ -31,7 +31,7 @@ test('the pages are linked in order, there and back', () => {
 });
 
 test('each phase opens with a picture and the Pod before and after, also on the page with the whole book', () => {
-  const openings = readersWay.filter((path, at) => readersWay[at + 1]?.startsWith(path));
+  const openings = pages.filter((path) => path && stepPages.some((step) => step.startsWith(path)));
   const countIn = (path: string): number[] =>
     [/class="world-still"/g, />Before<\/dt>/g, />After<\/dt>/g].map(
       (part) => textOf(path).match(part)?.length ?? 0,

@@ -1,8 +1,10 @@
 /** The built book in the oldest browsers that the README names, and in older ones. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { transform } from 'sucrase';
 import { type TooNew, tooNewInBundle, tooNewInStyles } from '../../scripts/lint/browser-support.ts';
 import { FIRST_RUN, PARTS_BY_PROGRAM } from '../../src/runtime/assets.ts';
+import { needsNode } from '../../src/runtime/needs-node.ts';
 import { cell, run } from './cell-card.ts';
 
 const files = (): string[] =>
@@ -77,6 +79,19 @@ test('the scripts use nothing that the oldest browsers lack', () => {
     Object.fromEntries(inline.map(([, code], index) => [`script ${index + 1} of index.html`, code])),
   ];
   const found = bundles.flatMap((bundle) => [...tooNewInBundle(bundle)]);
+  expect(found.flatMap(([file, names]) => unsupported(file, names))).toEqual([]);
+});
+
+test('the programs use nothing that the oldest browsers lack', () => {
+  const programs = globSync('content/cells/**/*.ts').map(
+    (file) => [file, readFileSync(file, 'utf8')] as const,
+  );
+  const inBrowser = programs.filter(([file, text]) => !needsNode({ [file]: text }));
+  const scripts = inBrowser.map(([file, text]) => [
+    file,
+    transform(text, { transforms: ['typescript'] }).code,
+  ]);
+  const found = [...tooNewInBundle(Object.fromEntries(scripts))];
   expect(found.flatMap(([file, names]) => unsupported(file, names))).toEqual([]);
 });
 

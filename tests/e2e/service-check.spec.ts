@@ -15,7 +15,7 @@ test('every check passes on the plain path, and the result says why it was taken
   const standIn = await serveStandIn({ lacks: 'threads' });
   await containersAt(page, standIn.origin);
   const { report, hasPassed } = await smokeTest(page, baseURL ?? '');
-  expect(report.match(/^- works: /gm), report).toHaveLength(11);
+  expect(report.match(/^- works: /gm), report).toHaveLength(12);
   expect(report).toMatch(/on the plain path\. The fast path failed: Node\.js exited with code 1/);
   expect(hasPassed).toBe(true);
   await standIn.close();
@@ -31,7 +31,7 @@ test('a failure says what to do, the other checks go on, and the result can be c
   expect(report).toMatch(
     /fails\*\*: A program imports an npm package.*404 Not Found\.\n {2}What to do: Check that/,
   );
-  expect(report.match(/^- works: /gm), report).toHaveLength(10);
+  expect(report.match(/^- works: /gm), report).toHaveLength(11);
   expect(report).toContain('on the fast path');
   expect(hasPassed).toBe(false);
   await page.getByRole('button', { name: 'Copy the result' }).click();
@@ -52,6 +52,6 @@ test('without the headers, the rest is skipped', async ({ page }) => {
   });
   const { report } = await smokeTest(page, bare.url);
   expect(report).toMatch(/two headers that this server doesn’t send.*\n.*docs\/deploy\.md/);
-  expect(report.match(/^- skipped: /gm)).toHaveLength(10);
+  expect(report.match(/^- skipped: /gm)).toHaveLength(11);
   await bare.close();
 });

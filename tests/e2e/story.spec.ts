@@ -250,14 +250,16 @@ test('a result’s sentence is pale until the picture has got there', async ({ p
   await expect(sentence).toHaveCSS('opacity', '0.75');
 });
 
-test('the first screen leads to code, the story ends with three offers, and a link shows the steps', async ({
+test('the first screen leads to code, the story ends with four offers, and a link shows the steps', async ({
   page,
 }) => {
   await page.goto('');
-  const toCode = page.getByRole('link', { name: 'write a scheduler plugin' });
+  const toCode = page.getByRole('link', { name: 'a scheduler plugin', exact: true });
+  await expect(page.getByRole('link', { name: 'build your own Kubernetes' }).first()).toBeInViewport();
   await expect(toCode).toBeInViewport();
   await expect(scene(page, 'onward').locator('> ul').getByRole('link')).toHaveText([
     /^Read the/,
+    /^Build your own/,
     /^Write your own plugin/,
     /^Try your manifest/,
   ]);

@@ -1,16 +1,19 @@
-/** The small control plane with the real kubectl, and its scheduler with the real API server. */
-import { expect, onTestFinished, test } from 'vitest';
+/** The small control plane with the real kubectl and Docker, and its scheduler with the real API server. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Client } from '../../content/cells/small/client.ts';
 import { scheduler } from '../../content/cells/small/scheduler.ts';
 import { serveDownload } from '../content/small-download.ts';
 import { realCluster } from './real-cluster.ts';
-import { kubectl, needs, start } from './real-programs.ts';
+import { kubectl, needs, runToEnd, start } from './real-programs.ts';
 
 test('the real kubectl → the small control plane', async (context) => {
   needs(context, 'kubectl');
-  const { kubeconfig, stop } = await serveDownload();
-  onTestFinished(stop);
-  const run = (line: string): Promise<string> => kubectl(kubeconfig, line);
+  const { kubeconfig, folder } = await serveDownload();
+  const run = (line: string, env = {}): Promise<string> => kubectl(kubeconfig, line, { cwd: folder, env });
+  const edit = (file: string, from: string, to: string): void =>
+    writeFileSync(join(folder, file), readFileSync(join(folder, file), 'utf8').replace(from, to));
   expect(await run('run first --image nginx')).toBe('pod/first created\n');
   const watch = start('kubectl', [
     `--kubeconfig=${kubeconfig}`,
@@ -24,14 +27,64 @@ test('the real kubectl → the small control plane', async (context) => {
 
   expect(await run('run nginx --image nginx')).toBe('pod/nginx created\n');
   await watch.printed(/nginx +Pending +<none>\nnginx +Pending +node-2\nnginx +Running +node-2\n/);
-  expect(await run('get po nginx')).toMatch(/^NAME +STATUS +NODE\nnginx +Running +node-2\n$/);
+  expect(await run('wait pod/nginx --for=condition=Ready')).toBe('pod/nginx condition met\n');
   expect(await run('get nodes')).toBe('NAME\nnode-1\nnode-2\n');
+  expect(await run('version')).toContain('Server Version: v1.36');
   expect(await run('describe pod nginx')).toMatch(/Node: +node-2.*team=web.*Status: +Running/s);
+  expect(await run('label pod nginx a=b')).toBe('pod/nginx labeled\n');
+  expect(await run('edit pod nginx', { KUBE_EDITOR: 'sed -i.old s/web/data/' })).toContain('edited');
+  writeFileSync(join(folder, 'pod.yaml'), await run('run nginx --image httpd --dry-run=client -o yaml'));
+  expect(await run('replace -f pod.yaml')).toBe('pod/nginx replaced\n');
+  expect(await run('get po nginx')).toMatch(/^NAME +STATUS +NODE\nnginx +Running +node-2\n$/);
+
+  expect(await run('apply -f web.yaml')).toBe('replicaset.apps/web created\n');
+  await watch.printed(/web-2 +Running/);
+  edit('web.yaml', 'image: nginx', 'image: httpd');
+  expect(await run('apply -f web.yaml')).toBe('replicaset.apps/web configured\n');
+  expect(await run('scale replicaset web --replicas 3')).toBe('replicaset.apps/web scaled\n');
+  await watch.printed(/web-3 +Running/);
+  expect(await run('get pods -l app=web -o jsonpath={..image}')).toBe('nginx nginx httpd');
+  expect(await run('describe rs web')).toMatch(/3 desired.*3 Running/s);
+
   await expect(run('run miner --image busybox --labels team=crypto')).rejects.toThrow('no team "crypto"');
-  await expect(run('label pod nginx a=b')).rejects.toThrow("doesn't support PATCH");
-  await expect(run('logs nginx')).rejects.toThrow("doesn't support GET");
+  await expect(run('run . --image nginx')).rejects.toThrow("isn't a valid name");
+  for (const line of ['logs nginx', 'run sh -it --image busybox', 'create deployment web --image nginx'])
+    await expect(run(line)).rejects.toThrow("doesn't support");
   expect(await run('delete pod nginx')).toContain('pod "nginx" deleted');
   await expect(run('get pod nginx')).rejects.toThrow('(NotFound)');
+});
+
+test('the real kubectl → the small control plane → a real Docker → nginx', async (context) => {
+  needs(context, 'kubectl', 'docker');
+  const docker = (...args: string[]) => runToEnd('docker', args);
+  if ((await docker('image', 'inspect', 'nginx')).exitCode !== 0)
+    context.skip('Start Docker, and pull or import an image called nginx. This test pulls nothing.');
+  const { kubeconfig, url, server } = await serveDownload({ flags: ['--docker'] });
+  const run = (line: string): Promise<string> => kubectl(kubeconfig, line);
+  const soon = (assertion: () => unknown) => vi.waitFor(assertion, { timeout: 60_000, interval: 500 });
+  const containers = async (): Promise<string> =>
+    (await docker('ps', '-aq', `--filter=label=one-pod.server=${new URL(url).port}`)).stdout.trim();
+  const showsWelcome = async (restarts: number): Promise<void> => {
+    const row = new RegExp(`nginx +Running +node-1 +${restarts} +(http://127.0.0.1:\\d+)`);
+    const [, address = ''] = row.exec(await run('get pods')) ?? [];
+    expect(await (await fetch(address)).text()).toContain('Welcome to nginx!');
+  };
+
+  await run('run nginx --image nginx');
+  await soon(() => showsWelcome(0));
+  await docker('kill', await containers());
+  await soon(() => showsWelcome(1));
+  await run('delete pod nginx');
+  await soon(async () => expect(await containers()).toBe(''));
+
+  // Docker refuses this name without asking a registry.
+  await run('run bad --image nginx --overrides {"spec":{"containers":[{"name":"bad","image":"NGINX"}]}}');
+  await soon(async () => expect(await run('get pod bad')).toContain('ImagePullBackOff'));
+  expect(await run('describe pod bad')).toMatch(/Message: .*lowercase/);
+  await run('run last --image nginx');
+  await run('wait pod/last --for=condition=Ready');
+  await server.stop('SIGINT');
+  expect(await containers()).toBe('');
 });
 
 test('the small scheduler → the real API server', async (context) => {

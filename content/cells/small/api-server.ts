@@ -1,24 +1,94 @@
-import { discovery, present } from './for-kubectl.ts';
+import { discovery, resources } from './discovery.ts';
 import type { KubeObject } from './objects.ts';
-import { listOrWatch } from './queries.ts';
+import { patched } from './patch.ts';
+import { isWatch, list, watch } from './queries.ts';
 import { Registry } from './registry.ts';
-import { Status, unsupported } from './status.ts';
+import type { ReplicaSet } from './replica-set.ts';
+import { json, Status, unsupported } from './status.ts';
 import type { Store } from './store.ts';
+import { columnsByKind, type List, tableOf } from './tables.ts';
+import { ignoredIn } from './validation.ts';
+import { Writes } from './writes.ts';
 
 export type Server = (request: Request) => Promise<Response>;
 type Body = KubeObject & { target?: { name: string } };
 
-const KINDS = new Map([
-  ['pods', 'Pod'],
-  ['nodes', 'Node'],
-]);
-const PREFIX = /^\/api\/v1\/(namespaces\/default\/)?/;
+const PREFIX =
+  /^\/(api|apis\/apps)\/v1\/(namespaces\/default\/)?/;
+const JSON_TYPES =
+  /^application\/((strategic-)?merge-patch\+)?json(;|$)/;
 
-export function apiServer(store: Store): Server {
+export function apiServer(
+  store: Store,
+  columns = columnsByKind,
+): Server {
   const registry = new Registry(store);
+  const writes = new Writes(registry);
+
+  // This never awaits, so no other request can write between
+  // its read of an object and its write.
+  function route(request: Request, body: Body): Response {
+    const { method, headers, url } = request;
+    const { pathname, searchParams: params } = new URL(url);
+    // An empty schema tells kubectl to check nothing.
+    if (pathname === '/openapi/v2') return new Response('');
+    if (discovery[pathname]) return json(discovery[pathname]);
+
+    const path = pathname.replace(PREFIX, '');
+    const [plural, name, part] = path.split('/');
+    const resource =
+      resources.find((each) => each.name === plural) ??
+      unsupported(pathname);
+    const key = `${plural}/${name}`;
+    const show = (found: KubeObject | List): object =>
+      headers.get('Accept')?.includes('as=Table')
+        ? tableOf(found, columns[resource.kind])
+        : found;
+    const patch = (changes: object): KubeObject => {
+      const type = headers.get('Content-Type') ?? '';
+      const old = structuredClone(registry.get(key));
+      const sent = patched(
+        old,
+        changes,
+        /strategic/.test(type),
+      );
+      return writes.replace(resource, key, sent);
+    };
+
+    const query = { ...resource, params };
+    const target = name ? (part ?? 'object') : 'collection';
+    switch (`${method} ${target}`) {
+      case 'GET collection':
+        return isWatch(params)
+          ? watch(store, query, show)
+          : json(show(list(store, query)));
+      case 'GET object':
+        return json(show(registry.get(key)));
+      case 'POST collection':
+        return written(writes.create(resource, body), 201);
+      case 'PUT object':
+        return written(writes.replace(resource, key, body));
+      case 'PATCH object':
+        return written(patch(body));
+      case 'DELETE object':
+        return json(registry.delete(key));
+      case 'PUT status':
+        return json(writes.replaceStatus(key, body));
+    }
+    switch (`${method} ${plural}/${part}`) {
+      case 'POST pods/binding':
+        return json(registry.bind(key, body.target?.name), 201);
+      case 'GET replicasets/scale':
+        return json(scaleOf(registry.get(key)));
+      case 'PATCH replicasets/scale':
+        return json(scaleOf(patch({ spec: body.spec })));
+    }
+    return unsupported(`${method} ${pathname}`);
+  }
+
   return async (request) => {
     try {
-      return route(registry, request, await bodyOf(request));
+      return route(request, await bodyOf(request));
     } catch (error) {
       if (error instanceof Status) return error.toResponse();
       throw error;
@@ -26,52 +96,36 @@ export function apiServer(store: Store): Server {
   };
 }
 
-/** This has no await, so requests take turns. */
-function route(
-  registry: Registry,
-  request: Request,
-  body: Body,
-): Response {
-  const { pathname } = new URL(request.url);
-  const known = discovery[pathname];
-  if (known) return Response.json(known);
-
-  const path = pathname.replace(PREFIX, '');
-  const [resource = '', name, part] = path.split('/');
-  const kind = KINDS.get(resource) ?? unsupported(pathname);
-  const key = `${resource}/${name ?? body.metadata?.name}`;
-  const target = part ?? (name ? 'one' : 'all');
-
-  switch (`${request.method} ${target}`) {
-    case 'GET all':
-      return listOrWatch(registry.store, kind, request);
-    case 'GET one':
-      return Response.json(present(registry.get(key), request));
-    case 'POST all':
-      return created(registry.create(key, body));
-    case 'POST binding':
-      return created(registry.bind(key, body.target?.name));
-    case 'PUT one':
-    case 'PUT status':
-      return Response.json(registry.update(key, body));
-    case 'DELETE one':
-      return Response.json(registry.delete(key));
-    default:
-      return unsupported(`${request.method} ${pathname}`);
-  }
+/** kubectl prints the Warning header. */
+function written(object: KubeObject, code = 200): Response {
+  const response = json(object, code);
+  const ignored = ignoredIn(object).join(', ');
+  const warning = `299 - "our kubelet ignores ${ignored}"`;
+  if (ignored) response.headers.set('Warning', warning);
+  return response;
 }
 
-function created(object: KubeObject): Response {
-  return Response.json(object, { status: 201 });
+function scaleOf(set: KubeObject): object {
+  const { metadata, spec } = set as ReplicaSet;
+  const type = { apiVersion: 'autoscaling/v1', kind: 'Scale' };
+  return {
+    ...type,
+    metadata,
+    spec: { replicas: spec.replicas },
+  };
 }
 
 async function bodyOf(request: Request): Promise<Body> {
   const text = await request.text();
-  const type = request.headers.get('Content-Type');
-  if (text && type !== 'application/json')
-    unsupported(`${request.method} with ${type}`);
-  const body = JSON.parse(text || '{}');
-  if (body.dryRun || request.url.includes('dryRun='))
+  const type = request.headers.get('Content-Type') ?? '';
+  if (text && !JSON_TYPES.test(type)) unsupported(type);
+  let body: Body;
+  try {
+    body = { ...JSON.parse(text || '{}') };
+  } catch {
+    throw new Status('BadRequest', "the body isn't JSON");
+  }
+  if ('dryRun' in body || request.url.includes('dryRun='))
     unsupported('dry runs');
   return body;
 }

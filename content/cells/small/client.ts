@@ -1,37 +1,54 @@
 import type { Server } from './api-server.ts';
 import type { KubeObject } from './objects.ts';
 
+type Reaction = (
+  object: KubeObject,
+  event: 'ADDED' | 'MODIFIED' | 'DELETED',
+) => Promise<void>;
+
 export class Client {
   #url: string;
   #fetch: Server;
 
+  /** Gets what a part throws while it handles one object. */
+  onError = (error: unknown): void => {
+    throw error;
+  };
+
   constructor(url: string, fetch: Server) {
-    this.#url = `${url}/api/v1`;
+    this.#url = url;
     this.#fetch = fetch;
   }
 
+  /** @param path `/pods`, `/nodes` or `/replicasets` */
   async list(path: string): Promise<KubeObject[]> {
     const response = await this.send('GET', path);
     return (await response.json()).items;
   }
 
+  async create(pod: KubeObject): Promise<void> {
+    await this.send('POST', '/namespaces/default/pods', pod);
+  }
+
+  async delete(pod: KubeObject): Promise<void> {
+    await this.send('DELETE', podPath(pod));
+  }
+
+  /** Asks the API server to write the node into the Pod. */
+  async bind(pod: KubeObject, node: KubeObject): Promise<void> {
+    await this.send('POST', `${podPath(pod)}/binding`, {
+      metadata: { name: pod.metadata.name },
+      target: { name: node.metadata.name },
+    });
+  }
+
   /** Calls `react` for each event, one after the other. */
-  async watch(
-    path: string,
-    react: (object: KubeObject) => Promise<void>,
-  ): Promise<void> {
+  async watch(path: string, react: Reaction): Promise<void> {
     const { body } = await this.send('GET', path);
-    const reader = body?.getReader();
-    const decoder = new TextDecoder();
-    let unfinished = '';
-    while (reader) {
-      const { done, value } = await reader.read();
-      if (done) return;
-      const text = decoder.decode(value, { stream: true });
-      const lines = (unfinished + text).split('\n');
-      unfinished = lines.pop() ?? '';
-      for (const line of lines)
-        await react(JSON.parse(line).object);
+    if (!body) return;
+    for await (const line of linesOf(body)) {
+      const { object, type } = JSON.parse(line);
+      await react(object, type).catch(this.onError);
     }
   }
 
@@ -40,15 +57,20 @@ export class Client {
     path: string,
     object?: object,
   ): Promise<Response> {
+    const group = /^\/replicasets/.test(path)
+      ? 'apis/apps'
+      : 'api';
+    const url = `${this.#url}/${group}/v1${path}`;
     const body = object ? JSON.stringify(object) : null;
     const headers = { 'Content-Type': 'application/json' };
     const response = await this.#fetch(
-      new Request(this.#url + path, { method, headers, body }),
+      new Request(url, { method, headers, body }),
     );
-    // Another write came first. The watch will bring that news.
-    const isLate =
-      object && [404, 409].includes(response.status);
-    if (response.ok || isLate) return response;
+    if (response.ok) return response;
+    // Someone else changed or deleted the object first. That
+    // write will wake this part again, so there's no retry.
+    const lostRace = [404, 409].includes(response.status);
+    if (lostRace && method !== 'GET') return response;
     throw new Error((await response.json()).message);
   }
 }
@@ -56,4 +78,20 @@ export class Client {
 export function podPath({ metadata }: KubeObject): string {
   const { namespace, name } = metadata;
   return `/namespaces/${namespace}/pods/${name}`;
+}
+
+async function* linesOf(
+  body: ReadableStream<Uint8Array>,
+): AsyncGenerator<string> {
+  const reader = body.getReader();
+  const decoder = new TextDecoder();
+  let unfinished = '';
+  while (true) {
+    const { done, value } = await reader.read();
+    if (done) return;
+    const text = decoder.decode(value, { stream: true });
+    const lines = (unfinished + text).split('\n');
+    unfinished = lines.pop() ?? '';
+    yield* lines;
+  }
 }

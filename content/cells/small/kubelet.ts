@@ -15,9 +15,10 @@ export async function kubelet(
   await api.watch(`/pods?watch=true&${mine}`, async (pod) => {
     if (pod.status?.phase !== 'Pending') return;
     // A real kubelet would start the containers here.
+    const ready = { type: 'Ready', status: 'True' };
     await api.send('PUT', `${podPath(pod)}/status`, {
       ...pod,
-      status: { phase: 'Running' },
+      status: { phase: 'Running', conditions: [ready] },
     });
   });
 }

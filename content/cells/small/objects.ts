@@ -11,13 +11,32 @@ export interface KubeObject {
   };
   /** What you want. */
   spec?: {
-    containers?: { name: string; image: string }[];
+    containers?: Container[];
+    /** The Pod only fits nodes with these labels. */
     nodeSelector?: Labels;
     nodeName?: string;
+    restartPolicy?: string;
   };
   /** What has become of that. */
   status?: {
     phase?: string;
+    conditions?: { type: string; status: string }[];
     allocatable?: { pods?: string };
   };
+}
+
+export interface Container {
+  name: string;
+  image: string;
+  ports?: { containerPort: number }[];
+}
+
+/** Whether the object has every one of these labels. */
+export function hasLabels(
+  { metadata }: KubeObject,
+  wanted: Labels = {},
+): boolean {
+  return Object.entries(wanted).every(
+    ([key, value]) => metadata.labels?.[key] === value,
+  );
 }

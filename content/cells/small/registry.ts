@@ -2,6 +2,7 @@ import { mutate, validate } from './admission.ts';
 import type { KubeObject } from './objects.ts';
 import { Status } from './status.ts';
 import type { Store } from './store.ts';
+import { update } from './update.ts';
 
 /** The rules for writing. A key looks like `pods/nginx`. */
 export class Registry {
@@ -21,15 +22,14 @@ export class Registry {
     if (this.store.get(key))
       throw new Status('AlreadyExists', `${key} exists`);
     if (sent.kind === 'Pod') sent.status = { phase: 'Pending' };
-    return this.#admit(key, sent);
+    admit(sent);
+    return this.store.put(key, sent);
   }
 
   update(key: string, sent: KubeObject): KubeObject {
-    const current = this.get(key).metadata.resourceVersion;
-    const seen = sent.metadata?.resourceVersion;
-    if (seen && seen !== current)
-      throw new Status('Conflict', `${key} has been modified`);
-    return this.#admit(key, sent);
+    admit(sent);
+    update(this.store, key, sent);
+    return this.get(key);
   }
 
   bind(key: string, nodeName = ''): KubeObject {
@@ -45,16 +45,10 @@ export class Registry {
     this.store.delete(key);
     return last;
   }
+}
 
-  #admit(key: string, sent: KubeObject): KubeObject {
-    const name = sent.metadata?.name ?? '';
-    const ownKey = `${sent.kind?.toLowerCase()}s/${name}`;
-    if (key !== ownKey || !/^[a-z0-9.-]+$/.test(name))
-      throw new Status('BadRequest', 'invalid kind or name');
-    if (sent.kind === 'Pod') {
-      mutate(sent);
-      validate(sent);
-    }
-    return this.store.put(key, sent);
-  }
+function admit(sent: KubeObject): void {
+  if (sent.kind !== 'Pod') return;
+  mutate(sent);
+  validate(sent);
 }

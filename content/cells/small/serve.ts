@@ -1,49 +1,86 @@
-import { createServer, type IncomingMessage } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { buffer } from 'node:stream/consumers';
-import { pipeline } from 'node:stream/promises';
+import { setImmediate } from 'node:timers/promises';
 import { apiServer } from './api-server.ts';
 import { Client } from './client.ts';
+import { controller } from './controller.ts';
+import { Docker } from './docker.ts';
+import {
+  dockerKubelet,
+  type PodStatus,
+} from './docker-kubelet.ts';
 import { kubelet } from './kubelet.ts';
+import { HOST, listen } from './listen.ts';
+import type { KubeObject } from './objects.ts';
 import { scheduler } from './scheduler.ts';
-import { Status } from './status.ts';
 import { Store } from './store.ts';
+import { type Columns, columnsByKind } from './tables.ts';
 
-const HOST = '127.0.0.1';
-const server = apiServer(new Store());
-
-async function answer(
-  sent: IncomingMessage,
-): Promise<Response> {
-  const body = await buffer(sent);
-  return server(
-    new Request(`http://${HOST}${sent.url}`, {
-      method: sent.method ?? 'GET',
-      headers: sent.headers as Record<string, string>,
-      body: body.length > 0 ? body : null,
-    }),
-  );
+function quit(...lines: string[]): never {
+  console.error(lines.join('\n'));
+  process.exit(1);
 }
 
-const http = createServer(async (sent, reply) => {
-  const { status, headers, body } = await answer(sent).catch(
-    (error) =>
-      new Status('InternalError', `${error}`).toResponse(),
-  );
-  reply.writeHead(status, [...headers].flat()).flushHeaders();
-  // This fails when a client hangs up, which ends its watch.
-  await pipeline(body ?? [], reply).catch(() => {});
+const flags = process.argv.slice(2);
+const usesDocker = flags.includes('--docker');
+if (flags.some((flag) => flag !== '--docker'))
+  quit('Usage: node serve.ts [--docker]');
+
+const statusOf = (pod: KubeObject) => pod.status as PodStatus;
+const withContainers: Columns = {
+  ...columnsByKind['Pod'],
+  Status: (pod) => statusOf(pod).reason ?? statusOf(pod).phase,
+  Restarts: (pod) => statusOf(pod).restarts ?? 0,
+  URL: (pod) => statusOf(pod).url ?? '<none>',
+};
+const server = apiServer(new Store(), {
+  ...columnsByKind,
+  ...(usesDocker && { Pod: withContainers }),
 });
 
 const { PORT = '8080' } = process.env;
-http.listen(Number(PORT), HOST, () => {
-  const { port } = http.address() as AddressInfo;
-  console.log(`Listening at http://${HOST}:${port}`);
-});
+const port = await listen(server, Number(PORT)).catch((error) =>
+  quit(
+    `Couldn't listen on port ${PORT} (${error.code}).`,
+    'Stop the program that uses it, or set PORT to another',
+    'number, and write that one into kubeconfig.yaml, too.',
+  ),
+);
 
-const api = new Client(`http://${HOST}`, server);
+// This port is ours, so its containers are left over.
+const docker = usesDocker ? new Docker(port) : undefined;
+await docker
+  ?.removeAll()
+  .catch((error) =>
+    quit(
+      `Couldn't use Docker: ${error.message}`,
+      'Install and start it, so that `docker ps` works,',
+      'or leave out --docker.',
+    ),
+  );
+if (docker)
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+    process.once(signal, async () => {
+      console.log('Removing the containers…');
+      await docker.close().catch(console.error);
+      process.exit();
+    });
+
+function clientFor(part: string): Client {
+  const api = new Client(`http://${HOST}`, async (request) => {
+    // Even a part that never rests leaves kubectl a turn.
+    await setImmediate();
+    return server(request);
+  });
+  api.onError = (error) => console.error(`${part}: ${error}`);
+  return api;
+}
+
+console.log(`Listening at http://${HOST}:${port}`);
 await Promise.all([
-  scheduler(api),
-  kubelet(api, 'node-1'),
-  kubelet(api, 'node-2'),
+  controller(clientFor('controller')),
+  scheduler(clientFor('scheduler')),
+  ...['node-1', 'node-2'].map((node) =>
+    docker
+      ? dockerKubelet(clientFor(node), node, docker)
+      : kubelet(clientFor(node), node),
+  ),
 ]);

@@ -20,14 +20,19 @@ export class Status extends Error {
     const { reason, message } = this;
     const code = codes[reason];
     const body = { status: 'Failure', reason, message, code };
-    return Response.json(
-      { apiVersion: 'v1', kind: 'Status', ...body },
-      { status: code },
-    );
+    const type = { apiVersion: 'v1', kind: 'Status' };
+    return json({ ...type, ...body }, code);
   }
 }
 
 export function unsupported(what: string): never {
   const message = `this control plane doesn't support ${what}`;
   throw new Status('BadRequest', message);
+}
+
+export const headers = { 'Content-Type': 'application/json' };
+
+export function json(body: object, status = 200): Response {
+  const text = JSON.stringify(body);
+  return new Response(text, { status, headers });
 }

@@ -1,10 +1,10 @@
 /** Reads a card's files. The YAML files of `NAME.ts` are in the folder `NAME`, next to its starters and answers. */
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, isAbsolute, join, resolve } from 'node:path';
+import { basename, isAbsolute, join, relative, resolve } from 'node:path';
 import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
 import { readText } from './read-text.ts';
-import { filesBeside, isSmallPart, SMALL_DRIVER } from './small.ts';
+import { driverOf, filesBeside, isSmallExercise, isSmallPart, smallStarter } from './small.ts';
 
 const STARTER_OR_ANSWER = /^(?:starter-|solution\.|other-solution\.|near-miss-)/;
 
@@ -19,13 +19,14 @@ const folderOf = (file: string): string => resolve('content/cells', fileOfCell(f
 
 /** A program and its YAML files as one text. `file` is below content/cells, or absolute. */
 export function readCardText(file: string): string {
+  const path = relative('.', resolve('content/cells', fileOfCell(file))).replaceAll('\\', '/');
   const folder = folderOf(file);
   const names = file.endsWith('.ts') && existsSync(folder) ? readdirSync(folder).sort() : [];
   const others = names
     .filter((name) => isYaml(name) && !STARTER_OR_ANSWER.test(name))
     .map((name) => [name, readText(join(folder, name)).trimEnd()]);
   return joinFiles({
-    first: readText(resolve('content/cells', fileOfCell(file))).trimEnd(),
+    first: isSmallPart(path) ? smallStarter(path) : readText(resolve(path)).trimEnd(),
     others: Object.fromEntries(others),
   });
 }
@@ -43,7 +44,7 @@ export function readCard(key: string, opens?: string): CellSource {
     return { key, opens, original, beside: { [`content/cells/${key}`]: text } };
   }
   const path = `content/cells/${key}`;
-  if (isSmallPart(path)) return { key, original: text, driver: SMALL_DRIVER, beside: filesBeside(path) };
+  if (isSmallPart(path)) return { key, original: text, driver: driverOf(path), beside: filesBeside(path) };
   if (!hasYamlAnswers(key)) return { key, original: text };
   const { first: program, others } = splitFiles(text);
   const [file, another] = Object.entries(others);
@@ -54,4 +55,6 @@ export function readCard(key: string, opens?: string): CellSource {
 
 /** The file of one of an exercise's answers, such as `solution`. Both paths are below content/cells. */
 export const answerFile = (exercise: string, which: string): string =>
-  exercise.replace(/\.ts$/, `/${which}.${hasYamlAnswers(exercise) ? 'yaml' : 'ts'}`);
+  isSmallExercise(`content/cells/${exercise}`) && which === 'solution'
+    ? exercise
+    : exercise.replace(/\.ts$/, `/${which}.${hasYamlAnswers(exercise) ? 'yaml' : 'ts'}`);

@@ -1,6 +1,7 @@
 /** What an author can get wrong in the MDX of a chapter or a step. Pure, for tests. */
 
 import { posix } from 'node:path';
+import { coursePages } from '../../explain/course.ts';
 import { workbenches, workbenchPath } from '../../explain/workbenches.ts';
 
 const sourceTag = /<EngineSource\s+path="([^"]*)"/g;
@@ -42,6 +43,7 @@ function mistakeInLink(link: string, exists: (path: string) => boolean): string 
   const [, chapter, step] = /^\/([\w-]+)\/(?:([\w-]+)\/)?(?:#[\w-]+)?$/.exec(link) ?? [];
   if (!chapter) return `${link} isn't a page; write /3-handoff/score/ or /glossary/`;
   if (workbenches.some((each) => workbenchPath(each) === `${chapter}/${step}/`)) return undefined;
+  if (coursePages.some(({ path }) => path === `${chapter}/${step}/`)) return undefined;
   const file =
     step && /^\d+-/.test(chapter) ? `content/steps/${step}.mdx` : `content/chapters/${chapter}.mdx`;
   const files = [file, `src/build/pages/${chapter}.astro`, `src/build/pages/${chapter}/index.astro`];

@@ -20,6 +20,8 @@ import Sources from '../../../components/Sources.astro';
 import CloseUp from '../../../components/StillPlace.astro';
 import SmallDownload from '../../../components/small/SmallDownload.astro';
 import SmallFile from '../../../components/small/SmallFile.astro';
+import SmallPages from '../../../components/small/SmallPages.astro';
+import SmallRun from '../../../components/small/SmallRun.astro';
 import ToWorkbench from '../../../components/ToWorkbench.astro';
 import TrueOrFalse from '../../../components/TrueOrFalse.astro';
 import Upstream from '../../../components/Upstream.astro';
@@ -47,6 +49,8 @@ export const components = {
   RunOnOnePage,
   SmallDownload,
   SmallFile,
+  SmallPages,
+  SmallRun,
   Sources,
   ToWorkbench,
   TrueOrFalse,

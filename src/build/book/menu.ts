@@ -20,6 +20,7 @@ export const menu: readonly Use[] = [
   {
     title: 'Try your own code',
     places: [
+      { path: '8-small/', name: 'Build your own', note: 'A small Kubernetes' },
       { path: 'workbench/score/', name: 'Scheduler plugin' },
       { path: 'workbench/mutate/', name: 'Admission hook' },
       { path: 'rehearsal/', name: 'Rehearsal', note: 'Test your manifest' },

@@ -1,4 +1,5 @@
 /** What comes before and after a page, for someone who reads the book from start to end. */
+import { laterPagesOf } from '../../explain/course.ts';
 import type { Chapter } from './outline.ts';
 
 export interface Neighbor {
@@ -17,6 +18,7 @@ export function neighbors(
 ): { readonly before: Neighbor | undefined; readonly after: Neighbor | undefined } {
   const pages = chapters.flatMap(({ slug, title, steps, ending }): readonly Neighbor[] => [
     { path: `${slug}/`, title },
+    ...laterPagesOf(slug),
     ...steps,
     ...(ending
       ? [{ path: ending.path, title: 'Three questions', teaser: 'three questions about this chapter' }]

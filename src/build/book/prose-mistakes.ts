@@ -14,6 +14,7 @@ const WORDS_MAX = 40;
 const folders = [
   'content/story',
   'content/chapters',
+  'content/course',
   'content/steps',
   'content/workbenches',
   'content/workshop',

@@ -1,5 +1,6 @@
 /** The texts that the book is made of, in the order in which they are read. */
 
+import { laterPagesOf } from '../../explain/course.ts';
 import { workbenches, workbenchPath } from '../../explain/workbenches.ts';
 import { chapterFile } from './chapters.ts';
 import { sectionOf } from './claim-paragraphs.ts';
@@ -39,11 +40,15 @@ export const workbenchSections = (): Section[] =>
     return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file), file };
   });
 
-/** The chapter's own text, and after it that of each of its steps. */
+/** The chapter's own text, and after it that of each of its later pages and steps. */
 export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title' | 'steps'>): Section[] {
   const file = chapterFile(slug);
   return [
     { name: sectionOf(slug), title, path: `${slug}/`, text: readText(file), file },
+    ...laterPagesOf(slug).map(({ name, title, path }) => {
+      const file = `content/course/${name}.mdx`;
+      return { name, title, path, text: readText(file), file };
+    }),
     ...steps.map((step) => ({
       name: step.name,
       title: `Step ${step.number}: ${step.title}`,

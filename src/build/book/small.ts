@@ -1,27 +1,58 @@
-/** The small control plane in content/cells/small. A card edits one of its files, and the driver runs them all. */
-import { readdirSync } from 'node:fs';
+/**
+ * The small control plane in content/cells/small. A card edits one of its files, and a driver runs them all. That
+ * folder runs as it is, so an exercise's own file is its solution. A card starts from `NAME/starter.ts`, if there is one.
+ */
+import { existsSync, readdirSync } from 'node:fs';
+import { posix } from 'node:path';
+import { courseExercises } from '../../explain/course.ts';
 import type { Files } from '../../runtime/card-text.ts';
 import { readText } from './read-text.ts';
 
 const FOLDER = 'content/cells/small';
-export const SMALL_DRIVER = 'content/cells/small/driver/driver.ts';
 
-/** @param path from the root of the repository */
+/** The check of all three exercises, below content/cells. */
+export const SMALL_CHECK = 'small/driver/check.ts';
+
+/** All paths here start at the root of the repository. */
 export const isSmallPart = (path: string): boolean => path.startsWith(`${FOLDER}/`);
 
-const filesIn = (folder: string): [name: string, text: string][] =>
-  readdirSync(folder)
-    .filter((name) => name.endsWith('.ts'))
-    .sort()
-    .map((name) => [name, readText(`${folder}/${name}`).trimEnd()]);
+export const isSmallExercise = (path: string): boolean =>
+  courseExercises.some((key) => path === `content/cells/${key}`);
 
-/** The control plane's own files by their names: what the chapter shows, and what the download holds. */
-export const smallFiles = (): Files => Object.fromEntries(filesIn(FOLDER));
+/** The file that starts a card's program: an exercise's fixed scenario, or what runs `commands.yaml`. */
+export const driverOf = (part: string): string =>
+  isSmallExercise(part) ? part.replace(/\.ts$/, '/scenario.ts') : `${FOLDER}/driver/driver.ts`;
 
-/** The other parts and the driver, by their paths. With `serve.ts` among them, a card would ask for Node.js. */
-export function filesBeside(part: string): Files {
-  const all = [FOLDER, `${FOLDER}/driver`].flatMap((folder) =>
-    filesIn(folder).map(([name, text]) => [`${folder}/${name}`, text]),
+/** A text from a part's folder, such as `starter`, as it reads in the place of the part's file. */
+export const smallAnswer = (part: string, which: string): string =>
+  readText(part.replace(/\.ts$/, `/${which}.ts`))
+    .replaceAll("from '../", "from './")
+    .trimEnd();
+
+/** What a part's card shows at first. */
+export const smallStarter = (part: string): string =>
+  existsSync(part.replace(/\.ts$/, '/starter.ts')) ? smallAnswer(part, 'starter') : readText(part).trimEnd();
+
+/** The control plane's own files by their names. */
+export const smallFiles = (): Files =>
+  Object.fromEntries(
+    readdirSync(FOLDER)
+      .filter((name) => name.endsWith('.ts'))
+      .sort()
+      .map((name) => [name, readText(`${FOLDER}/${name}`).trimEnd()]),
   );
-  return Object.fromEntries(all.filter(([path]) => path !== part && path !== `${FOLDER}/serve.ts`));
+
+/** What a part's driver imports, other than that part, by their paths. */
+export function filesBeside(part: string): Files {
+  const files = new Map<string, string>();
+  const add = (path: string): void => {
+    if (files.has(path)) return;
+    const text = readText(path).trimEnd();
+    files.set(path, text);
+    for (const [, name = ''] of text.matchAll(/from '(\.[^']+)'/g))
+      add(posix.join(posix.dirname(path), name));
+  };
+  add(driverOf(part));
+  files.delete(part);
+  return Object.fromEntries(files);
 }

@@ -13,7 +13,7 @@ import { needsNode } from '../../runtime/needs-node.ts';
 import { exitCodes, type Output, type Program } from '../../runtime/protocol.ts';
 import { readCardText } from '../book/card-files.ts';
 import { readText } from '../book/read-text.ts';
-import { isSmallPart, SMALL_DRIVER } from '../book/small.ts';
+import { driverOf, isSmallPart } from '../book/small.ts';
 import { engineOf, type PrerenderEngine } from './prerender-engine.ts';
 import { runInNode } from './prerender-node.ts';
 import { runInThread, type ThreadRun } from './prerender-threads.ts';
@@ -133,7 +133,7 @@ async function runProgram({ root, program, engine, timeoutMs }: BuildRun): Promi
 /** The program at an absolute path, with the files that it imports and its YAML files. */
 export async function programAt(root: string, path: string, text = readCardText(path)): Promise<Program> {
   const pathOf = (file: string): string => relative(root, file).replaceAll('\\', '/');
-  const entry = isSmallPart(pathOf(path)) ? SMALL_DRIVER : pathOf(path);
+  const entry = isSmallPart(pathOf(path)) ? driverOf(pathOf(path)) : pathOf(path);
   const texts = (await importedFiles(resolve(root, entry))).map((file) => [pathOf(file), readText(file)]);
   const own = programOfText(text, pathOf(path)).files;
   return { entry, files: { ...Object.fromEntries(texts), ...own } };

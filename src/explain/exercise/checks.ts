@@ -3,6 +3,7 @@
  * and say in words that teach what was missing.
  */
 import type { TraceEvent } from '#engine';
+import type { Output } from '../../runtime/protocol.ts';
 
 export interface CheckResult {
   readonly passed: boolean;
@@ -15,7 +16,8 @@ export interface CheckResult {
   readonly outcome?: string;
 }
 
-export type Check = (events: readonly TraceEvent[]) => readonly CheckResult[];
+/** `outputs` is for programs without a Cluster, and so without a trace. */
+export type Check = (events: readonly TraceEvent[], outputs?: readonly Output[]) => readonly CheckResult[];
 
 const files = import.meta.glob<{ readonly check: Check }>('/content/cells/*/*/check.ts');
 

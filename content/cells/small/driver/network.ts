@@ -4,35 +4,47 @@ import {
   type TextRequest,
   type TextResponse,
 } from '#engine';
-import type { Server } from '../api-server.ts';
-import type { KubeObject } from '../objects.ts';
-import type { Store } from '../store.ts';
+import { apiServer, type Server } from '../api-server.ts';
+import { isWatch } from '../queries.ts';
+import type { Change, Store } from '../store.ts';
 
 export const URL_OF_SERVER = 'http://127.0.0.1:8080';
-const REQUESTS_MAX = 2_000;
+/** For one command, and all that follows from it. */
+const LIMITS = { requests: 2_000, writes: 100 };
 
-/** A request that changed the store. */
-export interface Write {
+export interface Write extends Change {
   sender: string;
-  method: string;
-  path: string;
-  sent: string;
-  key: string;
-  after: KubeObject | undefined;
+  revision: number;
 }
 
+export interface Refusal {
+  sender: string;
+  reason: string;
+}
+
+export class Runaway extends Error {}
+
 export class Network {
-  readonly writes: Write[] = [];
+  #entries: (Write | Refusal)[] = [];
   #server: Server;
-  #store: Store;
+  #sender = 'you';
   #requests = 0;
   /** One request at a time, so each run has the same order. */
   #last: Promise<unknown> = Promise.resolve();
   #errors: unknown[] = [];
 
-  constructor(server: Server, store: Store) {
-    this.#server = server;
-    this.#store = store;
+  constructor(store: Store) {
+    this.#server = apiServer(store);
+    store.watch(store.revision, (change) => {
+      const [sender, { revision }] = [this.#sender, store];
+      this.#entries.push({ ...change, sender, revision });
+    });
+  }
+
+  /** The writes and refusals since the last call. */
+  take(): (Write | Refusal)[] {
+    this.#requests = 0;
+    return this.#entries.splice(0);
   }
 
   connect(sender: string): Server {
@@ -67,16 +79,16 @@ export class Network {
   }
 
   /** Sends kubectl's request. A watch gets what's due now. */
-  async exchange({
-    url,
-    ...init
-  }: TextRequest): Promise<TextResponse> {
-    const response = await this.connect('kubectl')(
+  async exchange(
+    sender: string,
+    { url, ...init }: TextRequest,
+  ): Promise<TextResponse> {
+    const response = await this.connect(sender)(
       new Request(url, init),
     );
     await this.rest();
     const { status, body } = response;
-    if (!body || !isWatch(url, response))
+    if (!body || !staysOpen(url, response))
       return {
         status,
         text: JSON.stringify(await response.json()),
@@ -95,41 +107,33 @@ export class Network {
     sender: string,
     request: Request,
   ): Promise<Response> {
-    if (++this.#requests > REQUESTS_MAX)
-      throw new Error(
-        `Stopped after ${REQUESTS_MAX} requests. Does a part ` +
-          'answer its own write with another one?',
-      );
-    const { method, url, headers } = request;
-    const path = new URL(url).pathname;
-    const sent = await request.text();
-    const copy = new Request(url, {
-      method,
-      headers,
-      body: sent || null,
-    });
-    const stop = this.#store.watch(
-      this.#store.revision,
-      ({ key, after }) =>
-        this.writes.push({
-          sender,
-          method,
-          path,
-          sent,
-          key,
-          after,
-        }),
-    );
-    const response = await this.#server(copy).finally(stop);
-    if (isWatch(url, response)) return response;
+    // An error stops the other parts, too.
+    if (this.#errors.length > 0) throw this.#errors[0];
+    this.#requests++;
+    this.#checkLimit('requests', this.#requests);
+    this.#checkLimit('writes', this.#entries.length);
+    this.#sender = sender;
+    const response = await this.#server(request);
+    this.#sender = 'you';
+    if (staysOpen(request.url, response)) return response;
     // A browser takes its time to read a body. Read it now, or
     // `rest` would take a part that's reading for an idle one.
-    const body: unknown = await response.json();
+    const body = JSON.parse((await response.text()) || '{}');
+    if (!response.ok && request.method !== 'GET')
+      this.#entries.push({ sender, reason: body.reason });
     return Object.defineProperty(response, 'json', {
       value: async () => body,
     });
   }
+
+  #checkLimit(what: keyof typeof LIMITS, count: number): void {
+    if (count < LIMITS[what]) return;
+    throw new Runaway(
+      `Stopped after ${count} ${what} for one command. Does ` +
+        'a part answer its own write with another one?',
+    );
+  }
 }
 
-const isWatch = (url: string, { ok }: Response): boolean =>
-  ok && url.includes('watch=true');
+const staysOpen = (url: string, { ok }: Response): boolean =>
+  ok && isWatch(new URL(url).searchParams);

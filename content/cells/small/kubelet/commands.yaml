@@ -3,4 +3,3 @@
 - start scheduler
 - kubectl run nginx --image nginx
 - kubectl get pods
-- draw nginx

@@ -1,5 +1,5 @@
 - start scheduler
-- kubectl create -f nodes.yaml --validate=false
+- kubectl create -f nodes.yaml
 - kubectl run nginx --image nginx
 - kubectl run redis --image redis
 - kubectl get pods

@@ -23,6 +23,10 @@ const SERVER = `import { createServer } from 'node:http';
 const server = createServer((_request, response) => response.end('42'));
 await new Promise((resolve) => server.listen(8099, resolve));
 console.log(await (await fetch('http://localhost:8099')).text());`;
+const STREAM = `const request = new Request('http://localhost/', { method: 'POST', body: '42' });
+const bytes = new TextEncoder().encode(await request.text());
+const { body } = new Response(new ReadableStream({ start: (lines) => lines.enqueue(bytes) }));
+console.log(new TextDecoder().decode((await body.getReader().read()).value));`;
 const PACKAGE = "import { parse } from 'yaml';\nconsole.log(parse('kind: Pod').kind);";
 const cellFiles = import.meta.glob<string>(
   [
@@ -110,6 +114,11 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
       name: 'A program reaches its own HTTP server',
       run: async () => void expected(await ran(node, SERVER), /^42$/),
       advice: `Allow third-party cookies and service workers for this page, and try again. The book’s webhook servers need this. ${REPORT}`,
+    },
+    {
+      name: 'A program uses a Request and a stream',
+      run: async () => void expected(await ran(node, STREAM), /^42$/),
+      advice: `Keep the sandbox as your site’s default, because “Build your own” needs these. ${REPORT}`,
     },
     {
       name: 'A program imports an npm package',

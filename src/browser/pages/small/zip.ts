@@ -18,7 +18,7 @@ current-context: small`;
 /** Without it, a package.json in a folder above could make Node.js read the files as CommonJS. */
 const PACKAGE = '{ "type": "module" }';
 
-/** @param parts the text of each TypeScript file, by its name */
+/** @param parts the text of each file, by its name */
 export function zipOf(parts: Files): Uint8Array<ArrayBuffer> {
   const files = Object.entries({ ...parts, 'kubeconfig.yaml': KUBECONFIG, 'package.json': PACKAGE });
   return zipSync(

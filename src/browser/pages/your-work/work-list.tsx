@@ -4,6 +4,7 @@ import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { atHome } from '../../state/saved-work/home.ts';
 import { isLooseFile } from '../../state/saved-work/loose-files.ts';
+import { isPassedText } from '../../state/saved-work/passed-texts.ts';
 import type { Revision } from '../../state/saved-work/revision.ts';
 import type { Contents } from '../../state/saved-work/work.ts';
 
@@ -19,7 +20,7 @@ interface WorkListProps {
 export function WorkList({ contents, places, onRestore }: WorkListProps): VNode {
   const [revisions, solved] = [contents.revisions.map(atHome), contents.solved];
   const cells = [...new Set([...revisions, ...solved].map(({ cell }) => cell))]
-    .filter((cell) => !['goal', 'question'].includes(kindOfKey(cell)))
+    .filter((cell) => !['goal', 'question'].includes(kindOfKey(cell)) && !isPassedText(cell))
     .sort();
   return (
     <ul data-part="list" role="list">

@@ -7,6 +7,7 @@ import type { Output as ProgramOutput } from '../../../runtime/protocol.ts';
 import { isLong, LINES_SHOWN } from './folded.tsx';
 import { PrintedText } from './printed-text.tsx';
 import { type ErrorActions, ProgramError } from './program-error.tsx';
+import { StoreLogFigure, storeLogIn } from './store-log.tsx';
 import { ViewFigure } from './view-figure.tsx';
 
 /** Fewer lines than this only introduce the next output, so that one is shown too, however long it is. */
@@ -38,7 +39,9 @@ export function Output({ outputs, isWhole, ...actions }: OutputProps): VNode {
   );
 }
 
-const linesIn = (output: ProgramOutput): number => ('text' in output ? output.text.split('\n').length : 0);
+/** The store's log does its own folding. */
+const linesIn = (output: ProgramOutput): number =>
+  'text' in output && !storeLogIn(output) ? output.text.split('\n').length : 0;
 
 /** How many outputs fit above the fold. */
 function countShown(outputs: readonly ProgramOutput[]): number {
@@ -54,12 +57,14 @@ function OneOutput({ output, ...actions }: ErrorActions & { readonly output: Pro
   switch (output.kind) {
     case 'log':
       return <PrintedText text={output.text} class={`log ${output.level}`} />;
-    case 'view':
+    case 'view': {
+      const log = storeLogIn(output);
       return (
         <OrText output={output}>
-          <ViewFigure view={output.view} />
+          {log ? <StoreLogFigure log={log} /> : <ViewFigure view={output.view} />}
         </OrText>
       );
+    }
     case 'error':
       return <ProgramError error={output.error} {...actions} />;
   }

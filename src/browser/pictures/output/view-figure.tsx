@@ -11,7 +11,6 @@ import { ScoreBars } from './score-bars.tsx';
 import { scoresIn } from './scores.ts';
 import { Table, withoutZeros } from './table.tsx';
 import { TraceList } from './trace-list.tsx';
-import { Versions } from './versions.tsx';
 
 export function ViewFigure({ view }: { readonly view: View }): VNode {
   if (view.kind === 'text') return <PrintedText text={view.text} />;
@@ -64,11 +63,9 @@ function bodyOf(view: Exclude<View, { kind: 'text' }>): VNode {
         </div>
       );
     }
-    case 'versions':
-      return <Versions versions={view.versions} />;
     case 'trace':
       return <TraceList events={view.events} />;
     default:
-      throw new TypeError('This isn’t a kind of view.');
+      throw new TypeError('This kind of view is only shown as text.');
   }
 }

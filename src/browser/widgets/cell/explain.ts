@@ -11,6 +11,7 @@ import { printed } from '../../state/change/printed.ts';
 import type { Answer, Part } from '../../state/change/sentence.ts';
 import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
+import { keepPassedText } from '../../state/saved-work/passed-texts.ts';
 import type { Cell, Result } from './cell.ts';
 import { explainMistakes } from './mistakes.ts';
 import { isForeign } from './origin.ts';
@@ -155,7 +156,7 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   const shownRun = cell.result.peek()?.run;
   const check = await cell.load('the exercise’s checks', () => checksOf(file));
   if (!check) return;
-  const results = check(await allEvents(cell, run));
+  const results = check(await allEvents(cell, run), run.outputs);
   if (cell.result.peek()?.run !== shownRun) return;
   const isSolved = results.every(({ passed }) => passed);
   cell.checks.value = results;
@@ -163,7 +164,9 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   revise(cell, shownRun, () => ({ sentence: exerciseSentence(results) }));
   if (!isSolved || isForeign(cell.origin.peek())) return;
   cell.isSolved.value = true;
-  await (await cell.keep())?.markSolved(cell.step);
+  const saved = await cell.keep();
+  if (saved && cell.source.driver) await keepPassedText(saved.work, cell.source.key, run.cell?.code ?? '');
+  await saved?.markSolved(cell.step);
 }
 
 async function allEvents({ store }: Cell, { events, kept }: PageRun): Promise<readonly TraceEvent[]> {

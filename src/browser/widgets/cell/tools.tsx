@@ -1,12 +1,15 @@
 /** What's behind a card's Tools button. */
 import type { FunctionComponent, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { fileIn } from '../../../runtime/card-text.ts';
+import { downloadAs } from '../../base/dom/download.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import { chooseEditor, type EditorKind, editorKind, hasChoice } from '../editor/load-editor.ts';
 import type { Cell } from './cell.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Diff } from './diff.tsx';
 import { History } from './history.tsx';
+import { fileNameOf } from './source.ts';
 
 interface Props {
   readonly cell: Cell;
@@ -22,6 +25,7 @@ export function Tools({ cell }: Props): VNode {
     History,
     'Copy link': CopyLink,
     ...(!cell.source.beside && { Download }),
+    ...(cell.source.driver && { Download: DownloadPart }),
   };
   const Panel = panels[open ?? ''];
   return (
@@ -79,6 +83,18 @@ function Download({ cell }: Props): VNode {
     <p>
       Unzip the files in a folder where the <code>one-pod</code> package is installed, and run{' '}
       <code>node {cell.program.entry.replace(/\.ts$/, '.mts')}</code>.
+    </p>
+  );
+}
+
+/** A part of the small control plane. */
+function DownloadPart({ cell }: Props): VNode {
+  const name = fileNameOf(cell.source.key);
+  useEffect(() => downloadAs(new Blob([`${fileIn(cell.text.peek())}\n`]), name), []);
+  return (
+    <p>
+      To run this version, put <code>{name}</code> into the folder <code>control-plane</code>, which you get
+      on the last page.
     </p>
   );
 }

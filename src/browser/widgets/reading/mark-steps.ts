@@ -11,6 +11,8 @@ const labels = new WeakMap<Element, string | null>();
 effect(() => {
   const marker = pageProgress().marker.value;
   const read = stepsRead(marker);
+  for (const link of document.querySelectorAll<HTMLElement>('a[data-to-exercise]'))
+    link.toggleAttribute('data-solved', (link.dataset['toExercise'] ?? '') in marker.solved);
   for (const link of document.querySelectorAll<HTMLElement>('a[data-to-step], a[data-to-questions]')) {
     const step = Number(link.dataset['toStep']);
     const questions = link.dataset['toQuestions'];

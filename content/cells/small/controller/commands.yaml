@@ -1,0 +1,6 @@
+- start kubelet node-1
+- start kubelet node-2
+- start scheduler
+- start controller
+- kubectl apply -f web.yaml
+- kubectl delete pod web-1

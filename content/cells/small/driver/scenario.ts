@@ -1,0 +1,102 @@
+/** Runs an exercise's commands, and judges what happened. */
+import { host } from '#engine';
+import type { KubeObject } from '../objects.ts';
+import type { Store } from '../store.ts';
+import { type Refusal, Runaway, type Write } from './network.ts';
+import type { Check } from './store-log.ts';
+import { Terminal } from './terminal.ts';
+
+/** What happened during one stage, and what's there after it. */
+export interface Seen {
+  writes: Write[];
+  refusals: Refusal[];
+  pods: KubeObject[];
+}
+
+export interface Stage {
+  /** The check's words if it passes. They follow "It". */
+  goal: string;
+  /** A line such as `Ana$ kubectl …` says who types it. */
+  commands(pods: KubeObject[]): string[];
+  /** Says what's wrong, if anything is. */
+  judge(seen: Seen): string | undefined;
+}
+
+export interface Scenario {
+  /** The reader's part: a writer's name, or `update`. */
+  own: string;
+  store?: Store;
+  /** The objects in each file that a command names. */
+  files?: Record<string, object[]>;
+  setup?: string[];
+  stages: Stage[];
+  /** The words after "Solved:". */
+  outcome: string;
+}
+
+/** It stops at the first stage that goes wrong. */
+export async function play(scenario: Scenario): Promise<void> {
+  const { own, store, stages, outcome, files = {} } = scenario;
+  host.files = Object.fromEntries(
+    Object.entries(files).map(([name, objects]) => [
+      name,
+      objects.map((each) => JSON.stringify(each)).join('\n'),
+    ]),
+  );
+  const terminal = new Terminal({
+    own,
+    store,
+  });
+  const checks: Check[] = [];
+  let problem: string | undefined;
+  let folded = 0;
+  let start: number | undefined;
+  try {
+    for (const line of scenario.setup ?? []) await terminal.type(line);
+    for (const stage of stages) {
+      if (problem) {
+        const words = `Not tried yet: it ${stage.goal}.`;
+        checks.push({ passed: false, words });
+        continue;
+      }
+      // The stage before this one stays in view, too.
+      folded = start ?? terminal.typed.length;
+      start = terminal.typed.length;
+      problem = await playStage(terminal, stage, own);
+      checks.push({
+        passed: !problem,
+        words: problem ?? `It ${stage.goal}.`,
+        ...(stage === stages.at(-1) && { outcome }),
+      });
+    }
+  } finally {
+    const short = problem?.replace(/\. .*/, '.');
+    terminal.show({ checks, folded, problem: short });
+  }
+}
+
+async function playStage(
+  terminal: Terminal,
+  { commands, judge }: Stage,
+  own: string,
+): Promise<string | undefined> {
+  const from = terminal.typed.length;
+  try {
+    for (const command of commands(terminal.objects('Pod'))) {
+      const [line = '', by] = command.split('$ ').reverse();
+      await terminal.type(line, by);
+    }
+  } catch (error) {
+    if (!(error instanceof Runaway)) throw error;
+    return (
+      `Your ${own} never comes to rest. Each write wakes it ` +
+      'again, so it may only write if something is still wrong.'
+    );
+  }
+  const entries = terminal.typed.slice(from).flatMap((typed) => typed.entries);
+  return judge({
+    writes: entries.filter((entry) => 'revision' in entry),
+    refusals: entries.filter((entry) => 'reason' in entry),
+    pods: terminal.objects('Pod'),
+  });
+}

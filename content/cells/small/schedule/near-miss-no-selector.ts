@@ -1,0 +1,9 @@
+import type { Client } from '../client.ts';
+import { hasLabels, type KubeObject } from '../objects.ts';
+import type { Candidate } from '../scheduling.ts';
+
+/** Picks a node for a Pod that has none. */
+export async function schedule(api: Client, pod: KubeObject, candidates: Candidate[]): Promise<void> {
+  const [best] = candidates.filter(({ room }) => room > 0).sort((a, b) => b.room - a.room);
+  if (best) await api.bind(pod, best.node);
+}

@@ -1,0 +1,9 @@
+import type { Client } from '../client.ts';
+import { hasLabels, type KubeObject } from '../objects.ts';
+import type { Candidate } from '../scheduling.ts';
+
+/** Picks a node for a Pod that has none. */
+export async function schedule(api: Client, pod: KubeObject, candidates: Candidate[]): Promise<void> {
+  const [best] = candidates.sort((a, b) => b.room - a.room);
+  if (best && best.room > 0 && hasLabels(best.node, pod.spec?.nodeSelector)) await api.bind(pod, best.node);
+}

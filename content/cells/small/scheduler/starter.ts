@@ -1,0 +1,26 @@
+import type { Client } from '../client.ts';
+import { hasLabels, type KubeObject } from '../objects.ts';
+import {
+  type Candidate,
+  keepScheduling,
+} from '../scheduling.ts';
+
+function filter(
+  pod: KubeObject,
+  { node, room }: Candidate,
+): boolean {
+  return room > 0 && hasLabels(node, pod.spec?.nodeSelector);
+}
+
+function score({ room }: Candidate): number {
+  return room;
+}
+
+export function scheduler(api: Client): Promise<void> {
+  return keepScheduling(api, async (api, pod, candidates) => {
+    const fitting = candidates.filter((c) => filter(pod, c));
+    fitting.sort((a, b) => score(b) - score(a));
+    const [best] = fitting;
+    if (best) await api.bind(pod, best.node);
+  });
+}

@@ -1,0 +1,11 @@
+import type { KubeObject } from '../objects.ts';
+import { Status } from '../status.ts';
+import type { Store } from '../store.ts';
+
+/** Stores the changed copy that a client sent. */
+export function update(store: Store, key: string, sent: KubeObject): void {
+  const stored = store.get(key);
+  if (!stored) throw new Status('NotFound', 'gone');
+  if (sent.metadata.resourceVersion !== `${store.revision}`) throw new Status('Conflict', 'stale');
+  store.put(key, sent);
+}

@@ -1,0 +1,13 @@
+import type { KubeObject } from '../objects.ts';
+import { Status } from '../status.ts';
+import type { Store } from '../store.ts';
+
+/** Stores the changed copy that a client sent. */
+export function update(
+  store: Store,
+  key: string,
+  sent: KubeObject,
+): void {
+  // This stores any copy, however old it is.
+  store.put(key, sent);
+}

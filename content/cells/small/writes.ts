@@ -1,0 +1,62 @@
+import type { Resource } from './discovery.ts';
+import type { KubeObject } from './objects.ts';
+import type { Registry } from './registry.ts';
+import { Status } from './status.ts';
+import { check } from './validation.ts';
+
+/** Gets each object ready for the Registry. */
+export class Writes {
+  #registry: Registry;
+  #generated = 0;
+
+  constructor(registry: Registry) {
+    this.#registry = registry;
+  }
+
+  create(resource: Resource, sent: KubeObject): KubeObject {
+    const { metadata } = sent;
+    if (metadata && 'generateName' in metadata)
+      while (!metadata.name) {
+        const name = `${metadata.generateName}${++this.#generated}`;
+        const key = `${resource.name}/${name}`;
+        if (!this.#registry.store.get(key))
+          metadata.name = name;
+      }
+    check(sent, resource.kind);
+    const { apiVersion, name } = resource;
+    const key = `${name}/${metadata.name}`;
+    const object = { apiVersion, ...sent };
+    return this.#registry.create(key, object);
+  }
+
+  /** A Pod keeps its node, and any object keeps its status. */
+  replace(
+    resource: Resource,
+    key: string,
+    sent: KubeObject,
+  ): KubeObject {
+    check(sent, resource.kind);
+    if (key !== `${resource.name}/${sent.metadata.name}`)
+      throw new Status('BadRequest', "a name can't change");
+    const stored = this.#registry.store.get(key);
+    const nodeName = stored?.spec?.nodeName;
+    if (nodeName) sent.spec = { nodeName, ...sent.spec };
+    if (stored && sent.spec?.nodeName !== nodeName)
+      throw new Status('BadRequest', "nodeName can't change");
+    delete sent.status;
+    if (stored?.status) sent.status = stored.status;
+    // A copy without a version replaces whatever is there.
+    sent.metadata.resourceVersion ??=
+      stored?.metadata.resourceVersion ?? '';
+    return this.#registry.update(key, sent);
+  }
+
+  /** This changes nothing but the status. */
+  replaceStatus(key: string, sent: KubeObject): KubeObject {
+    const copy = structuredClone(this.#registry.get(key));
+    const seen = sent.metadata?.resourceVersion;
+    if (seen) copy.metadata.resourceVersion = seen;
+    copy.status = sent.status ?? {};
+    return this.#registry.update(key, copy);
+  }
+}

@@ -1,0 +1,16 @@
+claims:
+  selects:
+    - { claim: coming-back/owners }
+    - { claim: coming-back/relabel }
+  reconciles:
+    - { claim: coming-back/counts }
+  same-loop:
+    - { claim: story/deployment }
+waived:
+  said again:
+    - A ReplicaSet is only a document
+    - This is the central idea
+    - The log says Running
+  direction:
+    - For a real app
+    - After any change to a Pod

@@ -1,0 +1,22 @@
+claims:
+  nodes:
+    - { cell: small/scheduler.ts, holds: [node/node-1 created, node/node-2 created] }
+  schedules:
+    - { claim: story/filter-and-score }
+  bound:
+    - { cell: small/scheduler.ts, holds: [Pending, node-1] }
+  real-kubelet:
+    - { claim: story/pull }
+    - { claim: story/reports }
+  versions:
+    - { cell: small/kubelet.ts, holds: ['kubectl: creates nginx', 'scheduler: nginx → node-1', 'kubelets: nginx is Running'] }
+  lost-race:
+    - { claim: small/conflict }
+    - { source: pkg/registry/core/pod/storage/storage.go, function: BindingREST.assignPod }
+waived:
+  said again:
+    - Your API server stores Pods
+  direction:
+    - Then it calls schedule
+    - Among the commands
+    - Add - kubectl delete pod nginx

@@ -1,0 +1,20 @@
+/**
+ * The last text with which the reader passed an exercise of "Build your own", for its download. The exercise's history
+ * can't tell, because typing on changes its newest revision. So these texts have a key of their own.
+ */
+import type { PageWork } from './page-work.ts';
+import { revise } from './revision.ts';
+
+const PREFIX = 'Passed: ';
+
+export const isPassedText = (key: string): boolean => key.startsWith(PREFIX);
+
+export async function keepPassedText(work: PageWork, exercise: string, text: string): Promise<void> {
+  const cell = PREFIX + exercise;
+  const last = (await work.history(cell)).at(-1);
+  if (last?.text !== text)
+    await work.keep(revise(last, { cell, tab: work.tab, reason: 'typed', text }, Date.now()));
+}
+
+export const passedText = async (work: PageWork, exercise: string): Promise<string | undefined> =>
+  (await work.history(PREFIX + exercise)).at(-1)?.text;

@@ -1,0 +1,181 @@
+// @module-tag slow
+/** The small control plane's download, with plain Node.js, our kubectl, and a fake `docker` on the PATH. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { request } from 'node:http';
+import { join, resolve } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
+import { readText } from '../../src/build/book/read-text.ts';
+import { smallAnswer } from '../../src/build/book/small.ts';
+import { runToEnd } from '../interop/real-programs.ts';
+import { FakeDocker } from './fake-docker.ts';
+import { serveDownload, unzipDownload } from './small-download.ts';
+
+const PODS = '/api/v1/namespaces/default/pods';
+const soon = (assertion: () => unknown) => vi.waitFor(assertion, { timeout: 90_000, interval: 100 });
+
+/** What our kubectl prints, with single spaces. */
+async function kubectl(url: string, line: string): Promise<string> {
+  const words = ['src/runtime/bridge/kubectl.ts', `--server=${url}`, ...line.split(' ')];
+  const { stdout, stderr } = await runToEnd(process.execPath, words);
+  return (stdout + stderr).replace(/ +/g, ' ').trim();
+}
+
+/** The rows of `kubectl get pods`, without the time that it takes to start kubectl. */
+async function rowsAt(url: string): Promise<string[]> {
+  const table = await (await fetch(url + PODS, { headers: { Accept: 'application/json;as=Table' } })).json();
+  return table.rows.map(({ cells }: { cells: unknown[] }) => cells.join(' '));
+}
+
+const create = (url: string, name: string, image: string, spec = {}) =>
+  fetch(url + PODS, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({
+      kind: 'Pod',
+      metadata: { name },
+      spec: { containers: [{ name, image }], ...spec },
+    }),
+  });
+
+test('our kubectl can run, apply, label, scale and replace', async () => {
+  const other = (name: string) => [
+    `${name}.ts`,
+    smallAnswer(`content/cells/small/${name}.ts`, 'other-solution'),
+  ];
+  const folder = unzipDownload(Object.fromEntries(['update', 'schedule', 'reconcile'].map(other)));
+  const { url } = await serveDownload({ folder });
+  const file = join(folder, 'web.yaml');
+  const names = async () => (await rowsAt(url)).flatMap((row) => /^(\S+) Running/.exec(row)?.[1] ?? []);
+  expect(await kubectl(url, 'run nginx --image nginx')).toBe('pod/nginx created');
+  expect(await kubectl(url, 'wait pod/nginx --for condition=Ready')).toBe('pod/nginx condition met');
+  expect(await kubectl(url, `apply -f ${file}`)).toBe('replicaset.apps/web created');
+  await soon(async () => expect(await names()).toEqual(['nginx', 'web-1', 'web-2']));
+  expect(await kubectl(url, 'label pod web-1 app-')).toBe('pod/web-1 unlabeled');
+  await soon(async () => expect(await names()).toEqual(['nginx', 'web-1', 'web-2', 'web-3']));
+  expect(await kubectl(url, 'scale replicaset web --replicas 0')).toBe('replicaset.apps/web scaled');
+  await soon(async () => expect(await names()).toEqual(['nginx', 'web-1']));
+  writeFileSync(
+    file,
+    readFileSync(file, 'utf8').replace('replicas: 2', 'replicas: 1').replace('image: nginx', 'image: httpd'),
+  );
+  expect(await kubectl(url, `apply -f ${file}`)).toBe('replicaset.apps/web configured');
+  await soon(async () => expect(await names()).toEqual(['nginx', 'web-1', 'web-4']));
+  expect(await kubectl(url, 'get pods -l app=web -o jsonpath={..image}')).toBe('httpd');
+  expect(await kubectl(url, `replace -f ${file}`)).toBe('replicaset.apps/web replaced');
+});
+
+test('a part that gets a refusal says so, and the others go on', async () => {
+  const { url, folder, server } = await serveDownload();
+  const file = join(folder, 'web.yaml');
+  writeFileSync(file, readText(file).replaceAll('app: web', 'team: crypto'));
+  await kubectl(url, `apply -f ${file}`);
+  await server.printed(/controller: .*there's no team "crypto"/);
+  await create(url, 'nginx', 'nginx');
+  await soon(async () => expect(await rowsAt(url)).toEqual(['nginx Running node-1']));
+});
+
+test('a web page is refused', async () => {
+  const { url } = await serveDownload();
+  const { port } = new URL(url);
+  const statusWith = (headers: Record<string, string>) =>
+    new Promise((resolve) =>
+      request(url + PODS, { headers }, (reply) => resolve(reply.resume().statusCode)).end(),
+    );
+  for (const headers of [
+    { Origin: 'null' },
+    { Origin: url },
+    { Origin: '' },
+    { Host: `book.example:${port}` },
+  ])
+    expect(await statusWith(headers), JSON.stringify(headers)).toBe(403);
+  expect(await statusWith({ Host: `localhost:${port}` })).toBe(200);
+});
+
+/** Windows can't run a script as `docker`. */
+describe.runIf(process.platform !== 'win32')('with --docker', () => {
+  function withFakeDocker(own = {}) {
+    const folder = unzipDownload(own);
+    const docker = new FakeDocker(join(folder, 'bin'));
+    mkdirSync(docker.folder);
+    const script = `#!/bin/sh\nexec '${process.execPath}' '${resolve('tests/content/fake-docker.ts')}' "$@"\n`;
+    writeFileSync(join(docker.folder, 'docker'), script, { mode: 0o755 });
+    const env = { PATH: docker.folder, FAKE_DOCKER: docker.folder };
+    return { docker, options: { folder, flags: ['--docker'], env } };
+  }
+
+  test('a container starts, comes back, and goes with its Pod', async () => {
+    const { docker, options } = withFakeDocker();
+    const { url } = await serveDownload(options);
+    const warned = await kubectl(url, 'run nginx --image nginx --port 8080 --env A=b -- --privileged');
+    expect(warned).toContain('Warning: our kubelet ignores args, env');
+    await soon(async () =>
+      expect(await rowsAt(url)).toEqual(['nginx Running node-1 0 http://127.0.0.1:32768']),
+    );
+    expect(await kubectl(url, 'get pods')).toMatch(/^NAME STATUS NODE RESTARTS URL\nnginx Running/);
+    const label = `--label=one-pod.server=${new URL(url).port}`;
+    expect(docker.calls()).toContainEqual(['create', label, '--publish=127.0.0.1::8080', '--', 'nginx']);
+
+    for (const container of docker.containers()) docker.write({ ...container, exitCode: 137 });
+    await soon(async () =>
+      expect(await rowsAt(url)).toEqual(['nginx Running node-1 1 http://127.0.0.1:32768']),
+    );
+    expect(docker.containers()).toHaveLength(1);
+    await kubectl(url, 'delete pod nginx');
+    await soon(() => expect(docker.containers()).toEqual([]));
+  });
+
+  test('a bad image or an exit gets a reason, and a back-off', async () => {
+    const { docker, options } = withFakeDocker();
+    const { url } = await serveDownload(options);
+    await create(url, 'flag', '--help; true');
+    await create(url, 'crash', 'crash');
+    await create(url, 'once', 'crash', { restartPolicy: 'Never' });
+    await create(url, 'port', '', {
+      containers: [{ image: 'nginx', ports: [{ containerPort: '0.0.0.0:80:80' }] }],
+    });
+    const statuses = async () => (await rowsAt(url)).map((row) => row.split(' ')[1]);
+    await soon(async () =>
+      expect(await statuses()).toEqual(['ImagePullBackOff', 'CrashLoopBackOff', 'Error', 'StartError']),
+    );
+    expect(docker.calls()).toContainEqual(['pull', '--', '--help; true']);
+    expect(docker.calls().join()).not.toContain('0.0.0.0');
+  });
+
+  test('ten containers are the most, and only its own are removed', async () => {
+    const everywhere = 'export const schedule = (api, pod, [{ node }]) => api.bind(pod, node);';
+    const { docker, options } = withFakeDocker({ 'schedule.ts': everywhere });
+    const others = { id: 'other', label: 'one-pod.server=1', image: 'nginx' };
+    docker.write(others);
+    const { url, server } = await serveDownload(options);
+    for (let n = 0; n < 12; n++) await create(url, `pod-${n}`, 'nginx');
+    const count = async (status: string) => (await rowsAt(url)).filter((row) => row.includes(status)).length;
+    await soon(async () =>
+      expect([await count('Running'), await count('TooManyContainers')]).toEqual([10, 2]),
+    );
+    expect(docker.containers()).toHaveLength(11);
+
+    const { port: PORT } = new URL(url);
+    const env = { ...options.env, PORT };
+    const second = await runToEnd(process.execPath, [join(options.folder, 'serve.ts'), '--docker'], { env });
+    expect(second).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('set PORT to another') });
+    expect(docker.containers()).toHaveLength(11);
+
+    await server.stop('SIGINT');
+    expect(docker.containers()).toEqual([others]);
+    docker.write({ id: 'left-over', label: `one-pod.server=${PORT}`, image: 'nginx' });
+    await serveDownload({ ...options, env });
+    expect(docker.containers()).toEqual([others]);
+  });
+
+  test('without Docker, it says what to do', async () => {
+    const folder = unzipDownload();
+    const env = { PATH: folder, PORT: '0' };
+    const { exitCode, stderr } = await runToEnd(process.execPath, [join(folder, 'serve.ts'), '--docker'], {
+      env,
+    });
+    expect([exitCode, stderr]).toEqual([
+      1,
+      expect.stringMatching(/Couldn't use Docker.*leave out --docker/s),
+    ]);
+  });
+});
