@@ -84,7 +84,7 @@ export const pluginsImportOnlyTheEngine: Rule = (files) =>
   );
 
 const PROGRAM_WIDTH = 64;
-const testedOnly = /\/(?:check|near-miss-[\w-]+)\.ts$/;
+const testedOnly = /\/(?:check|scenario|near-miss-[\w-]+)\.ts$/;
 /** The path of a built-in's file, and a media type. Neither can be split. */
 const unbreakable = /^import .*\/src\/engine\/|PartialObjectMetadata/;
 
@@ -110,6 +110,8 @@ const entries = [
   /\.mdx$/,
   // Each stands on the source page of the built-in that it swaps in.
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,
+  // src/build/book/small.ts finds these by their folder.
+  /^content\/cells\/small\/driver\/(?:driver|check)\.ts$/,
   // retired.test.ts checks that the table names each of these.
   /^content\/cells\/retired\//,
   // A step's close-up and its styles are found by the step's name.
@@ -118,7 +120,7 @@ const entries = [
 ];
 /** A file in an exercise's folder. It's used if the exercise is. */
 const exerciseFile =
-  /^(content\/cells\/[^/]+\/[^/]+)\/(?:solution|other-solution|check|(?:near-miss|starter)-[\w-]+)\.ts$/;
+  /^(content\/cells\/[^/]+\/[^/]+)\/(?:solution|other-solution|check|scenario|starter|(?:near-miss|starter)-[\w-]+)\.ts$/;
 const code = /\.(?:tsx?|astro|css|mdx|mjs)$/;
 
 /** What nobody imports is not a part of the book. A test alone keeps nothing of src or components alive. */

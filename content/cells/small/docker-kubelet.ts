@@ -25,8 +25,9 @@ export async function dockerKubelet(
 
   // By Pod: the image that it runs, and a way to stop it.
   const workers = new Map<string, Worker>();
-  const mine = `/pods?watch=true&fieldSelector=spec.nodeName=${name}`;
-  await api.watch(mine, async (pod, event) => {
+  const mine = `fieldSelector=spec.nodeName=${name}`;
+  const path = `/pods?watch=true&${mine}`;
+  await api.watch(path, async (pod, event) => {
     const image = pod.spec?.containers?.[0]?.image ?? '';
     const worker = workers.get(pod.metadata.name);
     if (event === 'MODIFIED' && worker?.image === image) return;

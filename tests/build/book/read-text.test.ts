@@ -19,6 +19,7 @@ test('the steps and their programs are the same with Windows line endings', () =
   for (const part of [
     'content/steps',
     'content/chapters',
+    'content/course',
     'content/searches.yaml',
     'content/cells/retired.yaml',
   ])

@@ -64,7 +64,7 @@ export class Terminal {
     const typed: Typed = { line, by, printed: [], entries: [] };
     this.typed.push(typed);
     try {
-      // If a part has thrown, its error says more than kubectl's.
+      // A part's error says more than kubectl's.
       await this.#run(typed).finally(() =>
         this.#network.rest(),
       );
