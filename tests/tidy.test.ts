@@ -13,6 +13,7 @@ import {
   partsImportWhatTheyMay,
 } from '../scripts/lint/source-structure.ts';
 import {
+  busyDayIsOnlyForOldWork,
   everyFileIsUsed,
   noUnfinishedWork,
   oneWordOneMeaning,
@@ -29,6 +30,7 @@ const rules = {
   noUnfinishedWork,
   oneWordOneMeaning,
   tellingNames,
+  busyDayIsOnlyForOldWork,
   pluginsImportOnlyTheEngine,
   programsFitThePage,
   foldersImportWhatTheyMay,
@@ -95,6 +97,15 @@ describe('the rules', () => {
   test('a second meaning for a common word is refused', () => {
     expect(oneWordOneMeaning([file('src/a.ts', 'type RunFacts = 1;\nexport interface Run {}')])).toEqual([
       'src/a.ts:2: Run is defined in src/engine/history/history.ts: import it, or find a more exact name',
+    ]);
+  });
+
+  test('only the code for old work and embeds knows the flag of the busy day', () => {
+    const paths = ['content/cells/steps/score.ts', 'src/browser/state/saved-work/home.ts'];
+    expect(
+      busyDayIsOnlyForOldWork(paths.map((path) => file(path, 'withBusyDay();\nawait busyDay();'))),
+    ).toEqual([
+      "content/cells/steps/score.ts:2: busyDay is only for old work and embeds: use the workbench's program",
     ]);
   });
 

@@ -63,6 +63,24 @@ export const oneWordOneMeaning: Rule = (files) =>
       ),
     );
 
+/** The code that opens the saved work and the embeds of earlier releases. */
+const forOldWork =
+  /^src\/browser\/(?:state\/saved-work\/home|widgets\/close-up\/older-program|pictures\/close-ups\/(?:embed-top|share\/[\w-]+))\.tsx?$/;
+
+/** A workbench has a program of its own, so nothing else has a reason to know this flag. */
+export const busyDayIsOnlyForOldWork: Rule = (files) =>
+  files
+    .filter(
+      ({ path }) =>
+        /^(?:src|components|content)\//.test(path) && !path.endsWith('.md') && !forOldWork.test(path),
+    )
+    .flatMap(({ path, text }) =>
+      [...text.matchAll(/\bbusyDay\b/g)].map(
+        ({ index }) =>
+          `${path}:${lineAt(text, index)}: busyDay is only for old work and embeds: use the workbench's program`,
+      ),
+    );
+
 /** The folders whose every file opens in a cell of its own, and what lies there without being a plugin. */
 const pluginFolders = ['src/engine/scheduler/plugins/', 'src/engine/apiserver/admission/plugins/'];
 const notPlugins = /\/registry\.ts$/;
@@ -114,8 +132,9 @@ const entries = [
   /^content\/cells\/small\/driver\/(?:driver|check)\.ts$/,
   // retired.test.ts checks that the table names each of these.
   /^content\/cells\/retired\//,
-  // A step's close-up and its styles are found by the step's name.
-  /^src\/browser\/pictures\/close-ups\/(?:steps|version-1)\/[\w-]+(?:\.tsx|\/style\.css)$/,
+  // A close-up and its styles are found by the name of their step or workbench, and so is a workbench's program.
+  /^content\/cells\/workbench\//,
+  /^src\/browser\/pictures\/close-ups\/(?:steps|workbench|version-1)\/[\w-]+(?:\.tsx|\/style\.css)$/,
   /\.d\.ts$/,
 ];
 /** A file in an exercise's folder. It's used if the exercise is. */

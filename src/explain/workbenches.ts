@@ -1,62 +1,45 @@
-/** The four workbenches. Each is a step's program with Busy day on, at an address and with a saved text of its own. */
+/** The four workbenches. Each follows a step, and has a program of its own in content/cells/workbench. */
 
 export interface Workbench {
   /** The end of its address: `/workbench/score/`. */
   readonly name: 'score' | 'filter' | 'mutate' | 'validate';
-  /** The name of the step whose program, close-up and goals it uses. */
+  /** The name of the step that leads to it, and whose picture it uses. */
   readonly step: string;
   /** Two workbenches share each title, and their labels tell them apart. */
   readonly title: 'Scheduler plugin' | 'Admission hook';
   readonly label: string;
-  /** The YAML files that only the busy day reads. */
-  readonly files: readonly string[];
-  /** The YAML files that only the lesson reads. */
-  readonly lessonFiles: readonly string[];
+  /** The entry of the reference that says what its function can read. */
+  readonly reference: string;
 }
 
-const SCHEDULER = ['cluster.yaml', 'scheduler.yaml'];
-const ADMISSION = ['objects.yaml'];
+const [SCHEDULER, ADMISSION] = ['Scheduler plugin', 'Admission hook'] as const;
 
 export const workbenches: readonly Workbench[] = [
-  {
-    name: 'filter',
-    step: 'filter',
-    title: 'Scheduler plugin',
-    label: 'Filter',
-    files: SCHEDULER,
-    lessonFiles: ['pod.yaml'],
-  },
-  {
-    name: 'score',
-    step: 'score',
-    title: 'Scheduler plugin',
-    label: 'Score',
-    files: SCHEDULER,
-    lessonFiles: [],
-  },
+  { name: 'filter', step: 'filter', title: SCHEDULER, label: 'Filter', reference: 'NodeInfo' },
+  { name: 'score', step: 'score', title: SCHEDULER, label: 'Score', reference: 'NodeInfo' },
   {
     name: 'mutate',
     step: 'mutating-admission',
-    title: 'Admission hook',
+    title: ADMISSION,
     label: 'Mutate',
-    files: ADMISSION,
-    lessonFiles: [],
+    reference: 'AdmissionRequest',
   },
   {
     name: 'validate',
     step: 'validating-admission',
-    title: 'Admission hook',
+    title: ADMISSION,
     label: 'Validate',
-    files: ADMISSION,
-    lessonFiles: ['risky.yaml'],
+    reference: 'AdmissionRequest',
   },
 ];
 
 /** Its address, from the book's root. */
 export const workbenchPath = ({ name }: Workbench): string => `workbench/${name}/`;
 
-/** The name of its text in saved work, links, handouts and submissions. */
+/** Its program, which also names its text in saved work, links, handouts and submissions. */
 export const workbenchKey = ({ name }: Workbench): string => `workbench/${name}.ts`;
+
+export const isWorkbench = (key: string): boolean => key.startsWith('workbench/');
 
 /** The same name for the lesson's text. */
 export const lessonKey = ({ step }: Workbench): string => `steps/${step}.ts`;

@@ -1,6 +1,5 @@
 /** A step's page or a workbench, in which each change is timed from its input event until the frame with the new picture is painted. */
 import type { Browser, CDPSession, Locator, Page } from '@playwright/test';
-import { bookSteps } from '../../src/build/book/steps.ts';
 import { type Workbench, workbenchPath } from '../../src/explain/workbenches.ts';
 import { openEditor } from '../e2e/cell-card.ts';
 
@@ -64,19 +63,14 @@ export class TimedStep {
     return step;
   }
 
-  /** Opens a workbench. In a book without them, it opens that step with Busy day on. */
-  static async openBusyDay(browser: Browser, book: string, workbench: Workbench): Promise<TimedStep> {
-    const address = new URL(workbenchPath(workbench), book).href;
-    if ((await fetch(address, { method: 'HEAD' })).ok) return TimedStep.open(browser, address);
-    const { path = '' } = bookSteps().find(({ name }) => name === workbench.step) ?? {};
-    const step = await TimedStep.open(browser, new URL(path, book).href);
-    await step.#time(() => step.#figure.locator('[data-setting="busyDay"]').evaluate(moveTo, 1));
-    return step;
+  /** Opens a workbench. */
+  static openBusyDay(browser: Browser, book: string, workbench: Workbench): Promise<TimedStep> {
+    return TimedStep.open(browser, new URL(workbenchPath(workbench), book).href);
   }
 
   /** Moves one control, to a program that hasn't run yet while there is one. Undefined if there are no controls. */
   async move(): Promise<Timing | undefined> {
-    const controls = this.#figure.locator('[data-setting]:not([data-setting="busyDay"])');
+    const controls = this.#figure.locator('[data-setting]');
     const ranges = await controls.evaluateAll(rangesOf);
     const now = ranges.map(({ position }) => position);
     this.#visited.add(now.join());

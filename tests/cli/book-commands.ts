@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import { withoutCallsOf } from '../../src/browser/pictures/close-ups/places/statements.ts';
 import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
 import { workbenches } from '../../src/explain/workbenches.ts';
 import { type Outcome, runToEnd } from '../interop/real-programs.ts';
@@ -79,7 +80,8 @@ export async function followStep(step: StepName, folder: string, cluster: Reader
   );
   for (const [, path = ''] of page.matchAll(/<Cell file="(.*?)"/g))
     writeFileSync(join(folder, basename(path)), cell(path));
-  const original = cell(`steps/${step}.ts`);
+  const own = cell(`workbench/${workbenches.find((each) => each.step === step)?.name}.ts`);
+  const original = withoutCallsOf(['compareSchedulers', 'applyPolicies', 'sendEach'], own);
   const declarations = usesExtender(step) ? [{ name: step, code: readersFunctions[step] }] : [];
   const download = /<DownloadWork name="(\w+\.ts)"/.exec(section)?.[1];
   if (download)

@@ -46,7 +46,7 @@ test('the downloaded policy works on another cluster', async ({ page }) => {
 test('a webhook next to the policy is downloaded too', async ({ page }) => {
   const hook = `{ name: 'own.example.com', rules: [], review: () => ({ allowed: false }) }`;
   const program = await downloadAfter(page, 'validate', 'webhook.ts', (text) =>
-    text.replace('new Cluster()', `new Cluster({ admission: { validating: [${hook}] } })`),
+    text.replace('[] = []', `[] = [${hook}]`),
   );
   expect(program).toContain(hook);
 });

@@ -33,7 +33,7 @@ test('a wrong field leads to milliCpu, and moves nothing', async ({ page }) => {
   await expect(headline).toHaveText('Your program has an error.');
   await expect(problems).toContainText('NaN');
   await expect(problems).toContainText('requested.milliCpu');
-  await expect(problems).toContainText("score.ts, line 15 Property 'cpu' does not exist", {
+  await expect(problems).toContainText("score.ts, line 17 Property 'cpu' does not exist", {
     timeout: 60_000,
   });
   expect(await editorOf(card).boundingBox()).toEqual(before);
@@ -66,7 +66,7 @@ test('the divider gives the editor more room, and kubectl talks to the run', asy
   expect(await heightOf()).toBeGreaterThan(before + 60);
   await card.getByRole('link', { name: 'kubectl' }).click();
   await kubectl(page, 'get pods');
-  await expect(lastAnswer(page)).toContainText('nginx');
+  await expect(lastAnswer(page)).toContainText('has-sidecar');
 });
 
 test('kubectl says that it doesn’t reach the busy days, and its Pods go through the plugin', async ({

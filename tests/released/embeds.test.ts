@@ -7,9 +7,11 @@ import { describe, expect, test } from 'vitest';
 import { settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { programOfFragment } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../src/browser/pictures/close-ups/share/version-2.ts';
-import { type Drawn, draw, play, programOf } from '../browser/pictures/close-ups/play.ts';
+import { embedded } from '../../src/build/book/embedded.ts';
+import { workbenchAfter, workbenchKey } from '../../src/explain/workbenches.ts';
+import { type Drawn, draw, play } from '../browser/pictures/close-ups/play.ts';
 import { runText } from '../content/run-cell.ts';
-import { closeUpOf, recordedProgram, releases } from './recordings.ts';
+import { recordedProgram, releases, withoutSummary } from './recordings.ts';
 
 /**
  * Leaves out what differs on purpose. Today's programs may run for longer, step 13 calls the reader's filter last, and
@@ -23,22 +25,41 @@ const situationOf = ({ stops, caption }: Drawn<unknown>): object => ({
     .replace('“containers” and ', ''),
 });
 
+/** A busy day doesn't depend on the first ones, and one Pod doesn't depend on the others. */
+const ONE_POD_SETTINGS = [
+  'taintWeight',
+  'roomWeight',
+  'isCordoned',
+  'disk',
+  'cpu',
+  'automount',
+  'sendsRisky',
+];
+const BUSY_DAY_SETTINGS = ['request', 'user', 'groups', 'extra'];
+
 describe.each(releases)('release $name', (release) => {
   const { embeds, embedVersion } = release;
   for (const { step, fragment, settings, printed } of embeds)
     test(`${step} with ${JSON.stringify(settings)}`, async () => {
-      const closeUp = await closeUpOf(step);
+      const { closeUp, program: original } = await embedded(step);
       // Version 2's programs had their settings in constants, and some had other names.
       const [places, former] = embedVersion === 2 ? [undefined, version2[step]] : [closeUp.settings];
-      const program = programOfFragment(fragment, programOf(closeUp), embedVersion, closeUp.settings, former);
-      if (!former) expect(settingsIn(program, places)).toMatchObject(settings);
+      const program = programOfFragment(fragment, original, embedVersion, closeUp.settings, former);
+      const elsewhere = settings['busyDay'] ? ONE_POD_SETTINGS : BUSY_DAY_SETTINGS;
+      const here = Object.entries(settings).filter(
+        ([name]) => !('busyDay' in settings && elsewhere.includes(name)),
+      );
+      if (!former) expect(settingsIn(program, places)).toMatchObject(Object.fromEntries(here));
       if (!printed) return;
-      const run = await runText(withSettings(recordedProgram(closeUp.program, release), settings, places));
-      expect(run.shown).toEqual(printed);
+      // A release's own busy day is in the text that it saved for the workbench.
+      const workbench = !former && settings['busyDay'] && workbenchAfter(closeUp.program);
+      const released = recordedProgram(workbench ? workbenchKey(workbench) : closeUp.program, release);
+      const run = await runText(withSettings(released, settings, places));
+      expect(run.shown.map(withoutSummary)).toEqual(printed.map(withoutSummary));
       const before = draw(closeUp, run);
       const today = await play(closeUp, () => program);
-      // Today's busy days have other Pods.
-      if (settings['busyDay'])
+      // Version 2's busy days had other Pods.
+      if (former && settings['busyDay'])
         expect(today.scene).toMatchObject({ subject: before.scene.subject, facts: {} });
       else expect(situationOf(today)).toEqual(situationOf(before));
     });

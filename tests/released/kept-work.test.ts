@@ -1,15 +1,15 @@
 /** Released saved work and permalinks open whole, print what they printed, and get a picture. */
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { homeOf } from '../../src/browser/state/saved-work/home.ts';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
+import { isStepProgram, shownTabs } from '../../src/browser/widgets/cell/source.ts';
+import { withOwnFiles } from '../../src/browser/widgets/class/sent-files.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { readCard, readCardText } from '../../src/build/book/card-files.ts';
 import { draw } from '../browser/pictures/close-ups/play.ts';
 import { programFor, runText } from '../content/run-cell.ts';
-import { closeUpOf, releases } from './recordings.ts';
-
-/** A comparison of schedulers keeps its table, but the sentences above and below that table can be reworded. */
-const withoutSummary = (printed: string): string =>
-  /^mean \(range\).*(?:\n.* {2}.*)+/m.exec(printed)?.[0] ?? printed;
+import { classCode, closeUpOf, recordedProgram, releases, withoutSummary } from './recordings.ts';
 
 describe.each(releases)('release $name', ({ workFile, links }) => {
   const { revisions } = readWorkFile(workFile);
@@ -28,10 +28,30 @@ describe.each(releases)('release $name', ({ workFile, links }) => {
       const run = await runText(programFor(cell, text));
       expect(run.error).toBeUndefined();
       expect(run.shown.map(withoutSummary)).toEqual(links[index]?.printed?.map(withoutSummary));
-      if (!cell.startsWith('steps/')) return;
-      const picture = draw(await closeUpOf(name), run, { program: text });
+      if (!isStepProgram({ key: cell })) return;
+      const picture = draw(await closeUpOf(homeOf(cell, text)), run, { program: text });
       expect(picture.stops).not.toEqual([]);
       expect(picture.text).not.toMatch(/undefined|NaN/);
     });
   }
+});
+
+// The last one was practiced on another of the contest's clusters, which a submission leaves behind.
+test.each(classCode.slice(0, -1))(
+  'a $kind for $cell runs with today’s files (%#)',
+  { tags: ['slow'] },
+  async ({ cell, text, printed }) => {
+    expect(homeOf(cell, text)).toBe(cell);
+    const run = await runText(withOwnFiles(text, readCardText(cell)));
+    expect([run.error, run.shown.map(withoutSummary)]).toEqual([undefined, printed.map(withoutSummary)]);
+  },
+);
+
+test.each([
+  ['steps/score.ts', ['score.ts']],
+  ['steps/validating-admission.ts', ['validating-admission.ts', 'policy.yaml', 'risky.yaml']],
+  ['workbench/filter.ts', ['filter.ts', 'cluster.yaml', 'scheduler.yaml']],
+  ['workbench/validate.ts', ['validate.ts', 'objects.yaml', 'policy.yaml']],
+])('%s from 5c7b100b has the tabs that it had', (key, tabs) => {
+  expect(shownTabs(readCard(key), recordedProgram(key, releases[3]))).toEqual(tabs);
 });

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
+import { loadCloseUpOf } from '../../src/browser/pictures/close-ups/load-close-up.ts';
 import type { Settings } from '../../src/browser/pictures/close-ups/settings.ts';
 import type { EmbedVersion } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 
@@ -17,7 +18,7 @@ interface RecordedEmbed {
   readonly fragment: string;
   /** The controls that were moved, or since version 3 all of them. */
   readonly settings: Settings;
-  /** Since version 3, only the defaults and the first goal were run. */
+  /** Since version 3, only the defaults and the first goal were run, and since 5c7b100b the busy days. */
   readonly printed?: readonly string[];
 }
 
@@ -25,8 +26,8 @@ interface Release {
   readonly name: string;
   /**
    * Each step's program with a comment added, with its last what-if's settings if the release had those, and with its
-   * last goal solved. Since b203642b, a step with a busy day has two more before that goal: its first starter, and its
-   * first goal with an edit in the busy day's YAML. The last text is an exercise in YAML.
+   * last goal solved. In b203642b, a step with a busy day also has its first starter, and its first goal with an edit
+   * in the busy day's YAML. Since 5c7b100b, each workbench has such texts under its own key. The last text is an exercise in YAML.
    */
   readonly workFile: string;
   /** A permalink for each of those texts, in the same order. Links to unchanged programs come after them. */
@@ -36,28 +37,46 @@ interface Release {
   readonly embeds: readonly RecordedEmbed[];
 }
 
-function readRelease(name: string, embedVersion: EmbedVersion): Release {
-  const textOf = (file: string): string => readFileSync(join(import.meta.dirname, name, file), 'utf8');
-  const rowsOf = <Row>(file: string): Row[] =>
-    textOf(file)
-      .trim()
-      .split('\n')
-      .map((line) => JSON.parse(line) as Row);
-  return {
-    name,
-    workFile: textOf('work.json'),
-    links: rowsOf('links.jsonl'),
-    embedVersion,
-    embeds: rowsOf('embeds.jsonl'),
-  };
-}
+const textOf = (file: string): string => readFileSync(join(import.meta.dirname, file), 'utf8');
+const rowsOf = <Row>(file: string): Row[] =>
+  textOf(file)
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as Row);
+
+const readRelease = (name: string, embedVersion: EmbedVersion): Release => ({
+  name,
+  workFile: textOf(`${name}/work.json`),
+  links: rowsOf(`${name}/links.jsonl`),
+  embedVersion,
+  embeds: rowsOf(`${name}/embeds.jsonl`),
+});
 
 const first = readRelease('43a60b4a', 2);
-export const releases: readonly Release[] = [first, readRelease('01fe6871', 3), readRelease('b203642b', 3)];
+export const releases: readonly Release[] = [
+  first,
+  readRelease('01fe6871', 3),
+  readRelease('b203642b', 3),
+  readRelease('5c7b100b', 3),
+];
+
+/** A handout or a submission, as the class's server stores it. */
+interface RecordedCode {
+  readonly kind: 'handout' | 'submission';
+  readonly cell: string;
+  readonly text: string;
+  readonly printed: readonly string[];
+}
+
+export const classCode = rowsOf<RecordedCode>('5c7b100b/class.jsonl');
 
 /** The first saved text of a program, which has that release's default settings. */
 export const recordedProgram = (cell: string, { workFile }: Release = first): string =>
   JSON.parse(workFile).revisions.find((revision: { cell: string }) => revision.cell === cell).text;
 
-export const closeUpOf = async (step: string): Promise<CloseUp> =>
-  (await import(`../../src/browser/pictures/close-ups/steps/${step}.tsx`)).closeUp;
+/** A comparison of schedulers keeps its table, but the sentences above and below that table can be reworded. */
+export const withoutSummary = (printed: string): string =>
+  /^mean \(range\).*(?:\n.* {2}.*)+/m.exec(printed)?.[0] ?? printed;
+
+export const closeUpOf = async (program: string): Promise<CloseUp> =>
+  (await loadCloseUpOf(program)) as CloseUp;

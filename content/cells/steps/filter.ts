@@ -1,10 +1,9 @@
 import type { Handle, NodeInfo, ReadonlyPod } from '#engine';
 import {
+  type AnyPlugin,
   Cluster,
-  compareSchedulers,
   display,
   podRequests,
-  readFile,
   Status,
 } from '#engine';
 
@@ -16,39 +15,27 @@ function filter(pod: ReadonlyPod, node: NodeInfo) {
   return undefined;
 }
 
-async function onePod() {
-  await cluster.kubectl('label node node-2 disk=ssd');
-  await cluster.kubectl('label node node-3 disk=hdd');
-  await cluster.kubectl('apply -f pod.yaml');
-  await cluster.sleep('100ms'); // The scheduler is done.
-  if (!cluster.pod('nginx')) return;
+// Add any other functions here, such as preFilter.
+const plugin: AnyPlugin = { name: 'Yours', filter };
+
+// Each scheduler calls create when it starts.
+let handle: Handle;
+const allNodes = () => handle.nodes();
+function create(_args: unknown, given: Handle) {
+  handle = given;
+  return plugin;
+}
+const factory = { name: plugin.name, defaultArgs: {}, create };
+const plugins = [{ plugin: factory }];
+const cluster = new Cluster({ scheduler: { plugins } });
+
+await cluster.kubectl('label node node-2 disk=ssd');
+await cluster.kubectl('label node node-3 disk=hdd');
+await cluster.kubectl('apply -f pod.yaml');
+await cluster.sleep('100ms'); // The scheduler is done.
+if (cluster.pod('nginx')) {
   const { nodes, winner, why } = cluster.scores('nginx');
   for (const { node, refusal } of nodes)
     display(`${node}: ${refusal ? refusal.reasons : 'passes'}`);
   if (!winner) display(why);
 }
-
-// What else a busy day counts: { name: (nodes) => number }
-const figures = {};
-
-async function busyDay() {
-  const comparison = await compareSchedulers({
-    cluster: readFile('cluster.yaml'),
-    scheduler: { plugins, config: readFile('scheduler.yaml') },
-    figures,
-  });
-  display(comparison.findings);
-}
-
-// The scheduler calls create once, or once for each day.
-let handle: Handle;
-const allNodes = () => handle.nodes();
-function create(_args: unknown, given: Handle) {
-  handle = given;
-  return { name: 'Yours', filter };
-}
-const plugin = { name: 'Yours', defaultArgs: {}, create };
-const plugins = [{ plugin }];
-const cluster = new Cluster({ scheduler: { plugins } });
-
-await onePod();

@@ -1,10 +1,10 @@
 import type { Handle, NodeInfo, ReadonlyPod } from '#engine';
 import {
+  type AnyPlugin,
   Cluster,
-  compareSchedulers,
   display,
   podRequests,
-  readFile,
+  Status,
 } from '#engine';
 
 // Your plugin gives each node from 0 to 100 points.
@@ -15,23 +15,21 @@ function score(pod: ReadonlyPod, node: NodeInfo) {
   return 0;
 }
 
-const yours = { name: 'Yours', weight: 3 };
+// Add any other functions here, such as normalizeScore.
+const plugin: AnyPlugin = { name: 'Yours', score };
+const yours = { name: plugin.name, weight: 3 };
 const taint = { name: 'TaintToleration', weight: 3 };
 
-// What else a busy day counts: { name: (nodes) => number }
-const figures = {};
-
-// The scheduler calls create once, or once for each day.
+// Each scheduler calls create when it starts.
 let handle: Handle;
 const allNodes = () => handle.nodes();
 function create(_args: unknown, given: Handle) {
   handle = given;
-  return { name: yours.name, score };
+  return plugin;
 }
-const plugin = { name: yours.name, defaultArgs: {}, create };
-const plugins = [{ plugin, weight: yours.weight }];
+const factory = { name: plugin.name, defaultArgs: {}, create };
+const plugins = [{ plugin: factory, weight: yours.weight }];
 
-// These weights are for one Pod. A busy day has scheduler.yaml.
 const room = { name: 'NodeResourcesFit', weight: 1 };
 const enabled = [taint, room];
 const config = {
@@ -39,20 +37,6 @@ const config = {
 };
 const cluster = new Cluster({ scheduler: { plugins, config } });
 
-async function onePod() {
-  await cluster.kubectl('run nginx --image nginx');
-  await cluster.until({ pod: 'nginx', settled: true });
-  if (cluster.pod('nginx'))
-    display(cluster.scores('nginx').why);
-}
-
-async function busyDay() {
-  const comparison = await compareSchedulers({
-    cluster: readFile('cluster.yaml'),
-    scheduler: { plugins, config: readFile('scheduler.yaml') },
-    figures,
-  });
-  display(comparison.findings);
-}
-
-await onePod();
+await cluster.kubectl('run nginx --image nginx');
+await cluster.until({ pod: 'nginx', settled: true });
+if (cluster.pod('nginx')) display(cluster.scores('nginx').why);

@@ -16,7 +16,7 @@ import { readText } from './read-text.ts';
 import { placeIn, textsOf } from './recorded-places.ts';
 import { recordedText } from './recorded-text.ts';
 import { untilFilesChange } from './until-files-change.ts';
-import { programOfWhatIf, programWithSettings } from './what-ifs.ts';
+import { programOfWhatIf } from './what-ifs.ts';
 
 const texts = z.union([z.string(), z.number(), z.array(z.union([z.string(), z.number()]))]);
 
@@ -33,11 +33,10 @@ const evidence = z.union([
     function: z.string().min(1),
     project: z.enum(Object.keys(releases) as [Project, ...Project[]]).optional(),
   }),
-  /** What a cell of the book shows. `whatIf` names a button in its step that's pressed first, and `busyDay` flips that switch. */
+  /** What a cell of the book shows. `whatIf` names a button in its step that's pressed first. */
   z.strictObject({
     cell: z.string(),
     whatIf: z.string().optional(),
-    busyDay: z.literal(true).optional(),
     holds: texts,
   }),
   /** Another claim, such as `post/one-request`, whose evidence counts here too. */
@@ -112,9 +111,7 @@ async function found(piece: Exclude<Evidence, { claim: string }>): Promise<Found
     return { words: said, name: `claims.json, ${piece.ledger}` };
   }
   if ('cell' in piece) {
-    const text = piece.busyDay
-      ? programWithSettings(piece.cell, { busyDay: true })
-      : piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);
+    const text = piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);
     const { outputs } = await runAtBuild(join('content/cells', fileOfCell(piece.cell)), { text });
     refuseMissing(textsOf(outputs), piece.holds, `what ${piece.cell} shows`);
     return { words: 'shown by', name: piece.whatIf ? `${piece.cell}, after “${piece.whatIf}”` : piece.cell };

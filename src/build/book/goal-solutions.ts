@@ -1,10 +1,11 @@
 import { type Places, type Settings, withSettings } from '../../browser/pictures/close-ups/settings.ts';
+import type { Workbench } from '../../explain/workbenches.ts';
 import { filterAnswers, PLUGIN_FUNCTION, scoreAnswers } from './scheduler-answers.ts';
 
 /** What a reader does to a step's program: set its controls, in this order, or edit its text. */
 export type Solution = Settings | ((program: string, places?: Places) => string);
 
-/** Sets the controls, and then replaces text: `code({ busyDay: true }, ['return 0', 'return 100'])`. */
+/** Sets the controls, and then replaces text: `code({ yourWeight: 4 }, ['return 0', 'return 100'])`. */
 export const code =
   (settings: Settings, ...edits: (readonly [from: string | RegExp, to: string])[]) =>
   (program: string, places?: Places): string =>
@@ -17,8 +18,8 @@ export const code =
       withSettings(program, settings, places),
     );
 
-/** How to reach each step's two goals. The controls are enough for the first. */
-export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> = {
+/** How to reach each step's goals. The controls are enough for the first. */
+export const solutions: Readonly<Record<string, readonly [Settings, Solution?]>> = {
   // The client
   'command-line': [{ flags: ['--labels app=shop'] }, { image: 'redis', flags: ['--labels app=shop'] }],
   kubeconfig: [
@@ -46,29 +47,9 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   ],
 
   // The API server: the object
-  'mutating-admission': [
-    { disabled: ['ServiceAccount'] },
-    code({ busyDay: true }, [
-      /metadata.labels = .*/,
-      `for (const c of [...(spec.initContainers ?? []), ...spec.containers]) {
-      c.resources ??= {};
-      c.resources.limits ??= {};
-      c.resources.limits.memory ??= '128Mi';
-    }`,
-    ]),
-  ],
+  'mutating-admission': [{ disabled: ['ServiceAccount'] }],
   'defaulting-and-validation': [{ cpuLimit: '2', cpuRequest: '500m' }, { image: 'nginx:1.29' }],
-  'validating-admission': [
-    { sendsRisky: true, readsInit: true },
-    code({ busyDay: true, readsInit: true }, [
-      '  validations:',
-      `  # This exempts kube-system from both rules.
-  matchConditions:
-  - name: not-kube-system
-    expression: request.namespace != 'kube-system'
-  validations:`,
-    ]),
-  ],
+  'validating-admission': [{ sendsRisky: true, readsInit: true }],
 
   // etcd, the answer, and watches
   'etcd-and-raft': [
@@ -82,8 +63,8 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   ],
 
   // The scheduler
-  filter: [{ isCordoned: true, cpu: '1500m' }, code({ busyDay: true }, [PLUGIN_FUNCTION, filterAnswers[0]])],
-  score: [{ favorite: 'node-3', yourWeight: 4 }, code({ busyDay: true }, [PLUGIN_FUNCTION, scoreAnswers[0]])],
+  filter: [{ isCordoned: true, cpu: '1500m' }],
+  score: [{ favorite: 'node-3', yourWeight: 4 }],
   bind: [
     { cpu: '1200m', redisAfter: '0ms', fails: true },
     { cpu: '1200m', redisAfter: '8ms', fails: true },
@@ -126,5 +107,34 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution]>> 
   'node-dies': [
     { downSeconds: 240, isRepaired: true },
     { failure: 'network', isRepaired: true },
+  ],
+};
+
+/** How to reach each workbench's goals. */
+export const workbenchSolutions: Readonly<Record<Workbench['name'], readonly Solution[]>> = {
+  mutate: [
+    code({}, [
+      /metadata.labels = .*/,
+      `for (const c of [...(spec.initContainers ?? []), ...spec.containers]) {
+      c.resources ??= {};
+      c.resources.limits ??= {};
+      c.resources.limits.memory ??= '128Mi';
+    }`,
+    ]),
+  ],
+  validate: [
+    code({ readsInit: true }, [
+      '  validations:',
+      `  # This exempts kube-system from both rules.
+  matchConditions:
+  - name: not-kube-system
+    expression: request.namespace != 'kube-system'
+  validations:`,
+    ]),
+  ],
+  filter: [code({}, [PLUGIN_FUNCTION, filterAnswers[0]])],
+  score: [
+    code({}, ["node.name === 'none'", 'node.allocatable.milliCpu < 8000']),
+    code({}, [PLUGIN_FUNCTION, scoreAnswers[0]]),
   ],
 };

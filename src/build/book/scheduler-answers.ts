@@ -1,4 +1,4 @@
-/** Two answers to each busy day's goal in steps 13 and 14. Each replaces the function in the step's program. */
+/** Two answers to the last goal of the Filter and Score workbenches. Each replaces the function in the program. */
 
 export const filterAnswers = [
   `// The two biggest nodes are reserved for ml.

@@ -1,22 +1,29 @@
-/** Reads a program's starters. Those of `steps/score.ts` are `steps/score/starter-*`, in the order of their names. */
+/** Reads a program's starters. Those of `workbench/score.ts` are `workbench/score/starter-*`, in the order of their names. */
 
 import { globSync } from 'node:fs';
 import ts from 'typescript';
 import type { Starter } from '../../browser/widgets/cell/source.ts';
 import { readText } from './read-text.ts';
 
-/** A line such as `// Sets: {"busyDay":true}`. */
+/** A line such as `// Sets: {"reinvokes":true}`. */
 const SETS = /^(?:\/\/|#) Sets: (.*)\n/m;
 
-/** `file` is below content/cells. */
-export const startersOf = (file: string): Starter[] =>
-  globSync(`content/cells/${file.replace(/\.ts$/, '')}/starter-*.{ts,yaml}`)
-    .sort()
-    .map((path) => {
-      const text = readText(path);
-      const starter = (path.endsWith('.yaml') ? parseYamlStarter : parseStarter)(text.replace(SETS, ''));
-      return { ...starter, settings: JSON.parse(SETS.exec(text)?.[1] ?? '{}') };
+/** `file` is below content/cells. Files with the same title are one starter. */
+export function startersOf(file: string): Starter[] {
+  const starters = new Map<string, Starter>();
+  for (const path of globSync(`content/cells/${file.replace(/\.ts$/, '')}/starter-*.{ts,yaml}`).sort()) {
+    const text = readText(path);
+    const part = (path.endsWith('.yaml') ? parseYamlStarter : parseStarter)(text.replace(SETS, ''));
+    const before = starters.get(part.title);
+    starters.set(part.title, {
+      ...part,
+      ...before,
+      declarations: [...(before?.declarations ?? []), ...part.declarations],
+      settings: { ...before?.settings, ...JSON.parse(SETS.exec(text)?.[1] ?? '{}') },
     });
+  }
+  return [...starters.values()];
+}
 
 function parseYamlStarter(text: string): Starter {
   const [, title, name, code = ''] = /^# Starter: (.+)\n# Replaces: (.+\.yaml)\n([\s\S]*)/.exec(text) ?? [];
@@ -37,7 +44,7 @@ export function parseStarter(text: string): Starter {
     ts.ScriptTarget.Latest,
     true,
   );
-  // Imports and `declare` only tell the type checker what the program has.
+  // `declare` only tells the type checker what the program has.
   const own = statements.filter(
     (each) => !ts.isImportDeclaration(each) && !has(each, ts.SyntaxKind.DeclareKeyword),
   );
@@ -47,9 +54,9 @@ export function parseStarter(text: string): Starter {
       .getFullText()
       .trim()
       .replace(/^export /m, ''),
-    ...(!has(statement, ts.SyntaxKind.ExportKeyword) && { isHelper: true }),
   }));
-  return { title, declarations };
+  const imports = statements.filter(ts.isImportDeclaration).map((each) => each.getText());
+  return { title, declarations, imports: imports.join('\n') };
 }
 
 const has = (statement: ts.Statement, modifier: ts.SyntaxKind): boolean =>

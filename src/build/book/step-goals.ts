@@ -1,29 +1,45 @@
 /** Each step's goals with their answers, for the class view and the solutions page. */
 import { basename } from 'node:path';
-import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
+import { loadCloseUp, loadCloseUpOf } from '../../browser/pictures/close-ups/load-close-up.ts';
 import { type Settings, withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { goalKey } from '../../explain/progress-keys.ts';
+import { workbenchAfter, workbenchKey } from '../../explain/workbenches.ts';
 import { isYaml, programOfText } from '../../runtime/card-text.ts';
 import { readCardText } from './card-files.ts';
-import { solutions } from './goal-solutions.ts';
+import { type Solution, solutions, workbenchSolutions } from './goal-solutions.ts';
 
 export interface StepGoal {
   /** The name under which it's saved. */
   readonly key: string;
+  /** The card that it's reached in. */
+  readonly program: string;
   readonly text: string;
   /** The parts of the card's files that the answer changes. */
   readonly changes: readonly { readonly file: string; readonly code: string }[];
 }
 
-/** `step` is a name, such as `score`. */
+/** The lesson's goals, and then its workbench's. `step` is a name, such as `score`. */
 export async function goalsOf(step: string): Promise<StepGoal[]> {
-  const closeUp = await loadCloseUp(step);
+  const lesson = `steps/${step}.ts`;
+  const workbench = workbenchAfter(lesson);
+  return [
+    ...(await goalsIn(step, lesson, solutions[step])),
+    ...(workbench ? await goalsIn(step, workbenchKey(workbench), workbenchSolutions[workbench.name]) : []),
+  ];
+}
+
+async function goalsIn(
+  step: string,
+  program: string,
+  answers: readonly (Solution | undefined)[] = [],
+): Promise<StepGoal[]> {
+  const closeUp = await loadCloseUpOf(program);
   if (!closeUp) return [];
-  const { program, settings, goals } = closeUp;
+  const { settings, goals } = closeUp;
   const original = readCardText(program);
   const before = programOfText(original, basename(program)).files;
-  return goals.map(({ text }, index) => {
-    const solution = solutions[step]?.[index] ?? {};
+  return goals.map(({ text, number }, index) => {
+    const solution = answers[index] ?? {};
     const solved =
       typeof solution === 'function'
         ? solution(original, settings)
@@ -34,13 +50,13 @@ export async function goalsOf(step: string): Promise<StepGoal[]> {
         file,
         code: isYaml(file) ? code : changedParagraphs(before[file] ?? '', code),
       }));
-    return { key: goalKey(step, index + 1), text, changes };
+    return { key: goalKey(step, number ?? index + 1), program, text, changes };
   });
 }
 
 /** For each goal of a step's lesson, the settings that reach it, or null if it takes code. */
 export async function lessonAnswersOf(step: string): Promise<(Settings | null)[]> {
-  const goals = (await loadCloseUp(step))?.goals.filter(({ needsBusyDay }) => !needsBusyDay) ?? [];
+  const goals = (await loadCloseUp(step))?.goals ?? [];
   return goals.map((_, index) => {
     const solution = solutions[step]?.[index];
     return typeof solution === 'object' ? solution : null;

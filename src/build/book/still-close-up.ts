@@ -16,6 +16,7 @@ import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
 import { fileOfCell, readCardText } from './card-files.ts';
 import { drawn } from './drawn.ts';
+import { embedded } from './embedded.ts';
 import type { BookStep } from './steps.ts';
 import { whatIfsIn } from './what-ifs.ts';
 
@@ -33,6 +34,7 @@ export interface StillCloseUp {
   /** The picture's program: its file below content/cells, and its text. */
   readonly file: string;
   readonly program: string;
+  readonly workbenchProgram?: string | undefined;
 }
 
 /** A step that was added later has no embeds of the older versions. */
@@ -40,9 +42,10 @@ export const embedVersionsOf = (step: string): EmbedVersion[] => (step in versio
 
 /** @param embed undefined for the step's own page */
 export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
-  const closeUp = await closeUpOf(step, embed);
+  const own = await closeUpOf(step, embed);
+  const { closeUp, program, workbenchProgram } =
+    embed && embed > 1 ? await embedded(step) : { closeUp: own, program: readCardText(own.program) };
   const file = join('content/cells', fileOfCell(closeUp.program));
-  const program = readCardText(closeUp.program);
   const text = embed === 2 ? programOfFragment('', program, 2, closeUp.settings, version2[step]) : program;
   const { trace, untraced } = await runAtBuild(file, { text });
   const scene = sceneOf(closeUp, { events: trace, untraced });
@@ -55,7 +58,7 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
   clock.load(clock.stops.value, 0);
   const top = embed ? undefined : h(StepTop, { scene });
   const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: text, program: text }));
-  return { start, ending, scene, ground: closeUp.ground, file: closeUp.program, program };
+  return { start, ending, scene, ground: closeUp.ground, file: closeUp.program, program, workbenchProgram };
 }
 
 /** The controls that a step's card has in a narrow window, as HTML. */

@@ -27,7 +27,7 @@ export function programOfWhatIf(program: string, button: string): string {
 }
 
 /** The text of a step's card with its controls set to these values. */
-export function programWithSettings(program: string, set: WhatIf['set']): string {
+function programWithSettings(program: string, set: WhatIf['set']): string {
   const step = basename(program, '.ts');
   // `npm run prose` runs without a bundler, so it can load a close-up's settings, but not its JSX.
   const file = resolve(`src/browser/pictures/close-ups/steps/${step}/settings.ts`);

@@ -7,7 +7,7 @@ import { goalsOf } from '../../../src/build/book/step-goals.ts';
 test('the solutions page has code for every goal', { tags: ['slow'] }, async () => {
   for (const step of Object.keys(solutions))
     for (const { key, changes } of await goalsOf(step)) expect(changes[0]?.code, key).toMatch(/\S/);
-  expect((await goalsOf('score'))[1]?.changes).toEqual([
-    { file: 'score.ts', code: `${scoreAnswers[0]}\n\n// …\n\nawait busyDay();` },
-  ]);
+  const goals = await goalsOf('score');
+  expect(goals.map(({ key }) => key)).toEqual(['goals/score/1', 'goals/score/3', 'goals/score/2']);
+  expect(goals[2]?.changes).toEqual([{ file: 'score.ts', code: scoreAnswers[0] }]);
 });

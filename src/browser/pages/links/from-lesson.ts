@@ -1,32 +1,72 @@
-/** Opens a workbench with what the reader has changed in its lesson. The lesson's link asks for that with `#from-lesson`. */
-import { listed } from '../../../engine/display/listed.ts';
-import { lessonKey, workbenches, workbenchKey } from '../../../explain/workbenches.ts';
+/**
+ * Brings a lesson's rule to its workbench. The lesson's link asks for that with `#from-lesson`. It fills a workbench that
+ * the reader hasn't touched, and otherwise only offers the rule.
+ */
+import { effect } from '@preact/signals';
+import { isWorkbench, lessonKey, workbenchOf } from '../../../explain/workbenches.ts';
+import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
+import { homeOf } from '../../state/saved-work/home.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
-import { loadPlaces } from '../../widgets/cell/load-places.ts';
-import { lessonWork } from './lesson-work.ts';
+import type { Notice } from '../../widgets/cell/notices.tsx';
+import { FROM_LINK, OWN } from '../../widgets/cell/origin.ts';
+import { carriedBy } from './lesson-link.ts';
+import { type LessonWork, lessonWork } from './lesson-work.ts';
 
-export async function bringLessonAlong(): Promise<void> {
-  // A reload must not replace what's been typed since.
+export async function bringLessonAlong(hash: string): Promise<void> {
   history.replaceState(history.state, '', location.pathname + location.search);
   const cell = cellsIn(document)[0]?.cell;
-  const workbench = workbenches.find((each) => workbenchKey(each) === cell?.source.key);
-  if (!cell || !workbench) return;
-  const [saved, places = {}] = await Promise.all([cell.keep(), loadPlaces(cell.source)]);
-  const lesson = (await saved?.work.history(lessonKey(workbench)))?.at(-1);
-  if (!lesson || lesson.reason === 'reset') return;
-  const [current, { original }] = [cell.text.peek(), cell.source];
-  const work = lessonWork(workbench, { lesson: lesson.text, current, original }, places);
-  if (!work) return;
-  await cell.change(work.text, 'restored');
-  const words = `Your ${listed(work.files)} from step ${cell.step}`;
-  cell.notices.show(
-    'lesson',
-    work.replacesWork
-      ? {
-          tone: 'warning',
-          words: `${words} replaced what you had here.`,
-          actions: [{ label: 'Undo', press: () => void cell.write(current, 'undone') }],
-        }
-      : { tone: 'plain', words: `${words} came along.` },
-  );
+  const workbench = cell && workbenchOf(cell.source.key);
+  if (!cell || !workbench || !isWorkbench(cell.source.key)) return;
+  const { key, original } = cell.source;
+  const [saved, closeUp] = await Promise.all([cell.keep(), loadCloseUpOf(key)]);
+  const stored = (await saved?.work.history(lessonKey(workbench)))?.at(-1)?.text;
+  const lesson = carriedBy(hash) ?? stored;
+  const say = (notice: Notice): void => cell.notices.show('lesson', notice);
+  const step = `step ${cell.step}`;
+  if (lesson === undefined)
+    return say({ tone: 'warning', words: `Couldn’t read your work on ${step}. Copy your code from there.` });
+  // A lesson's text with its busy day on is a whole workbench.
+  const work = (): LessonWork =>
+    homeOf(lessonKey(workbench), lesson) === key
+      ? { text: lesson }
+      : lessonWork(workbench, { lesson, current: cell.text.peek(), original }, closeUp?.settings);
+  const take = async (): Promise<void> => {
+    const found = work();
+    if (typeof found === 'string') return;
+    if (lesson === stored) await cell.change(found.text, 'restored');
+    else showUntilRun(cell, found.text);
+    say({
+      tone: 'plain',
+      words: `Your code from ${step} came along.${lesson === stored ? '' : ' Press Run to try it.'}`,
+    });
+  };
+  const found = work();
+  if (found === 'nothing new') return;
+  if (found === 'unreadable')
+    return say({
+      tone: 'warning',
+      words: `Your code on ${step} didn’t come along. It may have an error, so check it there.`,
+    });
+  if (cell.text.peek() === original) return take();
+  say({
+    tone: 'plain',
+    words: `This is your work from the workbench. Your code on ${step} is different.`,
+    actions: [{ label: `Use the code from ${step}`, press: () => void take() }],
+  });
+}
+
+/** Anyone can write a link, so code that only the link has isn't run or saved until the reader presses Run. */
+function showUntilRun(cell: Cell, text: string): void {
+  cell.cancelRerun();
+  cell.origin.value = FROM_LINK;
+  cell.text.value = text;
+  const stop = effect(() => {
+    const origin = cell.origin.value;
+    if (origin === FROM_LINK) return;
+    stop();
+    if (origin.kind !== 'link') return;
+    cell.origin.value = OWN;
+    cell.saved.peek()?.write(cell.text.peek(), 'restored');
+  });
 }

@@ -1,9 +1,18 @@
 /** What a lesson's link brings along to its workbench. */
-import { lessonKey, type Workbench, workbenchKey } from '../../../explain/workbenches.ts';
-import { type Files, fileIn, joinFiles, splitFiles } from '../../../runtime/card-text.ts';
-import { type Places, type Settings, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
-import { homeOf } from '../../state/saved-work/home.ts';
-import { fileNameOf } from '../../widgets/cell/source.ts';
+import type { Workbench } from '../../../explain/workbenches.ts';
+import { fileIn, joinFiles, splitFiles } from '../../../runtime/card-text.ts';
+import {
+  neededFor,
+  type Statement,
+  statementsOf,
+  textOf,
+  withImports,
+} from '../../pictures/close-ups/places/statements.ts';
+import type { Places } from '../../pictures/close-ups/settings.ts';
+import { isFormerBookFile, WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
+import { onBusyDay } from '../../state/saved-work/home.ts';
+import { withRule } from '../../widgets/cell/with-rule.ts';
+import { withMovedPlugin } from '../../widgets/close-up/move-plugin.ts';
 
 /** The cards' texts, each with all of its files. */
 export interface Texts {
@@ -13,72 +22,85 @@ export interface Texts {
   readonly original: string;
 }
 
-export interface LessonWork {
-  /** The workbench's new text. */
-  readonly text: string;
-  /** The names of the files that came from the lesson. */
-  readonly files: readonly string[];
-  /** The reader had changed one of them on the workbench. */
-  readonly replacesWork: boolean;
-}
+/** The workbench's text with the lesson's rule, or why there's none. */
+export type LessonWork = { readonly text: string } | 'nothing new' | 'unreadable';
 
-/** These settings are part of the reader's plugin or webhook. The others set up the lesson's cluster and its Pod. */
-const OWN_SETTINGS = ['favorite', 'yourWeight', 'reinvokes'];
-
-/** Undefined if the reader has changed nothing that the workbench lacks. */
-export function lessonWork(workbench: Workbench, texts: Texts, places: Places): LessonWork | undefined {
-  const [lesson, current, book] = [
-    splitFiles(texts.lesson),
-    splitFiles(texts.current),
-    splitFiles(texts.original),
-  ];
-  const program = changedProgram(workbench, texts, places) ?? current.first;
-  const yaml: Files = Object.fromEntries(
-    Object.entries(lesson.others).filter(
-      ([name, text]) =>
-        !workbench.lessonFiles.includes(name) && text !== book.others[name] && text !== current.others[name],
-    ),
-  );
-  const isNewProgram = program !== current.first;
-  const files = [...(isNewProgram ? [fileNameOf(lessonKey(workbench))] : []), ...Object.keys(yaml)];
-  if (files.length === 0) return undefined;
-  return {
-    text: joinFiles({ first: program, others: { ...book.others, ...current.others, ...yaml } }),
-    files,
-    replacesWork:
-      (isNewProgram && hasOwnCode(texts, places)) ||
-      Object.keys(yaml).some((name) => current.others[name] !== book.others[name]),
-  };
-}
-
-/** The whole program comes along, because the reader's function may need their helpers and imports. */
-function changedProgram(
+export function lessonWork(
   workbench: Workbench,
   { lesson, current, original }: Texts,
+  places: Places = {},
+): LessonWork {
+  const [own, book] = [splitFiles(lesson), splitFiles(original)];
+  const first = programWith(workbench, own.first, book.first, places);
+  if (first === undefined) return 'unreadable';
+  // Older work may have changed the workbench's files in the lesson.
+  const files = Object.entries(own.others).filter(
+    ([name, text]) => name in book.others && !isFormerBookFile(text),
+  );
+  const rule = joinFiles({ first, others: { ...book.others, ...Object.fromEntries(files) } });
+  const isBooks =
+    bare(withRule(original, rule, places)) === bare(original) &&
+    !files.some(([name]) => WORKBENCH_FILES.includes(name));
+  if (isBooks) return 'nothing new';
+  // A file that the reader has changed on the workbench stays.
+  const kept = Object.entries(splitFiles(current).others).filter(
+    ([name, text]) => text !== book.others[name],
+  );
+  const text = withRule(
+    joinFiles({ first: fileIn(current) ?? '', others: Object.fromEntries(kept) }),
+    rule,
+    places,
+    [original],
+  );
+  return bare(text) === bare(current) ? 'nothing new' : { text };
+}
+
+/** The workbench's program with the lesson's plugin or webhooks, and whatever those use. */
+function programWith(
+  { name, title }: Workbench,
+  lesson: string,
+  book: string,
   places: Places,
 ): string | undefined {
-  const withSettingsOf = (text: string, except: readonly string[]): string =>
-    fileIn(withSettings(lesson, { ...settingsExcept(except, text, places), busyDay: true }, places)) ?? '';
-  if (bare(withSettingsOf(original, ['favorite'])) === bare(fileIn(original))) return undefined;
-  // In the oldest programs, Busy day is a constant.
-  const program = withSettings(withSettingsOf(current, OWN_SETTINGS), { busyDay: true });
-  if (homeOf(lessonKey(workbench), program) === workbenchKey(workbench)) return program;
-  // The reader has edited away the line that Busy day changes, so only their function comes along.
-  const own = OWN_FUNCTION.exec(program)?.[0];
-  return own && fileIn(current)?.replace(OWN_FUNCTION, () => own);
-}
-
-/** Whether the workbench's program has more changes than the settings that it keeps. */
-function hasOwnCode({ current, original }: Texts, places: Places): boolean {
-  return (
-    fileIn(current) !== fileIn(withSettings(original, settingsExcept(OWN_SETTINGS, current, places), places))
+  // The oldest lessons have their policy in the program.
+  if (name === 'validate' && !lesson.includes('policy.yaml')) return onBusyDay(lesson);
+  if (name === 'validate' && !/\b(?:validating|mutating)\s*[:,}]/.test(lesson)) return book;
+  const moved = withMovedPlugin(lesson, book, places);
+  if (moved) return moved;
+  const root = title === 'Scheduler plugin' ? 'plugins' : 'cluster';
+  const [own, books] = [statementsOf(lesson), statementsOf(book)];
+  const isRoot = ({ names }: Statement): boolean => names.includes(root);
+  const [ownEnd, booksEnd] = [own.findIndex(isRoot), books.findIndex(isRoot)];
+  if (ownEnd < 0) return undefined;
+  const head = books.slice(0, booksEnd + 1).filter(({ isImport }) => !isImport);
+  const declarations = own.filter(({ uses }, at) => at <= ownEnd || !uses.has('cluster'));
+  const brought = neededFor(
+    head.flatMap(({ names }) => names),
+    declarations,
   );
+  const isMissing = ({ names }: Statement): boolean =>
+    !brought.some((each) => each.names.some((one) => names.includes(one)));
+  const tail = books.slice(booksEnd + 1).filter(isMissing);
+  // What only the workbench has, such as its figures, goes above the code that it's above in the book.
+  const statements = [...brought];
+  const rest = neededFor(
+    tail.flatMap(({ uses }) => [...uses]),
+    head.filter(isMissing),
+  );
+  for (const each of rest) {
+    const [next = root] = head[head.indexOf(each) + 1]?.names ?? [];
+    statements.splice(
+      Math.max(
+        0,
+        statements.findIndex(({ names }) => names.includes(next)),
+      ),
+      0,
+      each,
+    );
+  }
+  const imports = books.filter(({ isImport }) => isImport);
+  return textOf(withImports([...imports, ...statements, ...tail], own));
 }
 
-const settingsExcept = (names: readonly string[], text: string, places: Places): Settings =>
-  Object.fromEntries(Object.entries(settingsIn(text, places)).filter(([name]) => !names.includes(name)));
-
-/** Without comments and spaces. */
-const bare = (code = ''): string => code.replace(/(?<!\S)\/\/.*|\s/g, '');
-
-const OWN_FUNCTION = /^(?:async )?function (?:score|filter|review)\([\s\S]*?^\}/m;
+/** Without the program's comments, and without spaces. */
+const bare = (text: string): string => text.replace(/(?<!\S)\/\/(?!# file=).*|\s/g, '');

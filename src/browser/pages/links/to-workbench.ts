@@ -1,13 +1,17 @@
 /** Connects a lesson's link to its workbench, and tells the reader about work and files that belong there. */
 import { computed, effect } from '@preact/signals';
-import { workbenchAfter } from '../../../explain/workbenches.ts';
+import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
+import { leadToPage } from '../../base/dom/page-address.ts';
+import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { isForeign } from '../../widgets/cell/origin.ts';
+import { offerToListFunctions } from '../../widgets/close-up/unlisted-functions.ts';
+import { hashFor } from './lesson-link.ts';
 
 export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void> {
-  const address = link.href;
+  const address = leadToPage(new URL(link.href)).href;
   // The anchors of folds that went to the workbench are next to this link (retired.yaml).
   const forward = (): void => {
     const target = document.getElementById(location.hash.slice(1));
@@ -22,24 +26,33 @@ export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void>
   if (!cell) return;
   effect(() => {
     const hasOwnWork = cell.text.value !== cell.source.original && !isForeign(cell.origin.value);
-    link.href = hasOwnWork ? `${address}#from-lesson` : address;
+    link.href = hasOwnWork ? address + hashFor(cell.text.value) : address;
   });
   explainFiles(cell);
-  if (
-    readMarker().texts.includes(cell.source.key) &&
-    (await (await cell.keep())?.work.hasMoved(cell.source.key))
-  )
-    cell.notices.show('moved', {
-      tone: 'plain',
-      words: 'The version that you saved with Busy day on is now on the workbench.',
-      actions: [{ label: 'Open the workbench', press: () => location.assign(address) }],
-    });
+  offerToListFunctions(cell);
+  if (readMarker().texts.includes(cell.source.key)) await pointToMovedWork(cell, address);
+}
+
+async function pointToMovedWork(cell: Cell, address: string): Promise<void> {
+  const [work, workbench] = [(await cell.keep())?.work, workbenchAfter(cell.source.key)];
+  if (!workbench || !(await work?.hasMoved(cell.source.key))) return;
+  // The workbench may not be able to read this page's storage.
+  const moved = location.protocol === 'file:' && (await work?.history(workbenchKey(workbench)))?.at(-1);
+  cell.notices.show('moved', {
+    tone: 'plain',
+    words: 'The version that you saved with Busy day on is now on the workbench.',
+    actions: [
+      {
+        label: 'Open the workbench',
+        press: () => location.assign(address + (moved ? hashFor(moved.text) : '')),
+      },
+    ],
+  });
 }
 
 /** A lesson only has a tab for such a file if older work has changed it. */
 function explainFiles(cell: Cell): void {
-  const files = workbenchAfter(cell.source.key)?.files;
-  computed(() => files?.find((name) => name === cell.tab.value)).subscribe((name) => {
+  computed(() => WORKBENCH_FILES.find((name) => name === cell.tab.value)).subscribe((name) => {
     const words = `Only the workbench reads ${name}. The link below this program brings your version along.`;
     cell.notices.show('file', name ? { tone: 'plain', words } : undefined);
   });

@@ -10,7 +10,7 @@ export function watchLinks(): void {
     // The cards have to be live first.
     if (document.querySelector('one-pod-cell')) await customElements.whenDefined('one-pod-cell');
     if (/^#v\d+\./.test(hash)) await (await import('./open-link.tsx')).openLink(hash);
-    if (hash === '#from-lesson') await (await import('./from-lesson.ts')).bringLessonAlong();
+    if (hash.startsWith('#from-lesson')) await (await import('./from-lesson.ts')).bringLessonAlong(hash);
     if (hash.startsWith('#projector'))
       leaveProjector = (await import('../projector/projector.ts')).project(hash);
     if (hash.startsWith('#submission/')) {

@@ -30,8 +30,8 @@ console.log(new TextDecoder().decode((await body.getReader().read()).value));`;
 const PACKAGE = "import { parse } from 'yaml';\nconsole.log(parse('kind: Pod').kind);";
 const cellFiles = import.meta.glob<string>(
   [
-    '../../../../content/cells/steps/{validating-admission,score}.ts',
-    '../../../../content/cells/steps/{validating-admission,score}/*.yaml',
+    '../../../../content/cells/{steps/validating-admission,workbench/score}.ts',
+    '../../../../content/cells/{steps/validating-admission,workbench/score}/*.yaml',
     '!**/starter-*',
   ],
   { query: '?raw', import: 'default', eager: true },
@@ -90,9 +90,8 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
     {
       name: 'Steps 9 and 14 run with their YAML files',
       async run() {
-        const busyDay = cardOf('score').replace('await onePod();', 'await busyDay();');
         const policy = await sameAsInSandbox(cardOf('validating-admission'), /pod\/nginx created/);
-        return `${policy} and ${await sameAsInSandbox(busyDay, /nodes in use/)}`;
+        return `${policy} and ${await sameAsInSandbox(cardOf('score'), /nodes in use/)}`;
       },
       advice: `Keep the sandbox as your site’s default, because files or long messages get lost. ${REPORT}`,
     },
@@ -148,10 +147,10 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
   ];
 }
 
-/** A step's program and its YAML files as one text. */
+/** A program and its YAML files as one text. */
 const cardOf = (step: string): string =>
   Object.entries(cellFiles).reduce((card, [path, text]) => {
-    const [, owner, yaml] = /steps\/([\w-]+)(?:\.ts|\/(.+))$/.exec(path) ?? [];
+    const [, owner, yaml] = /cells\/\w+\/([\w-]+)(?:\.ts|\/(.+))$/.exec(path) ?? [];
     return owner === step ? withFile(card, yaml, text) : card;
   }, '');
 

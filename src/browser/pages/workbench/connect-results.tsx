@@ -7,10 +7,10 @@ import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Output } from '../../../runtime/protocol.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
-import { CloseUpState, type StepProgram } from '../../pictures/close-ups/close-up-state.ts';
+import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import { repeatEarlyPresses } from '../../pictures/close-ups/early-presses.ts';
 import { actionsOf } from '../../pictures/close-ups/live-close-up.tsx';
-import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
+import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import { createPlayback } from '../../pictures/close-ups/playback.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { takeOver } from '../../pictures/close-ups/take-over.ts';
@@ -23,9 +23,11 @@ import { bookRequest } from '../../widgets/close-up/book-request.ts';
 import { offerNewerProgram } from '../../widgets/close-up/older-program.ts';
 import { programOf } from '../../widgets/close-up/programs.ts';
 import { saveGoals } from '../../widgets/close-up/save-goals.ts';
+import { offerToListFunctions } from '../../widgets/close-up/unlisted-functions.ts';
 import { warmProgram } from '../../widgets/close-up/warm-program.ts';
 import { Findings } from './findings.tsx';
 import { withOwnFigure } from './own-figure.ts';
+import { offerPastedCluster } from './pasted-cluster.ts';
 import { problemsOf } from './problems.tsx';
 import { offerProfiles } from './profiles.ts';
 import { Report } from './report.tsx';
@@ -36,18 +38,6 @@ import { busyDayIn, headlineOf } from './words.ts';
 /** A large cluster's days take so long that the headline follows them. */
 const SLOW_DAYS_MS = 2_000;
 
-/** These have no control on a workbench, so the editor doesn't mark them. */
-const ONE_POD_SETTINGS = [
-  'busyDay',
-  'taintWeight',
-  'favorite',
-  'isCordoned',
-  'disk',
-  'cpu',
-  'automount',
-  'sendsRisky',
-];
-
 export async function connectResults(element: CellElement): Promise<void> {
   const { cell } = element;
   const { store, source } = cell;
@@ -55,13 +45,13 @@ export async function connectResults(element: CellElement): Promise<void> {
   const built: { scene: Scene; outputs: Output[]; advice?: string } = JSON.parse(
     element.dataset['built'] ?? '',
   );
-  const closeUp = await loadCloseUp(workbench.step);
+  const closeUp = await loadCloseUpOf(source.key);
   if (!closeUp) return;
-  cell.controls.value = new CardControls(closeUp.settings, ONE_POD_SETTINGS);
+  // Only the lesson has a control for the favorite node.
+  cell.controls.value = new CardControls(closeUp.settings, ['favorite']);
   const warm = whileReading().then(() => warmProgram(cell));
   void whileReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
-  const program: StepProgram = { ...programOf(cell, warm), key: source.key };
-  const state = new CloseUpState(closeUp, built.scene, store, program);
+  const state = new CloseUpState(closeUp, built.scene, store, programOf(cell, warm));
   const playback = createPlayback(closeUp, state.scene);
   const { clock } = playback;
   const actions = actionsOf(
@@ -120,7 +110,7 @@ export async function connectResults(element: CellElement): Promise<void> {
         isPending={state.isPending.value}
         stop={isFillingIn ? () => state.stop() : undefined}
         isJudged={state.judgedText.value !== undefined}
-        wasGoalReached={reached.value.at(-1)}
+        reachedGoals={reached.value}
         task={classTask.value}
         actions={actions}
         onEdit={(file) => edit(undefined, 1, file)}
@@ -166,7 +156,9 @@ export async function connectResults(element: CellElement): Promise<void> {
   const canRun = (): boolean => !waitsForRun(cell) && cell.origin.peek().kind !== 'submission';
   store.startWith({ firstRun: () => bookRequest(source, canRun() ? cell.text.peek() : source.original) });
   offerNewerProgram(cell);
+  offerToListFunctions(cell);
   offerProfiles(cell);
+  offerPastedCluster(cell).catch(console.warn);
   repeatEarlyPresses(clock);
   void warm.then(() => store.runtimes.warmParser()).catch(console.warn);
   await cell.keep();

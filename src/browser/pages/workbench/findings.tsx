@@ -6,9 +6,10 @@ import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
 import { BUSY_DAY } from '../../pictures/close-ups/close-up.ts';
 import { Controls, WithSettings } from '../../pictures/close-ups/frame.tsx';
 import type { FrameProps } from '../../pictures/close-ups/frame-props.ts';
-import { GoalRow } from '../../pictures/close-ups/goal.tsx';
 import { ToolButton } from '../../pictures/close-ups/menu.tsx';
 import { Caption, Stage, type StageProps } from '../../pictures/close-ups/stage.tsx';
+import { Goals } from './goals.tsx';
+import { hasBooksInput } from './input-file.ts';
 import type { Trouble } from './trouble.ts';
 import { busyDayIn, headlineOf, inputFileOf, inputWords } from './words.ts';
 
@@ -24,7 +25,7 @@ interface Props extends FrameProps {
   readonly isJudged?: boolean;
   /** The code is someone else's, so the picture isn't about it yet. */
   readonly waitsForRun?: boolean;
-  readonly wasGoalReached?: boolean | undefined;
+  readonly reachedGoals?: readonly boolean[];
   /** A class's task, which hides the goal. */
   readonly task?: ComponentChildren;
   readonly onEdit?: (file: string) => void;
@@ -72,13 +73,15 @@ export function Findings(props: Props): VNode {
         {scene.facts !== undefined && !table && <ClockBar clock={clock} />}
         <Controls closeUp={closeUp} program={program} set={actions?.set} isElsewhere={label?.isElsewhere} />
       </div>
-      <GoalRow
-        goal={closeUp.goals.at(-1)}
-        scene={scene}
-        isAttempt={program !== original}
-        wasReached={props.wasGoalReached}
-        isJudged={props.isJudged === true && !label && !props.waitsForRun}
-      />
+      {hasBooksInput(program, original) && (
+        <Goals
+          goals={closeUp.goals}
+          scene={scene}
+          isAttempt={program !== original}
+          reached={props.reachedGoals}
+          isJudged={props.isJudged === true && !label && !props.waitsForRun}
+        />
+      )}
       {props.task}
     </>
   );

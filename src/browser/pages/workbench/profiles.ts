@@ -10,7 +10,7 @@ export const withProfile = (text: string, profile: string): string =>
     (fileIn(text) ?? '').replace(
       /(compareSchedulers\(\{)(?:\s*profile: .*,$)?/m,
       (_, start) =>
-        `${start}\n    profile: ${/^[\w.-]+$/.test(profile) ? `'${profile}'` : JSON.stringify(profile)},`,
+        `${start}\n  profile: ${/^[\w.-]+$/.test(profile) ? `'${profile}'` : JSON.stringify(profile)},`,
     ),
   );
 

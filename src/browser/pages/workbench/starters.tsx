@@ -8,21 +8,25 @@ import type { Starter } from '../../widgets/cell/source.ts';
 export function Starters({ cell }: { readonly cell: Cell }): VNode {
   const menu = useRef<HTMLDetailsElement>(null);
   useEffect(() => closeWhenLeft(menu.current as HTMLDetailsElement), []);
-  const { starters = [], original } = cell.source;
+  const { starters = [], original, key } = cell.source;
+  // The reader's own figures may have joined the starter's.
   const isUsed = ({ declarations }: Starter): boolean =>
-    declarations.every(({ code }) => cell.text.value.includes(code));
+    declarations.every(({ name, code }) => name === 'figures' || cell.text.value.includes(code));
   const choose = async (starter: Starter): Promise<void> => {
     menu.current?.removeAttribute('open');
     menu.current?.querySelector('summary')?.focus();
-    const [module, places] = await Promise.all([
+    const [module, closeUp] = await Promise.all([
       cell.load('the starter', () => import('../../widgets/cell/with-starter.ts')),
       cell.load('the starter', async () =>
-        (await import('../../widgets/cell/load-places.ts')).loadPlaces(cell.source),
+        (await import('../../pictures/close-ups/load-close-up.ts')).loadCloseUpOf(key),
       ),
       cell.keep(),
     ]);
     if (module)
-      await cell.change(module.withStarter(cell.text.peek(), original, starter, places), 'solution');
+      await cell.change(
+        module.withStarter(cell.text.peek(), original, starter, closeUp?.settings, starters),
+        'solution',
+      );
   };
   const used = starters.find(isUsed);
   return (

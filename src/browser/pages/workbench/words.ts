@@ -2,12 +2,12 @@
 
 import { count } from '../../../explain/words.ts';
 import type { Workbench } from '../../../explain/workbenches.ts';
-import { fileIn } from '../../../runtime/card-text.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { headlineFor, resultLines } from '../../pictures/close-ups/steps/admission/outcome-words.ts';
 import type { Table } from '../../pictures/close-ups/steps/admission/rows.ts';
 import type { Day } from '../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { dayLines, resultOf } from '../../pictures/close-ups/steps/scheduling/day/words.tsx';
+import { fileTriedOn, hasBooksInput } from './input-file.ts';
 
 /** A program that the reader has rewritten may have neither. */
 export const busyDayIn = ({ facts }: Scene): { readonly day?: Day; readonly table?: Table } => facts ?? {};
@@ -44,8 +44,8 @@ const bookInputs: Readonly<Record<Workbench['name'], string>> = {
 
 /** Two sentences about what's in the cluster, or among the objects. */
 export function inputWords(workbench: Workbench, scene: Scene, program: string, original: string): string {
-  const file = /\bcluster: readFile\('(.+?)'\)/.exec(program)?.[1] ?? inputFileOf(workbench);
-  if (fileIn(program, file) === fileIn(original, file)) return bookInputs[workbench.name];
+  if (hasBooksInput(program, original)) return bookInputs[workbench.name];
+  const file = fileTriedOn(program);
   const { day, table } = busyDayIn(scene);
   if (day)
     return `Your ${file} has ${count(day.loads.with.length, 'node')}. Every day, the scheduler gets ${count(day.arrivals, 'Pod')} in a new order.`;

@@ -178,7 +178,6 @@ export class CloseUpState {
   }
 
   set(settings: Settings): Promise<void> {
-    if (settings['busyDay']) this.#picked.value = undefined;
     return this.#change((text) => withSettings(text, settings, this.closeUp.settings), 'typed');
   }
 

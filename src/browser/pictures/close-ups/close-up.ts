@@ -78,8 +78,8 @@ export interface DrawingProps<Facts> {
 
 export interface Goal<Facts> {
   readonly text: string;
-  /** The goal is on the workbench and in embeds, and not in the lesson. */
-  readonly needsBusyDay?: boolean;
+  /** Its number among its step's goals in saved work and classes. By default, that's its position. */
+  readonly number?: number;
   /** The goal speaks of Pods that work, so it isn't met if one has failed. */
   readonly needsWorkingPods?: boolean;
   isMet(facts: Facts): boolean;

@@ -5,14 +5,17 @@ import type { FrameProps } from './frame-props.ts';
 import { GoalRow, useAttempt } from './goal.tsx';
 import { Menu, Subjects, ToolButton } from './menu.tsx';
 import { meetsGoal } from './scene.ts';
-import { settingsIn } from './settings.ts';
+import { settingsIn, withSettings } from './settings.ts';
 
 export function EmbedTop(props: FrameProps): ComponentChildren {
   const { closeUp, scene, original, program, label, isPending, isReplaying, actions } = props;
   // The second goal is the busy day's, so that's where a busy day starts.
   const [onePodGoal, busyDayGoal] = [useState(props.firstGoal ?? 0), useState(1)];
-  const [index, setIndex] = settingsIn(program, closeUp.settings)['busyDay'] ? busyDayGoal : onePodGoal;
-  const { isAttempt, startOver } = useAttempt(closeUp, original, program);
+  const isBusyDay = settingsIn(program, closeUp.settings)['busyDay'] === true;
+  const [index, setIndex] = isBusyDay ? busyDayGoal : onePodGoal;
+  // Switching to the busy day only picks what the rule is tried on.
+  const untouched = withSettings(original, { busyDay: isBusyDay }, closeUp.settings);
+  const { isAttempt, startOver } = useAttempt(untouched, program);
   const [showsCode, setShowsCode] = useState(false);
   const [goal, hasNext] = [closeUp.goals[index], index + 1 < closeUp.goals.length];
   const isJudged = !isPending && !isReplaying;

@@ -6,7 +6,7 @@ import { useLasting } from '../../base/dom/use-lasting.ts';
 import { ClockBar } from '../clock/clock-bar.tsx';
 import { EmbedTop } from './embed-top.tsx';
 import type { Actions, FrameProps } from './frame-props.ts';
-import { ControlsContext, IsEmbed } from './kit/controls.tsx';
+import { ControlsContext } from './kit/controls.tsx';
 import { hasParser } from './places/tokens.ts';
 import { doubtsIn, settingsIn } from './settings.ts';
 import { Caption, Stage } from './stage.tsx';
@@ -18,9 +18,7 @@ export function Frame(props: FrameProps): ComponentChildren {
   return (
     <>
       {props.top ?? <EmbedTop {...props} />}
-      <IsEmbed.Provider value={props.top === undefined}>
-        <Controls closeUp={closeUp} program={program} set={actions?.set} isElsewhere={props.isElsewhere} />
-      </IsEmbed.Provider>
+      <Controls closeUp={closeUp} program={program} set={actions?.set} isElsewhere={props.isElsewhere} />
       <div class="close-up-picture" data-waiting={isWaiting || undefined}>
         {/* A table has controls of its own. */}
         <WithSettings closeUp={closeUp} program={program} set={actions?.set}>

@@ -2,9 +2,8 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { CloseUp, Goal } from './close-up.ts';
+import type { Goal } from './close-up.ts';
 import { findingOf, meetsGoal, type Scene } from './scene.ts';
-import { withSettings } from './settings.ts';
 
 interface Props {
   readonly goal: Goal<unknown> | undefined;
@@ -56,15 +55,12 @@ export function GoalRow({
 
 /** A goal gets no hint until the reader has changed something for it. Call `startOver` when another goal appears. */
 export function useAttempt(
-  { settings }: CloseUp,
   original: string,
   program: string,
 ): { isAttempt: boolean; startOver(text?: string): void } {
   const [untried, setUntried] = useState(original);
-  // Switching to the busy day only picks what the program is tried on.
-  const onOnePod = (text: string): string => withSettings(text, { busyDay: false }, settings);
   return {
-    isAttempt: ![untried, original].map(onOnePod).includes(onOnePod(program)),
+    isAttempt: program !== untried && program !== original,
     startOver: (text = program) => setUntried(text),
   };
 }

@@ -70,15 +70,14 @@ export function differsOnlyInSettings(
   return sorted(rebuilt) === sorted(text) && undone(rebuilt) === undone(text);
 }
 
-/** Comments and settings don't count. Neither does a program that lacks a setting, such as older saved work. */
+/** Comments and settings don't count. */
 export function hasEditedCode(
   text: string,
   original: string,
   places: Places = constantsIn(original),
 ): boolean {
   const bare = (each: string): string | undefined => fileIn(each)?.replace(/\/\/.*|\s/g, '');
-  const settings = settingsIn(text, places);
-  return 'busyDay' in settings && bare(text) !== bare(withSettings(original, settings, places));
+  return text !== original && bare(text) !== bare(withSettings(original, settingsIn(text, places), places));
 }
 
 export const isSameSetting = (a: Setting | undefined, b: Setting | undefined): boolean =>

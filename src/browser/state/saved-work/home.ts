@@ -3,7 +3,7 @@
  * text belongs on the workbench. It stays stored as it is, because older copies of the book can share the database.
  */
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
-import { splitFiles } from '../../../runtime/card-text.ts';
+import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import type { Revision } from './revision.ts';
 
 /** The key of the card that opens this text. Without a text, that's the book's program. */
@@ -16,6 +16,16 @@ export const atHome = (revision: Revision): Revision => ({
   ...revision,
   cell: homeOf(revision.cell, revision.text),
 });
+
+/** A program from a release whose lessons had both, switched from one Pod to the busy day. */
+export const onBusyDay = (text: string): string =>
+  withFile(
+    text,
+    undefined,
+    (fileIn(text) ?? '')
+      .replace(/^await\s+onePod\b/m, 'await busyDay')
+      .replace(/^(const busyDay = )false/m, '$1true'),
+  );
 
 const STRING_OR_COMMENT = /(['"`])(?:\\.|[^\\\n])*?\1|\/\/.*|\/\*[\s\S]*?\*\//g;
 

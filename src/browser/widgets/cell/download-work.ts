@@ -5,26 +5,28 @@ import { policyFileOf } from '../../../explain/admission/policy-file.ts';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import { type Files, fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
-import { hasEditedCode, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import { withoutCallsOf } from '../../pictures/close-ups/places/statements.ts';
+import { hasEditedCode } from '../../pictures/close-ups/settings.ts';
 import { longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
-import { loadPlaces } from './load-places.ts';
 
 const [WEBHOOK_FILE, POLICY_FILE] = ['webhook.ts', 'policy.yaml'];
+/** These need the card's YAML files, which don't belong on a real cluster. */
+const READING_FILES = ['compareSchedulers', 'applyPolicies', 'sendEach'];
 
 /** Returns what to tell the reader. `fileName` is the one that the button names, and other files may come with it. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
   await cell.keep();
   if (cell.origin.peek().waitsForRun) return 'This program came from a link. Read it, and press Run first.';
-  // In older saved work, switching the busy day off would also switch off the webhook's second call.
-  const shown = settingsIn(cell.text.peek())['busyDay'] ? "'IfNeeded'" : "'Never'";
-  const text = cell.text.peek().replace("busyDay ? 'IfNeeded' : 'Never'", shown);
-  // A busy day needs the card's other files, which don't belong on a real cluster.
-  const places = await loadPlaces(cell.source);
-  const program = `${fileIn(withSettings(withSettings(text, { busyDay: false }), { busyDay: false, sendsRisky: false }, places))}\n`;
+  const text = cell.text.peek();
+  const program = `${withoutCallsOf(READING_FILES, fileIn(text) ?? '')}\n`;
   if (fileIn(text, 'scheduler.yaml') === undefined) return downloadAdmission(cell, program, fileName);
   // Trying a profile adds a line to the program, which isn't the reader's code.
-  const isEdited = hasEditedCode(text.replace(/^\s*profile: .*,$/m, ''), cell.source.original, places);
+  const isEdited = hasEditedCode(
+    text.replace(/^\s*profile: .*,$/m, ''),
+    cell.source.original,
+    cell.places.peek(),
+  );
   return downloadRule(cell, program, fileName, isEdited);
 }
 
@@ -71,10 +73,8 @@ async function downloadAdmission(cell: Cell, program: string, fileName: string):
     if (run?.status !== 'done' || !(policy || hasWebhook))
       return 'Your program has an error, or creates no policy. Fix that first.';
   }
-  // The program reads this file even if there's no policy in it.
-  const policyText = policy?.text ?? fileIn(cell.text.peek(), POLICY_FILE);
   const files = {
-    ...(policyText !== undefined && { [POLICY_FILE]: policyText }),
+    ...(policy && { [POLICY_FILE]: policy.text }),
     ...(hasWebhook && { [WEBHOOK_FILE]: program }),
   };
   save(files);

@@ -5,8 +5,8 @@ import type { Check } from '../../../explain/exercise/checks.ts';
 import { callsOf } from '../../../explain/questions/calls.ts';
 import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
-import { fileIn, isYaml } from '../../../runtime/card-text.ts';
-import { settingsIn } from '../../pictures/close-ups/settings.ts';
+import { isWorkbench } from '../../../explain/workbenches.ts';
+import { isYaml } from '../../../runtime/card-text.ts';
 import { printed } from '../../state/change/printed.ts';
 import type { Answer, Part } from '../../state/change/sentence.ts';
 import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
@@ -27,9 +27,9 @@ export const warmComparison = () => import('../../state/change/change-summary.ts
 export const checksOf = async (file: string): Promise<Check> =>
   (await import('../../../explain/exercise/checks.ts')).checksOf(file);
 
-/** The book's run has one Pod, so a comparison with a busy day would only say that there are more. */
-const isComparable = ({ cell }: PageRun, { places }: Cell): boolean =>
-  cell?.original !== undefined && !settingsIn(cell.code, places.peek())['busyDay'];
+/** A workbench's headline says what the reader's rule did. */
+const isComparable = ({ cell }: PageRun, { source }: Cell): boolean =>
+  cell?.original !== undefined && !isWorkbench(source.key);
 
 /** How kubectl begins when the API server says no. */
 const REJECTED = /^(?:Error from server|The \w+ ".*" is invalid)/m;
@@ -128,15 +128,6 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
   );
   if (warnings.length > 0)
     revise(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...warnings] }));
-  const [objects, books] = [run.cell?.code, cell.source.original].map((text = '') =>
-    fileIn(text, 'objects.yaml'),
-  );
-  if (
-    objects &&
-    objects !== books &&
-    settingsIn(run.cell?.code ?? '', cell.places.peek())['busyDay'] === false
-  )
-    revise(cell, run.id, () => ({ note: 'Only a busy day sends your objects.yaml.' }));
   const hasRule = ofKind(run.events, 'hook.called', 'policy.evaluated').length > 0;
   const hasTrouble = run.events.some(
     ({ kind, data }) => kind === 'hook.queried' || (kind === 'response.sent' && data.status >= 400),

@@ -6,7 +6,6 @@ import { InputError } from '../../../engine/workbench/export/shape.ts';
 import { decodedChunks } from '../../../runtime/bridge/decoded-text.ts';
 import { withFile } from '../../../runtime/card-text.ts';
 import { counted } from '../../base/words/count-words.ts';
-import { withSettings } from '../../pictures/close-ups/settings.ts';
 import type { Cell } from './cell.ts';
 
 const MEGABYTES_MAX = 100;
@@ -14,7 +13,7 @@ const MEGABYTES_MAX = 100;
 const CHUNK_BYTES = 150_000;
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
-/** An export replaces the file, and the picture switches to the busy day. */
+/** An export replaces the file. */
 export async function readCluster(cell: Cell, name: string, file: Blob): Promise<void> {
   const reading = new AbortController();
   async function* chunks(): AsyncIterable<Uint8Array> {
@@ -34,7 +33,7 @@ export async function readCluster(cell: Cell, name: string, file: Blob): Promise
     const { yaml, nodes, pods } = await clusterYamlOf(decodedChunks(chunks()), pause);
     await pause();
     await cell.keep();
-    const text = withSettings(withFile(cell.text.peek(), name, yaml), { busyDay: true }, cell.places.peek());
+    const text = withFile(cell.text.peek(), name, yaml);
     // The function is what the reader edits next, and thousands of lines would take a while to show.
     cell.pickedTab.value = undefined;
     await cell.write(text, 'solution');

@@ -1,10 +1,11 @@
 /** A program as the book has it. The build writes this into the page, and it never changes there. */
 
-import { workbenchAfter, workbenchOf } from '../../../explain/workbenches.ts';
-import { type Files, programOfText, splitFiles } from '../../../runtime/card-text.ts';
+import { isWorkbench, workbenchOf } from '../../../explain/workbenches.ts';
+import { type Files, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { Settings } from '../../pictures/close-ups/settings.ts';
 import type { ExpectedEffect } from '../../state/change/written-sentence.ts';
+import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
 import type { LineRange } from '../editor/editor.ts';
 
 export interface CellSource {
@@ -40,16 +41,13 @@ export interface CellSource {
   readonly isVeiled?: boolean | undefined;
 }
 
-/** Code to start from, such as "Pack tightly". Each declaration replaces the program's function, constant or YAML file of that name. */
+/** A rule to start from, such as "Pack tightly". Each declaration replaces the book's function, constant or YAML file of that name. */
 export interface Starter {
   readonly title: string;
-  readonly declarations: readonly {
-    readonly name: string;
-    readonly code: string;
-    /** The program doesn't have this one, so it's added above the others. */
-    readonly isHelper?: boolean;
-  }[];
-  /** The picture's controls that it needs, such as `busyDay`. */
+  /** One that the book's program doesn't have is added above the next one. */
+  readonly declarations: readonly { readonly name: string; readonly code: string }[];
+  readonly imports?: string | undefined;
+  /** The picture's controls that it needs. */
   readonly settings?: Settings | undefined;
 }
 
@@ -87,19 +85,18 @@ export const firstFileOf = (source: CellSource, text: string): string =>
 export const tabsOf = (source: CellSource, text: string): Files =>
   programOfText(text, fileNameOf(firstFileOf(source, text))).files;
 
-/** The names of the tabs in view. A lesson and its workbench hide each other's files, unless they're changed or `open`. */
+/** The names of the tabs in view. A file of the book that the program doesn't read is hidden, unless it's `open`. */
 export function shownTabs(source: CellSource, text: string, open?: string): string[] {
   const [files, originals] = [tabsOf(source, text), tabsOf(source, source.original)];
-  const { lessonFiles = [], files: own = [] } = workbenchOf(source.key) ?? {};
-  // In a class, a workbench's program may read another cluster.
-  const unused = own.filter((name) => !splitFiles(text).first.includes(name));
-  const unread = workbenchAfter(source.key)?.files ?? [...lessonFiles, ...unused];
-  return Object.keys(files).filter(
-    (name) => name === open || files[name] !== originals[name] || !unread.includes(name),
-  );
+  const isUnread = (name: string): boolean =>
+    name in originals
+      ? // In a class, a workbench's program may read another cluster.
+        isWorkbench(source.key) && files[name] === originals[name] && !splitFiles(text).first.includes(name)
+      : workbenchOf(source.key) !== undefined && isFormerBookFile(files[name]);
+  return Object.keys(files).filter((name) => name === open || !isYaml(name) || !isUnread(name));
 }
 
-/** Each step has one such program, and a workbench has its step's. Its picture draws the run, and has a control for each of its settings. */
+/** Each step and each workbench has one such program. Its picture draws the run, and has a control for each of its settings. */
 export const isStepProgram = ({ key }: Pick<CellSource, 'key'>): boolean =>
   /^(?:steps|workbench)\//.test(key);
 

@@ -1,7 +1,6 @@
 /** The workshop's contest: the lowest bill on three clusters wins. People write their plugins on the Score workbench. */
 import { fileIn, joinFiles, splitFiles, withFile } from '../../../runtime/card-text.ts';
-import { withSettings } from '../../pictures/close-ups/settings.ts';
-import { busyDay } from '../../pictures/close-ups/steps/scheduling/day/setting.ts';
+import { onBusyDay } from '../../state/saved-work/home.ts';
 
 export { CONTEST_CELL, contestEntries, LESSON_CELL } from '../../../cli/workshop/class/contest-entries.ts';
 
@@ -48,10 +47,6 @@ export function withClusterInView(text: string, index: number, cluster = ''): st
   });
 }
 
-/** A card's text with the busy day switched on, and this cluster in place of its own. */
+/** A card's text with this cluster in place of its own. */
 export const contestEntry = (text: string, cluster: string): string =>
-  withFile(
-    withSettings(withClusterInView(text, 0), { busyDay: true }, { busyDay }),
-    CONTEST_CLUSTER,
-    cluster,
-  );
+  withFile(onBusyDay(withClusterInView(text, 0)), CONTEST_CLUSTER, cluster);

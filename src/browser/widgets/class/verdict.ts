@@ -4,7 +4,7 @@ import type { TaskVerdict } from '../../../cli/workshop/class/shared-code.ts';
 import { goalKey } from '../../../explain/progress-keys.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
-import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
+import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import { meetsGoal, sceneOf } from '../../pictures/close-ups/scene.ts';
 import { firstError, type PageRun } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
@@ -37,7 +37,7 @@ export async function verdictOf(
     };
   if (isStepProgram(cell.source)) {
     const step = document.getElementById('picture')?.dataset['closeUp'] ?? '';
-    const closeUp = await loadCloseUp(step);
+    const closeUp = await loadCloseUpOf(cell.source.key);
     if (closeUp) return goalVerdict(step, closeUp, run);
   }
   const checks = run.status === 'done' ? cell.checks.peek() : [];
@@ -50,8 +50,9 @@ export async function verdictOf(
 export function goalVerdict(step: string, closeUp: CloseUp, run: PageRun): TaskVerdict {
   const scene = sceneOf(closeUp, run, undefined, undefined, true);
   for (const [index, goal] of [...closeUp.goals.entries()].reverse()) {
-    const task = goalKey(step, index + 1);
-    if (meetsGoal(goal, scene)) return { task, verdict: errorIn(run) ?? `Reached goal ${index + 1}.` };
+    const task = goalKey(step, goal.number ?? index + 1);
+    if (meetsGoal(goal, scene))
+      return { task, verdict: errorIn(run) ?? `Reached goal ${goal.number ?? index + 1}.` };
     const hint = scene.facts === undefined ? undefined : goal.hint?.(scene.facts);
     if (hint) return { task, verdict: errorIn(run) ?? withoutDays(hint) };
   }

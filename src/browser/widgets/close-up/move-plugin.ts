@@ -15,11 +15,10 @@ export function withMovedPlugin(older: string, original: string, places: Places 
     .slice(0, plugin.index)
     .replace(IMPORT, '')
     .replace('=== favorite', () => `=== '${settings['favorite']}'`);
-  for (const name of Object.keys(places)) {
+  for (const name of Object.keys(settings)) {
     const rest = code.replace(new RegExp(`^const ${name} = .*\n`, 'm'), '');
     const isUsed = new RegExp(`(?<!\\.)\\b${name}\\b`).test(rest.replace(/\/\/.*|'[^'\n]*'/g, ''));
-    // The book's program has a function called busyDay.
-    if (!isUsed || name === 'busyDay') code = rest;
+    if (!isUsed) code = rest;
   }
   const imports = (whole: string, type: string | undefined): string => {
     const added = namesIn(older, type).filter((name) => !namesIn(original, type).includes(name));
@@ -27,7 +26,7 @@ export function withMovedPlugin(older: string, original: string, places: Places 
   };
   return withSettings(original, settings, places)
     .replace(IMPORT, imports)
-    .replace(/(return \{ name: \S+,) \w+ \}/, (_, start) => `${start}${plugin[1]}}`)
+    .replace(/(\{ name: 'Yours',) (?:score|filter) \}/, (_, start) => `${start}${plugin[1]}}`)
     .replace(FUNCTION, () => code.trim());
 }
 

@@ -9,7 +9,9 @@ export function offerNewerProgram(cell: Cell): void {
   const hasMore = (one: object, other: object): boolean => Object.keys(one).some((name) => !(name in other));
   const isOlder = computed(() => {
     const [text, places] = [cell.text.value, cell.places.value];
-    return hasMore(settingsIn(text), settingsIn(original)) && hasMore(places ?? {}, settingsIn(text, places));
+    const constants = settingsIn(text);
+    const lacksPlaces = hasMore(places ?? {}, settingsIn(text, places));
+    return 'busyDay' in constants || (hasMore(constants, settingsIn(original)) && lacksPlaces);
   });
   const offer: Notice = {
     tone: 'plain',
@@ -27,7 +29,7 @@ export function offerNewerProgram(cell: Cell): void {
       cell.notices.show('older', {
         tone: 'plain',
         words:
-          'The book’s program now tries your plugin on 30 days, with the nodes and Pods of cluster.yaml. If you move over, this version stays in the history.',
+          'The book has a newer program for your plugin. If you move over, this version stays in the history.',
         actions: [
           { label: 'Move my function over', press: () => void cell.write(moved() ?? original, 'solution') },
         ],

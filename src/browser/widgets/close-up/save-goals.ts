@@ -13,12 +13,10 @@ export function saveGoals(
   origin: ReadonlySignal<Origin>,
 ): ReadonlySignal<readonly boolean[]> {
   const step = Number(document.querySelector('main')?.dataset['step'] ?? 0);
-  const { goals } = state.closeUp;
-  for (const index of goals.keys())
+  const keys = state.closeUp.goals.map(({ number }, index) => goalKey(name, number ?? index + 1));
+  for (const [index, key] of keys.entries())
     computed(() => state.metGoals.value[index]).subscribe(
-      (isMet) => isMet && !isForeign(origin.peek()) && noteSolved(goalKey(name, index + 1), step),
+      (isMet) => isMet && !isForeign(origin.peek()) && noteSolved(key, step),
     );
-  return computed(() =>
-    goals.map((_, index) => goalKey(name, index + 1) in pageProgress().marker.value.solved),
-  );
+  return computed(() => keys.map((key) => key in pageProgress().marker.value.solved));
 }

@@ -58,7 +58,7 @@ export function showTasks(
 
   function Tasks(): VNode {
     const [index, code] = [goal.value, host.querySelector('.card')];
-    const { isAttempt, startOver } = useAttempt(closeUp, card.original, card.program.value);
+    const { isAttempt, startOver } = useAttempt(card.original, card.program.value);
     const choose = (task: number): void => {
       stopFollowing();
       goal.value = task - 1;

@@ -1,8 +1,7 @@
 /** The book's steps, tasks and cards, for the server of a class. */
 import { isStepProgram } from '../../../browser/widgets/cell/source.ts';
 import type { Contents } from '../../../cli/workshop/class/contents.ts';
-import { goalKey } from '../../../explain/progress-keys.ts';
-import { workbenches, workbenchKey, workbenchOf, workbenchPath } from '../../../explain/workbenches.ts';
+import { workbenches, workbenchKey, workbenchPath } from '../../../explain/workbenches.ts';
 import { exercisesOf } from '../../book/exercises.ts';
 import { bookMysteries } from '../../book/mysteries.ts';
 import { outline } from '../../book/outline.ts';
@@ -21,20 +20,17 @@ export async function GET(): Promise<Response> {
   const chapters = await outline();
   const steps = chapters.flatMap((chapter) => chapter.steps);
   const goalsOfSteps = steps.map(async ({ name, number }) =>
-    (await goalsOf(name)).map(({ key, text }) => ({
-      cell: key,
-      title: text.replaceAll('`', ''),
-      step: number,
-    })),
+    (await goalsOf(name)).map((goal) => ({ ...goal, step: number })),
   );
   const goals = (await Promise.all(goalsOfSteps)).flat();
-  const goalsOfStep = (number: number) => goals.filter(({ step }) => step === number);
+  const lastGoalOf = (card: string): string | undefined =>
+    goals.findLast(({ program }) => program === card)?.key;
   return Response.json({
     steps: chapters.flatMap(({ title: chapter, steps }) =>
       steps.map(({ number, title }) => ({ number, title, chapter })),
     ),
     exercises: chapters.flatMap(exercisesOf),
-    goals,
+    goals: goals.map(({ key, text, step }) => ({ cell: key, title: text.replaceAll('`', ''), step })),
     questions: chapters.flatMap(({ ending, steps }) =>
       (ending?.questions ?? []).map(({ key, title }) => ({
         cell: key,
@@ -45,9 +41,7 @@ export async function GET(): Promise<Response> {
     cards: [
       ...steps.flatMap(({ name, number, title, text, path }) =>
         cellsOnPage({ name, text }).map(({ file, exercise, heading }) => {
-          // A step's last goal is its workbench's, if it has one.
-          const goal = isStepProgram({ key: file }) && goalsOfStep(number).at(workbenchOf(file) ? -2 : -1);
-          const task = goal ? goal.cell : exercise && file;
+          const task = lastGoalOf(file) ?? (exercise && file);
           return {
             cell: file,
             title: `Step ${number}: ${(exercise ?? (isStepProgram({ key: file }) ? title : heading)).replaceAll('`', '')}`,
@@ -63,7 +57,7 @@ export async function GET(): Promise<Response> {
             cell: workbenchKey(workbench),
             title: `Step ${number}: ${workbenchTasks[workbench.name]}`,
             path: workbenchPath(workbench),
-            task: goalKey(name, goalsOfStep(number).length),
+            task: lastGoalOf(workbenchKey(workbench)) ?? '',
           })),
       ),
     ],

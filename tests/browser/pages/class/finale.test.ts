@@ -5,7 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import { host } from '#engine';
 import { Ranking } from '../../../../src/browser/pages/class/ranking.ts';
 import { withStarter } from '../../../../src/browser/widgets/cell/with-starter.ts';
-import { LESSON_CELL } from '../../../../src/browser/widgets/class/contest.ts';
+import { CONTEST_CELL } from '../../../../src/browser/widgets/class/contest.ts';
 import { otherClusters } from '../../../../src/build/book/contest-clusters.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
 import { totalOf } from '../../../../src/explain/questions/bill.ts';
@@ -44,7 +44,7 @@ async function ranked(texts: Readonly<Record<string, string>>, isFinale: boolean
     ]);
 }
 
-const starters = startersOf(LESSON_CELL).map((each) => [each.title, withStarter(original, original, each)]);
+const starters = startersOf(CONTEST_CELL).map((each) => [each.title, withStarter(original, original, each)]);
 const texts = {
   ...Object.fromEntries(starters),
   booksAnswer,

@@ -1,9 +1,9 @@
 /** The contest's card, as participants might send it. */
-import { LESSON_CELL } from '../../../../src/browser/widgets/class/contest.ts';
+import { CONTEST_CELL } from '../../../../src/browser/widgets/class/contest.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { finaleAnswer, PLUGIN_FUNCTION, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
 
-export const original = readCardText(LESSON_CELL).replace('await onePod()', 'await busyDay()');
+export const original = readCardText(CONTEST_CELL);
 
 /** The first two meet step 14's goal on every day, with the same nodes. */
 export const [booksAnswer = '', namesNodes = '', readsPrices = ''] = [...scoreAnswers, finaleAnswer].map(

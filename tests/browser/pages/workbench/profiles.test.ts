@@ -8,7 +8,7 @@ import { schedulerConfiguration } from '../../../../src/cli/extender/configurati
 import { withFile } from '../../../../src/runtime/card-text.ts';
 
 test('the profile that was tried goes into the download, and from there into the extender’s scheduler', () => {
-  const original = readCardText('steps/score.ts');
+  const original = readCardText('workbench/score.ts');
   expect(configurationOf(original, original, true)).toBeUndefined();
   const enabled = [{ name: 'NodeResourcesFit', weight: 9 }];
   const tight = { schedulerName: 'tight', plugins: { score: { enabled: [...enabled, { name: 'Yours' }] } } };

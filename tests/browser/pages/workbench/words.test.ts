@@ -4,12 +4,12 @@ import { parseAllDocuments } from 'yaml';
 import { countOf } from '../../../../src/browser/base/words/count-words.ts';
 import { inputFileOf, inputWords, outcomesOf } from '../../../../src/browser/pages/workbench/words.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { lessonKey, workbenches } from '../../../../src/explain/workbenches.ts';
+import { workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
 
 // These sentences are handwritten, so this counts what's in the files.
 test.for(workbenches)('$name says what’s in its file', (workbench) => {
-  const text = readCardText(lessonKey(workbench));
+  const text = readCardText(workbenchKey(workbench));
   const objects = parseAllDocuments(fileIn(text, inputFileOf(workbench)) ?? '').map((each) => each.toJS());
   const all = (wanted: string) => objects.filter(({ kind }) => kind === wanted);
   const words = inputWords(workbench, { subjects: [] }, text, text);

@@ -6,9 +6,10 @@ import { type Settings, withSettings } from '../../../../src/browser/pictures/cl
 import { digestOf } from '../../../../src/browser/pictures/close-ups/steps/admission/book-objects.ts';
 import { byTitle } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
 import { day as hookDay } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/limits-goal.ts';
-import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { day, twoPods } from '../../../../src/browser/pictures/close-ups/steps/validating-admission/goals.ts';
-import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
+import { closeUp as step9 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
+import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
+import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
 import { withStarter } from '../../../../src/browser/widgets/cell/with-starter.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
 import { policyFileOf } from '../../../../src/explain/admission/policy-file.ts';
@@ -21,10 +22,10 @@ async function busyDay<Facts>(
   edit = (text: string) => text,
   settings: Settings = {},
 ) {
-  const program = edit(withSettings(programOf(closeUp), { busyDay: true, ...settings }, closeUp.settings));
+  const program = edit(withSettings(programOf(closeUp), settings, closeUp.settings));
   const run = await runText(program);
   const open = (subject: string): string => draw(closeUp, run, { subject }).text;
-  return { ...draw(closeUp, run, { program, goal: 1 }), run, open };
+  return { ...draw(closeUp, run, { program, goal: 0 }), run, open };
 }
 
 const hook = (body: string, settings?: Settings) =>
@@ -99,7 +100,7 @@ test('a policy and its binding in an older version share one note', async () => 
   expect(text.match(/v1beta1/g)).toHaveLength(1);
 });
 
-test('switching to the busy day isn’t an attempt, so the hint waits for a change to the rule', async () => {
+test('the hint waits for a change to the rule', async () => {
   expect((await busyDay(validating)).hint).toBeUndefined();
   expect((await busyDay(validating, undefined, { readsInit: true })).hint).toContain('network plugin');
 });
@@ -109,7 +110,7 @@ test('the goals know the book’s objects', async () => {
   for (const [closeUp, { titles }] of [
     [mutating, hookDay],
     [validating, day],
-    [validating, twoPods],
+    [step9, twoPods],
   ] as const) {
     const { run } = await busyDay(closeUp as CloseUp, undefined, { sendsRisky: true });
     digests.push(digestOf(byTitle(admissionsOf(run)), titles));
@@ -184,11 +185,9 @@ spec:
     );
     const rule = policy("object.spec.containers[0].image == 'v0'").replace('services', 'pods');
     const { run } = await pasted(rule, deployments.join('\n---\n'));
-    expect(
-      admissionsOf(run)
-        .slice(1)
-        .map(({ dependent }) => dependent?.isAccepted),
-    ).toEqual(deployments.map((_, index) => index % 2 === 0));
+    expect(admissionsOf(run).map(({ dependent }) => dependent?.isAccepted)).toEqual(
+      deployments.map((_, index) => index % 2 === 0),
+    );
   });
 
   test('can mutate', async () => {
@@ -363,14 +362,11 @@ test('a repeated request gets a row of its own', async () => {
 });
 
 test('a row says that a hook’s failure was ignored', async () => {
-  const { run } = await busyDay(
-    mutating,
-    (text) =>
-      text
-        .replace(/metadata.labels = .*/, "throw new Error('down');")
-        .replace('MutatingHook = {', "$& failurePolicy: 'Ignore',"),
-    { busyDay: false },
+  const { run } = await busyDay(mutating, (text) =>
+    text
+      .replace(/metadata.labels = .*/, "throw new Error('down');")
+      .replace('MutatingHook = {', "$& failurePolicy: 'Ignore',"),
   );
-  const [nginx] = admissionsOf(run);
-  expect([nginx?.isAccepted, nginx?.verdicts[0]?.result]).toEqual([true, 'ignored']);
+  const [plain] = admissionsOf(run);
+  expect([plain?.isAccepted, plain?.verdicts[0]?.result]).toEqual([true, 'ignored']);
 });

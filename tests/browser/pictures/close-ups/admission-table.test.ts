@@ -9,8 +9,10 @@ import {
   digest,
   OBJECT_DIGESTS,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/book-objects.ts';
-import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
-import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
+import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { closeUp as step9 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
+import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
+import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
 import { manifestsIn } from '../../../../src/engine/workbench/trial/manifest-file.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import {
@@ -25,7 +27,11 @@ import {
 } from '../../../engine/workbench/trial/trial.ts';
 import { draw, programOf, runText } from './play.ts';
 
-async function tableFor(files: Readonly<Record<string, string>>, settings: Settings = { busyDay: true }) {
+async function tableFor(
+  files: Readonly<Record<string, string>>,
+  settings: Settings = {},
+  closeUp = validating,
+) {
   const program = Object.entries(files).reduce(
     (text, [name, content]) => withFile(text, name, content),
     withSettings(programOf(closeUp), settings, closeUp.settings),
@@ -63,11 +69,11 @@ test('the summary counts a warning about a workload’s Pods', async () => {
 });
 
 test.each([
-  ['objects.yaml', { busyDay: true }],
-  ['policy.yaml', {}],
-  ['risky.yaml', { sendsRisky: true }],
-])('if %s can’t be read, the picture says so', async (file, settings) => {
-  const { text, caption } = await tableFor({ [file]: 'a: b: c' }, settings);
+  ['objects.yaml', {}, validating],
+  ['policy.yaml', {}, step9],
+  ['risky.yaml', { sendsRisky: true }, step9],
+])('if %s can’t be read, the picture says so', async (file, settings, closeUp) => {
+  const { text, caption } = await tableFor({ [file]: 'a: b: c' }, settings, closeUp);
   expect(caption).toBe(`Couldn’t use ${file}, so its objects weren’t tested.`);
   expect(text).not.toMatch(/passes|nginx allowed/);
 });
@@ -82,7 +88,7 @@ test('a policy about deletions says what it waits for, and offers that request',
   expect(text).toContain(
     'Request create delete Tried: create. Not tried: delete. p didn’t run on any of these. It waits for DELETE of pods.',
   );
-  const deleted = await tableFor(files, { busyDay: true, request: 'delete' });
+  const deleted = await tableFor(files, { request: 'delete' });
   expect(deleted.caption).toMatch(/^1 denied, 1 allowed\./);
   expect(deleted.scene.calls?.at(0)).toMatchObject({ object: 'a', result: 'rejected' });
   expect(deleted.open('Pod a (delete)').text).toMatch(/name: a read.*was false/);
@@ -112,14 +118,12 @@ test('a row says what it depends on, and typing that settles it', async () => {
   expect(text).toContain('kubectl apply --dry-run=server -f objects.yaml');
   expect(text).not.toMatch(/accepted|rejected/);
   expect(open('Pod a').caption).toBe("The answer for Pod a depends on the user's extra.");
-  expect((await tableFor(files, { busyDay: true, extra: ['a.io/node=a'] })).text).toContain(
-    'Pod a allowed by p',
-  );
-  expect((await tableFor(files, { busyDay: true, request: 'delete' })).text).not.toContain('dry-run');
+  expect((await tableFor(files, { extra: ['a.io/node=a'] })).text).toContain('Pod a allowed by p');
+  expect((await tableFor(files, { request: 'delete' })).text).not.toContain('dry-run');
 });
 
 test('the book’s objects never depend on a guess', async () => {
-  const books = [closeUp, mutating].flatMap((each) =>
+  const books = [validating, step9, mutating].flatMap((each) =>
     ['objects.yaml', 'risky.yaml'].flatMap((file) => fileIn(programOf(each), file) ?? []),
   );
   const digests = books.flatMap((text) => manifestsIn('', text).map(({ object }) => digest(object)));
@@ -133,11 +137,11 @@ test('the book’s objects never depend on a guess', async () => {
   expect(text).toContain('Service own depends');
 });
 
-test.each([closeUp, mutating])(
+test.each([validating, mutating])(
   'the request and the user are written into $program',
   ({ program, settings }) => {
     const original = programOf({ program });
-    const chosen = { busyDay: true, request: 'exec', user: "j'}));\\ $&", groups: ['a', 'b]'] };
+    const chosen = { request: 'exec', user: "j'}));\\ $&", groups: ['a', 'b]'] };
     const changed = withSettings(original, chosen, settings);
     expect(fileIn(changed)).toContain(
       `sendEach('objects.yaml', {\n  request: 'exec',\n  user: 'j\\'}));\\\\ $&',\n  groups: ['a', 'b]'],\n}));`,
@@ -148,28 +152,13 @@ test.each([closeUp, mutating])(
     expect(fileIn(withExtra)).toContain("  extra: { 'a.io/b': ['c', 'd=e'], 'user': ['f'] },\n");
     expect(settingsIn(withExtra, settings)).toMatchObject({ ...chosen, extra });
     expect(withSettings(withExtra, { extra: [] }, settings)).toBe(changed);
-    expect(withSettings(changed, { busyDay: false }, settings)).toBe(original);
-    expect(withSettings(changed, { request: 'create', user: '', groups: [] }, settings)).toContain(
-      "sendEach('objects.yaml'));",
-    );
+    expect(withSettings(changed, { request: 'create', user: '', groups: [] }, settings)).toBe(original);
   },
 );
 
-test('step 7’s busy day stays below nginx without its token', () => {
-  const { settings } = mutating;
-  const text = withSettings(
-    withSettings(programOf(mutating), { automount: false }, settings),
-    { busyDay: true },
-    settings,
-  );
-  expect(text).toContain(
-    "automountServiceAccountToken: false,\n}));\ndisplay(await cluster.sendEach('objects.yaml'));",
-  );
-});
-
 test('the switches know how saved programs spell their settings', () => {
   const flag = String.raw`kubectl('run nginx --image nginx --overrides \'{"spec":{"automountServiceAccountToken":false}}\'')`;
-  expect(settingsIn(flag, mutating.settings)['automount']).toBe(false);
+  expect(settingsIn(flag, step7.settings)['automount']).toBe(false);
   const saved = `spec:
   validations:
   - expression: 'true'
@@ -177,5 +166,5 @@ test('the switches know how saved programs spell their settings', () => {
       object.spec.?initContainers.orValue([]).all(c,
         !c.?securityContext.?privileged.orValue(false))
     message: No privileged init containers.`;
-  expect(settingsIn(withFile('', 'policy.yaml', saved), closeUp.settings)['readsInit']).toBe(true);
+  expect(settingsIn(withFile('', 'policy.yaml', saved), step9.settings)['readsInit']).toBe(true);
 });

@@ -9,6 +9,7 @@ import { describe, expect, test } from 'vitest';
 import { parseAllDocuments, visit } from 'yaml';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { ControlsContext } from '../../../../src/browser/pictures/close-ups/kit/controls.tsx';
+import { loadCloseUpOf } from '../../../../src/browser/pictures/close-ups/load-close-up.ts';
 import {
   doubtsIn,
   type Setting,
@@ -98,19 +99,18 @@ const meaningOf = (program: string): string[] =>
 const objectsIn = (text = ''): unknown[] =>
   parseAllDocuments(text, { version: '1.1' }).map((document) => [document.errors, document.toJS()]);
 
-const steps = globSync('content/steps/*.mdx').map((file) => basename(file, '.mdx'));
+const steps = globSync('content/steps/*.mdx').map((file) => `steps/${basename(file, '.mdx')}`);
+const workbenches = ['workbench/score', 'workbench/mutate', 'workbench/validate'];
 
-describe.each(steps)('%s', async (step) => {
-  const { closeUp } = (await import(`../../../../src/browser/pictures/close-ups/steps/${step}.tsx`)) as {
-    closeUp: CloseUp;
-  };
+describe.each([...steps, ...workbenches])('%s', async (name) => {
+  const closeUp = (await loadCloseUpOf(`${name}.ts`)) as CloseUp;
   const [book, places = {}] = [readCardText(closeUp.program), closeUp.settings];
   const movesIn = (settings: Settings): [string, Setting][] =>
     controlValues(
       renderToString(h(ControlsContext.Provider, { value: { settings } }, h(closeUp.Controls, {}))),
       settings,
     );
-  const moves = [{}, { busyDay: true }].flatMap((more) => movesIn({ ...settingsIn(book, places), ...more }));
+  const moves = movesIn(settingsIn(book, places));
   const move = fc.constantFrom(...moves);
 
   test('each control changes only its own value, or is gray', { tags: ['slow'] }, () => {

@@ -134,12 +134,15 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
     }
   });
 
-  test.each([0, 1])('goal %i takes more than the book’s run, and can be reached', async (goal) => {
-    expect(await play(closeUp, {}, goal)).toMatchObject({ isGoalMet: false, hint: undefined });
-    expect((await play(closeUp, solved[goal], goal)).isGoalMet).toBe(true);
-  });
+  test.each([...closeUp.goals.keys()])(
+    'goal %i takes more than the book’s run, and can be reached',
+    async (goal) => {
+      expect(await play(closeUp, {}, goal)).toMatchObject({ isGoalMet: false, hint: undefined });
+      expect((await play(closeUp, solved[goal], goal)).isGoalMet).toBe(true);
+    },
+  );
 
-  test('the first goal’s solution doesn’t reach the second', async () => {
+  test.runIf(closeUp.goals.length > 1)('the first goal’s solution doesn’t reach the second', async () => {
     expect((await play(closeUp, solved[0], 1)).isGoalMet).toBe(false);
   });
 

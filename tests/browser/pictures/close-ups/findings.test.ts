@@ -1,7 +1,13 @@
 /** "Done" states only what the run shows, even if the reader gets there in another way than the book's solution. */
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { code, type Solution, solutions } from '../../../../src/build/book/goal-solutions.ts';
+import { loadCloseUpOf } from '../../../../src/browser/pictures/close-ups/load-close-up.ts';
+import {
+  code,
+  type Solution,
+  solutions,
+  workbenchSolutions,
+} from '../../../../src/build/book/goal-solutions.ts';
 import { play } from './play.ts';
 
 const kubectl = (line: string): string => `await cluster.kubectl('${line}');`;
@@ -46,7 +52,7 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['authorization', 1, code({ question: 'get secret db --as jane' }, ['[pods]', '[pods, secrets]'])],
   ['mutating-admission', 0, code({}, [/metadata.labels = .*/, moveToken])],
   ['mutating-admission', 0, code({}, [/(?=display\(await)/, accountOptsOut]), 'added no token'],
-  ['mutating-admission', 1, code({ busyDay: true }, [/metadata.labels = .*/, overwriteSecond])],
+  ['workbench/mutate', 0, code({}, [/metadata.labels = .*/, overwriteSecond])],
   ['defaulting-and-validation', 0, { cpuLimit: '500m' }],
   ['defaulting-and-validation', 0, { cpuLimit: '2', cpuRequest: '501m' }],
   ['defaulting-and-validation', 0, { cpuLimit: '2000m', cpuRequest: '0.5' }, 'stays as it is'],
@@ -62,7 +68,7 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
     code({ sendsRisky: true }, [/!object.spec[\s\S]*?\)$/m, "object.metadata.name != 'risky'"]),
     'rejects risky',
   ],
-  ['validating-admission', 1, code({ busyDay: true }, [/privileged: true/g, ''])],
+  ['workbench/validate', 0, code({}, [/privileged: true/g, ''])],
   ['etcd-and-raft', 0, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }],
   ['etcd-and-raft', 0, { stopped: ['etcd-3', 'etcd-1'], backAfter: 3 }, 'waits'],
   ['etcd-and-raft', 1, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }, 'doesn’t undo'],
@@ -79,13 +85,10 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['watch-fan-out', 1, code({ breaks: true, reconnects: 'resume' }, deleteNginx), 'catches up'],
   ['filter', 0, { isCordoned: true }],
   ['filter', 0, code({}, ["=== 'broken'", "!== 'hdd'"]), 'Only node-3'],
-  ['filter', 1, code({ busyDay: true }, ['cpu: 6, memory: 12Gi', 'cpu: 1'])],
+  ['workbench/filter', 0, code({}, ['cpu: 6, memory: 12Gi', 'cpu: 1'])],
   ['score', 0, code({ favorite: 'node-2', yourWeight: 4 }, taintNode2)],
-  [
-    'score',
-    1,
-    code({ busyDay: true }, ["=== 'none'", '.match(/[135]/)'], ['cpu: 6, memory: 12Gi', 'cpu: 1']),
-  ],
+  ['workbench/score', 0, code({}, ['cpu: 6, memory: 12Gi', 'cpu: 1'])],
+  ['workbench/score', 1, code({}, ["=== 'none'", '.match(/[135]/)'], ['cpu: 6, memory: 12Gi', 'cpu: 1'])],
   [
     'bind',
     0,
@@ -173,14 +176,17 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
 ];
 
 test('every goal has a row', () => {
-  const goals = Object.keys(solutions).flatMap((step) => [`${step} 0`, `${step} 1`]);
+  const goals = [
+    ...Object.entries(solutions).flatMap(([step, all]) => all.map((_, goal) => `${step} ${goal}`)),
+    ...Object.entries(workbenchSolutions).flatMap(([name, all]) =>
+      all.map((_, goal) => `workbench/${name} ${goal}`),
+    ),
+  ];
   expect(new Set(rows.map(([step, goal]) => `${step} ${goal}`))).toEqual(new Set(goals));
 });
 
 test.for(rows)('%s, goal %i (%#)', async ([step, goal, change, finding]) => {
-  const { closeUp }: { closeUp: CloseUp } = await import(
-    `../../../../src/browser/pictures/close-ups/steps/${step}.tsx`
-  );
+  const closeUp = (await loadCloseUpOf(`${step.includes('/') ? '' : 'steps/'}${step}.ts`)) as CloseUp;
   const drawn = await play(closeUp, change, goal);
   expect(drawn.facts, 'the run reaches the step').toBeDefined();
   expect(drawn.finding).toEqual(finding && expect.stringContaining(finding));

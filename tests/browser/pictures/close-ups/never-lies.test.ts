@@ -7,9 +7,10 @@ import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-u
 import { meetsGoal, sceneOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/steps/filter.tsx';
-import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as watches } from '../../../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
+import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
 import { OWN } from '../../../../src/browser/widgets/cell/origin.ts';
 import { watchForObstacle } from '../../../../src/browser/widgets/close-up/in-the-way.ts';
@@ -57,7 +58,7 @@ test('while the controls are ahead of the picture, it’s pending, and the goal 
 });
 
 test.each([
-  ['mutating-admission', admission as CloseUp, ['delete pod nginx --now', 'run nginx --image redis']],
+  ['mutating-admission', step7 as CloseUp, ['delete pod nginx --now', 'run nginx --image redis']],
   [
     'watch-fan-out',
     watches as CloseUp,
@@ -153,15 +154,13 @@ test.each([
   ["metadata.lab.team = 'a';", stillShown],
 ])('a typed webhook is drawn if it only fails for some Pods: %s', async (line, label) => {
   const { state, edit } = await stepWith(admission as CloseUp);
-  const day = withSettings(state.original, { busyDay: true }, admission.settings);
-  await edit(day.replace(/metadata.labels = .*/, line), { trigger: 'typing' });
+  await edit(state.original.replace(/metadata.labels = .*/, line), { trigger: 'typing' });
   expect(state.label.value?.words).toBe(label);
 });
 
 test('a pasted file that can’t be read takes the last run’s place', async () => {
   const { state, edit } = await stepWith(admission as CloseUp);
-  const day = withSettings(state.original, { busyDay: true }, admission.settings);
-  await edit(day.replace('kind: Service', 'kind: Service: x'), { trigger: 'typing' });
+  await edit(state.original.replace('kind: Service', 'kind: Service: x'), { trigger: 'typing' });
   expect(state.scene.value.facts).toMatchObject({ table: { failure: { file: 'objects.yaml' } } });
 });
 
@@ -199,14 +198,7 @@ test('the table has every row of a file whose trace is very long', { tags: ['slo
   const { state, store, edit } = await stepWith(admission as CloseUp);
   const deployment = state.original.split('---\n').find((text) => text.includes('kind: Deployment')) ?? '';
   const objects = Array.from({ length: 150 }, (_, index) => deployment.replaceAll('shop', `shop-${index}`));
-  await edit(
-    withFile(
-      withSettings(state.original, { busyDay: true }, admission.settings),
-      'objects.yaml',
-      objects.join('---\n'),
-    ),
-    { timeoutMs: 60_000 },
-  );
+  await edit(withFile(state.original, 'objects.yaml', objects.join('---\n')), { timeoutMs: 60_000 });
   expect(store.run.value?.events.length).toBeGreaterThan(20_000);
   expect(JSON.stringify(state.scene.value.facts).match(/Its Pods/g)).toHaveLength(objects.length);
 });

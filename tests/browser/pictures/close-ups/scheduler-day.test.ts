@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { BUSY_DAY, type CloseUp, VIEW } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/steps/filter.tsx';
 import {
   attemptsOf,
   runOfDay,
@@ -10,7 +9,9 @@ import {
 import { shortened } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/columns.ts';
 import type { Day } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/facts.ts';
 import { BOOK_DIGEST } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/goal.ts';
-import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
+import { closeUp as lesson } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
+import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/workbench/filter.tsx';
+import { closeUp as score } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
 import { withStarter } from '../../../../src/browser/widgets/cell/with-starter.ts';
 import { withMovedPlugin } from '../../../../src/browser/widgets/close-up/move-plugin.ts';
 import { code } from '../../../../src/build/book/goal-solutions.ts';
@@ -28,9 +29,9 @@ import { recordedProgram } from '../../../released/recordings.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 const steps = { filter, score } as unknown as Record<'filter' | 'score', CloseUp<{ day: Day }>>;
-const threeDays = ['    figures,', 'figures, days: 3,'] as const;
-const scoring = (points: string, busyDay = true) =>
-  code({ busyDay, yourWeight: 1 }, ['return 0;', `return ${points};`], threeDays);
+const threeDays = ['  figures,', 'figures, days: 3,'] as const;
+const scoring = (points: string, isOnDays = true) =>
+  code({ yourWeight: 1 }, ['return 0;', `return ${points};`], ...(isOnDays ? [threeDays] : []));
 const textOf = (change: ReturnType<typeof code>): string => change(programOf(score), score.settings);
 const share = 'node.requested.milliCpu / node.allocatable.milliCpu';
 /** Source text for a number below `bound` that only depends on the Pod, the node, its Pods and the seed. */
@@ -45,18 +46,18 @@ test.each([
   [`Math.round(100 * ${share})`, true, 'After 3 days, none of our figures changed by more than chance.'],
   ['allNodes().length', true, 'Your plugin preferred no node.'],
   ['2000', true, 'Your plugin failed on day 1'],
-])('a score of %s, with busyDay = %s', async (points, busyDay, words) => {
-  expect((await play(score, scoring(points, busyDay))).caption).toMatch(words);
+])('a score of %s, on busy days: %s', async (points, isOnDays, words) => {
+  expect((await play(isOnDays ? score : lesson, scoring(points, isOnDays))).caption).toMatch(words);
 });
 
 test.each(Object.values(steps))('$program has the cluster that the goals count on', async (step) => {
-  const { facts, html } = await play(step, code({ busyDay: true }, threeDays));
+  const { facts, html } = await play(step, code({}, threeDays));
   expect(facts.day).toMatchObject({ digest: BOOK_DIGEST, hasMovedPods: false, arrivals: 20 });
   expect(html).not.toMatch(/data-setting="(?:taintWeight|favorite|cpu)"/);
 });
 
 test('a picked day is drawn, and its Pods open with that day’s reasons', async () => {
-  const run = await runText(textOf(code({ busyDay: true }, threeDays)));
+  const run = await runText(textOf(code({}, threeDays)));
   const [first, third] = ['1 cpu', '3 memory'].map(
     (view) => draw(score, run, { subject: BUSY_DAY + VIEW + view }).facts.day,
   );
@@ -91,7 +92,7 @@ test.each([
 });
 
 test('a figure opens its Pods, with the scheduler’s reason', async () => {
-  const run = await runText(textOf(code({ busyDay: true }, threeDays)));
+  const run = await runText(textOf(code({}, threeDays)));
   const { facts, text } = draw(score, run, { subject: `${BUSY_DAY}${VIEW}1 cpu 0` });
   expect(facts.day?.open?.members).toMatchObject([{ name: 'ml', without: 3, with: 3 }]);
   expect(text).toContain('6 Insufficient cpu');
@@ -128,15 +129,14 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
   ])('answer %# meets the goal of %s', async (step, answer) => {
     const { isGoalMet, hint } = await play(
       steps[step],
-      code({ busyDay: true }, [PLUGIN_FUNCTION, answer]),
-      1,
+      code({}, [PLUGIN_FUNCTION, answer]),
+      steps[step].goals.length - 1,
     );
     expect(isGoalMet, hint).toBe(true);
   });
 
   test('a goal needs 27 of the book’s days, all of which have run', async () => {
-    const { day } = (await play(steps.score, code({ busyDay: true }, [PLUGIN_FUNCTION, scoreAnswers[1]])))
-      .facts;
+    const { day } = (await play(steps.score, code({}, [PLUGIN_FUNCTION, scoreAnswers[1]]))).facts;
     const isMet = (change: Partial<Day>) => steps.score.goals[1]?.isMet({ day: { ...day, ...change } });
     const spoiled = (count: number): Partial<Day> => ({
       figures: {
@@ -157,14 +157,11 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
 
   test.each([1, 2, 3, 4])('random answers and a constant meet no goal, at weight %i', async (seed) => {
     for (const points of [lot(seed, 101), '100']) {
-      const change = code({ busyDay: true, yourWeight: seed }, ['return 0;', `return ${points};`]);
-      expect((await play(score, change, 1)).isGoalMet).toBe(false);
+      const change = code({ yourWeight: seed }, ['return 0;', `return ${points};`]);
+      for (const goal of [0, 1]) expect((await play(score, change, goal)).isGoalMet).toBe(false);
     }
-    const change = code({ busyDay: true }, [
-      "node.labels['disk'] === 'broken'",
-      `${lot(seed, 1 + seed)} === 0`,
-    ]);
-    expect((await play(filter, change, 1)).isGoalMet).toBe(false);
+    const change = code({}, ["node.labels['disk'] === 'broken'", `${lot(seed, 1 + seed)} === 0`]);
+    expect((await play(filter, change)).isGoalMet).toBe(false);
   });
 
   const improves: Readonly<Record<string, string>> = {
@@ -181,7 +178,7 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
     const { facts, isGoalMet, caption } = await play(
       step,
       (text) => withStarter(text, text, starter, step.settings),
-      1,
+      step.goals.length - 1,
     );
     const row = facts.day.series.find(({ name }) => name === improves[starter.title]);
     expect(row?.verdict).toBe(row?.figure === 'own' ? 'falls' : 'better');
@@ -197,9 +194,9 @@ test('captions agree with the points, for random plugins', { tags: ['slow'] }, a
     const points = lot(seed, [1, 2, 3, 10, 101][seed % 5] ?? 1);
     const program = textOf(
       code(
-        { busyDay: true, yourWeight: 1 + (seed % 4) },
+        { yourWeight: 1 + (seed % 4) },
         ['return 0;', `return ${points};`],
-        ['    figures,', `days: 1, seed: ${seed},`],
+        ['  figures,', `days: 1, seed: ${seed},`],
       ),
     );
     const run = await runText(program);
@@ -266,8 +263,8 @@ test('an older plugin moves over with its imports, helpers, other functions and 
       "const filter = (_, node) => (node.name === 'node-1' ? Status.unschedulable('no') : undefined);\n$&",
     )
     .replace('score };', 'score, filter };');
-  const before = await play(score, () => older);
-  const after = await play(score, (book) => withMovedPlugin(older, book, score.settings) ?? '');
+  const before = await play(lesson, () => older);
+  const after = await play(lesson, (book) => withMovedPlugin(older, book, lesson.settings) ?? '');
   expect(after.facts.nodes.map(({ name }) => name)).toEqual(['node-2', 'node-3']);
   expect(after.facts.nodes).toEqual(before.facts.nodes);
 });

@@ -1,18 +1,18 @@
 /** The verdict that a submission carries, for the busy days of steps 7 and 14. */
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
-import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
+import { closeUp as score } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
 import type { PageRun } from '../../../../src/browser/state/run/run.ts';
 import { goalVerdict } from '../../../../src/browser/widgets/class/verdict.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { solutions } from '../../../../src/build/book/goal-solutions.ts';
+import { workbenchSolutions } from '../../../../src/build/book/goal-solutions.ts';
 import { runText } from '../../../content/run-cell.ts';
 import { scoring } from '../../pages/class/plugins.ts';
 
 const step = 'mutating-admission';
 const original = readCardText(closeUp.program);
-const solve = solutions[step]?.[1];
+const solve = workbenchSolutions.mutate[0];
 const solved = typeof solve === 'function' ? solve(original, closeUp.settings) : '';
 const task = `goals/${step}/2`;
 
@@ -40,7 +40,7 @@ test('plugins with the same problem get the same verdict', { tags: ['slow'] }, a
   const verdicts = [];
   // The first has no good day, and the second has three.
   for (const rule of ["node.name <= 'node-4'", 'node.allocatable.milliCpu >= 6000']) {
-    const text = scoring(`return ${rule} ? 100 : 0;`).replace('await onePod()', 'await busyDay()');
+    const text = scoring(`return ${rule} ? 100 : 0;`);
     const run = { ...(await runText(text)), outputs: [] } as unknown as PageRun;
     verdicts.push(goalVerdict('score', score as CloseUp, run));
   }

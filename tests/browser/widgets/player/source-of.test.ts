@@ -273,10 +273,10 @@ async function ownController(): Promise<void> {
 
 /** What the busy days do, with a webhook whose patch doesn't apply and a policy that has no params. */
 async function ownRules(): Promise<void> {
-  const fileOf = (path: string): string => readFileSync(`content/cells/steps/${path}`, 'utf8');
+  const fileOf = (path: string): string => readFileSync(`content/cells/workbench/${path}`, 'utf8');
   const { files } = host;
   host.files = {
-    'policy.yaml': `${fileOf('validating-admission/policy.yaml').replace('spec:', 'spec:\n  paramKind: {apiVersion: v1, kind: ConfigMap}')}  paramRef: {name: none, parameterNotFoundAction: Allow}`,
+    'policy.yaml': `${fileOf('validate/policy.yaml').replace('spec:', 'spec:\n  paramKind: {apiVersion: v1, kind: ConfigMap}')}  paramRef: {name: none, parameterNotFoundAction: Allow}`,
     'objects.yaml': ['shop', 'bank']
       .map((name) => `apiVersion: v1\nkind: Secret\nmetadata: {name: key, namespace: ${name}}`)
       .join('\n---\n'),

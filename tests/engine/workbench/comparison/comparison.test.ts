@@ -18,8 +18,8 @@ import { readClusterFile } from '../../../../src/engine/workbench/export/cluster
 import { decodedChunks } from '../../../../src/runtime/bridge/decoded-text.ts';
 import { cloudExport } from './clusters.ts';
 
-const book = readFileSync('content/cells/steps/score/cluster.yaml', 'utf8');
-const mostAllocated = readFileSync('content/cells/steps/score/starter-4-most-allocated.yaml', 'utf8');
+const book = readFileSync('content/cells/workbench/score/cluster.yaml', 'utf8');
+const mostAllocated = readFileSync('content/cells/workbench/score/starter-4-most-allocated.yaml', 'utf8');
 const withPriority = `${book.replace(/containers:\s+- name: ml/, 'priorityClassName: high\n      $&')}---\nkind: PriorityClass\nmetadata: { name: high }\nvalue: 9\n`;
 
 const using = (create: (handle: Handle) => Omit<AnyPlugin, 'name'>) => ({

@@ -13,15 +13,12 @@ export interface Controls {
   readonly set?: ((name: string, value: Setting) => void) | undefined;
 }
 
-/** Only an embed can switch Busy day. It's always off in a lesson, and on at a workbench. */
-export const IsEmbed = createContext(false);
-
 export const ControlsContext = createContext<Controls>({ settings: {} });
 
 /** For deciding which controls to show. A drawing only uses the trace. */
 export const useSettings = (): Settings => useContext(ControlsContext).settings;
 
-function useControl(name: string) {
+export function useControl(name: string) {
   const { settings, set } = useContext(ControlsContext);
   return {
     value: settings[name],
@@ -75,27 +72,6 @@ export function Switch({ setting, label, item, inverted = false }: SwitchProps):
     >
       <i />
       <span>{label}</span>
-    </button>
-  );
-}
-
-/** Switches the setting `busyDay`. It shows both of its sides, and is one stop for the keyboard. */
-export function BusyDaySwitch({ off = 'One Pod' }: { readonly off?: string }): ComponentChildren {
-  const { value, isGone, disabled, set } = useControl('busyDay');
-  if (!useContext(IsEmbed)) return null;
-  if (isGone) return <Gray setting="busyDay" label="Busy day" />;
-  return (
-    <button
-      type="button"
-      role="switch"
-      class="switch sides"
-      aria-checked={value === true}
-      data-setting="busyDay"
-      disabled={disabled}
-      onClick={() => set(!value)}
-    >
-      <span aria-hidden="true">{off}</span>
-      <span>Busy day</span>
     </button>
   );
 }

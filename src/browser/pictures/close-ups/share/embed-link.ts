@@ -57,12 +57,18 @@ export function programOfFragment(
   original: string,
   version: EmbedVersion,
   places: Places | undefined,
-  released: ReleasedEmbed = { defaults: settingsIn(original, places) },
+  released: ReleasedEmbed = { defaults: defaultsOf(original, places) },
 ): string {
   const given = { ...released.defaults, ...settingsOfFragment(fragment, released.defaults, version) };
   const program = withSettings(original, released.settings?.(given) ?? given, places);
   return released.edit?.(program, given) ?? program;
 }
+
+/** Some settings only have a place on the busy day. */
+const defaultsOf = (original: string, places: Places | undefined): Settings => ({
+  ...settingsIn(withSettings(original, { busyDay: true }, places), places),
+  ...settingsIn(original, places),
+});
 
 function parseObject(json: string): Readonly<Record<string, unknown>> {
   try {

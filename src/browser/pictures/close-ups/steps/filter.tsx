@@ -1,13 +1,11 @@
 /** Step 13: each Filter plugin checks the nodes that are left, and a node is out at the first no. */
 
-import { isSafeDay } from '../../../../explain/questions/comparison.ts';
 import type { CloseUp } from '../close-up.ts';
-import { BusyDaySwitch, Choice, type Option, Slider, Switch, useSettings } from '../kit/controls.tsx';
+import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './filter/drawing.tsx';
 import { countNodes, type Facts, read } from './filter/facts.ts';
 import { settings } from './filter/settings.ts';
 import { stops } from './filter/stops.tsx';
-import { dayGoal } from './scheduling/day/goal.ts';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 
 const disks = ['', 'ssd', 'hdd'].map((disk): Option => [disk, disk || 'any']);
@@ -36,14 +34,9 @@ const onePod: CloseUp<Facts> = {
     'A checklist has a column for each node and a row for each plugin. A node is out at its first cross.',
   Controls: () => (
     <>
-      <BusyDaySwitch />
-      {!useSettings()['busyDay'] && (
-        <>
-          <Switch setting="isCordoned" label="Cordon node-1" />
-          <Choice setting="disk" label="Disk" options={disks} />
-          <Slider setting="cpu" label="CPUs" options={requests} />
-        </>
-      )}
+      <Switch setting="isCordoned" label="Cordon node-1" />
+      <Choice setting="disk" label="Disk" options={disks} />
+      <Slider setting="cpu" label="CPUs" options={requests} />
     </>
   ),
   Drawing,
@@ -60,7 +53,6 @@ const onePod: CloseUp<Facts> = {
         return passes('node-1', facts) ? undefined : 'node-2 still passes. How much room does it have?';
       },
     },
-    dayGoal('fit every Pod, with each app in two zones', isSafeDay),
   ],
 };
 

@@ -1,10 +1,10 @@
 /** Step 7: the Pod passes a row of plugins and webhooks, and each one writes lines into it. */
 import type { CloseUp } from '../close-up.ts';
-import { BusyDaySwitch, Switch, useSettings } from '../kit/controls.tsx';
+import { Switch } from '../kit/controls.tsx';
 import { type WithTable, withTable } from './admission/with-table.tsx';
 import { Drawing } from './mutating-admission/drawing.tsx';
 import { type Facts, hasNoToken, read } from './mutating-admission/facts.ts';
-import { judgeLimits, LIMIT } from './mutating-admission/limits-goal.ts';
+import { judgeLimits } from './mutating-admission/limits-goal.ts';
 import { settings } from './mutating-admission/settings.ts';
 import { stops } from './mutating-admission/stops.tsx';
 
@@ -30,13 +30,8 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   tells: (facts) => !facts.table && (facts.rejection ?? facts.invalid) !== undefined,
   Controls: () => (
     <>
-      <BusyDaySwitch />
       <Switch setting="disabled" item="ServiceAccount" label="ServiceAccount plugin" inverted />
-      {useSettings()['busyDay'] ? (
-        <Switch setting="reinvokes" label="call webhook again" />
-      ) : (
-        <Switch setting="automount" label="automount" />
-      )}
+      <Switch setting="automount" label="automount" />
     </>
   ),
   goals: [
@@ -52,13 +47,6 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
         if (facts.table) return undefined;
         return podOptsOut(facts) ? 'automount is off. Who adds the token?' : webhookHint(facts);
       },
-    },
-    {
-      text: `On the busy day, give each container a memory limit of ${LIMIT}, unless it has one.`,
-      needsBusyDay: true,
-      isMet: ({ judgments }) => judgments['limits']?.isMet === true,
-      finding: 'The init container got a limit too, and the Pod named digest kept its own.',
-      hint: ({ judgments }) => judgments['limits']?.hint,
     },
   ],
 };

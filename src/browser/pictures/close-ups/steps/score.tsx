@@ -1,17 +1,15 @@
 /** Step 14: each plugin's points are bricks, and the node with the highest stack gets the Pod. */
 
-import { isLeanDay } from '../../../../explain/questions/comparison.ts';
 import { counted } from '../../../base/words/count-words.ts';
 import type { CloseUp } from '../close-up.ts';
-import { BusyDaySwitch, type Option, Slider, useSettings } from '../kit/controls.tsx';
-import { dayGoal } from './scheduling/day/goal.ts';
+import { type Option, Slider } from '../kit/controls.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 import { Drawing } from './score/drawing.tsx';
 import { type Facts, read } from './score/facts.ts';
 import { settings } from './score/settings.ts';
 import { stops } from './score/stops.tsx';
 
-const weights = [1, 2, 3, 4].map((weight): Option => [weight, `×${weight}`]);
+export const weights = [1, 2, 3, 4].map((weight): Option => [weight, `×${weight}`]);
 const favorites = ['none', 'node-1', 'node-2', 'node-3'].map((name): Option => [name, name]);
 
 const taintedWins = ({ nodes, winner }: Facts): boolean =>
@@ -35,14 +33,9 @@ const onePod: CloseUp<Facts> = {
   description: 'Each plugin throws bricks onto the nodes. The Pod jumps onto the highest stack.',
   Controls: () => (
     <>
-      <BusyDaySwitch />
       <Slider setting="yourWeight" label="Yours" options={weights} />
-      {!useSettings()['busyDay'] && (
-        <>
-          <Slider setting="taintWeight" label="Taint" options={weights} />
-          <Slider setting="favorite" label="Favorite" options={favorites} />
-        </>
-      )}
+      <Slider setting="taintWeight" label="Taint" options={weights} />
+      <Slider setting="favorite" label="Favorite" options={favorites} />
     </>
   ),
   Drawing,
@@ -54,7 +47,6 @@ const onePod: CloseUp<Facts> = {
       hint: (facts) =>
         gapOf(facts) ? `It’s ${counted(gapOf(facts) ?? 0, 'point')} behind. Try another weight.` : undefined,
     },
-    dayGoal('fit every Pod on four nodes, with each app in two zones', isLeanDay),
   ],
 };
 

@@ -1,6 +1,6 @@
 /** Step 9: Pods ride through gates. Each gate is wired to the part of the Pod that it reads. */
 import type { CloseUp } from '../close-up.ts';
-import { BusyDaySwitch, Choice, type Option, Switch, useSettings } from '../kit/controls.tsx';
+import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { type WithTable, withTable } from './admission/with-table.tsx';
 import { Drawing } from './validating-admission/drawing.tsx';
 import { type Facts, isClosed, read } from './validating-admission/facts.ts';
@@ -8,7 +8,7 @@ import { judge } from './validating-admission/goals.ts';
 import { settings } from './validating-admission/settings.ts';
 import { stops } from './validating-admission/stops.tsx';
 
-const levels: readonly Option[] = [
+export const levels: readonly Option[] = [
   ['privileged', 'off'],
   ['baseline', 'baseline'],
   ['restricted', 'restricted'],
@@ -32,8 +32,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   tells: (facts, { kind }) => kind === 'rejected' && !facts.table && facts.gates.some(isClosed),
   Controls: () => (
     <>
-      <BusyDaySwitch off={useSettings()['sendsRisky'] ? 'Two Pods' : 'One Pod'} />
-      {!useSettings()['busyDay'] && <Switch setting="sendsRisky" label="send risky" />}
+      <Switch setting="sendsRisky" label="send risky" />
       <Switch setting="readsInit" label="second rule" />
       <Choice setting="level" label="PodSecurity" options={levels} />
     </>
@@ -44,13 +43,6 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
       isMet: ({ judgments }) => judgments['twoPods']?.isMet === true,
       finding: 'Your policy rejects risky, and nginx still gets in.',
       hint: ({ judgments }) => judgments['twoPods']?.hint,
-    },
-    {
-      text: 'On the busy day, reject all privileged Pods, except in kube-system.',
-      needsBusyDay: true,
-      isMet: ({ judgments }) => judgments['day']?.isMet === true,
-      finding: 'Of the book’s privileged Pods, only the network plugin got in.',
-      hint: ({ judgments }) => judgments['day']?.hint,
     },
   ],
 };

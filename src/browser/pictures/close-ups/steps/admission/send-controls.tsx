@@ -6,8 +6,8 @@ import { requestWord } from './coverage-words.ts';
 import type { Table } from './rows.ts';
 
 export function SendControls({ rules }: Pick<Table, 'rules'>): ComponentChildren {
-  const { request, user, groups, extra, busyDay } = useContext(ControlsContext).settings;
-  if (!busyDay || request === undefined) return null;
+  const { request, user, groups, extra } = useContext(ControlsContext).settings;
+  if (request === undefined) return null;
   const requests = [...new Set(['create', ...rules.flatMap(({ requests }) => requests), `${request}`])];
   const options = requests.map((name): Option => [name, requestWord(name)]);
   const hasUser = rules.some(({ readsUser }) => readsUser) || `${user}${groups}${extra}` !== '';

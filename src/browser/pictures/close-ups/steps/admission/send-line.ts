@@ -1,7 +1,6 @@
-/** The busy day's line in the programs of steps 7 and 9, and the options in it. */
+/** The options in the line of a workbench's program that sends objects.yaml. */
 import { codeOf } from '../../places/code.ts';
 import { formatLiteral, LITERAL, parseLiteral } from '../../places/constants.ts';
-import { lines } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
 import { type Place, type Places, type Setting, type Settings, Unsure } from '../../places/place.ts';
 
@@ -36,18 +35,15 @@ function lineWith(options: Settings): string {
   return `${START}${fields.length > 0 ? `, {\n${fields.join('')}}` : ''}));`;
 }
 
-/** @param name one of the options, or undefined for the line itself */
-const placeOf = (name?: string): Place => ({
-  keepsTab: name === undefined,
+const placeOf = (name: string): Place => ({
   find(text) {
     const code = codeOf(text);
     const start = code.only(code.matches(START).filter(({ isCode }) => isCode));
-    const [first, last] = start ? code.statementAround(start.first) : [0, -1];
+    if (!start) return undefined;
+    const [first, last] = code.statementAround(start.first);
     const tokens = code.tokens.slice(first, last + 1).map((token) => token.text);
     const source = tokens.join(' ');
-    const after = code.matches(".run('nginx'").length > 0 ? ".run('nginx'" : "kubectl('run ";
-    const line = lines(source || lineWith(defaults), { after }).find(text);
-    if (!name || !line) return line;
+    const range = code.rangeOf(first, last);
     const extra = extraIn(source);
     const pairs = extra.flatMap(([key, values]) => [values].flat().map((value) => `${key}=${value}`));
     const given = Object.keys(defaults).flatMap((key) => {
@@ -58,22 +54,17 @@ const placeOf = (name?: string): Place => ({
       return value === undefined ? [] : [[key, value]];
     });
     // Writing the options again would lose any others.
-    if (start && tokens.filter((token) => token === ':').length > given.length + extra.length)
+    if (first < start.first || tokens.filter((token) => token === ':').length > given.length + extra.length)
       throw Unsure.edited(text, start.range[0]);
     const options: Settings = { ...defaults, ...Object.fromEntries(given) };
     return {
       value: options[name] ?? '',
-      range: given.some(([key]) => key === name) ? line.range : undefined,
-      write(value) {
-        const wanted = lineWith({ ...options, [name]: value });
-        if (line.range) return code.replace(line.range, wanted);
-        return lines(wanted, { after }).find(text)?.write(true) ?? text;
-      },
+      range: given.some(([key]) => key === name) ? range : undefined,
+      write: (value) => code.replace(range, lineWith({ ...options, [name]: value })),
     };
   },
 });
 
-export const sendLine: Places = {
-  busyDay: placeOf(),
-  ...Object.fromEntries(Object.keys(defaults).map((name) => [name, placeOf(name)])),
-};
+export const sendLine: Places = Object.fromEntries(
+  Object.keys(defaults).map((name) => [name, placeOf(name)]),
+);

@@ -2,11 +2,9 @@
 import { field } from '../../places/field.ts';
 import { lines } from '../../places/lines.ts';
 import { mapped, type Places } from '../../places/place.ts';
-import { busyDay } from '../scheduling/day/setting.ts';
 
 export const settings: Places = {
-  busyDay,
-  isCordoned: lines("  await cluster.kubectl('cordon node-1');", { before: 'apply -f pod.yaml' }),
+  isCordoned: lines("await cluster.kubectl('cordon node-1');", { before: 'apply -f pod.yaml' }),
   disk: field('pod.yaml', 'spec.nodeSelector.disk', { absent: '' }),
   cpu: mapped(field('pod.yaml', 'spec.containers.0.resources.requests.cpu', { absent: '0' }), String, String),
 };

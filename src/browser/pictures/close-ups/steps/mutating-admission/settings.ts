@@ -3,7 +3,6 @@ import { flagSwitch } from '../../places/command.ts';
 import { oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
 import { mapped, type Places } from '../../places/place.ts';
-import { sendLine } from '../admission/send-line.ts';
 
 const command = mapped(
   oneOf({
@@ -21,13 +20,17 @@ const overrides = mapped(
   (isOn) => !isOn,
 );
 
-export const settings: Places = {
-  ...sendLine,
-  automount: { find: (text) => command.find(text) ?? overrides.find(text) },
+/** The workbench has these, too. */
+export const webhookSettings: Places = {
   disabled: literal('disabled: '),
   reinvokes: mapped(
     literal('reinvocationPolicy: '),
     (policy) => policy === 'IfNeeded',
     (isOn) => (isOn ? 'IfNeeded' : 'Never'),
   ),
+};
+
+export const settings: Places = {
+  automount: { find: (text) => command.find(text) ?? overrides.find(text) },
+  ...webhookSettings,
 };

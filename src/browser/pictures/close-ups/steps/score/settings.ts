@@ -1,12 +1,15 @@
 /** Where step 14's controls write their values. */
 import { literal, property } from '../../places/literal.ts';
 import type { Places } from '../../places/place.ts';
-import { busyDay } from '../scheduling/day/setting.ts';
+
+/** The workbench has these, too. */
+export const pluginSettings: Places = {
+  favorite: { ...literal('node.name === '), isSample: true },
+  yourWeight: property('const yours = {', 'weight'),
+};
 
 export const settings: Places = {
-  busyDay,
-  favorite: { ...literal('node.name === '), isSample: true },
+  ...pluginSettings,
   taintWeight: property("name: 'TaintToleration'", 'weight'),
   roomWeight: property("name: 'NodeResourcesFit'", 'weight'),
-  yourWeight: property('const yours = {', 'weight'),
 };

@@ -3,7 +3,6 @@ import { between } from '../../places/command.ts';
 import { item } from '../../places/field.ts';
 import { lines } from '../../places/lines.ts';
 import type { Places } from '../../places/place.ts';
-import { sendLine } from '../admission/send-line.ts';
 
 const SECOND_RULE = `- expression: |
     !has(object.spec.initContainers) ||
@@ -13,12 +12,16 @@ const SECOND_RULE = `- expression: |
       c.securityContext.privileged)
   message: No privileged init containers.`;
 
+/** The workbench has these, too. */
+export const ruleSettings: Places = {
+  readsInit: item('policy.yaml', 'spec.validations', 'message', SECOND_RULE),
+  level: between('enforce='),
+};
+
 export const settings: Places = {
-  ...sendLine,
   sendsRisky: {
     ...lines("display(await cluster.kubectl('create -f risky.yaml'));", { after: "kubectl('run " }),
     keepsTab: true,
   },
-  readsInit: item('policy.yaml', 'spec.validations', 'message', SECOND_RULE),
-  level: between('enforce='),
+  ...ruleSettings,
 };

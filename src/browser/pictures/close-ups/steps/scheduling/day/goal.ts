@@ -18,7 +18,6 @@ export function dayGoal(
   const goodDays = (figures: readonly DayFigures[] = []): number => figures.filter(isGood).length;
   return {
     text: `On ${NEEDED} of ${DAYS} busy days, ${task}.`,
-    needsBusyDay: true,
     isMet: ({ day }) =>
       day?.repeats === true &&
       day.outcome !== 'untested' &&

@@ -1,5 +1,5 @@
 // Starter: Set default requests
-// Sets: {"busyDay":true,"reinvokes":true}
+// Sets: {"reinvokes":true}
 import type { AdmissionRequest, ReviewResponse } from '#engine';
 import { patched } from '#engine';
 

@@ -1,5 +1,4 @@
 // Starter: Prefer cheap nodes
-// Sets: {"busyDay":true}
 import type { NodeInfo, ReadonlyPod } from '#engine';
 
 export function score(pod: ReadonlyPod, node: NodeInfo) {

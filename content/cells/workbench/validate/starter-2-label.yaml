@@ -1,6 +1,5 @@
 # Starter: Require a label
 # Replaces: policy.yaml
-# Sets: {"busyDay":true}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: { name: needs-app }

@@ -1,5 +1,4 @@
 // Starter: Keep db on SSDs
-// Sets: {"busyDay":true}
 import type { NodeInfo, ReadonlyPod } from '#engine';
 import { Status } from '#engine';
 

@@ -1,4 +1,4 @@
-# "Busy day" sends these objects, one after the other.
+# The program sends these objects, one after the other.
 # Paste your own, of any kind, up to 500.
 apiVersion: v1
 kind: Pod
@@ -11,14 +11,33 @@ metadata: { name: two-containers, labels: { app: web } }
 spec:
   containers:
   - { name: web, image: nginx:latest }
-  - { name: cache, image: redis:7 }
+  - name: cache
+    image: redis:7
+    securityContext: { privileged: true }
 ---
 apiVersion: v1
 kind: Pod
 metadata: { name: init-container, labels: { app: web } }
 spec:
   containers: [{ name: web, image: nginx:1.30 }]
-  initContainers: [{ name: setup, image: busybox }]
+  initContainers:
+  - name: setup
+    image: busybox
+    securityContext: { privileged: true }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: agent, labels: { app: agent } }
+spec:
+  replicas: 1
+  selector: { matchLabels: { app: agent } }
+  template:
+    metadata: { labels: { app: agent } }
+    spec:
+      containers:
+      - name: agent
+        image: nginx:1.30
+        securityContext: { privileged: true }
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -63,6 +82,7 @@ spec:
   - name: pay
     image: nginx@sha256:4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f
     resources: { limits: { cpu: 500m, memory: 256Mi } }
+    securityContext: { privileged: false }
 ---
 apiVersion: v1
 kind: Pod
@@ -80,7 +100,14 @@ metadata:
   { name: cni, namespace: kube-system, labels: { app: cni } }
 spec:
   hostNetwork: true
-  containers: [{ name: cni, image: example.com/cni:2 }]
+  initContainers:
+  - name: install
+    image: busybox:1.37
+    securityContext: { privileged: true }
+  containers:
+  - name: cni
+    image: example.com/cni:2
+    securityContext: { privileged: true }
 ---
 apiVersion: v1
 kind: Pod

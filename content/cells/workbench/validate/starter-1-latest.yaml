@@ -1,6 +1,5 @@
 # Starter: Deny :latest
 # Replaces: policy.yaml
-# Sets: {"busyDay":true}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: { name: no-latest }

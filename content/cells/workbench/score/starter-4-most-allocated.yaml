@@ -1,6 +1,5 @@
 # Starter: MostAllocated
 # Replaces: scheduler.yaml
-# Sets: {"busyDay":true}
 # A built-in plugin can pack tightly, too.
 apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration

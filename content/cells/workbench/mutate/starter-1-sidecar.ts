@@ -1,5 +1,5 @@
 // Starter: Add a sidecar
-// Sets: {"busyDay":true,"reinvokes":true}
+// Sets: {"reinvokes":true}
 import type { AdmissionRequest, ReviewResponse } from '#engine';
 import { patched } from '#engine';
 

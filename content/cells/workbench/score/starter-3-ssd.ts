@@ -1,5 +1,4 @@
 // Starter: Save SSDs for db
-// Sets: {"busyDay":true}
 import type { NodeInfo, ReadonlyPod } from '#engine';
 
 export function score(pod: ReadonlyPod, node: NodeInfo) {

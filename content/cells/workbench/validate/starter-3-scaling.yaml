@@ -1,6 +1,5 @@
 # Starter: Limit scaling
 # Replaces: policy.yaml
-# Sets: {"busyDay":true}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: { name: scale-slowly }

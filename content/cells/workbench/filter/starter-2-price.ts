@@ -1,5 +1,4 @@
 // Starter: Avoid the costliest node
-// Sets: {"busyDay":true}
 import type { NodeInfo, ReadonlyPod } from '#engine';
 import { Status } from '#engine';
 

@@ -1,5 +1,5 @@
 // Starter: Use our registry
-// Sets: {"busyDay":true,"reinvokes":true}
+// Sets: {"reinvokes":true}
 import type { AdmissionRequest, ReviewResponse } from '#engine';
 import { patched } from '#engine';
 

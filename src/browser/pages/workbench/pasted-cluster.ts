@@ -1,0 +1,29 @@
+/** Score and Filter offer each other's cluster.yaml, if the reader has only changed the other one's. */
+import { computed } from '@preact/signals';
+import { workbenches, workbenchKey, workbenchOf } from '../../../explain/workbenches.ts';
+import { fileIn, withFile } from '../../../runtime/card-text.ts';
+import { readMarker } from '../../state/saved-work/marker.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { isForeign } from '../../widgets/cell/origin.ts';
+import { hasBooksInput } from './input-file.ts';
+
+const FILE = 'cluster.yaml';
+
+export async function offerPastedCluster(cell: Cell): Promise<void> {
+  const { key, original } = cell.source;
+  const own = workbenchOf(key);
+  const other = workbenches.find((each) => each !== own && each.title === own?.title);
+  if (!other || !fileIn(original, FILE) || !readMarker().texts.includes(workbenchKey(other))) return;
+  const newest = (await (await cell.keep())?.work.history(workbenchKey(other)))?.at(-1);
+  const cluster = fileIn(newest?.text ?? '', FILE);
+  if (!cluster || hasBooksInput(withFile(original, FILE, cluster), original)) return;
+  const press = (): void => void cell.write(withFile(cell.text.peek(), FILE, cluster), 'solution');
+  const words = `You have your own ${FILE} on the ${other.label} workbench.`;
+  const canOffer = (): boolean => hasBooksInput(cell.text.value, original) && !isForeign(cell.origin.value);
+  computed(canOffer).subscribe((can) =>
+    cell.notices.show(
+      'other cluster',
+      can ? { tone: 'plain', words, actions: [{ label: 'Use it here', press }] } : undefined,
+    ),
+  );
+}

@@ -1,0 +1,123 @@
+/** A program's top-level statements, for moving code from one program to another. */
+import { type Code, codeOf } from './code.ts';
+
+export interface Statement {
+  /** With the comments and empty lines above it, and a comment on its last line. */
+  readonly text: string;
+  /** The names that it declares or imports. */
+  readonly names: readonly string[];
+  /** The names that it may refer to. */
+  readonly uses: ReadonlySet<string>;
+  readonly isImport: boolean;
+}
+
+const DECLARES =
+  /^(?:export )?(?:async )?(?:function|class|const|let|var|type|interface) (?:\* )?([^\s[{]+|[[{][^=]*)/;
+const WORDS = /[\p{L}_$][\p{L}\p{N}_$]*/gu;
+
+/** Together, their texts are the program. */
+export function statementsOf(program: string): Statement[] {
+  const code = codeOf(program);
+  const statements: Statement[] = [];
+  for (let first = 0, from = 0; first < code.tokens.length; ) {
+    let [, last] = code.statementAround(first);
+    while (goesOn(code, last)) [, last] = code.statementAround(last + 1);
+    const end = code.rangeOf(first, last)[1];
+    const comment = /^[ \t]*\/\/.*/.exec(program.slice(end))?.[0] ?? '';
+    const to = last === code.tokens.length - 1 ? program.length : end + comment.length;
+    statements.push(statementOf(code, first, last, program.slice(from, to)));
+    [first, from] = [last + 1, to];
+  }
+  return statements;
+}
+
+/** As in `new Map<string, number>()`. */
+const goesOn = (code: Code, last: number): boolean =>
+  last + 1 < code.tokens.length &&
+  (code.textAt(last) === ',' || /^(?:else|catch|finally)$/.test(code.textAt(last + 1) ?? ''));
+
+function statementOf(code: Code, first: number, last: number, text: string): Statement {
+  const tokens = code.tokens.slice(first, last + 1);
+  const source = tokens.map((token) => token.text).join(' ');
+  const isImport = /^import [^(.]/.test(source);
+  const declared = isImport
+    ? source.replace(/\S+ as |\b(?:import|type) |(?:from )?['"].*/g, '')
+    : DECLARES.exec(source)?.[1];
+  const uses = new Set<string>();
+  for (const [at, { kind, text: word }] of tokens.entries()) {
+    const [before = '', after] = [tokens[at - 1]?.text, tokens[at + 1]?.text];
+    const isProperty =
+      (before === '.' && tokens[at - 2]?.text !== '.') || (/^[{,]$/.test(before) && after === ':');
+    if (word.startsWith('`')) for (const inner of word.match(WORDS) ?? []) uses.add(inner);
+    else if (kind === 'word' && !isProperty) uses.add(word);
+  }
+  // `const a = 1, b = 2` declares both.
+  const more = tokens.filter(
+    (_, at) =>
+      code.parents[first + at] === -1 && tokens[at - 1]?.text === ',' && tokens[at + 1]?.text === '=',
+  );
+  const names = [...(declared?.match(WORDS) ?? []), ...more.map((token) => token.text)];
+  return { text, names, uses: isImport ? new Set() : uses, isImport };
+}
+
+export const textOf = (statements: readonly Statement[]): string =>
+  statements
+    .map(({ text }, at) => (at === 0 || /^\s/.test(text) ? text : `\n\n${text}`))
+    .join('')
+    .trimStart();
+
+/** What declares these names, with its helpers, and with statements that fill those in, such as `prices.set(…)`. */
+export function neededFor(names: readonly string[], statements: readonly Statement[]): Statement[] {
+  const wanted = new Set(names);
+  const needed = new Set<Statement>();
+  const isSetUp = ({ names, uses }: Statement): boolean =>
+    names.length === 0 && !['await', 'display', 'cluster', 'Cluster'].some((word) => uses.has(word));
+  for (const name of wanted)
+    for (const statement of statements.filter(({ isImport }) => !isImport)) {
+      const isDeclared = (): boolean =>
+        statements.some((each) => !each.isImport && each.names.includes(name));
+      if (
+        !statement.names.includes(name) &&
+        !(isSetUp(statement) && statement.uses.has(name) && isDeclared())
+      )
+        continue;
+      needed.add(statement);
+      for (const used of statement.uses) wanted.add(used);
+    }
+  return statements.filter((statement) => needed.has(statement));
+}
+
+/** Adds what these statements use of another program's imports. */
+export function withImports(statements: readonly Statement[], other: readonly Statement[]): Statement[] {
+  const isMissing = (name: string): boolean =>
+    statements.some(({ uses }) => uses.has(name)) && !statements.some(({ names }) => names.includes(name));
+  const added = other
+    .filter(({ isImport, names }) => isImport && names.some(isMissing))
+    .flatMap(({ text }) => {
+      const bare = text.replace(/^\s*\/\/.*|\/\/[^'"\n]*$/gm, '').trim();
+      const only = (_: string, list: string): string =>
+        `{ ${list
+          .split(',')
+          .map((each) => each.trim())
+          .filter((each) => isMissing(each.split(/\s/).at(-1) ?? ''))
+          .join(', ')} }`;
+      return statementsOf(`\n${bare.replace(/\{([^}]*)\}/, only)}`);
+    });
+  return statements.toSpliced(statements.findLastIndex(({ isImport }) => isImport) + 1, 0, ...added);
+}
+
+/** The program without the statements that call these functions, and without later ones that need their results. */
+export function withoutCallsOf(functions: readonly string[], program: string): string {
+  const gone = new Set<string>();
+  const kept = statementsOf(program).filter(({ text, names, uses }) => {
+    const calls = functions.some((name) =>
+      codeOf(text)
+        .matches(`${name}(`)
+        .some(({ isCode }) => isCode),
+    );
+    const stays = !calls && ![...gone].some((name) => uses.has(name));
+    if (!stays) for (const name of names) gone.add(name);
+    return stays;
+  });
+  return textOf(kept);
+}

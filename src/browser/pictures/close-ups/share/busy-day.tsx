@@ -1,0 +1,59 @@
+/** The embed of a step with a workbench has the setting `busyDay`, which swaps the lesson's program for the workbench's. */
+import type { ComponentChildren } from 'preact';
+import { fileIn } from '../../../../runtime/card-text.ts';
+import type { CloseUp } from '../close-up.ts';
+import { useControl } from '../kit/controls.tsx';
+import type { Place } from '../places/place.ts';
+import { settingsIn, withSettings } from '../settings.ts';
+
+/** A close-up, and the text of its program. */
+export interface Side {
+  readonly closeUp: CloseUp;
+  readonly text: string;
+}
+
+/** Its card's text needs the YAML files of both sides. */
+export function withBusyDaySwitch(lesson: Side, workbench: Side): CloseUp {
+  const places = { ...lesson.closeUp.settings, ...workbench.closeUp.settings };
+  const busyDay: Place = {
+    find: (program) => ({
+      value: /compareSchedulers\(|\.sendEach\(/.test(program),
+      write: (isOn) =>
+        withSettings(fileIn((isOn ? workbench : lesson).text) ?? '', settingsIn(program, places), places),
+    }),
+  };
+  return {
+    ...lesson.closeUp,
+    settings: { busyDay, ...places },
+    Controls() {
+      const { Controls } = (useControl('busyDay').value ? workbench : lesson).closeUp;
+      return (
+        <>
+          <BusyDaySwitch />
+          <Controls />
+        </>
+      );
+    },
+    goals: [...lesson.closeUp.goals, ...workbench.closeUp.goals.slice(-1)],
+  };
+}
+
+/** It shows both of its sides, and is one stop for the keyboard. */
+function BusyDaySwitch(): ComponentChildren {
+  const { value, disabled, set } = useControl('busyDay');
+  const off = useControl('sendsRisky').value ? 'Two Pods' : 'One Pod';
+  return (
+    <button
+      type="button"
+      role="switch"
+      class="switch sides"
+      aria-checked={value === true}
+      data-setting="busyDay"
+      disabled={disabled}
+      onClick={() => set(!value)}
+    >
+      <span aria-hidden="true">{off}</span>
+      <span>Busy day</span>
+    </button>
+  );
+}

@@ -1,0 +1,21 @@
+/** Loads the close-up of an embed. */
+import { workbenchAfter, workbenchKey } from '../../../../explain/workbenches.ts';
+import type { CloseUp } from '../close-up.ts';
+import { loadCloseUp, loadCloseUpOf } from '../load-close-up.ts';
+import { withBusyDaySwitch } from './busy-day.tsx';
+
+/** @param workbenchProgram the program of the step's workbench, if it has one */
+export async function loadEmbed(
+  step: string,
+  text: string,
+  workbenchProgram = '',
+): Promise<CloseUp | undefined> {
+  const workbench = workbenchAfter(`steps/${step}.ts`);
+  const [lesson, day] = await Promise.all([
+    loadCloseUp(step),
+    workbench && loadCloseUpOf(workbenchKey(workbench)),
+  ]);
+  return lesson && day
+    ? withBusyDaySwitch({ closeUp: lesson, text }, { closeUp: day, text: workbenchProgram })
+    : lesson;
+}

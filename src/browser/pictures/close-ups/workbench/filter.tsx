@@ -1,0 +1,17 @@
+/** The Filter workbench: step 13's picture, with a goal for 30 days. */
+import { isSafeDay } from '../../../../explain/questions/comparison.ts';
+import { closeUp as lesson } from '../steps/filter.tsx';
+import { dayGoal } from '../steps/scheduling/day/goal.ts';
+
+export const closeUp: typeof lesson = {
+  ...lesson,
+  program: 'workbench/filter.ts',
+  settings: {},
+  Controls: () => null,
+  goals: [
+    {
+      ...dayGoal('keep room for ml, so that every Pod fits and each app runs in two zones', isSafeDay),
+      number: 2,
+    },
+  ],
+};

@@ -1,0 +1,36 @@
+/** The Mutate workbench: step 7's table of requests, with its own controls and goal. */
+import { Switch } from '../kit/controls.tsx';
+import { oneOf } from '../places/lines.ts';
+import { mapped } from '../places/place.ts';
+import { sendLine } from '../steps/admission/send-line.ts';
+import { LIMIT } from '../steps/mutating-admission/limits-goal.ts';
+import { webhookSettings } from '../steps/mutating-admission/settings.ts';
+import { closeUp as lesson } from '../steps/mutating-admission.tsx';
+
+const hasWebhook = mapped(
+  oneOf({ on: 'mutating: [webhook]', off: 'mutating: []' }),
+  (name) => name === 'on',
+  (isOn) => (isOn ? 'on' : 'off'),
+);
+
+export const closeUp: typeof lesson = {
+  ...lesson,
+  program: 'workbench/mutate.ts',
+  settings: { ...sendLine, ...webhookSettings, hasWebhook: { ...hasWebhook, keepsTab: true } },
+  Controls: () => (
+    <>
+      <Switch setting="disabled" item="ServiceAccount" label="ServiceAccount plugin" inverted />
+      <Switch setting="hasWebhook" label="webhook" />
+      <Switch setting="reinvokes" label="call webhook again" />
+    </>
+  ),
+  goals: [
+    {
+      text: `On the busy day, give each container a memory limit of ${LIMIT}, unless it has one.`,
+      number: 2,
+      isMet: ({ judgments }) => judgments['limits']?.isMet === true,
+      finding: 'The init container got a limit too, and the Pod named digest kept its own.',
+      hint: ({ judgments }) => judgments['limits']?.hint,
+    },
+  ],
+};

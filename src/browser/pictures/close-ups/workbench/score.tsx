@@ -1,0 +1,23 @@
+/** The Score workbench: step 14's picture, with the controls and goals for 30 days. */
+import { isLeanDay } from '../../../../explain/questions/comparison.ts';
+import { Slider } from '../kit/controls.tsx';
+import { dayGoal } from '../steps/scheduling/day/goal.ts';
+import { pluginSettings } from '../steps/score/settings.ts';
+import { closeUp as lesson, weights } from '../steps/score.tsx';
+
+const roomForMl = dayGoal('fit every Pod', ({ pending, waiting }) => pending + waiting === 0);
+
+export const closeUp: typeof lesson = {
+  ...lesson,
+  program: 'workbench/score.ts',
+  settings: pluginSettings,
+  Controls: () => <Slider setting="yourWeight" label="Yours" options={weights} />,
+  goals: [
+    {
+      ...roomForMl,
+      number: 3,
+      text: 'Make room for ml, so that every Pod fits on 27 of 30 days. What if the small nodes filled up first?',
+    },
+    { ...dayGoal('fit every Pod on four nodes, with each app in two zones', isLeanDay), number: 2 },
+  ],
+};

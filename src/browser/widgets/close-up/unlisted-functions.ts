@@ -1,0 +1,56 @@
+/** The scheduler only calls what's in the plugin object. If the reader writes a function next to it, the card offers to add it. */
+import { computed } from '@preact/signals';
+import { fileIn, withFile } from '../../../runtime/card-text.ts';
+import { type Statement, statementsOf, textOf } from '../../pictures/close-ups/places/statements.ts';
+import type { Cell } from '../cell/cell.ts';
+
+const EXTENSION_POINT =
+  /^(?:(?:pre|post)(?:Filter|Bind)|preEnqueue|preScore|normalizeScore|filter|score|(?:un)?reserve|permit|bind)$/;
+/** Older programs return the object from `create`. */
+const PLUGIN = /\{\s*name: (?:['"]Yours['"]|yours\.name),(?!\s*(?:weight|defaultArgs))/;
+
+const isPlugin = ({ text }: Statement): boolean => PLUGIN.test(text);
+
+/** The first function with an extension point's name that isn't in the object, and that no other code calls. */
+export function unlistedIn(text: string): string | undefined {
+  const statements = statementsOf(fileIn(text) ?? '');
+  if (!statements.some(isPlugin)) return undefined;
+  // `scores.map(({ score }) => …)` doesn't call the function `score`.
+  const refersTo = (name: string, each: Statement): boolean =>
+    each.uses.has(name) && (isPlugin(each) || new RegExp(`\\b${name}\\(|[=:] ${name}\\b`).test(each.text));
+  return statements
+    .flatMap(({ names, text }) => (/\bfunction\b|=>/.test(text) ? names : []))
+    .filter((name) => EXTENSION_POINT.test(name))
+    .find((name) => !statements.some((each) => !each.names.includes(name) && refersTo(name, each)));
+}
+
+export function withListed(text: string, name: string): string {
+  const statements = statementsOf(fileIn(text) ?? '');
+  const at = statements.findIndex(isPlugin);
+  const own = statements.find(({ names }) => names.includes(name));
+  const listed = statements.flatMap((each, index) => {
+    // A constant has to be declared above the object.
+    const moves = own && statements.indexOf(own) > at && own.text.includes(`const ${name}`);
+    if (index !== at) return moves && each === own ? [] : each;
+    return [...(moves ? [own] : []), { ...each, text: each.text.replace(PLUGIN, `$& ${name},`) }];
+  });
+  return withFile(text, undefined, textOf(listed));
+}
+
+export function offerToListFunctions(cell: Cell): void {
+  // A result means that the typing has paused.
+  computed(() => unlistedIn(cell.result.value?.code ?? '')).subscribe((name) =>
+    cell.notices.show(
+      'unlisted',
+      name === undefined
+        ? undefined
+        : {
+            tone: 'warning',
+            words: `The scheduler never calls ${name}, because it isn’t in your plugin object.`,
+            actions: [
+              { label: 'Add it', press: () => void cell.write(withListed(cell.text.peek(), name), 'typed') },
+            ],
+          },
+    ),
+  );
+}

@@ -1,0 +1,86 @@
+/** The workbenches' programs: their goals, their plugin object, and what's left of them in a download. */
+import { describe, expect, test } from 'vitest';
+import { hasBooksInput } from '../../../../src/browser/pages/workbench/input-file.ts';
+import { withoutCallsOf } from '../../../../src/browser/pictures/close-ups/places/statements.ts';
+import { settingsIn } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { withClusterInView } from '../../../../src/browser/widgets/class/contest.ts';
+import { unlistedIn, withListed } from '../../../../src/browser/widgets/close-up/unlisted-functions.ts';
+import { readCardText } from '../../../../src/build/book/card-files.ts';
+import { workbenchSolutions } from '../../../../src/build/book/goal-solutions.ts';
+import { workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
+import { fileIn } from '../../../../src/runtime/card-text.ts';
+import { runText } from '../../../content/run-cell.ts';
+import { closeUpOf, recordedProgram, releases } from '../../../released/recordings.ts';
+import { play } from './play.ts';
+
+describe.each(workbenches)('$name', async (workbench) => {
+  const key = workbenchKey(workbench);
+  const [closeUp, original, released] = [
+    await closeUpOf(key),
+    readCardText(key),
+    recordedProgram(key, releases[3]),
+  ];
+
+  test('each control has its place, also in saved work', () => {
+    for (const text of [original, released])
+      expect(Object.keys(settingsIn(text, closeUp.settings))).toEqual(Object.keys(closeUp.settings ?? {}));
+  });
+
+  test.each([...closeUp.goals.keys()])('goal %i takes its own answer', { tags: ['slow'] }, async (goal) => {
+    const answers = workbenchSolutions[workbench.name];
+    expect((await play(closeUp, answers[goal - 1], goal)).isGoalMet).toBe(false);
+    expect((await play(closeUp, answers[goal], goal)).isGoalMet).toBe(true);
+  });
+
+  test('its goals are only for the book’s nodes and objects', () => {
+    const noted = original.replaceAll('\napiVersion', '\n\n# Mine\napiVersion');
+    const changed = original.replace(/cpu: 8|name: plain/, '$&0');
+    expect([released, noted, changed].map((text) => hasBooksInput(text, original))).toEqual([
+      true,
+      true,
+      false,
+    ]);
+  });
+
+  test('a download runs without the card’s YAML files', async () => {
+    for (const text of [original, released]) {
+      const program = withoutCallsOf(['compareSchedulers', 'applyPolicies', 'sendEach'], fileIn(text) ?? '');
+      expect(await runText(program)).toMatchObject({ error: undefined, cluster: expect.anything() });
+    }
+  });
+});
+
+test('the contest’s other clusters aren’t the book’s', () => {
+  const original = readCardText('workbench/score.ts');
+  expect(hasBooksInput(withClusterInView(original, 1, 'kind: Node'), original)).toBe(false);
+});
+
+describe.each([
+  ['the lesson', readCardText('steps/score.ts')],
+  ['the workbench', readCardText('workbench/score.ts')],
+  ['saved work', recordedProgram('workbench/score.ts', releases[3])],
+])('in %s', (_, book) => {
+  const body = '{ for (const each of scores) each.score = Math.min(100, each.score); }';
+  test.each([`function normalizeScore(scores) ${body}`, `const normalizeScore = (scores) => ${body};`])(
+    'a function next to the plugin is found, and works once it’s added (%#)',
+    async (declaration) => {
+      expect(unlistedIn(book)).toBeUndefined();
+      const text = book
+        .replace('return 0;', 'return 2000;')
+        .replace('let handle', `${declaration}\n$&`)
+        .replace('  figures,', '$& days: 1,');
+      expect(unlistedIn(text)).toBe('normalizeScore');
+      expect((await runText(text)).readerErrors?.[0]?.message).toContain('normalizeScore');
+      const listed = withListed(text, 'normalizeScore');
+      expect(unlistedIn(listed)).toBeUndefined();
+      expect(await runText(listed)).toMatchObject({ error: undefined, readerErrors: [] });
+    },
+  );
+
+  test('a helper that the reader calls is left alone', () => {
+    const helper = 'function filter(node) { return node.pods.length; }';
+    expect(
+      unlistedIn(book.replace('return 0;', 'return filter(node);').replace('let handle', `${helper}\n$&`)),
+    ).toBeUndefined();
+  });
+});
