@@ -1,7 +1,9 @@
 /** Finds the mystery that an address names: in the book, in the instructor's folder, or in the address itself. */
+
 import type { Mystery } from '../../../explain/mystery/format.ts';
 import { linkedProgressKey, progressKey } from '../../../explain/mystery/mystery-progress.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
+import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { folderMysteryText, hasClass } from '../../state/class/lesson.ts';
 import { draftToTry } from '../../state/saved-work/mystery-draft.ts';
 import { LinkError } from '../../widgets/permalink/packing.ts';
@@ -25,7 +27,11 @@ export async function openMystery(name: string, { ids, list }: Shelf): Promise<O
   if (isPackedFile(name) || name === DRAFT) {
     const text = name === DRAFT ? draftToTry() : await unpackFile(name);
     if (text === undefined)
-      throw new LinkError('This address only works for the mystery’s author. Ask them to press “Copy link”.');
+      throw new LinkError(
+        hasStoragePerPage()
+          ? 'From a file, Firefox keeps your draft on its own page. Go back, press “Copy link”, and open that link.'
+          : 'This address only works for the mystery’s author. Ask them to press “Copy link”.',
+      );
     return { mystery: await parsed(text), origin: 'link', key: linkedProgressKey(shortHash(text)) };
   }
   const key = progressKey(name);

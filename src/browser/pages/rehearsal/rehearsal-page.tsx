@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { worstFirst } from '../../../explain/rehearsal/report.ts';
 import { reportText } from '../../../explain/rehearsal/report-text.ts';
 import { storeOf } from '../../state/run/store-of.ts';
-import { keptForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
+import { keptForRehearsal, WITHOUT_MANIFEST } from '../../state/saved-work/rehearsed-manifest.ts';
 import { Sentence } from '../why/sentence.tsx';
 import { Findings, Rows } from './answer.tsx';
 import { CopyButton } from './copy-button.tsx';
@@ -26,7 +26,12 @@ export function startRehearsalPage(place: HTMLElement): void {
     return true;
   };
   addEventListener('hashchange', followLink);
-  if (!followLink()) store.open(keptForRehearsal() || (rehearsalExamples[0]?.manifest ?? ''));
+  if (location.hash === WITHOUT_MANIFEST) {
+    history.replaceState(history.state, '', location.pathname);
+    store.problem.value = {
+      message: 'Your browser didn’t keep your manifest. Paste it under “Your own YAML”.',
+    };
+  } else if (!followLink()) store.open(keptForRehearsal() || (rehearsalExamples[0]?.manifest ?? ''));
   place.replaceChildren();
   render(
     <RehearsalPage store={store} root={new URL(place.dataset['rootUrl'] ?? '', document.baseURI).href} />,

@@ -3,7 +3,8 @@ import './summary.css';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { SummaryLine } from '../../../explain/story/summary.ts';
-import { keepForRehearsal } from '../../state/saved-work/rehearsed-manifest.ts';
+import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
+import { keepForRehearsal, WITHOUT_MANIFEST } from '../../state/saved-work/rehearsed-manifest.ts';
 import { bring } from '../../state/terminal/brought-manifest.ts';
 import { exampleOf } from './examples.ts';
 import { openManifest } from './first-screen.tsx';
@@ -26,7 +27,9 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
       const link = target instanceof Element && target.closest('a');
       if (link instanceof HTMLAnchorElement && /\/playground\/(?:index\.html)?$/.test(link.pathname))
         bring(link, { text, ...summary.cluster });
-      if (link instanceof HTMLAnchorElement && REHEARSAL_PAGE.test(link.pathname)) keepForRehearsal(text);
+      if (!(link instanceof HTMLAnchorElement && REHEARSAL_PAGE.test(link.pathname))) return;
+      if (hasStoragePerPage()) link.hash ||= WITHOUT_MANIFEST;
+      else keepForRehearsal(text);
     };
     addEventListener('click', takeAlong);
     return () => removeEventListener('click', takeAlong);

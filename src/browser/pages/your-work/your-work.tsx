@@ -3,6 +3,7 @@ import { render, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { countOfKind } from '../../../explain/progress-keys.ts';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
+import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { writeLooseFile } from '../../state/saved-work/loose-files.ts';
 import { deleteAttempts } from '../../state/saved-work/mystery-attempts.ts';
@@ -38,7 +39,9 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
       const isEmpty = saved.revisions.length + saved.solved.length === 0;
       setContents(saved);
       setStatus(
-        (newer) => newer || (work.trouble ?? (isEmpty ? 'You haven’t changed any programs yet.' : '')),
+        (newer) =>
+          newer ||
+          (work.trouble ?? (isEmpty && !hasStoragePerPage() ? 'You haven’t changed any programs yet.' : '')),
       );
     });
   }, []);
@@ -53,6 +56,13 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
 
   return (
     <>
+      {hasStoragePerPage() && (
+        <p>
+          <b>This page can’t list, save or delete your work.</b> When the book is opened from a file, Firefox
+          keeps each page’s work apart. Your programs are still on their pages. To take one along, press
+          Tools, and then Download.
+        </p>
+      )}
       <ButtonsWithDeleteAll
         warning="This deletes all your programs and your progress in this browser. You can’t undo it, but you can open a saved file."
         onDelete={() => act(deleteAll)}
