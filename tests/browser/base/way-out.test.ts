@@ -2,15 +2,15 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import fc from 'fast-check';
-import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { deleteAnswers } from '../../../src/browser/base/dom/earlier-answers.ts';
-import { ask } from '../../../src/browser/base/dom/way-out-dialog.tsx';
+import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import * as wayOutDialog from '../../../src/browser/base/dom/way-out-dialog.tsx';
 import { OwnMystery } from '../../../src/browser/pages/mysteries/own-mystery.ts';
 import { rehearsalExamples } from '../../../src/browser/pages/rehearsal/examples.ts';
 import { rehearsalIn, sendRehearsal } from '../../../src/browser/pages/rehearsal/link.ts';
 import { examples } from '../../../src/browser/pages/story/examples.ts';
 import { linkIn, sendStory } from '../../../src/browser/pages/story/link.ts';
 import { embedCode } from '../../../src/browser/pictures/close-ups/share/share-step.ts';
+import { deleteLooseFiles } from '../../../src/browser/state/saved-work/loose-files.ts';
 import { sendLink } from '../../../src/browser/widgets/cell/card-link.ts';
 import { sendCard } from '../../../src/browser/widgets/cell/send-card.ts';
 import { type CellSource, suggestedText } from '../../../src/browser/widgets/cell/source.ts';
@@ -24,17 +24,27 @@ import type { AskedFile, Way } from '../../../src/explain/sharing/question.ts';
 import { fileIn, splitFiles, withFile } from '../../../src/runtime/card-text.ts';
 import { cases } from '../../soak.ts';
 
-vi.mock('../../../src/browser/base/dom/way-out-dialog.tsx', () => ({ ask: vi.fn() }));
+const stored = new Map<string, string>();
+vi.stubGlobal('localStorage', {
+  getItem: (key: string) => stored.get(key) ?? null,
+  setItem: (key: string, value: string) => stored.set(key, value),
+  removeItem: (key: string) => stored.delete(key),
+});
 
-const dialog = vi.mocked(ask);
+// Test files share their modules, so `vi.mock` would miss any that an earlier file has loaded.
+const dialog = vi.spyOn(wayOutDialog, 'ask');
 const asked = (): readonly AskedFile[] | undefined => dialog.mock.lastCall?.[1];
 
 /** Unless a test says otherwise, the reader cancels. */
 function forget(): void {
   dialog.mockReset().mockResolvedValue(undefined);
-  deleteAnswers();
+  stored.clear();
 }
 beforeEach(forget);
+afterAll(() => {
+  dialog.mockRestore();
+  vi.unstubAllGlobals();
+});
 
 const cards: CellSource[] = globSync('{steps,workbench}/*.ts', { cwd: 'content/cells' })
   .map((path) => path.replaceAll('\\', '/'))
@@ -216,6 +226,9 @@ describe('a card with objects.yaml', () => {
     await send('handout', source, text);
     await linkTo(source, `${text}3`);
     expect(dialog).toHaveBeenCalledTimes(4);
+    deleteLooseFiles();
+    await linkTo(source, text);
+    expect(dialog).toHaveBeenCalledTimes(5);
   });
 
   test('a file that’s left out stays out until the reader chooses again, and the link says so', async () => {

@@ -7,32 +7,23 @@ export type FileChoice = 'include' | 'leave out';
 const KEY = 'one-pod.sharing';
 const KEPT_MAX = 100;
 
-/** For a browser that saves nothing. */
-let inPage: (readonly [string, FileChoice])[] = [];
-
 const hashOf = (subject: string): string => `${subject.length}.${shortHash(subject)}`;
 
 function answers(): Map<string, FileChoice> {
   try {
-    return new Map([...inPage, ...JSON.parse(browserStorage()?.getItem(KEY) ?? '[]')]);
+    return new Map(JSON.parse(localStorage.getItem(KEY) ?? '[]'));
   } catch {
-    return new Map(inPage);
+    return new Map();
   }
 }
 
 export const earlierAnswer = (subject: string): FileChoice | undefined => answers().get(hashOf(subject));
 
 export function keepAnswer(subject: string, answer: FileChoice): void {
-  inPage = [...answers().set(hashOf(subject), answer)].slice(-KEPT_MAX);
   try {
-    localStorage.setItem(KEY, JSON.stringify(inPage));
+    localStorage.setItem(KEY, JSON.stringify([...answers().set(hashOf(subject), answer)].slice(-KEPT_MAX)));
   } catch {
-    // An older answer must not outlast this one.
+    // An older answer must not outlast this one, so the reader is asked again.
     browserStorage()?.removeItem(KEY);
   }
-}
-
-export function deleteAnswers(): void {
-  inPage = [];
-  browserStorage()?.removeItem(KEY);
 }

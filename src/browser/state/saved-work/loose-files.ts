@@ -4,7 +4,6 @@
  */
 
 import { browserStorage } from '../../base/dom/browser-storage.ts';
-import { deleteAnswers } from '../../base/dom/earlier-answers.ts';
 import { deleteKeptFiles, keptFiles, PageFiles } from '../terminal/page-files.ts';
 import { keepProgram, keptPrograms } from './lab-programs.ts';
 import { deleteDraft, readDraft, saveDraft } from './mystery-draft.ts';
@@ -74,5 +73,6 @@ export function deleteLooseFiles(): void {
   for (const file of Object.keys(keptPrograms())) keepProgram(file, undefined);
   deleteKeptFiles(browserStorage());
   deleteDraft();
-  deleteAnswers();
+  // Importing this key from earlier-answers.ts would add that module to every page with a card.
+  browserStorage()?.removeItem('one-pod.sharing');
 }

@@ -9,7 +9,6 @@ import { pageLesson } from '../../state/class/lesson.ts';
 import type { Membership } from '../../state/class/membership.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
-import { leftOutWords } from '../permalink/link.ts';
 import { openHandout } from './handouts.tsx';
 import type { Practice } from './practice.ts';
 import { filesToSend } from './sent-files.ts';
@@ -76,7 +75,8 @@ export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
       return 'Someone else wrote this program. Read it, and press Run first.';
     return sendCard({ way: 'handout', source: cell.source, text, asksAgain }, async (cleared, leftOut) => {
       onSending(leftOut);
-      const except = leftOut.length > 0 ? ` ${leftOutWords(leftOut, 'your')}` : '';
+      const except =
+        leftOut.length > 0 ? ` They get the book’s ${leftOut.join(' and ')} instead of yours.` : '';
       return (
         whyTooLong('handouts', cleared) ??
         outcomeOf(
