@@ -6,12 +6,12 @@ import { type ComponentChildren, type FunctionComponent, isValidElement, toChild
 import type { Run } from '../../../explain/questions/run.ts';
 import { failureSentence } from '../../state/change/failure-sentence.ts';
 import { shortenerOf } from '../../state/change/generated-names.ts';
-import { type Answer, clipped, type Part } from '../../state/change/sentence.ts';
+import { clipped, type Part, type SentencePair } from '../../state/change/sentence.ts';
 import type { CloseUp } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';
 
 /** Undefined if the picture has nothing new to say, which leaves the answer to the general comparison. */
-export function answerOf(closeUp: CloseUp, book: Scene, scene: Scene, run: Run): Answer | undefined {
+export function answerOf(closeUp: CloseUp, book: Scene, scene: Scene, run: Run): SentencePair | undefined {
   const shorten = shortenerOf(run.events);
   const { facts, failure, stopped } = scene;
   const [caption, books] = [lastCaptionOf(closeUp, scene), lastCaptionOf(closeUp, book)];

@@ -12,7 +12,7 @@ import { type FieldChange, fieldChanges, fieldWords, weightOf } from './object-c
 import { outputWords } from './output-changes.ts';
 import { printed } from './printed.ts';
 import { factsOf, type PodFacts, type RunFacts } from './run-facts.ts';
-import type { Answer, Part } from './sentence.ts';
+import type { Part, SentencePair } from './sentence.ts';
 
 export interface Ran {
   readonly events: readonly TraceEvent[];
@@ -39,7 +39,7 @@ interface Compared {
 type Difference = (compared: Compared) => ChangeSummary | undefined;
 
 /** The sentence for the reader's run, and the one for the book's. */
-export const compareRuns = (book: Ran, own: Ran): Answer => ({
+export const compareRuns = (book: Ran, own: Ran): SentencePair => ({
   sentence: summarizeChange(book, own).parts,
   without: summarizeChange(own, book, 'Without').parts,
 });

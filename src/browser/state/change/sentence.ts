@@ -3,10 +3,10 @@
 /** A part of the sentence. The marked one is what's new. */
 export type Part = string | { readonly mark: string };
 
-/** What a step's picture says about the reader's edit. */
-export interface Answer {
+/** What's said about the reader's edit. */
+export interface SentencePair {
   readonly sentence: readonly Part[];
-  /** The same for the book's run, if the picture ends differently there. */
+  /** What's said if they press "Without it". */
   readonly without?: readonly Part[];
 }
 

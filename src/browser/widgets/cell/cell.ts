@@ -11,7 +11,7 @@ import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Output, Program } from '../../../runtime/protocol.ts';
 import type { Places } from '../../pictures/close-ups/settings.ts';
-import type { Answer, Part } from '../../state/change/sentence.ts';
+import type { Part, SentencePair } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Trigger } from '../../state/run/run.ts';
 import type { Reason } from '../../state/saved-work/revision.ts';
@@ -43,7 +43,7 @@ export interface Result {
   /** The bold sentence, if the book's authors wrote it: a suggested change's, or an exercise's. */
   readonly sentence?: readonly Part[] | undefined;
   /** The comparison with the book's run. It's the bold sentence if neither they nor the picture have one. */
-  readonly comparison?: Answer | undefined;
+  readonly comparison?: SentencePair | undefined;
   /** What Kubernetes did after an error, or a hint. Code is in backquotes. */
   readonly advice?: string | undefined;
   /** Mistakes in the YAML files that didn't stop the program. */
@@ -110,7 +110,7 @@ export class Cell {
   /** For a step's program: the picture's last caption, once it has got there. */
   readonly ending = signal<ComponentChildren>(undefined);
   /** For a step's program: what the picture says about the run with this ID, if anything. */
-  readonly answer = signal<(Partial<Answer> & { readonly run: number }) | undefined>(undefined);
+  readonly answer = signal<(Partial<SentencePair> & { readonly run: number }) | undefined>(undefined);
   readonly typeProblem = signal<Problem | undefined>(undefined);
   readonly checks = signal<readonly CheckResult[]>([]);
   readonly isSolved = signal(false);

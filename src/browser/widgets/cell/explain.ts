@@ -8,7 +8,7 @@ import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml } from '../../../runtime/card-text.ts';
 import { printed } from '../../state/change/printed.ts';
-import type { Answer, Part } from '../../state/change/sentence.ts';
+import type { Part, SentencePair } from '../../state/change/sentence.ts';
 import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { keepPassedText } from '../../state/saved-work/passed-texts.ts';
@@ -168,7 +168,7 @@ async function allEvents({ store }: Cell, { events, kept }: PageRun): Promise<re
 /** Runs the book's program too, and says what the reader's change did. */
 export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
   if (!isComparable(run, cell) || cell.store.run.peek()?.id !== run.id) return;
-  const show = (comparison: Answer): void => revise(cell, run.id, () => ({ comparison }));
+  const show = (comparison: SentencePair): void => revise(cell, run.id, () => ({ comparison }));
   try {
     const [without, { compareRuns }] = await Promise.all([cell.store.compare(), warmComparison()]);
     show(without ? compareRuns(without, run) : { sentence: [] });
