@@ -149,6 +149,12 @@ const deployment = workload('Deployment', '');
 test.for<[string, string[], string[]]>([
   ['kinds', [service('app: web', 'port: 0'), good], ['rejected', 'created']],
   ['kinds, the other way around', [badPod(), service('app: web', 'port: 80')], ['rejected', 'created']],
+  ['kinds, one of them unknown', [good.replace('Pod', 'Pot'), good], ['unknown', 'created']],
+  [
+    'kinds, one of them never sent',
+    [good, '{kind: Service, metadata: {name: web}}'],
+    ['created', 'rejected'],
+  ],
   ['namespaces', [good, badPod('namespace: kube-public')], ['created', 'rejected']],
   ['namespaces, the other way around', [badPod('namespace: kube-public'), good], ['rejected', 'created']],
   ['versions', [deployment.replace('apps/v1', 'apps/v1beta2'), deployment], ['unknown', 'created']],
