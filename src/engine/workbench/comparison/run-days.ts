@@ -75,8 +75,8 @@ export async function runDays(
     ];
     return untested.length > 0 ? { missing: [...new Set(untested.map(shortFieldOf))], untested } : {};
   };
-  // A page reports a large cluster's days as they come. For a small one, the first day shouldn't have to wait.
-  const missing = workload.pods.length > PODS_ENOUGH ? await findMissing() : undefined;
+  // A page reports a real cluster's days as they come. For a small one, the first day shouldn't have to wait.
+  const missing = isPasted || workload.pods.length > PODS_ENOUGH ? await findMissing() : undefined;
   const start = deepFreeze({
     nodes,
     pods: podsOf({ ...workload, pods: read.pods }),
