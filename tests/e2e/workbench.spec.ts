@@ -21,6 +21,20 @@ test('each workbench has its code, its result and its goal on one screen', async
   }
 });
 
+test('at 1024 px, Result is whole, and offers a figure of the reader’s own', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const { closeUp, headline } = await openWorkbench(page, 'score');
+  const result = page.getByRole('region', { name: 'Result' });
+  await chooseStarter(page, 'Pack tightly');
+  await expect(headline).toContainText(/frees/i);
+  await result.getByRole('button', { name: 'Add your own figure' }).click();
+  await expect(closeUp.getByRole('button', { name: 'Open busy nodes' })).toBeVisible();
+  await expect(closeUp).not.toHaveAttribute('aria-busy');
+  await expect(page.locator('[data-old]')).toHaveCount(0);
+  const hidden = () => result.locator('.output').evaluate((each) => each.scrollHeight - each.clientHeight);
+  await expect.poll(hidden).toBeLessThanOrEqual(1);
+});
+
 test('a wrong field leads to milliCpu, and moves nothing', async ({ page }) => {
   const { card, headline, problems } = await openWorkbench(page, 'score');
   await card.locator('.line', { hasText: 'return 0;' }).click();

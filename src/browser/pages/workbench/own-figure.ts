@@ -4,9 +4,9 @@ import { fileIn, withFile } from '../../../runtime/card-text.ts';
 const NO_FIGURES = /^const figures = \{\s*\};/m;
 
 const EXAMPLE = `const figures = {
-  // Count what your rule is about, at the end of a day.
+  // Count what your rule is about.
   'busy nodes': (nodes: NodeInfo[]) =>
-    nodes.filter((node) => node.pods.length > 3).length,
+    nodes.filter((n) => n.pods.length > 3).length,
 };`;
 
 /** The program with an example, and the line to edit. Undefined unless it has an empty `figures`. */

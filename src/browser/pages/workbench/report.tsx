@@ -47,7 +47,7 @@ export function Report(props: Props): VNode {
         {lines.map((line) => (
           <p key={line}>{withCode(line)}</p>
         ))}
-        {isMeasured && onAddFigure && (
+        {isMeasured && lines.length < 2 && onAddFigure && (
           <p class="offer">
             Is your rule about something else?{' '}
             <button type="button" onClick={onAddFigure}>

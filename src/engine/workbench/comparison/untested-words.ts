@@ -32,7 +32,7 @@ export function adviceFor(fields: readonly UntestedField[]): string[] {
       ({ path }) => `\`${path}\``,
     );
     const place = kind === 'Node' ? 'the Nodes' : 'the Pods, or to their owner’s `spec.template`,';
-    return paths ? `Add ${paths} to ${place} in the cluster file, as \`kubectl get -o yaml\` prints it.` : [];
+    return paths ? `Add ${paths} to ${place} in the cluster file. Copy it from \`kubectl get -o yaml\`.` : [];
   });
   const has = (wanted: UntestedField['cause']): boolean => fields.some(({ cause }) => cause === wanted);
   return [

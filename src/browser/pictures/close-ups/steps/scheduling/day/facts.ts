@@ -96,6 +96,10 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     return loads;
   };
   const result = resultOf(comparison);
+  // Result has little room, so other changes come before a Pod that lacks a node either way.
+  const isUnfitNews =
+    result.outcome !== 'changed' ||
+    result.rows.some(({ figure, verdict }) => figure === 'pending' && verdict === 'worse');
   const blocksOf = (side: Side): Block[] => {
     const blocks = arrived.flatMap((index): Block | [] => {
       const [pod, place] = [pods[index], day[side].places[index] ?? 'pending'];
@@ -124,7 +128,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     series: result.rows,
     ruleName: ruleNameOf(comparison),
     sentence: findingOf(comparison, result),
-    remarks: remarksOf(comparison, result),
+    remarks: remarksOf(comparison, { ...result, unfit: isUnfitNews ? result.unfit : undefined }),
     outcome: result.outcome,
     unusedProfiles: comparison.unusedProfiles ?? [],
     hasMovedPods: result.hasMovedPods,
