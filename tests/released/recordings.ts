@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
-import { loadCloseUpOf } from '../../src/browser/pictures/close-ups/load-close-up.ts';
 import type { Settings } from '../../src/browser/pictures/close-ups/settings.ts';
 import type { EmbedVersion } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 
@@ -79,4 +78,4 @@ export const withoutSummary = (printed: string): string =>
   /^mean \(range\).*(?:\n.* {2}.*)+/m.exec(printed)?.[0] ?? printed;
 
 export const closeUpOf = async (program: string): Promise<CloseUp> =>
-  (await loadCloseUpOf(program)) as CloseUp;
+  (await import(/* @vite-ignore */ `../../src/browser/pictures/close-ups/${program}x`)).closeUp;
