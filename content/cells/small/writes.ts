@@ -17,7 +17,8 @@ export class Writes {
     const { metadata } = sent;
     if (metadata && 'generateName' in metadata)
       while (!metadata.name) {
-        const name = `${metadata.generateName}${++this.#generated}`;
+        const number = ++this.#generated;
+        const name = `${metadata.generateName}${number}`;
         const key = `${resource.name}/${name}`;
         if (!this.#registry.store.get(key))
           metadata.name = name;

@@ -1,4 +1,4 @@
-import { play, type Seen } from '../driver/scenario.ts';
+import { play, type Seen } from '../driver/play.ts';
 import { hasLabels, type KubeObject } from '../objects.ts';
 
 function replicaSet(name: string, replicas: number): object {

@@ -1,4 +1,4 @@
-import { play, type Seen } from '../driver/scenario.ts';
+import { play, type Seen } from '../driver/play.ts';
 
 const node = (name: string, pods: number, labels = {}) => ({
   apiVersion: 'v1',

@@ -1,4 +1,4 @@
-import { play, type Seen } from '../driver/scenario.ts';
+import { play, type Seen } from '../driver/play.ts';
 import { Store } from '../store.ts';
 
 // The versions go from 8 to 10, which as text sorts before 8.

@@ -2,11 +2,15 @@
 import { host } from '#engine';
 import type { KubeObject } from '../objects.ts';
 import type { Store } from '../store.ts';
-import { type Refusal, Runaway, type Write } from './network.ts';
+import {
+  type Refusal,
+  Runaway,
+  type Write,
+} from './network.ts';
 import type { Check } from './store-log.ts';
 import { Terminal } from './terminal.ts';
 
-/** What happened during one stage, and what's there after it. */
+/** What happened in one stage, and the Pods after it. */
 export interface Seen {
   writes: Write[];
   refusals: Refusal[];
@@ -52,7 +56,8 @@ export async function play(scenario: Scenario): Promise<void> {
   let folded = 0;
   let start: number | undefined;
   try {
-    for (const line of scenario.setup ?? []) await terminal.type(line);
+    for (const line of scenario.setup ?? [])
+      await terminal.type(line);
     for (const stage of stages) {
       if (problem) {
         const words = `Not tried yet: it ${stage.goal}.`;
@@ -93,7 +98,9 @@ async function playStage(
       'again, so it may only write if something is still wrong.'
     );
   }
-  const entries = terminal.typed.slice(from).flatMap((typed) => typed.entries);
+  const entries = terminal.typed
+    .slice(from)
+    .flatMap((typed) => typed.entries);
   return judge({
     writes: entries.filter((entry) => 'revision' in entry),
     refusals: entries.filter((entry) => 'reason' in entry),
