@@ -23,6 +23,16 @@ const keyOf = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.na
 const policyKeyOf = ({ kind, metadata, spec }: Rule): string =>
   `${kind.replace('Binding', '')} ${spec.policyName ?? metadata.name}`;
 
+/** What a reader can download. If one of their files couldn't be used, that's nothing. */
+export function rulesThatRan(run: Run): { policy?: PolicyFile | undefined; hasWebhook?: boolean } {
+  if (ofKind(run.events, 'trial.failed').length > 0) return {};
+  // A hook that waits for another request was in place all the same.
+  const hasWebhook = ofKind(run.events, 'hook.called', 'trial.started').some(
+    ({ kind, data }) => kind === 'hook.called' || data.rules.some(({ isHook }) => isHook),
+  );
+  return { policy: policyFileOf(run), hasWebhook };
+}
+
 /** Undefined if the run created no policy. */
 export function policyFileOf(run: Run): PolicyFile | undefined {
   const stored = writeRequestsOf(run)

@@ -1,7 +1,7 @@
 /** Hands the reader what they wrote on a workbench, as files for a real cluster. */
 
 import { clusterUseWarning } from '../../../explain/admission/advice.ts';
-import { policyFileOf } from '../../../explain/admission/policy-file.ts';
+import { rulesThatRan } from '../../../explain/admission/policy-file.ts';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import { type Files, fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
@@ -63,24 +63,24 @@ async function downloadRule(
     : `Your plugin made no difference, so you got your configuration instead. It needs no extender: start kube-scheduler with --config ${CONFIGURATION_FILE}.`;
 }
 
-/** An admission rule is a webhook, a policy, or both. The policy is read from a run, which adds its binding. */
+/** An admission rule is a webhook, a policy, or both. A run says which, and adds a policy's binding. */
 async function downloadAdmission(cell: Cell, program: string, fileName: string): Promise<string> {
   const run = await freshRun(cell);
-  const policy = run?.status === 'done' ? policyFileOf(run) : undefined;
-  const hasWebhook = fileName === WEBHOOK_FILE || /\breview\b/.test(program.replace(/^\s*\/\/.*/gm, ''));
-  if (fileName === POLICY_FILE) {
-    if (longerMsOf(run)) return 'Your program took too long. Give it more time, and try again.';
-    if (run?.status !== 'done' || !(policy || hasWebhook))
-      return 'Your program has an error, or creates no policy. Fix that first.';
-  }
+  if (longerMsOf(run)) return 'Your program took too long. Give it more time, and try again.';
+  const { policy, hasWebhook } = run ? rulesThatRan(run) : {};
+  if (!policy && !hasWebhook) return 'Your program has an error, or has no rule. Fix that first.';
   const files = {
     ...(policy && { [POLICY_FILE]: policy.text }),
     ...(hasWebhook && { [WEBHOOK_FILE]: program }),
   };
   save(files);
   const other = Object.keys(files).find((name) => name !== fileName);
+  const got =
+    fileName in files
+      ? `You also got your ${other}.`
+      : `Only a ${policy ? 'policy' : 'webhook'} ran, so you got your ${other} instead.`;
   const warnings = [policy?.warning, clusterUseWarning(run?.events ?? [])?.replaceAll('`', '')];
-  return [other && `You also got your ${other}.`, ...warnings].filter(Boolean).join(' ');
+  return [other && got, ...warnings].filter(Boolean).join(' ');
 }
 
 async function freshRun(cell: Cell): Promise<PageRun | undefined> {

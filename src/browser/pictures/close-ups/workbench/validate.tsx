@@ -1,13 +1,37 @@
 /** The Validate workbench: step 9's table of requests, with its own controls and goal. */
 import { Choice, Switch } from '../kit/controls.tsx';
+import { codeOf } from '../places/code.ts';
+import { formatLiteral } from '../places/constants.ts';
+import { literal } from '../places/literal.ts';
+import type { Place } from '../places/place.ts';
 import { sendLine } from '../steps/admission/send-line.ts';
 import { ruleSettings } from '../steps/validating-admission/settings.ts';
 import { closeUp as lesson, levels } from '../steps/validating-admission.tsx';
 
+/** A cluster that came along from the lesson has no level yet. */
+const newLevel: Place = {
+  find(text) {
+    const code = codeOf(text);
+    const options = code.only(code.matches('admission: {').filter(({ isCode }) => isCode));
+    return (
+      options && {
+        value: 'privileged',
+        write: (value) => code.replace(options.range, `admission: { podSecurity: ${formatLiteral(value)},`),
+      }
+    );
+  },
+};
+
+/** Saved work labels the namespace `default` instead, as the lesson does. */
+const level: Place = {
+  find: (text) =>
+    literal('podSecurity: ').find(text) ?? ruleSettings['level']?.find(text) ?? newLevel.find(text),
+};
+
 export const closeUp: typeof lesson = {
   ...lesson,
   program: 'workbench/validate.ts',
-  settings: { ...sendLine, ...ruleSettings },
+  settings: { ...sendLine, ...ruleSettings, level },
   Controls: () => (
     <>
       <Switch setting="readsInit" label="second rule" />

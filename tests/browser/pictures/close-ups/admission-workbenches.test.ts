@@ -1,0 +1,33 @@
+/** The controls of Mutate and Validate, and what a reader can download after a run. */
+import { expect, test } from 'vitest';
+import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
+import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
+import { rulesThatRan } from '../../../../src/explain/admission/policy-file.ts';
+import { withFile } from '../../../../src/runtime/card-text.ts';
+import { fileOf, labeling, pod } from '../../../engine/workbench/trial/trial.ts';
+import { draw, programOf, runText } from './play.ts';
+
+const objects = fileOf(pod('root', {}, { namespace: 'team-a' }));
+
+test.each([
+  ['the book’s program', (text: string) => text],
+  ['a program without a level', (text: string) => text.replace("podSecurity: 'privileged',", '')],
+])('the PodSecurity switch covers a reader’s namespace in %s', async (_, edit) => {
+  const text = edit(withFile(programOf(validate), 'objects.yaml', objects));
+  const program = withSettings(text, { level: 'restricted' }, validate.settings);
+  expect(draw(validate, await runText(program), { program }).text).toContain(
+    'Pod team-a/root denied by PodSecurity, unless the namespace sets its own level: violates',
+  );
+});
+
+test.for<[string, boolean, string[]]>([
+  ['# Nothing yet.', true, ['webhook']],
+  [fileOf(labeling()), true, ['policy', 'webhook']],
+  [fileOf(labeling()), false, ['policy']],
+  [fileOf(labeling('1 +')), true, []],
+])('a download has only what ran (%#)', async ([yaml, hasWebhook, wanted]) => {
+  const text = withFile(withFile(programOf(mutate), 'objects.yaml', objects), 'policy.yaml', yaml);
+  const ran = rulesThatRan(await runText(withSettings(text, { hasWebhook }, mutate.settings)));
+  expect([ran.policy && 'policy', ran.hasWebhook && 'webhook'].filter(Boolean)).toEqual(wanted);
+});
