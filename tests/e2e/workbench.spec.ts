@@ -10,6 +10,10 @@ test.use({ reducedMotion: 'reduce', viewport: { width: 1366, height: 768 } });
 test('each workbench has its code, its result and its goal on one screen', async ({ page }) => {
   for (const { name } of workbenches) {
     const { card, closeUp, headline } = await openWorkbench(page, name);
+    await expect(closeUp.getByRole('link', { name: 'Reference' })).toHaveAttribute(
+      'href',
+      /reference\/#\w+$/,
+    );
     for (const width of [1366, 1024]) {
       await page.setViewportSize({ width, height: 768 });
       const parts = [headline, ...(await page.locator('.report h2, .run, .close-up-goal').all())];

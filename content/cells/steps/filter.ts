@@ -15,7 +15,7 @@ function filter(pod: ReadonlyPod, node: NodeInfo) {
   return undefined;
 }
 
-// Add any other functions here, such as preFilter.
+// Add other functions to this object, such as preFilter.
 const plugin: AnyPlugin = { name: 'Yours', filter };
 
 // Each scheduler calls create when it starts.

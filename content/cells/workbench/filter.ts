@@ -17,7 +17,7 @@ function filter(pod: ReadonlyPod, node: NodeInfo) {
   return undefined;
 }
 
-// Add any other functions here, such as preFilter.
+// Add other functions to this object, such as preFilter.
 const plugin: AnyPlugin = { name: 'Yours', filter };
 
 // What else a busy day counts: { name: (nodes) => number }

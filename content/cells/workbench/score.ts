@@ -17,7 +17,7 @@ function score(pod: ReadonlyPod, node: NodeInfo) {
   return 0;
 }
 
-// Add any other functions here, such as normalizeScore.
+// Add other functions to this object, such as normalizeScore.
 const plugin: AnyPlugin = { name: 'Yours', score };
 const yours = { name: plugin.name, weight: 3 };
 

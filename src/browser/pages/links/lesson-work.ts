@@ -99,7 +99,12 @@ function programWith(
     );
   }
   const imports = books.filter(({ isImport }) => isImport);
-  return textOf(withImports([...imports, ...statements, ...tail], own));
+  const program = textOf(withImports([...imports, ...statements, ...tail], own));
+  // The lesson sets PodSecurity's level with a label, and the workbench with this option.
+  const option = /\bpodSecurity: '\w+'/.exec(book)?.[0];
+  return option && !program.includes('podSecurity')
+    ? program.replace(/\badmission: \{/, `$& ${option},`)
+    : program;
 }
 
 /** Without the program's comments, and without spaces. */

@@ -21,7 +21,9 @@ export function consoleOf(outputs: readonly Output[]): Console {
   return {
     printed,
     lines: [...logs, ...displayed].flatMap((output) =>
-      'text' in output && !omittedIn(output) ? output.text.trimEnd().split('\n') : [],
+      'text' in output && !omittedIn(output) && (output.text || output.kind === 'log')
+        ? output.text.trimEnd().split('\n')
+        : [],
     ),
     omitted: printed.reduce((sum, output) => sum + omittedIn(output), 0),
   };

@@ -15,6 +15,8 @@ import { busyDayIn, headlineOf, inputFileOf, inputWords } from './words.ts';
 
 interface Props extends FrameProps {
   readonly workbench: Workbench;
+  /** The address of the reference's entry for the reader's function. */
+  readonly reference: string | undefined;
   /** Takes the finding's place, once the reader has stopped typing. */
   readonly trouble?: Trouble | undefined;
   /** The finding of the last whole run, while the next one's days fill in. */
@@ -50,7 +52,8 @@ export function Findings(props: Props): VNode {
         {inputWords(workbench, scene, program, original)}{' '}
         <button type="button" onClick={() => props.onEdit?.(inputFileOf(workbench))}>
           Paste your {workbench.title === 'Scheduler plugin' ? 'cluster' : 'manifests'}
-        </button>
+        </button>{' '}
+        <a href={props.reference}>Reference</a>
       </p>
       <div class="close-up-picture" data-waiting={isWaiting || props.waitsForRun || undefined}>
         <WithSettings closeUp={closeUp} program={program} set={actions?.set}>

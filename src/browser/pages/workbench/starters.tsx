@@ -1,6 +1,7 @@
 /** The menu of starters. It names the one that the program has. */
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { isYaml } from '../../../runtime/card-text.ts';
 import { closeWhenLeft } from '../../base/dom/close-when-left.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Starter } from '../../widgets/cell/source.ts';
@@ -22,11 +23,13 @@ export function Starters({ cell }: { readonly cell: Cell }): VNode {
       ),
       cell.keep(),
     ]);
-    if (module)
-      await cell.change(
-        module.withStarter(cell.text.peek(), original, starter, closeUp?.settings, starters),
-        'solution',
-      );
+    if (!module) return;
+    const name = starter.declarations[0]?.name ?? '';
+    cell.pickedTab.value = isYaml(name) ? name : undefined;
+    await cell.write(
+      module.withStarter(cell.text.peek(), original, starter, closeUp?.settings, starters),
+      'solution',
+    );
   };
   const used = starters.find(isUsed);
   return (

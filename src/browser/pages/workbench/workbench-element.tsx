@@ -25,7 +25,7 @@ export class WorkbenchElement extends CellElement {
         <CardText cell={this.cell} colors={colors}>
           <Starters cell={this.cell} />
         </CardText>
-        <CardButtons cell={this.cell} reference={this.dataset['referenceUrl']}>
+        <CardButtons cell={this.cell}>
           <a class="reference" href="#terminal">
             kubectl
           </a>

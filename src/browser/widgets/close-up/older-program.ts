@@ -1,17 +1,19 @@
 /** Older saved work and links have their settings in constants, where today's controls don't look. The card offers a way over. */
 import { computed } from '@preact/signals';
+import { isWorkbench } from '../../../explain/workbenches.ts';
 import { settingsIn } from '../../pictures/close-ups/settings.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { Notice } from '../cell/notices.tsx';
 
 export function offerNewerProgram(cell: Cell): void {
-  const { original } = cell.source;
+  const { key, original } = cell.source;
   const hasMore = (one: object, other: object): boolean => Object.keys(one).some((name) => !(name in other));
   const isOlder = computed(() => {
     const [text, places] = [cell.text.value, cell.places.value];
     const constants = settingsIn(text);
-    const lacksPlaces = hasMore(places ?? {}, settingsIn(text, places));
-    return 'busyDay' in constants || (hasMore(constants, settingsIn(original)) && lacksPlaces);
+    // A workbench's older programs all have this constant, and a starter or a reader may add any other.
+    if (isWorkbench(key)) return 'busyDay' in constants;
+    return hasMore(constants, settingsIn(original)) && hasMore(places ?? {}, settingsIn(text, places));
   });
   const offer: Notice = {
     tone: 'plain',

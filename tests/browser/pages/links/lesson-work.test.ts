@@ -80,13 +80,14 @@ test('a policy comes without the risky Pod', async () => {
 });
 
 test('a validating webhook comes along', async () => {
-  const { book, bring } = await open('validate');
+  const { book, original, set, bring } = await open('validate');
   const hook = `{ name: 'a.example.com', rules: [{ operations: ['*'], resources: ['services'] }], review }`;
   const lesson = book.replace(
     'const cluster = new Cluster()',
     `const review = () => ({ allowed: false });\nconst cluster = new Cluster({ admission: { validating: [${hook}] } })`,
   );
   expect((await runText(bring(lesson))).shown.join()).toContain('a.example.com');
+  expect(bring(lesson, set({ level: 'baseline' }, original))).toContain("podSecurity: 'baseline'");
 });
 
 test('a program with a missing brace stays behind', async () => {
