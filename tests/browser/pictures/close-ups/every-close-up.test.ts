@@ -78,8 +78,9 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
       expect(
         settingsIn(withSettings(programOf(closeUp), set, closeUp.settings), closeUp.settings),
       ).toMatchObject(set);
-      const { facts } = await play(closeUp, set);
+      const { facts, html } = await play(closeUp, set);
       expect(facts, button).toBeDefined();
+      expect(html).toContain('close-up-stage');
       expect(facts, button).not.toEqual((await play(closeUp)).facts);
       expect(
         closeUp.goals.filter((goal) => goal.isMet(facts)),
@@ -94,6 +95,7 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
     expect(run.error, 'a program that fails earns no tick').toBeUndefined();
     const changed = draw(closeUp, run);
     expect(changed.facts).toBeDefined();
+    expect(changed.html).toContain('close-up-stage');
     expect(changed.facts).not.toEqual((await play(closeUp)).facts);
   });
 
@@ -117,8 +119,9 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
     );
     for (const { file, subject } of [...placed, ...retiredPrograms(step)]) {
       if (subject === undefined) continue;
-      const { facts } = draw({ ...closeUp, subject }, await runCell(file));
+      const { facts, html } = draw({ ...closeUp, subject }, await runCell(file));
       expect(facts, `${subject} in ${file}`).toBeDefined();
+      expect(html).toContain('close-up-stage');
     }
   });
 

@@ -22,9 +22,12 @@ interface KeptRun {
 
 /** The runs that this worker has made, by seed and program. Many tests draw the same run. */
 const runs = new Map<string, KeptRun>();
+/** The same for each close-up's scenes, which are much smaller. */
+const scenes = new WeakMap<object, Map<string, string>>();
+const keyOf = (program: string): string => `${host.seed} ${program}`;
 
 export async function runText(text: string): Promise<Run & { readonly error: Error | undefined }> {
-  const key = `${host.seed} ${text}`;
+  const key = keyOf(text);
   const run = runs.get(key) ?? (await runOnce(text));
   runs.set(key, run);
   return { ...(JSON.parse(run.json) as Run), error: run.error };
@@ -67,6 +70,12 @@ const unseen = /(?<=<\/svg>)<svg viewBox="0 0 360 .*?<\/svg>|<small>.*?<\/small>
 const seenText = (html: string): string =>
   textOf(html.replace(unseen, '').replace(/<\/(?:div|p|span|button|text)>/g, ' ')).replace(/\s+/g, ' ');
 
+/** The build sends the scene to the page as JSON. */
+const sceneJsonOf = (closeUp: CloseUp, run: Run, program: string, subject?: string): string =>
+  JSON.stringify(
+    sceneOf(closeUp, run, subject, undefined, hasEditedCode(program, programOf(closeUp), closeUp.settings)),
+  );
+
 /** The close-up at the end of a run. */
 export function draw<Facts>(
   closeUp: CloseUp<Facts>,
@@ -77,34 +86,56 @@ export function draw<Facts>(
     goal = 0,
   }: { subject?: string | undefined; program?: string; goal?: number } = {},
 ): Drawn<Facts> {
+  return drawScene(closeUp, sceneJsonOf(closeUp as CloseUp, run, program, subject), program, goal);
+}
+
+/** A frame is only rendered if a test reads it. Many only read the facts, or another frame. */
+function drawScene<Facts>(
+  closeUp: CloseUp<Facts>,
+  json: string,
+  program: string,
+  goal: number,
+): Drawn<Facts> {
   const any = closeUp as CloseUp;
-  // The build sends the scene to the page as JSON.
-  const scene = JSON.parse(
-    JSON.stringify(
-      sceneOf(any, run, subject, undefined, hasEditedCode(program, programOf(closeUp), closeUp.settings)),
-    ),
-  ) as Scene;
+  const scene = JSON.parse(json) as Scene;
   const stops = stopsOf(any, scene);
+  const original = programOf(closeUp);
+  const render = (index: number): string => {
+    const clock = createClock(stops);
+    clock.load(stops, index);
+    return renderToString(h(Frame, { closeUp: any, scene, clock, original, program, firstGoal: goal }));
+  };
   const at = (time: number | string): Drawn<Facts> => {
     const index = typeof time === 'number' ? time : stops.findIndex(({ name }) => name === time);
     if (index < 0) throw new Error(`There's no stop called ${time}.`);
-    const clock = createClock(stops);
-    clock.load(stops, index);
-    const html = renderToString(
-      h(Frame, { closeUp: any, scene, clock, original: programOf(closeUp), program, firstGoal: goal }),
-    );
-    const hint = /<small>(.*?)<\/small>/s.exec(html)?.[1];
+    let rendered: string | undefined;
+    const html = (): string => (rendered ??= render(index));
     return {
       scene,
       facts: scene.facts as Facts,
       stops: stops.filter(({ isMissed }) => !isMissed).map(({ name }) => name),
-      caption: textOf(/class="close-up-caption"[^>]*>(.*?)<\/p>/s.exec(html)?.[1] ?? ''),
-      hint: hint && textOf(hint),
-      html,
-      text: seenText(html),
-      words: wordsIn(seenText(html.replace(/<text[^>]*var\(--mono\).*?<\/text>/g, ''))),
-      isGoalMet: html.includes('data-met'),
-      finding: /Done:<\/span> ([^<]*) </.exec(html)?.map(textOf)[1],
+      get caption() {
+        return textOf(/class="close-up-caption"[^>]*>(.*?)<\/p>/s.exec(html())?.[1] ?? '');
+      },
+      get hint() {
+        const hint = /<small>(.*?)<\/small>/s.exec(html())?.[1];
+        return hint && textOf(hint);
+      },
+      get html() {
+        return html();
+      },
+      get text() {
+        return seenText(html());
+      },
+      get words() {
+        return wordsIn(seenText(html().replace(/<text[^>]*var\(--mono\).*?<\/text>/g, '')));
+      },
+      get isGoalMet() {
+        return html().includes('data-met');
+      },
+      get finding() {
+        return /Done:<\/span> ([^<]*) </.exec(html())?.map(textOf)[1];
+      },
       at,
     };
   };
@@ -125,9 +156,17 @@ export async function play<Facts>(
     typeof change === 'function'
       ? change(original, closeUp.settings)
       : withSettings(original, change, closeUp.settings);
-  const run = await runText(program);
-  if (run.error) throw run.error;
-  return draw(closeUp, run, { program, goal });
+  const known = scenes.get(closeUp) ?? new Map<string, string>();
+  scenes.set(closeUp, known);
+  const key = keyOf(program);
+  let json = known.get(key);
+  if (json === undefined) {
+    const run = await runText(program);
+    if (run.error) throw run.error;
+    json = sceneJsonOf(closeUp as CloseUp, run, program);
+    known.set(key, json);
+  }
+  return drawScene(closeUp, json, program, goal);
 }
 
 /** Runs `kubectl run nginx` on a cluster with these options, given as source text, and waits for five seconds. */
