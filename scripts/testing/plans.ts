@@ -11,7 +11,7 @@ import {
   wholeBuild,
   withoutBrowser,
 } from './stages.ts';
-import { JOURNEYS, SMALL_BOOK } from './suites.ts';
+import { JOURNEYS, SMALL_BOOK, slowTestFiles } from './suites.ts';
 
 export type Command = 'test' | 'test:slow' | 'soak';
 
@@ -71,7 +71,7 @@ export function planOf(command: Command, selection: Selection, hasBrowser: boole
         parts: [
           [[wholeBuild], golden],
           // After the build, because some of these use the runs that it keeps.
-          [[nodeTests('Node.js, slow', ['--tagsFilter=slow', ...vitest], isSlow)]],
+          [[nodeTests('Node.js, slow', ['--tagsFilter=slow', ...vitest, ...slowTestFiles()], isSlow)]],
           [inBrowser(...otherBrowserTests)],
         ],
         left: ['Left for npm test: lint, types, the other Node.js tests, and the journeys.', LEFT_FOR_SOAK],

@@ -1,6 +1,19 @@
-/** What `npm test` runs in a browser. Every other file in tests/e2e is left for `npm run test:slow`. */
+/** Which tests belong to `npm test`, and which to `npm run test:slow`. */
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from './counts.ts';
 
-/** One short journey through each kind of page. */
+/** The ways to give a Node.js test the tag "slow". */
+export const SLOW_TAG = /'slow'|\bslowUnless\b|@module-tag slow/;
+
+/** The files that may have a test with that tag. Vitest would have to run every file to find them. */
+export const slowTestFiles = (): string[] =>
+  globSync('tests/**/*.test.ts', { cwd: root })
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => SLOW_TAG.test(readFileSync(join(root, file), 'utf8')))
+    .sort();
+
+/** One short journey through each kind of page. Every other file in tests/e2e is left for `npm run test:slow`. */
 export const JOURNEYS = 'tests/e2e/journeys/';
 
 /** Where `npm test` builds the pages that the journeys visit, so that `dist` stays as it is. */

@@ -1,12 +1,13 @@
 /** What `npm test`, `npm run test:slow` and `npm run soak` run, with and without arguments. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { root } from '../../scripts/testing/counts.ts';
 import { type Command, planOf } from '../../scripts/testing/plans.ts';
 import { selectionOf } from '../../scripts/testing/selection.ts';
+import { SLOW_TAG, slowTestFiles } from '../../scripts/testing/suites.ts';
 import type { Turn } from '../../scripts/testing/turns.ts';
 
 const files = ['tests/map/map.test.ts', 'tests/e2e/map.spec.ts', 'tests/e2e/journeys/step.spec.ts'];
@@ -35,10 +36,27 @@ test('the slow tests are exactly those that npm test leaves out', async () => {
   expect(await linesOf('test:slow')).toEqual([
     'npm run build',
     'npm run golden -- tests/golden/recordings --check-stamp',
-    'vitest run --tagsFilter=slow',
+    `vitest run --tagsFilter=slow ${slowTestFiles().join(' ')}`,
     'playwright test --project=chromium',
     'playwright test --project=alone',
   ]);
+});
+
+test('a file has slow tests if it names the tag, which no helper does for it', () => {
+  expect(slowTestFiles()).toEqual(
+    expect.arrayContaining([
+      'tests/cli/package.test.ts',
+      'tests/content/cells.test.ts',
+      'tests/content/exercises.test.ts',
+    ]),
+  );
+  expect(slowTestFiles()).not.toContain('tests/tidy.test.ts');
+  const helpers = globSync('tests/**/*.{ts,tsx}', { cwd: root }).filter((file) => !file.endsWith('.test.ts'));
+  const tagging = helpers.filter((file) => {
+    const lines = readFileSync(join(root, file), 'utf8').split('\n');
+    return lines.some((line) => /\btags:|slowUnless/.test(line) && SLOW_TAG.test(line));
+  });
+  expect(tagging).toEqual([join('tests', 'soak.ts')]);
 });
 
 test('a shard runs its part of each kind of test', async () => {
