@@ -1,19 +1,29 @@
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { emitCallsModule, nameEmitCalls } from './src/build/bundles/emit-calls.ts';
+import { emitCallsModule } from './src/build/bundles/emit-calls.ts';
 import { isSoak } from './tests/soak.ts';
 
 // The workers, and the commands that tests start, compile a file once.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, '.cache/compiled');
 
+const root = import.meta.dirname.replaceAll('\\', '/').replace(/[.*+?^${}()|[\]]/g, '\\$&');
+
 export default defineConfig({
-  plugins: [{ ...nameEmitCalls(import.meta.dirname, true), enforce: 'pre' }, emitCallsModule()],
+  plugins: [emitCallsModule()],
   test: {
     include: ['tests/**/*.test.ts'],
     exclude: ['tests/e2e/**', 'tests/bench/**'],
     // The poster reads its colors from style sheets, and Vitest empties those by default.
     css: { include: [/\.css\?raw$/] },
-    setupFiles: ['tests/seed-random-tests.ts', 'tests/restore-host.ts', 'tests/read-book-once.ts'],
+    // Node.js loads the engine faster than Vite does, and keeps it through `vi.resetModules`. Its exports can't be mocked.
+    server: { deps: { external: [new RegExp(`${root}/src/engine/.*\\.ts$`)] } },
+    sequence: { setupFiles: 'list' },
+    setupFiles: [
+      'tests/load-engine.ts',
+      'tests/seed-random-tests.ts',
+      'tests/restore-host.ts',
+      'tests/read-book-once.ts',
+    ],
     tags: [
       { name: 'slow', description: 'Left for npm run test:slow.' },
       { name: 'soak', description: 'Left for npm run soak.', skip: !isSoak },

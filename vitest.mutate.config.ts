@@ -16,8 +16,12 @@ export default defineConfig({
     ...usual.test,
     include: JSON.parse(process.env['DIRECT_TESTS'] ?? '[]'),
     tags: ['slow', 'soak'].map((name) => ({ name, skip: true })),
-    setupFiles: ['scripts/testing/mutants-setup.ts', ...(usual.test?.setupFiles ?? [])],
-    // The engine is faster if Node.js loads it without Vite.
+    setupFiles: [
+      'scripts/testing/mutants-setup.ts',
+      // Stryker has rewritten the calls that this one looks for.
+      ...[usual.test?.setupFiles ?? []].flat().filter((file) => file !== 'tests/load-engine.ts'),
+    ],
+    // Stryker runs a copy of the project.
     server: { deps: { external: [/\/src\/engine\//] } },
     // A thread can't have V8's flags.
     execArgv: [],

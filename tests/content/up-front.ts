@@ -2,7 +2,7 @@
 import { vi } from 'vitest';
 import type { TraceEvent } from '#engine';
 import { rareFields } from '../../src/engine/apiserver/validation/pods/rare-fields.ts';
-import * as deferred from '../../src/engine/containerd/tasks/deferred-program.ts';
+import { deferral } from '../../src/engine/containerd/tasks/deferred-program.ts';
 import { controllers } from '../../src/engine/controllers/registry.ts';
 import { complete } from '../../src/engine/sim/on-demand.ts';
 import { type CellRun, runCell } from './run-cell.ts';
@@ -21,7 +21,7 @@ const seeControllersStart: Readonly<Record<string, string>> = {
 export async function runUpFront(file: string): Promise<CellRun> {
   await complete(rareFields);
   const spies = [
-    vi.spyOn(deferred, 'canDefer').mockReturnValue(false),
+    vi.spyOn(deferral, 'canDefer').mockReturnValue(false),
     // A new cluster has no metrics-server, so starting it is a real change.
     ...controllers
       .filter(({ name }) => name !== 'metrics-server' && !(file in seeControllersStart))

@@ -41,7 +41,7 @@ beforeEach(async () => {
   [given, told] = [[], []];
   vi.stubGlobal('WORKER_SCRIPT', '');
   for (const [name, mock] of Object.entries(mocks)) vi.doMock(`${FRAME}/${name}.ts`, () => mock);
-  // Each test gets a new frame. `vi.resetModules` would make other test files load the engine again.
+  // Each test gets a new frame. `vi.resetModules` would make other test files load their modules again.
   const workers = await import(`${FRAME}/workers.ts?visit=${++visits}`);
   vi.doMock(`${FRAME}/workers.ts`, () => workers);
   frame = await import(`${FRAME}/runs.ts?visit=${visits}`);

@@ -45,11 +45,8 @@ export function emitCallsModule(root = process.cwd()): Plugin {
   };
 }
 
-/**
- * Has the calls in a bundle of the engine say where they are. It adds no line, so that stack traces stay right.
- * @param byPath for whatever keeps transformed files: a number changes with the other files, and a path doesn't
- */
-export function nameEmitCalls(root = process.cwd(), byPath = false): Plugin {
+/** Has the calls in a bundle of the engine say where they are. It adds no line, so that stack traces stay right. */
+export function nameEmitCalls(root = process.cwd()): Plugin {
   let files: readonly EmittingFile[] = [];
   return {
     name: 'emit-calls',
@@ -64,11 +61,15 @@ export function nameEmitCalls(root = process.cwd(), byPath = false): Plugin {
           map: null,
         };
       const index = files.findIndex(({ file }) => file === path);
-      return index < 0
-        ? null
-        : { code: withSources(read(path, code), byPath ? `'${path}'` : index), map: null };
+      return index < 0 ? null : { code: withSources(read(path, code), index), map: null };
     },
   };
+}
+
+/** The same for one file that's loaded without a bundler. `path` is below src/engine. */
+export function withNamedEmitCalls(path: string, code: string): string {
+  const file = read(path, code);
+  return file.calls.length > 0 ? withSources(file, `'${path}'`) : code;
 }
 
 function withSources({ file, code, calls }: EmittingFile, source: number | string): string {

@@ -7,7 +7,7 @@ import { deepFreeze } from '../api/object.ts';
 import type { CriRequest, CriResponse } from '../api/types/cri-v1.ts';
 import { millis } from '../sim/time.ts';
 import { bundleOf } from './spec/oci-spec.ts';
-import { canDefer } from './tasks/deferred-program.ts';
+import { deferral } from './tasks/deferred-program.ts';
 import { identityOf, type Node, taskById } from './tasks/task.ts';
 
 /** containerd's share of a container's start time (real median: 91 ms). runc adds the rest. */
@@ -25,7 +25,7 @@ export async function startContainer(
   task.starting = true;
   await sim.spend(TASK_MICROS);
 
-  const kernel = canDefer(node, task)
+  const kernel = deferral.canDefer(node, task)
     ? undefined
     : await sim.load(() => import('./tasks/container-kernel.ts'));
   const executable = await kernel?.findProgram(node, task);

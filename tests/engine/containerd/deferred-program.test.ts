@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster } from '#engine';
-import * as deferred from '../../../src/engine/containerd/tasks/deferred-program.ts';
+import { deferral } from '../../../src/engine/containerd/tasks/deferred-program.ts';
 import { cases } from '../../soak.ts';
 import { createPod, nginx } from '../kubelet/pods.ts';
 
@@ -65,7 +65,7 @@ async function statusWith(chosen: readonly Edit[]): Promise<object> {
 
 async function expectSameStatus(chosen: readonly Edit[]): Promise<void> {
   const usual = await statusWith(chosen);
-  const spy = vi.spyOn(deferred, 'canDefer').mockReturnValue(false);
+  const spy = vi.spyOn(deferral, 'canDefer').mockReturnValue(false);
   onTestFinished(() => spy.mockRestore());
   const upFront = await statusWith(chosen);
   spy.mockRestore();

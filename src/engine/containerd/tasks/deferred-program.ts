@@ -13,8 +13,11 @@ const ownNamespaces = { pid: 'CONTAINER' };
 /** An environment with this many characters is well within the limits of execve. */
 const SMALL_ENVIRONMENT = 32_768;
 
+/** Tests replace this method, to compare a run with one in which nothing is put off. */
+export const deferral = { canDefer };
+
 /** Whether the simulator can put off running this container's program until something uses the container. */
-export function canDefer(node: Node, task: Task): boolean {
+function canDefer(node: Node, task: Task): boolean {
   const { image, config, sandbox, spec } = task;
   const { maskedPaths, readonlyPaths, ...security } = config.linux.securityContext;
   const environment = spec.process.env.join();
