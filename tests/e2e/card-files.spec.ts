@@ -18,7 +18,7 @@ test('a control writes YAML, typing moves it, and a reload and a link keep the f
   await expect(card.locator('.setting')).toHaveText(['lifecycle:', 'preStop:', 'sleep:', 'seconds: 5']);
   const typed = (await codeOf(card)).replace('seconds: 5', 'seconds: 7');
   await retype(card, () => typed);
-  await expect(card.getByRole('slider', { name: 'preStop' })).toHaveAttribute('aria-valuetext', '7 s');
+  await expect(card.getByRole('slider', { name: 'preStop' })).toHaveAttribute('aria-valuetext', /^7\ss$/);
   expect(await overflow(page)).toBe(0);
 
   await page.reload();
