@@ -277,8 +277,8 @@ async function ownRules(): Promise<void> {
   const { files } = host;
   host.files = {
     'policy.yaml': `${fileOf('validate/policy.yaml').replace('spec:', 'spec:\n  paramKind: {apiVersion: v1, kind: ConfigMap}')}  paramRef: {name: none, parameterNotFoundAction: Allow}`,
-    'objects.yaml': ['shop', 'bank']
-      .map((name) => `apiVersion: v1\nkind: Secret\nmetadata: {name: key, namespace: ${name}}`)
+    'objects.yaml': Object.entries({ shop: 'Secret', bank: 'Secret', cafe: 'ConfigMap' })
+      .map(([name, kind]) => `apiVersion: v1\nkind: ${kind}\nmetadata: {name: key, namespace: ${name}}`)
       .join('\n---\n'),
   };
   const hook: MutatingHook = {
@@ -291,12 +291,19 @@ async function ownRules(): Promise<void> {
       patch: [{ op: 'remove', path: '/d' }],
     }),
   };
-  const guessing = { ...hook, name: 'prod.example.com', namespaceSelector: { matchLabels: { env: 'prod' } } };
+  // The first hook's patch fails, and nothing is guessed for a mutation after a refusal.
+  const guessing: MutatingHook = {
+    ...hook,
+    name: 'prod.example.com',
+    rules: [{ operations: ['CREATE'], resources: ['configmaps'] }],
+    namespaceSelector: { matchLabels: { env: 'prod' } },
+  };
   const cluster = new Cluster({ admission: { mutating: [hook, guessing] } });
   await cluster.applyPolicies('policy.yaml');
   await cluster.sendEach('objects.yaml');
   await expect(cluster.applyPolicies('objects.yaml')).rejects.toThrow('has no ValidatingAdmissionPolicy');
   host.files = files;
+  await cluster.kubectl('label namespace default pod-security.kubernetes.io/warn=restricted');
   await cluster.kubectl('run nginx --image nginx');
   await cluster.kubectl('get pods --context none');
   await compareSchedulers({ cluster: fileOf('score/cluster.yaml'), days: 1 });
