@@ -66,17 +66,26 @@ function failureOf(
   const { nodeName: node, schedulerName: scheduler } = pod.spec;
   const own = aboutPod({ events, untraced: [] }, key);
   const scheduled = conditionOf(pod, 'PodScheduled');
-  if (!node && scheduled?.status === 'False') {
+  // A scheduler that isn't allowed to write leaves no condition.
+  const attempt = ofKind(own, 'cycle.failed').at(-1)?.data;
+  if (!node && (scheduled?.status === 'False' || attempt)) {
     const filtered = ofKind(own, 'nodes.filtered').at(-1)?.data;
     const refusals = filtered?.feasible.length === 0 ? filtered.refused : [];
-    return { kind: 'no node', pod: key, refusals, reason: scheduled.reason, message: scheduled.message };
+    return {
+      kind: 'no node',
+      pod: key,
+      refusals,
+      reason: scheduled?.reason,
+      message: scheduled?.message ?? attempt?.message,
+    };
   }
   if (phase === 'Failed' && reason) return { kind: 'ended', pod: key, reason, message };
   const failure = waitIn(key, pod) ?? exitIn(key, pod, apartFromFaults(own, events));
   if (failure || phase !== 'Pending') return failure;
   const warning = lastWarning(pod, events);
   if (warning) return { kind: 'stuck', pod: key, reason: warning.reason, message: warning.message };
-  const isIgnored = !pod.status.startTime && (events.at(-1)?.at ?? 0) - write.at >= IGNORED_US;
+  const isTaken = node ? pod.status.startTime : ofKind(own, 'cycle.started')[0];
+  const isIgnored = !isTaken && (events.at(-1)?.at ?? 0) - write.at >= IGNORED_US;
   return isIgnored ? { kind: 'ignored', pod: key, node, scheduler } : undefined;
 }
 

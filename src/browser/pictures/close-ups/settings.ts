@@ -70,13 +70,16 @@ export function differsOnlyInSettings(
   return sorted(rebuilt) === sorted(text) && undone(rebuilt) === undone(text);
 }
 
-/** Comments and settings don't count. */
+/** Whether the reader's own function may have changed. Comments, settings and lines that only use the cluster don't count. */
 export function hasEditedCode(
   text: string,
   original: string,
   places: Places = constantsIn(original),
 ): boolean {
-  const bare = (each: string): string | undefined => fileIn(each)?.replace(/\/\/.*|\s/g, '');
+  const bare = (each: string): string | undefined =>
+    fileIn(each)
+      ?.replace(/^ *(?:await cluster\.|display\().*/gm, '')
+      .replace(/\/\/.*|\s/g, '');
   return text !== original && bare(text) !== bare(withSettings(original, settingsIn(text, places), places));
 }
 

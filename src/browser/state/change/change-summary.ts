@@ -361,6 +361,12 @@ const differentOutput: Difference = ({ before, after, printedBefore, printedAfte
   };
 };
 
+const differentGroups: Difference = ({ before, after }) => {
+  const [groups = [], were = []] = [after, before].map(({ requests }) => requests.at(-1)?.groups);
+  if (groups.length === 0 || were.length === 0 || `${groups}` === `${were}`) return undefined;
+  return { parts: ['the API server finds you in ', { mark: listed(groups) }] };
+};
+
 /** In order of importance. */
 const differences: readonly Difference[] = [
   differentAnswers,
@@ -374,4 +380,5 @@ const differences: readonly Difference[] = [
   differentScores,
   differentTimes,
   differentOutput,
+  differentGroups,
 ];

@@ -24,7 +24,7 @@ export function failureSentence(failure: PodFailure, shorten: (text: string) => 
         : [
             `${name} gets `,
             { mark: 'no node' },
-            `: no scheduler called ${failure.scheduler} has looked at it.`,
+            `: the scheduler that it names, ${failure.scheduler}, hasn’t looked at it.`,
           ];
     case 'no image':
       return [

@@ -37,6 +37,8 @@ export interface RequestFacts {
   readonly identity: string;
   readonly position: number;
   readonly status: number;
+  /** The groups of the user who sent it. */
+  readonly groups: readonly string[];
   /** Why it was refused, in a sentence. */
   readonly refused?: string;
 }
@@ -70,6 +72,7 @@ interface OpenRequest {
   verb: string;
   resource: string;
   name: string;
+  groups?: readonly string[];
 }
 
 export function factsOf(events: readonly TraceEvent[]): RunFacts {
@@ -97,15 +100,19 @@ export function factsOf(events: readonly TraceEvent[]): RunFacts {
           name: event.data.name ?? '',
         });
         break;
+      case 'request.authenticated':
+        Object.assign(asked.get(event.data.request) ?? {}, { groups: event.data.groups });
+        break;
       case 'response.sent': {
         const request = asked.get(event.data.request);
         if (!request) break;
         const { status, message = '' } = event.data;
-        const { actor, verb, resource, name } = request;
+        const { actor, verb, resource, name, groups = [] } = request;
         requests.push({
           identity: `${actor} ${verb} ${resource} ${shorten(name)}`,
           position,
           status,
+          groups,
           ...(status >= 400 && { refused: shorten(answerWords(status, message, request)) }),
         });
         break;

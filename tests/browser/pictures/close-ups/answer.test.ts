@@ -2,10 +2,9 @@
 import { expect, test } from 'vitest';
 import { answerOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { sceneOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { code } from '../../../../src/build/book/goal-solutions.ts';
-import { play, programOf, runText } from './play.ts';
+import { draw, play, programOf, runText } from './play.ts';
 
 type Edit = readonly [from: string | RegExp, to: string];
 
@@ -13,8 +12,9 @@ async function answerTo(step: string, edit: Edit): Promise<string | undefined> {
   const { closeUp }: { closeUp: CloseUp } = await import(
     `../../../../src/browser/pictures/close-ups/steps/${step}.tsx`
   );
-  const run = await runText(code({}, edit)(programOf(closeUp), closeUp.settings));
-  const answer = answerOf(closeUp, (await play(closeUp)).scene, sceneOf(closeUp, run), run);
+  const program = code({}, edit)(programOf(closeUp), closeUp.settings);
+  const run = await runText(program);
+  const answer = answerOf(closeUp, (await play(closeUp)).scene, draw(closeUp, run, { program }).scene, run);
   return answer?.sentence
     .map((part) => (typeof part === 'string' ? part : part.mark))
     .join('')
@@ -67,7 +67,7 @@ test.each<[string, Edit, string]>([
     webhook("spec.containers[0].image = 'nginx:nope';"),
     'can’t get the image nginx:nope',
   ],
-  ['mutating-admission', webhook("spec.schedulerName = 'mine';"), 'no scheduler called mine'],
+  ['mutating-admission', webhook("spec.schedulerName = 'mine';"), 'mine, hasn’t looked at it'],
   [
     'mutating-admission',
     webhook('spec.securityContext = { runAsNonRoot: true };'),
@@ -91,6 +91,8 @@ test.each<[string, Edit]>([
   ['sync-pod', container(`env: [{ name: A, value: ${'b'.repeat(2000)} }]`)],
   // The picture only ends at an earlier stop.
   ['cni-add', ['-sSI 10.244.1.2', '-m 1 10.244.1.9']],
+  // The reader's plugin is as it was.
+  ['score', ['--image nginx', '--image redis']],
   // A container that dies with its machine hasn't failed.
   ['node-dies', ['--replicas 2', '--replicas 4']],
 ])('%s: the picture leaves this edit to the comparison', async (step, edit) => {

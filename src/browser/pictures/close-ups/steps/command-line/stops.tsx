@@ -54,6 +54,8 @@ function sentCaption({ words, lines }: Facts): string {
   const written = lines.filter(({ path }) => flags.some(({ paths }) => paths.includes(path)));
   const values = written.map(({ text }) => text.replace(/^[\s-]+/, '')).filter((text) => !text.endsWith(':'));
   const quoted = values.map((text) => `“${text}”`).join(' and ');
+  if (flags.every(({ role }) => role === '--'))
+    return `kubectl sends the Pod, with ${counted(values.length, 'word')} for its container to run.`;
   const what = values.length <= 2 && quoted.length <= QUOTED_MAX ? quoted : counted(written.length, 'line');
   return `kubectl sends the Pod, with ${what} from your ${flags.length === 1 ? 'flag' : 'flags'}.`;
 }
