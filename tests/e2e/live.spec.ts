@@ -54,7 +54,7 @@ for (const editor of ['monaco', 'codemirror'] as const)
     // Select All leaves the folded lines alone.
     await page.keyboard.press('ControlOrMeta+A');
     await page.keyboard.insertText('// Gone.');
-    await expect.poll(() => codeOf(card)).toMatch(/^import .*\n\n\/\/ Gone\.\n\n\/\/ What else/s);
+    await expect.poll(() => codeOf(card)).toMatch(/^import .*\n\n\/\/ Gone\.\n\n\/\/ Each scheduler/s);
   });
 
 test('an endless loop doesn’t stop the reader from typing', async ({ page }) => {
