@@ -31,6 +31,16 @@ const groups = Object.entries({
   result: /browser\/widgets\/cell\/(?:result\.tsx|explain\.ts)$/,
 }).map(([name, test], index, all) => ({ name, test, priority: all.length - index }));
 
+// A page's first script lists what each lazy part imports, to fetch it all at once. These parts can wait a moment longer.
+const unhurried =
+  /\/(?:read-cluster|drop-file|node-runtime|runtime-choices|tools|known-days|open-link)\.[\w-]+\.js$/;
+const resolveDependencies = (part, imports) => (unhurried.test(`/${part}`) ? [] : imports);
+// Astro replaces `modulePreload` in the configuration, so a plugin sets it.
+const shortPreloads = {
+  name: 'one-pod:short-preloads',
+  configEnvironment: () => ({ build: { modulePreload: { resolveDependencies } } }),
+};
+
 const onLog = (level, log, handler) => {
   // Astro marks the modules of MDX with a directive that means nothing to the bundler, which says so for each of them.
   if (log.code === 'MODULE_LEVEL_DIRECTIVE') return;
@@ -74,6 +84,7 @@ export default defineConfig({
   build: { inlineStylesheets: 'never' },
   devToolbar: { enabled: false },
   vite: {
+    plugins: [shortPreloads],
     define: {
       'import.meta.env.WEBCONTAINERS_UNTRIED': /^Never run\.\r?$/m.test(
         readFileSync('docs/runtimes.md', 'utf8'),
