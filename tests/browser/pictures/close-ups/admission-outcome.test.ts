@@ -122,7 +122,7 @@ test('a denial names its guess in the headline, in Result and in its row', async
     [notBad, binding({ matchResources: { namespaceSelector } })],
     [pod('bad')],
   );
-  expect(headlineFor(outcome)).toBe('Your rule denies 1 of 1 request, unless the namespace has trusted.');
+  expect(headlineFor(outcome)).toBe('Your rule denies 1 of 1 request, unless the namespace has “trusted”.');
   expect(resultLines(outcome)[0]).toBe('Denied, unless the namespace has `trusted`: Pod bad.');
   expect(rows[0]?.answers).toMatchObject([{ result: 'denied', unless: ['the namespace has `trusted`'] }]);
 });

@@ -16,7 +16,9 @@ test.each([
 ])('the PodSecurity switch covers a reader’s namespace in %s', async (_, edit) => {
   const text = edit(withFile(programOf(validate), 'objects.yaml', objects));
   const program = withSettings(text, { level: 'restricted' }, validate.settings);
-  expect(draw(validate, await runText(program), { program }).text).toContain(
+  const { text: shown } = draw(validate, await runText(program), { program });
+  expect(shown).not.toContain('It waits for');
+  expect(shown).toContain(
     'Pod team-a/root denied by PodSecurity, unless the namespace sets its own level: violates',
   );
 });

@@ -56,7 +56,9 @@ export function headlineFor({ groups, isOneRule, canMutate }: Tally): string {
   const [only, ...more] = groups.flatMap(({ result, cases }) => (deeds[result] ? cases : []));
   // There's room for one guess. Result has the others.
   const unless =
-    only?.unless.length === 1 && more.length === 0 ? unlessWords(only.unless).replaceAll('`', '') : '';
+    only?.unless.length === 1 && more.length === 0
+      ? unlessWords(only.unless).replace(/`(.*?)`/g, '“$1”')
+      : '';
   if (only) return sentence(phrases(deeds), unless) + another(depend, unseen);
   if (depend) return `The answer for ${guessed} of ${requests} depends on a guess.${another(unseen)}`;
   if (countOf('allowed') > 0)

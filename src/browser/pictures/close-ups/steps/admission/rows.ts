@@ -100,12 +100,12 @@ export function tableOf(
   const own = open ? [detailOf(subject, open)] : [];
   const others = open?.dependents.map((each) => detailOf(dependentTitle(each, open), each)) ?? [];
   const started = ofKind(events, 'trial.started').at(-1)?.data;
-  const matched = new Set(
-    [...requests.values()]
-      .flatMap((admission) => [admission, ...admission.dependents])
-      .flatMap(({ verdicts }) => verdicts)
-      .flatMap(({ by, result }) => (result === 'not matched' ? [] : by)),
-  );
+  const verdicts = [...requests.values()]
+    .flatMap((admission) => [admission, ...admission.dependents])
+    .flatMap(({ verdicts }) => verdicts);
+  const matched = new Set(verdicts.flatMap(({ by, result }) => (result === 'not matched' ? [] : by)));
+  // A rule may match a request that a plugin such as PodSecurity has denied first.
+  const wasOvertaken = verdicts.some(({ by, result }) => result === 'denied' && !isRules({ by }));
   const outcome = outcomeOf(requests, started?.rules ?? []);
   return {
     rows: outcome.groups.flatMap(({ titles }) =>
@@ -123,7 +123,7 @@ export function tableOf(
         ? coverageOf([...requests.values()], started)
         : undefined,
     waiting: (started?.rules ?? [])
-      .filter(({ name }) => requests.size > 0 && !matched.has(name))
+      .filter(({ name }) => requests.size > 0 && !wasOvertaken && !matched.has(name))
       .map(({ name, waitsFor }) => `${name} didn’t run on any of these. It waits for ${waitsFor}.`),
     fileToCheck:
       started?.wanted === 'objects' && started.rules.length > 0 && [...requests.values()].some(isApplied)

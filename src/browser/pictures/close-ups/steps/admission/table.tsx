@@ -61,8 +61,7 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
       )}
       <SendControls rules={rules} />
       {coverage && <p class="request-tried">{triedWords(coverage)}</p>}
-      {coverage && busyWarnings(coverage).map((text) => <Note key={text} text={text} />)}
-      <Notes notes={[...waiting, ...notes]} />
+      <Notes notes={[...(coverage ? busyWarnings(coverage) : []), ...waiting, ...notes]} />
       {rows.length > 0 && (
         <p class="request-heading">
           <span>
