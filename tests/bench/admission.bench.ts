@@ -9,7 +9,7 @@ import { type Bench, median } from './bench.ts';
 const OBJECTS = 200;
 
 const fileOf = (name: string): string =>
-  readFileSync(`content/cells/steps/validating-admission/${name}`, 'utf8');
+  readFileSync(`content/cells/workbench/validate/${name}`, 'utf8');
 
 export const bench: Bench = {
   name: 'admission',
