@@ -18,5 +18,5 @@ waived:
     - Your API server stores Pods
   direction:
     - Then it calls schedule
-    - Among the commands
+    - In its commands
     - Add - kubectl delete pod nginx

@@ -28,5 +28,8 @@ waived:
     - Each of the four pages
     - Ours go into a Map
     - The second tab
+    - PUT has a catch
+    - Your edit only counts
+    - Here, Ana and Ben get
     - Ana sends hers back
     - Your function is called by

@@ -18,7 +18,7 @@ const course = sectionsOf({ slug: COURSE, title: '', steps: [] })
   .map(({ text }) => text)
   .join('');
 const files = smallFiles();
-const onYourMachine = ['serve.ts', 'listen.ts', 'docker.ts', 'docker-kubelet.ts'];
+const onYourMachine = ['serve.ts', 'listen.ts', 'docker.ts', 'docker-kubelet.ts', 'pod-worker.ts'];
 
 test('the course has the number of lines', () => {
   const lines = Object.values(files).join('\n').split('\n').length;

@@ -3,13 +3,11 @@ import { apiServer } from './api-server.ts';
 import { Client } from './client.ts';
 import { controller } from './controller.ts';
 import { Docker } from './docker.ts';
-import {
-  dockerKubelet,
-  type PodStatus,
-} from './docker-kubelet.ts';
+import { dockerKubelet } from './docker-kubelet.ts';
 import { kubelet } from './kubelet.ts';
 import { HOST, listen } from './listen.ts';
 import type { KubeObject } from './objects.ts';
+import type { PodStatus } from './pod-worker.ts';
 import { scheduler } from './scheduler.ts';
 import { Store } from './store.ts';
 import { type Columns, columnsByKind } from './tables.ts';

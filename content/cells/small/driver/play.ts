@@ -76,6 +76,9 @@ export async function play(scenario: Scenario): Promise<void> {
     }
   } finally {
     const short = problem?.replace(/\. .*/, '.');
+    // A short run that went well is shown whole.
+    const rows = terminal.typed.flatMap((t) => t.entries);
+    if (!problem && rows.length <= 12) folded = 0;
     terminal.show({ checks, folded, problem: short });
   }
 }

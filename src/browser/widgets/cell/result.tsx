@@ -78,7 +78,9 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
     >
       <p class="stale" role="status">
         {isOld && waits && !cell.running.value && 'From before your last change. Run it again.'}
-        {!isOld && result.run === undefined && 'From your last visit. Run it again to see it in the picture.'}
+        {!isOld &&
+          result.run === undefined &&
+          `From your last visit.${cell.source.driver ? '' : ' Run it again to see it in the picture.'}`}
       </p>
       {/* After a control's run, the picture's caption tells a screen reader what happened. */}
       <p class="sentence" aria-live={result.wasAskedFor ? 'polite' : 'off'}>
