@@ -8,8 +8,7 @@ import { type Bench, median } from './bench.ts';
 
 const OBJECTS = 200;
 
-const fileOf = (name: string): string =>
-  readFileSync(`content/cells/workbench/validate/${name}`, 'utf8');
+const fileOf = (name: string): string => readFileSync(`content/cells/workbench/validate/${name}`, 'utf8');
 
 export const bench: Bench = {
   name: 'admission',
