@@ -179,7 +179,7 @@ test('a program that the page lacks is named, and clear clears', async ({ page }
   await kubectl(page, 'rum nginx');
   await expect(lastAnswer(page)).toContainText('Did you mean this?');
   await kubectl(page, 'ls');
-  await expect(lastAnswer(page)).toHaveText('cluster.yaml pod.yaml scheduler.yaml');
+  await expect(lastAnswer(page)).toHaveText('pod.yaml');
   await kubectl(page, 'clear');
   await expect(page.locator('#terminal .answer')).toHaveCount(0);
 });

@@ -82,7 +82,7 @@ export async function connectResults(element: CellElement): Promise<void> {
     edit(added.line, 5);
   };
 
-  const reference = document.querySelector<HTMLAnchorElement>('.input-words a')?.href;
+  const reference = document.querySelector<HTMLAnchorElement>('.input-words a')?.href ?? '';
   let told = built.scene;
   /** What the headline and Result are about: the last whole run, unless the next one is slow. */
   function useToldScene(): { scene: Scene; isPartial: boolean; isOld: boolean } {

@@ -16,7 +16,7 @@ import { busyDayIn, headlineOf, inputFileOf, inputWords } from './words.ts';
 interface Props extends FrameProps {
   readonly workbench: Workbench;
   /** The address of the reference's entry for the reader's function. */
-  readonly reference: string | undefined;
+  readonly reference: string;
   /** Takes the finding's place, once the reader has stopped typing. */
   readonly trouble?: Trouble | undefined;
   /** The finding of the last whole run, while the next one's days fill in. */
