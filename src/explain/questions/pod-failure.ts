@@ -30,10 +30,6 @@ export type PodFailure =
         }
     ));
 
-/** A container has exited, and its exit code is all there is to say. */
-export const isPlainExit = (failure: PodFailure): boolean =>
-  failure.kind === 'exited' && failure.reason !== 'OOMKilled';
-
 /** A Pod that nothing has happened to for this long isn't on its way. */
 const IGNORED_US = 2_000_000;
 

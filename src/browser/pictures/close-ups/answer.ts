@@ -6,7 +6,7 @@ import { type ComponentChildren, type FunctionComponent, isValidElement, toChild
 import type { Run } from '../../../explain/questions/run.ts';
 import { failureSentence } from '../../state/change/failure-sentence.ts';
 import { shortenerOf } from '../../state/change/generated-names.ts';
-import { clipped, type Part, type SentencePair } from '../../state/change/sentence.ts';
+import { clipped, type SentencePair } from '../../state/change/sentence.ts';
 import type { CloseUp } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';
 
@@ -24,8 +24,12 @@ export function answerOf(closeUp: CloseUp, book: Scene, scene: Scene, run: Run):
   // If the book's picture passes through this caption, the run has only ended sooner.
   const isOld = stopsOf(closeUp, book).some((stop) => saysTheSame(caption, textOf(stop.caption)));
   if (isOld) return failed.length > 0 ? { sentence: failed } : undefined;
-  const added: readonly Part[] = failed.length > 0 ? [' ', ...failed] : [];
-  return { sentence: [shorten(caption), ...added], without: [books] };
+  const added = failed.length > 0 ? failed : closeUp.reason?.(facts);
+  return {
+    sentence: [shorten(caption), ...(added ? [' ', ...added] : [])],
+    without: [books],
+    isOpen: !failure && !closeUp.tellsCommands,
+  };
 }
 
 export const lastCaptionOf = (closeUp: CloseUp, scene: Scene): string =>

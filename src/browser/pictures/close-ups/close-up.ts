@@ -38,6 +38,12 @@ export interface CloseUp<Facts = unknown> {
   stops(facts: Facts): readonly Stop[];
   /** Whether the last stop shows this failure and its reason. If it doesn't, the card adds them. */
   tells?(facts: Facts, failure: PodFailure): boolean;
+  /** The last caption says so if a command fails. If it doesn't, the card names the command after Run. */
+  readonly tellsCommands?: boolean;
+  /** A second sentence for the card, with a reason that the last caption has no room for. */
+  reason?(facts: Facts): readonly string[] | undefined;
+  /** Why there are no facts, if the step knows that better than the end of the run does. */
+  skipped?(run: Run, subject: string): string | undefined;
   /** The color behind the drawing, which says where in the cluster it is. */
   readonly ground: Tone;
   /** What the drawing looks like, for someone who can't see it. */

@@ -46,7 +46,9 @@ export function sceneOf(
     ...(view && { view }),
     calls,
     ...(failure && { failure }),
-    ...(facts === undefined ? { stopped: whereItStopped(run, subject) } : { facts }),
+    ...(facts === undefined
+      ? { stopped: closeUp.skipped?.(run, subject) ?? whereItStopped(run, subject) }
+      : { facts }),
   };
 }
 

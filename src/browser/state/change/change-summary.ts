@@ -8,8 +8,10 @@ import type { Output } from '../../../runtime/protocol.ts';
 import { timeWords } from '../../../runtime/time-words.ts';
 import { counted, countOf } from '../../base/words/count-words.ts';
 import { objectIn } from '../../base/words/kind-words.ts';
+import { newFailure } from './failed-command.ts';
+import { listed, type Moved, movedWords } from './moved-words.ts';
 import { type FieldChange, fieldChanges, fieldWords, weightOf } from './object-changes.ts';
-import { outputWords } from './output-changes.ts';
+import { outputWords, quoted } from './output-changes.ts';
 import { printed } from './printed.ts';
 import { factsOf, type PodFacts, type RunFacts } from './run-facts.ts';
 import type { Part, SentencePair } from './sentence.ts';
@@ -27,33 +29,45 @@ export interface ChangeSummary {
   /** How many events have happened when the difference shows, with the change and without it. */
   readonly after?: number;
   readonly before?: number;
+  readonly failedCommand?: readonly Part[];
 }
+
+type Side = 'With' | 'Without';
 
 interface Compared {
   readonly before: RunFacts;
   readonly after: RunFacts;
   readonly printedBefore: string;
   readonly printedAfter: string;
+  /** How a sentence about `before` begins. Either run can be the reader's, so no difference may assume it. */
+  readonly otherSide: Side;
 }
 
 type Difference = (compared: Compared) => ChangeSummary | undefined;
 
 /** The sentence for the reader's run, and the one for the book's. */
-export const compareRuns = (book: Ran, own: Ran): SentencePair => ({
-  sentence: summarizeChange(book, own).parts,
-  without: summarizeChange(own, book, 'Without').parts,
-});
+export function compareRuns(book: Ran, own: Ran): SentencePair {
+  const { parts, failedCommand = [] } = summarizeChange(book, own);
+  return { sentence: parts, without: summarizeChange(own, book, 'Without').parts, failedCommand };
+}
 
-export function summarizeChange(before: Ran, after: Ran, side: 'With' | 'Without' = 'With'): ChangeSummary {
+export function summarizeChange(before: Ran, after: Ran, side: Side = 'With'): ChangeSummary {
   const facts = { before: factsOf(before.events), after: factsOf(after.events) };
   const compared: Compared = {
     ...facts,
     printedBefore: facts.before.shorten(printed(before.outputs)),
     printedAfter: facts.after.shorten(printed(after.outputs)),
+    otherSide: side === 'With' ? 'Without' : 'With',
   };
+  const failed = newFailure(facts.before.failedCommands, facts.after.failedCommands, compared.printedAfter);
+  const failedCommand = failed ? [' ', ...failed] : [];
   for (const difference of differences) {
     const found = difference(compared);
-    if (found) return { ...found, parts: [`${side} your change, `, ...found.parts, '.'] };
+    if (!found) continue;
+    const start = `${side} your change, `;
+    if (failed && difference === differentOutput) return { parts: [start, ...failed], failedCommand };
+    const added = difference === differentAnswers ? [] : failedCommand;
+    return { ...found, parts: [start, ...found.parts, '.', ...added], failedCommand };
   }
   if (printed(before.outputs) !== printed(after.outputs)) return { parts: [] };
   return {
@@ -67,14 +81,8 @@ const areEqual = (before: readonly TraceEvent[], after: readonly TraceEvent[]): 
   before.length === after.length &&
   after.every((event, index) => JSON.stringify(event) === JSON.stringify(before[index]));
 
-/** "one", "one and two", "one, two, and three". */
-function listed(names: readonly string[]): string {
-  if (names.length < 3) return names.join(' and ');
-  return `${names.slice(0, -1).join(', ')}, and ${names.at(-1)}`;
-}
-
 /** A request that's refused in only one of the runs, or for another reason. */
-const differentAnswers: Difference = ({ before, after }) => {
+const differentAnswers: Difference = ({ before, after, otherSide }) => {
   const others = [...before.requests];
   for (const request of after.requests) {
     const at = others.findIndex(({ identity }) => identity === request.identity);
@@ -83,8 +91,8 @@ const differentAnswers: Difference = ({ before, after }) => {
     if (other?.refused === request.refused || (!other && request.status === 404)) continue;
     const places = { after: request.position, ...(other && { before: other.position }) };
     if (request.refused) return { parts: [{ mark: lowerFirst(request.refused) }], ...places };
-    const without = `. Without it, ${lowerFirst(other?.refused ?? '')}`;
-    return { parts: ['the request is ', { mark: 'accepted' }, without], ...places };
+    const otherwise = `. ${otherSide} it, ${lowerFirst(other?.refused ?? '')}`;
+    return { parts: ['the request is ', { mark: 'accepted' }, otherwise], ...places };
   }
   return undefined;
 };
@@ -104,7 +112,11 @@ const differentFamilies: Difference = ({ before, after }) => {
     [...pods.values()].filter((pod) => pod.family === family && !pod.stopping).length;
   for (const { family } of [...after.pods.values(), ...before.pods.values()]) {
     const [size, was] = family ? [sizeOf(after, family), sizeOf(before, family)] : [0, 0];
-    if (size !== was) return { parts: [`${family} ends up with `, ...podCounts(size, was)] };
+    if (!family || size === was) continue;
+    if (after.created.has(family)) return { parts: [`${family} ends up with `, ...podCounts(size, was)] };
+    return [...after.pods.values()].some(({ name }) => name === family)
+      ? { parts: [`${family} is `, { mark: 'a Pod by itself' }] }
+      : { parts: ['the run creates ', { mark: 'no Pods' }, ` for ${family}`] };
   }
   for (const [family, count] of after.created) {
     const was = before.created.get(family) ?? 0;
@@ -134,11 +146,6 @@ function containerWords(pod: PodFacts, other: PodFacts | undefined): readonly Pa
   return undefined;
 }
 
-interface Moved {
-  readonly pod: PodFacts;
-  readonly other: PodFacts;
-}
-
 const differentNodes: Difference = ({ before, after }) => {
   const isDecided = (pod: PodFacts): boolean => pod.node !== undefined || pod.unplaced !== undefined;
   const moved = [...after.pods.values()].flatMap((pod): Moved[] => {
@@ -153,44 +160,6 @@ const differentNodes: Difference = ({ before, after }) => {
     before: first.other.decidedAt,
   };
 };
-
-function movedWords(moved: readonly Moved[], pods: readonly PodFacts[]): readonly Part[] {
-  const [first] = moved;
-  const nodes = new Set(pods.map(({ node }) => node));
-  const [only] = nodes;
-  if (pods.length > 2 && nodes.size === 1 && only)
-    return [`all ${countOf(pods.length, 'Pod')} go to `, { mark: only }];
-  if (first && moved.length === 1) return placeWords(first);
-  if (moved.some(({ pod }) => pod.family)) return spreadWords(moved, pods);
-  const names = moved.map(({ pod }) => pod.name);
-  const targets = new Set(moved.map(({ pod: { node } }) => node));
-  const [target] = targets;
-  if (targets.size === 1 && names.length <= 4)
-    return target
-      ? [`${listed(names)} go to `, { mark: target }, ' instead']
-      : [`${listed(names)} get `, { mark: 'no node' }];
-  if (moved.length === 2)
-    return moved.flatMap(({ pod: { name, node } }, index): Part[] => [
-      `${index === 0 ? '' : ', and '}${name} ${node ? 'goes to' : 'gets'} `,
-      { mark: node ?? 'no node' },
-    ]);
-  return spreadWords(moved, pods);
-}
-
-function spreadWords(moved: readonly Moved[], pods: readonly PodFacts[]): readonly Part[] {
-  const unplaced = moved.filter(({ pod }) => !pod.node).length;
-  const some = (count: number): string => `${count} of ${counted(pods.length, 'Pod')}`;
-  return unplaced > 0
-    ? [`${some(unplaced)} ${unplaced === 1 ? 'gets' : 'get'} `, { mark: 'no node' }]
-    : [`${some(moved.length)} go to `, { mark: 'other nodes' }];
-}
-
-function placeWords({ pod, other }: Moved): readonly Part[] {
-  const name = pod.name;
-  if (!pod.node) return [`${name} gets `, { mark: 'no node' }, pod.unplaced ? `: ${pod.unplaced}` : ''];
-  if (!other.node) return [`${name} gets a node: `, { mark: pod.node }];
-  return [`${name} goes to `, { mark: pod.node }, ` instead of ${other.node}`];
-}
 
 const differentPods: Difference = ({ before, after }) => {
   const added = [...after.pods.values()].filter(({ key, family }) => !family && !before.pods.has(key));
@@ -271,6 +240,19 @@ const differentHealth: Difference = ({ before, after }) => {
       };
     if (isReady !== other.isReady)
       return { parts: [`${name} is running, and it's `, { mark: isReady ? 'ready' : 'not ready' }] };
+  }
+  return undefined;
+};
+
+/** Another image brings its own command line. */
+const differentPrograms: Difference = ({ before, after }) => {
+  for (const [key, { container, image, args = [] }] of after.containers) {
+    const other = before.containers.get(key);
+    const isSame =
+      `${[image?.entrypoint, image?.cmd]}` === `${[other?.image?.entrypoint, other?.image?.cmd]}`;
+    if (!other?.args || isSame || `${args}` === `${other.args}`) continue;
+    const [line, was] = [quoted(args.join(' ')), quoted(other.args.join(' '))];
+    return { parts: [`the container ${container} runs “`, { mark: line }, `” instead of “${was}”`] };
   }
   return undefined;
 };
@@ -376,6 +358,7 @@ const differences: readonly Difference[] = [
   differentPods,
   differentEnds,
   differentHealth,
+  differentPrograms,
   differentObjects,
   differentScores,
   differentTimes,

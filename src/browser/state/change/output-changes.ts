@@ -19,7 +19,8 @@ function without(lines: readonly string[], others: readonly string[]): string[] 
   });
 }
 
-const quoted = (line: string): string => (line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line);
+export const quoted = (line: string): string =>
+  line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line;
 
 /** The words after "With your change,". Undefined if both have the same lines. */
 export function outputWords(before: string, after: string): readonly Part[] | undefined {

@@ -7,6 +7,7 @@ import { nameOf, ofKind, PODS } from '../../../explain/questions/run.ts';
 import { type Cycle, decisionsOf } from '../../../explain/questions/scheduling.ts';
 import { answerWords } from '../../base/words/answer-words.ts';
 import { failureWords, refusalsInWords } from '../../base/words/refusal-words.ts';
+import { type FailedCommand, failedCommandsIn } from './failed-command.ts';
 import { podWords, shortenerOf } from './generated-names.ts';
 
 /** A Pod with a generated name has a `key` such as `default/web-… 2`, so that it has a counterpart in another run. */
@@ -54,6 +55,9 @@ export interface RunFacts {
   /** How many Pods each family has had. */
   readonly created: ReadonlyMap<string, number>;
   readonly requests: readonly RequestFacts[];
+  readonly failedCommands: readonly FailedCommand[];
+  /** Each container as containerd last created it, by its Pod and its name. */
+  readonly containers: ReadonlyMap<string, TraceEvent<'container.state'>['data']>;
   /** The cluster's time at the last event. */
   readonly end: number;
   /** The last version of each object, by its key in etcd, without the cluster's bookkeeping and generated names. */
@@ -149,6 +153,12 @@ export function factsOf(events: readonly TraceEvent[]): RunFacts {
     pods: withStableKeys(pods, shorten),
     created,
     requests,
+    failedCommands: failedCommandsIn(events).map(({ name, error }) => ({ name, error: shorten(error) })),
+    containers: new Map(
+      ofKind(events, 'container.state')
+        .filter(({ data }) => data.image)
+        .map(({ data }) => [`${shorten(data.pod)} ${data.container}`, data]),
+    ),
     end: events.at(-1)?.at ?? 0,
     objects: new Map(named),
     shorten,

@@ -8,6 +8,10 @@ export interface SentencePair {
   readonly sentence: readonly Part[];
   /** What's said if they press "Without it". */
   readonly without?: readonly Part[];
+  /** From the comparison: a second sentence about a command that only fails with the change. */
+  readonly failedCommand?: readonly Part[];
+  /** From the picture: its sentence leaves it to the comparison to name such a command. */
+  readonly isOpen?: boolean;
 }
 
 /** Splits a sentence that has its news between `**` and `**`. */

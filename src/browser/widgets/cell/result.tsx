@@ -35,7 +35,9 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const sentence =
     (isWithout
       ? (answer?.without ?? result.comparison?.without)
-      : (result.sentence ?? answer?.sentence ?? result.comparison?.sentence)) ?? [];
+      : (result.sentence ??
+        answer?.sentence?.concat((answer.isOpen && result.comparison?.failedCommand) || []) ??
+        result.comparison?.sentence)) ?? [];
   const isOld = cell.text.value !== result.code;
   const isLasting = useLasting(isOld || cell.running.value !== undefined);
   const waits = cell.origin.value.waitsForRun || needsNode(cell.program.files);

@@ -52,6 +52,36 @@ test.each<[string, Edit, string]>([
     ['--image nginx', '--image nginx --port 80'],
     'kubectl sends the Pod, with “containerPort: 80” from your flag.',
   ],
+  [
+    'post',
+    ['run web', 'create deployment web'],
+    'With the cache, one request is enough: POST /apis/apps/v1/…/deployments.',
+  ],
+  [
+    'authentication',
+    ['2027-12-31', '2020-01-01'],
+    'Your certificate has expired, so you get no name, and the request ends here.',
+  ],
+  [
+    'etcd-and-raft',
+    ['await answer);', "await answer);\nawait cluster.stop('etcd-2');\nawait cluster.stop('etcd-3');"],
+    'nginx is stored. Then etcd loses its majority, with 1 of 3 members left, and can’t write.',
+  ],
+  [
+    'bind',
+    [/^spec:$/m, 'spec:\n  nodeName: node-3'],
+    'nginx came with nodeName: node-3, so it skips the scheduler and the binding.',
+  ],
+  [
+    'first-request',
+    ['seq 12', 'seq 20'],
+    '3 Pods share the 20 requests. Rules on the client’s node swap in their addresses.',
+  ],
+  [
+    'kubeconfig',
+    ["'~/.kube/config' }", "'prod.yaml' }"],
+    'Your kubeconfig has no credentials for this user, so kubectl asks for a name, and stops.',
+  ],
 ])('%s: a changed caption is the whole answer (%#)', async (step, edit, answer) => {
   expect(await answerTo(step, edit)).toBe(answer);
 });
@@ -75,6 +105,8 @@ test.each<[string, Edit, string]>([
   ],
   ['authentication', ['O=system:masters', 'O=devs'], "You aren't allowed to create Pods."],
   ['create-container', container('command: [nope]'), '"nope": executable file not found in $PATH.'],
+  ['runc', container('securityContext: { runAsUser: 7 }'), 'failed (13: Permission denied)'],
+  ['runc', container('command: [sh, -c, echo oops; exit 3]'), 'It exits with 3. Its log ends with: oops'],
   ['runc', container('resources: { limits: { memory: 1Mi } }'), 'OOM-killed'],
   [
     'image-pull',

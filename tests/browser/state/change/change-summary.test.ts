@@ -1,7 +1,12 @@
 /** "What did my change do?": the sentence for each kind of difference, computed from two runs. */
 import { expect, test } from 'vitest';
 import { filmOf } from '../../../../src/browser/pictures/world/run/film.ts';
-import { type Part, type Ran, summarizeChange } from '../../../../src/browser/state/change/change-summary.ts';
+import {
+  compareRuns,
+  type Part,
+  type Ran,
+  summarizeChange,
+} from '../../../../src/browser/state/change/change-summary.ts';
 import {
   type Authorizer,
   Cluster,
@@ -214,4 +219,43 @@ test('nothing differs', async () => {
   expect(await summary({ prints: 'a' }, { prints: 'a' })).toBe(
     'Your change makes no difference: the same things happen, and the output is the same.',
   );
+});
+
+test('the sentence for the book’s run has each run on its own side', async () => {
+  const [valid, invalid] = [await ran({}), await ran({ commands: ['run A_b --image nginx'] })];
+  expect(wordsOf(compareRuns(valid, invalid).without ?? [])).toMatch(
+    /^Without your change, the request is \[accepted\]. With it, the Pod is invalid/,
+  );
+  expect(wordsOf(compareRuns(invalid, valid).sentence)).toMatch(
+    /^With your change, the request is \[accepted\]. Without it, the Pod is invalid/,
+  );
+});
+
+test.each([
+  ['run web --image nginx', 'web is [a Pod by itself]'],
+  ['get pods', 'the run creates [no Pods] for web'],
+])('without a Deployment, its Pods aren’t counted: %s', async (command, words) => {
+  expect(await summary({ commands: [web] }, { commands: [command] })).toBe(`With your change, ${words}.`);
+});
+
+test('another image has another command line', async () => {
+  expect(await summary({ wait: '9s' }, { commands: ['run nginx --image redis'], wait: '9s' })).toContain(
+    'the container nginx runs “[docker-entrypoint.sh redis-server]” instead of',
+  );
+});
+
+test('a command that only fails with the change is named, if the program shows its error', async () => {
+  const error = 'timed out waiting for the condition on pods/nginx';
+  const waiting = (timeout: string, prints: string): Promise<Ran> =>
+    ran({
+      commands: ['run nginx --image nginx', `wait pod/nginx --for=condition=Ready --timeout=${timeout}`],
+      prints,
+    });
+  const [met, late] = [await waiting('5s', 'met'), await waiting('100ms', `error: ${error}`)];
+  const { sentence, without = [], failedCommand = [] } = compareRuns(met, late);
+  expect(wordsOf(failedCommand)).toBe(` [kubectl wait fails]: ${error}.`);
+  expect(wordsOf(sentence)).toContain(wordsOf(failedCommand));
+  expect(wordsOf(without)).not.toContain('fails');
+  expect(compareRuns(late, await waiting('200ms', `error: ${error}`)).failedCommand).toEqual([]);
+  expect(compareRuns(met, await waiting('100ms', 'hidden')).failedCommand).toEqual([]);
 });

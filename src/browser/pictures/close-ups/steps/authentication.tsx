@@ -15,6 +15,7 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   tells: ({ user }) => !user,
+  tellsCommands: true,
   ground: 'server',
   description:
     'The Pod waits at the API server’s first gate. The gate checks the certificate’s signature, copies its name and group, and opens.',

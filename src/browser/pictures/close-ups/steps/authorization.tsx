@@ -23,6 +23,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  tellsCommands: true,
   ground: 'server',
   description:
     'The API server’s gate has a door for each authorizer, and the cluster’s objects are behind it. Each request tries one door after another.',

@@ -1,10 +1,12 @@
 /** Step 15: the scheduler's own list, and the Pods in etcd. The list is ahead while the binding travels. */
+
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './bind/drawing.tsx';
 import { type Attempt, type Facts, read, rivalOf, subjects } from './bind/facts.ts';
 import { settings } from './bind/settings.ts';
 import { stops } from './bind/stops.tsx';
+import { skipped } from './scheduling/skipped.ts';
 
 const requests: readonly Option[] = [
   ['', 'none'],
@@ -25,6 +27,7 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   tells: (_, { kind }) => kind === 'no node',
+  skipped,
   ground: 'scheduler',
   description:
     'The scheduler adds the Pod to a node in its own list. Then a binding travels to the API server, which fills in the stored Pod’s nodeName.',

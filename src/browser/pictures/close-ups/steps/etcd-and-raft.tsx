@@ -21,6 +21,7 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   tells: ({ answer }) => answer?.error !== undefined,
+  tellsCommands: true,
   ground: 'server',
   description:
     'The Pod lands on the leader’s disk, and crosses to the other members. A timer runs until a majority has it.',

@@ -7,6 +7,7 @@ import { countNodes, type Facts, read } from './filter/facts.ts';
 import { settings } from './filter/settings.ts';
 import { stops } from './filter/stops.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
+import { skipped } from './scheduling/skipped.ts';
 
 const disks = ['', 'ssd', 'hdd'].map((disk): Option => [disk, disk || 'any']);
 const requests: readonly Option[] = [
@@ -29,6 +30,7 @@ const onePod: CloseUp<Facts> = {
   read,
   stops,
   tells: (_, { kind }) => kind === 'no node',
+  skipped,
   ground: 'scheduler',
   description:
     'A checklist has a column for each node and a row for each plugin. A node is out at its first cross.',

@@ -18,6 +18,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  tellsCommands: true,
   ground: 'quiet',
   description:
     'An envelope has the Service’s address on it. Before it leaves the client’s node, the address of a Pod is stuck on instead.',
@@ -51,7 +52,7 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Make some requests fail, while others still get an answer.',
-      isMet: (facts) => failedIn(facts) > 0 && failedIn(facts) < facts.requests.length,
+      isMet: (facts) => failedIn(facts) > 0 && failedIn(facts) < facts.total.sent,
       finding: 'A rule doesn’t check if its Pod answers.',
       hint(facts) {
         if (!facts.hasRule) return 'They all failed. Could just one Pod fail?';

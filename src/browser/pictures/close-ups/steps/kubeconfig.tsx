@@ -3,7 +3,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Switch } from '../kit/controls.tsx';
 import { Drawing } from './kubeconfig/drawing.tsx';
-import { type Facts, read, subjects } from './kubeconfig/facts.ts';
+import { type Facts, read, skipped, subjects } from './kubeconfig/facts.ts';
 import { settings } from './kubeconfig/settings.ts';
 import { stops } from './kubeconfig/stops.tsx';
 
@@ -16,6 +16,8 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  skipped,
+  tellsCommands: true,
   ground: 'kubectl',
   description:
     'The kubeconfig files lie side by side. A wire runs from the command to a context, to a cluster’s entry, and to that cluster.',

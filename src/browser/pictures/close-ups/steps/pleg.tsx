@@ -1,7 +1,8 @@
 /** Step 22: a container dies, the kubelet starts another, and the waits double. A probe can have the same effect. */
-import { isPlainExit } from '../../../../explain/questions/pod-failure.ts';
+
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { isPlainExit } from './node/plain-exit.ts';
 import { Drawing } from './pleg/drawing.tsx';
 import { type Facts, read } from './pleg/facts.ts';
 import { settings } from './pleg/settings.ts';

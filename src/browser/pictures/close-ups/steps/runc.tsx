@@ -1,7 +1,8 @@
 /** Step 21: one process becomes a container, one system call at a time. */
-import { isPlainExit } from '../../../../explain/questions/pod-failure.ts';
+
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option } from '../kit/controls.tsx';
+import { isPlainExit } from './node/plain-exit.ts';
 import { Drawing } from './runc/drawing.tsx';
 import { type Facts, read } from './runc/facts.ts';
 import { settings } from './runc/settings.ts';
@@ -18,6 +19,8 @@ const commands: readonly Option[] = [
   [['sh', '-c', 'ngnix'], 'sh -c ngnix'],
 ];
 
+/** The rest of a longer line is in the output. */
+const LOG_LINE_MAX = 120;
 /** A shell's exit code for a command that it can't find. */
 const NOT_FOUND = 127;
 /** Programs that some image has, so their names aren't typos. */
@@ -31,6 +34,12 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   tells: ({ failure, exitCode }, failed) =>
     failure !== undefined || (exitCode !== undefined && isPlainExit(failed)),
+  reason: ({ exitCode, lastLogLine }) =>
+    exitCode && lastLogLine
+      ? [
+          `Its log ends with: ${lastLogLine.slice(0, LOG_LINE_MAX)}${lastLogLine.length > LOG_LINE_MAX ? '…' : ''}`,
+        ]
+      : undefined,
   ground: 'runtime',
   description:
     'A process is put into a glass, its cgroup. The glass stands on the image, in two trays: its own Linux namespaces, and the Pod’s. A list ticks off its limits, view, files and privileges, and then the process becomes nginx.',

@@ -27,6 +27,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  tellsCommands: true,
   ground: 'server',
   description:
     'A patch travels from the kubelet to the API server, and changes the stored status. A copy goes on to your laptop, where kubectl prints it. After a plain start, each stored version appears above its author.',

@@ -27,7 +27,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make only some requests fail.',
-      isMet: (facts) => failedIn(facts) > 0 && failedIn(facts) < facts.requests.length,
+      isMet: (facts) => failedIn(facts) > 0 && failedIn(facts) < facts.total.sent,
       finding: 'A rule doesn’t check whether its Pod answers.',
       hint(facts) {
         if (!facts.hasRule) return 'They all failed. Could just one Pod fail?';

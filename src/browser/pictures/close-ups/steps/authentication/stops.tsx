@@ -43,6 +43,8 @@ export function stops(facts: Facts): Stop[] {
 }
 
 function nameCaption({ certificate, token, user }: Facts): ComponentChildren {
+  if (!user && certificate?.verdict === 'expired')
+    return 'Your certificate has expired, so you get no name, and the request ends here.';
   if (!user) return 'No check passed, so you get no name, and the request ends here.';
   if (certificate?.verdict === 'valid')
     return (

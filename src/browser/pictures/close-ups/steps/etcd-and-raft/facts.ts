@@ -34,6 +34,8 @@ export interface Facts {
   /** The request never got past its read of the LimitRanges. */
   readonly isStuckInRead: boolean;
   readonly storedAt?: number;
+  /** How many voters still run at the end, if that's no majority. */
+  readonly minority?: { readonly running: number; readonly voters: number };
   readonly answer?: { readonly at: number; readonly error?: string };
 }
 
@@ -72,7 +74,7 @@ function readRequest(run: Run, pod: string, request: number): Facts | undefined 
     ...(put && { storedAt: put.at - first.at }),
     ...(response && { answer: { at: response.at - first.at, ...(error && { error }) } }),
   };
-  if (last) return { ...common, ...readMembers(run, first, last, put) };
+  if (last) return { ...common, ...readMembers(run, first, last, put), ...minorityIn(run) };
   const name = put?.actor ?? '';
   const alone = { name, isStopped: false, isLearner: false, isCutOff: false, hasLostIt: false };
   return {
@@ -81,6 +83,13 @@ function readRequest(run: Run, pod: string, request: number): Facts | undefined 
     majority: 1,
     leader: name,
   };
+}
+
+function minorityIn(run: Run): Pick<Facts, 'minority'> {
+  const last = new Map(ofKind(run.events, 'raft.state').map(({ data }) => [data.name, data]));
+  const voters = [...last.values()].toSorted((a, b) => b.committed - a.committed)[0]?.conf.voters ?? [];
+  const running = voters.filter((name) => last.get(name)?.role !== 'stopped').length;
+  return running < majorityOf(voters.length) ? { minority: { running, voters: voters.length } } : {};
 }
 
 function readMembers(

@@ -84,6 +84,10 @@ export function stops(facts: Facts): TimedStop[] {
 
 function answerCaption(facts: Facts, { at, error }: NonNullable<Facts['answer']>): ComponentChildren {
   const time = unbrokenTime(at);
+  if (!error && facts.minority) {
+    const { running, voters } = facts.minority;
+    return `${facts.pod} is stored. Then etcd loses its majority, with ${running} of ${counted(voters, 'member')} left, and can’t write.`;
+  }
   if (!error)
     return at < HANG_MICROS
       ? `${facts.pod} is on a majority, ${shareOf(facts)}, so the API server gets its answer after ${time}.`

@@ -41,7 +41,9 @@ export interface Facts {
   readonly backends: readonly Backend[];
   /** The client's latest requests, in order. */
   readonly requests: readonly Request[];
-  /** It sent more before those. */
+  /** All of its requests that followed these rules, of which the picture only has room for the latest. */
+  readonly total: { readonly sent: number; readonly failed: number; readonly pods: number };
+  /** It sent more before the rules changed. */
   readonly hasEarlier: boolean;
   /** Every one of them reached a rule with an endpoint, and then timed out. */
   readonly areDropped: boolean;
@@ -92,7 +94,8 @@ export function read(run: Run, subject: string): Facts | undefined {
   );
   const since = syncs[outdated + 1]?.at ?? 0;
   const sent = traffic.filter((each) => each.client === last?.client && each.port === last?.port);
-  const requests = sent.filter(({ sentAt }) => sentAt >= since).slice(-REQUESTS_MAX);
+  const current = sent.filter(({ sentAt }) => sentAt >= since);
+  const requests = current.slice(-REQUESTS_MAX);
 
   return {
     service: nameOf(keyOf(service)),
@@ -116,18 +119,21 @@ export function read(run: Run, subject: string): Facts | undefined {
       address: endpoint?.address,
       isAnswered: outcome === 'answered',
     })),
-    hasEarlier: sent.length > requests.length,
+    total: {
+      sent: current.length,
+      failed: current.filter(({ outcome }) => outcome !== 'answered').length,
+      pods: new Set(current.map(({ endpoint }) => endpoint?.address)).size,
+    },
+    hasEarlier: sent.length > current.length,
     areDropped:
       requests.length > 0 && requests.every(({ endpoint, outcome }) => endpoint && outcome === 'timed out'),
     hasRule: requests.every((each) => each.service !== undefined),
   };
 }
 
-export const podsReached = ({ requests }: Facts): number =>
-  new Set(requests.map(({ address }) => address)).size;
+export const podsReached = ({ total }: Facts): number => total.pods;
 
-export const failedIn = ({ requests }: Facts): number =>
-  requests.filter(({ isAnswered }) => !isAnswered).length;
+export const failedIn = ({ total }: Facts): number => total.failed;
 
 /** The endpoints in the Service's EndpointSlices, by name. */
 function listedIn(run: Run, { metadata }: Service): Omit<Backend, 'isInRules'>[] {

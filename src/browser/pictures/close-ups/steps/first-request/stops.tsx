@@ -89,7 +89,7 @@ function deliveryOf({ hasRule, port, areDropped, requests: [first] }: Facts): st
 }
 
 function summaryOf(facts: Facts): ComponentChildren {
-  const { requests, hasEarlier, areDropped } = facts;
+  const { requests, total, hasEarlier, areDropped } = facts;
   const [failed, pods] = [failedIn(facts), podsReached(facts)];
   if (areDropped || !requests[0]?.address) return deliveryOf(facts);
   if (failed === 0)
@@ -97,7 +97,7 @@ function summaryOf(facts: Facts): ComponentChildren {
       <>
         <Name tone="good">
           {pods === 1 ? 'One Pod answers' : `${pods} Pods share`} the {hasEarlier && 'last '}
-          {requests.length} requests.
+          {total.sent} requests.
         </Name>{' '}
         Rules on the client’s node swap in {pods === 1 ? 'its address' : 'their addresses'}.
       </>
@@ -107,7 +107,7 @@ function summaryOf(facts: Facts): ComponentChildren {
       The rules pick Pods that don’t answer, so{' '}
       <Name tone="bad">
         {failed} of {hasEarlier && 'the last '}
-        {requests.length} requests fail
+        {total.sent} requests fail
       </Name>
       .
     </>

@@ -86,6 +86,12 @@ export function read(run: Run, subject: string): Facts | undefined {
   };
 }
 
+/** Without credentials, kubectl asks for a username before it has loaded anything that the picture could draw. */
+export const skipped = (run: Run): string | undefined =>
+  ofKind(run.events, 'command.finished').some(({ data }) => data.stdout.startsWith('Please enter Username'))
+    ? 'Your kubeconfig has no credentials for this user, so kubectl asks for a name, and stops.'
+    : undefined;
+
 const isUsed = ({ current, context, cluster }: File): boolean =>
   [current, context, cluster].some((entry) => entry?.use === 'used');
 

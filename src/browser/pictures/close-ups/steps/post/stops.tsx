@@ -76,8 +76,17 @@ function answeredCaption({ call, requests, stops: [, name] }: Round, { calls }: 
   return `The API server replies ${status}${status === 201 ? ': created' : ''}.`;
 }
 
+/** Such as `POST /api/v1/…/pods`. */
+function lastRequestOf({ requests }: Call): string {
+  const { method, path = '' } = requests.at(-1) ?? {};
+  return `${method} ${path.replace(/\?.*/, '').replace('/namespaces/default/', '/…/')}`;
+}
+
 /** The answer to the step's title, if the second command found its path in the cache. */
-function cachedCaption(first: Call, { requestCount }: Call): string {
+function cachedCaption(first: Call, second: Call): string {
+  const { requestCount } = second;
+  if (requestCount === 1 && lastRequestOf(second) !== lastRequestOf(first))
+    return `With the cache, one request is enough: ${lastRequestOf(second)}.`;
   const cache = hasDiscovery(first) ? 'Two requests filled the cache' : 'The cache was already full';
   return requestCount === 1
     ? `${cache}, so the second command needs only one.`

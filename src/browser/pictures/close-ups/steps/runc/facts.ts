@@ -44,6 +44,8 @@ export interface Facts {
   readonly failure?: { readonly stage: Stage; readonly message: string } | undefined;
   /** If the program has ended since. */
   readonly exitCode?: number | undefined;
+  /** The last line of its log, if the program has asked for that. */
+  readonly lastLogLine?: string | undefined;
 }
 
 export function read(whole: Run, pod: string): Facts | undefined {
@@ -80,7 +82,19 @@ export function read(whole: Run, pod: string): Facts | undefined {
     done,
     failure: stage && { stage, message: messageAfter(run, answer.id, nodeOf(container)) },
     exitCode: stage ? undefined : containerStateOf(run, id)?.exitCode,
+    lastLogLine: lastLogLineOf(run.events.slice(answer.id), nameOf(pod)),
   };
+}
+
+/** nginx begins each line with the time, the level and its process. */
+const LOG_PREFIX = /^[\d/]+ [\d:]+ \[\w+\] \d+#\d+: /;
+
+function lastLogLineOf(events: Run['events'], pod: string): string | undefined {
+  const logs = ofKind(events, 'command.finished').findLast(({ data }) => {
+    const words = data.line.split(/[ /]/);
+    return data.exitCode === 0 && words.includes('logs') && words.includes(pod);
+  });
+  return logs?.data.stdout.trim().split('\n').at(-1)?.replace(LOG_PREFIX, '');
 }
 
 /** containerd passes runc's error on to the kubelet. */

@@ -1,0 +1,53 @@
+/** Says which Pods go to other nodes than in the other run. */
+import { counted, countOf } from '../../base/words/count-words.ts';
+import type { PodFacts } from './run-facts.ts';
+import type { Part } from './sentence.ts';
+
+export interface Moved {
+  readonly pod: PodFacts;
+  readonly other: PodFacts;
+}
+
+/** "one", "one and two", "one, two, and three". */
+export function listed(names: readonly string[]): string {
+  if (names.length < 3) return names.join(' and ');
+  return `${names.slice(0, -1).join(', ')}, and ${names.at(-1)}`;
+}
+
+export function movedWords(moved: readonly Moved[], pods: readonly PodFacts[]): readonly Part[] {
+  const [first] = moved;
+  const nodes = new Set(pods.map(({ node }) => node));
+  const [only] = nodes;
+  if (pods.length > 2 && nodes.size === 1 && only)
+    return [`all ${countOf(pods.length, 'Pod')} go to `, { mark: only }];
+  if (first && moved.length === 1) return placeWords(first);
+  if (moved.some(({ pod }) => pod.family)) return spreadWords(moved, pods);
+  const names = moved.map(({ pod }) => pod.name);
+  const targets = new Set(moved.map(({ pod: { node } }) => node));
+  const [target] = targets;
+  if (targets.size === 1 && names.length <= 4)
+    return target
+      ? [`${listed(names)} go to `, { mark: target }, ' instead']
+      : [`${listed(names)} get `, { mark: 'no node' }];
+  if (moved.length === 2)
+    return moved.flatMap(({ pod: { name, node } }, index): Part[] => [
+      `${index === 0 ? '' : ', and '}${name} ${node ? 'goes to' : 'gets'} `,
+      { mark: node ?? 'no node' },
+    ]);
+  return spreadWords(moved, pods);
+}
+
+function spreadWords(moved: readonly Moved[], pods: readonly PodFacts[]): readonly Part[] {
+  const unplaced = moved.filter(({ pod }) => !pod.node).length;
+  const some = (count: number): string => `${count} of ${counted(pods.length, 'Pod')}`;
+  return unplaced > 0
+    ? [`${some(unplaced)} ${unplaced === 1 ? 'gets' : 'get'} `, { mark: 'no node' }]
+    : [`${some(moved.length)} go to `, { mark: 'other nodes' }];
+}
+
+function placeWords({ pod, other }: Moved): readonly Part[] {
+  const name = pod.name;
+  if (!pod.node) return [`${name} gets `, { mark: 'no node' }, pod.unplaced ? `: ${pod.unplaced}` : ''];
+  if (!other.node) return [`${name} gets a node: `, { mark: pod.node }];
+  return [`${name} goes to `, { mark: pod.node }, ` instead of ${other.node}`];
+}
