@@ -30,7 +30,7 @@ async function docker(
 }
 
 export class Docker {
-  /** Marks this server's containers. It removes no others. */
+  /** Marks our own containers. We remove no others. */
   #label: string;
   #runs = new Set<Promise<number>>();
   #closing = new AbortController();

@@ -39,6 +39,9 @@ const littleHappens = new Set([
   'retired/believed.ts',
   'retired/impostor.ts',
   'retired/two-files.ts',
+  // Their busy days have no etcd.
+  'workbench/filter.ts',
+  'workbench/score.ts',
 ]);
 
 const recordings = resolve(import.meta.dirname, '../../golden/recordings/story');

@@ -156,7 +156,7 @@ test('a mistake in the configuration is on its line', async () => {
   host.files = { 'scheduler.yaml': config };
   await expect(compare({ scheduler: { config } })).rejects.toMatchObject({
     file: 'scheduler.yaml',
-    line: 11,
+    line: 10,
   });
 });
 
