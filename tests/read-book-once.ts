@@ -1,4 +1,4 @@
-/** Runs before each Vitest file. No test changes the book's files, so what the build reads from them can be kept. */
+/** Runs before each Vitest file. What the build reads is kept, until a test that changes files counts that. */
 import { countFileChange } from '../src/build/prerender/file-changes.ts';
 
 countFileChange();

@@ -13,6 +13,7 @@ import {
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { countFileChange } from '../../../src/build/prerender/file-changes.ts';
 import { prerender } from '../../../src/build/prerender/prerender.ts';
 
 const project = resolve(import.meta.dirname, '../../..');
@@ -37,6 +38,8 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 async function outputOf(name: string, ...lines: string[]): Promise<string[]> {
   writeFileSync(join(root, name), lines.join('\n'));
+  // As the dev server does after a file has been saved.
+  countFileChange();
   const { outputs } = await prerender(name, { root });
   return outputs.map((output) => (output.kind === 'error' ? output.error.message : output.text));
 }

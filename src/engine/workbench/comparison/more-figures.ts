@@ -72,7 +72,7 @@ function sumsOf({ nodes }: Cluster, amounts: readonly number[], places: Places):
   return sums;
 }
 
-const resourceNames: Readonly<Record<string, string>> = { cpu: 'CPU', 'ephemeral-storage': 'disk space' };
+const resourceNames: Readonly<Record<string, string>> = { cpu: 'CPU', 'ephemeral-storage': 'disk use' };
 
 function fullestNodes(cluster: Cluster): Measure[] {
   const { nodes, pods } = cluster;
