@@ -2,9 +2,16 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describe } from '../../browser/base/words/event-words.ts';
 import { Output } from '../../browser/pictures/output/output.tsx';
+import { RowsCanOpen } from '../../browser/pictures/output/store-log.tsx';
 import { EventWords } from '../../browser/pictures/output/trace-list.tsx';
 import type { Output as ProgramOutput } from '../../runtime/protocol.ts';
 
 /** A program's output as HTML, for the pages that the build writes. */
-export const outputHtml = (outputs: readonly ProgramOutput[]): string =>
-  renderToString(h(EventWords.Provider, { value: describe }, h(Output, { outputs })));
+export const outputHtml = (outputs: readonly ProgramOutput[], { isForPrint = false } = {}): string =>
+  renderToString(
+    h(
+      EventWords.Provider,
+      { value: describe },
+      h(RowsCanOpen.Provider, { value: !isForPrint }, h(Output, { outputs })),
+    ),
+  );

@@ -1,5 +1,6 @@
 /** A run of the small control plane: the store's log, with a column for each writer, and the nodes below. */
-import type { VNode } from 'preact';
+import { createContext, type VNode } from 'preact';
+import { useContext } from 'preact/hooks';
 import type {
   Column,
   Command,
@@ -19,6 +20,9 @@ export function storeLogIn(output: Output): StoreLog | undefined {
   const view: { kind: string } | undefined = output.kind === 'view' ? output.view : undefined;
   return view?.kind === 'store-log' ? (view as StoreLog) : undefined;
 }
+
+/** False on the page with the whole book, where nothing is folded, and each row's object would be too much. */
+export const RowsCanOpen = createContext(true);
 
 export function StoreLogFigure({ log }: { readonly log: StoreLog }): VNode {
   const { columns, commands, folded, problem, nodes, waiting } = log;
@@ -54,7 +58,8 @@ export function StoreLogFigure({ log }: { readonly log: StoreLog }): VNode {
         {waiting.length > 0 && <Tray name="no node" tone="quiet" pods={waiting} free={0} />}
       </div>
       <figcaption class="caption">
-        Each numbered row is one write to the store. Select it to see the object.
+        Each numbered row is one write to the store.
+        {useContext(RowsCanOpen) && ' Select it to see the object.'}
       </figcaption>
     </figure>
   );
@@ -93,7 +98,7 @@ function WriteRow({ row, writer }: { readonly row: Row; readonly writer: Column 
       </span>
     </>
   );
-  if (!object) return <div class="row">{cells}</div>;
+  if (!useContext(RowsCanOpen) || !object) return <div class="row">{cells}</div>;
   return (
     <details>
       <summary class="row">{cells}</summary>
