@@ -11,3 +11,12 @@ export async function choose(card: Locator, runtime: 'Sandbox' | 'WebContainer')
   await menuOf(card).click();
   await card.getByRole('group', { name: 'Where programs run' }).getByText(runtime, { exact: true }).click();
 }
+
+/** After a run, a page gets the next process ready. It has to leave first, or that would fail with an error. */
+export async function closeAfterLeaving(
+  page: Page,
+  ...servers: readonly { close(): Promise<void> }[]
+): Promise<void> {
+  await page.goto('about:blank');
+  await Promise.all(servers.map((server) => server.close()));
+}
