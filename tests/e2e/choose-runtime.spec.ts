@@ -6,7 +6,7 @@ import { serve } from '../../src/cli/workshop/site-server.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
 import { expect, overflow, smallest, test, violations } from './fixtures.ts';
-import { choose, closeAfterLeaving, containersAt, menuOf } from './runtime-menu.ts';
+import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 
 test.use({ bypassCSP: true });
 
@@ -56,7 +56,7 @@ test('the choice holds on the next page, and an internal error offers a restart'
 
   await choose(card, 'Sandbox');
   await expect(outputOf(card)).toHaveText('the browser');
-  await closeAfterLeaving(page, standIn);
+  await closeAfterPage(page, standIn);
 });
 
 test('while a WebContainer boots, the card says so and offers the sandbox', async ({ page }) => {
@@ -119,8 +119,6 @@ test.describe('on a host that can’t send the headers', () => {
     await card.getByRole('button', { name: 'Remove the service worker' }).click();
     await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
     expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
-    // The page is still loading parts that it may need later.
-    await page.close();
-    await closeAfterLeaving(page, host, standIn);
+    await closeAfterPage(page, host, standIn);
   });
 });

@@ -2,7 +2,7 @@
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
-import { choose, closeAfterLeaving, containersAt, menuOf } from './runtime-menu.ts';
+import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 import { kubectl } from './terminal.ts';
 
 // A picture then stands at its last stop.
@@ -53,5 +53,5 @@ for (const [path, lacks] of [['fast'], ['plain', 'threads']] as const)
       await page.keyboard.press('Escape');
       await runBy(card, () => choose(card, 'Sandbox'));
       await expect.poll(shown).toEqual(inNode);
-      await closeAfterLeaving(page, standIn);
+      await closeAfterPage(page, standIn);
     });

@@ -12,11 +12,11 @@ export async function choose(card: Locator, runtime: 'Sandbox' | 'WebContainer')
   await card.getByRole('group', { name: 'Where programs run' }).getByText(runtime, { exact: true }).click();
 }
 
-/** After a run, a page gets the next process ready. It has to leave first, or that would fail with an error. */
-export async function closeAfterLeaving(
+/** After a run, a page gets the next process ready. It has to close first, or that would fail with an error. */
+export async function closeAfterPage(
   page: Page,
   ...servers: readonly { close(): Promise<void> }[]
 ): Promise<void> {
-  await page.goto('about:blank');
+  await page.close();
   await Promise.all(servers.map((server) => server.close()));
 }

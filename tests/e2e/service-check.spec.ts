@@ -4,7 +4,7 @@ import { smokeTest } from '../../scripts/smoke-webcontainer.ts';
 import { serve } from '../../src/cli/workshop/site-server.ts';
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { expect, test, violations } from './fixtures.ts';
-import { closeAfterLeaving, containersAt } from './runtime-menu.ts';
+import { closeAfterPage, containersAt } from './runtime-menu.ts';
 
 test.use({ bypassCSP: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -18,7 +18,7 @@ test('every check passes on the plain path, and the result says why it was taken
   expect(report.match(/^- works: /gm), report).toHaveLength(12);
   expect(report).toMatch(/on the plain path\. The fast path failed: Node\.js exited with code 1/);
   expect(hasPassed).toBe(true);
-  await closeAfterLeaving(page, standIn);
+  await closeAfterPage(page, standIn);
 });
 
 test('a failure says what to do, the other checks go on, and the result can be copied', async ({
@@ -37,7 +37,7 @@ test('a failure says what to do, the other checks go on, and the result can be c
   await page.getByRole('button', { name: 'Copy the result' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(report);
   expect(await violations(page)).toEqual([]);
-  await closeAfterLeaving(page, standIn);
+  await closeAfterPage(page, standIn);
 });
 
 test('without the headers, the rest is skipped', async ({ page }) => {

@@ -10,7 +10,7 @@ import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { cell, outputOf, rewrite, run, runBy, statusOf, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
-import { choose, closeAfterLeaving, containersAt, menuOf } from './runtime-menu.ts';
+import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 
 const [SCHEDULER, MACHINE] = ['8-small/scheduler/', '8-small/your-machine/'];
 const answer = (key: string, which = 'other-solution'): string => smallAnswer(`content/cells/${key}`, which);
@@ -114,6 +114,6 @@ test.describe('in a WebContainer', () => {
       await runBy(card, () => choose(card, 'WebContainer'));
       await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
       await expect(card.locator('.result .tray').first()).toHaveText('node-1nginx Running');
-      await closeAfterLeaving(page, standIn);
+      await closeAfterPage(page, standIn);
     });
 });

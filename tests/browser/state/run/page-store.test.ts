@@ -8,7 +8,9 @@ import { BOOK_RUN_TIMEOUT_MS } from '../../../../src/runtime/protocol.ts';
 import { createSandbox } from '../../../../src/runtime/sandbox/sandbox.ts';
 import { nodeStore } from './node-sandbox.ts';
 
-vi.mock('../../../../src/runtime/sandbox/policy-in-the-way.ts', () => ({ policyInTheWay: async () => undefined }));
+vi.mock('../../../../src/runtime/sandbox/policy-in-the-way.ts', () => ({
+  policyInTheWay: async () => undefined,
+}));
 
 const programOf = (text: string) => ({ files: { 'a.ts': text }, entry: 'a.ts' });
 const creating = (pod: string): string =>
