@@ -2,7 +2,7 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describe } from '../../browser/base/words/event-words.ts';
 import { Output } from '../../browser/pictures/output/output.tsx';
-import { RowsCanOpen } from '../../browser/pictures/output/store-log.tsx';
+import { drawStoreLog, RowsCanOpen } from '../../browser/pictures/output/store-log.tsx';
 import { EventWords } from '../../browser/pictures/output/trace-list.tsx';
 import type { Output as ProgramOutput } from '../../runtime/protocol.ts';
 
@@ -12,6 +12,6 @@ export const outputHtml = (outputs: readonly ProgramOutput[], { isForPrint = fal
     h(
       EventWords.Provider,
       { value: describe },
-      h(RowsCanOpen.Provider, { value: !isForPrint }, h(Output, { outputs })),
+      h(RowsCanOpen.Provider, { value: !isForPrint }, h(Output, { outputs, drawOwn: drawStoreLog })),
     ),
   );

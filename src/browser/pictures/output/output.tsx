@@ -7,7 +7,6 @@ import type { Output as ProgramOutput } from '../../../runtime/protocol.ts';
 import { isLong, LINES_SHOWN } from './folded.tsx';
 import { PrintedText } from './printed-text.tsx';
 import { type ErrorActions, ProgramError } from './program-error.tsx';
-import { StoreLogFigure, storeLogIn } from './store-log.tsx';
 import { ViewFigure } from './view-figure.tsx';
 
 /** Fewer lines than this only introduce the next output, so that one is shown too, however long it is. */
@@ -17,6 +16,8 @@ export interface OutputProps extends ErrorActions {
   readonly outputs: readonly ProgramOutput[];
   /** No output is folded away. */
   readonly isWhole?: boolean;
+  /** Draws a kind of view that only a few pages have, so that the others needn't load it. */
+  readonly drawOwn?: ((output: ProgramOutput) => VNode | undefined) | undefined;
 }
 
 /** Outputs after the first 20 lines are folded away, except for errors. */
@@ -39,9 +40,7 @@ export function Output({ outputs, isWhole, ...actions }: OutputProps): VNode {
   );
 }
 
-/** The store's log does its own folding. */
-const linesIn = (output: ProgramOutput): number =>
-  'text' in output && !storeLogIn(output) ? output.text.split('\n').length : 0;
+const linesIn = (output: ProgramOutput): number => ('text' in output ? output.text.split('\n').length : 0);
 
 /** How many outputs fit above the fold. */
 function countShown(outputs: readonly ProgramOutput[]): number {
@@ -53,18 +52,16 @@ function countShown(outputs: readonly ProgramOutput[]): number {
   return outputs.length;
 }
 
-function OneOutput({ output, ...actions }: ErrorActions & { readonly output: ProgramOutput }): VNode {
+function OneOutput({
+  output,
+  drawOwn,
+  ...actions
+}: Omit<OutputProps, 'outputs'> & { readonly output: ProgramOutput }): VNode {
   switch (output.kind) {
     case 'log':
       return <PrintedText text={output.text} class={`log ${output.level}`} />;
-    case 'view': {
-      const log = storeLogIn(output);
-      return (
-        <OrText output={output}>
-          {log ? <StoreLogFigure log={log} /> : <ViewFigure view={output.view} />}
-        </OrText>
-      );
-    }
+    case 'view':
+      return <OrText output={output}>{drawOwn?.(output) ?? <ViewFigure view={output.view} />}</OrText>;
     case 'error':
       return <ProgramError error={output.error} {...actions} />;
   }

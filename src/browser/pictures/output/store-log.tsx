@@ -24,7 +24,12 @@ export function storeLogIn(output: Output): StoreLog | undefined {
 /** False on the page with the whole book, where nothing is folded, and each row's object would be too much. */
 export const RowsCanOpen = createContext(true);
 
-export function StoreLogFigure({ log }: { readonly log: StoreLog }): VNode {
+export function drawStoreLog(output: Output): VNode | undefined {
+  const log = storeLogIn(output);
+  return log && <StoreLogFigure log={log} />;
+}
+
+function StoreLogFigure({ log }: { readonly log: StoreLog }): VNode {
   const { columns, commands, folded, problem, nodes, waiting } = log;
   const draw = (some: readonly Command[]): VNode[] =>
     some.map((command, at) => <CommandRows key={at} command={command} columns={columns} />);

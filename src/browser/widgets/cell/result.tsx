@@ -23,6 +23,7 @@ const sides: readonly (readonly [Side, string])[] = [
 ];
 
 const loadPicture = async () => (await import('./result-picture.tsx')).loadResultPicture();
+const loadLog = () => import('../../pictures/output/store-log.tsx');
 
 export function ResultView({ cell, result }: { readonly cell: Cell; readonly result: Result }): VNode {
   const { store } = cell;
@@ -44,6 +45,8 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.ending.value;
   const checks = cell.checks.value;
   const picture = usePart(cell, 'the picture', loadPicture, cell.source.subject !== undefined);
+  const hasLog = cell.source.driver !== undefined;
+  const log = usePart(cell, 'the picture', loadLog, hasLog);
   const hasError = outputs.some(({ kind }) => kind === 'error');
   const advice = result.advice && !isWithout && (
     <p class="advice">
@@ -64,11 +67,13 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
     () => (
       <Output
         outputs={outputs}
+        isWhole={hasLog}
+        drawOwn={log?.drawStoreLog}
         onLine={(line, column, file = cell.source.key) => void cell.edit(line, column, file)}
         onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
       />
     ),
-    [outputs],
+    [outputs, log],
   );
 
   return (
