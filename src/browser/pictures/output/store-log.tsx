@@ -98,7 +98,8 @@ function WriteRow({ row, writer }: { readonly row: Row; readonly writer: Column 
     <>
       <small>{revision ?? '✗'}</small>
       <span class="write" data-tone={tone} style={{ '--column': column }}>
-        <b>{writer?.title}: </b>
+        <span class="visually-hidden">{writer?.title}: </span>
+        <b aria-hidden="true">{writer?.title}: </b>
         {words}
       </span>
     </>

@@ -66,6 +66,8 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const output = useMemo(
     () => (
       <Output
+        // Until the log has loaded, its text stands in.
+        key={log ? 'drawn' : 'text'}
         outputs={outputs}
         isWhole={hasLog}
         drawOwn={log?.drawStoreLog}
