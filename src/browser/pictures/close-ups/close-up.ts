@@ -42,7 +42,7 @@ export interface CloseUp<Facts = unknown> {
   readonly tellsCommands?: boolean;
   /** A second sentence for the card, with a reason that the last caption has no room for. */
   reason?(facts: Facts): readonly string[] | undefined;
-  /** Why there are no facts, if the step knows that better than the end of the run does. */
+  /** A sentence that says why the Pod never went through this step. */
   skipped?(run: Run, subject: string): string | undefined;
   /** The color behind the drawing, which says where in the cluster it is. */
   readonly ground: Tone;

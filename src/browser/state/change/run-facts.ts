@@ -12,7 +12,7 @@ import { podWords, shortenerOf } from './generated-names.ts';
 
 /** A Pod with a generated name has a `key` such as `default/web-… 2`, so that it has a counterpart in another run. */
 export interface PodFacts extends Readonly<PodProgress> {
-  /** What a sentence calls it. */
+  /** The Pod's name, as the card's sentence gives it. */
   readonly name: string;
   /** The start of its name, if the rest is generated. */
   readonly family?: string | undefined;

@@ -43,7 +43,7 @@ export interface Facts {
   readonly requests: readonly Request[];
   /** All of its requests that followed these rules, of which the picture only has room for the latest. */
   readonly total: { readonly sent: number; readonly failed: number; readonly pods: number };
-  /** It sent more before the rules changed. */
+  /** The client also sent requests before kube-proxy's rules changed. */
   readonly hasEarlier: boolean;
   /** Every one of them reached a rule with an endpoint, and then timed out. */
   readonly areDropped: boolean;
