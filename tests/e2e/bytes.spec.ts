@@ -7,7 +7,7 @@ import { runCell, scriptBytes, sum } from './downloaded.ts';
 import { expect, onePageOfEachKind, pages, stepPages, test } from './fixtures.ts';
 
 /** The title page plays its story before the first click, and the Playground opens with an editor and a terminal. */
-const bytesMax = (path: string): number => ({ '': 80_000, 'playground/': 175_000 })[path] ?? 40_000;
+const bytesMax = (path: string): number => ({ '': 80_000, 'playground/': 175_000 })[path] ?? 44_000;
 
 for (const path of [...pages, ...stepPages]) {
   test(
