@@ -1,6 +1,6 @@
 /**
  * A card's files as one text, which is what saved work, links and the history hold. The first file has no name. Each
- * other file follows a line such as `//# file=pod.yaml`, so a text without such lines is a card with one file.
+ * other file, in YAML or TypeScript, follows a line such as `//# file=pod.yaml`. A text without such lines is one file.
  */
 import type { Program } from './protocol.ts';
 
@@ -11,7 +11,7 @@ export interface CardFiles {
   readonly others: Files;
 }
 
-const MARKER = /\n\/\/# file=([\w-][\w.-]*\.yaml)(?:\n|$)/;
+const MARKER = /\n\/\/# file=([\w-][\w.-]*\.(?:yaml|ts))(?:\n|$)/;
 /** A line of the reader's that looks like a marker is stored with one more slash. */
 const escaped = (text: string): string => text.replace(/^\/{2,}# file=/gm, '/$&');
 const unescaped = (text = ''): string => text.replace(/^\/(\/{2,}# file=)/gm, '$1');
@@ -44,10 +44,14 @@ export function withFile(text: string, name: string | undefined, content: string
 
 export const isYaml = (file: string): boolean => file.endsWith('.yaml');
 
-/** What runs for a card whose first file is its program. */
+/** What runs for a card whose first file is its program. Its other TypeScript files are in the same folder. */
 export function programOfText(text: string, entry = 'program.ts'): Program {
   const { first, others } = splitFiles(text);
-  return { files: { [entry]: first, ...others }, entry };
+  const folder = entry.slice(0, entry.lastIndexOf('/') + 1);
+  const files = { [entry]: first };
+  for (const [name, content] of Object.entries(others))
+    files[isYaml(name) ? name : folder + name] ??= content;
+  return { files, entry };
 }
 
 /** The files for the engine's `host.files`. A card leaves out a file's last line break, so this adds it. */

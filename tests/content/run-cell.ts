@@ -6,7 +6,7 @@ import { programWith } from '../../src/browser/widgets/cell/source.ts';
 import { fileOfCell, readCard, readCardText } from '../../src/build/book/card-files.ts';
 import { isSmallPart } from '../../src/build/book/small.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
-import { type Files, isYaml, joinFiles, splitFiles, yamlFilesOf } from '../../src/runtime/card-text.ts';
+import { type Files, joinFiles, splitFiles, yamlFilesOf } from '../../src/runtime/card-text.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
 import type { Program } from '../../src/runtime/protocol.ts';
 import { receivedMessage } from '../../src/runtime/run/received-message.ts';
@@ -33,11 +33,13 @@ let runs = 0;
 /** What runs if a reader's card for the program `key` has this text. */
 export const programFor = (key: string, text: string): string => textOf(programWith(readCard(key), text));
 
-/** A program and its YAML files as one text, for `runText`. */
+/** A program and the files next to it as one text, for `runText`. */
 export const textOf = ({ files, entry }: Program): string =>
   joinFiles({
     first: files[entry] ?? '',
-    others: Object.fromEntries(Object.entries(files).filter(([name]) => isYaml(name))),
+    others: Object.fromEntries(
+      Object.entries(files).filter(([name]) => name !== entry && !name.includes('/')),
+    ),
   });
 
 /** A file below content/cells as a program. For an answer in YAML, that's its exercise's program with that YAML. */
@@ -98,7 +100,8 @@ export async function runText(text: string): Promise<CellRun> {
   const folder = mkdtempSync(join(cache, 'program-'));
   try {
     const { first, others } = splitFiles(text);
-    writeFileSync(join(folder, 'program.ts'), first);
+    for (const [name, content] of Object.entries({ ...others, 'program.ts': first }))
+      writeFileSync(join(folder, name), content);
     return await runCell(join(folder, 'program.ts'), others);
   } finally {
     rmSync(folder, { recursive: true });

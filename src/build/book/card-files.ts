@@ -1,4 +1,4 @@
-/** Reads a card's files. The YAML files of `NAME.ts` are in the folder `NAME`, next to its starters and answers. */
+/** Reads a card's files. The other files of `NAME.ts` are in the folder `NAME`, next to its starters and answers. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, resolve } from 'node:path';
 import type { CellSource } from '../../browser/widgets/cell/source.ts';
@@ -17,16 +17,24 @@ export function fileOfCell(key: string): string {
 
 const folderOf = (file: string): string => resolve('content/cells', fileOfCell(file).replace(/\.ts$/, ''));
 
-/** A program and its YAML files as one text. `file` is below content/cells, or absolute. */
+/**
+ * A program, the files that it imports from its folder, and its YAML files, as one text. A card has no folders, so
+ * `./score/plugin.ts` becomes `./plugin.ts`. `file` is below content/cells, or absolute.
+ */
 export function readCardText(file: string): string {
   const path = relative('.', resolve('content/cells', fileOfCell(file))).replaceAll('\\', '/');
   const folder = folderOf(file);
   const names = file.endsWith('.ts') && existsSync(folder) ? readdirSync(folder).sort() : [];
-  const others = names
-    .filter((name) => isYaml(name) && !STARTER_OR_ANSWER.test(name))
-    .map((name) => [name, readText(join(folder, name)).trimEnd()]);
+  const program = isSmallPart(path) ? smallStarter(path) : readText(resolve(path)).trimEnd();
+  const fromFolder = `from './${basename(folder)}/`;
+  const imported = program
+    .split(fromFolder)
+    .slice(1)
+    .map((rest) => rest.slice(0, rest.indexOf("'")));
+  const yaml = names.filter((name) => isYaml(name) && !STARTER_OR_ANSWER.test(name));
+  const others = [...imported, ...yaml].map((name) => [name, readText(join(folder, name)).trimEnd()]);
   return joinFiles({
-    first: isSmallPart(path) ? smallStarter(path) : readText(resolve(path)).trimEnd(),
+    first: program.replaceAll(fromFolder, "from './"),
     others: Object.fromEntries(others),
   });
 }

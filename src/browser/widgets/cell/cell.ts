@@ -7,7 +7,7 @@ import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { Call } from '../../../explain/questions/calls.ts';
-import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
+import { fileIn, isYaml, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Output, Program } from '../../../runtime/protocol.ts';
 import type { Places } from '../../pictures/close-ups/settings.ts';
@@ -175,7 +175,7 @@ export class Cell {
 
   /** What decides which editor the open file gets. */
   get edited(): { readonly yaml: boolean } {
-    return { yaml: Boolean(this.source.yaml ?? this.tab.value) };
+    return { yaml: Boolean(this.source.yaml) || isYaml(this.file) };
   }
 
   /** Whether the picture's controls could have made this text from the book's. */

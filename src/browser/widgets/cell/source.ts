@@ -17,7 +17,7 @@ export interface CellSource {
   readonly driver?: string | undefined;
   /** The card's first file is YAML, and its program is hidden. */
   readonly yaml?: YamlExercise | undefined;
-  /** The YAML file that the card opens on. By default, it opens on its first file. */
+  /** The file that the card opens on. By default, it opens on its first file. */
   readonly tab?: string | undefined;
   /** The files that the reader sees and edits, as one text (card-text.ts). */
   readonly original: string;
