@@ -19,7 +19,7 @@ const root = resolve(import.meta.dirname, '../../..');
 const workshop = join(root, 'src/cli/workshop');
 
 /** Small enough to download over a bad network. */
-export const PACK_BYTES_MAX = 20_000_000;
+export const PACK_BYTES_MAX = 22_000_000;
 /** In the folder of the built book. */
 export const PACK_FILE = 'one-pod.zip';
 
