@@ -31,7 +31,7 @@ test('the header says where you are, and leads back, on, and to the rest of the 
   await expect(header.getByRole('link', { name: 'Next' })).toHaveAttribute('href', /\bbind\/$/);
   const contents = await openContents(page);
   await expect(contents.getByRole('link', { name: /^Step \d+:/ })).toHaveCount(stepPages.length);
-  for (const name of ['Step 28: A node dies', 'Rehearsal', 'Mysteries', 'Playground'])
+  for (const name of ['Step 28: A node dies', 'Scheduler plugin', 'Extras', 'For instructors'])
     await expect(contents.getByRole('link', { name })).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Escape');
   await expect(contents.getByRole('navigation')).toBeHidden();

@@ -51,6 +51,7 @@ export const lookups = [
   'errors/',
   'source/',
   'about/',
+  'extras/',
   'glossary/',
   'reference/',
   'engine-tour/',

@@ -85,16 +85,21 @@ test('a phase’s overview leads to its steps', async ({ page }) => {
   await expect(page).toHaveURL(/3-handoff\/score\/$/);
 });
 
-test('a step, the other pages and the footer have the same menu', async ({ page }) => {
+test('a step, the other pages and the footer have the same menu, which leads to the extras', async ({
+  page,
+}) => {
   const menus: string[][] = [];
   for (const path of ['3-handoff/score/', 'glossary/']) {
     await page.goto(path);
     for (const place of [page.getByRole('contentinfo'), await openContents(page)])
       menus.push(await place.locator('.uses > div').allTextContents());
   }
-  const uses = [/^\s*Read/, /^\s*Try your own code/, /^\s*Practice/, /^\s*Teach/];
+  const uses = [/^\s*Read/, /^\s*Try your own code/, /^\s*More/];
   expect(menus[0]).toEqual(uses.map((use) => expect.stringMatching(use)));
   expect(menus).toEqual(Array(4).fill(menus[0]));
+  await (await openContents(page)).getByRole('link', { name: /^Extras/ }).click();
+  const extras = page.getByRole('main').getByRole('link');
+  await expect(extras).toContainText(['Playground', 'Lab', 'rehearsal', 'Fix my Pod', 'mysteries']);
 });
 
 test('“Fix my Pod” leads from its old address to an error message, and the sidebar follows', async ({

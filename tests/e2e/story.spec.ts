@@ -250,18 +250,17 @@ test('a result’s sentence is pale until the picture has got there', async ({ p
   await expect(sentence).toHaveCSS('opacity', '0.75');
 });
 
-test('the first screen leads to code, the story ends with four offers, and a link shows the steps', async ({
+test('the first screen leads to code, the story ends with three offers, and a link shows the steps', async ({
   page,
 }) => {
   await page.goto('');
   const toCode = page.getByRole('link', { name: 'a scheduler plugin', exact: true });
   await expect(page.getByRole('link', { name: 'build your own Kubernetes' }).first()).toBeInViewport();
   await expect(toCode).toBeInViewport();
-  await expect(scene(page, 'onward').locator('> ul').getByRole('link')).toHaveText([
-    /^Read the/,
+  await expect(scene(page, 'onward').getByRole('link')).toHaveText([
+    /Read the/,
+    /^Take the short path/,
     /^Build your own/,
-    /^Write your own plugin/,
-    /^Try your manifest/,
   ]);
   await expect(page.locator('#contents')).toBeHidden();
   await page.goto('#contents');
@@ -272,19 +271,17 @@ test('the first screen leads to code, the story ends with four offers, and a lin
 
 test('the short path leads through six steps, and only its readers are offered it', async ({ page }) => {
   await page.goto('');
-  const questions = page.getByRole('navigation', { name: /^The short path/ }).getByRole('link');
-  const all = await questions.allTextContents();
-  expect(all).toHaveLength(6);
+  const all = ['pleg', 'first-request', 'deleting', 'coming-back', 'rollout', 'node-dies'];
   let before = new URL('#short-path', page.url()).href;
-  await questions.first().click();
+  await page.getByRole('link', { name: 'Take the short path' }).click();
   const [count, onward] = [page.locator('.bar .count'), page.locator('.step-ending').getByRole('link')];
   const targetsOf = (rel: string) =>
     page
       .locator(`a[rel="${rel}"]`)
       .evaluateAll((links) => [...new Set(links.map((link) => (link as HTMLAnchorElement).href))]);
-  for (const [at, question] of all.entries()) {
+  for (const [at, step] of all.entries()) {
     await expect(count).toHaveText(`Short path, ${at + 1} of 6`);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(question);
+    await expect(page).toHaveURL(new RegExp(`/${step}/`));
     expect(await targetsOf('prev')).toEqual([before]);
     // The header, the ending, the exercise and the end of the page all lead to the same step.
     expect(await targetsOf('next')).toHaveLength(1);

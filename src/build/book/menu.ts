@@ -1,5 +1,4 @@
-/** The book's one menu, in the order of its uses. */
-import { offersWebContainer } from '../../runtime/webcontainer/webcontainer-key.ts';
+/** The book's one menu. It starts with the way through the book. */
 
 interface Use {
   readonly title: string;
@@ -13,29 +12,22 @@ export const menu: readonly Use[] = [
     places: [
       { path: '', name: 'The story' },
       { path: '#contents', name: 'The steps' },
-      { path: 'book/', name: 'The whole book', note: 'On one page' },
-      { path: 'glossary/', name: 'Glossary' },
     ],
   },
   {
     title: 'Try your own code',
     places: [
-      { path: '8-small/', name: 'Build your own', note: 'A small Kubernetes' },
       { path: 'workbench/score/', name: 'Scheduler plugin' },
       { path: 'workbench/mutate/', name: 'Admission hook' },
-      { path: 'rehearsal/', name: 'Rehearsal', note: 'Test your manifest' },
-      { path: 'playground/', name: 'Playground', note: 'A practice cluster' },
-      ...(offersWebContainer ? [{ path: 'lab/', name: 'The Lab', note: 'A shell, with npm' }] : []),
-      { path: 'errors/', name: 'Fix my Pod' },
-      { path: 'reference/', name: 'Engine reference' },
+      { path: '8-small/', name: 'Build your own', note: 'A small Kubernetes' },
     ],
   },
   {
-    title: 'Practice',
+    title: 'More',
     places: [
-      { path: 'mysteries/', name: 'Mysteries', note: 'Broken clusters' },
+      { path: 'extras/', name: 'Extras', note: 'Tools and practice' },
       { path: 'your-work/', name: 'Your work' },
+      { path: 'workshop/', name: 'For instructors' },
     ],
   },
-  { title: 'Teach', places: [{ path: 'workshop/', name: 'For instructors' }] },
 ];
