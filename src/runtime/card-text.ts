@@ -44,6 +44,15 @@ export function withFile(text: string, name: string | undefined, content: string
 
 export const isYaml = (file: string): boolean => file.endsWith('.yaml');
 
+/** Whether this file holds the reader's scheduler plugin or admission hook. */
+export const isRule = (file: string): boolean => file === 'plugin.ts' || file === 'webhook.ts';
+
+/** All of a card's TypeScript, without its YAML. */
+export function codeIn(text: string): string {
+  const { first, others } = splitFiles(text);
+  return [first, ...Object.entries(others).flatMap(([name, code]) => (isYaml(name) ? [] : code))].join('\n');
+}
+
 /** What runs for a card whose first file is its program. Its other TypeScript files are in the same folder. */
 export function programOfText(text: string, entry = 'program.ts'): Program {
   const { first, others } = splitFiles(text);

@@ -1,32 +1,7 @@
-import type { Handle, NodeInfo, ReadonlyPod } from '#engine';
-import {
-  type AnyPlugin,
-  Cluster,
-  display,
-  podRequests,
-  Status,
-} from '#engine';
+import { Cluster, display } from '#engine';
+import * as yours from './filter/plugin.ts';
 
-// Your plugin returns a Status to rule a node out.
-// Try node.pods, node.requested or podRequests(pod).
-function filter(pod: ReadonlyPod, node: NodeInfo) {
-  if (node.labels['disk'] === 'broken')
-    return Status.unschedulable('node(s) had a bad disk');
-  return undefined;
-}
-
-// Add other functions to this object, such as preFilter.
-const plugin: AnyPlugin = { name: 'Yours', filter };
-
-// Each scheduler calls create when it starts.
-let handle: Handle;
-const allNodes = () => handle.nodes();
-function create(_args: unknown, given: Handle) {
-  handle = given;
-  return plugin;
-}
-const factory = { name: plugin.name, defaultArgs: {}, create };
-const plugins = [{ plugin: factory }];
+const plugins = [yours];
 const cluster = new Cluster({ scheduler: { plugins } });
 
 await cluster.kubectl('label node node-2 disk=ssd');

@@ -1,25 +1,6 @@
-import type { AdmissionRequest, ReviewResponse } from '#engine';
-import {
-  Cluster,
-  display,
-  type MutatingHook,
-  patched,
-} from '#engine';
+import { Cluster, display } from '#engine';
+import { webhook } from './mutating-admission/webhook.ts';
 
-// Your webhook gets each new Pod, and may change it.
-function review({ object }: AdmissionRequest): ReviewResponse {
-  const patch = patched(object, ({ metadata, spec }) => {
-    metadata.labels = { ...metadata.labels, team: 'web' };
-  });
-  return { allowed: true, patch };
-}
-
-const webhook: MutatingHook = {
-  name: 'yours.example.com',
-  rules: [{ operations: ['CREATE'], resources: ['pods'] }],
-  reinvocationPolicy: 'Never',
-  review,
-};
 const cluster = new Cluster({
   admission: { mutating: [webhook], disabled: [] },
 });
@@ -27,5 +8,7 @@ display(await cluster.kubectl('run nginx --image nginx'));
 await cluster.until({ pod: 'nginx', settled: true });
 
 const pod = cluster.pod('nginx');
-display(pod?.metadata.labels ?? 'No labels.');
-display(pod?.spec.containers[0]?.volumeMounts ?? 'No mounts.');
+if (pod) {
+  display(pod.metadata.labels ?? 'No labels.');
+  display(pod.spec.containers[0]?.volumeMounts ?? 'No mounts.');
+}

@@ -1,25 +1,6 @@
-import type { AdmissionRequest, ReviewResponse } from '#engine';
-import {
-  Cluster,
-  display,
-  type MutatingHook,
-  patched,
-} from '#engine';
+import { Cluster, display } from '#engine';
+import { webhook } from './mutate/webhook.ts';
 
-// Your webhook gets each new Pod, and may change it.
-function review({ object }: AdmissionRequest): ReviewResponse {
-  const patch = patched(object, ({ metadata, spec }) => {
-    metadata.labels = { ...metadata.labels, team: 'web' };
-  });
-  return { allowed: true, patch };
-}
-
-const webhook: MutatingHook = {
-  name: 'yours.example.com',
-  rules: [{ operations: ['CREATE'], resources: ['pods'] }],
-  reinvocationPolicy: 'Never',
-  review,
-};
 const cluster = new Cluster({
   admission: { mutating: [webhook], disabled: [] },
 });

@@ -1,10 +1,9 @@
-import { Cluster, display, type ValidatingHook } from '#engine';
+import { Cluster, display } from '#engine';
+import { webhook } from './validate/webhook.ts';
 
-// Your rule is in policy.yaml. It can also be a webhook.
-const validating: ValidatingHook[] = [];
 const cluster = new Cluster({
   admission: {
-    validating,
+    validating: [webhook],
     // The level of each namespace that doesn't set its own.
     podSecurity: 'privileged',
   },

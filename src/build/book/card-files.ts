@@ -1,8 +1,9 @@
 /** Reads a card's files. The other files of `NAME.ts` are in the folder `NAME`, next to its starters and answers. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, resolve } from 'node:path';
-import type { CellSource } from '../../browser/widgets/cell/source.ts';
-import { isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
+import { type CellSource, programWith } from '../../browser/widgets/cell/source.ts';
+import { isRule, isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
+import { typesInText } from '../../runtime/link/types-in-text.ts';
 import { readText } from './read-text.ts';
 import { driverOf, filesBeside, isSmallExercise, isSmallPart, smallStarter } from './small.ts';
 
@@ -32,7 +33,9 @@ export function readCardText(file: string): string {
     .slice(1)
     .map((rest) => rest.slice(0, rest.indexOf("'")));
   const yaml = names.filter((name) => isYaml(name) && !STARTER_OR_ANSWER.test(name));
-  const others = [...imported, ...yaml].map((name) => [name, readText(join(folder, name)).trimEnd()]);
+  const others = [...imported.toSorted((a, b) => Number(isRule(b)) - Number(isRule(a))), ...yaml].map(
+    (name) => [name, readText(join(folder, name)).trimEnd()],
+  );
   return joinFiles({
     first: program.replaceAll(fromFolder, "from './"),
     others: Object.fromEntries(others),
@@ -60,6 +63,13 @@ export function readCard(key: string, opens?: string): CellSource {
     throw new Error(`${key} has answers in YAML, so its folder needs exactly one YAML file to start from.`);
   return { key, original: file[1], yaml: { name: file[0], program } };
 }
+
+export const typesOf = (card: CellSource): CellSource['types'] =>
+  Object.fromEntries(
+    Object.entries(programWith(card, card.original).files).flatMap(([path, code]) =>
+      isYaml(path) ? [] : [[path, typesInText(code)]],
+    ),
+  );
 
 /** The file of one of an exercise's answers, such as `solution`. Both paths are below content/cells. */
 export const answerFile = (exercise: string, which: string): string =>

@@ -1,6 +1,7 @@
 import { type Places, type Settings, withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import type { Workbench } from '../../explain/workbenches.ts';
-import { filterAnswers, PLUGIN_FUNCTION, scoreAnswers } from './scheduler-answers.ts';
+import { withFile } from '../../runtime/card-text.ts';
+import { filterAnswers, scoreAnswers } from './scheduler-answers.ts';
 
 /** What a reader does to a step's program: set its controls, in this order, or edit its text. */
 export type Solution = Settings | ((program: string, places?: Places) => string);
@@ -17,6 +18,11 @@ export const code =
       },
       withSettings(program, settings, places),
     );
+
+export const withPlugin =
+  (plugin: string) =>
+  (program: string): string =>
+    withFile(program, 'plugin.ts', plugin);
 
 /** How to reach each step's goals. The controls are enough for the first. */
 export const solutions: Readonly<Record<string, readonly [Settings, Solution?]>> = {
@@ -116,10 +122,10 @@ export const workbenchSolutions: Readonly<Record<Workbench['name'], readonly Sol
     code({}, [
       /metadata.labels = .*/,
       `for (const c of [...(spec.initContainers ?? []), ...spec.containers]) {
-      c.resources ??= {};
-      c.resources.limits ??= {};
-      c.resources.limits.memory ??= '128Mi';
-    }`,
+        c.resources ??= {};
+        c.resources.limits ??= {};
+        c.resources.limits.memory ??= '128Mi';
+      }`,
     ]),
   ],
   validate: [
@@ -132,9 +138,9 @@ export const workbenchSolutions: Readonly<Record<Workbench['name'], readonly Sol
   validations:`,
     ]),
   ],
-  filter: [code({}, [PLUGIN_FUNCTION, filterAnswers[0]])],
+  filter: [withPlugin(filterAnswers[0])],
   score: [
-    code({}, ["node.name === 'none'", 'node.allocatable.milliCpu < 8000']),
-    code({}, [PLUGIN_FUNCTION, scoreAnswers[0]]),
+    code({}, ['node.name === favorite', 'node.allocatable.milliCpu < 8000']),
+    withPlugin(scoreAnswers[0]),
   ],
 };

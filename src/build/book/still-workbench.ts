@@ -3,14 +3,12 @@ import { join } from 'node:path';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUpOf } from '../../browser/pictures/close-ups/load-close-up.ts';
 import { type Scene, sceneOf } from '../../browser/pictures/close-ups/scene.ts';
-import { type CellSource, fileNameOf } from '../../browser/widgets/cell/source.ts';
+import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { adviceForRun } from '../../explain/admission/advice.ts';
 import { type Workbench, workbenchKey } from '../../explain/workbenches.ts';
-import { splitFiles } from '../../runtime/card-text.ts';
-import { typesInText } from '../../runtime/link/types-in-text.ts';
 import type { Output } from '../../runtime/protocol.ts';
 import { prerender } from '../prerender/prerender.ts';
-import { readCardText } from './card-files.ts';
+import { readCardText, typesOf } from './card-files.ts';
 import { startersOf } from './starters.ts';
 
 export interface StillWorkbench {
@@ -21,12 +19,12 @@ export interface StillWorkbench {
   readonly advice: string | undefined;
 }
 
-/** What's in view at first: a YAML file, or the program from its first comment to the line before `until`. */
-const openings: Readonly<Record<Workbench['name'], { tab?: string; until?: RegExp; rest?: string }>> = {
-  filter: { until: /\n\n\/\/ Each scheduler/, rest: 'the scheduler and the 30 days' },
-  score: { until: /\n\n\/\/ Each scheduler/, rest: 'the scheduler and the 30 days' },
-  mutate: { until: /\nconst cluster/, rest: 'the cluster and the requests' },
-  validate: { tab: 'policy.yaml' },
+/** The file that each workbench opens on. */
+const tabs: Readonly<Record<Workbench['name'], string>> = {
+  filter: 'plugin.ts',
+  score: 'plugin.ts',
+  mutate: 'webhook.ts',
+  validate: 'policy.yaml',
 };
 
 export async function stillWorkbench(workbench: Workbench): Promise<StillWorkbench> {
@@ -34,23 +32,14 @@ export async function stillWorkbench(workbench: Workbench): Promise<StillWorkben
   const closeUp = await loadCloseUpOf(key);
   if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/${key}x`);
   const original = readCardText(key);
-  const { first: program } = splitFiles(original);
-  const { tab, until, rest } = openings[workbench.name];
-  const lineOf = (pattern: RegExp): number => {
-    if (!pattern.test(program))
-      throw new Error(`The workbench folds ${key} at ${pattern}, which isn't in it.`);
-    return program.slice(0, program.search(pattern)).split('\n').length;
-  };
   const { outputs, trace, untraced } = await prerender(join('content/cells', key));
   return {
     source: {
       key,
       original,
-      tab,
-      types: { [fileNameOf(key)]: typesInText(program) },
+      tab: tabs[workbench.name],
+      types: typesOf({ key, original }),
       starters: startersOf(key),
-      lines: until && [lineOf(/^\/\//m), lineOf(until)],
-      rest,
     },
     closeUp,
     scene: sceneOf(closeUp, { events: trace, untraced }),

@@ -1,5 +1,5 @@
 /** A setting is a value in a card's files that a control shows and changes. Its `Place` knows where that value is. */
-import { fileIn, withFile } from '../../../runtime/card-text.ts';
+import { codeIn, fileIn, withFile } from '../../../runtime/card-text.ts';
 import { type Span, spansOf } from '../../base/code/spans.ts';
 import { constantsIn } from './places/constants.ts';
 import {
@@ -14,6 +14,13 @@ import {
 
 export type { Places, Setting, Settings };
 
+/** The places that fit this text, each with its setting's name. */
+const placesFor = (text: string, places: Places): [string, Place][] =>
+  Object.entries(places).map(([name, place]) => [
+    name,
+    place.older && fileIn(text, place.file) === undefined ? place.older : place,
+  ]);
+
 const lookUp = (text: string, place: Place): Found | Unsure | undefined =>
   orUnsure(() => place.find(fileIn(text, place.file) ?? ''));
 
@@ -25,7 +32,7 @@ function foundIn(text: string, place: Place): Found | undefined {
 /** For each setting that `settingsIn` leaves out, the reason. It follows the control's label. */
 export const doubtsIn = (text: string, places: Places = {}): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    Object.entries(places).flatMap(([name, place]) => {
+    placesFor(text, places).flatMap(([name, place]) => {
       const found = lookUp(text, place);
       if (found instanceof Unsure) return [[name, found.message]];
       return found || place.isSample ? [] : [[name, `isn’t in your ${place.file ?? 'code'}`]];
@@ -35,7 +42,7 @@ export const doubtsIn = (text: string, places: Places = {}): Readonly<Record<str
 /** The settings that a card's text has. One that the reader has edited away, or made ambiguous, is left out. */
 export const settingsIn = (text: string, places: Places = constantsIn(text)): Settings =>
   Object.fromEntries(
-    Object.entries(places).flatMap(([name, place]) => {
+    placesFor(text, places).flatMap(([name, place]) => {
       const found = foundIn(text, place);
       return found ? [[name, found.value]] : [];
     }),
@@ -43,7 +50,7 @@ export const settingsIn = (text: string, places: Places = constantsIn(text)): Se
 
 /** The card's text with these values, written in the order of `places`. A setting that it doesn't have is ignored. */
 export const withSettings = (text: string, settings: Settings, places: Places = constantsIn(text)): string =>
-  Object.entries(places).reduce((changed, [name, place]) => {
+  placesFor(text, places).reduce((changed, [name, place]) => {
     const value = settings[name];
     if (value === undefined) return changed;
     const found = foundIn(changed, place);
@@ -76,9 +83,9 @@ export function hasEditedCode(
   original: string,
   places: Places = constantsIn(original),
 ): boolean {
-  const bare = (each: string): string | undefined =>
-    fileIn(each)
-      ?.replace(/^ *(?:await cluster\.|display\().*/gm, '')
+  const bare = (each: string): string =>
+    codeIn(each)
+      .replace(/^ *(?:await cluster\.|display\().*/gm, '')
       .replace(/\/\/.*|\s/g, '');
   return text !== original && bare(text) !== bare(withSettings(original, settingsIn(text, places), places));
 }
@@ -89,7 +96,7 @@ export const isSameSetting = (a: Setting | undefined, b: Setting | undefined): b
 /** The parts of a file's lines that hold settings. */
 export function spansIn(text: string, file: string | undefined, places: Places = constantsIn(text)): Span[] {
   const content = fileIn(text, file) ?? '';
-  return Object.values(places)
-    .flatMap((place) => spansOf(content, (place.file === file && foundIn(text, place)?.range) || [0, 0]))
+  return placesFor(text, places)
+    .flatMap(([, place]) => spansOf(content, (place.file === file && foundIn(text, place)?.range) || [0, 0]))
     .sort((a, b) => a.line - b.line || a.from - b.from);
 }

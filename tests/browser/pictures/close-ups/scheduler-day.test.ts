@@ -14,12 +14,8 @@ import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/wo
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
 import { withStarter } from '../../../../src/browser/widgets/cell/with-starter.ts';
 import { withMovedPlugin } from '../../../../src/browser/widgets/close-up/move-plugin.ts';
-import { code } from '../../../../src/build/book/goal-solutions.ts';
-import {
-  filterAnswers,
-  PLUGIN_FUNCTION,
-  scoreAnswers,
-} from '../../../../src/build/book/scheduler-answers.ts';
+import { code, withPlugin } from '../../../../src/build/book/goal-solutions.ts';
+import { filterAnswers, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
 import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
 import { cyclesOf } from '../../../../src/explain/questions/scheduling.ts';
@@ -127,16 +123,12 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
     ...filterAnswers.map((answer) => ['filter', answer] as const),
     ...scoreAnswers.map((answer) => ['score', answer] as const),
   ])('answer %# meets the goal of %s', async (step, answer) => {
-    const { isGoalMet, hint } = await play(
-      steps[step],
-      code({}, [PLUGIN_FUNCTION, answer]),
-      steps[step].goals.length - 1,
-    );
+    const { isGoalMet, hint } = await play(steps[step], withPlugin(answer), steps[step].goals.length - 1);
     expect(isGoalMet, hint).toBe(true);
   });
 
   test('a goal needs 27 of the book’s days, all of which have run', async () => {
-    const { day } = (await play(steps.score, code({}, [PLUGIN_FUNCTION, scoreAnswers[1]]))).facts;
+    const { day } = (await play(steps.score, withPlugin(scoreAnswers[1]))).facts;
     const isMet = (change: Partial<Day>) => steps.score.goals[1]?.isMet({ day: { ...day, ...change } });
     const spoiled = (count: number): Partial<Day> => ({
       figures: {

@@ -7,8 +7,10 @@ export type Settings = Readonly<Record<string, Setting>>;
 export type Range = readonly [from: number, to: number];
 
 export interface Place {
-  /** A YAML file of the card. By default, the place is in the program. */
+  /** A file of the card. By default, the place is in the program. */
   readonly file?: string | undefined;
+  /** Where the setting is in older work, which has no such file. */
+  readonly older?: Place;
   /** The setting only picks what the open file is tried on, so changing it doesn't open another tab. */
   readonly keepsTab?: boolean;
   /** It's in sample code that readers are meant to replace. Its control goes away with that code. */

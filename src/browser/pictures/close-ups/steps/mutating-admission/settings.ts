@@ -20,14 +20,16 @@ const overrides = mapped(
   (isOn) => !isOn,
 );
 
+const reinvokes = mapped(
+  literal('reinvocationPolicy: '),
+  (policy) => policy === 'IfNeeded',
+  (isOn) => (isOn ? 'IfNeeded' : 'Never'),
+);
+
 /** The workbench has these, too. */
 export const webhookSettings: Places = {
   disabled: literal('disabled: '),
-  reinvokes: mapped(
-    literal('reinvocationPolicy: '),
-    (policy) => policy === 'IfNeeded',
-    (isOn) => (isOn ? 'IfNeeded' : 'Never'),
-  ),
+  reinvokes: { ...reinvokes, file: 'webhook.ts', older: reinvokes },
 };
 
 export const settings: Places = {
