@@ -87,7 +87,7 @@ export {
 export type { HostPort, ImageState, PodInfo } from './plugin-api/scheduling/node-info.ts';
 export { HostPorts, hostPortsOf, NodeInfo, podInfoOf } from './plugin-api/scheduling/node-info.ts';
 export { defaultNormalizeScore } from './plugin-api/scheduling/normalize-score.ts';
-export type { Requests } from './plugin-api/scheduling/pod-requests.ts';
+export type { PodRequests, Requests } from './plugin-api/scheduling/pod-requests.ts';
 export {
   isExtendedResource,
   nonZeroPodRequests,

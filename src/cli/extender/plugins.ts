@@ -45,14 +45,15 @@ export function pluginsIn(
   file: string,
   view: ClusterView,
   configFile?: string,
-): { framework: Framework; settings: PluginSettings } {
+): { framework: Framework; handle: Handle; settings: PluginSettings } {
   const options = schedulerOptionsIn(program);
   const given = configFile === undefined ? undefined : readConfiguration(configFile);
   const config = given ?? options.config;
   const configuration =
     typeof config === 'string' ? loadConfigurationText(config) : loadConfiguration(config);
   const framework = new Framework(new Simulation(), [], view.nominatedPods);
-  const profile = makeProfiles(configuration, options, () => handleOn(view, framework)).find(({ plugins }) =>
+  const handle = handleOn(view, framework);
+  const profile = makeProfiles(configuration, options, () => handle).find(({ plugins }) =>
     plugins.some(({ builtIn }) => !builtIn),
   );
   framework.use(profile?.plugins.filter(({ builtIn }) => !builtIn) ?? [], profile?.order);
@@ -70,7 +71,7 @@ export function pluginsIn(
     throw new UserError(
       `${file} has no plugin that filters or scores. Export one, or pass it to a cluster: new Cluster({ scheduler: { plugins: [{ plugin: MyPlugin }] } }).`,
     );
-  return { framework, settings };
+  return { framework, handle, settings };
 }
 
 function readConfiguration(file: string): SchedulerConfiguration {

@@ -36,7 +36,7 @@ export type PluginCall = VerbCall | 'ready';
 
 await answerCalls<PluginOptions, PluginCall>(async (program, { file, config, credentials, timeoutMs }) => {
   const view = new ClusterView();
-  const { framework, settings } = pluginsIn(program, file, view, config);
+  const { framework, handle, settings } = pluginsIn(program, file, view, config);
   if (credentials) {
     const connection = (await import('./connection.ts')).connect(credentials);
     await view.watch(connection, settings.usesHandle);
@@ -48,7 +48,7 @@ await answerCalls<PluginOptions, PluginCall>(async (program, { file, config, cre
   }
   host.readerError = (plugin, error) =>
     log('error', 'plugin failed', { plugin, error: describeError(error) });
-  const verbs = new Verbs(framework, view, settings.weight);
+  const verbs = new Verbs(framework, handle, view, settings.weight);
   const inTurn = takingTurns(timeoutMs);
   return {
     description: { ...settings, files: programFiles() } satisfies PluginProgram,

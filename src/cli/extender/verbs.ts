@@ -2,6 +2,7 @@
 import {
   CycleState,
   type ExtenderFilterResult,
+  type Handle,
   type HostPriorityList,
   type NodeInfo,
   type Pod,
@@ -32,14 +33,16 @@ export interface Priorities {
 /** Both verbs reject with a UserError if a plugin fails. Call one at a time, as a scheduler does. */
 export class Verbs {
   readonly #framework: Framework;
+  readonly #handle: Handle;
   readonly #view: ClusterView;
   readonly #weight: number;
   /** The last cycle, unless it left no node for its Pod. */
   #last: Cycle | undefined;
 
   /** @param weight the extender's weight in the scheduler's configuration */
-  constructor(framework: Framework, view: ClusterView, weight: number) {
+  constructor(framework: Framework, handle: Handle, view: ClusterView, weight: number) {
     this.#framework = framework;
+    this.#handle = handle;
     this.#view = view;
     this.#weight = weight;
   }
@@ -102,7 +105,7 @@ export class Verbs {
       throw new UserError(
         'The extender has no kubeconfig, so it needs whole nodes. Set nodeCacheCapable to false.',
       );
-    const state = new CycleState();
+    const state = CycleState.of(pod, this.#handle);
     const preFilter = await this.#framework.runPreFilter(pod, view.cache.updateSnapshot().list, state);
     return { pod, state, preFilter, scored: false };
   }

@@ -38,7 +38,7 @@ export async function scheduleOne(context: SchedulingContext, queued: QueuedPodI
     attempt: queued.attempts,
     ...(custom.length > 0 && { custom }),
   });
-  const state = new CycleState();
+  const state = CycleState.of(pod, context.handle);
   const result = await schedulePod(context, state, pod);
   await sim.sleep(SCHEDULING_CYCLE_MICROS);
   if (result.outcome !== 'scheduled') {

@@ -140,6 +140,7 @@ export class Scheduler {
         sim,
         emit: this.#emit,
         framework,
+        handle: handleOf(schedulerName),
         cache: this.#cache,
         queue: this.#queue,
         writer,

@@ -1,5 +1,5 @@
 /** The parts of the scheduler that a scheduling cycle uses, and the result of the search for a node. */
-import type { Diagnosis } from '../plugin-api/scheduling/framework.ts';
+import type { Diagnosis, Handle } from '../plugin-api/scheduling/framework.ts';
 import type { NodeInfo } from '../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import type { Status } from '../plugin-api/scheduling/status.ts';
@@ -32,6 +32,7 @@ export interface SearchContext {
 /** What a whole scheduling cycle needs, including the binding. */
 export interface SchedulingContext extends SearchContext {
   readonly queue: SchedulingQueue;
+  readonly handle: Handle;
   /** Loads the status writer, which most simulations never need. */
   writer(): Promise<StatusWriter>;
   readonly recorder: EventRecorder;

@@ -121,7 +121,7 @@ async function cycle(pod: ReadonlyPod, basis: WhatIfBasis): Promise<Decision> {
   };
   const key = `${pod.metadata.namespace}/${pod.metadata.name}`;
   context.emit('cycle.started', { pod: key, attempt: 1 });
-  const state = new CycleState();
+  const state = CycleState.of(pod, handle);
   const result = await schedulePod(context, state, pod);
   if (result.outcome !== 'scheduled')
     context.emit('cycle.failed', failedCycle(pod, await failureOf(context, state, pod, result)));

@@ -89,6 +89,7 @@ export function schedulingBench(options: BenchOptions): SchedulingBench {
       namespaces.find(({ metadata }) => metadata.name === name)?.metadata.labels,
   });
   const context: SchedulingContext = {
+    handle,
     sim,
     emit: trace.emitter('kube-scheduler', 'scheduler/schedule-one.ts'),
     framework,

@@ -10,6 +10,7 @@ import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import type { Duration } from '../../sim/time.ts';
 import type { ClusterEventWithHint } from './cluster-events.ts';
 import type { NodeInfo, PodInfo } from './node-info.ts';
+import { type PodRequests, podRequests } from './pod-requests.ts';
 import type { ReadonlyPod } from './readonly-pod.ts';
 import { Status } from './status.ts';
 import type { VolumeBinder } from './volume-binding.ts';
@@ -26,11 +27,15 @@ export type Verdict = Awaitable<Status | undefined | void>;
  */
 export type StateData = object;
 
-/** Lets a plugin pass data between its methods, such as from `preFilter` to `filter`, for one Pod. */
+/**
+ * The last argument of a plugin's methods. It lasts while the scheduler places one Pod, and can pass data
+ * between the methods, such as from `preFilter` to `filter`.
+ */
 export class CycleState {
   readonly #data: Map<string, StateData>;
   /** Whether the values in `#data` have been cloned, so that changing them affects only this CycleState. */
   #own = false;
+  #cycle: { readonly pod: ReadonlyPod; readonly handle: Handle; requests?: PodRequests } | undefined;
   /** Plugins whose PreFilter returned Skip, so their Filter doesn't run. */
   skippedFilterPlugins: ReadonlySet<string> = new Set();
   /** Plugins whose PreScore returned Skip, so their Score doesn't run. */
@@ -40,6 +45,24 @@ export class CycleState {
 
   constructor(data: Map<string, StateData> = new Map()) {
     this.#data = data;
+  }
+
+  /** Creates the state for one attempt to place a Pod. */
+  static of(pod: ReadonlyPod, handle: Handle): CycleState {
+    const state = new CycleState();
+    state.#cycle = { pod, handle };
+    return state;
+  }
+
+  /** Access to the cluster, such as `state.handle.nodes()`. In kube-scheduler, only a plugin's factory gets it. */
+  get handle(): Handle {
+    return (this.#cycle ?? noCycle()).handle;
+  }
+
+  /** What the Pod requests, such as `state.podRequests.milliCpu`. For another Pod, call `podRequests(pod)`. */
+  get podRequests(): PodRequests {
+    const cycle = this.#cycle ?? noCycle();
+    return (cycle.requests ??= podRequests(cycle.pod));
   }
 
   /** Reads the data that was written with this key. Put your plugin's name in the key to avoid clashes. */
@@ -66,10 +89,15 @@ export class CycleState {
       new Map([...this.#data].map(([key, value]) => [key, isClonable(value) ? value.clone() : value])),
     );
     copy.#own = true;
+    copy.#cycle = this.#cycle;
     copy.skippedFilterPlugins = this.skippedFilterPlugins;
     copy.skippedScorePlugins = this.skippedScorePlugins;
     return copy;
   }
+}
+
+function noCycle(): never {
+  throw new Error('This CycleState has no Pod and no handle. Create it with CycleState.of(pod, handle).');
 }
 
 const isClonable = (data: StateData): data is { clone(): StateData } =>
@@ -241,15 +269,17 @@ export type AnyPlugin = Plugin &
       Omit<SignPlugin, 'name'>
   >;
 
-/** Creates a plugin. `args` is `defaultArgs`, merged with `pluginConfig` from the scheduler's config. */
-export interface PluginFactory<Args = unknown, P extends Plugin = AnyPlugin> {
+/** Creates a plugin each time that a scheduler starts, so the plugin can keep state in the variables of `create`. */
+export interface PluginFactory<Args = unknown, P extends Partial<Plugin> = Partial<AnyPlugin>> {
+  /** The plugin gets this name, too. */
   readonly name: string;
-  readonly defaultArgs: Args;
+  readonly defaultArgs?: Args;
+  /** `args` is `defaultArgs`, merged with `pluginConfig` from the scheduler's config. */
   create(args: Args, handle: Handle): P;
 }
 
 /** A plugin, or a factory that creates one. */
-export type PluginOrFactory = AnyPlugin | PluginFactory<never, AnyPlugin>;
+export type PluginOrFactory = AnyPlugin | PluginFactory;
 
 /** The resources that the scheduler keeps a copy of. */
 export type ListedResource =

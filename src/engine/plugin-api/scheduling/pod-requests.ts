@@ -49,6 +49,24 @@ export class Resource {
 export type Requests = ReadonlyMap<string, number>;
 type RequestsDraft = Map<string, number>;
 
+/** What a Pod requests, in the same units as `node.requested`. For other resources, call `get(name)`. */
+export interface PodRequests extends Requests {
+  /** In thousandths of a core. It's 0 if the Pod requests no CPU. */
+  readonly milliCpu: number;
+  /** In bytes. It's 0 if the Pod requests no memory. */
+  readonly memory: number;
+}
+
+class RequestTotals extends Map<string, number> implements PodRequests {
+  get milliCpu(): number {
+    return this.get('cpu') ?? 0;
+  }
+
+  get memory(): number {
+    return this.get('memory') ?? 0;
+  }
+}
+
 /** Scoring uses these CPU and memory requests if a container sets none. Source: scheduler/util. */
 const nonZeroDefaults: Requests = new Map([
   ['cpu', 100],
@@ -63,10 +81,10 @@ export interface PodRequestsOptions {
 }
 
 /** A Pod's total requests. In the simple case, that's the sum of its containers' requests. */
-export function podRequests(pod: ReadonlyPod, options: PodRequestsOptions = {}): Requests {
+export function podRequests(pod: ReadonlyPod, options: PodRequestsOptions = {}): PodRequests {
   const { spec } = pod;
   const { missing, podLevel = true } = options;
-  const total: RequestsDraft = new Map();
+  const total = new RequestTotals();
   const sidecars: RequestsDraft = new Map();
   const init: RequestsDraft = new Map();
   for (const container of spec.containers) add(total, requestsOf(pod, container, missing));

@@ -59,7 +59,7 @@ export const defaultProfiles: MakeProfiles = (readers, handleOf, snapshot) => {
     plugins.filter(({ plugin }) => plugin[method]).map(({ plugin }) => plugin.name);
   const order = new Map(points.map(([point, , method]) => [point, namesWith(method)]));
   // Only one plugin can sort the queue, so a custom QueueSort plugin replaces the default one.
-  const sorter = available.slice(defaultPlugins().length).find(({ plugin }) => 'less' in plugin);
+  const sorter = plugins.slice(defaultPlugins().length).find(({ plugin }) => 'less' in plugin);
   if (sorter) order.set('queueSort', [sorter.plugin.name]);
   checkOrder(schedulerName, order);
   checkWeights(schedulerName, plugins);
@@ -87,7 +87,16 @@ export type OwnPlugin = NonNullable<ReaderPlugins['plugins']>[number];
 export function ownPlugins({ plugins = [], score = [] }: ReaderPlugins): OwnPlugin[] {
   const own = [...plugins, ...score];
   const seen = new Set<string>();
-  for (const { name } of own.map(({ plugin }) => plugin)) {
+  for (const { plugin } of own) {
+    if (
+      typeof plugin === 'function' &&
+      !isFactory(plugin) &&
+      !points.some(([, , method]) => method in plugin)
+    )
+      throw new Error(
+        `A scheduler plugin can't be a function. Write { name: 'MyPlugin', score() { … } }, or for a factory, { name: 'MyPlugin', create() { … } }.`,
+      );
+    const { name } = plugin;
     if (typeof name !== 'string' || name === '')
       throw new Error(`One of your scheduler plugins doesn't have a name. Write { name: 'MyPlugin', … }.`);
     if (seen.has(name))
@@ -142,11 +151,16 @@ export function instance(
   snapshot: Snapshot | false | undefined,
 ): AnyPlugin {
   if (!isFactory(plugin)) return plugin;
-  return plugin.create(
-    { ...(plugin.defaultArgs as object), ...args } as never,
+  const made = plugin.create(
+    { ...(plugin.defaultArgs as object), ...args },
     snapshot ? { ...handle, tally: keptTallies(snapshot) } : handle,
   );
+  if (typeof made !== 'object' || made === null || 'then' in made)
+    throw new Error(
+      `The create method of ${plugin.name} has to return an object, such as { score() { … } }, and can't be async.`,
+    );
+  return (made.name ? made : Object.assign(made, { name: plugin.name })) as AnyPlugin;
 }
 
-const isFactory = (plugin: PluginOrFactory): plugin is PluginFactory<never, AnyPlugin> =>
+const isFactory = (plugin: PluginOrFactory): plugin is PluginFactory =>
   'create' in plugin && typeof plugin.create === 'function';

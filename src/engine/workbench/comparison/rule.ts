@@ -5,7 +5,7 @@ import { deepEqual, isJsonObject } from '../../api/object.ts';
 import type { AnyPlugin, Handle } from '../../plugin-api/scheduling/framework.ts';
 import { loadConfiguration } from '../../scheduler/configuration/configuration.ts';
 import type { CompleteConfiguration } from '../../scheduler/configuration/scheduler-configuration.ts';
-import { type OwnPlugin, ownPlugins } from '../../scheduler/framework/profile.ts';
+import { instance, type OwnPlugin, ownPlugins } from '../../scheduler/framework/profile.ts';
 import { defaultPlugins } from '../../scheduler/plugins/registry.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { ComparisonOptions } from './comparison.ts';
@@ -84,7 +84,8 @@ export class Rule {
   #watched(own: OwnPlugin): OwnPlugin {
     const { plugin } = own;
     if (!('create' in plugin)) return own;
-    const create = (args: never, handle: Handle): AnyPlugin => this.#inspect(plugin.create(args, handle));
+    const create = (args: Record<string, unknown>, handle: Handle): AnyPlugin =>
+      this.#inspect(instance(plugin, args, handle, undefined));
     return { ...own, plugin: { name: plugin.name, defaultArgs: plugin.defaultArgs, create } };
   }
 
