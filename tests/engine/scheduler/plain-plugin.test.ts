@@ -78,7 +78,7 @@ test('a factory needs only a name and create, and each scheduler starts with fre
 });
 
 test.each([
-  [() => ({ score: () => 0 }), "can't be a function"],
+  [() => ({ score: () => 0 }), 'must be an object'],
   [{ name: 'Yours', create() {} }, 'has to return an object'],
   [{ name: 'Yours', create: async () => ({}) }, "can't be async"],
 ])('a factory of the wrong shape gets an error that shows the right one (%#)', async (plugin, message) => {

@@ -87,16 +87,7 @@ export type OwnPlugin = NonNullable<ReaderPlugins['plugins']>[number];
 export function ownPlugins({ plugins = [], score = [] }: ReaderPlugins): OwnPlugin[] {
   const own = [...plugins, ...score];
   const seen = new Set<string>();
-  for (const { plugin } of own) {
-    if (
-      typeof plugin === 'function' &&
-      !isFactory(plugin) &&
-      !points.some(([, , method]) => method in plugin)
-    )
-      throw new Error(
-        `A scheduler plugin can't be a function. Write { name: 'MyPlugin', score() { … } }, or for a factory, { name: 'MyPlugin', create() { … } }.`,
-      );
-    const { name } = plugin;
+  for (const { name } of own.map(({ plugin }) => plugin)) {
     if (typeof name !== 'string' || name === '')
       throw new Error(`One of your scheduler plugins doesn't have a name. Write { name: 'MyPlugin', … }.`);
     if (seen.has(name))
