@@ -36,7 +36,7 @@ export class CellElement extends HTMLElement {
 
   start(source: CellSource, colors: Colors): void {
     const step = Number(this.closest<HTMLElement>('[data-step]')?.dataset['step'] ?? 0);
-    const cell = (this.cell = new Cell(source, storeOf(this), runCell, step));
+    const cell = (this.cell = this.createCell(source, step));
     if (isStepProgram(source)) cell.store.cardFiles.value = yamlFilesOf(cell.program.files);
     const card = this.querySelector('.card') as HTMLElement;
     card.replaceChildren();
@@ -72,6 +72,10 @@ export class CellElement extends HTMLElement {
     void Promise.allSettled([restoring, whileReading()]).then(() =>
       Promise.allSettled([warmCell(cell), loadResultView()]),
     );
+  }
+
+  protected createCell(source: CellSource, step: number): Cell {
+    return new Cell(source, storeOf(this), runCell, step);
   }
 
   /** A workbench arranges the same parts differently. */

@@ -136,7 +136,10 @@ export class Cell {
 
   /** The name of the open file, unless that's the first one. Older saved work may lack the picked file. */
   readonly tab: ReadonlySignal<string | undefined> = computed(() =>
-    fileIn(this.text.value, this.pickedTab.value) === undefined ? undefined : this.pickedTab.value,
+    this.pickedTab.value === this.source.hiddenFile ||
+    fileIn(this.text.value, this.pickedTab.value) === undefined
+      ? undefined
+      : this.pickedTab.value,
   );
 
   readonly openText: ReadonlySignal<string> = computed(() => fileIn(this.text.value, this.tab.value) ?? '');
@@ -151,6 +154,11 @@ export class Cell {
   readonly settings: ReadonlySignal<readonly Span[]> = computed(
     () => this.controls.value?.spansIn(this.text.value, this.tab.value) ?? [],
   );
+
+  /** A few words below a tab's name. */
+  noteOn?(tab: string): string;
+  /** For a card with several tasks: how its text did on the one that was checked last. */
+  lastVerdict?(): { readonly task: string; readonly verdict: string } | undefined;
 
   constructor(source: CellSource, store: PageStore, runner: Runner, step = 0) {
     this.#runner = runner;

@@ -38,6 +38,7 @@ export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
           onClick={(event) => pick(name, event)}
         >
           {name}
+          {cell.noteOn && <small> {cell.noteOn(name)}</small>}
         </button>
       ))}
     </div>

@@ -15,6 +15,10 @@ export interface CellSource {
   readonly opens?: string | undefined;
   /** The file in `beside` that starts the program, if the reader edits a file that it imports. It creates no Cluster. */
   readonly driver?: string | undefined;
+  /** The card's first file, below content/cells, if that isn't `key`. */
+  readonly firstFile?: string | undefined;
+  /** A file that has no tab, because the page edits it in another way. */
+  readonly hiddenFile?: string | undefined;
   /** The card's first file is YAML, and its program is hidden. */
   readonly yaml?: YamlExercise | undefined;
   /** The file that the card opens on. By default, it opens on its first file. */
@@ -64,9 +68,9 @@ export const yamlOf = ({ yaml }: Pick<CellSource, 'yaml'>, text: string): YamlEx
 export const fileNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /** The path of the file that the reader edits, as the program knows it. */
-function editedPath({ key, opens, beside }: Pick<CellSource, 'key' | 'opens' | 'beside'>): string {
+function editedPath({ key, firstFile = key, opens, beside }: CellSource): string {
   if (opens !== undefined) return `src/engine/${opens}`;
-  return beside ? `content/cells/${key}` : fileNameOf(key);
+  return beside ? `content/cells/${firstFile}` : fileNameOf(key);
 }
 
 /** What runs when the card has this text. */
@@ -79,7 +83,7 @@ export function programWith(source: CellSource, text: string): Program {
 }
 
 export const firstFileOf = (source: CellSource, text: string): string =>
-  yamlOf(source, text)?.name ?? source.opens ?? source.key;
+  yamlOf(source, text)?.name ?? source.opens ?? source.firstFile ?? source.key;
 
 /** The card's tabs: each file's text by its name. */
 export const tabsOf = (source: CellSource, text: string): Files =>
@@ -93,7 +97,9 @@ export function shownTabs(source: CellSource, text: string, open?: string): stri
       ? // In a class, a workbench's program may read another cluster.
         isWorkbench(source.key) && files[name] === originals[name] && !splitFiles(text).first.includes(name)
       : workbenchOf(source.key) !== undefined && isFormerBookFile(files[name]);
-  return Object.keys(files).filter((name) => name === open || !isYaml(name) || !isUnread(name));
+  return Object.keys(files)
+    .filter((name) => name !== source.hiddenFile)
+    .filter((name) => name === open || !isYaml(name) || !isUnread(name));
 }
 
 /** Each step and each workbench has one such program. Its picture draws the run, and has a control for each of its settings. */

@@ -89,8 +89,9 @@ function Download({ cell }: Props): VNode {
 
 /** A part of the small control plane. */
 function DownloadPart({ cell }: Props): VNode {
-  const name = fileNameOf(cell.source.key);
-  useEffect(() => downloadAs(new Blob([`${fileIn(cell.text.peek())}\n`]), name), []);
+  const tab = cell.source.firstFile && cell.tab.peek();
+  const name = tab ?? fileNameOf(cell.source.firstFile ?? cell.source.key);
+  useEffect(() => downloadAs(new Blob([`${fileIn(cell.text.peek(), tab)}\n`]), name), []);
   return (
     <p>
       To run this version, put <code>{name}</code> into the folder <code>control-plane</code>, which you get

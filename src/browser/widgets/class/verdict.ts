@@ -24,6 +24,8 @@ export async function verdictOf(
   ownRun: ReadonlySignal<PageRun | undefined>,
   practice?: Practice,
 ): Promise<TaskVerdict> {
+  const checked = cell.lastVerdict?.();
+  if (checked) return checked;
   const ofThisText = (): PageRun | undefined =>
     ownRun.peek()?.cell?.code === text ? ownRun.peek() : undefined;
   if (!ofThisText() && !cell.origin.peek().waitsForRun && !needsNode(cell.program.files))
