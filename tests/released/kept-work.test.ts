@@ -36,13 +36,20 @@ describe.each(releases)('release $name', ({ workFile, links }) => {
   }
 });
 
-// The last one was practiced on another of the contest's clusters, which a submission leaves behind.
-test.each(classCode.slice(0, -1))(
+const savedTexts = new Set(
+  releases.flatMap(({ workFile }) => readWorkFile(workFile).revisions.map(({ text }) => text)),
+);
+
+test.each(classCode)(
   'a $kind for $cell runs with today’s files (%#)',
   { tags: ['slow'] },
   async ({ cell, text, printed }) => {
     expect(homeOf(cell, text)).toBe(cell);
-    const run = await runText(withOwnFiles(text, readCardText(cell)));
+    const whole = withOwnFiles(text, readCardText(cell));
+    expect(whole).not.toMatch(/^\/\/# file=.*\.ts$/m);
+    // The tests above run those.
+    if (savedTexts.has(whole)) return;
+    const run = await runText(whole);
     expect([run.error, run.shown.map(withoutSummary)]).toEqual([undefined, printed.map(withoutSummary)]);
   },
 );

@@ -57,6 +57,8 @@ export const releases: readonly Release[] = [
   readRelease('01fe6871', 3),
   readRelease('b203642b', 3),
   readRelease('5c7b100b', 3),
+  // Only steps 7, 9, 13 and 14 and the workbenches. The other programs and embeds are those of 5c7b100b.
+  readRelease('8f469b73', 3),
 ];
 
 /** A handout or a submission, as the class's server stores it. */
@@ -67,7 +69,11 @@ interface RecordedCode {
   readonly printed: readonly string[];
 }
 
-export const classCode = rowsOf<RecordedCode>('5c7b100b/class.jsonl');
+export const classCode = [
+  // The last one was practiced on another of the contest's clusters, which a submission leaves behind.
+  ...rowsOf<RecordedCode>('5c7b100b/class.jsonl').slice(0, -1),
+  ...rowsOf<RecordedCode>('8f469b73/class.jsonl'),
+];
 
 /** The first saved text of a program, which has that release's default settings. */
 export const recordedProgram = (cell: string, { workFile }: Release = first): string =>

@@ -34,5 +34,6 @@ test('no list was edited or deleted', () => {
     '01fe6871.txt': '9b20b4f768eda956',
     'b203642b.txt': '9086ccf40d199472',
     '5c7b100b.txt': '1d0b7ee8c689d13d',
+    '8f469b73.txt': 'f428cd46065247cf',
   });
 });

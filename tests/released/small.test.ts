@@ -1,18 +1,42 @@
-/** The small control plane's five cards, as 5c7b100b had them, still run next to today's other parts. */
+/** The small control plane's released cards and answers still run next to today's other parts. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { check } from '../../content/cells/small/driver/check.ts';
+import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { runAsBuilt } from '../content/run-cell.ts';
 
-const cards: Record<string, string> = JSON.parse(readFileSync('tests/released/5c7b100b/small.json', 'utf8'));
+const cards = ['5c7b100b', '8f469b73']
+  .flatMap((release) =>
+    Object.entries<string>(JSON.parse(readFileSync(`tests/released/${release}/small.json`, 'utf8'))).map(
+      ([key, text]) => ({ release, key, text, path: `content/cells/${key.replace('Passed: ', '')}` }),
+    ),
+  )
+  .filter(({ text }, at, all) => all.findIndex((other) => other.text === text) === at);
 
-test.each([
-  ['store', /watch: pods\/nginx is Running.*watch: pods\/redis is deleted/s],
-  ['registry', /pod\/nginx replaced.*\(Conflict\).*ana=yes,run=nginx/s],
-  ['admission', /no team "crypto".*nginx +Pending +<none> +run=nginx,team=web/s],
-  ['scheduler', /nginx +Pending +node-1\nredis +Pending +node-2/],
-  ['kubelet', /nginx +Running +node-1/],
-])('%s.ts, with its commands.yaml', { tags: ['slow'] }, async (part, printed) => {
-  const { shown, error } = await runAsBuilt(`content/cells/small/${part}.ts`, cards[`small/${part}.ts`]);
-  expect(error).toBeUndefined();
-  expect(shown.join('\n')).toMatch(printed);
-});
+const printed: Readonly<Record<string, RegExp>> = {
+  'small/store.ts': /watch: pods\/nginx is Running.*watch: pods\/redis is deleted/s,
+  'small/registry.ts': /pod\/nginx replaced.*\(Conflict\).*ana=yes,run=nginx/s,
+  'small/admission.ts': /no team "crypto".*nginx +Pending +<none> +run=nginx,team=web/s,
+  'small/scheduler.ts': /nginx +Pending +node-1\nredis +Pending +node-2/,
+  'small/kubelet.ts': /nginx +Running +node-1/,
+  'small/controller.ts': /web-1.* deleted/s,
+};
+
+test.each(cards.filter(({ key }) => key in printed))(
+  '$key from $release, with its commands.yaml',
+  { tags: ['slow'] },
+  async ({ key, text, path }) => {
+    const { shown, error } = await runAsBuilt(path, text);
+    expect(error).toBeUndefined();
+    expect(shown.join('\n')).toMatch(printed[key] as RegExp);
+  },
+);
+
+test.each(cards.filter(({ key }) => !(key in printed)))(
+  'the answer $key from $release passes',
+  { tags: ['slow'] },
+  async ({ text, path }) => {
+    const { outputs } = await runAtBuild(path, { text });
+    expect(new Set(check([], outputs).map(({ passed }) => passed))).toEqual(new Set([true]));
+  },
+);

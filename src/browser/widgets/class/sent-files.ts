@@ -1,6 +1,6 @@
 /** Which of a card's files a participant sends. The instructor has their own copy of those that stay behind. */
 import { whyTooLong } from '../../../cli/workshop/class/shared-code.ts';
-import { joinFiles, splitFiles } from '../../../runtime/card-text.ts';
+import { isYaml, joinFiles, splitFiles } from '../../../runtime/card-text.ts';
 import { CONTEST_CELL, CONTEST_CLUSTER, withClusterInView } from './contest.ts';
 
 export interface SentFiles {
@@ -15,7 +15,9 @@ export function filesToSend(cell: string, text: string): SentFiles {
   let files = Object.entries(others).filter(([name]) => cell !== CONTEST_CELL || name !== CONTEST_CLUSTER);
   const joined = (): string => joinFiles({ first, others: Object.fromEntries(files) });
   const tooLarge: string[] = [];
-  for (const [largest] of files.toSorted(([, a], [, b]) => b.length - a.length)) {
+  for (const [largest] of files
+    .filter(([name]) => isYaml(name))
+    .sort(([, a], [, b]) => b.length - a.length)) {
     if (!whyTooLong('submissions', joined())) break;
     files = files.filter(([name]) => name !== largest);
     tooLarge.push(largest);
@@ -23,8 +25,10 @@ export function filesToSend(cell: string, text: string): SentFiles {
   return { text: joined(), tooLarge };
 }
 
-/** A submission with the instructor's copy of each file that it lacks. */
+/** A submission with the instructor's copy of each YAML file that it lacks. */
 export function withOwnFiles(sent: string, own: string): string {
   const { first, others } = splitFiles(sent);
-  return joinFiles({ first, others: { ...splitFiles(own).others, ...others } });
+  const code = Object.entries(others).filter(([name]) => !isYaml(name));
+  const yaml = Object.entries(splitFiles(own).others).filter(([name]) => isYaml(name));
+  return joinFiles({ first, others: { ...Object.fromEntries([...code, ...yaml]), ...others } });
 }
