@@ -3,9 +3,8 @@ import { Status } from './status.ts';
 
 const TEAMS = ['web', 'data'];
 
-/** Fills in what you left out. */
+/** Changes a new or edited Pod before it's stored. */
 export function mutate(pod: KubeObject): void {
-  pod.metadata.namespace = 'default';
   pod.metadata.labels = { team: 'web', ...pod.metadata.labels };
 }
 

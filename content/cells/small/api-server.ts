@@ -20,9 +20,11 @@ const JSON_TYPES =
 
 export function apiServer(
   store: Store,
-  columns = columnsByKind,
+  {
+    columns = columnsByKind,
+    registry = new Registry(store),
+  } = {},
 ): Server {
-  const registry = new Registry(store);
   const writes = new Writes(registry);
 
   // This never awaits, so no other request can write between
@@ -56,7 +58,10 @@ export function apiServer(
     };
 
     const query = { ...resource, params };
-    const target = name ? (part ?? 'object') : 'collection';
+    // `pods` is a collection, and `pods/nginx` is an object.
+    // `pods/nginx/status` is a part of it: `pods/status`.
+    let target = name ? 'object' : 'collection';
+    if (part) target = `${plural}/${part}`;
     switch (`${method} ${target}`) {
       case 'GET collection':
         return isWatch(params)
@@ -72,10 +77,10 @@ export function apiServer(
         return written(patch(body));
       case 'DELETE object':
         return json(registry.delete(key));
-      case 'PUT status':
+      case 'PUT pods/status':
+      case 'PUT nodes/status':
+      case 'PUT replicasets/status':
         return json(writes.replaceStatus(key, body));
-    }
-    switch (`${method} ${plural}/${part}`) {
       case 'POST pods/binding':
         return json(registry.bind(key, body.target?.name), 201);
       case 'GET replicasets/scale':
@@ -118,6 +123,8 @@ function scaleOf(set: KubeObject): object {
 async function bodyOf(request: Request): Promise<Body> {
   const text = await request.text();
   const type = request.headers.get('Content-Type') ?? '';
+  if (type.includes('apply-patch'))
+    unsupported('server-side apply. Add --server-side=false');
   if (text && !JSON_TYPES.test(type)) unsupported(type);
   let body: Body;
   try {

@@ -6,6 +6,9 @@ type Reaction = (
   event: 'ADDED' | 'MODIFIED' | 'DELETED',
 ) => Promise<void>;
 
+/** The API server said no to a write. */
+export class Refused extends Error {}
+
 export class Client {
   #url: string;
   #fetch: Server;
@@ -42,6 +45,15 @@ export class Client {
     });
   }
 
+  /** Runs `work`. If it throws, the part still goes on. */
+  async attempt(work: () => Promise<void>): Promise<void> {
+    try {
+      await work();
+    } catch (error) {
+      this.onError(error);
+    }
+  }
+
   /** Calls `react` for each event, one after the other. */
   async watch(path: string, react: Reaction): Promise<void> {
     const { body } = await this.send('GET', path);
@@ -67,16 +79,17 @@ export class Client {
       new Request(url, { method, headers, body }),
     );
     if (response.ok) return response;
+    const { message } = await response.json();
+    if (method === 'GET') throw new Error(message);
     // Someone else changed or deleted the object first. That
     // write will wake this part again, so there's no retry.
-    const lostRace = [404, 409].includes(response.status);
-    if (lostRace && method !== 'GET') return response;
-    throw new Error((await response.json()).message);
+    if ([404, 409].includes(response.status)) return response;
+    throw new Refused(message);
   }
 }
 
 export function podPath({ metadata }: KubeObject): string {
-  const { namespace, name } = metadata;
+  const { namespace = 'default', name } = metadata;
   return `/namespaces/${namespace}/pods/${name}`;
 }
 

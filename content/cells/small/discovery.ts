@@ -17,7 +17,9 @@ export const resources = [
 ].map(([name = '', short, kind = '', apiVersion = '']) => {
   const namespaced = kind !== 'Node';
   const shortNames = [short];
-  return { name, kind, apiVersion, namespaced, shortNames };
+  const categories = namespaced ? ['all'] : [];
+  const names = { name, shortNames, categories };
+  return { ...names, kind, apiVersion, namespaced };
 });
 
 const scale = {

@@ -10,24 +10,21 @@ export async function loop(
   { own, other }: { own: string; other: string },
   work: (object: KubeObject) => Promise<void>,
 ): Promise<void> {
-  let hasNews = false;
-  let isWorking = false;
+  let wake = (): void => {};
 
-  async function wake(): Promise<void> {
-    hasNews = true;
-    // The round that's under way will go around once more.
-    if (isWorking) return;
-    isWorking = true;
-    while (hasNews) {
-      hasNews = false;
+  async function keepWorking(): Promise<void> {
+    while (true) {
+      // Any changes during this round lead to one more round.
+      const news = new Promise<void>((done) => (wake = done));
       for (const object of await api.list(own))
-        await work(object).catch(api.onError);
+        await api.attempt(() => work(object));
+      await news;
     }
-    isWorking = false;
   }
 
-  await Promise.all([
-    api.watch(`${own}?watch=true`, wake),
-    api.watch(`${other}?watch=true`, wake),
+  await Promise.race([
+    api.watch(`${own}?watch=true`, async () => wake()),
+    api.watch(`${other}?watch=true`, async () => wake()),
+    keepWorking(),
   ]);
 }

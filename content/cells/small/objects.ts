@@ -16,6 +16,8 @@ export interface KubeObject {
     nodeSelector?: Labels;
     nodeName?: string;
     restartPolicy?: string;
+    /** `kubectl cordon` sets this on a Node. */
+    unschedulable?: boolean;
   };
   /** What has become of that. */
   status?: {
@@ -39,4 +41,9 @@ export function hasLabels(
   return Object.entries(wanted).every(
     ([key, value]) => metadata.labels?.[key] === value,
   );
+}
+
+/** Whether the Pod's container has exited for good. */
+export function hasFinished({ status }: KubeObject): boolean {
+  return ['Succeeded', 'Failed'].includes(status?.phase ?? '');
 }

@@ -1,5 +1,5 @@
 import type { Resource } from './discovery.ts';
-import { hasLabels, type KubeObject } from './objects.ts';
+import type { KubeObject } from './objects.ts';
 import { headers, unsupported } from './status.ts';
 import type { Store } from './store.ts';
 import type { List } from './tables.ts';
@@ -62,27 +62,43 @@ export function watch(
 function filterOf({ kind, params }: Query) {
   if (params.get('sendInitialEvents'))
     unsupported('sendInitialEvents');
-  const labels = pairsIn(params.get('labelSelector'));
-  const fields = pairsIn(params.get('fieldSelector'));
-  const {
-    'metadata.name': name,
-    'spec.nodeName': node,
-    ...others
-  } = fields;
-  for (const field in others) unsupported(`the field ${field}`);
+  const tests = [
+    ...testsIn(params.get('labelSelector'), labelNamed),
+    ...testsIn(params.get('fieldSelector'), fieldNamed),
+  ];
   return (object: KubeObject): boolean =>
-    object.kind === kind &&
-    hasLabels(object, labels) &&
-    (!name || object.metadata.name === name) &&
-    (!node || object.spec?.nodeName === node);
+    object.kind === kind && tests.every((test) => test(object));
 }
 
-/** Reads a selector such as `app=web,team=data`. */
-function pairsIn(text: string | null): Record<string, string> {
-  const pairs = (text ? text.split(',') : []).map(
-    (pair) =>
-      /^([\w./-]+)==?([\w.-]+)$/.exec(pair)?.slice(1) ??
-      unsupported(`the selector ${pair}`),
-  );
-  return Object.fromEntries(pairs);
+type Read = (object: KubeObject) => string | undefined;
+
+const fields = new Map<string, Read>([
+  ['metadata.name', ({ metadata }) => metadata.name],
+  ['spec.nodeName', ({ spec }) => spec?.nodeName ?? ''],
+  ['status.phase', ({ status }) => status?.phase],
+]);
+
+function fieldNamed(key: string): Read {
+  return fields.get(key) ?? unsupported(`the field ${key}`);
+}
+
+function labelNamed(key: string): Read {
+  return ({ metadata }) => metadata.labels?.[key];
+}
+
+/** Reads a selector such as `app=web,team!=data`. */
+function testsIn(
+  text: string | null,
+  named: (key: string) => Read,
+) {
+  return (text ? text.split(',') : []).map((pair) => {
+    const [, key = '', sign, value] =
+      /^([\w./-]+)(!=|==?)([\w.-]*)$/.exec(pair) ??
+      unsupported(`the selector ${pair}`);
+    const read = named(key);
+    return (object: KubeObject): boolean =>
+      sign === '!='
+        ? read(object) !== value
+        : read(object) === value;
+  });
 }

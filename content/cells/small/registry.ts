@@ -22,12 +22,12 @@ export class Registry {
     if (this.store.get(key))
       throw new Status('AlreadyExists', `${key} exists`);
     if (sent.kind === 'Pod') sent.status = { phase: 'Pending' };
-    admit(sent);
+    this.admit(sent);
     return this.store.put(key, sent);
   }
 
   update(key: string, sent: KubeObject): KubeObject {
-    admit(sent);
+    this.admit(sent);
     update(this.store, key, sent);
     return this.get(key);
   }
@@ -45,10 +45,10 @@ export class Registry {
     this.store.delete(key);
     return last;
   }
-}
 
-function admit(sent: KubeObject): void {
-  if (sent.kind !== 'Pod') return;
-  mutate(sent);
-  validate(sent);
+  admit(sent: KubeObject): void {
+    if (sent.kind !== 'Pod') return;
+    mutate(sent);
+    validate(sent);
+  }
 }

@@ -1,6 +1,6 @@
 import type { Client } from './client.ts';
 import { loop } from './loop.ts';
-import type { KubeObject } from './objects.ts';
+import { hasFinished, type KubeObject } from './objects.ts';
 
 export interface Candidate {
   node: KubeObject;
@@ -34,7 +34,9 @@ export function keepScheduling(
 
 function roomOn(node: KubeObject, pods: KubeObject[]): number {
   const placed = pods.filter(
-    ({ spec }) => spec?.nodeName === node.metadata.name,
+    (pod) =>
+      pod.spec?.nodeName === node.metadata.name &&
+      !hasFinished(pod),
   );
   const places = Number(node.status?.allocatable?.pods ?? 0);
   return places - placed.length;

@@ -30,8 +30,10 @@ const withContainers: Columns = {
   URL: (pod) => statusOf(pod).url ?? '<none>',
 };
 const server = apiServer(new Store(), {
-  ...columnsByKind,
-  ...(usesDocker && { Pod: withContainers }),
+  columns: {
+    ...columnsByKind,
+    ...(usesDocker && { Pod: withContainers }),
+  },
 });
 
 const { PORT = '8080' } = process.env;

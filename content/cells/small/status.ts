@@ -18,7 +18,7 @@ export class Status extends Error {
 
   toResponse(): Response {
     const { reason, message } = this;
-    const code = codes[reason];
+    const code = codes[reason] ?? codes.BadRequest;
     const body = { status: 'Failure', reason, message, code };
     const type = { apiVersion: 'v1', kind: 'Status' };
     return json({ ...type, ...body }, code);

@@ -17,6 +17,12 @@ export const columnsByKind: Record<string, Columns> = {
     Status: ({ status }) => status?.phase,
     Node: ({ spec }) => spec?.nodeName ?? '<none>',
   },
+  Node: {
+    Status: ({ spec }) =>
+      spec?.unschedulable
+        ? 'Ready,SchedulingDisabled'
+        : 'Ready',
+  },
   ReplicaSet: {
     Desired: (set) => (set as ReplicaSet).spec.replicas,
   },

@@ -19,6 +19,7 @@ export function check(sent: KubeObject, kind: string): void {
   const [container = {}] = sent.spec?.containers ?? [];
   if ('stdin' in container && container.stdin)
     unsupported('attaching to a container');
+  if (kind !== 'Node') sent.metadata.namespace = 'default';
   if (kind === 'ReplicaSet') checkSet(sent as ReplicaSet);
 }
 
@@ -37,7 +38,6 @@ function checkSet(set: ReplicaSet): void {
   const isCount = Number.isInteger(replicas) && replicas >= 0;
   if (!isCount || replicas > REPLICAS_MAX)
     refuse(`replicas must be from 0 to ${REPLICAS_MAX}`);
-  set.metadata.namespace = 'default';
   set.spec.replicas = replicas;
 }
 

@@ -2,6 +2,7 @@ import type { Resource } from './discovery.ts';
 import type { KubeObject } from './objects.ts';
 import type { Registry } from './registry.ts';
 import { Status } from './status.ts';
+import { update } from './update.ts';
 import { check } from './validation.ts';
 
 /** Gets each object ready for the Registry. */
@@ -52,12 +53,13 @@ export class Writes {
     return this.#registry.update(key, sent);
   }
 
-  /** This changes nothing but the status. */
+  /** This only changes the status, so it skips admission. */
   replaceStatus(key: string, sent: KubeObject): KubeObject {
     const copy = structuredClone(this.#registry.get(key));
     const seen = sent.metadata?.resourceVersion;
     if (seen) copy.metadata.resourceVersion = seen;
     copy.status = sent.status ?? {};
-    return this.#registry.update(key, copy);
+    update(this.#registry.store, key, copy);
+    return this.#registry.get(key);
   }
 }

@@ -20,7 +20,8 @@ try {
       if (!(error instanceof UnknownCommand)) throw error;
       throw new FileError(FILE, at + 1, HELP);
     });
+    if (terminal.thrown) throw terminal.thrown.error;
   }
 } finally {
-  terminal.show();
+  terminal.showLog();
 }

@@ -5,45 +5,73 @@ import {
   type TextResponse,
 } from '#engine';
 import { apiServer, type Server } from '../api-server.ts';
+import type { KubeObject } from '../objects.ts';
 import { isWatch } from '../queries.ts';
-import type { Change, Store } from '../store.ts';
+import { Registry } from '../registry.ts';
+import { Status } from '../status.ts';
+import type { Store } from '../store.ts';
+import { bugOf } from './bugs.ts';
+import type { Entry, Thrown } from './entries.ts';
+import { changesBetween } from './words.ts';
 
 export const URL_OF_SERVER = 'http://127.0.0.1:8080';
-/** For one command, and all that follows from it. */
-const LIMITS = { requests: 2_000, writes: 100 };
 
-export interface Write extends Change {
-  sender: string;
-  revision: number;
+/** Notes what the hooks did with the last request. */
+class NotingRegistry extends Registry {
+  noted: { changes?: string; isRefused?: true } = {};
+
+  override admit(sent: KubeObject): void {
+    const before = structuredClone(sent);
+    this.noted = { isRefused: true };
+    super.admit(sent);
+    this.noted = { changes: changesBetween(before, sent) };
+  }
 }
-
-export interface Refusal {
-  sender: string;
-  reason: string;
-}
-
-export class Runaway extends Error {}
 
 export class Network {
-  #entries: (Write | Refusal)[] = [];
+  readonly store: Store;
+  /** Whose request came last. */
+  sender = 'you';
+  /** The first error. */
+  thrown: Thrown | undefined;
+  #entries: Entry[] = [];
+  #registry: NotingRegistry;
   #server: Server;
-  #sender = 'you';
-  #requests = 0;
   /** One request at a time, so each run has the same order. */
   #last: Promise<unknown> = Promise.resolve();
-  #errors: unknown[] = [];
 
   constructor(store: Store) {
-    this.#server = apiServer(store);
+    this.store = store;
+    this.#registry = new NotingRegistry(store);
+    this.#server = apiServer(store, {
+      registry: this.#registry,
+    });
     store.watch(store.revision, (change) => {
-      const [sender, { revision }] = [this.#sender, store];
-      this.#entries.push({ ...change, sender, revision });
+      const { changes } = this.#registry.noted;
+      this.add({
+        kind: 'write',
+        sender: this.sender,
+        revision: store.revision,
+        ...change,
+        ...(changes && { admission: changes }),
+      });
     });
   }
 
-  /** The writes and refusals since the last call. */
-  take(): (Write | Refusal)[] {
-    this.#requests = 0;
+  add(entry: Entry): void {
+    this.#entries.push(entry);
+  }
+
+  fail(sender: string, error: unknown): void {
+    const bug = bugOf(error);
+    const entry: Thrown = { kind: 'error', sender, bug, error };
+    this.thrown ??= entry;
+    this.add(entry);
+  }
+
+  /** What has happened since the last call. */
+  take(): Entry[] {
+    this.sender = 'you';
     return this.#entries.splice(0);
   }
 
@@ -52,30 +80,19 @@ export class Network {
       const response = this.#last.then(() =>
         this.#deliver(sender, request),
       );
-      this.#last = response.catch((error) =>
-        this.#errors.push(error),
-      );
+      this.#last = response;
       return response;
     };
   }
 
-  /** A part runs forever, unless it throws. */
-  start(part: Promise<void>): void {
-    part.catch((error) => this.#errors.push(error));
-  }
-
-  /** Waits until all parts are idle. Throws what one threw. */
+  /** Waits until all parts are idle. */
   async rest(): Promise<void> {
     let awaited: Promise<unknown> | undefined;
-    while (
-      awaited !== this.#last &&
-      this.#errors.length === 0
-    ) {
+    while (awaited !== this.#last) {
       awaited = this.#last;
       await awaited;
       await host.macrotask();
     }
-    if (this.#errors.length > 0) throw this.#errors[0];
   }
 
   /** Sends kubectl's request. A watch gets what's due now. */
@@ -107,31 +124,34 @@ export class Network {
     sender: string,
     request: Request,
   ): Promise<Response> {
-    // An error stops the other parts, too.
-    if (this.#errors.length > 0) throw this.#errors[0];
-    this.#requests++;
-    this.#checkLimit('requests', this.#requests);
-    this.#checkLimit('writes', this.#entries.length);
-    this.#sender = sender;
-    const response = await this.#server(request);
-    this.#sender = 'you';
+    this.sender = sender;
+    const response = await this.#server(request).catch(
+      (error) => {
+        this.fail(sender, error);
+        return new Status(
+          'InternalError',
+          `${error}`,
+        ).toResponse();
+      },
+    );
+    const byAdmission = this.#registry.noted.isRefused ?? false;
+    this.#registry.noted = {};
     if (staysOpen(request.url, response)) return response;
     // A browser takes its time to read a body. Read it now, or
     // `rest` would take a part that's reading for an idle one.
     const body = JSON.parse((await response.text()) || '{}');
+    const { reason, message } = body;
     if (!response.ok && request.method !== 'GET')
-      this.#entries.push({ sender, reason: body.reason });
+      this.add({
+        kind: 'refusal',
+        sender,
+        reason,
+        message,
+        byAdmission,
+      });
     return Object.defineProperty(response, 'json', {
       value: async () => body,
     });
-  }
-
-  #checkLimit(what: keyof typeof LIMITS, count: number): void {
-    if (count < LIMITS[what]) return;
-    throw new Runaway(
-      `Stopped after ${count} ${what} for one command. Does ` +
-        'a part answer its own write with another one?',
-    );
   }
 }
 

@@ -1,12 +1,8 @@
 /** Runs an exercise's commands, and judges what happened. */
-import { host } from '#engine';
 import type { KubeObject } from '../objects.ts';
 import type { Store } from '../store.ts';
-import {
-  type Refusal,
-  Runaway,
-  type Write,
-} from './network.ts';
+import { bugWords } from './bugs.ts';
+import type { Refusal, Write } from './entries.ts';
 import type { Check } from './store-log.ts';
 import { Terminal } from './terminal.ts';
 
@@ -41,16 +37,7 @@ export interface Scenario {
 /** It stops at the first stage that goes wrong. */
 export async function play(scenario: Scenario): Promise<void> {
   const { own, store, stages, outcome, files = {} } = scenario;
-  host.files = Object.fromEntries(
-    Object.entries(files).map(([name, objects]) => [
-      name,
-      objects.map((each) => JSON.stringify(each)).join('\n'),
-    ]),
-  );
-  const terminal = new Terminal({
-    own,
-    store,
-  });
+  const terminal = new Terminal({ own, store, files });
   const checks: Check[] = [];
   let problem: string | undefined;
   let folded = 0;
@@ -67,7 +54,7 @@ export async function play(scenario: Scenario): Promise<void> {
       // The stage before this one stays in view, too.
       folded = start ?? terminal.typed.length;
       start = terminal.typed.length;
-      problem = await playStage(terminal, stage, own);
+      problem = await playStage(terminal, stage);
       checks.push({
         passed: !problem,
         words: problem ?? `It ${stage.goal}.`,
@@ -86,20 +73,12 @@ export async function play(scenario: Scenario): Promise<void> {
 async function playStage(
   terminal: Terminal,
   { commands, judge }: Stage,
-  own: string,
 ): Promise<string | undefined> {
   const from = terminal.typed.length;
-  try {
-    for (const command of commands(terminal.objects('Pod'))) {
-      const [line = '', by] = command.split('$ ').reverse();
-      await terminal.type(line, by);
-    }
-  } catch (error) {
-    if (!(error instanceof Runaway)) throw error;
-    return (
-      `Your ${own} never comes to rest. Each write wakes it ` +
-      'again, so it may only write if something is still wrong.'
-    );
+  for (const command of commands(terminal.objects('Pod'))) {
+    const [line = '', by] = command.split('$ ').reverse();
+    await terminal.type(line, by);
+    if (terminal.bug) return bugWords(terminal.bug);
   }
   const entries = terminal.typed
     .slice(from)

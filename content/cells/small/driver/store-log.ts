@@ -5,10 +5,26 @@ export interface Column {
   title: string;
   /** One of the book's colors. `reader` is amber. */
   tone: string;
+  /** The file with this writer's decisions. */
+  file?: string;
 }
 
-export interface Row {
-  /** A refused write has none. */
+/** A line in one of the reader's files, such as `update.ts`. */
+export interface Place {
+  file?: string | undefined;
+  line?: number | undefined;
+}
+
+export interface Bug extends Place {
+  name: string;
+  message: string;
+  hint?: string;
+}
+
+export interface Row extends Place {
+  /** A write has none. */
+  kind?: 'refusal' | 'log' | 'error';
+  /** Only a write has one. */
   revision?: number;
   /** The index of the writer's column. */
   column: number;
@@ -16,6 +32,10 @@ export interface Row {
   /** If it differs from the column's. */
   tone?: string;
   object?: KubeObject | undefined;
+  /** A refusal's message, or the advice for an error. */
+  detail?: string | undefined;
+  /** What `mutate` changed, or `refused` if a hook said no. */
+  admission?: string | undefined;
 }
 
 export interface Command {
@@ -23,19 +43,23 @@ export interface Command {
   /** Who typed it, if the run has several people. */
   by?: string | undefined;
   printed: string;
+  failed?: boolean;
   rows: Row[];
-  /** How many rows were left out after these. */
+  /** How many writes were left out after these. */
   more: number;
 }
 
 export interface ShownPod {
   name: string;
   phase: string;
+  image?: string | undefined;
+  node?: string | undefined;
 }
 
 export interface ShownNode {
   name: string;
   places: number;
+  isCordoned?: boolean;
   pods: ShownPod[];
 }
 
@@ -56,6 +80,8 @@ export interface StoreLog {
   nodes: ShownNode[];
   /** The Pods that are on none of those nodes. */
   waiting: ShownPod[];
+  /** The first error. The run goes on after it. */
+  bug?: Bug;
   /** Only an exercise has these. */
   checks?: Check[];
 }

@@ -3,29 +3,23 @@
  * is no part of the control plane: it stands in for you.
  */
 import { host, kubectlAt } from '#engine';
-import { Client } from '../client.ts';
 import { controller } from '../controller.ts';
+import { custom } from '../custom.ts';
 import { kubelet } from '../kubelet.ts';
 import type { KubeObject } from '../objects.ts';
 import { scheduler } from '../scheduler.ts';
 import { Store } from '../store.ts';
+import { placeOf, report } from './bugs.ts';
+import { CheckedClient } from './checked-client.ts';
+import { captureConsole } from './console.ts';
+import type { Entry, Thrown } from './entries.ts';
+import { logOf, PARTS } from './log-of.ts';
+import { Network, URL_OF_SERVER } from './network.ts';
 import {
-  Network,
-  type Refusal,
-  URL_OF_SERVER,
-  type Write,
-} from './network.ts';
-import {
-  type Command,
-  type ShownPod,
+  type Bug,
   type StoreLog,
   textOf,
 } from './store-log.ts';
-import { wordsOf } from './words.ts';
-
-const ROWS_SHOWN = 12;
-/** The parts, in the order in which a Pod meets them. */
-const PARTS = ['controller', 'scheduler', 'kubelets'];
 
 export class UnknownCommand extends Error {}
 
@@ -33,52 +27,135 @@ export interface Options {
   /** The part that the reader has written. */
   own?: string | undefined;
   store?: Store | undefined;
+  /** The objects in each file that a command names. */
+  files?: Record<string, object[]> | undefined;
+  /** How many writes the log shows for one command. */
+  rowsShown?: number;
+  onlyKubectl?: boolean;
 }
 
 export interface Typed {
   line: string;
   by: string | undefined;
   printed: string[];
-  entries: (Write | Refusal)[];
+  failed: boolean;
+  entries: Entry[];
+}
+
+/** A cluster with all its parts, and nothing in its log. */
+export async function startCluster({
+  nodes = ['node-1', 'node-2'],
+  ...options
+}: Options & { nodes?: string[] } = {}): Promise<Terminal> {
+  const terminal = new Terminal(options);
+  await terminal.startAll(nodes);
+  return terminal;
 }
 
 export class Terminal {
   readonly store: Store;
+  readonly options: Options;
   readonly typed: Typed[] = [];
-  #options: Options;
+  /** These have a column even if they write nothing. */
+  readonly writers = new Set<string>();
   #network: Network;
-  #started = new Set<string>();
-  #kubectl = kubectlAt(URL_OF_SERVER, (request) => {
-    const sender = this.typed.at(-1)?.by ?? 'kubectl';
-    return this.#network.exchange(sender, request);
-  });
+  #clients: CheckedClient[] = [];
+  #kubectl: ReturnType<typeof kubectlAt>;
 
   constructor(options: Options = {}) {
-    this.#options = options;
+    this.options = options;
     this.store = options.store ?? new Store();
     this.#network = new Network(this.store);
+    if (options.files)
+      host.files = Object.fromEntries(
+        Object.entries(options.files).map(([name, objects]) => [
+          name,
+          objects
+            .map((each) => JSON.stringify(each))
+            .join('\n'),
+        ]),
+      );
+    this.#kubectl = kubectlAt(URL_OF_SERVER, (request) => {
+      const sender = this.typed.at(-1)?.by ?? 'kubectl';
+      return this.#network.exchange(sender, request);
+    });
+  }
+
+  /** The first error of any part. */
+  get thrown(): Thrown | undefined {
+    return this.#network.thrown;
+  }
+
+  get bug(): Bug | undefined {
+    return this.thrown?.bug;
+  }
+
+  async startAll(nodes: string[]): Promise<void> {
+    this.writers.add('kubectl');
+    await this.#settle(async () => {
+      for (const node of nodes)
+        this.#start('kubelets', (api) => kubelet(api, node));
+      await this.#network.rest();
+      this.#network.take();
+      this.#start('scheduler', scheduler);
+      this.#start('controller', controller);
+      this.#start('custom', custom);
+    });
+    this.writers.delete('custom');
   }
 
   /** Runs a command, and waits until all parts are idle. */
-  async type(line: string, by?: string): Promise<void> {
-    const typed: Typed = { line, by, printed: [], entries: [] };
+  async type(line: string, by?: string): Promise<Typed> {
+    const typed: Typed = {
+      line,
+      by,
+      printed: [],
+      failed: false,
+      entries: [],
+    };
     this.typed.push(typed);
-    try {
-      // A part's error says more than kubectl's.
-      await this.#run(typed).finally(() =>
-        this.#network.rest(),
+    for (const client of this.#clients) client.resetLimits();
+    await this.#settle(() => this.#run(typed));
+    typed.entries = this.#network.take();
+    return typed;
+  }
+
+  async #settle(act: () => Promise<void>): Promise<void> {
+    const release = captureConsole((text) => {
+      const place = placeOf(new Error());
+      const part = PARTS.find(
+        ({ file }) => file && file === place.file,
       );
+      const sender = part?.title ?? this.#network.sender;
+      this.#network.add({
+        kind: 'log',
+        sender,
+        text,
+        ...place,
+      });
+    });
+    try {
+      await act();
+      await this.#network.rest();
     } finally {
-      typed.entries = this.#network.take();
+      release();
     }
   }
 
-  async #run({ line, printed }: Typed): Promise<void> {
+  async #run(typed: Typed): Promise<void> {
     const { store } = this;
+    const { line, printed } = typed;
     const [verb, first = '', second] = line.split(/\s+/);
     if (verb === 'kubectl') {
-      const { stdout, stderr } = await this.#kubectl(line);
+      const { stdout, stderr, exitCode } =
+        await this.#kubectl(line);
       printed.push((stdout + stderr).trimEnd());
+      typed.failed = exitCode !== 0 && stderr !== '';
+    } else if (this.options.onlyKubectl) {
+      printed.push(
+        'Only kubectl works here. Try kubectl get pods.',
+      );
+      typed.failed = true;
     } else if (verb === 'start' && first === 'scheduler')
       this.#start(first, scheduler);
     else if (verb === 'start' && first === 'controller')
@@ -100,91 +177,24 @@ export class Terminal {
   }
 
   #start(name: string, part: typeof scheduler): void {
-    const server = this.#network.connect(name);
-    this.#started.add(name);
-    this.#network.start(
-      part(new Client(URL_OF_SERVER, server)),
-    );
+    const api = new CheckedClient(name, this.#network);
+    this.#clients.push(api);
+    this.writers.add(name);
+    Promise.resolve(api).then(part).catch(api.onError);
   }
 
   objects(kind: string): KubeObject[] {
     return this.store.list().filter((o) => o.kind === kind);
   }
 
+  /** Outputs the first error, if any, and then the log. */
   show(more: Partial<StoreLog> = {}): void {
-    const senders = this.typed
-      .flatMap(({ entries }) => entries)
-      .map(({ sender }) => sender);
-    const writers = [
-      ...new Set(senders.filter((s) => !PARTS.includes(s))),
-      ...PARTS.filter((part) => this.#started.has(part)),
-    ];
-    const log: StoreLog = {
-      kind: 'store-log',
-      columns: writers.map((writer) => this.#columnOf(writer)),
-      commands: this.typed.map((t) =>
-        commandOf(t, writers, this.#options),
-      ),
-      folded: 0,
-      ...this.#nodes(),
-      ...more,
-    };
+    if (this.thrown) report(this.thrown);
+    this.showLog(more);
+  }
+
+  showLog(more: Partial<StoreLog> = {}): void {
+    const log = { ...logOf(this), ...more };
     host.output(log as never, textOf(log));
   }
-
-  #columnOf(writer: string): StoreLog['columns'][number] {
-    if (writer === this.#options.own)
-      return { title: `your ${writer}`, tone: 'reader' };
-    const tones: Record<string, string> = {
-      controller: 'server',
-      scheduler: 'scheduler',
-      kubelets: 'kubelet',
-    };
-    return { title: writer, tone: tones[writer] ?? 'kubectl' };
-  }
-
-  #nodes(): Pick<StoreLog, 'nodes' | 'waiting'> {
-    const nodes = this.objects('Node');
-    const names = nodes.map(({ metadata }) => metadata.name);
-    const podsOn = (isOn: (node: string) => boolean) =>
-      this.objects('Pod')
-        .filter(({ spec }) => isOn(spec?.nodeName ?? ''))
-        .map(shownPod);
-    return {
-      nodes: nodes.map(({ metadata: { name }, status }) => ({
-        name,
-        places: Number(status?.allocatable?.pods) || 0,
-        pods: podsOn((node) => node === name),
-      })),
-      waiting: podsOn((node) => !names.includes(node)),
-    };
-  }
-}
-
-function shownPod({ metadata, status }: KubeObject): ShownPod {
-  return { name: metadata.name, phase: status?.phase ?? '' };
-}
-
-function commandOf(
-  typed: Typed,
-  writers: string[],
-  { own }: Options,
-): Command {
-  const { line, by, printed, entries } = typed;
-  const rows = entries.slice(0, ROWS_SHOWN).map((entry) => {
-    const column = writers.indexOf(entry.sender);
-    if ('reason' in entry) {
-      const tone = own === 'update' ? 'reader' : 'bad';
-      return {
-        column,
-        tone,
-        words: `refused: ${entry.reason}`,
-      };
-    }
-    const { revision, before, after } = entry;
-    const [words, object] = [wordsOf(entry), after ?? before];
-    return { column, revision, words, object };
-  });
-  const more = entries.length - rows.length;
-  return { line, by, printed: printed.join('\n'), rows, more };
 }

@@ -1,9 +1,13 @@
 /** What a write did, in a few words. */
-import type { KubeObject, Labels } from '../objects.ts';
+import type { KubeObject } from '../objects.ts';
 import type { ReplicaSet } from '../replica-set.ts';
 import type { Change } from '../store.ts';
 
-export function wordsOf({ key, before, after }: Change) {
+export function wordsOf({
+  key,
+  before,
+  after,
+}: Change): string {
   const name = key.replace(/.*\//, '');
   if (!after) return `deletes ${name}`;
   if (!before) return `creates ${name}`;
@@ -15,20 +19,55 @@ export function wordsOf({ key, before, after }: Change) {
     return `${name} is ${phase}`;
   const [had, has] = [before, after].map(replicasOf);
   if (had !== has) return `${name}: replicas ${had} → ${has}`;
-  const [old, now] = [before.metadata, after.metadata];
-  const labels = [
-    ...onlyIn(now.labels, old.labels).map((pair) => `+${pair}`),
-    ...onlyIn(old.labels, now.labels).map((pair) => `−${pair}`),
-  ];
-  if (labels.length === 0) return `updates ${name}`;
-  return `${name}: ${labels.join(' ')}`;
+  const isCordoned = after.spec?.unschedulable ?? false;
+  if (isCordoned !== (before.spec?.unschedulable ?? false))
+    return `${isCordoned ? 'cordons' : 'uncordons'} ${name}`;
+  const changes = changesBetween(before, after);
+  return changes ? `${name}: ${changes}` : `updates ${name}`;
 }
 
 const replicasOf = (object: KubeObject): number | undefined =>
   (object as Partial<ReplicaSet>).spec?.replicas;
 
-function onlyIn(one: Labels = {}, other: Labels = {}) {
-  return Object.entries(one)
-    .filter(([key, value]) => other[key] !== value)
-    .map(([key, value]) => `${key}=${value}`);
+/** The first few fields that differ, such as `+team=web`. */
+export function changesBetween(
+  before: KubeObject,
+  after: KubeObject,
+): string {
+  const old = new Map(fieldsOf(before));
+  const now = new Map(fieldsOf(after));
+  const changes = [
+    ...onlyIn(now, old).map((pair) => `+${pair}`),
+    ...onlyIn(old, now).map((pair) => `−${pair}`),
+  ];
+  if (changes.length > 4) changes.splice(4, Infinity, '…');
+  return changes.join(' ');
 }
+
+const BOOKKEEPING = /^resourceVersion$|last-applied/;
+
+/** The path of each value, and its `name=value`. */
+function fieldsOf(
+  value: unknown,
+  path = '',
+  name = '',
+): [string, string][] {
+  if (value == null || BOOKKEEPING.test(name)) return [];
+  if (typeof value !== 'object')
+    return [[path, `${name}=${value}`]];
+  return Object.entries(value).flatMap(([key, inner]) =>
+    fieldsOf(
+      inner,
+      `${path} ${key}`,
+      Array.isArray(value) ? name : key,
+    ),
+  );
+}
+
+const onlyIn = (
+  one: Map<string, string>,
+  other: Map<string, string>,
+): string[] =>
+  [...one]
+    .filter(([path, pair]) => other.get(path) !== pair)
+    .map(([, pair]) => pair);

@@ -1,20 +1,6 @@
+import { replicaSet } from '../driver/manifests.ts';
 import { play, type Seen } from '../driver/play.ts';
 import { hasLabels, type KubeObject } from '../objects.ts';
-
-function replicaSet(name: string, replicas: number): object {
-  const labels = { app: name };
-  const containers = [{ name: 'nginx', image: 'nginx' }];
-  return {
-    apiVersion: 'apps/v1',
-    kind: 'ReplicaSet',
-    metadata: { name },
-    spec: {
-      replicas,
-      selector: { matchLabels: labels },
-      template: { metadata: { labels }, spec: { containers } },
-    },
-  };
-}
 
 const podsOf = (app: string, pods: KubeObject[]): string[] =>
   pods.filter((pod) => hasLabels(pod, { app })).map(({ metadata }) => metadata.name);

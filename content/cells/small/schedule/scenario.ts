@@ -1,11 +1,5 @@
+import { node } from '../driver/manifests.ts';
 import { play, type Seen } from '../driver/play.ts';
-
-const node = (name: string, pods: number, labels = {}) => ({
-  apiVersion: 'v1',
-  kind: 'Node',
-  metadata: { name, labels },
-  status: { allocatable: { pods: `${pods}` } },
-});
 
 const needsSsd = (name: string) => ({
   apiVersion: 'v1',

@@ -1,0 +1,157 @@
+/** A part's client, which also notices the usual mistakes. */
+import { Client, Refused } from '../client.ts';
+import type { KubeObject } from '../objects.ts';
+import { whyRestless } from '../restless.ts';
+import { Mistake } from './bugs.ts';
+import { type Network, URL_OF_SERVER } from './network.ts';
+
+/** A part's requests for one object, and writes per command. */
+const LIMITS = { requests: 2_000, writes: 100 };
+
+export class CheckedClient extends Client {
+  #network: Network;
+  #sent = { requests: 0, writes: 0 };
+  #writesInARow = 0;
+  #watches = 0;
+  #isStopped = false;
+  /** For each call under way: what to say if nothing waits. */
+  #calls = new Set<Mistake>();
+
+  constructor(name: string, network: Network) {
+    super(URL_OF_SERVER, network.connect(name));
+    this.#network = network;
+    this.onError = (error) => {
+      // A refused write already has its row.
+      if (!(error instanceof Refused))
+        network.fail(name, error);
+    };
+  }
+
+  resetLimits(): void {
+    this.#sent = { requests: 0, writes: 0 };
+  }
+
+  override list(path: string): Promise<KubeObject[]> {
+    if (!/^\/./.test(path))
+      throw new Mistake(
+        `api.list needs a path, and got ${path}.`,
+        "Pass '/pods', '/nodes' or '/replicasets'.",
+      );
+    return this.#follow('list', super.list(path));
+  }
+
+  override create(pod: KubeObject): Promise<void> {
+    expectKind('create', 'Pod', pod);
+    return this.#follow('create', super.create(pod));
+  }
+
+  override delete(pod: KubeObject): Promise<void> {
+    expectKind('delete', 'Pod', pod);
+    return this.#follow('delete', super.delete(pod));
+  }
+
+  override bind(
+    pod: KubeObject,
+    node: KubeObject,
+  ): Promise<void> {
+    expectKind('bind', 'Pod', pod);
+    expectKind('bind', 'Node', node);
+    return this.#follow('bind', super.bind(pod, node));
+  }
+
+  override async attempt(
+    work: () => Promise<void>,
+  ): Promise<void> {
+    this.#sent.requests = 0;
+    const errors: unknown[] = [];
+    try {
+      await work();
+    } catch (error) {
+      errors.push(error);
+    }
+    // With several loops, a call could be another loop's.
+    const [forgotten] = this.#watches > 2 ? [] : this.#calls;
+    this.#calls.clear();
+    // `Promise.all` gives up on the rest after a refusal.
+    if (errors[0] instanceof Refused) return;
+    if (forgotten && !(errors[0] instanceof Mistake))
+      this.onError(forgotten);
+    else errors.forEach(this.onError);
+  }
+
+  override send(
+    method: string,
+    path: string,
+    object?: object,
+  ): Promise<Response> {
+    if (path.includes('watch=')) this.#watches++;
+    if (method === 'GET') this.#writesInARow = 0;
+    else {
+      this.#writesInARow++;
+      this.#count('writes');
+    }
+    this.#count('requests');
+    if (this.#isStopped) return new Promise(() => {});
+    return super.send(method, path, object);
+  }
+
+  #count(what: keyof typeof LIMITS): void {
+    if (++this.#sent[what] <= LIMITS[what] || this.#isStopped)
+      return;
+    this.#isStopped = true;
+    const message =
+      `Stopped after ${LIMITS[what]} ${what} for one command, ` +
+      "because this part doesn't come to rest.";
+    const hint =
+      what === 'writes'
+        ? whyRestless(this.#network.store, this.#writesInARow)
+        : "Don't wait in a loop. Return, and the next change wakes it again.";
+    this.onError(new Mistake(message, hint));
+  }
+
+  #follow<Result>(
+    method: string,
+    call: Promise<Result>,
+  ): Promise<Result> {
+    const mistake = new Mistake(
+      `Your function didn't wait for api.${method}.`,
+      method === 'list'
+        ? 'Write await in front of it. Without that, you get a promise instead of the list.'
+        : "Write await in front of it. For a loop, use for…of, since forEach doesn't wait.",
+    );
+    // Only an exception ends a loop that never awaits.
+    if (this.#calls.size > LIMITS.writes) throw mistake;
+    this.#calls.add(mistake);
+    const forget = () => this.#calls.delete(mistake);
+    call.then(forget, forget);
+    return call;
+  }
+}
+
+function expectKind(
+  method: string,
+  kind: string,
+  value: unknown,
+): void {
+  const given = Object(value);
+  if (given.metadata && (given.kind ?? kind) === kind) return;
+  const wrong = (got: string, hint: string) =>
+    new Mistake(
+      `api.${method} needs a ${kind}, and got ${got}.`,
+      hint,
+    );
+  if (value === undefined)
+    throw wrong(
+      'undefined',
+      'A list may be empty, and its last index is length - 1.',
+    );
+  if (given.node) throw wrong('a candidate', 'Pass its node.');
+  if (Array.isArray(value))
+    throw wrong('a list', 'Pass one at a time.');
+  if (given.kind === 'ReplicaSet' && method === 'create')
+    throw wrong('a ReplicaSet', 'Pass podOf(set).');
+  throw wrong(
+    given.kind ? `a ${given.kind}` : 'something else',
+    `Pass the whole ${kind}.`,
+  );
+}

@@ -1,0 +1,34 @@
+/** What can follow from a command. */
+import type { Change } from '../store.ts';
+import type { Bug, Place } from './store-log.ts';
+
+export interface Write extends Change {
+  kind: 'write';
+  sender: string;
+  revision: number;
+  /** What `mutate` changed, such as `+team=web`. */
+  admission?: string;
+}
+
+export interface Refusal {
+  kind: 'refusal';
+  sender: string;
+  reason: string;
+  message: string;
+  byAdmission: boolean;
+}
+
+export interface Logged extends Place {
+  kind: 'log';
+  sender: string;
+  text: string;
+}
+
+export interface Thrown {
+  kind: 'error';
+  sender: string;
+  bug: Bug;
+  error: unknown;
+}
+
+export type Entry = Write | Refusal | Logged | Thrown;
