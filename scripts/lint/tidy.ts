@@ -102,7 +102,7 @@ export const pluginsImportOnlyTheEngine: Rule = (files) =>
   );
 
 const PROGRAM_WIDTH = 64;
-const testedOnly = /\/(?:check|scenario|near-miss-[\w-]+)\.ts$/;
+const testedOnly = /\/(?:check|scenario|(?:near-miss-|challenges\/)[\w-]+)\.ts$/;
 /** The path of a built-in's file, and a media type. Neither can be split. */
 const unbreakable = /^import .*\/src\/engine\/|PartialObjectMetadata/;
 

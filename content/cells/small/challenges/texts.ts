@@ -24,10 +24,7 @@ export const challenges: readonly Challenge[] = [
   {
     id: 'cordon',
     title: 'Close a node',
-    commands: [
-      'kubectl cordon node-1',
-      'kubectl apply -f web.yaml',
-    ],
+    commands: ['kubectl cordon node-1', 'kubectl apply -f web.yaml'],
     symptom: 'Pods still land on the cordoned node.',
     task: 'Keep new Pods off it until it’s uncordoned. The Pods that are already there should stay.',
     hints: [
@@ -36,18 +33,13 @@ export const challenges: readonly Challenge[] = [
       'In `schedule.ts`, leave out each node with `node.spec?.unschedulable` before you pick the best one.',
     ],
     solutionFile: 'schedule.ts',
-    kubernetes:
-      'In Kubernetes, the scheduler’s filter NodeUnschedulable reads the same field.',
+    kubernetes: 'In Kubernetes, the scheduler’s filter NodeUnschedulable reads the same field.',
     step: { number: 13, path: '3-handoff/filter/' },
   },
   {
     id: 'lost-node',
     title: 'Lose a node',
-    commands: [
-      'kubectl apply -f web.yaml',
-      'kubectl delete node node-1',
-      'kubectl get pods',
-    ],
+    commands: ['kubectl apply -f web.yaml', 'kubectl delete node node-1', 'kubectl get pods'],
     symptom: 'The deleted node’s Pods say Running forever.',
     task: 'None of them should, and a ReplicaSet should get new Pods on the other nodes.',
     hints: [
@@ -63,10 +55,7 @@ export const challenges: readonly Challenge[] = [
   {
     id: 'new-image',
     title: 'Roll out an image',
-    commands: [
-      'kubectl apply -f web.yaml',
-      'kubectl set image replicaset/web nginx=nginx:1.29',
-    ],
+    commands: ['kubectl apply -f web.yaml', 'kubectl set image replicaset/web nginx=nginx:1.29'],
     symptom: 'Nothing happens to the ReplicaSet’s Pods.',
     task: 'Replace them, with never more than one down, even if the new image can’t start. Our pretend kubelet never starts the image `broken`.',
     hints: [

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../objects.ts';
 import type { Store } from '../store.ts';
 import { bugWords } from './bugs.ts';
-import type { Refusal, Write } from './entries.ts';
+import type { Entry, Refusal, Write } from './entries.ts';
 import type { Check } from './store-log.ts';
 import { Terminal } from './terminal.ts';
 
@@ -24,7 +24,9 @@ export interface Stage {
 
 export interface Scenario {
   /** The reader's part: a writer's name, or `update`. */
-  own: string;
+  own?: string;
+  /** Starts all the parts, with these nodes. */
+  nodes?: string[];
   store?: Store;
   /** The objects in each file that a command names. */
   files?: Record<string, object[]>;
@@ -32,6 +34,8 @@ export interface Scenario {
   stages: Stage[];
   /** The words after "Solved:". */
   outcome: string;
+  /** Rewords a problem, given the whole log. */
+  explain?(problem: string, entries: Entry[]): string;
 }
 
 /** It stops at the first stage that goes wrong. */
@@ -43,6 +47,7 @@ export async function play(scenario: Scenario): Promise<void> {
   let folded = 0;
   let start: number | undefined;
   try {
+    if (scenario.nodes) await terminal.startAll(scenario.nodes);
     for (const line of scenario.setup ?? [])
       await terminal.type(line);
     for (const stage of stages) {
@@ -55,6 +60,8 @@ export async function play(scenario: Scenario): Promise<void> {
       folded = start ?? terminal.typed.length;
       start = terminal.typed.length;
       problem = await playStage(terminal, stage);
+      const log = terminal.typed.flatMap((t) => t.entries);
+      problem &&= scenario.explain?.(problem, log) ?? problem;
       checks.push({
         passed: !problem,
         words: problem ?? `It ${stage.goal}.`,

@@ -1,0 +1,32 @@
+/** Runs a challenge's commands on the reader's whole cluster, and judges only its log. */
+import type { Entry } from '../driver/entries.ts';
+import { play } from '../driver/play.ts';
+import { cordon } from './cordon.ts';
+import { lostNode } from './lost-node.ts';
+import { newImage } from './new-image.ts';
+import type { ChallengeId } from './texts.ts';
+
+const scenarios = { cordon, 'lost-node': lostNode, 'new-image': newImage };
+
+export const checkChallenge = (id: ChallengeId): Promise<void> =>
+  play({ ...scenarios[id](), explain: withHooksPart });
+
+/** Adds what the reader's admission hook did to a failed check's Pods, if that could be the cause. */
+function withHooksPart(problem: string, entries: Entry[]): string {
+  const refusal = entries.filter((entry) => entry.kind === 'refusal').find(({ byAdmission }) => byAdmission);
+  if (refusal)
+    return `Your hook in admission.ts refused one of the check’s Pods. It said “${refusal.message}”. Let that Pod through, and check again.`;
+  const change = entries
+    .filter((entry) => entry.kind === 'write')
+    .find(({ admission = '', after }) => {
+      const selected = Object.entries(after?.spec?.nodeSelector ?? {}).map(
+        ([key, value]) => `+${key}=${value}`,
+      );
+      // The checks rely on a Pod's name, image, node and app label.
+      return ['−name=', '−image=', '−app=', '+nodeName=', ...selected].some((field) =>
+        admission.includes(field),
+      );
+    });
+  if (!change) return problem;
+  return `${problem} Your hook in admission.ts may be in the way, because it changed the check’s Pods: ${change.admission}.`;
+}

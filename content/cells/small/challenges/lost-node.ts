@@ -1,0 +1,66 @@
+import { replicaSet } from '../driver/manifests.ts';
+import type { Scenario, Seen } from '../driver/play.ts';
+import { BEFORE_THE_CHALLENGE, isRunning, isWeb, nameOf, nodeOf, removedIn, wrongCount } from './pods.ts';
+
+/** No node has this label. */
+const waiting = {
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'waiting' },
+  spec: { nodeSelector: { disk: 'tape' }, containers: [{ name: 'nginx', image: 'nginx' }] },
+};
+
+function bystander(seen: Seen, deleted?: string): string | undefined {
+  const pod = removedIn(seen).find((each) => nodeOf(each) !== deleted);
+  if (!pod) return undefined;
+  const why = nodeOf(pod) ? `although ${nodeOf(pod)} still exists` : 'which was only waiting for a node';
+  return `Your cluster removed ${nameOf(pod)}, ${why}.`;
+}
+
+function leftBehind(seen: Seen, deleted: string): string | undefined {
+  const pod = seen.pods.find((each) => nodeOf(each) === deleted && isRunning(each));
+  if (pod) return `${nameOf(pod)} still says Running on ${deleted}, which was deleted.`;
+  return bystander(seen, deleted) ?? wrongCount(seen, 'The Pods of a deleted node need replacements.');
+}
+
+export function lostNode(): Scenario {
+  let deleted = '';
+  return {
+    nodes: ['node-1', 'node-2', 'node-3', 'node-4'],
+    files: { 'web.yaml': [replicaSet('web', 3)], 'waiting.yaml': [waiting] },
+    outcome: 'when a node is deleted, **web gets new Pods on the others**.',
+    stages: [
+      {
+        goal: 'keeps a Pod that waits for a node',
+        commands: () => ['kubectl apply -f waiting.yaml'],
+        judge: bystander,
+      },
+      {
+        goal: 'runs three Pods for web',
+        commands: () => ['kubectl apply -f web.yaml'],
+        judge: (seen) => bystander(seen) ?? wrongCount(seen, BEFORE_THE_CHALLENGE),
+      },
+      {
+        goal: 'replaces the Pods of a deleted node',
+        commands(pods) {
+          deleted = nodeOf(pods.filter(isWeb).find(isRunning));
+          return [`kubectl delete node ${deleted}`];
+        },
+        judge: (seen) => leftBehind(seen, deleted),
+      },
+      {
+        goal: 'runs a Pod that has no ReplicaSet',
+        commands: () => ['kubectl run nginx --image nginx'],
+        judge({ pods }) {
+          deleted = nodeOf(pods.find((pod) => nameOf(pod) === 'nginx' && isRunning(pod)));
+          return deleted ? undefined : 'nginx isn’t Running, although the other nodes have room.';
+        },
+      },
+      {
+        goal: 'also notices when that Pod’s node is deleted',
+        commands: () => [`kubectl delete node ${deleted}`],
+        judge: (seen) => leftBehind(seen, deleted),
+      },
+    ],
+  };
+}

@@ -1,0 +1,26 @@
+/** What the challenges' checks ask about Pods. */
+import type { Seen } from '../driver/play.ts';
+import { hasLabels, type KubeObject } from '../objects.ts';
+
+export const nameOf = (pod: KubeObject): string => pod.metadata.name;
+export const nodeOf = (pod: KubeObject | undefined): string => pod?.spec?.nodeName ?? '';
+export const isRunning = (pod: KubeObject): boolean => pod.status?.phase === 'Running';
+export const isWeb = (pod: KubeObject): boolean => pod.kind === 'Pod' && hasLabels(pod, { app: 'web' });
+
+export const hasEnded = (pod: KubeObject): boolean =>
+  ['Failed', 'Succeeded'].includes(pod.status?.phase ?? '');
+
+/** The Pods that were deleted or ended, as they were before that write. */
+export const removedIn = ({ writes }: Seen): KubeObject[] =>
+  writes.flatMap(({ before, after }) =>
+    before?.kind === 'Pod' && (!after || hasEnded(after)) ? [before] : [],
+  );
+
+/** Says so unless the ReplicaSet web has three Running Pods. */
+export function wrongCount({ pods }: Seen, advice: string): string | undefined {
+  const { length } = pods.filter(isWeb).filter(isRunning);
+  if (length === 3) return undefined;
+  return `web asks for 3 Pods, and has ${length || 'none'} Running. ${advice}`;
+}
+
+export const BEFORE_THE_CHALLENGE = 'The check needs that to work before it can try the challenge.';
