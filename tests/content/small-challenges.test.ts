@@ -1,0 +1,153 @@
+/** The challenges of "Your cluster" accept any correct design, and say what's wrong with the others. */
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { type ChallengeId, challenges } from '../../content/cells/small/challenges/texts.ts';
+import { check } from '../../content/cells/small/driver/check.ts';
+import { withEdits } from '../../src/build/book/placed-cells.ts';
+import { readText } from '../../src/build/book/read-text.ts';
+import { smallFiles } from '../../src/build/book/small.ts';
+import { bookSteps } from '../../src/build/book/steps.ts';
+import { runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { type Files, joinFiles } from '../../src/runtime/card-text.ts';
+
+mkdirSync('.cache', { recursive: true });
+const folder = mkdtempSync('.cache/challenges-');
+cpSync('content/cells/small', folder, { recursive: true });
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** The words of the first check that fails. */
+async function verdictOf(id: ChallengeId, tabs: Files): Promise<string> {
+  const entry = join(folder, 'entry.ts');
+  const first = `import { checkChallenge } from './challenges/check.ts';\nawait checkChallenge('${id}');`;
+  writeFileSync(entry, first);
+  const { outputs } = await runAtBuild(entry, { text: joinFiles({ first, others: tabs }) });
+  return check([], outputs).find(({ passed }) => !passed)?.words ?? 'solved';
+}
+
+const book = smallFiles();
+const edited = (tabs: Files, file: string, text: string, replacement: string): Files => ({
+  ...tabs,
+  [file]: withEdits(file, tabs[file] ?? book[file] ?? '', [[text, replacement]]),
+});
+const [cordon = {}, lostNode = {}, newImage = {}] = challenges.map(({ id, solutionFile }) => ({
+  [solutionFile]: readText(join(folder, 'challenges', id, 'solution.ts')).replaceAll('../../', './'),
+}));
+const all = { ...cordon, ...lostNode, ...newImage };
+
+const NEXT = 'pods.some(isDown) ? old.find(isDown) : old[0]';
+const SURGE = `const stale = pods.find((pod) => imageOf(pod) !== imageOf(podOf(set)));
+  if (stale && pods.length <= replicas) return api.create(podOf(set));
+  if (stale) return pods.some(isDown) ? undefined : api.delete(stale);
+  const [extra]`;
+const put = (path: string, fields: string): string =>
+  `api.send('PUT', '/namespaces/default/pods/' + ${path}, { ${fields} })`;
+const sortsLast = edited(
+  {},
+  'schedule.ts',
+  'const [best]',
+  'fitting.sort((a, b) => +!!a.node.spec?.unschedulable - +!!b.node.spec?.unschedulable);\nconst [best]',
+);
+const skipsBest = (tabs: Files): Files =>
+  edited(tabs, 'schedule.ts', 'if (best)', 'if (best && !best.node.spec?.unschedulable)');
+const marksFailed = edited(
+  lostNode,
+  'custom.ts',
+  'await api.delete(pod)',
+  `if (pod.status?.phase !== 'Failed') await ${put("pod.metadata.name + '/status'", "...pod, status: { phase: 'Failed' }")}`,
+);
+
+const SOLVED = /^solved$/;
+const answers: [ChallengeId, string, Files, RegExp][] = [
+  ['cordon', 'a filter', cordon, SOLVED],
+  ['cordon', 'the lowest score, and no binding', skipsBest(sortsLast), SOLVED],
+  ['cordon', 'only the lowest score', sortsLast, /^nginx-5 landed on node-1/],
+  ['cordon', 'gives up if the best node is cordoned', skipsBest({}), /ha[ds] room/],
+  [
+    'cordon',
+    'avoids node-1',
+    edited({}, 'schedule.ts', 'room > 0', "room > 0 && node.metadata.name !== 'node-1'"),
+    /landed on node-2/,
+  ],
+  ['lost-node', 'deletes the Pods', lostNode, SOLVED],
+  [
+    'lost-node',
+    'marks them Failed, and doesn’t count those',
+    edited(marksFailed, 'reconcile.ts', 'hasLabels(pod,', "pod.status?.phase !== 'Failed' && hasLabels(pod,"),
+    SOLVED,
+  ],
+  [
+    'lost-node',
+    'deletes Pods without a node',
+    edited(lostNode, 'custom.ts', 'if (!name) return;', ''),
+    /only waiting for a node/,
+  ],
+  [
+    'lost-node',
+    'doesn’t watch nodes',
+    edited(lostNode, 'custom.ts', "other: '/nodes'", "other: '/replicasets'"),
+    /^web-1 still says Running on node-1/,
+  ],
+  [
+    'lost-node',
+    'only knows node-1',
+    edited(lostNode, 'custom.ts', '!name', "name !== 'node-1'"),
+    /still says Running on node-[23]/,
+  ],
+  ['new-image', 'deletes first', newImage, SOLVED],
+  ['new-image', 'adds a fourth Pod first', edited(newImage, 'reconcile.ts', 'const [extra]', SURGE), SOLVED],
+  [
+    'new-image',
+    'waits until three exist',
+    edited(newImage, 'reconcile.ts', NEXT, 'old[0]'),
+    /two of web’s three Pods were down/,
+  ],
+  [
+    'new-image',
+    'edits the Pods',
+    edited(
+      newImage,
+      'reconcile.ts',
+      'api.delete(next)',
+      put('next.metadata.name', '...next, spec: podOf(set).spec'),
+    ),
+    /changed, but not replaced/,
+  ],
+  [
+    'new-image',
+    'takes every Pod with another image',
+    edited(newImage, 'reconcile.ts', 'old = pods', 'old = all'),
+    /removed nginx/,
+  ],
+];
+
+describe('each answer gets its verdict', { tags: ['slow'] }, () => {
+  test.each(answers)('%s: %s', async (id, _what, spreading, verdict) => {
+    const packing = edited(spreading, 'schedule.ts', 'b.room - a.room', 'a.room - b.room');
+    expect(await verdictOf(id, spreading)).toMatch(verdict);
+    expect(await verdictOf(id, packing)).toMatch(verdict);
+  });
+});
+
+test.each(challenges)(
+  '$id fails on the book’s cluster, and passes with all three solutions',
+  async ({ id, step }) => {
+    expect(await verdictOf(id, {})).toMatch(/landed on|still says Running|doesn’t have the new image/);
+    expect(await verdictOf(id, all)).toBe('solved');
+    expect(bookSteps()[step.number - 1]?.path).toBe(step.path);
+  },
+);
+
+test('a hook that gets in the way is named, and a harmless one isn’t', async () => {
+  const hook = (line: string): Files =>
+    edited(all, 'admission.ts', 'pod.metadata.labels = {', `${line};\npod.metadata.labels = {`);
+  const refuses = hook("throw new Status('Forbidden', 'no tag')");
+  expect(await verdictOf('cordon', refuses)).toMatch(/^Your hook in admission.ts refused .*no tag/);
+  expect(await verdictOf('cordon', hook("pod.spec.nodeSelector = { disk: 'ssd' }"))).toMatch(
+    /Your hook.*disk=ssd/,
+  );
+  expect(await verdictOf('new-image', hook("pod.spec.containers[0].image = 'nginx:1'"))).toMatch(
+    /Your hook.*image=nginx:1/,
+  );
+  expect(await verdictOf('new-image', {})).not.toContain('hook');
+});
