@@ -7,4 +7,3 @@ waived:
     - webhook.yaml tells the API server
     - When you're done
     - Unlike in the book, the namespaces
-    - And your webhook can't look up

@@ -5,7 +5,6 @@ waived:
     - The namespace kube-system is exempt
     - Run kubectl apply -f policy.yaml
     - Run kubectl delete -f policy.yaml
-    - Then start the webhook
     - Then create a Pod
-    - Look for nginx has to stay
+    - This one is for the starter
     - When you're done

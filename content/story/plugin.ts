@@ -1,7 +1,7 @@
-import type { ScorePlugin } from '#engine';
+import type { AnyPlugin } from '#engine';
 
 // Gives each node from 0 to 100 points.
-export const plugin: ScorePlugin = {
+export const plugin: AnyPlugin = {
   name: 'Favorite',
   score: (pod, node) => (node.name === 'node-3' ? 100 : 0),
 };

@@ -2,10 +2,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { withoutCallsOf } from '../../src/browser/pictures/close-ups/places/statements.ts';
-import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
 import { workbenches } from '../../src/explain/workbenches.ts';
 import { type Outcome, runToEnd } from '../interop/real-programs.ts';
 import { signalGroup } from '../process-group.ts';
@@ -41,8 +39,8 @@ export interface ReadersCluster {
 export const promised = {
   'mutating-admission': { output: /^ +team: web$/m, failed: [] },
   'validating-admission': {
-    output: /denied the request: nginx has to stay.*pod "nginx" deleted/s,
-    failed: ['kubectl delete pod nginx'],
+    output: /denied the request: We don't trust example.org/,
+    failed: ['kubectl run nginx --image example.org/nginx'],
   },
   score: { output: /^default +nginx .* node-3 /m, failed: [] },
   filter: { output: /^default +nginx .* node-3 /m, failed: [] },
@@ -60,32 +58,29 @@ export const otherPods = ['node-1', 'node-2'].map(
   (node) => `run on-${node} --image nginx --overrides '{"spec":{"nodeName":"${node}"}}'`,
 );
 
-/** What a reader has typed in the card before they download its program. */
-const readersFunctions = {
-  score: 'function score(pod, node) { return node.pods.length ? 0 : 100; }',
-  filter: "function filter(pod, node) { if (node.pods.length) return Status.unschedulable('busy'); }",
+/** The file that a reader downloads. */
+const downloads: Readonly<Record<StepName, string>> = {
+  'mutating-admission': cell('workbench/mutate/webhook.ts'),
+  'validating-admission': cell('workbench/validate/starter-4-webhook.ts'),
+  score: cell('workbench/score/plugin.ts').replace('node.name === favorite', 'node.pods.length === 0'),
+  filter: cell('workbench/filter/plugin.ts').replace(
+    "node.labels['disk'] === 'broken'",
+    'node.pods.length > 0',
+  ),
 };
 
-export const usesExtender = (step: StepName): step is 'score' | 'filter' => step in readersFunctions;
+export const usesExtender = (step: StepName): boolean => step === 'score' || step === 'filter';
 
 export async function followStep(step: StepName, folder: string, cluster: ReadersCluster): Promise<void> {
   // The workbench “Filter” refers to the commands of “Score”.
   const { name } = workbenches.find((each) => each.step === (usesExtender(step) ? 'score' : step)) ?? {};
   const section = readFileSync(join(ROOT, `content/workbenches/${name}-workbench.mdx`), 'utf8');
-  const page = readFileSync(join(ROOT, `content/steps/${step}.mdx`), 'utf8');
   // The page's line downloads the package from the site, which tests/e2e/site-package.spec.ts tries.
   const serve = `npx one-pod ${/<OnePodCommand args="(.*?)"/.exec(section)?.[1]}`;
   const lines = [...section.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) =>
     block.replaceAll('\\\n', '').split('\n'),
   );
-  for (const [, path = ''] of page.matchAll(/<Cell file="(.*?)"/g))
-    writeFileSync(join(folder, basename(path)), cell(path));
-  const own = cell(`workbench/${workbenches.find((each) => each.step === step)?.name}.ts`);
-  const original = withoutCallsOf(['compareSchedulers', 'applyPolicies', 'sendEach'], own);
-  const declarations = usesExtender(step) ? [{ name: step, code: readersFunctions[step] }] : [];
-  const download = /<DownloadWork name="(\w+\.ts)"/.exec(section)?.[1];
-  if (download)
-    writeFileSync(join(folder, download), withStarter(original, original, { title: '', declarations }));
+  writeFileSync(join(folder, usesExtender(step) ? 'plugin.ts' : 'webhook.ts'), downloads[step]);
   // Offline, npx can only run the package that's installed.
   const env = {
     ...process.env,

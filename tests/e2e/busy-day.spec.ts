@@ -5,7 +5,7 @@ import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { recordedProgram } from '../released/recordings.ts';
-import { rewrite, run, use } from './cell-card.ts';
+import { codeOf, rewrite, run, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { chooseStarter, openWorkbench } from './workbench.ts';
 
@@ -107,7 +107,9 @@ test('a large cluster can be stopped after its first days, and a larger one is r
   await expect(closeUp.locator('[data-days="30"]')).toHaveCount(0);
 });
 
-test('an older program gets its day drawn, and can move its function over', async ({ page }) => {
+test('an older program gets its day drawn, starters ask before they replace it, and one press undoes them', async ({
+  page,
+}) => {
   const { card, closeUp } = await openWorkbench(page, 'score');
   const older = recordedProgram('steps/score.ts');
   await rewrite(card, () =>
@@ -117,7 +119,17 @@ test('an older program gets its day drawn, and can move its function over', asyn
   );
   await run(card);
   await expect(closeUp).toContainText('After 1 day,');
-  await card.getByRole('button', { name: 'Move my function over' }).click();
-  await expect(closeUp.locator('[data-days="30"]').first()).toBeAttached();
-  await expect(card).toContainText('? 77 : 0');
+  const own = await codeOf(card);
+  await chooseStarter(page, 'Pack tightly');
+  const offer = card.getByRole('button', { name: 'Use the starter' });
+  await expect(offer).toBeVisible();
+  expect(await codeOf(card)).toBe(own);
+  await offer.click();
+  await expect(card.getByRole('tab', { selected: true })).toHaveText('plugin.ts');
+  for (const starter of await card.locator('.starter-menu button').all()) {
+    await chooseStarter(page, `${await starter.textContent()}`);
+    await expect(starter).toHaveAttribute('aria-current', 'true');
+  }
+  await card.getByRole('button', { name: 'Undo', exact: true }).click();
+  await expect.poll(() => codeOf(card)).toBe(own);
 });

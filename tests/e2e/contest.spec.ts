@@ -7,7 +7,7 @@ import { cell, codeOf, rewrite, run, statusOf } from './cell-card.ts';
 import { desktop, overflow, phone, expect as quickExpect, test, violations } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
-import { chooseStarter, openWorkbench } from './workbench.ts';
+import { openWorkbench } from './workbench.ts';
 
 /** Each page runs three clusters. The test waits for its bills, so that the pages don't compete for the processor. */
 const expect = quickExpect.configure({ timeout: 150_000 });
@@ -54,7 +54,10 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   const sentCode: string[] = [];
   const join = async (name: string, viewport = desktop): Promise<Page> => {
     const page = await browser.newPage({ baseURL: `http://${ROOM_HOST}:${address.port}/`, viewport });
-    page.on('request', (request) => request.postData()?.includes('function') && sentCode.push(name));
+    page.on(
+      'request',
+      (request) => request.postData()?.includes('export const plugin') && sentCode.push(name),
+    );
     await openWorkbench(page, 'score');
     await page.getByRole('form', { name: 'Join the class' }).getByLabel('Name').fill(name);
     await press(page, 'Join');
@@ -69,7 +72,7 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   const { closeUp } = await openWorkbench(step, 'score');
   await expect(billsOf(step)).toHaveText(['$124.80', '$42.40', '$41.40', '$41.00']);
   await expect(closeUp.locator('.close-up-goal')).toBeHidden();
-  await chooseStarter(step, 'Pack tightly');
+  await closeUp.getByRole('button', { name: 'Pack tightly' }).click();
   const startersBills = ['$77.25', '$23.58', '$26.03', '$27.63'];
   await expect(billsOf(step)).toHaveText(startersBills);
   await step.getByRole('button', { name: 'One cheap zone' }).click();
@@ -171,7 +174,7 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   await expect(statusOf(projected)).toHaveText('Not run yet');
   await run(projected);
   await expect(projector.locator('#picture [data-days="30"]').first()).toBeAttached();
-  for (const hasText of ['function score', 'return list?.some'])
+  for (const hasText of ['score(pod, node', 'return list?.some'])
     await expect(projected.locator('.line', { hasText })).toBeInViewport({ ratio: 0.9 });
 
   await view.getByLabel('Show practice').check();

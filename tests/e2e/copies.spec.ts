@@ -53,7 +53,7 @@ async function journey(page: Page, root: string): Promise<void> {
   await chooseStarter(page, 'Pack tightly');
   await expect(page.locator('.finding h2')).toContainText(/frees/i);
   await page.reload();
-  await expect.poll(() => codeOf(cell(page, 'workbench/score.ts'))).toContain('milliCpu');
+  await expect.poll(() => codeOf(cell(page, 'workbench/score.ts'))).toContain('const share');
 
   for (const file of ['steps/validating-admission.ts', 'steps/rollout.ts']) {
     await open(pageOf(file));

@@ -4,9 +4,14 @@ import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { readCardText } from '../../src/build/book/card-files.ts';
 import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
+import { withFile } from '../../src/runtime/card-text.ts';
+import { listedCluster, podOn } from '../cli/listed-cluster.ts';
+import { recorded } from '../cli/recorded.ts';
+import { objectsIn, startService } from '../cli/running-service.ts';
 import { releases } from '../released/recordings.ts';
 import { cell, codeOf, pageOf, rewrite, run, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
+import { download } from './workbench.ts';
 
 const [LESSON, WORKBENCH] = ['steps/score.ts', 'workbench/score.ts'];
 const linkOf = (page: Page): Locator => page.getByRole('link', { name: 'Try your plugin on 30 busy days' });
@@ -17,22 +22,86 @@ const textsOf = (workFile: string): string[] =>
 const { workFile = '' } = releases.find(({ name }) => name === 'b203642b') ?? {};
 const [, , , withOwnCluster = '', onBusyDay = ''] = textsOf(workFile);
 
-test('the link brings a changed function along, but never replaces work on the workbench', async ({
+const HELPERS = `enum Points { None, All = 100 }
+const table = new Map<string, Points>();
+fill();
+function fill() {
+  table.set('node-2', Points.All);
+}
+export const comparison = (name: string) => table.get(name) ?? Points.None;`;
+
+const PLUGIN = `import type { AnyPlugin } from '#engine';
+${HELPERS}
+export const plugin: AnyPlugin = { name: 'Mine', score: (pod, node) => comparison(node.name) };
+export const weight = 7;`;
+
+const WEBHOOK = `import { type MutatingHook, patched } from '#engine';
+${HELPERS}
+export const webhook: MutatingHook = {
+  name: 'mine.example.com',
+  rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+  review: ({ object }) => ({
+    allowed: true,
+    patch: patched(object, ({ metadata }) => {
+      metadata.labels = { ...metadata.labels, points: Points[comparison('node-2')] };
+    }),
+  }),
+};`;
+
+test('webhook.ts goes from step 7 through the workbench to one-pod webhook', async ({ page }) => {
+  const key = 'steps/mutating-admission.ts';
+  const [lesson, link] = [cell(page, key), page.locator('.to-workbench')];
+  await page.goto(pageOf(key));
+  await expect.poll(() => codeOf(lesson)).toBe(readCardText(key));
+  await rewrite(lesson, (text) => withFile(text, 'webhook.ts', WEBHOOK));
+  await run(lesson);
+  await expect(lesson.locator('.result')).toContainText('points: All');
+  await expect(link).toHaveAttribute('href', /#from-lesson$/);
+  await link.click();
+  await expect(page.locator('#picture')).toContainText('points');
+  const [file = ''] = await download(page, 'webhook.ts');
+  expect(file).toBe(WEBHOOK);
+  const webhook = await startService('webhook webhook.ts', { 'webhook.ts': file });
+  const { response } = await webhook
+    .post('/mutate/mine.example.com', recorded('webhook')[0].request)
+    .finally(webhook.stop);
+  expect(atob(response.patch)).toMatch(/points.*"All"/);
+});
+
+test('plugin.ts goes from step 14 through the workbench to one-pod extender, and replaces no work unasked', async ({
   page,
 }) => {
   const [lesson, workbench] = [cell(page, LESSON), cell(page, WORKBENCH)];
   await page.goto(pageOf(LESSON));
   await expect.poll(() => codeOf(lesson)).toBe(readCardText(LESSON));
   await expect(page.getByRole('switch', { name: 'Busy day' })).toHaveCount(0);
-  await expect(lesson.getByRole('tab')).toHaveCount(0);
-  await lesson.getByRole('button', { name: 'Make this change' }).click();
+  await rewrite(lesson, (text) => withFile(text, 'plugin.ts', PLUGIN));
+  await run(lesson);
   await expect(linkOf(page)).toHaveAttribute('href', /#from-lesson$/);
-  await expect(lesson.locator('.result')).toContainText('With your change,');
+  await expect(lesson.locator('.result')).toContainText('Mine');
   await linkOf(page).click();
   await expect(noticeOf(page, 'lesson')).toContainText('Your code from step 14 came along.');
-  const filled = readCardText(WORKBENCH).replace("'none'", "'node-2'");
+  const filled = withFile(readCardText(WORKBENCH), 'plugin.ts', PLUGIN);
   expect(await codeOf(workbench)).toBe(filled);
-  await rewrite(workbench, (text) => text.replace('return 0;', 'return 7;').replace('cpu: 8', 'cpu: 16'));
+  await expect(page.locator('.finding h2')).toContainText(/^Your plugin (?:frees|lowers|raises|puts|leaves)/);
+  const [file = ''] = await download(page, 'plugin.ts');
+  expect(file).toBe(PLUGIN);
+  const NodeNames = ['node-1', 'node-2'];
+  const { kubeconfig, close } = await listedCluster({
+    nodes: NodeNames.map((name) => ({ metadata: { name } })),
+  });
+  const extender = await startService('extender plugin.ts', { 'plugin.ts': file, kubeconfig });
+  const scores = await extender
+    .post('/prioritize', { Pod: podOn(undefined, 'web'), NodeNames })
+    .finally(extender.stop)
+    .finally(close);
+  expect(scores).toEqual([
+    { Host: 'node-1', Score: 0 },
+    { Host: 'node-2', Score: 10 },
+  ]);
+  expect(objectsIn(extender.printed)[0].extenders).toMatchObject([{ weight: 7 }]);
+
+  await rewrite(workbench, (text) => text.replace(': 0;', ': 7;').replace('cpu: 8', 'cpu: 16'));
   await run(workbench);
   const before = await codeOf(workbench);
 

@@ -1,4 +1,5 @@
 /** What the tests of the workbenches have in common. */
+import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import type { Workbench } from '../../src/explain/workbenches.ts';
 
@@ -21,7 +22,19 @@ export async function openWorkbench(page: Page, name: Workbench['name']): Promis
   };
 }
 
+/** Presses the button in "Use it on your cluster", and resolves to the text of each of these files. */
+export async function download(page: Page, ...names: readonly string[]): Promise<string[]> {
+  await page.locator('#use-it-on-your-cluster summary').click();
+  const downloads = names.map((name) =>
+    page.waitForEvent('download', (each) => each.suggestedFilename() === name),
+  );
+  await page.getByRole('button', { name: 'Download your' }).click();
+  const texts = await Promise.all(downloads.map(async (each) => readFile(await (await each).path(), 'utf8')));
+  await page.keyboard.press('Escape');
+  return texts;
+}
+
 export async function chooseStarter(page: Page, title: string): Promise<void> {
   await page.locator('.starter-menu summary').click();
-  await page.getByRole('button', { name: title }).click();
+  await page.locator('.starter-menu').getByRole('button', { name: title }).click();
 }

@@ -4,7 +4,7 @@ import { loadCloseUp, loadCloseUpOf } from '../../browser/pictures/close-ups/loa
 import { type Settings, withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { goalKey } from '../../explain/progress-keys.ts';
 import { workbenchAfter, workbenchKey } from '../../explain/workbenches.ts';
-import { isYaml, programOfText } from '../../runtime/card-text.ts';
+import { isRule, isYaml, programOfText } from '../../runtime/card-text.ts';
 import { readCardText } from './card-files.ts';
 import { type Solution, solutions, workbenchSolutions } from './goal-solutions.ts';
 
@@ -48,7 +48,7 @@ async function goalsIn(
       .filter(([file, code]) => code !== before[file])
       .map(([file, code]) => ({
         file,
-        code: isYaml(file) ? code : changedParagraphs(before[file] ?? '', code),
+        code: isYaml(file) || isRule(file) ? code : changedParagraphs(before[file] ?? '', code),
       }));
     return { key: goalKey(step, number ?? index + 1), program, text, changes };
   });

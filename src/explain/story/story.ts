@@ -28,7 +28,7 @@ export const sceneKinds = [
 
 export type SceneKind = (typeof sceneKinds)[number];
 
-/** How often the points of the reader's scoring plugin count. */
+/** How often the points of the reader's scoring plugin count, unless its file exports a `weight`. */
 export const PLUGIN_WEIGHT = 5;
 
 export interface Story {
@@ -155,6 +155,8 @@ export interface StoryNode {
     readonly plugin: string;
     readonly points: number;
     readonly isReaders: boolean;
+    /** Only for the reader's plugin. */
+    readonly weight?: number;
   }[];
   readonly total?: number;
 }

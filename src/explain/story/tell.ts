@@ -10,7 +10,7 @@
  * interventions/ does what the reader asked for in the picture, before, between and after these.
  */
 
-import { Cluster, host, type MutatingHook, type ScorePlugin } from '#engine';
+import { Cluster, host, type MutatingHook, type PluginOrFactory } from '#engine';
 import { objectKey } from '../../engine/api/object.ts';
 import { adapted } from '../manifest/adapt.ts';
 import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
@@ -47,7 +47,8 @@ import { type Ending, summarize } from './summarize.ts';
 /** The two programs that a reader can switch on, and what they've done in the picture. */
 export interface ReaderCode {
   readonly webhook?: MutatingHook | undefined;
-  readonly plugin?: ScorePlugin | undefined;
+  readonly plugin?: PluginOrFactory | undefined;
+  readonly weight?: number | undefined;
   readonly interventions?: readonly Intervention[] | undefined;
 }
 
@@ -82,10 +83,11 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   checkReplicas(pasted ?? [], command);
   const fit = fitCluster(pasted ?? namespaceNamedIn(command), { without: input.without });
   const options = { ...fit.options, etcd: { members: ETCD_MEMBERS.length } };
+  const { plugin, weight = PLUGIN_WEIGHT } = code;
   const cluster = new Cluster({
     ...options,
     ...(code.webhook && { admission: { mutating: [code.webhook] } }),
-    ...(code.plugin && { scheduler: { score: [{ plugin: code.plugin, weight: PLUGIN_WEIGHT }] } }),
+    ...(plugin && { scheduler: { plugins: [{ plugin, weight }] } }),
   });
   const run = new RunIndex(cluster.trace);
   await prepare(cluster, fit);
@@ -133,7 +135,13 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   );
   const { interventions } = meddler;
   const ended = { ...facts, ...(olderPod && { olderPod }), ...(await afterwards(meddler, outcome, facts)) };
-  const setting = { options, objects: fit.objects, hasWebhook: !!code.webhook, hasPlugin: !!code.plugin };
+  const setting = {
+    options,
+    objects: fit.objects,
+    hasWebhook: !!code.webhook,
+    hasPlugin: !!plugin,
+    hasWeight: code.weight !== undefined,
+  };
   const story =
     interventions.length > 0
       ? { ...ended, interventions, program: programOf(meddler, setting, order, ended) }

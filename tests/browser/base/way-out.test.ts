@@ -14,7 +14,7 @@ import { deleteLooseFiles } from '../../../src/browser/state/saved-work/loose-fi
 import { sendLink } from '../../../src/browser/widgets/cell/card-link.ts';
 import { sendCard } from '../../../src/browser/widgets/cell/send-card.ts';
 import { type CellSource, suggestedText } from '../../../src/browser/widgets/cell/source.ts';
-import { withStarter } from '../../../src/browser/widgets/cell/with-starter.ts';
+import { withStarter } from '../../../src/browser/widgets/cell/with-rule.ts';
 import { decodeLink } from '../../../src/browser/widgets/permalink/link.ts';
 import { readCard } from '../../../src/build/book/card-files.ts';
 import { startersOf } from '../../../src/build/book/starters.ts';
@@ -161,7 +161,7 @@ test('an embed asks about a password in a setting, and holds nothing else that w
 test('the book’s own texts leave without a question', async () => {
   for (const source of cards) {
     const { original, starters = [] } = source;
-    const started = starters.map((starter) => withStarter(original, original, starter));
+    const started = starters.map((starter) => withStarter(original, { original }, starter));
     for (const text of [original, suggestedText(source), ...started])
       expect(await send('handout', source, text), source.key).toBe(text);
   }

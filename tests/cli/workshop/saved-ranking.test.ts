@@ -13,7 +13,7 @@ const finale = { ...round, isFinale: true };
 const NONE = { results: {} };
 const results = {
   1: { bills: billsOf(9, 9, 9) },
-  2: { bills: billsOf(1, 2, 3), isBooksSolution: true },
+  2: { bills: billsOf(1, 2, 3), isBooksSolution: true, isUnrepeatable: true },
   3: { bills: billsOf(3, 2, 1) },
   4: { error: '=SUM(A1)\n@cmd' },
 };

@@ -1,5 +1,6 @@
 /** What the story says about runs that get all the way, and about input that has no story. */
 import { expect, test } from 'vitest';
+import { type PluginFactory, Status } from '#engine';
 import { plugin } from '../../../content/story/plugin.ts';
 import { webhook } from '../../../content/story/webhook.ts';
 import { runWords } from '../../../src/browser/pages/story/words/run-words.ts';
@@ -58,6 +59,22 @@ test('the two switches change the later scenes', async () => {
     "node-3 beat node-1 by 199 points, because your plugin's 100 points count five times.",
   );
   expect(words).toContain("Your webhook's `log` followed");
+});
+
+test('a workbench’s plugin may be a factory, filter nodes, and have its own weight', async () => {
+  const factory: PluginFactory = {
+    name: 'Yours',
+    create: () => ({
+      filter: (_, node) => (node.name === 'node-1' ? Status.unschedulable('no') : undefined),
+      score: (_, node, { handle }) => (node.name === 'node-3' ? 20 * handle.nodes().length : 0),
+    }),
+  };
+  const story = await tellStory(run, { plugin: factory, weight: 7 });
+  expect(story.nodes.find(({ name }) => name === 'node-1')?.refused).toEqual({
+    plugin: 'Yours',
+    reason: 'no',
+  });
+  expect(wordsOf(story)).toMatch(/node-3 beat node-2 .* your plugin's 80 points count seven times/);
 });
 
 test('objects in a namespace that’s missing, with a Service and an unknown kind', async () => {

@@ -1,9 +1,13 @@
 // Starter: Avoid the costliest node
-import type { NodeInfo, ReadonlyPod } from '#engine';
-import { Status } from '#engine';
+// Replaces: plugin.ts
+import { type AnyPlugin, Status } from '#engine';
 
-export function filter(pod: ReadonlyPod, node: NodeInfo) {
-  if (Number(node.labels['price']) > 8)
-    return Status.unschedulable('node(s) cost too much');
-  return undefined;
-}
+export const plugin: AnyPlugin = {
+  name: 'Yours',
+  // Rules out each node that costs more than $8.
+  filter(pod, node, state) {
+    if (Number(node.labels['price']) > 8)
+      return Status.unschedulable('node(s) cost too much');
+    return undefined;
+  },
+};

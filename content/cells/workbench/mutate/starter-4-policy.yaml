@@ -1,6 +1,5 @@
 # Starter: Add a label (policy)
 # Replaces: policy.yaml
-# Sets: {"hasWebhook":false}
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata: { name: default-team }

@@ -1,7 +1,14 @@
 // Starter: Prefer cheap nodes
-import type { NodeInfo, ReadonlyPod } from '#engine';
+// Replaces: plugin.ts
+import type { AnyPlugin } from '#engine';
 
-export function score(pod: ReadonlyPod, node: NodeInfo) {
-  const price = Number(node.labels['price'] ?? 10);
-  return Math.max(0, Math.round(100 - 10 * price));
-}
+export const plugin: AnyPlugin = {
+  name: 'Yours',
+  // The cheaper a node is, the more points it gets.
+  score(pod, node, state) {
+    const price = Number(node.labels['price'] ?? 10);
+    return Math.max(0, Math.round(100 - 10 * price));
+  },
+};
+
+export const weight = 3;

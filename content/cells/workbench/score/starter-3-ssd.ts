@@ -1,17 +1,15 @@
 // Starter: Save SSDs for db
-import type { NodeInfo, ReadonlyPod } from '#engine';
+// Replaces: plugin.ts
+import type { AnyPlugin } from '#engine';
 
-export function score(pod: ReadonlyPod, node: NodeInfo) {
-  const isDb = pod.metadata.labels?.['app'] === 'db';
-  const isSsd = node.labels['disk'] === 'ssd';
-  return isDb === isSsd ? 100 : 0;
-}
-
-export const figures = {
-  'db Pods on HDDs': (nodes: NodeInfo[]) =>
-    nodes
-      .filter((node) => node.labels['disk'] !== 'ssd')
-      .flatMap((node) => node.pods)
-      .filter((pod) => pod.metadata.labels?.['app'] === 'db')
-      .length,
+export const plugin: AnyPlugin = {
+  name: 'Yours',
+  // Sends db to the SSDs, and other Pods away from them.
+  score(pod, node, state) {
+    const isDb = pod.metadata.labels?.['app'] === 'db';
+    const isSsd = node.labels['disk'] === 'ssd';
+    return isDb === isSsd ? 100 : 0;
+  },
 };
+
+export const weight = 3;

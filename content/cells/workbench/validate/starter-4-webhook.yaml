@@ -1,4 +1,4 @@
 # Starter: Trust two registries (webhook)
 # Replaces: policy.yaml
-# The rule is the webhook in validate.ts.
+# The rule is in webhook.ts.
 # To add a ValidatingAdmissionPolicy, paste it here.

@@ -4,7 +4,7 @@ import { totalOf } from '../../../explain/questions/bill.ts';
 import { inDollars } from '../../widgets/class/bill-words.ts';
 import { contestClusters } from '../../widgets/class/contest.ts';
 import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
-import { BOOKS_SOLUTION, type Board } from './board.ts';
+import type { Board } from './board.ts';
 
 export function BoardView({ board }: { readonly board: Board | undefined }): VNode {
   const standard = board?.rows.find(({ place }) => !place);
@@ -39,12 +39,12 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, place, bill, bills, isBooksSolution }, at) => (
+          {rows.map(({ name, place, bill, bills, mark }, at) => (
             <tr key={at} class={place ? undefined : 'default'}>
               <td>{place}</td>
               <th scope="row">{name}</th>
               <td>
-                {isBooksSolution && <small class="helped">{BOOKS_SOLUTION}</small>}
+                {mark && <small class="helped">{mark}</small>}
                 <BillBar bill={bill} full={full} />
               </td>
               {bills.map((share, cluster) => (

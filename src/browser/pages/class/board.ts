@@ -12,7 +12,7 @@ export interface Board {
   readonly rows: readonly {
     readonly name: string;
     readonly place?: number;
-    readonly isBooksSolution?: true;
+    readonly mark?: string;
     readonly bill: Bill;
     /** Each cluster's share of the bill. */
     readonly bills: readonly Bill[];
@@ -23,10 +23,15 @@ export interface Board {
 
 export const BOARD_HASH = '#board';
 export const DEFAULT_SCHEDULER = 'The default scheduler';
-export const BOOKS_SOLUTION = 'the book’s solution';
 const PLUGINS_MAX = 10;
 const CHANNEL = 'one-pod.board';
 const ASK = 'ask';
+
+/** What a ranking says next to a plugin's name, or `''`. */
+export const markOf = ({ isBooksSolution, isUnrepeatable }: Row): string =>
+  [isBooksSolution && 'the book’s solution', isUnrepeatable && 'day 1 doesn’t repeat']
+    .filter(Boolean)
+    .join(', ');
 
 /** Undefined until the default scheduler has run. */
 export function boardOf(rows: readonly Row[], round: Round | undefined): Board | undefined {
@@ -36,14 +41,15 @@ export function boardOf(rows: readonly Row[], round: Round | undefined): Board |
   return {
     isFinale: round.isFinale,
     rows: rows.flatMap((row) => {
-      const { submission, place, bill, bills = [], isBooksSolution } = row;
+      const { submission, place, bill, bills = [] } = row;
+      const mark = markOf(row);
       if (!bill || lower.includes(row)) return [];
       return {
         name: submission?.name ?? DEFAULT_SCHEDULER,
         bill,
         bills,
         ...(place && { place }),
-        ...(isBooksSolution && { isBooksSolution }),
+        ...(mark && { mark }),
       };
     }),
     rest: [

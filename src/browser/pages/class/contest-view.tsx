@@ -7,7 +7,7 @@ import { counted } from '../../base/words/count-words.ts';
 import { BILL_RULES, inDollars } from '../../widgets/class/bill-words.ts';
 import { contestClusters } from '../../widgets/class/contest.ts';
 import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
-import { BOARD_HASH, BOOKS_SOLUTION, DEFAULT_SCHEDULER } from './board.ts';
+import { BOARD_HASH, DEFAULT_SCHEDULER, markOf } from './board.ts';
 import { type CardProps, CodeLinks, PROJECTOR_WINDOW } from './code-links.tsx';
 import type { Ranking, Row } from './ranking.ts';
 
@@ -90,12 +90,12 @@ function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: r
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ submission, place, bill, bills = [], error, isRunning, isBooksSolution }) => (
+        {rows.map(({ submission, place, bill, bills = [], error, isRunning, ...row }) => (
           <tr key={submission?.id ?? 0} class={submission ? undefined : 'default'}>
             <td>{place}</td>
             <th scope="row">
               {submission?.name ?? DEFAULT_SCHEDULER}
-              {isBooksSolution && <small class="helped">{BOOKS_SOLUTION}</small>}
+              {markOf(row) && <small class="helped">{markOf(row)}</small>}
             </th>
             {bill ? (
               <td class="bill">

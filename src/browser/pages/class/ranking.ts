@@ -13,7 +13,7 @@ import {
 } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { type Bill, meanBillOf, sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
-import { fileIn } from '../../../runtime/card-text.ts';
+import { codeIn } from '../../../runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import {
   contestCluster,
@@ -240,8 +240,9 @@ export class Ranking {
         };
       bills.push(bill);
     }
-    const isBooks = isBooksSolution(fileIn(sent.text) ?? '', this.#options.solutions);
-    return { bills, ...(isBooks && { isBooksSolution: true }) };
+    const isBooks = isBooksSolution(codeIn(sent.text), this.#options.solutions);
+    const isUnrepeatable = results.some((result) => 'days' in result && result.repeats === false);
+    return { bills, ...(isBooks && { isBooksSolution: true }), ...(isUnrepeatable && { isUnrepeatable }) };
   }
 
   /** Saves the newest ranking on the class's server, one request at a time. */

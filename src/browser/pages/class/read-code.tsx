@@ -2,7 +2,7 @@
 import type { Signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Files } from '../../../runtime/card-text.ts';
+import { type Files, isRule } from '../../../runtime/card-text.ts';
 
 export interface Reading {
   readonly title: string;
@@ -14,6 +14,7 @@ export function ReadCode({ reading }: { readonly reading: Signal<Reading | undef
   const dialog = useRef<HTMLDialogElement>(null);
   const shown = reading.value;
   useEffect(() => shown && dialog.current?.showModal(), [shown]);
+  const files = Object.entries(shown?.files ?? {}).sort(([a], [b]) => Number(isRule(b)) - Number(isRule(a)));
   return (
     <dialog ref={dialog} aria-label={shown?.title} onClose={() => (reading.value = undefined)}>
       {shown && (
@@ -24,7 +25,7 @@ export function ReadCode({ reading }: { readonly reading: Signal<Reading | undef
           </form>
           <p>{shown.note}</p>
           <div class="files">
-            {Object.entries(shown.files).map(([name, text]) => (
+            {files.map(([name, text]) => (
               <figure key={name}>
                 <figcaption>{name}</figcaption>
                 <pre tabIndex={0} translate={false}>

@@ -5,11 +5,11 @@
 import { effect } from '@preact/signals';
 import { isWorkbench, lessonKey, workbenchOf } from '../../../explain/workbenches.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
-import { homeOf } from '../../state/saved-work/home.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import type { Notice } from '../../widgets/cell/notices.tsx';
 import { FROM_LINK, OWN } from '../../widgets/cell/origin.ts';
+import { ruleFileOf } from '../../widgets/cell/with-rule.ts';
 import { carriedBy } from './lesson-link.ts';
 import { type LessonWork, lessonWork } from './lesson-work.ts';
 
@@ -26,15 +26,13 @@ export async function bringLessonAlong(hash: string): Promise<void> {
   const step = `step ${cell.step}`;
   if (lesson === undefined)
     return say({ tone: 'warning', words: `Couldn’t read your work on ${step}. Copy your code from there.` });
-  // A lesson's text with its busy day on is a whole workbench.
-  const work = (): LessonWork =>
-    homeOf(lessonKey(workbench), lesson) === key
-      ? { text: lesson }
-      : lessonWork(workbench, { lesson, current: cell.text.peek(), original }, closeUp?.settings);
+  const book = { ...cell.source, places: closeUp?.settings };
+  const work = (): LessonWork => lessonWork(workbench, book, { lesson, current: cell.text.peek() });
   const take = async (): Promise<void> => {
     const found = work();
     if (typeof found === 'string') return;
-    if (lesson === stored) await cell.change(found.text, 'restored');
+    cell.pickedTab.value = found.tab;
+    if (lesson === stored) await cell.write(found.text, 'restored');
     else showUntilRun(cell, found.text);
     say({
       tone: 'plain',
@@ -48,10 +46,17 @@ export async function bringLessonAlong(hash: string): Promise<void> {
       tone: 'warning',
       words: `Your code on ${step} didn’t come along. It may have an error, so check it there.`,
     });
-  if (cell.text.peek() === original) return take();
+  const isUntouched = cell.text.peek() === original;
+  // A program in one file may still have the book's rule, and would take the workbench's own tab away.
+  if (isUntouched && (found.tab || found.text === lesson)) return take();
+  let words = `This is your work from the workbench. Your code on ${step} is different.`;
+  if (isUntouched)
+    words = `Your code on ${step} is a program in one file. It can run here in place of this one.`;
+  else if (!found.tab || !ruleFileOf(cell.text.peek()))
+    words += ' It replaces this whole program, and you can undo that.';
   say({
     tone: 'plain',
-    words: `This is your work from the workbench. Your code on ${step} is different.`,
+    words,
     actions: [{ label: `Use the code from ${step}`, press: () => void take() }],
   });
 }

@@ -7,10 +7,13 @@ import type { PageProps } from './page.ts';
 export function AsCode({ page }: PageProps): ComponentChildren {
   const { telling } = page;
   const [isMissing, setMissing] = useState(false);
-  const own = switchNames.flatMap((name) => telling.premise.peek().programs[name] ?? []);
-  const text = [...own, telling.shown.peek().program].join('\n');
+  const { programs } = telling.premise.peek();
+  const own = switchNames.flatMap((name) =>
+    programs[name] ? [[`${name}.ts`, programs[name].trimEnd()]] : [],
+  );
+  const text = telling.shown.peek().program ?? '';
   useEffect(() => {
-    const program = { files: { 'story.ts': text }, entry: 'story.ts' };
+    const program = { files: { 'story.ts': text, ...Object.fromEntries(own) }, entry: 'story.ts' };
     import('../../widgets/cell/own-card.tsx').then(
       ({ openCard }) => openCard({ program, note: 'This is the run that you just saw. You can change it.' }),
       () => setMissing(true),

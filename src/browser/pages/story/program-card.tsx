@@ -12,9 +12,6 @@ import { colorsOf } from '../../widgets/cell/own-card.tsx';
 import type { SwitchName } from './examples.ts';
 import type { PageProps, StoryPage } from './page.ts';
 
-/** The imports are folded. */
-const FIRST_LINE = 3;
-
 /** Its text is saved as the page's draft, which the switch reads before any card has loaded. */
 class SwitchCell extends Cell {
   readonly #page: StoryPage;
@@ -22,8 +19,7 @@ class SwitchCell extends Cell {
 
   constructor(page: StoryPage, name: SwitchName, element: Element) {
     const original = page.telling.originals[name].trimEnd();
-    const lines = [FIRST_LINE, original.split('\n').length] as const;
-    super({ key: `story/${name}.ts`, original, lines }, storeOf(element), () => this.#retell());
+    super({ key: `story/${name}.ts`, original }, storeOf(element), () => this.#retell());
     this.#page = page;
     this.#name = name;
   }
@@ -61,18 +57,18 @@ class SwitchCell extends Cell {
   /** Keeps the list of calls in step with the story, and lights the one that the picture is playing. */
   follow(): () => void {
     const { telling, script, clock } = this.#page;
-    const kind: Call['kind'] = this.#name === 'webhook' ? 'webhook' : 'score';
+    const kinds: readonly Call['kind'][] = this.#name === 'webhook' ? ['webhook'] : ['filter', 'score'];
     const stopListing = effect(() => {
       this.calls.value =
         telling.story.value.calls
-          ?.filter((call) => call.kind === kind)
+          ?.filter(({ kind }) => kinds.includes(kind))
           .map((call, id) => ({ ...call, id })) ?? [];
       this.callsOf.value = telling.premise.value.programs[this.#name]?.slice(0, -1) ?? '';
     });
     const stopLighting = effect(() => {
       const { timeline, pod } = script.value;
       const share = instantOf(timeline, telling.scene.value, clock.time.value).share(
-        kind === 'score' ? 'score' : 'hook',
+        this.#name === 'plugin' ? 'score' : 'hook',
       );
       const own = this.calls.value.filter(({ object }) => object === pod?.name);
       this.playingCall.value = share > 0 ? own[Math.floor(share * own.length)]?.id : undefined;

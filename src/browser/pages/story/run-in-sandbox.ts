@@ -54,10 +54,13 @@ export async function warmUp(element: Element): Promise<void> {
 /** The input is in the program as JSON, so a manifest stays data. */
 function programOf({ input, programs, interventions = [] }: Premise): Program {
   const on = switchNames.filter((name) => programs[name] !== undefined);
+  const hasPlugin = on.includes('plugin');
+  const code = hasPlugin ? [...on, 'weight: yours.weight'] : on;
   const main = [
+    ...(hasPlugin ? ["import * as yours from './plugin.ts';"] : []),
     ...on.map((name) => `import { ${name} } from './${name}.ts';`),
     `const { showStory } = await ${CHUNK_LOADER}('${STORY}');`,
-    `await showStory(${JSON.stringify(input)}, { interventions: ${JSON.stringify(interventions)}, ${on.join(', ')} });`,
+    `await showStory(${JSON.stringify(input)}, { interventions: ${JSON.stringify(interventions)}, ${code.join(', ')} });`,
   ];
   const own = Object.fromEntries(on.map((name) => [`${name}.ts`, programs[name] ?? '']));
   return { entry: 'main.js', files: { 'main.js': main.join('\n'), ...own } };

@@ -32,6 +32,7 @@ import { problemsOf } from './problems.tsx';
 import { offerProfiles } from './profiles.ts';
 import { Report } from './report.tsx';
 import { showSide } from './sides.ts';
+import { startWith } from './starters.tsx';
 import { settledTrouble } from './trouble.ts';
 import { busyDayIn, headlineOf } from './words.ts';
 
@@ -115,6 +116,12 @@ export async function connectResults(element: CellElement): Promise<void> {
         reachedGoals={reached.value}
         task={classTask.value}
         actions={actions}
+        starters={source.starters}
+        onStart={(starter) => {
+          // The button goes away.
+          picture.focus({ preventScroll: true });
+          void startWith(cell, starter);
+        }}
         onEdit={(file) => edit(undefined, 1, file)}
       />
     );

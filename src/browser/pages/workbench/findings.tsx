@@ -8,8 +8,10 @@ import { Controls, WithSettings } from '../../pictures/close-ups/frame.tsx';
 import type { FrameProps } from '../../pictures/close-ups/frame-props.ts';
 import { ToolButton } from '../../pictures/close-ups/menu.tsx';
 import { Caption, Stage, type StageProps } from '../../pictures/close-ups/stage.tsx';
+import type { Starter } from '../../widgets/cell/source.ts';
 import { Goals } from './goals.tsx';
 import { hasBooksInput } from './input-file.ts';
+import { StarterButtons } from './starters.tsx';
 import type { Trouble } from './trouble.ts';
 import { busyDayIn, headlineOf, inputFileOf, inputWords } from './words.ts';
 
@@ -30,6 +32,9 @@ interface Props extends FrameProps {
   readonly reachedGoals?: readonly boolean[];
   /** A class's task, which hides the goal. */
   readonly task?: ComponentChildren;
+  /** The untouched page offers these. */
+  readonly starters?: readonly Starter[] | undefined;
+  readonly onStart?: (starter: Starter) => void;
   readonly onEdit?: (file: string) => void;
 }
 
@@ -48,6 +53,9 @@ export function Findings(props: Props): VNode {
         <h2 aria-live="polite">{headline}</h2>
         {trouble && <p translate={false}>{trouble.message}</p>}
       </div>
+      {program === original && props.starters && (
+        <StarterButtons starters={props.starters} onChoose={props.onStart} />
+      )}
       <p class="input-words">
         {inputWords(workbench, scene, program, original)}{' '}
         <button type="button" onClick={() => props.onEdit?.(inputFileOf(workbench))}>

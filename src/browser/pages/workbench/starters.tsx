@@ -1,35 +1,44 @@
-/** The menu of starters. It names the one that the program has. */
+/** A workbench's starters: a menu above the code, and buttons on the untouched page. */
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { isYaml } from '../../../runtime/card-text.ts';
+import { fileIn } from '../../../runtime/card-text.ts';
 import { closeWhenLeft } from '../../base/dom/close-when-left.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Starter } from '../../widgets/cell/source.ts';
 
+const BUTTONS = 3;
+
+export const startWith = (cell: Cell, starter: Starter): Promise<void> =>
+  cell.load('the starter', async () => (await import('./choose-starter.ts')).chooseStarter(cell, starter));
+
+interface ButtonsProps {
+  readonly starters: readonly Starter[];
+  /** Undefined until the page's script has loaded. */
+  readonly onChoose: ((starter: Starter) => void) | undefined;
+}
+
+export function StarterButtons({ starters, onChoose }: ButtonsProps): VNode {
+  return (
+    <fieldset class="starter-buttons" aria-label="Starters">
+      {starters.slice(0, BUTTONS).map((starter) => (
+        <button key={starter.title} type="button" disabled={!onChoose} onClick={() => onChoose?.(starter)}>
+          {starter.title}
+        </button>
+      ))}
+    </fieldset>
+  );
+}
+
+/** The menu names the starter that the card has. */
 export function Starters({ cell }: { readonly cell: Cell }): VNode {
   const menu = useRef<HTMLDetailsElement>(null);
   useEffect(() => closeWhenLeft(menu.current as HTMLDetailsElement), []);
-  const { starters = [], original, key } = cell.source;
-  // The reader's own figures may have joined the starter's.
-  const isUsed = ({ declarations }: Starter): boolean =>
-    declarations.every(({ name, code }) => name === 'figures' || cell.text.value.includes(code));
-  const choose = async (starter: Starter): Promise<void> => {
+  const { starters = [] } = cell.source;
+  const isUsed = ({ tab, files }: Starter): boolean => fileIn(cell.text.value, tab) === files[tab];
+  const choose = (starter: Starter): void => {
     menu.current?.removeAttribute('open');
     menu.current?.querySelector('summary')?.focus();
-    const [module, closeUp] = await Promise.all([
-      cell.load('the starter', () => import('../../widgets/cell/with-starter.ts')),
-      cell.load('the starter', async () =>
-        (await import('../../pictures/close-ups/load-close-up.ts')).loadCloseUpOf(key),
-      ),
-      cell.keep(),
-    ]);
-    if (!module) return;
-    const name = starter.declarations[0]?.name ?? '';
-    cell.pickedTab.value = isYaml(name) ? name : undefined;
-    await cell.write(
-      module.withStarter(cell.text.peek(), original, starter, closeUp?.settings, starters),
-      'solution',
-    );
+    void startWith(cell, starter);
   };
   const used = starters.find(isUsed);
   return (
@@ -44,7 +53,7 @@ export function Starters({ cell }: { readonly cell: Cell }): VNode {
             key={starter.title}
             type="button"
             aria-current={isUsed(starter)}
-            onClick={() => void choose(starter)}
+            onClick={() => choose(starter)}
           >
             {starter.title}
           </button>

@@ -5,29 +5,25 @@ import { rulesThatRan } from '../../../explain/admission/policy-file.ts';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import { type Files, fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
-import { withoutCallsOf } from '../../pictures/close-ups/places/statements.ts';
 import { hasEditedCode } from '../../pictures/close-ups/settings.ts';
 import { longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
+import { withoutBusyDay } from './one-file-program.ts';
+import { PROFILE_LINE, ruleFileOf } from './with-rule.ts';
 
 const [WEBHOOK_FILE, POLICY_FILE] = ['webhook.ts', 'policy.yaml'];
-/** These need the card's YAML files, which don't belong on a real cluster. */
-const READING_FILES = ['compareSchedulers', 'applyPolicies', 'sendEach'];
 
 /** Returns what to tell the reader. `fileName` is the one that the button names, and other files may come with it. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
   await cell.keep();
   if (cell.origin.peek().waitsForRun) return 'This program came from a link. Read it, and press Run first.';
   const text = cell.text.peek();
-  const program = `${withoutCallsOf(READING_FILES, fileIn(text) ?? '')}\n`;
-  if (fileIn(text, 'scheduler.yaml') === undefined) return downloadAdmission(cell, program, fileName);
+  const file = ruleFileOf(text);
+  const code = file ? (fileIn(text, file) ?? '') : `${withoutBusyDay(fileIn(text) ?? '')}\n`;
+  if (fileIn(text, 'scheduler.yaml') === undefined) return downloadAdmission(cell, code, fileName);
   // Trying a profile adds a line to the program, which isn't the reader's code.
-  const isEdited = hasEditedCode(
-    text.replace(/^\s*profile: .*,$/m, ''),
-    cell.source.original,
-    cell.places.peek(),
-  );
-  return downloadRule(cell, program, fileName, isEdited);
+  const isEdited = hasEditedCode(text.replace(PROFILE_LINE, ''), cell.source.original, cell.places.peek());
+  return downloadRule(cell, code, fileName, isEdited);
 }
 
 function save(files: Files): void {
@@ -36,12 +32,7 @@ function save(files: Files): void {
 }
 
 /** A scheduling rule is a plugin, a configuration, or both. The book's plugin stays behind if it did nothing. */
-async function downloadRule(
-  cell: Cell,
-  program: string,
-  fileName: string,
-  isEdited: boolean,
-): Promise<string> {
+async function downloadRule(cell: Cell, code: string, fileName: string, isEdited: boolean): Promise<string> {
   const { CONFIGURATION_FILE, configurationOf } = await import('./download-configuration.ts');
   const [text, run] = [cell.text.peek(), cell.store.run.peek()];
   const comparison = run?.cell?.code === text ? comparisonOf(run) : undefined;
@@ -53,7 +44,7 @@ async function downloadRule(
     return 'Your scheduler.yaml has an error. Fix that first.';
   }
   const files = {
-    ...((hasPlugin || !configuration) && { [fileName]: program }),
+    ...((hasPlugin || !configuration) && { [fileName]: code }),
     ...(configuration && { [CONFIGURATION_FILE]: configuration }),
   };
   save(files);
@@ -64,14 +55,14 @@ async function downloadRule(
 }
 
 /** An admission rule is a webhook, a policy, or both. A run says which, and adds a policy's binding. */
-async function downloadAdmission(cell: Cell, program: string, fileName: string): Promise<string> {
+async function downloadAdmission(cell: Cell, code: string, fileName: string): Promise<string> {
   const run = await freshRun(cell);
   if (longerMsOf(run)) return 'Your program took too long. Give it more time, and try again.';
   const { policy, hasWebhook } = run ? rulesThatRan(run) : {};
   if (!policy && !hasWebhook) return 'Your program has an error, or has no rule. Fix that first.';
   const files = {
     ...(policy && { [POLICY_FILE]: policy.text }),
-    ...(hasWebhook && { [WEBHOOK_FILE]: program }),
+    ...(hasWebhook && { [WEBHOOK_FILE]: code }),
   };
   save(files);
   const other = Object.keys(files).find((name) => name !== fileName);

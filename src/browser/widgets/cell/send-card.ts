@@ -38,5 +38,5 @@ const bookFiles = (source: CellSource): string[] => [
   ...[source.original, suggestedText(source), source.solution ?? ''].flatMap((text) =>
     Object.values(tabsOf(source, text)),
   ),
-  ...(source.starters ?? []).flatMap(({ declarations }) => declarations.map(({ code }) => code)),
+  ...(source.starters ?? []).flatMap(({ files }) => Object.values(files)),
 ];

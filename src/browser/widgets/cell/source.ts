@@ -3,7 +3,6 @@
 import { isWorkbench, workbenchOf } from '../../../explain/workbenches.ts';
 import { type Files, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
-import type { Settings } from '../../pictures/close-ups/settings.ts';
 import type { ExpectedEffect } from '../../state/change/written-sentence.ts';
 import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
 import type { LineRange } from '../editor/editor.ts';
@@ -45,14 +44,13 @@ export interface CellSource {
   readonly isVeiled?: boolean | undefined;
 }
 
-/** A rule to start from, such as "Pack tightly". Each declaration replaces the book's function, constant or YAML file of that name. */
+/** A rule to start from, such as "Pack tightly". */
 export interface Starter {
   readonly title: string;
-  /** One that the book's program doesn't have is added above the next one. */
-  readonly declarations: readonly { readonly name: string; readonly code: string }[];
-  readonly imports?: string | undefined;
-  /** The picture's controls that it needs. */
-  readonly settings?: Settings | undefined;
+  /** The file that has the rule. */
+  readonly tab: string;
+  /** That file, and any that go with it. Each replaces the card's file of that name. */
+  readonly files: Files;
 }
 
 export interface YamlExercise {

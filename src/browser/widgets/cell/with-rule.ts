@@ -1,73 +1,71 @@
-/** Puts another rule on a workbench. A rule is the program, scheduler.yaml and policy.yaml. */
-import { joinFiles, splitFiles } from '../../../runtime/card-text.ts';
+/** Puts a starter or a lesson's rule on a workbench. Files move whole. */
+import { type Files, fileIn, isRule, joinFiles, splitFiles } from '../../../runtime/card-text.ts';
 import { literal } from '../../pictures/close-ups/places/literal.ts';
-import {
-  neededFor,
-  type Statement,
-  statementsOf,
-  textOf,
-  withImports,
-} from '../../pictures/close-ups/places/statements.ts';
 import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
+import type { CellSource, Starter } from './source.ts';
 
-const RULE_FILES = ['scheduler.yaml', 'policy.yaml'];
-/** These say what a rule is tried on. */
-const INPUT_SETTINGS = ['request', 'user', 'groups', 'extra', 'level', 'disabled'];
-const clusterFile = literal('cluster: readFile(');
-
-/**
- * The card `rule` with the reader's clusters, objects, figures and choice of requests from `current`.
- * @param bookFigures declarations of `figures` that aren't the reader's
- */
-export function withRule(
-  current: string,
-  rule: string,
-  places: Places = {},
-  bookFigures: readonly string[] = [],
-): string {
-  const [own, next] = [splitFiles(current), splitFiles(rule)];
-  const inputs = Object.entries(own.others).filter(([name]) => !RULE_FILES.includes(name));
-  const text = joinFiles({
-    first: withFigures(next.first, own.first, bookFigures),
-    others: { ...next.others, ...Object.fromEntries(inputs) },
-  });
-  const kept = Object.entries(places).filter(([name]) => INPUT_SETTINGS.includes(name));
-  const inputPlaces = { ...Object.fromEntries(kept), clusterFile };
-  return withSettings(text, settingsIn(current, inputPlaces), inputPlaces);
+/** A workbench as the book has it. */
+export interface BookCard extends Pick<CellSource, 'original' | 'starters'> {
+  readonly places?: Places | undefined;
 }
 
-const isFigures = ({ names }: Statement): boolean => names.includes('figures');
-/** What's between the braces of `const figures = { … }`. */
-const ENTRIES = /(?<=\bfigures\b[^{]*= \{)[\s\S]*(?=\})/;
+const WEBHOOK = 'webhook.ts';
+/** Next to plugin.ts or webhook.ts, these are part of a rule. */
+const RULE_YAML = ['scheduler.yaml', 'policy.yaml'];
+/** These say what a rule is tried on. */
+const INPUT_SETTINGS = ['request', 'user', 'groups', 'extra', 'level', 'disabled'];
+/** The line that tries one of scheduler.yaml's profiles on all Pods. */
+export const PROFILE_LINE = /\n *profile: .*,$/m;
 
-function withFigures(program: string, current: string, bookFigures: readonly string[]): string {
-  // Code above them may be half typed, and lack a brace.
-  const start = current.search(/^(?:export )?(?:const|let) figures\b/m);
-  const [figures] = start < 0 ? [] : statementsOf(current.slice(start));
-  const statements = statementsOf(program);
-  const replaced = statements.find(isFigures);
-  if (!figures || !replaced || bookFigures.some((code) => code.includes(figures.text))) return program;
-  const own = statementsOf(current).some(isFigures) ? statementsOf(current) : [figures];
-  const isNew = ({ names }: Statement): boolean =>
-    !statements.some((each) => each.names.some((name) => names.includes(name)));
-  const needed = neededFor(
-    ['figures'],
-    own.filter((each) => isFigures(each) || isNew(each)),
-  );
-  const moved = needed.map((each) =>
-    isFigures(each) ? { ...each, text: withEntries(each.text, replaced.text) } : each,
-  );
-  return textOf(
-    withImports(
-      statements.flatMap((each) => (each === replaced ? moved : each)),
-      own,
+/** plugin.ts or webhook.ts. Undefined for a program that doesn't import one, such as older work in one file. */
+export function ruleFileOf(text: string): string | undefined {
+  const { first, others } = splitFiles(text);
+  return Object.keys(others).find((name) => isRule(name) && first.includes(`./${name.replace('.ts', '')}`));
+}
+
+/** The files next to the program that the reader has changed or added. */
+export function readersFiles(text: string, { original, starters = [] }: BookCard): Files {
+  const books = [splitFiles(original).others, ...starters.map(({ files }) => files)];
+  return Object.fromEntries(
+    Object.entries(splitFiles(text).others).filter(
+      ([name, content]) => !books.some((files) => files[name] === content) && !isFormerBookFile(content),
     ),
   );
 }
 
-/** Adds the new rule's figure to the reader's, unless they have it. */
-function withEntries(own: string, other: string): string {
-  const added = ENTRIES.exec(other)?.[0].trimEnd() ?? '';
-  const [name = ''] = added.trim().split(':');
-  return own.includes(name) ? own : own.replace(ENTRIES, (entries) => added + entries);
+/** The card with the rule's file. The reader's other files stay. A program in one file gives way to the book's. */
+export function withRule(current: string, book: BookCard, { tab, files }: Omit<Starter, 'title'>): string {
+  const others: Files = {
+    ...splitFiles(book.original).others,
+    ...files,
+    ...readersFiles(current, book),
+    [tab]: files[tab] ?? '',
+  };
+  const program = ruleFileOf(current) ? current : withInputsOf(current, book.original, book.places);
+  const text = joinFiles({ first: fileIn(program) ?? '', others });
+  // The book's webhook doesn't run next to a policy. The reader's keeps its switch.
+  const keepsSwitch = tab !== WEBHOOK && others[WEBHOOK] !== fileIn(book.original, WEBHOOK);
+  return keepsSwitch ? text : withSettings(text, { hasWebhook: tab === WEBHOOK }, book.places ?? {});
+}
+
+/** A starter replaces the whole rule, so that the result is its own. Work in one file keeps its YAML. */
+export function withStarter(current: string, book: BookCard, starter: Starter): string {
+  if (!ruleFileOf(current)) return withRule(current, book, starter);
+  const { first, others } = splitFiles(current);
+  const booksRule = Object.entries(splitFiles(book.original).others).filter(
+    ([name]) => isRule(name) || RULE_YAML.includes(name),
+  );
+  const cleared = joinFiles({
+    first: first.replace(PROFILE_LINE, ''),
+    others: { ...others, ...Object.fromEntries(booksRule) },
+  });
+  return withRule(cleared, book, starter);
+}
+
+/** `text` with the cluster and the requests that `current` has chosen. */
+export function withInputsOf(current: string, text: string, places: Places = {}): string {
+  const kept = Object.entries(places).filter(([name]) => INPUT_SETTINGS.includes(name));
+  const inputs = { ...Object.fromEntries(kept), clusterFile: literal('cluster: readFile(') };
+  return withSettings(text, settingsIn(current, inputs), inputs);
 }

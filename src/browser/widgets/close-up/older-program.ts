@@ -21,20 +21,5 @@ export function offerNewerProgram(cell: Cell): void {
       'Some of the picture’s controls don’t fit this version of the program. If you switch, yours stays in the history.',
     actions: [{ label: 'Switch to the book’s', press: () => void cell.write(original, 'reset') }],
   };
-  isOlder.subscribe(async (is) => {
-    cell.notices.show('older', is ? offer : undefined);
-    const module = is && (await import('./move-plugin.ts').catch(() => undefined));
-    if (!module || !isOlder.peek()) return;
-    const moved = (): string | undefined =>
-      module.withMovedPlugin(cell.text.peek(), original, cell.places.peek());
-    if (moved())
-      cell.notices.show('older', {
-        tone: 'plain',
-        words:
-          'The book has a newer program for your plugin. If you move over, this version stays in the history.',
-        actions: [
-          { label: 'Move my function over', press: () => void cell.write(moved() ?? original, 'solution') },
-        ],
-      });
-  });
+  isOlder.subscribe((is) => cell.notices.show('older', is ? offer : undefined));
 }

@@ -86,6 +86,7 @@ function contestLine(entry: Submission, { round, results }: SavedRanking): Line 
   );
   return {
     ...ranked,
+    ...(result.isUnrepeatable && { verdict: `Day 1 doesn’t repeat. ${verdict}`.trim() }),
     ...{ bill, bill_1, bill_2, bill_3 },
     place: String(place ?? placeOf(bills, Object.values(results))),
     books_solution: yesOrNo(isBooksSolution),

@@ -19,6 +19,8 @@ export interface EntryResult {
   readonly error?: string;
   /** Most of its code is on the page of solutions. */
   readonly isBooksSolution?: true;
+  /** Day 1 ended differently when it ran again, so its bills depend on chance or on earlier days. */
+  readonly isUnrepeatable?: true;
   /** Only a finale saves its places, so that they stay when someone leaves the class. */
   readonly place?: number;
 }
@@ -73,9 +75,15 @@ function resultIn({
   bills: sent,
   error,
   isBooksSolution,
+  isUnrepeatable,
 }: Readonly<Record<string, unknown>>): EntryResult | undefined {
   const bills = billsIn(sent);
-  if (bills) return { bills, ...(isBooksSolution === true && { isBooksSolution }) };
+  if (bills)
+    return {
+      bills,
+      ...(isBooksSolution === true && { isBooksSolution }),
+      ...(isUnrepeatable === true && { isUnrepeatable }),
+    };
   return typeof error === 'string' ? { error: error.slice(0, ERROR_CHARS_MAX) } : undefined;
 }
 

@@ -10,14 +10,16 @@ export interface Setting {
   /** The options that are plain data, and the objects that the cluster gets before the command. */
   readonly options: ClusterOptions;
   readonly objects: readonly KubeObject[];
-  /** The page puts the source of these two in front of the program. */
+  /** The page puts webhook.ts and plugin.ts next to the program. */
   readonly hasWebhook: boolean;
   readonly hasPlugin: boolean;
+  /** plugin.ts exports a weight. */
+  readonly hasWeight: boolean;
 }
 
 export function programOf(
   { lines, isApiDown }: Meddler,
-  { options, objects, hasWebhook, hasPlugin }: Setting,
+  { options, objects, hasWebhook, hasPlugin, hasWeight }: Setting,
   { command, file }: Order,
   { pods: [pod], aftermath, endsAt }: Story,
 ): string {
@@ -31,8 +33,11 @@ export function programOf(
   const hasStandIns = command.includes(FILE) || pod?.containers.some(({ isStandIn }) => isStandIn);
   const needed = { ...(hasOwnNodes && { nodes }), ...(hasStandIns && { standIns }), ...rest };
   const namespace = pod && pod.namespace !== 'default' ? ` -n ${pod.namespace}` : '';
+  const weight = hasWeight ? 'weight' : `weight: ${PLUGIN_WEIGHT}`;
   return [
     "import { Cluster, display } from '#engine';",
+    ...(hasPlugin ? [`import { plugin${hasWeight ? ', weight' : ''} } from './plugin.ts';`] : []),
+    ...(hasWebhook ? ["import { webhook } from './webhook.ts';"] : []),
     '',
     ...(files.length > 0
       ? ['const files = {', ...files.map(([name, text]) => `  '${name}': ${literal(text)},`), '};']
@@ -40,7 +45,7 @@ export function programOf(
     'const cluster = new Cluster({',
     ...Object.entries(needed).map(([name, value]) => `  ${name}: ${literal(value)},`),
     ...(hasWebhook ? ['  admission: { mutating: [webhook] },'] : []),
-    ...(hasPlugin ? [`  scheduler: { score: [{ plugin, weight: ${PLUGIN_WEIGHT} }] },`] : []),
+    ...(hasPlugin ? [`  scheduler: { plugins: [{ plugin, ${weight} }] },`] : []),
     '});',
     ...(objects.length > 0
       ? ["await cluster.kubectl('apply -f assumed.yaml', { files });", "await cluster.sleep('1s');"]

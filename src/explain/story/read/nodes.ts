@@ -24,6 +24,7 @@ export function nodesOf(run: RunIndex, pod: string | undefined, plugin: string |
         plugin: each.plugin,
         points: (each.normalized[column] ?? 0) * each.weight,
         isReaders: each.plugin === plugin,
+        ...(each.plugin === plugin && { weight: each.weight }),
       }));
       return {
         name,

@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
 import { isBooksSolution } from '../../../../src/browser/pages/class/books-solution.ts';
 import { finaleAnswer, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
+import { classCode } from '../../../released/recordings.ts';
 import { booksAnswer, followHints, listsNames, original, readsPrices } from './plugins.ts';
 
 const isMarked = (program: string): boolean => isBooksSolution(program, [finaleAnswer, ...scoreAnswers]);
 
 test.each([
   ['as it is', readsPrices],
+  ...classCode
+    .filter(({ kind, cell }) => kind === 'submission' && cell === 'workbench/score.ts')
+    .map(({ text }): [string, string] => ['in one file', text]),
   ['the answer to the goal', booksAnswer],
   ['without comments, on one line', readsPrices.replace(/\/\/.*/g, '').replace(/\s+/g, ' ')],
   ['with CRLF and other quotes', readsPrices.replaceAll('\n', '\r\n').replaceAll("'", '"')],

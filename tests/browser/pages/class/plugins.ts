@@ -1,22 +1,23 @@
 /** The contest's card, as participants might send it. */
 import { CONTEST_CELL } from '../../../../src/browser/widgets/class/contest.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { finaleAnswer, PLUGIN_FUNCTION, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
+import { finaleAnswer, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
+import { withFile } from '../../../../src/runtime/card-text.ts';
 
 export const original = readCardText(CONTEST_CELL);
 
 /** The first two meet step 14's goal on every day, with the same nodes. */
 export const [booksAnswer = '', namesNodes = '', readsPrices = ''] = [...scoreAnswers, finaleAnswer].map(
-  (answer) => original.replace(PLUGIN_FUNCTION, answer),
+  (answer) => withFile(original, 'plugin.ts', answer),
 );
 
 export const scoring = (body: string): string =>
-  original.replace(PLUGIN_FUNCTION, `function score(pod: ReadonlyPod, node: NodeInfo) {\n  ${body}\n}`);
+  original.replace('return node.name === favorite ? 100 : 0;', body);
 
 /** It tells the three clusters apart, and has a list of good nodes for each. */
 export const listsNames =
   scoring(`const lists: Record<number, number[]> = { 6: [1, 3, 4, 5], 7: [1, 2, 6, 7], 8: [2, 3, 7, 8] };
-  const list = lists[allNodes().length];
+  const list = lists[state.handle.nodes().length];
   return list?.some((number) => node.name === 'node-' + number) ? 100 : 0;`);
 
 const openCheapest = (used: number, more = ''): string =>
@@ -24,7 +25,7 @@ const openCheapest = (used: number, more = ''): string =>
   let points = node.pods.length > 0 ? ${used} : Math.max(0, Math.round(50 - 20 * pricePerCpu));
   ${more}
   return points;`);
-const outvoting = (text: string): string => text.replace('weight: 3', 'weight: 100');
+const outvoting = (text: string): string => text.replace('weight = 3', 'weight = 100');
 
 /** The plugin after each of the agenda's hints. */
 export const followHints = [
@@ -36,7 +37,7 @@ export const followHints = [
       70,
       `const zone = (each: NodeInfo) => each.labels['topology.kubernetes.io/zone'];
   const app = (each: ReadonlyPod) => each.metadata.labels?.['app'];
-  const zones = new Set(allNodes().filter((each) => each.pods.some((other) => app(other) === app(pod))).map(zone));
+  const zones = new Set(state.handle.nodes().filter((each) => each.pods.some((other) => app(other) === app(pod))).map(zone));
   if (zones.size === 1 && !zones.has(zone(node))) points += 30;`,
     ),
   ),

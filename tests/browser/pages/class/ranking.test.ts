@@ -193,11 +193,22 @@ test('the finale runs the plugins that the server has, and only those without a 
   expect(run).toHaveBeenCalledTimes(2);
 });
 
-test('the book’s solution is marked, in the class view and on the board', async () => {
-  const { start, board, save } = contest({ own: [0, 1, 2], copied: [2, 2, 2] }, { solutions: ['2, 2, 2'] });
+test('the book’s solution is marked, and so is a plugin whose first day doesn’t repeat on one cluster', async () => {
+  const day = { with: { places: [0] } };
+  const remembers = [0, { claims: { repeats: false, days: [day, day] } }, 0];
+  const { start, board, save } = contest(
+    { own: [0, 1, 2], copied: [2, 2, 2], remembers },
+    { solutions: ['2, 2, 2'] },
+  );
   await start();
-  expect(board()?.rows.filter((row) => row.isBooksSolution)).toMatchObject([{ name: 'copied' }]);
-  expect(save.mock.lastCall?.[0].results[1]?.isBooksSolution).toBe(true);
+  expect(board()?.rows.filter(({ mark }) => mark)).toMatchObject([
+    { name: 'remembers', place: 1, mark: 'day 1 doesn’t repeat' },
+    { name: 'copied', mark: 'the book’s solution' },
+  ]);
+  expect(save.mock.lastCall?.[0].results).toMatchObject({
+    1: { isBooksSolution: true },
+    2: { isUnrepeatable: true },
+  });
 });
 
 test('a plugin that fails or changes the rules only loses its own row', async () => {

@@ -3,9 +3,10 @@ import { lessonWork } from '../../../../src/browser/pages/links/lesson-work.ts';
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { homeOf } from '../../../../src/browser/state/saved-work/home.ts';
 import { readWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
+import { withoutBusyDay } from '../../../../src/browser/widgets/cell/one-file-program.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { lessonKey, type Workbench, workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
-import { fileIn } from '../../../../src/runtime/card-text.ts';
+import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import { runText } from '../../../content/run-cell.ts';
 import { closeUpOf, recordedProgram, releases } from '../../../released/recordings.ts';
 
@@ -17,13 +18,13 @@ async function open(name: Workbench['name']) {
   const set = (settings: Settings, text = book): string =>
     withSettings(text, settings, { ...lesson?.settings, ...own?.settings });
   const bring = (lesson: string, current = original): string => {
-    const work = lessonWork(workbench, { lesson, current, original }, own?.settings);
+    const work = lessonWork(workbench, { original, places: own?.settings }, { lesson, current });
     return typeof work === 'string' ? work : work.text;
   };
   return { book, original, set, bring };
 }
 
-const runOneDay = (text: string) => runText(text.replace('  figures,', '$& days: 1,'));
+const runOneDay = (text: string) => runText(text.replace('compareSchedulers({', '$& days: 1,'));
 
 test.each([
   ['score', { taintWeight: 1 }],
@@ -31,7 +32,7 @@ test.each([
   ['mutate', { automount: false, disabled: ['ServiceAccount'] }],
   ['validate', { sendsRisky: true, level: 'baseline' }],
 ] as const)(
-  '%s: controls that set up the lesson, and comments, bring nothing along',
+  '%s: controls that set up the lesson, and its program, bring nothing along',
   async (name, settings) => {
     const { original, set, bring } = await open(name);
     for (const current of [original, `const mine = 1;\n${original}`])
@@ -39,39 +40,56 @@ test.each([
   },
 );
 
-test('a function comes with its weight, and the workbench keeps its cluster and figures', async () => {
+test('the file comes byte for byte, and the workbench keeps its other files', async () => {
   const { original, set, bring } = await open('score');
-  const own = { yourWeight: 4, favorite: 'node-2' };
-  const current = original.replace('cpu: 8', 'cpu: 16').replace('figures = {}', 'figures = { a: () => 1 }');
-  const lesson = set({ ...own, taintWeight: 1 });
-  expect(bring(lesson, current)).toBe(set(own, current));
-  expect(bring(lesson, set(own, current))).toBe('nothing new');
+  const file = '\uFEFF// Half typed $& \r\n//# file=cluster.yaml\nexport const plugin = {\t\n\n';
+  const lesson = withFile(set({ taintWeight: 1 }), 'plugin.ts', file);
+  const current = ['figures.ts', 'cluster.yaml', 'scheduler.yaml'].reduce(
+    (text, name) => withFile(text, name, 'mine'),
+    original,
+  );
+  const brought = bring(lesson, current);
+  expect(fileIn(brought, 'plugin.ts')).toBe(file);
+  expect(brought).toBe(withFile(current, 'plugin.ts', file));
+  expect(bring(lesson, brought)).toBe('nothing new');
 });
 
-test('helpers, imports and other functions come along, wherever they are', async () => {
-  const { book, bring } = await open('score');
-  const lesson = `import * as engine from '#engine';\n${book}
-function half(points: number) { return points / 2; }`
-    .replace('  display,', '$& parseDuration as duration,')
-    .replace('// Your plugin', "const points = new Map<string, number>();\npoints.set('node-2', 1000);\n$&")
-    .replace(
-      'return 0;',
-      `return duration('1s') && engine.Status && Number(\`\${half(points.get(node.name) ?? 0)}\`);`,
-    )
-    .replace('score }', 'score, normalizeScore(all) { for (const each of all) each.score /= 5; } }');
-  const { error, readerErrors, events } = await runOneDay(bring(lesson));
+test('a workbench in one file gives way to the whole card, and its YAML stays', async () => {
+  const { original, set, bring } = await open('score');
+  const older = recordedProgram('workbench/score.ts', releases[4]).replace('cpu: 8', 'cpu: 16');
+  expect(bring(set({ yourWeight: 4 }), older)).toBe(
+    set({ yourWeight: 4 }, original).replace('cpu: 8', 'cpu: 16'),
+  );
+});
+
+test('a lesson in one file keeps all of its code, gets the reader’s figures, and can be downloaded', async () => {
+  const { original, bring } = await open('score');
+  const helpers =
+    'enum Points { All = 100 }\nconst table = new Map();\nfill();\nconst comparison = (name) => table.get(name) ?? 0;';
+  const lesson =
+    `${recordedProgram('steps/score.ts', releases[4])}\nfunction fill() { table.set('node-2', Points.All); }`
+      .replace('// Your plugin', `${helpers}\n$&`)
+      .replace('return 0;', 'return comparison(node.name);');
+  const brought = bring(
+    lesson,
+    withFile(original, 'figures.ts', 'export const figures = { mine: () => 1 };'),
+  );
+  const { error, readerErrors, events, shown } = await runOneDay(brought);
   expect([error, readerErrors]).toEqual([undefined, []]);
   expect(events.find(({ kind }) => kind === 'comparison.day')?.data).toMatchObject({
     with: { hasPluginActed: true },
   });
-  expect(bring(lesson)).not.toMatch(/taint|nginx --image/);
+  expect(shown.join()).toMatch(/\bmine\b/);
+  expect(await runText(withoutBusyDay(fileIn(brought) ?? ''))).toMatchObject({ error: undefined, shown: [] });
 });
 
 test('a webhook comes without the lesson’s obstacles, and the workbench keeps its request', async () => {
   const { original, set, bring } = await open('mutate');
   const edit = (text: string): string => text.replace("team: 'web'", "team: 'shop'");
   const current = set({ user: 'jane' }, original);
-  expect(bring(edit(set({ automount: false, disabled: ['ServiceAccount'] })), current)).toBe(edit(current));
+  expect(
+    bring(edit(set({ automount: false, disabled: ['ServiceAccount'] })), set({ hasWebhook: false }, current)),
+  ).toBe(edit(current));
 });
 
 test('a policy comes without the risky Pod', async () => {
@@ -86,12 +104,14 @@ test('a validating webhook comes along', async () => {
     'const cluster = new Cluster()',
     `const review = () => ({ allowed: false });\nconst cluster = new Cluster({ admission: { validating: [${hook}] } })`,
   );
-  expect((await runText(bring(lesson))).shown.join()).toContain('a.example.com');
-  expect(bring(lesson, set({ level: 'baseline' }, original))).toContain("podSecurity: 'baseline'");
+  const { shown } = await runText(bring(lesson, set({ level: 'baseline' }, original)));
+  expect(shown.join()).toContain('a.example.com');
+  expect(shown.join()).toContain('PodSecurity "baseline');
 });
 
-test('a program with a missing brace stays behind', async () => {
-  const { book, bring } = await open('filter');
+test('a program in one file with a missing brace stays behind', async () => {
+  const { bring } = await open('filter');
+  const book = recordedProgram('steps/filter.ts', releases[4]);
   expect(bring(book.replace('return undefined;', 'if (pod) {'))).toBe('unreadable');
 });
 
@@ -117,8 +137,9 @@ describe.each(releases)('from release $name', ({ workFile }) => {
     );
     const brought = bring(edited);
     expect(brought).toMatch(/7 - 0|void 7|team: '7'|7 privileged/);
+    if (workbench.name !== 'validate') expect(brought).not.toMatch(/file=(?:plugin|webhook)/);
     const { error, readerErrors, events } = await runOneDay(brought);
     expect([error, readerErrors]).toEqual([undefined, []]);
-    expect(JSON.stringify(events)).toMatch(/comparison.ended|has-sidecar/);
+    expect(JSON.stringify(events)).toMatch(/comparison.ended|has-sidecar|"app":"ml"/);
   });
 });

@@ -10,7 +10,7 @@ import { day, twoPods } from '../../../../src/browser/pictures/close-ups/steps/v
 import { closeUp as step9 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
-import { withStarter } from '../../../../src/browser/widgets/cell/with-starter.ts';
+import { withStarter } from '../../../../src/browser/widgets/cell/with-rule.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
 import { policyFileOf } from '../../../../src/explain/admission/policy-file.ts';
 import { admissionsOf } from '../../../../src/explain/questions/admission.ts';
@@ -256,7 +256,7 @@ spec:
     'the starter “$title” denies some, without a warning',
     async (starter) => {
       const { caption, text } = await busyDay(validating, (card) =>
-        withStarter(card, card, starter, validating.settings),
+        withStarter(card, { original: card, places: validating.settings }, starter),
       );
       expect(caption).toMatch(/^\d denied/);
       expect(text).not.toMatch(/failed|Type check/);
@@ -335,7 +335,9 @@ describe('a webhook', { tags: ['slow'] }, () => {
   test.each(startersOf(mutating.program))(
     'from the starter “$title” is safe to call twice',
     async (starter) => {
-      const { text } = await busyDay(mutating, (card) => withStarter(card, card, starter, mutating.settings));
+      const { text } = await busyDay(mutating, (card) =>
+        withStarter(card, { original: card, places: mutating.settings }, starter),
+      );
       expect(text).toContain('changed by');
       expect(text).not.toMatch(/twice|Called again|rejected/);
     },

@@ -12,8 +12,7 @@ import { BOOK_DIGEST } from '../../../../src/browser/pictures/close-ups/steps/sc
 import { closeUp as lesson } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/workbench/filter.tsx';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
-import { withStarter } from '../../../../src/browser/widgets/cell/with-starter.ts';
-import { withMovedPlugin } from '../../../../src/browser/widgets/close-up/move-plugin.ts';
+import { withStarter } from '../../../../src/browser/widgets/cell/with-rule.ts';
 import { code, withPlugin } from '../../../../src/build/book/goal-solutions.ts';
 import { filterAnswers, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
@@ -21,7 +20,6 @@ import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
 import { cyclesOf } from '../../../../src/explain/questions/scheduling.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { cloudExport } from '../../../engine/workbench/comparison/clusters.ts';
-import { recordedProgram } from '../../../released/recordings.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 const steps = { filter, score } as unknown as Record<'filter' | 'score', CloseUp<{ day: Day }>>;
@@ -159,6 +157,7 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
   const improves: Readonly<Record<string, string>> = {
     'Keep db on SSDs': 'db Pods on HDDs',
     'Avoid the costliest node': 'cost',
+    'Skip the small nodes': 'nodes in use',
     'Pack tightly': 'nodes in use',
     'Prefer cheap nodes': 'cost',
     'Save SSDs for db': 'db Pods on HDDs',
@@ -169,7 +168,7 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
   )('$starter.title improves its figure, and leaves the goal to the reader', async ({ step, starter }) => {
     const { facts, isGoalMet, caption } = await play(
       step,
-      (text) => withStarter(text, text, starter, step.settings),
+      (text) => withStarter(text, { original: text, places: step.settings }, starter),
       step.goals.length - 1,
     );
     const row = facts.day.series.find(({ name }) => name === improves[starter.title]);
@@ -243,20 +242,4 @@ test('captions agree with the points, for random plugins', { tags: ['slow'] }, a
     }
   }
   expect(seen.size).toBe(6);
-});
-
-test('an older plugin moves over with its imports, helpers, other functions and settings', async () => {
-  const older = recordedProgram('steps/score.ts')
-    .replace('display }', 'display, Status }')
-    .replace("'none'", "'node-3'")
-    .replace('yourWeight = 1', 'yourWeight = 4')
-    .replace(
-      'const yours',
-      "const filter = (_, node) => (node.name === 'node-1' ? Status.unschedulable('no') : undefined);\n$&",
-    )
-    .replace('score };', 'score, filter };');
-  const before = await play(lesson, () => older);
-  const after = await play(lesson, (book) => withMovedPlugin(older, book, lesson.settings) ?? '');
-  expect(after.facts.nodes.map(({ name }) => name)).toEqual(['node-2', 'node-3']);
-  expect(after.facts.nodes).toEqual(before.facts.nodes);
 });

@@ -1,8 +1,8 @@
 /** The workbenches' programs: their goals, their plugin object, and what's left of them in a download. */
 import { describe, expect, test } from 'vitest';
 import { hasBooksInput } from '../../../../src/browser/pages/workbench/input-file.ts';
-import { withoutCallsOf } from '../../../../src/browser/pictures/close-ups/places/statements.ts';
 import { settingsIn } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { withoutBusyDay } from '../../../../src/browser/widgets/cell/one-file-program.ts';
 import { withClusterInView } from '../../../../src/browser/widgets/class/contest.ts';
 import { unlistedIn, withListed } from '../../../../src/browser/widgets/close-up/unlisted-functions.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
@@ -42,9 +42,9 @@ describe.each(workbenches)('$name', async (workbench) => {
     ]);
   });
 
-  test('a download runs without the card’s YAML files', async () => {
-    for (const text of [original, released]) {
-      const program = withoutCallsOf(['compareSchedulers', 'applyPolicies', 'sendEach'], fileIn(text) ?? '');
+  test('a download of older work runs without the card’s YAML files', async () => {
+    for (const text of [released, recordedProgram(key, releases[4])]) {
+      const program = withoutBusyDay(fileIn(text) ?? '');
       expect(await runText(program)).toMatchObject({ error: undefined, cluster: expect.anything() });
     }
   });

@@ -1,11 +1,5 @@
 /** What happened in this run, in the scenes up to the kubelet's copy. */
-import {
-  type Passage,
-  PLUGIN_WEIGHT,
-  type Story,
-  type StoryNode,
-  type StoryScene,
-} from '../../../../explain/story/story.ts';
+import type { Passage, Story, StoryNode, StoryScene } from '../../../../explain/story/story.ts';
 import { timeWords } from '../../../../runtime/time-words.ts';
 import { code, count, followedKind, list, number, sentences } from './phrases.ts';
 
@@ -110,8 +104,8 @@ function victory(winner: StoryNode, second: StoryNode): string {
   const leadIn = ({ plugin, points }: StoryNode['points'][number]): number =>
     points - (second.points.find((each) => each.plugin === plugin)?.points ?? 0);
   const [best] = winner.points.toSorted((a, b) => leadIn(b) - leadIn(a));
-  const because = best?.isReaders
-    ? `your plugin's ${best.points / PLUGIN_WEIGHT} points count ${number(PLUGIN_WEIGHT)} times`
+  const because = best?.weight
+    ? `your plugin's ${best.points / best.weight} points count ${best.weight === 1 ? 'once' : `${number(best.weight)} times`}`
     : advantages[best?.plugin ?? ''];
   return `${winner.name} beat ${second.name} by ${lead} point${lead === 1 ? '' : 's'}${because ? `, because ${because}` : ''}.`;
 }

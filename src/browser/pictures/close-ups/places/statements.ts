@@ -1,4 +1,4 @@
-/** A program's top-level statements, for moving code from one program to another. */
+/** A program's top-level statements, and the names that they declare and use. */
 import { type Code, codeOf } from './code.ts';
 
 export interface Statement {
@@ -65,59 +65,3 @@ export const textOf = (statements: readonly Statement[]): string =>
     .map(({ text }, at) => (at === 0 || /^\s/.test(text) ? text : `\n\n${text}`))
     .join('')
     .trimStart();
-
-/** What declares these names, with its helpers, and with statements that fill those in, such as `prices.set(…)`. */
-export function neededFor(names: readonly string[], statements: readonly Statement[]): Statement[] {
-  const wanted = new Set(names);
-  const needed = new Set<Statement>();
-  const isSetUp = ({ names, uses }: Statement): boolean =>
-    names.length === 0 && !['await', 'display', 'cluster', 'Cluster'].some((word) => uses.has(word));
-  for (const name of wanted)
-    for (const statement of statements.filter(({ isImport }) => !isImport)) {
-      const isDeclared = (): boolean =>
-        statements.some((each) => !each.isImport && each.names.includes(name));
-      if (
-        !statement.names.includes(name) &&
-        !(isSetUp(statement) && statement.uses.has(name) && isDeclared())
-      )
-        continue;
-      needed.add(statement);
-      for (const used of statement.uses) wanted.add(used);
-    }
-  return statements.filter((statement) => needed.has(statement));
-}
-
-/** Adds what these statements use of another program's imports. */
-export function withImports(statements: readonly Statement[], other: readonly Statement[]): Statement[] {
-  const isMissing = (name: string): boolean =>
-    statements.some(({ uses }) => uses.has(name)) && !statements.some(({ names }) => names.includes(name));
-  const added = other
-    .filter(({ isImport, names }) => isImport && names.some(isMissing))
-    .flatMap(({ text }) => {
-      const bare = text.replace(/^\s*\/\/.*|\/\/[^'"\n]*$/gm, '').trim();
-      const only = (_: string, list: string): string =>
-        `{ ${list
-          .split(',')
-          .map((each) => each.trim())
-          .filter((each) => isMissing(each.split(/\s/).at(-1) ?? ''))
-          .join(', ')} }`;
-      return statementsOf(`\n${bare.replace(/\{([^}]*)\}/, only)}`);
-    });
-  return statements.toSpliced(statements.findLastIndex(({ isImport }) => isImport) + 1, 0, ...added);
-}
-
-/** The program without the statements that call these functions, and without later ones that need their results. */
-export function withoutCallsOf(functions: readonly string[], program: string): string {
-  const gone = new Set<string>();
-  const kept = statementsOf(program).filter(({ text, names, uses }) => {
-    const calls = functions.some((name) =>
-      codeOf(text)
-        .matches(`${name}(`)
-        .some(({ isCode }) => isCode),
-    );
-    const stays = !calls && ![...gone].some((name) => uses.has(name));
-    if (!stays) for (const name of names) gone.add(name);
-    return stays;
-  });
-  return textOf(kept);
-}
