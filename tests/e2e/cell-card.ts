@@ -2,6 +2,7 @@
 
 import type { Locator, Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
+import { ruleFileOf } from '../../src/browser/widgets/cell/source.ts';
 import { placedThings } from '../../src/build/book/placed-things.ts';
 import { fileIn, splitFiles } from '../../src/runtime/card-text.ts';
 import { expect } from './fixtures.ts';
@@ -22,7 +23,7 @@ export const editorOf = (card: Locator): Locator => card.locator('.monaco-editor
 export const codeOf = (card: Locator): Promise<string> =>
   card.evaluate((element) => (element as CellElement).cell?.text.value);
 
-/** The same without the card's YAML files. */
+/** The same without the card's other files. */
 export const programOf = async (card: Locator): Promise<string> =>
   splitFiles((await codeOf(card)) ?? '').first;
 
@@ -47,6 +48,11 @@ export async function unfold(card: Locator): Promise<void> {
   if (await fold.count()) await fold.click();
 }
 
+/** In a card with a rule's file, the program is the last tab. */
+async function programTabOf(card: Locator): Promise<Locator> {
+  return card.getByRole('tab').nth(ruleFileOf(await codeOf(card)) ? -1 : 0);
+}
+
 /** Types over each file that `text` changes, or else over the first. Monaco indents the text as if it were typed. */
 async function typeOver(card: Locator, text: string): Promise<void> {
   await expect(card.locator('[data-action="run"]')).toBeAttached();
@@ -55,7 +61,7 @@ async function typeOver(card: Locator, text: string): Promise<void> {
   for (const [index, name] of [undefined, ...Object.keys(splitFiles(text).others)].entries()) {
     if (fileIn(text, name) === fileIn(before, name) && (index > 0 || text !== before)) continue;
     if (await card.getByRole('tab').count())
-      await (name ? card.getByRole('tab', { name }) : card.getByRole('tab').first()).click();
+      await (name ? card.getByRole('tab', { name }) : await programTabOf(card)).click();
     await typeOverFile(card, fileIn(text, name) ?? '');
   }
 }

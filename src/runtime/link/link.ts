@@ -170,7 +170,9 @@ function checkNames(
       );
     }
     const near = nearest(name, [...names.values, ...names.types]);
-    const hint = near === undefined ? undefined : `Did you mean \`${near}\`?`;
+    const advice =
+      from === ENGINE ? undefined : `In that file, write \`export\` before the declaration of \`${name}\`.`;
+    const hint = near === undefined ? advice : `Did you mean \`${near}\`?`;
     throw errorAt('ImportError', `'${from}' doesn't export \`${name}\`.`, module, position, hint);
   }
 }

@@ -31,7 +31,7 @@ const PACKAGE = "import { parse } from 'yaml';\nconsole.log(parse('kind: Pod').k
 const cellFiles = import.meta.glob<string>(
   [
     '../../../../content/cells/{steps/validating-admission,workbench/score}.ts',
-    '../../../../content/cells/{steps/validating-admission,workbench/score}/*.yaml',
+    '../../../../content/cells/{steps/validating-admission,workbench/score}/*.{ts,yaml}',
     '!**/starter-*',
   ],
   { query: '?raw', import: 'default', eager: true },
@@ -147,11 +147,11 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
   ];
 }
 
-/** A program and its YAML files as one text. */
+/** A program and its other files as one text. */
 const cardOf = (step: string): string =>
   Object.entries(cellFiles).reduce((card, [path, text]) => {
-    const [, owner, yaml] = /cells\/\w+\/([\w-]+)(?:\.ts|\/(.+))$/.exec(path) ?? [];
-    return owner === step ? withFile(card, yaml, text) : card;
+    const [, owner, file] = /cells\/\w+\/([\w-]+)(?:\.ts|\/(.+))$/.exec(path) ?? [];
+    return owner === step ? withFile(card, file, text.replaceAll(`'./${step}/`, "'./")) : card;
   }, '');
 
 interface Ran {

@@ -2,7 +2,6 @@
 import type { VNode } from 'preact';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Cell, FileProblem } from '../../widgets/cell/cell.ts';
-import { fileNameOf } from '../../widgets/cell/source.ts';
 import { Advice } from './report.tsx';
 
 /**
@@ -21,9 +20,7 @@ export function problemsOf(
   const isSyntax = outputs.some((output) => output.kind === 'error' && output.error.name === 'SyntaxError');
   const ending = errors.length + problems.length === 0 ? ' This didn’t stop the run.' : '';
   const listed: FileProblem[] = [
-    ...(typeProblem && !isSyntax
-      ? [{ ...typeProblem, message: typeProblem.message + ending, file: fileNameOf(cell.source.key) }]
-      : []),
+    ...(typeProblem && !isSyntax ? [{ ...typeProblem, message: typeProblem.message + ending }] : []),
     ...problems,
   ];
   if (errors.length + listed.length === 0 && !advice) return undefined;
@@ -37,7 +34,12 @@ export function problemsOf(
           {message}
         </p>
       ))}
-      <Output outputs={errors} onLine={onLine} onLonger={(timeoutMs) => void cell.run({ timeoutMs })} />
+      <Output
+        outputs={errors}
+        namesFiles={cell.namesFiles}
+        onLine={onLine}
+        onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
+      />
       {advice && <Advice words={advice} />}
     </div>
   );

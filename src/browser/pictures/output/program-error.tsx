@@ -7,6 +7,8 @@ import type { CellError } from '../../../runtime/protocol.ts';
 import { TraceList } from './trace-list.tsx';
 
 export interface ErrorActions {
+  /** Shows the name of a TypeScript file next to its line. A YAML file always has it. */
+  readonly namesFiles?: boolean | undefined;
   /** Called when the reader clicks the error's line number. */
   readonly onLine?: ((line: number, column: number, file?: string) => void) | undefined;
   /** Called when the reader asks to rerun a program with a longer time limit. */
@@ -15,10 +17,13 @@ export interface ErrorActions {
 
 export function ProgramError({
   error,
+  namesFiles,
   onLine,
   onLonger,
 }: ErrorActions & { readonly error: CellError }): VNode {
   const { name, message, file, line, column = 1, hint, longerMs, chain } = error;
+  const fileName = file?.split('/').at(-1);
+  const isNamed = file && (namesFiles || isYaml(file));
   const kind = errorKind(error);
   return (
     <div class={`error ${kind}`} role="alert">
@@ -26,9 +31,9 @@ export function ProgramError({
         <span class="whose">{errorWords[kind]}</span>{' '}
         {line !== undefined && (
           <>
-            {file && !isYaml(file) && <span class="visually-hidden">{file.split('/').at(-1)}, </span>}
+            {file && !isNamed && <span class="visually-hidden">{fileName}, </span>}
             <button type="button" class="place" onClick={() => onLine?.(line, column, file)}>
-              {file && isYaml(file) ? `${file}, line` : 'Line'} {line}
+              {isNamed ? `${fileName}, line` : 'Line'} {line}
             </button>{' '}
           </>
         )}

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Call } from '../../../explain/questions/calls.ts';
 import type { Cell } from './cell.ts';
-import { isStepProgram } from './source.ts';
+import { isStepProgram, ruleFileOf } from './source.ts';
 
 const SHOWN_AT_FIRST = 6;
 
@@ -48,10 +48,14 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
     calls.some((call) => call[field] !== calls[0]?.[field]);
   const [namesCallee, namesObject] = [differ('callee'), differ('object')];
   const isOld = cell.callsOf.value !== cell.text.value;
+  const hasFailedSince = isOld && cell.result.value?.outputs.some(({ kind }) => kind === 'error');
   return (
-    <section class={`calls ${isOld ? 'old' : ''}`} aria-label={`Calls in ${cell.file}`}>
+    <section
+      class={`calls ${isOld ? 'old' : ''}`}
+      aria-label={`Calls in ${ruleFileOf(cell.text.value) ?? cell.file}`}
+    >
       <ul>
-        <li class="title">Calls</li>
+        <li class="title">{hasFailedSince ? 'Earlier calls' : 'Calls'}</li>
         {shown.map((group) => {
           const { id, callee, object, input, result, isRefusal, detail } = group[0] as Call;
           const words = (

@@ -12,7 +12,7 @@ import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
 import { isForeign } from './origin.ts';
 import { PrintedCode } from './printed-code.tsx';
-import { linesInView } from './source.ts';
+import { fileNameOf, linesInView } from './source.ts';
 import { usePart } from './use-part.ts';
 
 interface Props {
@@ -166,9 +166,13 @@ function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
   const problem = cell.typeProblem.value;
   const isSettled = cell.result.value?.code === cell.text.value && cell.errors.length === 0;
   if (!problem || !isSettled) return null;
+  const { file, line, column, message } = problem;
   return (
     <p class="type-problem">
-      <b>Check line {problem.line}:</b> {problem.message}
+      <button type="button" onClick={() => void cell.edit(line, column, file)}>
+        Check {file !== fileNameOf(cell.file) && `${file}, `}line {line}:
+      </button>{' '}
+      {message}
     </p>
   );
 }

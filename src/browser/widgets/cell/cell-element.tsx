@@ -14,14 +14,17 @@ import { BesideCard, Card, loadResultView } from './card.tsx';
 import { Cell } from './cell.ts';
 import { type Colors, colorsIn } from './code-lines.tsx';
 import { runCell, warmCell } from './run-cell.ts';
-import { type CellSource, hasSuggestedChange, isStepProgram, suggestedText } from './source.ts';
+import { type CellSource, fileNameOf, hasSuggestedChange, isStepProgram, suggestedText } from './source.ts';
 
 export class CellElement extends HTMLElement {
   /** Set when the element is connected, unless `start` was called before. */
   declare cell: Cell;
 
   connectedCallback(): void {
-    const [code, ...rest] = this.querySelectorAll<HTMLElement>('.card [data-name]');
+    const files = [...this.querySelectorAll<HTMLElement>('.card [data-name]')];
+    const program = fileNameOf(this.dataset['file'] ?? '');
+    const code = files.find(({ dataset }) => dataset['name'] === program) ?? files[0];
+    const rest = files.filter((file) => file !== code);
     if (this.cell || !code) return;
     // The texts are in the HTML already, so the attribute leaves them out.
     const textOf = (file: Element): string => file.querySelector('code')?.textContent ?? '';

@@ -15,7 +15,7 @@ import type { Part, SentencePair } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Trigger } from '../../state/run/run.ts';
 import type { Reason } from '../../state/saved-work/revision.ts';
-import type { Editor, LineRange, Problem, Span } from '../editor/editor.ts';
+import type { Editor, FileProblem, LineRange, Problem, Span } from '../editor/editor.ts';
 import type { CardControls } from './card-controls.ts';
 import type { Opening, Pane } from './editor-pane.tsx';
 import { Notices } from './notices.tsx';
@@ -28,9 +28,7 @@ export interface Status {
   readonly tone: 'running' | 'done' | 'solved' | 'failed';
 }
 
-export interface FileProblem extends Problem {
-  readonly file: string;
-}
+export type { FileProblem };
 
 export interface Result {
   /** The text that ran. */
@@ -111,7 +109,7 @@ export class Cell {
   readonly ending = signal<ComponentChildren>(undefined);
   /** For a step's program: what the picture says about the run with this ID, if anything. */
   readonly answer = signal<(Partial<SentencePair> & { readonly run: number }) | undefined>(undefined);
-  readonly typeProblem = signal<Problem | undefined>(undefined);
+  readonly typeProblem = signal<FileProblem | undefined>(undefined);
   readonly checks = signal<readonly CheckResult[]>([]);
   readonly isSolved = signal(false);
   /** Something that's open below the buttons, such as a shell. */
@@ -184,6 +182,11 @@ export class Cell {
   /** What decides which editor the open file gets. */
   get edited(): { readonly yaml: boolean } {
     return { yaml: Boolean(this.source.yaml) || isYaml(this.file) };
+  }
+
+  /** With several tabs of TypeScript, a line's number isn't enough to find it. */
+  get namesFiles(): boolean {
+    return !Object.keys(splitFiles(this.text.value).others).every(isYaml);
   }
 
   /** Whether the picture's controls could have made this text from the book's. */
@@ -279,6 +282,10 @@ export class Cell {
   /** Replaces the text, saves it, and runs it after a pause. */
   async write(text: string, reason: Reason): Promise<void> {
     const saved = this.saved.peek() ?? (await this.keep());
+    // Older work has no file for its rule. If it gets one, that file opens.
+    const { tab } = this.source;
+    if (fileIn(this.text.peek(), tab) === undefined && fileIn(text, tab) !== undefined)
+      this.pickedTab.value = tab;
     if (saved && this.origin.peek().kind !== 'submission') saved.write(text, reason);
     else this.text.value = text;
     this.#rerunAfterPause();

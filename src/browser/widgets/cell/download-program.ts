@@ -1,15 +1,21 @@
 /** Saves a card's files as a zip. The program imports the installed package, so plain Node.js can run it. */
 import { strToU8, zipSync } from 'fflate';
+import { isYaml } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 
-const zipOf = ({ files }: Program): Uint8Array<ArrayBuffer> =>
+const forNode = (code: string): string =>
+  code
+    .replace(/(\b(?:from|import)\s*\(?)(['"])#engine\2/g, "$1'one-pod'")
+    .replace(/(\b(?:from|import)\s*\(?['"]\.\/[\w.-]+)\.ts(?=['"])/g, '$1.mts');
+
+export const zipOf = ({ files }: Program): Uint8Array<ArrayBuffer> =>
   zipSync(
     Object.fromEntries(
       Object.entries(files).map(([name, text]) => [
         // `npm init` makes a CommonJS package, in which a .ts file can't import anything.
         name.replace(/\.ts$/, '.mts'),
-        strToU8(`${text.replace(/from (['"])#engine\1/g, "from 'one-pod'")}\n`),
+        strToU8(`${isYaml(name) ? text : forNode(text)}\n`),
       ]),
     ),
   );

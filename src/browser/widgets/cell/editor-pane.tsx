@@ -5,8 +5,9 @@
 import { effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Editor, EditorModule, LineRange, Problem, Span } from '../editor/editor.ts';
-import type { CellSource } from './source.ts';
+import { codeIn, type Files, isYaml } from '../../../runtime/card-text.ts';
+import type { Editor, EditorModule, FileProblem, LineRange, Problem, Span } from '../editor/editor.ts';
+import { type CellSource, editedPath, fileNameOf, tabsOf } from './source.ts';
 import { withTypeAdvice } from './type-advice.ts';
 
 /** The file's text at the click that loads its editor, and the field that has the selection until then. */
@@ -19,13 +20,14 @@ export interface Opening {
 interface EditedCell {
   readonly source: CellSource;
   readonly file: string;
+  readonly text: ReadonlySignal<string>;
   readonly openText: ReadonlySignal<string>;
   readonly inView: ReadonlySignal<LineRange>;
   readonly settings: ReadonlySignal<readonly Span[]>;
   readonly errors: readonly Problem[];
   readonly scrollTops: ReadonlyMap<string, number>;
   readonly editor: Signal<Editor | undefined>;
-  readonly typeProblem: Signal<Problem | undefined>;
+  readonly typeProblem: Signal<FileProblem | undefined>;
   opening: Opening | undefined;
   type(content: string): void;
   run(): Promise<void>;
@@ -79,7 +81,7 @@ class FileEditor {
   readonly editor: Editor;
   readonly #cell: EditedCell;
   readonly #element = document.createElement('div');
-  readonly #typeProblem = signal<Problem | undefined>(undefined);
+  readonly #typeProblem = signal<FileProblem | undefined>(undefined);
   #isNew = true;
   #isBeingSet = false;
 
@@ -90,14 +92,15 @@ class FileEditor {
     const { scrollX, scrollY } = window;
     this.editor = createEditor({
       parent: this.#element,
-      file: cell.file,
+      file: editedPath(cell.source).replace(/[^/]*$/, fileNameOf(cell.file)),
       // The keys that came before the editor can be undone, too.
       value: cell.opening?.text ?? cell.openText.peek(),
       beside: cell.source.driver ? cell.source.beside : undefined,
       label: `Editor for ${cell.file}`,
       // An editor can't be changed while it reports a change, and a new text may fold or color it.
       onChange: () => this.#isBeingSet || queueMicrotask(() => cell.type(this.editor.value)),
-      onTypeProblem: (problem) => (this.#typeProblem.value = withTypeAdvice(problem, this.editor.value)),
+      onTypeProblem: (problem) =>
+        (this.#typeProblem.value = withTypeAdvice(problem, codeIn(cell.text.peek()))),
       onRun: () => void cell.run(),
     });
     scrollTo(scrollX, scrollY);
@@ -115,6 +118,7 @@ class FileEditor {
         editor.setValue(text);
         this.#isBeingSet = false;
       }),
+      this.#whileOpen(cell.text, (text) => editor.setOtherTabs?.(this.#otherTabs(text))),
       // After the text, because these count its lines.
       this.#whileOpen(cell.inView, editor.showOnly),
       this.#whileOpen(cell.settings, editor.highlight),
@@ -130,6 +134,11 @@ class FileEditor {
       cell.typeProblem.value = undefined;
       this.#element.remove();
     };
+  }
+
+  #otherTabs(text: string): Files {
+    const tabs = Object.entries(tabsOf(this.#cell.source, text));
+    return Object.fromEntries(tabs.filter(([name]) => !isYaml(name) && name !== fileNameOf(this.file)));
   }
 
   /** The signals change to the next tab's values before this editor is hidden. */

@@ -2,10 +2,18 @@
 
 import type { TraceEvent } from '#engine';
 import { nameOf, ofKind } from '../../../explain/questions/run.ts';
-import { isYaml, splitFiles } from '../../../runtime/card-text.ts';
+import { codeIn, fileIn, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
 import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
-import { type CellSource, changedLines, fileNameOf, isStepProgram, linesInView } from './source.ts';
+import {
+  type CellSource,
+  changedLines,
+  editedPath,
+  fileNameOf,
+  isStepProgram,
+  linesInView,
+  ruleFileOf,
+} from './source.ts';
 
 interface Explained {
   readonly outputs: readonly Output[];
@@ -22,7 +30,11 @@ export function explainMistakes(
   { outputs, events }: { readonly outputs: readonly Output[]; readonly events: readonly TraceEvent[] },
   settings?: Places,
 ): Explained {
-  if (!outputs.some(({ kind }) => kind === 'error')) return { outputs, advice: quantityHint(code) };
+  if (!outputs.some(({ kind }) => kind === 'error'))
+    return {
+      outputs,
+      advice: unusedRuleHint(source, code) ?? quantityHint(code) ?? weightHint(code, settings),
+    };
   const frozenHint =
     ofKind(events, 'admission.failed').length > 0
       ? 'A webhook can’t change `object`. Return a patch instead: `patched(object, (pod) => { … })` makes one from your changes to `pod`.'
@@ -30,7 +42,7 @@ export function explainMistakes(
   const explain = (error: CellError): CellError => ({
     ...(error.name === 'TypeError' && FROZEN.test(error.message) && { hint: frozenHint }),
     ...error,
-    ...placeInView(source, code, error, settings),
+    ...(ruleFileOf(code) ? placeInRule : placeInView)(source, code, error, settings),
   });
   // A function that's called for each node can fail with another number each time.
   const places = outputs.map(
@@ -45,16 +57,20 @@ export function explainMistakes(
     outputs: outputs
       .filter(isNew)
       .map((output) =>
-        output.kind === 'error' ? { ...output, error: outsideCard(source, explain(output.error)) } : output,
+        output.kind === 'error'
+          ? { ...output, error: outsideCard(source, code, explain(output.error)) }
+          : output,
       ),
     advice: policyHint(code) ?? quantityHint(code) ?? consequenceIn(events),
   };
 }
 
 /** The card can't go to a line in one of the driver's other files, so the hint names it. */
-function outsideCard({ driver, beside = {} }: CellSource, error: CellError): CellError {
+function outsideCard(source: CellSource, text: string, error: CellError): CellError {
+  const { driver, beside = {} } = source;
   const { file = '', line, column: _, ...rest } = error;
   if (!driver || !(file in beside) || line === undefined) return error;
+  if (file in programOfText(text, editedPath(source)).files) return error;
   const place = `This happened in ${fileNameOf(file)}, line ${line}.`;
   return { ...rest, hint: rest.hint ? `${place} ${rest.hint}` : place };
 }
@@ -82,21 +98,62 @@ function placeInView(
   return suspect ? { line: suspect, column: 1 } : {};
 }
 
+/** If the program is as the book has it, an error there comes from a file that it imports, such as a missing export. */
+function placeInRule(
+  source: CellSource,
+  text: string,
+  { file = '', line, message }: CellError,
+  places?: Places,
+): Partial<CellError> {
+  if (line === undefined || fileNameOf(file) !== fileNameOf(source.key)) return {};
+  const { first, others } = splitFiles(text);
+  if (first !== fileIn(withSettings(source.original, settingsIn(text, places), places))) return {};
+  const edited = Object.entries(others).filter(
+    ([name, code]) => !isYaml(name) && code !== fileIn(source.original, name),
+  );
+  const [name, code] =
+    edited.find(([each]) => message.includes(each.replace(/s?\.ts$/, ''))) ?? edited[0] ?? [];
+  if (name === undefined || code === undefined) return {};
+  const words = new Set(message.match(/\w+/g));
+  const lines = code.split('\n');
+  const suspects = changedLines(fileIn(source.original, name) ?? '', code).filter(
+    (number) => !/^\s*(?:\/\/|import )/.test(lines[number - 1] ?? ''),
+  );
+  const isNamed = (number: number): boolean =>
+    words.has(/^(?:export )?const (\w+)/.exec(lines[number - 1] ?? '')?.[1] ?? '');
+  return { file: name, line: suspects.findLast(isNamed) ?? suspects[0] ?? 1, column: 1 };
+}
+
+function unusedRuleHint({ key }: CellSource, text: string): string | undefined {
+  const rule = ruleFileOf(text);
+  if (!rule || codeIn(text).includes(`./${rule}`)) return undefined;
+  return `\`${fileNameOf(key)}\` doesn’t import \`${rule}\`, so that file has no effect.`;
+}
+
+const weightHint = (text: string, places: Places = {}): string | undefined =>
+  'yourWeight' in places && Object.values(settingsIn(text, places)).includes(0)
+    ? 'A weight of 0 doesn’t turn a plugin off. The scheduler takes it as “not set”, and uses 1.'
+    : undefined;
+
 const policyHint = (code: string): string | undefined =>
-  /^kind: \w+AdmissionPolicy/m.test(splitFiles(code).first)
+  /^kind: \w+AdmissionPolicy/m.test(codeIn(code))
     ? 'This tab takes TypeScript. To try a policy, paste it into `policy.yaml` on the workbench “Mutate” or “Validate”.'
     : undefined;
 
 /** In a filter, the NaN causes no error, so this looks at the code instead of the run. */
-function quantityHint(code: string): string | undefined {
-  const resource = /\.(requested|nonZeroRequested|allocatable)\.cpu\b/.exec(
+function quantityHint(text: string): string | undefined {
+  const code = codeIn(text);
+  const hasPluginFile = ruleFileOf(text) === 'plugin.ts';
+  if (!hasPluginFile && !code.includes('NodeInfo')) return undefined;
+  const resource = /\.(requested|nonZeroRequested|allocatable|podRequests)\.cpu\b/.exec(
     code.replace(/\/\/.*|status\W+allocatable/g, ''),
   )?.[1];
-  if (resource && code.includes('NodeInfo'))
+  if (resource)
     return `\`${resource}\` has no field \`cpu\`. Use \`${resource}.milliCpu\`, which counts thousandths of a CPU.`;
   const parsesQuantity = /\b(?:Number|parseFloat|parseInt)\([^;()]*\b(?:cpu|memory)\b/;
-  return code.includes('NodeInfo') && parsesQuantity.test(code.replace(/\/\/.*/g, ''))
-    ? "A request is a text such as `500m` or `2Gi`, which JavaScript can't read as a number. Use `podRequests(pod).get('cpu')`, which counts thousandths of a CPU, or `.get('memory')` for bytes."
+  const requests = hasPluginFile ? 'state.podRequests' : 'podRequests(pod)';
+  return parsesQuantity.test(code.replace(/\/\/.*/g, ''))
+    ? `A request is a text such as \`500m\` or \`2Gi\`, which JavaScript can't read as a number. Use \`${requests}.milliCpu\`, which counts thousandths of a CPU, or \`.memory\` for bytes.`
     : undefined;
 }
 

@@ -28,8 +28,10 @@ export interface OwnCard {
 /** Shows the card, and moves there. */
 export function openCard({ program: { files, entry }, types, note, opens }: OwnCard): void {
   const { [opens === undefined ? entry : `src/engine/${opens}`]: text = '', ...rest } = files;
-  const beside = Object.fromEntries(Object.entries(rest).filter(([name]) => !isYaml(name)));
-  const others = Object.fromEntries(Object.entries(rest).filter(([name]) => isYaml(name)));
+  // A card that has no folders shows all of its files.
+  const isTab = (name: string): boolean => isYaml(name) || !entry.includes('/');
+  const beside = Object.fromEntries(Object.entries(rest).filter(([name]) => !isTab(name)));
+  const others = Object.fromEntries(Object.entries(rest).filter(([name]) => isTab(name)));
   const original = joinFiles({ first: text.trimEnd(), others });
   // A single file is saved apart from the book's programs, even if it has the name of one.
   const key = entry.includes('/')

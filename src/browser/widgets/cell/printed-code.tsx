@@ -27,7 +27,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   const [selected, setSelected] = useState<readonly [number, number]>([0, 0]);
   const [clickedAt, setClickedAt] = useState<number>();
   const text = cell.openText.value;
-  const lines = text.split('\n', cell.tab.value ? YAML_LINES_MAX : undefined);
+  const lines = text.split('\n', cell.tab.value && isYaml(cell.file) ? YAML_LINES_MAX : undefined);
   const inView = cell.inView.value;
   const [wrong, settings] = [cell.errors.map(({ line }) => line), cell.settings.value];
   // A run's result usually leaves the code as it is.
@@ -51,7 +51,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   useLayoutEffect(() => {
     const box = field.current?.previousElementSibling;
     const { tab, edits } = cell.source;
-    const at = tab === cell.file ? text.indexOf(edits?.[0]?.[0] ?? '') : 0;
+    const at = tab === cell.file && isYaml(tab) ? text.indexOf(edits?.[0]?.[0] ?? '') : 0;
     // If the card's YAML file has to scroll, it opens with the suggested change in the middle.
     const share = at > 0 && text.slice(0, at).split('\n').length / lines.length;
     const top =

@@ -35,7 +35,7 @@ export async function readCluster(cell: Cell, name: string, file: Blob): Promise
     await cell.keep();
     const text = withFile(cell.text.peek(), name, yaml);
     // The function is what the reader edits next, and thousands of lines would take a while to show.
-    cell.pickedTab.value = undefined;
+    cell.pickedTab.value = cell.source.tab;
     await cell.write(text, 'solution');
     cell.notices.show('cluster', {
       tone: 'plain',

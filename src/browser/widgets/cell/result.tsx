@@ -72,6 +72,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
         isWhole={hasLog}
         drawOwn={log?.drawStoreLog}
         onLine={(line, column, file = cell.source.key) => void cell.edit(line, column, file)}
+        namesFiles={cell.namesFiles}
         onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
       />
     ),

@@ -1,6 +1,6 @@
 /** Runs a card's program through the store, and puts the result on the card. */
 import { batch } from '@preact/signals';
-import { splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
+import { codeIn, splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
@@ -105,7 +105,7 @@ function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunReq
   const isBooks =
     hasOnlyOtherSettings(cell) ||
     yamlOf(source, code) ||
-    splitFiles(code).first === splitFiles(source.original).first ||
+    codeIn(code) === codeIn(source.original) ||
     [source.original, suggestedText(source), source.solution].includes(code);
   return {
     program,
@@ -130,10 +130,11 @@ const hasOnlyOtherSettings = (cell: Cell): boolean =>
   isStepProgram(cell.source) && cell.hasOnlyOtherSettings();
 
 /** A fork only swaps hooks and plugins, so both of its runs need the same YAML. */
-const canFork = ({ source, program, text }: Cell): boolean =>
+const canFork = ({ source, program }: Cell): boolean =>
   !needsNode(program.files) &&
   !source.yaml &&
-  JSON.stringify(splitFiles(text.peek()).others) === JSON.stringify(splitFiles(source.original).others);
+  JSON.stringify(yamlFilesOf(program.files)) ===
+    JSON.stringify(yamlFilesOf(splitFiles(source.original).others));
 
 /** Loads what the first run needs. A WebContainer has to wait until the program runs. */
 export async function warmCell({ source, store, program, text }: Cell): Promise<void> {

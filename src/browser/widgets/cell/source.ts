@@ -1,7 +1,7 @@
 /** A program as the book has it. The build writes this into the page, and it never changes there. */
 
 import { isWorkbench, workbenchOf } from '../../../explain/workbenches.ts';
-import { type Files, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
+import { type Files, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { ExpectedEffect } from '../../state/change/written-sentence.ts';
 import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
@@ -66,7 +66,7 @@ export const yamlOf = ({ yaml }: Pick<CellSource, 'yaml'>, text: string): YamlEx
 export const fileNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /** The path of the file that the reader edits, as the program knows it. */
-function editedPath({ key, firstFile = key, opens, beside }: CellSource): string {
+export function editedPath({ key, firstFile = key, opens, beside }: CellSource): string {
   if (opens !== undefined) return `src/engine/${opens}`;
   return beside ? `content/cells/${firstFile}` : fileNameOf(key);
 }
@@ -83,9 +83,16 @@ export function programWith(source: CellSource, text: string): Program {
 export const firstFileOf = (source: CellSource, text: string): string =>
   yamlOf(source, text)?.name ?? source.opens ?? source.firstFile ?? source.key;
 
-/** The card's tabs: each file's text by its name. */
-export const tabsOf = (source: CellSource, text: string): Files =>
-  programOfText(text, fileNameOf(firstFileOf(source, text))).files;
+/** The name of the file with the reader's plugin or hook. Older work has none. */
+export const ruleFileOf = (text: string): string | undefined =>
+  Object.keys(splitFiles(text).others).find(isRule);
+
+/** The card's tabs: each file's text by its name. A program that only tries out the reader's rule comes last. */
+export function tabsOf(source: CellSource, text: string): Files {
+  const { files, entry } = programOfText(text, fileNameOf(firstFileOf(source, text)));
+  const { [entry]: program = '', ...others } = files;
+  return Object.keys(others).some(isRule) ? { ...others, [entry]: program } : files;
+}
 
 /** The names of the tabs in view. A file of the book that the program doesn't read is hidden, unless it's `open`. */
 export function shownTabs(source: CellSource, text: string, open?: string): string[] {

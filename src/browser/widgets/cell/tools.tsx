@@ -1,7 +1,7 @@
 /** What's behind a card's Tools button. */
 import type { FunctionComponent, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { fileIn } from '../../../runtime/card-text.ts';
+import { codeIn, fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import { chooseEditor, type EditorKind, editorKind, hasChoice } from '../editor/load-editor.ts';
@@ -79,10 +79,16 @@ function Download({ cell }: Props): VNode {
     (await cell.load('the download', () => import('./download-program.ts')))?.downloadProgram(program);
   };
   useEffect(() => void save(), []);
+  // By itself, Node.js only removes types, which isn't enough for an enum.
+  const flag = /\benum \w+\s*\{/.test(codeIn(cell.text.value)) && '--experimental-transform-types ';
   return (
     <p>
       Unzip the files in a folder where the <code>one-pod</code> package is installed, and run{' '}
-      <code>node {cell.program.entry.replace(/\.ts$/, '.mts')}</code>.
+      <code>
+        node {flag}
+        {cell.program.entry.replace(/\.ts$/, '.mts')}
+      </code>
+      .
     </p>
   );
 }

@@ -5,11 +5,15 @@ import type { Problem } from '../editor/editor.ts';
 const OF_DEPLOYMENT =
   /^Property '(?:template|replicas|selector|strategy|minReadySeconds|paused)' does not exist/;
 
-export function withTypeAdvice(problem: Problem | undefined, program: string): Problem | undefined {
-  if (!problem || !OF_DEPLOYMENT.test(problem.message) || !/:\s*AdmissionRequest\b(?!<)/.test(program))
+export function withTypeAdvice<Found extends Problem>(
+  problem: Found | undefined,
+  program: string,
+): Found | undefined {
+  if (!problem || !OF_DEPLOYMENT.test(problem.message) || program.includes('AdmissionRequest<'))
     return problem;
-  const hook = /:\s*((?:Mutating|Validating)Hook)\b(?!<)/.exec(program)?.[1];
-  const types = `AdmissionRequest<Deployment>${hook ? ` and ${hook}<Deployment>` : ''}`;
-  const message = `A Pod has no field “${problem.message.split("'")[1]}”. For a Deployment, write ${types}, and import Deployment from '#engine'.`;
+  const names = new Set(program.match(/(?<=:\s*)(?:AdmissionRequest|(?:Mutating|Validating)Hook)\b(?!<)/g));
+  if (names.size === 0) return problem;
+  const types = [...names].map((name) => `${name}<Deployment>`).join(' and ');
+  const message = `A Pod has no field “${problem.message.split("'")[1]}”. For a Deployment, write ${types}, and import the type Deployment from '#engine'.`;
   return { ...problem, message };
 }

@@ -3,17 +3,19 @@ import { computed } from '@preact/signals';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import { type Statement, statementsOf, textOf } from '../../pictures/close-ups/places/statements.ts';
 import type { Cell } from '../cell/cell.ts';
+import { ruleFileOf } from '../cell/source.ts';
 
 const EXTENSION_POINT =
   /^(?:(?:pre|post)(?:Filter|Bind)|preEnqueue|preScore|normalizeScore|filter|score|(?:un)?reserve|permit|bind)$/;
 /** Older programs return the object from `create`. */
-const PLUGIN = /\{\s*name: (?:['"]Yours['"]|yours\.name),(?!\s*(?:weight|defaultArgs))/;
+const PLUGIN =
+  /(?:plugin: AnyPlugin = \{\s*name: [^,]+|\{\s*name: (?:['"]Yours['"]|yours\.name)),(?!\s*(?:weight|defaultArgs|create))/;
 
 const isPlugin = ({ text }: Statement): boolean => PLUGIN.test(text);
 
 /** The first function with an extension point's name that isn't in the object, and that no other code calls. */
 export function unlistedIn(text: string): string | undefined {
-  const statements = statementsOf(fileIn(text) ?? '');
+  const statements = statementsOf(fileIn(text, ruleFileOf(text)) ?? '');
   if (!statements.some(isPlugin)) return undefined;
   // `scores.map(({ score }) => …)` doesn't call the function `score`.
   const refersTo = (name: string, each: Statement): boolean =>
@@ -25,7 +27,7 @@ export function unlistedIn(text: string): string | undefined {
 }
 
 export function withListed(text: string, name: string): string {
-  const statements = statementsOf(fileIn(text) ?? '');
+  const statements = statementsOf(fileIn(text, ruleFileOf(text)) ?? '');
   const at = statements.findIndex(isPlugin);
   const own = statements.find(({ names }) => names.includes(name));
   const listed = statements.flatMap((each, index) => {
@@ -34,7 +36,7 @@ export function withListed(text: string, name: string): string {
     if (index !== at) return moves && each === own ? [] : each;
     return [...(moves ? [own] : []), { ...each, text: each.text.replace(PLUGIN, `$& ${name},`) }];
   });
-  return withFile(text, undefined, textOf(listed));
+  return withFile(text, ruleFileOf(text), textOf(listed));
 }
 
 export function offerToListFunctions(cell: Cell): void {

@@ -1,3 +1,4 @@
+import type { Files } from '../../../runtime/card-text.ts';
 import type { Span } from '../../base/code/spans.ts';
 
 /**
@@ -8,6 +9,8 @@ export interface Editor {
   readonly value: string;
   /** Replaces the text; the editor's own undo takes it back. */
   setValue(text: string): void;
+  /** Tells an editor that knows types about the card's other TypeScript tabs, by their names. */
+  setOtherTabs?(tabs: Files): void;
   focus(): void;
   /** Puts the cursor on a line and column, both from 1, and shows it. */
   reveal(line: number, column: number): void;
@@ -37,18 +40,22 @@ export interface Problem {
   readonly message: string;
 }
 
+export interface FileProblem extends Problem {
+  readonly file: string;
+}
+
 export interface EditorOptions {
   readonly parent: HTMLElement;
-  /** Its name in the page, such as `score/prefer-quiet-nodes.ts`; the types are looked up from there. */
+  /** Its path in the program, such as `plugin.ts` or `content/cells/small/store.ts`. */
   readonly file: string;
   readonly value: string;
-  /** The files that it may import, by their paths from the root, such as `content/cells/small/store.ts`. */
-  readonly beside?: Readonly<Record<string, string>> | undefined;
+  /** The files without a tab that it may import, by their paths. */
+  readonly beside?: Files | undefined;
   /** Accessible name. */
   readonly label: string;
   onChange(value: string): void;
-  /** The first thing that the types say is wrong, in an editor that knows them. */
-  onTypeProblem?(problem: Problem | undefined): void;
+  /** The first thing that the types say is wrong, in this file or else in another tab. */
+  onTypeProblem?(problem: FileProblem | undefined): void;
   /** Shift+Enter. */
   onRun(): void;
 }

@@ -22,6 +22,7 @@ export function createDiff({ parent, original, modified, label }: DiffOptions): 
   const editor = monaco.editor.createDiffEditor(parent, {
     ...lettersOf(parent),
     readOnly: true,
+    editContext: false, // See monaco.ts.
     automaticLayout: true,
     useInlineViewWhenSpaceIsLimited: true,
     renderSideBySideInlineBreakpoint: 700,

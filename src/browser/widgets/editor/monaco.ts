@@ -5,50 +5,26 @@
 import './monaco-features.ts';
 import './monaco-workers.ts';
 import * as monaco from 'monaco-editor/editor.js';
-import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
 import type { Editor, EditorOptions } from './editor.ts';
 import { lettersOf } from './monaco-letters.ts';
+import { Project } from './monaco-project.ts';
 import { defineThemes, followTheme } from './monaco-themes.ts';
 import { foldable } from './monaco-view.ts';
-import { programGlobals } from './program-globals.ts';
 import { smallestEdit } from './smallest-edit.ts';
-
-/** Made by the site's build, and by the dev server: src/build/integrations/programs.ts. */
-const TYPES = import.meta.env.DEV ? '/editor/engine-types.json' : '../editor/engine-types.json';
-const engineTypes = (await (await fetch(new URL(TYPES, import.meta.url))).json()) as Record<string, string>;
-
-typescript.typescriptDefaults.setCompilerOptions({
-  target: typescript.ScriptTarget.ESNext,
-  module: typescript.ModuleKind.ESNext,
-  moduleResolution: typescript.ModuleResolutionKind.NodeJs,
-  lib: ['esnext'],
-  strict: true,
-  exactOptionalPropertyTypes: true,
-  allowNonTsExtensions: true,
-  allowImportingTsExtensions: true,
-  baseUrl: 'file:///',
-  paths: { '#engine': ['engine/index.d.ts'] },
-});
-typescript.typescriptDefaults.setEagerModelSync(true);
-for (const [path, text] of Object.entries(engineTypes)) {
-  typescript.typescriptDefaults.addExtraLib(text, `file:///engine/${path}`);
-}
-typescript.typescriptDefaults.addExtraLib(programGlobals, 'file:///program-globals.d.ts');
 
 defineThemes();
 
 export function createEditor(options: EditorOptions): Editor {
   // The icons' face is wanted when the first icon shows; there may be no network then.
   void document.fonts.load('16px codicon');
-  for (const [path, text] of Object.entries(options.beside ?? {}))
-    typescript.typescriptDefaults.addExtraLib(text, path.replace('content/', 'file:///'));
-  const uri = monaco.Uri.parse(`file:///cells/${options.file}`);
-  const model = monaco.editor.getModel(uri) ?? monaco.editor.createModel(options.value, 'typescript', uri);
-  model.setValue(options.value);
+  const project = new Project(options);
+  const { model } = project;
   const unfollowTheme = followTheme();
   const editor = monaco.editor.create(options.parent, {
     model,
     ariaLabel: `${options.label}. To leave it, press Escape and then Tab.`,
+    // Chromium's own edit context leaves the text out of the accessibility tree. A text area doesn't.
+    editContext: false,
     automaticLayout: true,
     minimap: { enabled: false },
     scrollBeyondLastLine: false,
@@ -72,14 +48,6 @@ export function createEditor(options: EditorOptions): Editor {
     fixedOverflowWidgets: true,
   });
   const settings = editor.createDecorationsCollection();
-  const markerListener = monaco.editor.onDidChangeMarkers(() => {
-    const first = monaco.editor
-      .getModelMarkers({ resource: uri, owner: 'typescript' })
-      .find(({ severity }) => severity === monaco.MarkerSeverity.Error);
-    options.onTypeProblem?.(
-      first && { line: first.startLineNumber, column: first.startColumn, message: first.message },
-    );
-  });
 
   const fit = (): void => {
     options.parent.style.blockSize = `${editor.getContentHeight()}px`;
@@ -120,6 +88,7 @@ export function createEditor(options: EditorOptions): Editor {
       editor.executeEdits('one-pod', [{ range, text: insert }]);
       editor.pushUndoStop();
     },
+    setOtherTabs: (tabs) => project.setOtherTabs(tabs),
     focus: () => editor.focus(),
     reveal(line, column) {
       editor.setPosition({ lineNumber: line, column });
@@ -158,9 +127,8 @@ export function createEditor(options: EditorOptions): Editor {
     find: () => editor.trigger('one-pod', 'actions.find', undefined),
     dispose() {
       unfollowTheme();
-      markerListener.dispose();
       editor.dispose();
-      model.dispose();
+      project.dispose();
     },
   };
 }

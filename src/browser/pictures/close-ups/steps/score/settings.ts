@@ -19,6 +19,8 @@ const yourWeight: Place = {
       const parent = code.parents[first] ?? -1;
       return isCode && (parent < 0 || /^(?:export|const|let)$/.test(code.textAt(parent - 1) ?? ''));
     });
+    if (own && !/\bexport\b[^;=]*\bweight\b/.test(text))
+      throw new Unsure('needs “export” before your weight');
     if (own) throw Unsure.edited(text, own.range[0]);
     return {
       value: DEFAULT_WEIGHT,

@@ -93,7 +93,7 @@ function resultOf(facts: Facts): ComponentChildren {
   if (effect?.kind === 'equal' && own.length === 1) {
     const next =
       facts.areNodesEmpty && !facts.day
-        ? 'These nodes are empty, unlike on a busy day.'
+        ? 'If it looks at other Pods, try a busy day.'
         : `${winner} wins without its help.`;
     return (
       <>

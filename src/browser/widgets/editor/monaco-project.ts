@@ -1,0 +1,114 @@
+/** The files that Monaco's TypeScript knows: the engine's declarations, an editor's file, and the rest of its card. */
+import * as monaco from 'monaco-editor/editor.js';
+import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
+import type { Files } from '../../../runtime/card-text.ts';
+import type { EditorOptions, FileProblem } from './editor.ts';
+import { programGlobals } from './program-globals.ts';
+
+/** Made by the site's build, and by the dev server: src/build/integrations/programs.ts. */
+const TYPES = import.meta.env.DEV ? '/editor/engine-types.json' : '../editor/engine-types.json';
+const engineTypes = (await (await fetch(new URL(TYPES, import.meta.url))).json()) as Record<string, string>;
+
+typescript.typescriptDefaults.setCompilerOptions({
+  target: typescript.ScriptTarget.ESNext,
+  module: typescript.ModuleKind.ESNext,
+  moduleResolution: typescript.ModuleResolutionKind.NodeJs,
+  moduleDetection: 3, // "force": a file without imports keeps its names to itself.
+  lib: ['esnext'],
+  strict: true,
+  exactOptionalPropertyTypes: true,
+  allowNonTsExtensions: true,
+  allowImportingTsExtensions: true,
+  baseUrl: 'file:///',
+  paths: { '#engine': ['engine/index.d.ts'] },
+});
+typescript.typescriptDefaults.setEagerModelSync(true);
+for (const [path, text] of Object.entries(engineTypes)) {
+  typescript.typescriptDefaults.addExtraLib(text, `file:///engine/${path}`);
+}
+typescript.typescriptDefaults.addExtraLib(programGlobals, 'file:///program-globals.d.ts');
+
+/** A little longer than Monaco waits before it checks the open file. */
+const PAUSE_MS = 600;
+
+let projects = 0;
+
+/** Each editor has a folder of its own, with a copy of the other tabs, so files with the same name never meet. */
+export class Project {
+  readonly model: monaco.editor.ITextModel;
+  readonly #root = `file:///cards/${++projects}/`;
+  readonly #folder: string;
+  readonly #options: EditorOptions;
+  /** By their addresses. */
+  readonly #copies = new Map<string, monaco.IDisposable>();
+  readonly #markerListener = monaco.editor.onDidChangeMarkers(() => this.#report());
+  #tabs: Files = {};
+  #problemInTabs: FileProblem | undefined;
+  #pause: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(options: EditorOptions) {
+    const { file, value, beside = {} } = (this.#options = options);
+    this.#folder = this.#root + file.replace(/[^/]*$/, '');
+    for (const [path, text] of Object.entries(beside))
+      if (path !== file && path.endsWith('.ts')) this.#copy(this.#root + path, text);
+    this.model = monaco.editor.createModel(value, 'typescript', monaco.Uri.parse(this.#root + file));
+  }
+
+  /** Also checks them again after a pause, because a change in the open file can break them. */
+  setOtherTabs(tabs: Files): void {
+    for (const name of Object.keys({ ...this.#tabs, ...tabs }))
+      if (tabs[name] !== this.#tabs[name]) this.#copy(this.#folder + name, tabs[name]);
+    this.#tabs = tabs;
+    clearTimeout(this.#pause);
+    this.#pause = setTimeout(() => this.#check(tabs).catch(console.warn), PAUSE_MS);
+  }
+
+  dispose(): void {
+    clearTimeout(this.#pause);
+    this.#markerListener.dispose();
+    for (const address of this.#copies.keys()) this.#copy(address, undefined);
+    this.model.dispose();
+  }
+
+  #copy(address: string, text: string | undefined): void {
+    // Monaco makes a model of a file that an error refers to, and would prefer that to the new text.
+    monaco.editor.getModel(monaco.Uri.parse(address))?.dispose();
+    this.#copies.get(address)?.dispose();
+    if (text !== undefined)
+      this.#copies.set(address, typescript.typescriptDefaults.addExtraLib(text, address));
+  }
+
+  async #check(tabs: Files): Promise<void> {
+    let problem: FileProblem | undefined;
+    for (const [file, text] of Object.entries(tabs)) problem ??= await this.#problemIn(file, text);
+    if (tabs !== this.#tabs) return;
+    this.#problemInTabs = problem;
+    this.#report();
+  }
+
+  async #problemIn(file: string, text: string): Promise<FileProblem | undefined> {
+    const worker = await (await typescript.getTypeScriptWorker())(this.model.uri);
+    const [first] = await worker.getSemanticDiagnostics(this.#folder + file);
+    if (!first) return undefined;
+    const before = text.slice(0, first.start).split('\n');
+    const message = lastWordsOf(first.messageText);
+    return { file, line: before.length, column: (before.at(-1)?.length ?? 0) + 1, message };
+  }
+
+  #report(): void {
+    const own = monaco.editor
+      .getModelMarkers({ resource: this.model.uri, owner: 'typescript' })
+      .find(({ severity }) => severity === monaco.MarkerSeverity.Error);
+    const file = this.#options.file.replace(/.*\//, '');
+    const problem = own
+      ? { file, line: own.startLineNumber, column: own.startColumn, message: own.message }
+      : this.#problemInTabs;
+    this.#options.onTypeProblem?.(
+      problem && { ...problem, message: problem.message.replaceAll(this.#folder, './') },
+    );
+  }
+}
+
+/** TypeScript explains a mismatch from the outside in, so the last sentence has the cause. */
+const lastWordsOf = (message: typescript.Diagnostic['messageText']): string =>
+  typeof message === 'string' ? message : lastWordsOf(message.next?.[0] ?? message.messageText);
