@@ -37,6 +37,8 @@ claims:
     - { source: pkg/scheduler/framework/plugins/noderesources/least_allocated.go, function: leastResourceScorer }
   called-for-each-node:
     - { source: pkg/scheduler/framework/runtime/framework.go, function: frameworkImpl.RunScorePlugins }
+  disk-labels:
+    - { claim: filter/one-left }
   plugin-of-your-own:
     - { cell: handoff/prefer-quiet-nodes.ts, holds: [PreferQuietNodes, "500"] }
   single-node:

@@ -47,6 +47,12 @@ export const isYaml = (file: string): boolean => file.endsWith('.yaml');
 /** Whether this file holds the reader's scheduler plugin or admission hook. */
 export const isRule = (file: string): boolean => file === 'plugin.ts' || file === 'webhook.ts';
 
+/** Whether the card has this file, and its program names it. */
+export function usesFile(text: string, name = ''): boolean {
+  const { first, others } = splitFiles(text);
+  return name in others && first.includes(name);
+}
+
 /** All of a card's TypeScript, without its YAML. */
 export function codeIn(text: string): string {
   const { first, others } = splitFiles(text);

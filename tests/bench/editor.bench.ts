@@ -48,9 +48,10 @@ export const bench: Bench = {
         await page.waitForFunction(() => document.activeElement?.closest('[data-part="editor"]'));
         await page.keyboard.type('/');
         times.push((await changed.evaluate(({ at }) => at)) - pressedAt);
-        const code = await card.evaluate((element) => (element as CellElement).cell.text.value);
-        if (!code.includes('/const'))
-          throw new Error(`${kind} did not take the letter: ${code.slice(0, 40)}`);
+        const added = await card.evaluate(
+          ({ cell }: CellElement) => cell.text.value.length - cell.source.original.length,
+        );
+        if (added !== 1) throw new Error(`${kind} added ${added} letters instead of one.`);
         if (count === 0) measures[`${kind}BrotliBytes`] = (await pageBytes(page)) - before;
         await context.close();
       }

@@ -90,6 +90,8 @@ export class TimedStep {
   /** Opens the editor, with the cursor after the value of the first setting that's one digit. */
   async openEditor(): Promise<void> {
     const card = this.page.locator('one-pod-cell:is([data-file^="steps/"], [data-file^="workbench/"])');
+    // A control may have opened another file. An older book's lesson has no tabs.
+    if (await card.getByRole('tab').count()) await card.getByRole('tab').first().click();
     await openEditor(card);
     await card.locator('.setting', { hasText: /^\d$/ }).first().click({ force: true });
     for (const key of ['End', ...Array<string>(await this.#afterDigit(card)).fill('ArrowLeft')])

@@ -291,11 +291,11 @@ test('cells load without moving the text', async ({ page }) => {
 test('a cell is run, edited and left by the keyboard alone', async ({ page }) => {
   await page.goto(handoff);
   const card = cell(page, 'steps/score.ts');
-  await card.getByRole('textbox', { name: 'Edit steps/score.ts' }).focus();
+  await card.getByRole('textbox', { name: 'Edit plugin.ts' }).focus();
   await page.keyboard.press('Enter');
   await expect(card.locator('.monaco-editor')).toBeVisible({ timeout: 10_000 });
   await page.keyboard.press('ControlOrMeta+End');
-  await page.keyboard.type("\ndisplay('by keyboard');");
+  await page.keyboard.type("\nconsole.log('by keyboard');");
   await runBy(card, () => page.keyboard.press('Shift+Enter'));
   await expect(outputOf(card)).toContainText('by keyboard');
   await byKeyboard(card.getByRole('button', { name: 'Run', exact: true }));

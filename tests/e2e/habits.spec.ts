@@ -162,7 +162,7 @@ test('a hook’s answer is completed and checked', async ({ page }) => {
   await page.keyboard.type('warning');
   await page.keyboard.press('Escape');
   await expect(card.locator('.result [role="alert"]')).toContainText(
-    /mutating-admission\.ts, Line \d+.*“warning”.*Did you mean “warnings”/,
+    /webhook\.ts, line \d+.*“warning”.*Did you mean “warnings”/,
   );
   await page.mouse.dblclick(left + 10, y);
   await page.keyboard.press('Backspace');

@@ -11,7 +11,7 @@ test.use({ bypassCSP: true, reducedMotion: 'reduce' });
 const steps = [
   {
     file: 'steps/score.ts',
-    edit: ['return 0;', "return node.name === 'node-2' ? 100 : 0;"],
+    edit: ['node.name === favorite', "node.labels['disk'] === 'ssd'"],
     command: 'get pods -o wide',
     answer: /nginx .* node-2/,
   },

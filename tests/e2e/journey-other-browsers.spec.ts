@@ -61,7 +61,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
     test('a scoring plugin that’s typed into step 14 changes the picture', async () => {
       await open('3-handoff/score/');
       expect(await reader.textOf('.close-up-caption')).not.toContain('node-3');
-      await reader.typeAfter('function score(', " if (node.name === 'node-3') return 77;");
+      await reader.typeAfter('score(pod', " if (node.name === 'node-3') return 77;");
       await reader.sees('.close-up-stage', '77');
       await reader.sees('.close-up-caption', 'node-3');
     });

@@ -16,10 +16,10 @@ async function open(page: Page): Promise<{ card: Locator; closeUp: Locator; capt
   return { card: cell(page, 'steps/score.ts'), closeUp, caption: closeUp.locator('.close-up-caption') };
 }
 
-/** Clicks just before the 0 in `return 0;`. */
+/** Clicks just before the 0 that the other nodes get. */
 const clickBeforeZero = (card: Locator): Promise<void> =>
   card
-    .locator('.line', { hasText: 'return 0;' })
+    .locator('.line', { hasText: '100 : 0;' })
     .getByText('0', { exact: true })
     .click({ position: { x: 1, y: 8 } });
 
@@ -34,7 +34,7 @@ for (const editor of ['monaco', 'codemirror'] as const)
     await clickBeforeZero(card);
     const placeOf = async (part: Locator) => (await part.boundingBox()) ?? { x: Number.NaN, y: Number.NaN };
     const before = await placeOf(card.locator('.setting:visible').last());
-    const foot = await placeOf(card.locator('.fold'));
+    const foot = await placeOf(card.locator('.go'));
     await page.keyboard.type('node.name === ');
     await expect(outputOf(card)).toContainText('whole number');
     await expect(closeUp).toContainText('This is the last run that worked.');
@@ -46,15 +46,10 @@ for (const editor of ['monaco', 'codemirror'] as const)
       const after = await placeOf(card.locator('.setting:visible').last());
       expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(2);
     }).toPass();
-    expect(await placeOf(card.locator('.fold'))).toEqual(foot);
+    expect(await placeOf(card.locator('.go'))).toEqual(foot);
     await page.keyboard.insertText("'node-2' ? 50 : ");
     await expect(caption).toHaveText('node-2 beats node-1 by 147 points, thanks to your plugin.');
     await expect(card.locator('.calls')).toContainText('node-2 → 50');
-
-    // Select All leaves the folded lines alone.
-    await page.keyboard.press('ControlOrMeta+A');
-    await page.keyboard.insertText('// Gone.');
-    await expect.poll(() => codeOf(card)).toMatch(/^import .*\n\n\/\/ Gone\.\n\n\/\/ Each scheduler/s);
   });
 
 test('an endless loop doesn’t stop the reader from typing', async ({ page }) => {
@@ -107,7 +102,7 @@ test('the call that’s playing is lit in the card and in the picture', async ({
 
 test('without a value, only its control goes, and the goal still counts', async ({ page }) => {
   const { card, closeUp } = await open(page);
-  await rewrite(card, (text) => text.replace(" === 'none'", ".endsWith('3')"));
+  await rewrite(card, (text) => text.replace(' === favorite', ".endsWith('3')"));
   await run(card);
   await expect(closeUp.locator('[data-setting]')).toHaveCount(2);
   await setControl(closeUp, 'yourWeight', 4, 'mouse');
@@ -139,10 +134,9 @@ test.describe('on a phone', () => {
     const { card } = await open(page);
     await card.getByText("'none'", { exact: true }).last().tap();
     await expect(editorOf(card).locator(':focus')).toBeAttached();
-    // The line wraps, so it takes two presses to get to its end.
-    for (const key of ['End', 'End']) await page.keyboard.press(key);
-    for (const _ of "none') return 100;") await page.keyboard.press('Backspace');
-    await page.keyboard.insertText("node-2') return 100;");
+    await page.keyboard.press('End');
+    for (const _ of "none';") await page.keyboard.press('Backspace');
+    await page.keyboard.insertText("node-2';");
     const small = page.locator('#picture');
     await expect(small).toContainText('node-2 beats node-1');
     await expect(small).toBeInViewport({ ratio: 0.99 });

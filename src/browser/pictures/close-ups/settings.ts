@@ -1,5 +1,5 @@
 /** A setting is a value in a card's files that a control shows and changes. Its `Place` knows where that value is. */
-import { codeIn, fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
+import { codeIn, fileIn, usesFile, withFile } from '../../../runtime/card-text.ts';
 import { type Span, spansOf } from '../../base/code/spans.ts';
 import { constantsIn } from './places/constants.ts';
 import {
@@ -14,16 +14,11 @@ import {
 
 export type { Places, Setting, Settings };
 
-function importsFile(text: string, file = ''): boolean {
-  const { first, others } = splitFiles(text);
-  return file in others && first.includes(file);
-}
-
 /** The places that fit this text, each with its setting's name. */
 const placesFor = (text: string, places: Places): [string, Place][] =>
   Object.entries(places).map(([name, place]) => [
     name,
-    place.older && !importsFile(text, place.file) ? place.older : place,
+    place.older && !usesFile(text, place.file) ? place.older : place,
   ]);
 
 const lookUp = (text: string, place: Place): Found | Unsure | undefined =>

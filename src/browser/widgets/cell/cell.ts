@@ -7,7 +7,7 @@ import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { Call } from '../../../explain/questions/calls.ts';
-import { fileIn, isYaml, splitFiles, withFile } from '../../../runtime/card-text.ts';
+import { fileIn, isRule, isYaml, splitFiles, usesFile, withFile } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Output, Program } from '../../../runtime/protocol.ts';
 import type { Places } from '../../pictures/close-ups/settings.ts';
@@ -165,6 +165,9 @@ export class Cell {
     this.step = step;
     this.text.value = source.original;
     this.pickedTab.value = source.tab;
+    computed(() => this.#skipsRule(this.text.value)).subscribe((skips) => {
+      if (skips) this.pickedTab.value = undefined;
+    });
     // Each file gets an editor of its own, because YAML and TypeScript may need different ones.
     this.tab.subscribe((tab) => {
       this.opening = this.editor.value = undefined;
@@ -172,6 +175,12 @@ export class Cell {
     });
     for (const [path, text] of Object.entries(programWith(source, source.original).files))
       store.runtimes.rememberTypes(text, source.types?.[path]);
+  }
+
+  /** A program that does without the rule's file, as older work does, opens in that file's place. */
+  #skipsRule(text: string): boolean {
+    const { tab = '' } = this.source;
+    return isRule(tab) && !usesFile(text, tab);
   }
 
   /** The file that the reader sees and edits. */
@@ -282,10 +291,8 @@ export class Cell {
   /** Replaces the text, saves it, and runs it after a pause. */
   async write(text: string, reason: Reason): Promise<void> {
     const saved = this.saved.peek() ?? (await this.keep());
-    // Older work has no file for its rule. If it gets one, that file opens.
-    const { tab } = this.source;
-    if (fileIn(this.text.peek(), tab) === undefined && fileIn(text, tab) !== undefined)
-      this.pickedTab.value = tab;
+    if (reason !== 'typed' && this.#skipsRule(this.text.peek()) && !this.#skipsRule(text))
+      this.pickedTab.value = this.source.tab;
     if (saved && this.origin.peek().kind !== 'submission') saved.write(text, reason);
     else this.text.value = text;
     this.#rerunAfterPause();

@@ -2,7 +2,7 @@
 
 import type { TraceEvent } from '#engine';
 import { nameOf, ofKind } from '../../../explain/questions/run.ts';
-import { codeIn, fileIn, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
+import { codeIn, fileIn, isYaml, programOfText, splitFiles, usesFile } from '../../../runtime/card-text.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
 import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
 import {
@@ -126,7 +126,7 @@ function placeInRule(
 
 function unusedRuleHint({ key }: CellSource, text: string): string | undefined {
   const rule = ruleFileOf(text);
-  if (!rule || codeIn(text).includes(`./${rule}`)) return undefined;
+  if (!rule || usesFile(text, rule)) return undefined;
   return `\`${fileNameOf(key)}\` doesn’t import \`${rule}\`, so that file has no effect.`;
 }
 

@@ -102,9 +102,13 @@ export function shownTabs(source: CellSource, text: string, open?: string): stri
       ? // In a class, a workbench's program may read another cluster.
         isWorkbench(source.key) && files[name] === originals[name] && !splitFiles(text).first.includes(name)
       : workbenchOf(source.key) !== undefined && isFormerBookFile(files[name]);
-  return Object.keys(files)
+  const names = Object.keys(files)
     .filter((name) => name !== source.hiddenFile)
     .filter((name) => name === open || !isYaml(name) || !isUnread(name));
+  // Validate opens on its policy, which is a rule too.
+  return names.some(isRule)
+    ? names.sort((a, b) => Number(b === source.tab) - Number(a === source.tab))
+    : names;
 }
 
 /** Each step and each workbench has one such program. Its picture draws the run, and has a control for each of its settings. */

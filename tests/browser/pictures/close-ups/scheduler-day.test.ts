@@ -33,7 +33,7 @@ const lot = (seed: number, bound: number): string =>
   `([...pod.metadata.name + node.name + node.pods.map((p) => p.metadata.name)].reduce((h, c) => Math.imul(h ^ c.charCodeAt(0), 2654435761) >>> 3, ${seed}) % ${bound})`;
 
 test.each([
-  [`100 * ${share}`, false, 'gave every node 0. These nodes are empty, unlike on a busy day.'],
+  [`100 * ${share}`, false, 'gave every node 0. If it looks at other Pods, try a busy day.'],
   ["node.name === 'node-3' ? 9 : 0", false, 'preferred node-3, but not by enough. node-1 still wins.'],
   ["node.name === 'node-1' ? 9 : 0", false, 'backed node-1, which would have won anyway.'],
   ["node.name === 'node-2' ? 3 : 0", false, 'wins a tie with'],
