@@ -2,21 +2,20 @@
 
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#engine';
+import { settings } from '../../src/browser/pictures/close-ups/steps/score/settings.ts';
 import { explainMistakes } from '../../src/browser/widgets/cell/mistakes.ts';
-import { withStarter } from '../../src/browser/widgets/cell/with-starter.ts';
 import { readCard } from '../../src/build/book/card-files.ts';
-import { readText } from '../../src/build/book/read-text.ts';
 import { engineOf } from '../../src/build/prerender/prerender-engine.ts';
 import { runInThread } from '../../src/build/prerender/prerender-threads.ts';
 import { adviceForRun } from '../../src/explain/admission/advice.ts';
-import { programOfText } from '../../src/runtime/card-text.ts';
+import { fileIn, programOfText, withFile } from '../../src/runtime/card-text.ts';
 import type { Output } from '../../src/runtime/protocol.ts';
 import { programOf } from './run-cell.ts';
 
 const places = {
-  score: ['score', 'function score(pod, node) {', '}'],
-  filter: ['filter', 'function filter(pod, node) {', '}'],
-  review: ['mutating-admission', 'function review({ object }) {', '}'],
+  score: ['score', 'plugin.ts'],
+  filter: ['filter', 'plugin.ts'],
+  review: ['mutating-admission', 'webhook.ts'],
 } as const;
 
 /** The line is counted from the start of the declaration, which is 0. A mistake without one isn't an error. */
@@ -29,6 +28,8 @@ const mistakes: [name: keyof typeof places, body: string, line: number | undefin
   ['score', 'return 1 +', 2, /Unexpected/],
   ['score', 'if (pod) {\n  return 1;', 1, /never closed/],
   ['score', 'return node.metadata.name;', 1, /undefined.*stays Pending/s],
+  ['score', 'return Number(pod.spec.overhead?.cpu);', 0, /state\.podRequests\.milliCpu/],
+  ['review', "cluster.pod('other');", 1, /has no `cluster`/],
   ['filter', 'return false;', 0, /returned false.*stays Pending/s],
   ['filter', "pod.spec.nodeName = 'a';", 1, /Change a copy/],
   ['review', 'return;', 0, /returned undefined.*rejects the request/s],
@@ -51,13 +52,13 @@ const mistakes: [name: keyof typeof places, body: string, line: number | undefin
   ['review', 'patched(object, (pod): void => {\n  [].map((a, b) => {\n  a b;\n  });\n});', 3, /;/],
 ];
 
-test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, line, words]) => {
-  const [step, start, end] = places[name];
+/** Runs a step's card with a change in its rule's file. */
+async function runWith(name: keyof typeof places, change: (rule: string) => string) {
+  const [step, file] = places[name];
   const key = `steps/${step}.ts`;
   const original = programOf(key);
-  const [, first, last] = /lines=\{\[(\d+), (\d+)/.exec(readText(`content/steps/${step}.mdx`)) ?? [];
-  const declarations = [{ name, code: `${start}\n  ${body}\n${end}` }];
-  const code = withStarter(original, original, { title: '', declarations });
+  const rule = change(fileIn(original, file) ?? '');
+  const code = withFile(original, file, rule);
   const run = { outputs: [] as Output[], events: [] as TraceEvent[] };
   await runInThread(await engineOf(process.cwd()), {
     program: programOfText(code, key),
@@ -68,16 +69,46 @@ test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, line, words
       return message.type === 'answer';
     },
   });
-  const { outputs, advice } = explainMistakes(
-    { key, original, lines: [Number(first), Number(last)] },
-    code,
-    run,
-  );
+  const { outputs, advice } = explainMistakes({ key, original }, code, run, settings);
   const error = outputs.find((output) => output.kind === 'error')?.error;
-  expect([error?.message, error?.hint, advice ?? adviceForRun({ ...run, untraced: [] })].join('\n')).toMatch(
-    words,
+  if (error) expect(error.file).toContain(file);
+  const said = [error?.message, error?.hint, advice ?? adviceForRun({ ...run, untraced: [] })].join('\n');
+  return { said, line: error?.line, lines: rule.split('\n'), events: run.events };
+}
+
+test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, offset, words]) => {
+  const { said, line, lines } = await runWith(name, (rule) =>
+    rule.replace(/^( {4}.*\n)+/m, `${body.replace(/^ */gm, '    ')}\n`),
   );
-  expect(error?.line && error.line - code.split('\n').indexOf(start) - 1).toBe(line);
+  expect(said).toMatch(words);
+  expect(line && line - lines.findIndex((each) => each.startsWith(`  ${name}(`)) - 1).toBe(offset);
+});
+
+test.for([
+  ['score', 'export const plugin', 'const plugin', 5, /doesn't export `plugin`.*write `export`/s],
+  ['review', 'const webhook', 'const mine', 3, /doesn't export `webhook`/],
+  ['filter', ', Status }', ' }', 10, /Status isn't imported/],
+  ['score', /'none'([\s\S]*)= 3/, "'a'$1= '3'", 15, /weight/],
+  ['score', 'weight = 3', 'weight = 0', undefined, /weight of 0.*uses 1/],
+] as const)('%s: %s becomes %s', { tags: ['slow'] }, async ([name, from, to, line, words]) => {
+  expect(await runWith(name, (rule) => rule.replace(from, to))).toMatchObject({
+    line,
+    said: expect.stringMatching(words),
+  });
+});
+
+test('a rule for SSDs works in step 14, with another export and without a weight', {
+  tags: ['slow'],
+}, async () => {
+  const { events } = await runWith('score', (rule) =>
+    rule
+      .replace('node.name === favorite', 'node.labels.disk === Disk.Fast')
+      .replace('const weight = 3;', "enum Disk { Fast = 'ssd' }"),
+  );
+  expect(events.find(({ kind }) => kind === 'node.selected')?.data).toMatchObject({
+    node: 'node-2',
+    score: 694,
+  });
 });
 
 test("an error in another file of the small control plane names that file, and marks none of the card's lines", () => {

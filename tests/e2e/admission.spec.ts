@@ -1,5 +1,7 @@
 /** A pasted policy on the workbench, and a handwritten patch in step 7: the table, an open row, and what the card says. */
+
 import { withFile } from '../../src/runtime/card-text.ts';
+import { recordedProgram, releases } from '../released/recordings.ts';
 import { cell, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { openWorkbench } from './workbench.ts';
@@ -66,7 +68,12 @@ test('the card explains a patch without a parent, and a webhook that uses the cl
   );
   await run(card);
   await expect(outputOf(card)).toContainText('doesn’t create a missing parent');
-  await rewrite(card, (text) => text.replace('  return {', "cluster.pod('other');\n$&"));
+  await rewrite(card, () =>
+    recordedProgram('steps/mutating-admission.ts', releases[3]).replace(
+      '  return {',
+      "cluster.pod('other');\n$&",
+    ),
+  );
   await run(card);
   await expect(outputOf(card)).toContainText('only works in the book');
 });

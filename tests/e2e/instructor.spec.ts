@@ -84,8 +84,8 @@ for (const height of [720, 1080])
       await expect(page.getByText('Join the class?')).toBeAttached();
       await expect(page.getByText('Join the class?')).toBeHidden();
       const texts = await lines.allTextContents();
-      const first = texts.findIndex((text) => text.startsWith('function '));
-      for (const at of [first, texts.indexOf('}', first)])
+      const first = texts.findIndex((text) => /^ {2}(?:review|filter|score)\(/.test(text));
+      for (const at of [first, texts.indexOf('  },', first)])
         await expect(lines.nth(at)).toBeInViewport({ ratio: 0.9 });
       const heights = await lines
         .filter({ hasText: /\S/ })
@@ -93,7 +93,7 @@ for (const height of [720, 1080])
       expect(new Set(heights).size, 'no line wraps').toBe(1);
     }
     await page.keyboard.press('w');
-    await expect(page.locator('#picture pre')).toContainText("node.name === 'node-3'");
+    await expect(page.locator('#picture pre')).toContainText("favorite = 'node-3'");
     await page.goto(`${pageOf('steps/validating-admission.ts')}#projector`);
     await shown.waitFor();
     for (const file of ['risky.yaml', 'validating-admission.ts', 'policy.yaml']) {

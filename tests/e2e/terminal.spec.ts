@@ -31,7 +31,7 @@ test('commands run against the cluster of the current run, with or without the w
   await kubectl(page, 'get pods');
   await expect(lastAnswer(page)).toContainText('nginx');
   await expect(lastAnswer(page)).not.toContainText('web');
-  await expect(logOf(page)).toContainText(/On the cluster of .*score\.ts:/);
+  await expect(logOf(page)).toContainText(/On the cluster of .*plugin\.ts:/);
 });
 
 test('a Deployment gets its Pods, is scaled, and goes with them', async ({ page }) => {

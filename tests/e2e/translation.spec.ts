@@ -59,7 +59,7 @@ test('a translated step shows what an untranslated one does, and keeps its code 
     each.locator('.close-up-caption'),
   ];
   const changes = [
-    (text: string) => `${text}\nthrow new Error('oops');`,
+    (text: string) => text.replace('.why);', "$&\nthrow new Error('oops');"),
     (text: string) => text.replace("Toleration', weight: 3", "Toleration', weight: 0"),
   ];
   for (const change of changes) {

@@ -1,7 +1,10 @@
 import { Cluster, display } from '#engine';
 import * as yours from './filter/plugin.ts';
+import { plugin } from './filter/plugin.ts';
 
-const plugins = [yours];
+// plugin.ts doesn't have to export a weight.
+const { weight = 1 } = { ...yours };
+const plugins = [{ plugin, weight }];
 const cluster = new Cluster({ scheduler: { plugins } });
 
 await cluster.kubectl('label node node-2 disk=ssd');

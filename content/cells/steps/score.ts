@@ -1,9 +1,10 @@
 import { Cluster, display } from '#engine';
 import * as yours from './score/plugin.ts';
+import { plugin } from './score/plugin.ts';
 
-// The weight in plugin.ts replaces this one.
-const defaults = { weight: 3 };
-const plugins = [{ ...defaults, ...yours }];
+// plugin.ts doesn't have to export a weight.
+const { weight = 3 } = { ...yours };
+const plugins = [{ plugin, weight }];
 
 const taint = { name: 'TaintToleration', weight: 3 };
 const room = { name: 'NodeResourcesFit', weight: 1 };

@@ -6,8 +6,11 @@ import {
 } from '#engine';
 import { figures } from './filter/figures.ts';
 import * as yours from './filter/plugin.ts';
+import { plugin } from './filter/plugin.ts';
 
-const plugins = [yours];
+// plugin.ts doesn't have to export a weight.
+const { weight = 1 } = { ...yours };
+const plugins = [{ plugin, weight }];
 
 // kubectl talks to this cluster. Each day has its own.
 const cluster = new Cluster({ scheduler: { plugins } });

@@ -6,10 +6,11 @@ import {
 } from '#engine';
 import { figures } from './score/figures.ts';
 import * as yours from './score/plugin.ts';
+import { plugin } from './score/plugin.ts';
 
-// The weight in plugin.ts replaces this one.
-const defaults = { weight: 3 };
-const plugins = [{ ...defaults, ...yours }];
+// plugin.ts doesn't have to export a weight.
+const { weight = 3 } = { ...yours };
+const plugins = [{ plugin, weight }];
 
 // kubectl talks to this cluster. Each day has its own.
 const cluster = new Cluster({ scheduler: { plugins } });

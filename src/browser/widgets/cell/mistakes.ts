@@ -2,7 +2,15 @@
 
 import type { TraceEvent } from '#engine';
 import { nameOf, ofKind } from '../../../explain/questions/run.ts';
-import { codeIn, fileIn, isYaml, programOfText, splitFiles, usesFile } from '../../../runtime/card-text.ts';
+import {
+  codeIn,
+  fileIn,
+  isRule,
+  isYaml,
+  programOfText,
+  splitFiles,
+  usesFile,
+} from '../../../runtime/card-text.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
 import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
 import {
@@ -24,6 +32,10 @@ interface Explained {
 /** What V8, SpiderMonkey and JavaScriptCore say when a program changes a frozen object. */
 const FROZEN = /read.?only|not extensible|non-(?:writable|configurable)|(?:Cannot|Unable to) delete property/;
 
+const NO_CLUSTER = /^cluster is not defined|variable: cluster$/;
+const NO_CLUSTER_HINT =
+  'This file also runs outside the book, so it has no `cluster`. A webhook gets its request, and a plugin has `state.handle`.';
+
 export function explainMistakes(
   source: CellSource,
   code: string,
@@ -41,6 +53,7 @@ export function explainMistakes(
       : 'The cluster’s objects are read-only. Change a copy, such as `[...list]` or `structuredClone(pod)`.';
   const explain = (error: CellError): CellError => ({
     ...(error.name === 'TypeError' && FROZEN.test(error.message) && { hint: frozenHint }),
+    ...(isRule(fileNameOf(error.file ?? '')) && NO_CLUSTER.test(error.message) && { hint: NO_CLUSTER_HINT }),
     ...error,
     ...(ruleFileOf(code) ? placeInRule : placeInView)(source, code, error, settings),
   });

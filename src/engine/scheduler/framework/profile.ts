@@ -86,10 +86,6 @@ export type OwnPlugin = NonNullable<ReaderPlugins['plugins']>[number];
 /** Lists the custom plugins. Throws an Error unless each plugin has a unique name. */
 export function ownPlugins({ plugins = [], score = [] }: ReaderPlugins): OwnPlugin[] {
   const own = [...plugins, ...score];
-  if (own.some(({ plugin }) => !plugin))
-    throw new Error(
-      'A scheduler plugin is missing. Pass { plugin }, or write `export const plugin = { … }` in its file.',
-    );
   const seen = new Set<string>();
   for (const { name } of own.map(({ plugin }) => plugin)) {
     if (typeof name !== 'string' || name === '')

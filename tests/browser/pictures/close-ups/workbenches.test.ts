@@ -66,8 +66,8 @@ describe.each([
     async (declaration) => {
       expect(unlistedIn(book)).toBeUndefined();
       const text = book
-        .replace('return 0;', 'return 2000;')
-        .replace('let handle', `${declaration}\n$&`)
+        .replace(/(return|:) 0;/, '$1 2000;')
+        .replace(/let handle|export const weight/, `${declaration}\n$&`)
         .replace('  figures,', '$& days: 1,');
       expect(unlistedIn(text)).toBe('normalizeScore');
       expect((await runText(text)).readerErrors?.[0]?.message).toContain('normalizeScore');
@@ -80,7 +80,11 @@ describe.each([
   test('a helper that the reader calls is left alone', () => {
     const helper = 'function filter(node) { return node.pods.length; }';
     expect(
-      unlistedIn(book.replace('return 0;', 'return filter(node);').replace('let handle', `${helper}\n$&`)),
+      unlistedIn(
+        book
+          .replace(/(return|:) 0;/, '$1 filter(node);')
+          .replace(/let handle|export const weight/, `${helper}\n$&`),
+      ),
     ).toBeUndefined();
   });
 });
