@@ -11,6 +11,17 @@ export interface CoursePage {
   readonly exercise?: string;
 }
 
+/** The page where the reader's parts run together. It's one card, whose work is saved under `key`. */
+export const YOUR_CLUSTER = {
+  path: `${COURSE}/your-cluster/`,
+  title: 'Your cluster',
+  key: 'small/cluster.ts',
+  firstFile: 'small/admission.ts',
+} as const;
+
+/** A solved challenge is saved as a goal that belongs to no step. */
+export const challengeKey = (id: string): string => `goals/your-cluster/${id}`;
+
 export const coursePages: readonly CoursePage[] = [
   { path: `${COURSE}/`, title: 'The store and the API server', exercise: 'small/update.ts' },
   {
@@ -25,11 +36,12 @@ export const coursePages: readonly CoursePage[] = [
     name: 'small-controller',
     exercise: 'small/reconcile.ts',
   },
+  YOUR_CLUSTER,
   { path: `${COURSE}/your-machine/`, title: 'On your own machine', name: 'small-machine' },
 ];
 
 export const courseExercises: readonly string[] = coursePages.flatMap(({ exercise }) => exercise ?? []);
 
-/** The pages of a chapter that follow its own page, and aren't steps. */
+/** The texts of a chapter that follow its own page, and aren't steps. */
 export const laterPagesOf = (chapter: string): readonly (CoursePage & { readonly name: string })[] =>
   chapter === COURSE ? coursePages.flatMap(({ name, ...page }) => (name ? { name, ...page } : [])) : [];

@@ -21,6 +21,7 @@ export const pages = [
   '8-small/',
   '8-small/scheduler/',
   '8-small/controller/',
+  '8-small/your-cluster/',
   '8-small/your-machine/',
   '6-epilogue/',
   'lab/',

@@ -1,5 +1,5 @@
 /** What comes before and after a page, for someone who reads the book from start to end. */
-import { laterPagesOf } from '../../explain/course.ts';
+import { COURSE, coursePages } from '../../explain/course.ts';
 import type { Chapter } from './outline.ts';
 
 export interface Neighbor {
@@ -18,7 +18,7 @@ export function neighbors(
 ): { readonly before: Neighbor | undefined; readonly after: Neighbor | undefined } {
   const pages = chapters.flatMap(({ slug, title, steps, ending }): readonly Neighbor[] => [
     { path: `${slug}/`, title },
-    ...laterPagesOf(slug),
+    ...(slug === COURSE ? coursePages.slice(1) : []),
     ...steps,
     ...(ending
       ? [{ path: ending.path, title: 'Three questions', teaser: 'three questions about this chapter' }]

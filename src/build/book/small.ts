@@ -43,7 +43,7 @@ export const smallFiles = (): Files =>
   );
 
 /** What a part's driver imports, other than that part, by their paths. */
-export function filesBeside(part: string): Files {
+export function filesBeside(part: string, driver = driverOf(part)): Files {
   const files = new Map<string, string>();
   const add = (path: string): void => {
     if (files.has(path)) return;
@@ -52,7 +52,7 @@ export function filesBeside(part: string): Files {
     for (const [, name = ''] of text.matchAll(/from '(\.[^']+)'/g))
       add(posix.join(posix.dirname(path), name));
   };
-  add(driverOf(part));
+  add(driver);
   files.delete(part);
   return Object.fromEntries(files);
 }

@@ -37,6 +37,8 @@ export interface PrerenderOptions {
   timeoutMs?: number;
   /** A card's text to run in the place of the book's. */
   text?: string | undefined;
+  /** A whole program to run in the place of the file's. */
+  program?: Program | undefined;
   /** A part of the error that the cell shows on purpose, such as that of a hook that breaks. Another breaks the build. */
   breaks?: string | undefined;
 }
@@ -44,9 +46,9 @@ export interface PrerenderOptions {
 /** `file` is a path from the root, e.g. 'content/cells/score/first.ts'. */
 export async function prerender(
   file: string,
-  { root = process.cwd(), timeoutMs = TIMEOUT_MS, breaks, text }: PrerenderOptions = {},
+  { root = process.cwd(), timeoutMs = TIMEOUT_MS, breaks, text, program }: PrerenderOptions = {},
 ): Promise<Prerendered> {
-  const result = await runAtBuild(file, { root, timeoutMs, text });
+  const result = await runAtBuild(file, { root, timeoutMs, text, program });
   const errors = result.outputs.flatMap((output) =>
     output.kind === 'error' ? [errorText({ ...output.error, file: output.error.file ?? file })] : [],
   );
@@ -61,10 +63,15 @@ export async function prerender(
 /** The same, whatever errors the cell shows on its way; only one that ends it is thrown. */
 export async function runAtBuild(
   file: string,
-  { root = process.cwd(), timeoutMs = TIMEOUT_MS, text }: Omit<PrerenderOptions, 'breaks'> = {},
+  {
+    root = process.cwd(),
+    timeoutMs = TIMEOUT_MS,
+    text,
+    program: given,
+  }: Omit<PrerenderOptions, 'breaks'> = {},
 ): Promise<Prerendered> {
   const path = resolve(root, file);
-  const program = await programAt(root, path, text);
+  const program = given ?? (await programAt(root, path, text));
   const engine = await engineOf(root);
   const key = createHash('sha256')
     .update(process.version)

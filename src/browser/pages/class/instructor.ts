@@ -6,6 +6,7 @@ import { contestEntries } from '../../../cli/workshop/class/contest-entries.ts';
 import type { Choice } from '../../../cli/workshop/class/lesson.ts';
 import { NO_RANKINGS, type SavedRankings } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
+import { YOUR_CLUSTER } from '../../../explain/course.ts';
 import { programOfText } from '../../../runtime/card-text.ts';
 import { download } from '../../base/dom/download.ts';
 import { askServer, getJson } from '../../state/class/ask-server.ts';
@@ -90,10 +91,11 @@ export class Instructor {
 
   async read({ id, cell, name, verdict }: Submission): Promise<void> {
     const sent = await getJson<WithText<Submission>>(`submissions/${id}`, this.#key);
+    const firstFile = cell === YOUR_CLUSTER.key ? YOUR_CLUSTER.firstFile : cell;
     this.reading.value =
       'error' in sent
         ? { title: name, note: sent.error, files: {} }
-        : { title: name, note: verdict, files: programOfText(sent.text, cell.split('/').at(-1)).files };
+        : { title: name, note: verdict, files: programOfText(sent.text, firstFile.split('/').at(-1)).files };
   }
 
   async takeBack(handout: number): Promise<void> {

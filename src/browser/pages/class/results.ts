@@ -50,14 +50,19 @@ export function columnGroups(
   const own = plan.own.filter(
     (mystery) => !plan.choice.hiddenMysteries.includes(mystery.id) || hasResult(columnOf(mystery)),
   );
-  const ofSteps = (isWanted: (column: Column) => boolean): ColumnGroup[] =>
-    plan.steps.flatMap(({ number, chapter }) => {
+  const ofSteps = (isWanted: (column: Column) => boolean): ColumnGroup[] => [
+    ...plan.steps.flatMap(({ number, chapter }) => {
       const isHere = (task: ClassExercise): boolean => task.step === number && isWanted(task);
       return [
         { title: `Step ${number}`, columns: [...plan.goals, ...plan.exercises].filter(isHere) },
         { title: chapter, columns: plan.questions.filter(isHere) },
       ];
-    });
+    }),
+    {
+      title: 'Build your own',
+      columns: [...plan.exercises, ...plan.goals].filter((task) => task.step === 0 && isWanted(task)),
+    },
+  ];
   const groups = [
     ...ofSteps(isAssigned).map((group) => ({ ...group, isAssigned: true })),
     { title: 'The contest', columns: hasContest ? [BILLS] : [], isAssigned: true },

@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { topicTitles } from '../../../explain/mystery/topics.ts';
 import type { Variant } from '../../../explain/mystery/variant.ts';
+import { Words } from '../../base/code/words.tsx';
 import { hashOf } from './address.ts';
-import { Words } from './words.tsx';
 
 /** What the list shows of a mystery. The story is that of variant 1, which the link opens. */
 export interface Summary extends Pick<Variant, 'title' | 'story' | 'difficulty' | 'topic' | 'last'> {

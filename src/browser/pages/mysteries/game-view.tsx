@@ -2,9 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { topicTitles } from '../../../explain/mystery/topics.ts';
+import { Words } from '../../base/code/words.tsx';
 import { type Game, LOST } from './game.ts';
 import { Solution, type StepLinks } from './solution.tsx';
-import { Words } from './words.tsx';
 
 interface Props {
   readonly game: Game;

@@ -3,9 +3,9 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { PickedCause, Variant } from '../../../explain/mystery/variant.ts';
 import { CodeText } from '../../base/code/code-text.tsx';
+import { Words } from '../../base/code/words.tsx';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { FailedStep } from './failed-step.tsx';
-import { Words } from './words.tsx';
 
 /** The book's steps by number. `path` is from the root of the book. */
 export type StepLinks = Readonly<

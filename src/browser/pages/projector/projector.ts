@@ -61,10 +61,14 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
     const task = cell?.closest('.exercise')?.previousElementSibling;
     const picture = cell?.closest('.lesson')?.querySelector('one-pod-close-up');
     whatIfs = picture && !guest ? [...document.querySelectorAll<HTMLElement>('.what-if .ask button')] : [];
-    const others = document.querySelectorAll('.findings, one-pod-column, one-pod-terminal');
+    const others = document.querySelectorAll(
+      '.findings, .running-cluster, .cluster-download, one-pod-column, one-pod-terminal',
+    );
     for (const whole of [cell ?? document.querySelector('main'), task, picture, bar, ...others])
       if (whole) markWithParents(whole);
-    const title = document.querySelector('[data-step] h1')?.textContent?.trim() ?? document.title;
+    const title =
+      document.querySelector(':is([data-step], .without-map, .workbench) h1')?.textContent?.trim() ??
+      document.title;
     const parts = [
       !guest && cell && `program ${at + 1} of ${cells.length}`,
       !guest && '→ next · ← previous',
@@ -167,7 +171,8 @@ function markWithParents(whole: Element): void {
 
 /** Opens the previous or next page in the projector. */
 function leadToPage(direction: 'next' | 'prev'): void {
-  const link = document.querySelector<HTMLAnchorElement>(`main a[rel="${direction}"]`);
+  const linkIn = (part: string) => document.querySelector<HTMLAnchorElement>(`${part} a[rel="${direction}"]`);
+  const link = linkIn('main') ?? linkIn('[data-fills-window] .bar');
   if (link) location.assign(link.href + prefix);
 }
 

@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { counted } from '../../base/words/count-words.ts';
+import { CLUSTER_NOTES } from '../../state/saved-work/cluster-notes.ts';
 import { atHome } from '../../state/saved-work/home.ts';
 import { isLooseFile } from '../../state/saved-work/loose-files.ts';
 import { isPassedText } from '../../state/saved-work/passed-texts.ts';
@@ -20,7 +21,10 @@ interface WorkListProps {
 export function WorkList({ contents, places, onRestore }: WorkListProps): VNode {
   const [revisions, solved] = [contents.revisions.map(atHome), contents.solved];
   const cells = [...new Set([...revisions, ...solved].map(({ cell }) => cell))]
-    .filter((cell) => !['goal', 'question'].includes(kindOfKey(cell)) && !isPassedText(cell))
+    .filter(
+      (cell) =>
+        !['goal', 'question'].includes(kindOfKey(cell)) && !isPassedText(cell) && cell !== CLUSTER_NOTES,
+    )
     .sort();
   return (
     <ul data-part="list" role="list">

@@ -1,19 +1,12 @@
 /** A run of the small control plane: the store's log, with a column for each writer, and the nodes below. */
 import { createContext, type VNode } from 'preact';
-import { useContext } from 'preact/hooks';
-import type {
-  Column,
-  Command,
-  Row,
-  ShownPod,
-  StoreLog,
-} from '../../../../content/cells/small/driver/store-log.ts';
+import { useContext, useState } from 'preact/hooks';
+import type { Column, Command, Row, StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import { toYaml } from '../../../explain/object-text.ts';
 import type { Output } from '../../../runtime/protocol.ts';
 import { counted } from '../../base/words/count-words.ts';
-
-/** A node with more Pods or free places than this only gives their number. */
-const PLACES_SHOWN = 8;
+import type { ErrorActions } from './program-error.tsx';
+import { Trays } from './trays.tsx';
 
 /** The engine doesn't know this kind of view, since the small control plane is only a program in the book. */
 export function storeLogIn(output: Output): StoreLog | undefined {
@@ -30,38 +23,10 @@ export function drawStoreLog(output: Output): VNode | undefined {
 }
 
 function StoreLogFigure({ log }: { readonly log: StoreLog }): VNode {
-  const { columns, commands, folded, problem, nodes, waiting } = log;
-  const draw = (some: readonly Command[]): VNode[] =>
-    some.map((command, at) => <CommandRows key={at} command={command} columns={columns} />);
-  const earlier = commands.slice(0, folded);
-  const writes = earlier.flatMap(({ rows }) => rows).filter(({ revision }) => revision).length;
   return (
-    <figure class="store-log" style={{ '--columns': Math.max(columns.length, 1) }}>
-      <div class="sheet">
-        <div class="writers" aria-hidden="true">
-          {columns.map(({ title, tone }) => (
-            <b key={title} data-tone={tone}>
-              {title}
-            </b>
-          ))}
-        </div>
-        {folded > 0 && (
-          <details class="earlier">
-            <summary>
-              {counted(folded, 'earlier command')}, with {counted(writes, 'write')}
-            </summary>
-            {draw(earlier)}
-          </details>
-        )}
-        {draw(commands.slice(folded))}
-        {problem && <p class="problem">{problem}</p>}
-      </div>
-      <div class="nodes">
-        {nodes.map(({ name, pods, places }) => (
-          <Tray key={name} name={name} tone="kubelet" pods={pods} free={places - pods.length} />
-        ))}
-        {waiting.length > 0 && <Tray name="no node" tone="quiet" pods={waiting} free={0} />}
-      </div>
+    <figure class="store-log">
+      <LogSheet log={log} />
+      <Trays log={log} />
       <figcaption class="caption">
         Each numbered row is one write to the store.
         {useContext(RowsCanOpen) && ' Select it to see the object.'}
@@ -70,67 +35,139 @@ function StoreLogFigure({ log }: { readonly log: StoreLog }): VNode {
   );
 }
 
-interface CommandProps {
-  readonly command: Command;
-  readonly columns: readonly Column[];
+interface SheetProps extends Pick<ErrorActions, 'onLine'> {
+  readonly log: StoreLog;
+  /** The same commands before an edit. The rows that it doesn't have are marked. */
+  readonly before?: StoreLog | undefined;
+  readonly onRemove?: ((index: number) => void) | undefined;
 }
 
-function CommandRows({ command: { line, by, printed, rows, more }, columns }: CommandProps): VNode {
+/** Put it in an element with the class `store-log`. */
+export function LogSheet(props: SheetProps): VNode {
+  const { columns, commands, folded, problem } = props.log;
+  const drawn = commands.map((command, at) => <CommandRows key={at} {...props} command={command} at={at} />);
+  const writes = commands
+    .slice(0, folded)
+    .flatMap(({ rows }) => rows)
+    .filter(({ revision }) => revision).length;
+  return (
+    <div class="sheet" style={{ '--columns': Math.max(columns.length, 1) }}>
+      <div class="writers" aria-hidden="true">
+        {columns.map(({ title, tone }) => (
+          <b key={title} data-tone={tone}>
+            {title}
+          </b>
+        ))}
+      </div>
+      {folded > 0 && (
+        <details class="earlier">
+          <summary>
+            {counted(folded, 'earlier command')}, with {counted(writes, 'write')}
+          </summary>
+          {drawn.slice(0, folded)}
+        </details>
+      )}
+      {drawn.slice(folded)}
+      {problem && <p class="problem">{problem}</p>}
+    </div>
+  );
+}
+
+interface CommandProps extends SheetProps {
+  readonly command: Command;
+  readonly at: number;
+}
+
+function CommandRows({ log, before, command, at, onRemove, onLine }: CommandProps): VNode {
+  const { line, by, printed, failed, rows, more } = command;
+  const isNew = ({ words, admission }: Row): boolean =>
+    before?.commands[at]?.rows.every((old) => old.words !== words || old.admission !== admission) ?? false;
+  // kubectl has printed the reason for its own refused request.
+  const brief = (row: Row): Row => (printed.includes(row.detail ?? '') ? { ...row, detail: undefined } : row);
   return (
     <div class="command">
-      <pre>
+      <pre data-failed={failed || undefined}>
         <b>
           {by && `${by} `}$ {line}
         </b>
         {printed && `\n${printed}`}
       </pre>
-      {rows.map((row, at) => (
-        <WriteRow key={at} row={row} writer={columns[row.column]} />
+      {onRemove && (
+        <button
+          type="button"
+          class="remove"
+          aria-label={`Remove ${line}`}
+          title="Remove"
+          onClick={() => onRemove(at)}
+        >
+          ×
+        </button>
+      )}
+      {rows.map((row, index) => (
+        <LogRow
+          key={index}
+          row={brief(row)}
+          writer={log.columns[row.column]}
+          isNew={isNew(row)}
+          onLine={onLine}
+        />
       ))}
       {more > 0 && <p class="aside">… and {counted(more, 'more write')}</p>}
     </div>
   );
 }
 
-function WriteRow({ row, writer }: { readonly row: Row; readonly writer: Column | undefined }): VNode {
-  const { revision, column, words, object, tone = writer?.tone } = row;
+interface RowProps extends Pick<ErrorActions, 'onLine'> {
+  readonly row: Row;
+  readonly writer: Column | undefined;
+  readonly isNew: boolean;
+}
+
+const signs = { refusal: '✗', log: '›', error: '!' } as const;
+
+function LogRow({ row, writer, isNew, onLine }: RowProps): VNode {
+  const { kind, revision, column, words, object, detail, admission, file, line, tone = writer?.tone } = row;
+  // In the browser, the objects of a long log would slow down every key.
+  const [hasObject, setHasObject] = useState(typeof document === 'undefined');
+  const place = `${file}, line ${line}`;
   const cells = (
     <>
-      <small>{revision ?? '✗'}</small>
-      <span class="write" data-tone={tone} style={{ '--column': column }}>
-        <span class="visually-hidden">{writer?.title}: </span>
-        <b aria-hidden="true">{writer?.title}: </b>
-        {words}
+      <small>{revision ?? signs[kind ?? 'refusal']}</small>
+      <span class="entry" data-kind={kind} style={{ '--column': column }}>
+        <span class="write" data-tone={tone}>
+          <span class="visually-hidden">{writer?.title}: </span>
+          <b aria-hidden="true">{writer?.title}: </b>
+          {words}
+        </span>
+        {isNew && <span class="visually-hidden"> (new with your edit)</span>}
+        {admission && (
+          <small class="admission">
+            {' '}
+            {admission === 'refused' ? 'by admission' : `admission: ${admission}`}
+          </small>
+        )}
+        {kind === 'error' && line !== undefined && (
+          <small>
+            {' '}
+            {onLine ? (
+              <button type="button" onClick={() => onLine(line, 1, file)}>
+                {place}
+              </button>
+            ) : (
+              place
+            )}
+          </small>
+        )}
+        {kind === 'refusal' && detail && <small> {detail}</small>}
       </span>
     </>
   );
-  if (!useContext(RowsCanOpen) || !object) return <div class="row">{cells}</div>;
+  const classes = isNew ? 'row new' : 'row';
+  if (!useContext(RowsCanOpen) || !object) return <div class={classes}>{cells}</div>;
   return (
-    <details>
-      <summary class="row">{cells}</summary>
-      <pre>{toYaml(object)}</pre>
+    <details onToggle={() => setHasObject(true)}>
+      <summary class={classes}>{cells}</summary>
+      {hasObject && <pre>{toYaml(object)}</pre>}
     </details>
-  );
-}
-
-interface TrayProps {
-  readonly name: string;
-  readonly tone: string;
-  readonly pods: readonly ShownPod[];
-  readonly free: number;
-}
-
-function Tray({ name, tone, pods, free }: TrayProps): VNode {
-  return (
-    <div class="tray" data-tone={tone}>
-      <b>{name}</b>
-      {pods.slice(0, PLACES_SHOWN).map(({ name, phase }) => (
-        <span key={name} data-tone={phase === 'Running' ? 'good' : 'quiet'}>
-          {name} <small>{phase}</small>
-        </span>
-      ))}
-      {pods.length > PLACES_SHOWN && `and ${pods.length - PLACES_SHOWN} more`}
-      {free > PLACES_SHOWN ? `room for ${free}` : Array.from({ length: free }, (_, at) => <i key={at} />)}
-    </div>
   );
 }

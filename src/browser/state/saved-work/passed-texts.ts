@@ -16,5 +16,7 @@ export async function keepPassedText(work: PageWork, exercise: string, text: str
     await work.keep(revise(last, { cell, tab: work.tab, reason: 'typed', text }, Date.now()));
 }
 
-export const passedText = async (work: PageWork, exercise: string): Promise<string | undefined> =>
-  (await work.history(PREFIX + exercise)).at(-1)?.text;
+export const passedText = async (
+  work: Pick<PageWork, 'history'>,
+  exercise: string,
+): Promise<string | undefined> => (await work.history(PREFIX + exercise)).at(-1)?.text;

@@ -162,7 +162,7 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
 }
 
 /** A program runs without its types, so a misspelled field is no error there. This names it. */
-function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
+export function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
   const problem = cell.typeProblem.value;
   const isSettled = cell.result.value?.code === cell.text.value && cell.errors.length === 0;
   if (!problem || !isSettled) return null;

@@ -242,12 +242,15 @@ export class Cell {
     clearTimeout(this.#pause);
   }
 
-  #rerunAfterPause(): void {
+  protected get pauseMs(): number {
+    return this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS;
+  }
+
+  protected rerunAfterPause(): void {
     this.cancelRerun();
     if (this.text.peek() === this.source.original) this.allowRuns();
     if (this.origin.peek().waitsForRun || needsNode(this.program.files)) return;
-    const pauseMs = this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS;
-    this.#pause = setTimeout(() => void this.run({ trigger: 'typing' }), pauseMs);
+    this.#pause = setTimeout(() => void this.run({ trigger: 'typing' }), this.pauseMs);
   }
 
   say(words: string, tone: Status['tone']): void {
@@ -295,7 +298,7 @@ export class Cell {
       this.pickedTab.value = this.source.tab;
     if (saved && this.origin.peek().kind !== 'submission') saved.write(text, reason);
     else this.text.value = text;
-    this.#rerunAfterPause();
+    this.rerunAfterPause();
   }
 
   /** Like `write`, for a change that the reader didn't type. If it leaves the open file alone, a changed file opens. */

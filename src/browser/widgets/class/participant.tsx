@@ -51,9 +51,11 @@ export async function takePart(): Promise<void> {
   await openLinkedHandout(cards);
 }
 
-/** The cards in a step's text. The server doesn't know those of other pages, such as the playground. */
+/** The cards in a step's text, and the course's. The server doesn't know those of other pages, such as the playground. */
 async function liveCards(): Promise<CellElement[]> {
-  const cards = [...document.querySelectorAll<CellElement>('[data-step] one-pod-cell')];
+  const cards = [
+    ...document.querySelectorAll<CellElement>('[data-step] one-pod-cell, one-pod-cell[id^="small/"]'),
+  ];
   if (cards.length > 0) await customElements.whenDefined('one-pod-cell');
   return cards;
 }

@@ -2,6 +2,7 @@
 import { isStepProgram } from '../../../browser/widgets/cell/source.ts';
 import type { Contents } from '../../../cli/workshop/class/contents.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../../explain/workbenches.ts';
+import { courseInClass } from '../../book/course-in-class.ts';
 import { exercisesOf } from '../../book/exercises.ts';
 import { bookMysteries } from '../../book/mysteries.ts';
 import { outline } from '../../book/outline.ts';
@@ -25,12 +26,16 @@ export async function GET(): Promise<Response> {
   const goals = (await Promise.all(goalsOfSteps)).flat();
   const lastGoalOf = (card: string): string | undefined =>
     goals.findLast(({ program }) => program === card)?.key;
+  const course = courseInClass();
   return Response.json({
     steps: chapters.flatMap(({ title: chapter, steps }) =>
       steps.map(({ number, title }) => ({ number, title, chapter })),
     ),
-    exercises: chapters.flatMap(exercisesOf),
-    goals: goals.map(({ key, text, step }) => ({ cell: key, title: text.replaceAll('`', ''), step })),
+    exercises: [...chapters.flatMap(exercisesOf), ...course.exercises],
+    goals: [
+      ...goals.map(({ key, text, step }) => ({ cell: key, title: text.replaceAll('`', ''), step })),
+      ...course.goals,
+    ],
     questions: chapters.flatMap(({ ending, steps }) =>
       (ending?.questions ?? []).map(({ key, title }) => ({
         cell: key,
@@ -60,6 +65,7 @@ export async function GET(): Promise<Response> {
             task: lastGoalOf(workbenchKey(workbench)) ?? '',
           })),
       ),
+      ...course.cards,
     ],
     mysteries: bookMysteries().map(({ id, mystery: { title, difficulty } }) => ({ id, title, difficulty })),
   } satisfies Contents);

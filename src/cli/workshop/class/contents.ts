@@ -23,6 +23,7 @@ export interface ClassExercise {
   /** The name under which results are saved. */
   readonly cell: string;
   readonly title: string;
+  /** 0 for a task of "Build your own". */
   readonly step: number;
 }
 

@@ -1,6 +1,6 @@
-/** A mystery's text, with code in backquotes. It may come from anyone, so it never becomes markup. */
+/** Text with code in backquotes. It may come from anyone, so it never becomes markup. */
 import type { ComponentChildren } from 'preact';
-import { CodeText } from '../../base/code/code-text.tsx';
+import { CodeText } from './code-text.tsx';
 
 export const Words = ({ of }: { readonly of: string }): ComponentChildren =>
   of.split('`').map((part, index) =>

@@ -1,0 +1,95 @@
+/** A challenge's check or its solution. It lies over the reader's commands, which stay as they are. */
+import type { VNode } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Challenge } from '../../../../content/cells/small/challenges/texts.ts';
+import { Words } from '../../base/code/words.tsx';
+import { LogSheet } from '../../pictures/output/store-log.tsx';
+import { Trays } from '../../pictures/output/trays.tsx';
+import { changedLines } from '../../widgets/cell/source.ts';
+import type { Outcome } from './run-aside.ts';
+import type { ClusterActions } from './running-cluster.tsx';
+import { challengeVerdict } from './words.ts';
+
+export type Sheet = { readonly challenge: Challenge } & (
+  | { readonly kind: 'solution'; readonly bookText: string }
+  /** It has no outcome while it runs. */
+  | { readonly kind: 'check'; readonly text: string; readonly outcome?: Outcome }
+);
+
+interface Props {
+  readonly sheet: Sheet;
+  /** The card's text. */
+  readonly text: string;
+  readonly onLine: ClusterActions['goToLine'];
+  onClose(): void;
+}
+
+export function ChallengeSheet({ sheet, text, onLine, onClose }: Props): VNode {
+  const { challenge } = sheet;
+  const outcome = sheet.kind === 'check' ? sheet.outcome : undefined;
+  const verdict = outcome && challengeVerdict(outcome);
+  const isOld = sheet.kind === 'check' && sheet.text !== text;
+  const scroller = useRef<HTMLElement>(null);
+  // A check goes wrong at its last command.
+  useLayoutEffect(() => void scroller.current?.scrollTo(0, scroller.current.scrollHeight), [outcome]);
+  let headline = sheet.kind === 'check' ? 'Checking…' : `Our solution changes ${challenge.solutionFile}.`;
+  if (verdict) headline = verdict.isSolved ? verdict.words : 'Not solved yet.';
+  return (
+    <>
+      <header>
+        <div role="status">
+          <h2 data-solved={isOld ? undefined : verdict?.isSolved}>
+            <Words of={headline} />
+          </h2>
+          {verdict?.isSolved === false && (
+            <p>
+              <Words of={verdict.words} />
+            </p>
+          )}
+          {(verdict?.isSolved || sheet.kind === 'solution') && (
+            <p>
+              <Words of={challenge.kubernetes} /> See{' '}
+              <a href={`../../${challenge.step.path}`}>step&nbsp;{challenge.step.number}</a>.
+            </p>
+          )}
+        </div>
+      </header>
+      <div class="store-log" data-old={isOld || undefined}>
+        {sheet.kind === 'solution' && (
+          <Solution key={challenge.id} id={challenge.id} bookText={sheet.bookText} />
+        )}
+        {outcome?.log && (
+          <>
+            <Trays log={outcome.log} isBrief />
+            <section ref={scroller} class="scroller" tabIndex={0} aria-label="The check’s log">
+              <LogSheet log={outcome.log} onLine={onLine} />
+            </section>
+          </>
+        )}
+      </div>
+      <footer>
+        <button type="button" class="main-button" onClick={onClose}>
+          Back to your commands
+        </button>
+        {sheet.kind === 'solution'
+          ? 'Your code stays as it is.'
+          : isOld
+            ? 'This is from before your last edit. Check again.'
+            : 'The check types its own commands, on a new cluster.'}
+      </footer>
+    </>
+  );
+}
+
+/** The build has colored the solution, in a template. */
+function Solution({ id, bookText }: { readonly id: string; readonly bookText: string }): VNode {
+  const box = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    const template = document.querySelector<HTMLTemplateElement>(`template[data-solution="${id}"]`);
+    box.current?.append(template?.content.cloneNode(true) ?? '');
+    const lines = [...(box.current?.querySelectorAll('.line') ?? [])];
+    const text = lines.map(({ textContent }) => textContent.trimEnd()).join('\n');
+    for (const number of changedLines(bookText, text)) lines[number - 1]?.classList.add('added');
+  }, []);
+  return <section ref={box} class="scroller our-solution" tabIndex={0} aria-label="Our solution" />;
+}

@@ -1,0 +1,112 @@
+/** What the reader can do on "Your cluster", apart from editing. */
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { Challenge } from '../../../../content/cells/small/challenges/texts.ts';
+import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import { challengeKey } from '../../../explain/course.ts';
+import { noteSolved } from '../../state/saved-work/note-progress.ts';
+import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
+import { isForeign } from '../../widgets/cell/origin.ts';
+import { showSide } from '../workbench/sides.ts';
+import type { Sheet } from './challenge-sheet.tsx';
+import type { ChallengeActions } from './challenges.tsx';
+import type { ClusterCell } from './cluster-cell.ts';
+import { FIRST_COMMAND, tabsIn } from './cluster-text.ts';
+import { runAside } from './run-aside.ts';
+import type { ClusterActions } from './running-cluster.tsx';
+import { followLog, type Shown } from './shown-log.ts';
+import { challengeVerdict } from './words.ts';
+
+export class ClusterPage implements ClusterActions, ChallengeActions {
+  readonly shown: ReadonlySignal<Shown>;
+  readonly sheet = signal<Sheet | undefined>(undefined);
+  readonly #cell: ClusterCell;
+
+  /** @param built the log of the book's text */
+  constructor(cell: ClusterCell, built: StoreLog) {
+    this.#cell = cell;
+    const shown = followLog(cell, built);
+    this.shown = computed(() => ({ ...shown.value, log: this.#withOwners(shown.value.log) }));
+    cell.result.subscribe((result) => {
+      if (result?.wasAskedFor) this.backToCommands();
+    });
+    cell.origin.subscribe(({ waitsForRun }) => {
+      if (!waitsForRun) return;
+      this.backToCommands();
+      showSide('code');
+    });
+  }
+
+  /** A writer is amber if its tab isn't the book's. */
+  #withOwners(log: StoreLog): StoreLog {
+    const [tabs, book] = [tabsIn(this.#cell.text.peek()), tabsIn(this.#cell.source.original)];
+    const your = isForeign(this.#cell.origin.peek()) ? '' : 'your ';
+    const columns = log.columns.map(({ file = '', title, tone }) =>
+      tabs[file] === book[file]
+        ? { title, tone }
+        : { title: title === 'custom' ? file : your + title, tone: 'reader' },
+    );
+    return { ...log, columns };
+  }
+
+  readonly type = (lines: readonly string[]): void => {
+    this.backToCommands();
+    showSide('result');
+    void this.#cell.changeCommands((old) => [...old, ...lines], 'typed');
+  };
+
+  readonly remove = (index: number): void => {
+    // The log may still show a command that the last click has removed.
+    const line = this.shown.peek().log.commands[index]?.line;
+    void this.#cell.changeCommands(
+      (old) => (old[index] === line ? old.toSpliced(index, 1) : old),
+      'restored',
+    );
+  };
+
+  readonly startOver = (): void => void this.#cell.changeCommands(() => [FIRST_COMMAND], 'restored');
+
+  readonly goToLine = (line: number, column: number, file?: string): void => {
+    showSide('code');
+    void this.#cell.edit(line, column, file);
+  };
+
+  run(timeoutMs?: number): void {
+    void this.#cell.run({ timeoutMs });
+  }
+
+  backToCommands(): void {
+    this.sheet.value = undefined;
+  }
+
+  showSolution(challenge: Challenge): void {
+    noteUsedSolution(challengeKey(challenge.id));
+    this.sheet.value = {
+      kind: 'solution',
+      challenge,
+      bookText: this.#cell.sources.book[challenge.solutionFile] ?? '',
+    };
+    showSide('result');
+  }
+
+  async check(challenge: Challenge): Promise<void> {
+    const cell = this.#cell;
+    const [programs] = await Promise.all([
+      cell.load('the check', () => import('./programs.ts')),
+      cell.keep(),
+    ]);
+    const [text, origin, task] = [cell.text.peek(), cell.origin.peek(), challengeKey(challenge.id)];
+    if (!programs || origin.waitsForRun) return;
+    const pending = { kind: 'check', challenge, text } as const;
+    this.sheet.value = pending;
+    showSide('result');
+    const { log, error } = await runAside(
+      cell.store.runtimes.sandbox,
+      programs.checkProgram(text, challenge.id),
+    );
+    const { isSolved, words } = challengeVerdict({ log, error });
+    cell.checked.value = { text, task, verdict: words };
+    if (isSolved && !isForeign(origin)) noteSolved(task, 0);
+    if (this.sheet.peek() === pending)
+      this.sheet.value = { ...pending, outcome: { log: log && this.#withOwners(log), error } };
+  }
+}

@@ -1,0 +1,113 @@
+/** Says whose each file of the reader's cluster is, tries nginx on it, and downloads exactly those files. */
+import { render, type VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { downloadAs } from '../../base/dom/download.ts';
+import { storeOf } from '../../state/run/store-of.ts';
+import { pageWork } from '../../state/saved-work/page-work.ts';
+import { offeredAnswers, type Sources, whose } from './answers.ts';
+import { tabsIn, withCommands } from './cluster-text.ts';
+import { ClusterWork, mayLackOtherPages, whenWorkChanges } from './cluster-work.ts';
+import { bookCluster, nginxProgram } from './programs.ts';
+import { runAside } from './run-aside.ts';
+import { nginxWarning } from './words.ts';
+import { zipOf } from './zip.ts';
+
+interface Props {
+  /** A text that the reader has written or run. */
+  readonly text: string;
+  readonly sources: Sources;
+  /** The text is a link's or a submission's. */
+  readonly isForeign?: boolean;
+  readonly lacksLink: boolean;
+  /** Why this page doesn't have the reader's work. */
+  readonly trouble?: string | undefined;
+  readonly offered: readonly string[];
+  onTake(tab: string): void;
+}
+
+const labels = {
+  'the book’s': 'The book’s',
+  'your answer': 'Your answer',
+  edited: 'Edited in Your cluster',
+} as const;
+
+export function Download({ text, sources, isForeign, lacksLink, trouble, offered, onTake }: Props): VNode {
+  const trial = useNginxTrial(withCommands(text, []));
+  const save = (): void =>
+    downloadAs(new Blob([zipOf(tabsIn(text))], { type: 'application/zip' }), 'control-plane.zip');
+  return (
+    <>
+      <div role="status">
+        {trial?.warning && <p class="warning">{trial.warning}</p>}
+        {trouble && (
+          <p class="warning">
+            {trouble}, so this download has the book’s files. To get yours, press Download on the page “Your
+            cluster”.
+          </p>
+        )}
+        {lacksLink && <p>The code from the link is left out, because you haven’t run it.</p>}
+      </div>
+      <ul role="list">
+        {Object.keys(tabsIn(text)).map((tab) => {
+          const owner = whose(text, tab, sources);
+          return (
+            <li key={tab}>
+              <code>{tab}</code>{' '}
+              <span data-own={owner === 'the book’s' ? undefined : ''}>
+                {isForeign && owner === 'edited' ? 'Someone else’s' : labels[owner]}
+              </span>
+              {offered.includes(tab) && (
+                <button type="button" class="plain-button" onClick={() => onTake(tab)}>
+                  Use my latest answer
+                </button>
+              )}
+            </li>
+          );
+        })}
+        <li>
+          <i>The other files</i> <span>The book’s</span>
+        </li>
+      </ul>
+      <button type="button" class="main-button" disabled={!trial} onClick={save}>
+        {trial ? 'Download control-plane.zip' : 'Trying nginx on it…'}
+      </button>
+    </>
+  );
+}
+
+/** Undefined until nginx has been tried on this text. */
+function useNginxTrial(text: string): { readonly warning?: string | undefined } | undefined {
+  const [warnings, setWarnings] = useState(
+    () => new Map<string, string | undefined>([[withCommands(bookCluster, []), undefined]]),
+  );
+  useEffect(() => {
+    if (warnings.has(text)) return;
+    void runAside(storeOf(document.body).runtimes.sandbox, nginxProgram(text)).then((outcome) =>
+      setWarnings((known) => new Map(known).set(text, nginxWarning(outcome))),
+    );
+  }, [text]);
+  return warnings.has(text) ? { warning: warnings.get(text) } : undefined;
+}
+
+/** For a page that doesn't have the card. */
+export async function offerDownload(box: HTMLElement): Promise<void> {
+  const saved = await pageWork();
+  const work = new ClusterWork(saved, bookCluster);
+  await work.read();
+  whenWorkChanges(saved, () => work.read());
+  const perPage = mayLackOtherPages()
+    ? 'Opened from a file, Firefox doesn’t let this page read your work on the others'
+    : undefined;
+  const SavedDownload = (): VNode => (
+    <Download
+      text={work.ownText}
+      sources={work.sources}
+      lacksLink={work.notes.beforeLink !== undefined}
+      trouble={saved.trouble ? 'This page can’t read your saved work' : perPage}
+      offered={offeredAnswers(work.ownText, work.sources)}
+      onTake={(tab) => work.takeAnswer(tab)}
+    />
+  );
+  box.replaceChildren();
+  render(<SavedDownload />, box);
+}

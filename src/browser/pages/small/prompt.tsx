@@ -1,0 +1,83 @@
+/** The prompt below the log, with a few commands to click. */
+import type { VNode } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import { COMMANDS_MAX, commandLines } from './cluster-text.ts';
+
+interface Props {
+  readonly log: StoreLog;
+  /** Undefined while no command can run. */
+  readonly onType: ((lines: string[]) => void) | undefined;
+}
+
+/** What's worth typing next in this cluster, without the word `kubectl`. */
+function suggestionsFor({ commands, nodes }: StoreLog): string[] {
+  const isNew = (words: string): boolean => !commands.some(({ line }) => line.includes(words));
+  const pod = nodes.flatMap(({ pods }) => pods).at(-1)?.name;
+  const forWeb = ['apply -f web.yaml', 'scale rs web --replicas 4'].find(isNew);
+  return [forWeb, 'get pods', pod ? `delete pod ${pod}` : 'get nodes'].flatMap((words) => words ?? []);
+}
+
+export function Prompt({ log, onType }: Props): VNode {
+  const field = useRef<HTMLInputElement>(null);
+  /** How far Up has gone back, and what the field had before that. */
+  const recall = useRef({ back: 0, draft: '' }).current;
+
+  const type = (text: string): boolean => {
+    const lines = commandLines(text);
+    const fits = log.commands.length + lines.length <= COMMANDS_MAX;
+    field.current?.setCustomValidity(
+      fits ? '' : `The log holds ${COMMANDS_MAX} commands. Remove some, or start over.`,
+    );
+    field.current?.reportValidity();
+    if (fits && lines.length > 0) onType?.(lines);
+    return fits;
+  };
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    if (field.current && type(field.current.value)) [field.current.value, recall.back] = ['', 0];
+  };
+  // A field would join several lines into one.
+  const paste = (event: ClipboardEvent): void => {
+    const text = event.clipboardData?.getData('text/plain').trim() ?? '';
+    if (!text.includes('\n')) return;
+    event.preventDefault();
+    type(text);
+  };
+  const goThroughCommands = (event: KeyboardEvent): void => {
+    const step = { ArrowUp: 1, ArrowDown: -1 }[event.key];
+    if (!step || !field.current) return;
+    event.preventDefault();
+    if (recall.back === 0) recall.draft = field.current.value;
+    recall.back = Math.max(0, Math.min(log.commands.length, recall.back + step));
+    field.current.value = log.commands[log.commands.length - recall.back]?.line ?? recall.draft;
+  };
+
+  return (
+    <form class="cluster-prompt" translate={false} noValidate onSubmit={submit}>
+      <label>
+        <span aria-hidden="true">$</span>
+        <input
+          ref={field}
+          aria-label="kubectl command"
+          placeholder="Type a kubectl command"
+          disabled={!onType}
+          autocomplete="off"
+          autocapitalize="off"
+          autoCorrect="off"
+          spellcheck={false}
+          enterkeyhint="send"
+          onKeyDown={goThroughCommands}
+          onPaste={paste}
+        />
+      </label>
+      <fieldset aria-label="Commands to try">
+        {suggestionsFor(log).map((words, at) => (
+          <button key={at} type="button" disabled={!onType} onClick={() => type(`kubectl ${words}`)}>
+            {words}
+          </button>
+        ))}
+      </fieldset>
+    </form>
+  );
+}

@@ -1,0 +1,33 @@
+/** Runs the reader's cluster on commands of ours, and leaves the page's own run alone. */
+import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import {
+  type CellError,
+  type CellRuntime,
+  type Output,
+  type Program,
+  RUN_TIMEOUT_MS,
+} from '../../../runtime/protocol.ts';
+import { storeLogIn } from '../../pictures/output/store-log.tsx';
+
+export interface Outcome {
+  readonly log: StoreLog | undefined;
+  readonly error: CellError | undefined;
+}
+
+export const outcomeOf = (outputs: readonly Output[]): Outcome => ({
+  log: outputs.flatMap((output) => storeLogIn(output) ?? []).at(-1),
+  error: outputs.find((output) => output.kind === 'error')?.error,
+});
+
+export async function runAside(sandbox: CellRuntime, program: Program): Promise<Outcome> {
+  const outputs: Output[] = [];
+  const run = sandbox.run(program, {
+    // No button offers more time for these runs.
+    timeoutMs: 2 * RUN_TIMEOUT_MS,
+    reusesWorker: true,
+    onMessage: (message) => message.type === 'output' && outputs.push(message.output),
+  });
+  await run.exit;
+  run.kill();
+  return outcomeOf(outputs);
+}

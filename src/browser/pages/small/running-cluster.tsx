@@ -1,0 +1,121 @@
+/** The right side of "Your cluster". The nodes and the prompt stay in view, and the log scrolls between them. */
+import type { VNode } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { CellError } from '../../../runtime/protocol.ts';
+import { Words } from '../../base/code/words.tsx';
+import { LogSheet } from '../../pictures/output/store-log.tsx';
+import { Trays } from '../../pictures/output/trays.tsx';
+import { fileNameOf } from '../../widgets/cell/source.ts';
+import { Prompt } from './prompt.tsx';
+import type { Shown } from './shown-log.ts';
+import { editWords } from './words.ts';
+
+export interface ClusterActions {
+  type(lines: readonly string[]): void;
+  remove(index: number): void;
+  startOver(): void;
+  goToLine(line: number, column: number, file?: string): void;
+  run(timeoutMs?: number): void;
+}
+
+interface Props extends Shown {
+  readonly waitsForRun?: boolean;
+  /** The build has none. */
+  readonly actions?: ClusterActions;
+}
+
+export function RunningCluster({ log, before, error, isOld, waitsForRun, actions }: Props): VNode {
+  const allowed = waitsForRun ? undefined : actions;
+  const scroller = useRef<HTMLElement>(null);
+  const count = log.commands.length;
+  const lastCount = useRef(count);
+  const hasGrown = count > lastCount.current;
+  // Only a new command scrolls the log. After an edit, the reader is watching the rows in view.
+  useLayoutEffect(() => {
+    if (hasGrown) scroller.current?.scrollTo(0, scroller.current.scrollHeight);
+    lastCount.current = count;
+  }, [count]);
+  const remove = (index: number): void => {
+    if (index === count - 1) scroller.current?.focus({ preventScroll: true });
+    allowed?.remove(index);
+  };
+  return (
+    <>
+      <header>
+        {error ? (
+          <ClusterError error={error} isOld={isOld} actions={actions} />
+        ) : (
+          <h2>
+            {waitsForRun
+              ? 'Read this code, and then run it.'
+              : before
+                ? editWords(before, log)
+                : 'Type a command, or change the code.'}
+          </h2>
+        )}
+        {waitsForRun && (
+          <button type="button" class="plain-button" onClick={() => actions?.run()}>
+            Run it
+          </button>
+        )}
+        <p class="visually-hidden" role="status">
+          {before ? editWords(before, log) : hasGrown && log.commands.at(-1)?.printed}
+        </p>
+      </header>
+      <div class="store-log" data-old={isOld || undefined}>
+        <Trays log={log} before={before} isBrief />
+        <section ref={scroller} class="scroller" tabIndex={0} aria-label="The store’s log">
+          <LogSheet log={log} before={before} onRemove={allowed && remove} onLine={actions?.goToLine} />
+          {count <= 1 && (
+            <p class="welcome">
+              This is a small Kubernetes, and the code in the tabs makes its decisions. Each numbered row is
+              one write to its store. Select a row to see the object.
+            </p>
+          )}
+        </section>
+        <Prompt log={log} onType={allowed?.type} />
+      </div>
+      <footer>
+        <span>After each edit, these commands run again on a new cluster.</span>
+        <button
+          type="button"
+          disabled={!allowed}
+          title="Removes your commands, and keeps your code"
+          onClick={allowed?.startOver}
+        >
+          Start over
+        </button>
+      </footer>
+    </>
+  );
+}
+
+interface ErrorProps {
+  readonly error: CellError;
+  readonly isOld?: boolean | undefined;
+  readonly actions: ClusterActions | undefined;
+}
+
+function ClusterError({ error, isOld, actions }: ErrorProps): VNode {
+  const { file, line, column = 1, message, hint = '', longerMs } = error;
+  return (
+    <div class="bug" role="alert">
+      <b>
+        {file && line && (
+          <button type="button" onClick={() => actions?.goToLine(line, column, file)}>
+            {fileNameOf(file)}, line {line}:
+          </button>
+        )}{' '}
+        <Words of={message} />
+      </b>
+      <p>
+        <Words of={hint} /> {isOld && 'The log is from the last run that worked.'}{' '}
+        {longerMs && (
+          <button type="button" onClick={() => actions?.run(longerMs)}>
+            Run it for up to {longerMs / 1000} s
+          </button>
+        )}
+      </p>
+    </div>
+  );
+}

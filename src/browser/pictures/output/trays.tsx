@@ -1,0 +1,88 @@
+/** The nodes of the small control plane, each with its Pods. */
+import type { VNode } from 'preact';
+import type { ShownPod, StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+
+/** A node with more Pods or free places than this only gives their number. */
+const PLACES_SHOWN = 8;
+
+export const podsIn = ({ nodes, waiting }: StoreLog): ShownPod[] => [
+  ...nodes.flatMap(({ pods }) => pods),
+  ...waiting,
+];
+
+/** Where a Pod was before an edit. Undefined if it's in the same place. */
+function formerPlace({ name, node }: ShownPod, before: StoreLog): string | undefined {
+  const old = podsIn(before).find((pod) => pod.name === name);
+  if (!old) return 'new';
+  if (old.node === node) return undefined;
+  return old.node ? `was on ${old.node}` : 'had no node';
+}
+
+interface Props {
+  readonly log: StoreLog;
+  /** The same commands before an edit. */
+  readonly before?: StoreLog | undefined;
+  /** Names a Pod's image if that isn't nginx, and its phase only if that isn't Running. */
+  readonly isBrief?: boolean;
+}
+
+export function Trays({ log: { nodes, waiting }, before, isBrief }: Props): VNode {
+  const draw = (pod: ShownPod): VNode => {
+    const { name, phase, image } = pod;
+    const moved = before && formerPlace(pod, before);
+    const isUsual = isBrief && phase === 'Running' && !waiting.includes(pod);
+    const notes = [isBrief && image !== 'nginx' && image !== name && image, !isUsual && phase, moved];
+    return (
+      <span key={name} class={moved && 'moved'} data-tone={phase === 'Running' ? 'good' : 'quiet'}>
+        {name} <small>{notes.filter(Boolean).join(', ')}</small>
+      </span>
+    );
+  };
+  const lost = [...new Set(waiting.map(({ node }) => node))];
+  return (
+    <div class="nodes">
+      {nodes.map(({ name, pods, places, isCordoned }) => (
+        <Tray
+          key={name}
+          name={name}
+          note={isCordoned ? 'cordoned' : undefined}
+          tone="kubelet"
+          pods={pods.map(draw)}
+          free={places - pods.length}
+        />
+      ))}
+      {lost.map((node) => (
+        <Tray
+          key={node ?? ''}
+          name={node || 'no node'}
+          note={node && 'doesn’t exist'}
+          tone="quiet"
+          pods={waiting.filter((pod) => pod.node === node).map(draw)}
+          free={0}
+        />
+      ))}
+    </div>
+  );
+}
+
+interface TrayProps {
+  readonly name: string;
+  readonly note: string | undefined;
+  readonly tone: string;
+  readonly pods: readonly VNode[];
+  readonly free: number;
+}
+
+function Tray({ name, note, tone, pods, free }: TrayProps): VNode {
+  return (
+    <div class="tray" data-tone={tone}>
+      <b>
+        {name}
+        {note && <small> {note}</small>}
+      </b>
+      {pods.slice(0, PLACES_SHOWN)}
+      {pods.length > PLACES_SHOWN && `and ${pods.length - PLACES_SHOWN} more`}
+      {free > PLACES_SHOWN ? `room for ${free}` : Array.from({ length: free }, (_, at) => <i key={at} />)}
+    </div>
+  );
+}

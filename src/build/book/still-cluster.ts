@@ -1,0 +1,43 @@
+/** "Your cluster" as it opens: its card, the log of its first command, and the challenges' solutions. */
+import type { ChallengeId } from '../../../content/cells/small/challenges/texts.ts';
+import type { StoreLog } from '../../../content/cells/small/driver/store-log.ts';
+import { COMMANDS_FILE, tabsIn } from '../../browser/pages/small/cluster-text.ts';
+import { bookCluster, CLUSTER_DRIVER } from '../../browser/pages/small/programs.ts';
+import { outcomeOf } from '../../browser/pages/small/run-aside.ts';
+import { type CellSource, fileNameOf, programWith } from '../../browser/widgets/cell/source.ts';
+import { YOUR_CLUSTER } from '../../explain/course.ts';
+import { isYaml } from '../../runtime/card-text.ts';
+import { typesInText } from '../../runtime/link/types-in-text.ts';
+import { prerender } from '../prerender/prerender.ts';
+import { readText } from './read-text.ts';
+import { filesBeside } from './small.ts';
+
+export async function stillCluster(): Promise<{ source: CellSource; log: StoreLog }> {
+  const { key, firstFile } = YOUR_CLUSTER;
+  const [path, tabs] = [`content/cells/${firstFile}`, tabsIn(bookCluster)];
+  const beside = Object.entries(filesBeside(path, CLUSTER_DRIVER)).filter(
+    ([file]) => !(fileNameOf(file) in tabs),
+  );
+  const card: CellSource = {
+    key,
+    firstFile,
+    hiddenFile: COMMANDS_FILE,
+    tab: 'schedule.ts',
+    original: bookCluster,
+    driver: CLUSTER_DRIVER,
+    beside: Object.fromEntries(beside),
+  };
+  const program = programWith(card, bookCluster);
+  const types = Object.entries(program.files).flatMap(([file, code]) =>
+    isYaml(file) ? [] : [[file, typesInText(code)]],
+  );
+  const { log } = outcomeOf((await prerender(path, { program })).outputs);
+  if (!log) throw new Error(`${CLUSTER_DRIVER} shows no log.`);
+  return { source: { ...card, types: Object.fromEntries(types) }, log };
+}
+
+/** As it would read in its tab. */
+export const challengeSolution = (id: ChallengeId): string =>
+  readText(`content/cells/small/challenges/${id}/solution.ts`)
+    .replaceAll("from '../../", "from './")
+    .trimEnd();
