@@ -3,7 +3,8 @@
  *
  *     node scripts/serve.ts [--build] [--port 4321] [--host localhost] [--folder dist] [--base /] [--no-isolation]
  *
- * With --build it builds the book first, and serves the pages that are ready meanwhile.
+ * With --build it builds the book first, and serves the pages that are ready meanwhile. That's `npm start`.
+ * Only then, or with --webcontainers, does Run try a WebContainer without a key. --no-webcontainers turns that off.
  *
  * Takes the next free port if the port is taken, unless `--strict-port`. The pages get the headers that make a page
  * cross-origin isolated, which WebContainers need; nothing else of the book does. For a room, see `npm run pack`.
@@ -16,6 +17,7 @@ import { otherPortWarning } from '../src/cli/workshop/greeting.ts';
 import { serve } from '../src/cli/workshop/site-server.ts';
 import { UnfinishedBook } from '../src/cli/workshop/unfinished-book.ts';
 import { site } from '../src/explain/site.ts';
+import { startHeaders } from '../src/runtime/site-marks.ts';
 import { buildBook } from './build-book.ts';
 
 const { values } = parseArgs({
@@ -27,6 +29,7 @@ const { values } = parseArgs({
     folder: { type: 'string', default: resolve(import.meta.dirname, '../dist') },
     base: { type: 'string', default: '/' },
     isolation: { type: 'boolean', default: true },
+    webcontainers: { type: 'boolean' },
     'strict-port': { type: 'boolean', default: false },
   },
 });
@@ -43,6 +46,7 @@ const { url, port } = await serve({
   base: values.base,
   isolation: values.isolation,
   strictPort: values['strict-port'],
+  ...((values.webcontainers ?? values.build) && { pageHeaders: startHeaders }),
   ...(book && { beside: book }),
 });
 if (wanted !== 0 && port !== wanted) console.log(`${otherPortWarning(wanted, port)}\n`);

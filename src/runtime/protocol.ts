@@ -156,6 +156,8 @@ export interface RunOptions {
   rewound?: Rewound;
   /** Another version of the program is still running, so this one's servers need other ports. Only in a WebContainer. */
   isBeside?: boolean;
+  /** A WebContainer refuses timers and the network, as the sandbox does. */
+  isLikeSandbox?: boolean;
   /** The program may run in a used worker, where the engine is already compiled. Only in the sandbox. */
   reusesWorker?: boolean;
   onMessage(message: RunMessage): void;
@@ -170,6 +172,8 @@ export interface RunOptions {
 export interface RunningProgram {
   /** Resolves once, when the program has ended or was stopped; never rejects. */
   readonly exit: Promise<number>;
+  /** Where the answer came from, if the runtime has a choice. Known once the program has ended. */
+  readonly ranIn?: CellRuntime['kind'];
   /**
    * Runs a command against the program's last Cluster, once the program has ended. It never rejects: if the realm is
    * gone or has no Cluster, stderr says so.

@@ -21,10 +21,14 @@ async function open(page: Page, site = ''): Promise<Locator> {
   return card;
 }
 
-test('the menu works by keyboard, and fits a phone', async ({ page }) => {
+test('the menu works by keyboard, and fits a phone; during a boot, the card offers the sandbox', async ({
+  page,
+}) => {
+  const silent = await serveSilence();
+  await containersAt(page, silent.origin);
   await page.setViewportSize(smallest);
   const card = await open(page);
-  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+  await expect(menuOf(card)).toHaveText('Runs in: Automatic');
   await menuOf(card).press('Enter');
   const choices = card.getByRole('group', { name: 'Where programs run' });
   await expect(choices).toContainText('real Node.js, with npm and HTTP servers');
@@ -36,6 +40,14 @@ test('the menu works by keyboard, and fits a phone', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(choices).toBeHidden();
   await expect(menuOf(card)).toBeFocused();
+
+  await choose(card, 'WebContainer');
+  await expect(noticeOf(card)).toContainText('Starting a WebContainer');
+  await card.locator('.go').getByRole('button', { name: 'Use the sandbox' }).click();
+  await expect(outputOf(card)).toHaveText('the browser');
+  await expect(noticeOf(card)).toBeHidden();
+  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+  await silent.close();
 });
 
 test('the choice holds on the next page, and an internal error offers a restart', async ({ page }) => {
@@ -46,8 +58,8 @@ test('the choice holds on the next page, and an internal error offers a restart'
   await expect(outputOf(card)).toHaveText('Node.js');
 
   card = await open(page);
-  await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
   await run(card);
+  await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
   standIn.fail('The kernel is gone');
   await expect(noticeOf(card)).toContainText('StackBlitz says: “The kernel is gone.”');
   await card.getByRole('button', { name: 'Restart the WebContainer' }).click();
@@ -57,20 +69,6 @@ test('the choice holds on the next page, and an internal error offers a restart'
   await choose(card, 'Sandbox');
   await expect(outputOf(card)).toHaveText('the browser');
   await closeAfterPage(page, standIn);
-});
-
-test('while a WebContainer boots, the card says so and offers the sandbox', async ({ page }) => {
-  const silent = await serveSilence();
-  await containersAt(page, silent.origin);
-  const card = await open(page);
-  await choose(card, 'WebContainer');
-  await expect(noticeOf(card)).toContainText('Starting a WebContainer');
-  await expect(card.locator('.go')).toContainText('Use the sandbox');
-  await card.getByRole('button', { name: 'Use the sandbox' }).click();
-  await expect(outputOf(card)).toHaveText('the browser');
-  await expect(noticeOf(card)).toBeHidden();
-  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
-  await silent.close();
 });
 
 test('if StackBlitz can’t be reached, the card says so, and the program still runs', async ({ page }) => {

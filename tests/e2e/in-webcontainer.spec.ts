@@ -1,57 +1,206 @@
-/** A step's own program in a WebContainer, on both paths: an edit gives the same picture as in the sandbox. */
-import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
-import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
-import { expect, test } from './fixtures.ts';
+/** A step's own program in a WebContainer, by itself or by choice. It gives the same answer as in the sandbox. */
+import { devices, type Locator, type Page } from '@playwright/test';
+import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
+import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
+import { unpackParts } from '../../src/cli/workshop/unpack-parts.ts';
+import { startHeaders } from '../../src/runtime/site-marks.ts';
+import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
+import { cell, codeOf, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
+import { everythingFetched, expect, readThrough, test } from './fixtures.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 import { kubectl } from './terminal.ts';
+import { unpackWorkshop } from './unpacked-workshop.ts';
 
 // A picture then stands at its last stop.
 test.use({ bypassCSP: true, reducedMotion: 'reduce' });
 
-const steps = [
-  {
-    file: 'steps/score.ts',
-    edit: ['node.name === favorite', "node.labels['disk'] === 'ssd'"],
-    command: 'get pods -o wide',
-    answer: /nginx .* node-2/,
-  },
-  {
-    file: 'steps/mutating-admission.ts',
-    edit: ["team: 'web'", "team: 'night'"],
-    command: 'get pods --show-labels',
-    answer: /team=night/,
-  },
-  {
-    file: 'steps/runc.ts',
-    edit: ['image: nginx', 'image: redis'],
-    command: 'get -f pod.yaml -o jsonpath={.spec.containers[0].image}',
-    answer: /redis/,
-  },
-] as const;
+const SCORE = 'steps/score.ts';
+const favorNode2 = (text: string): string =>
+  text.replace('return 0;', "return node.name === 'node-2' ? 100 : 0;");
 
-for (const [path, lacks] of [['fast'], ['plain', 'threads']] as const)
-  for (const { file, edit, command, answer } of steps)
-    test(`${file} on the ${path} path`, async ({ page }) => {
-      const standIn = await serveStandIn({ lacks });
-      await containersAt(page, standIn.origin);
-      await page.goto(pageOf(file));
-      const card = cell(page, file);
-      const picture = page.locator('.close-up-stage');
-      const shown = async () => [await picture.textContent(), await outputOf(card).textContent()];
+const serveAsNpmStart = (folder = process.env.SITE_FOLDER ?? 'dist'): Promise<RunningServer> =>
+  serve({
+    folder,
+    port: 0,
+    host: 'localhost',
+    base: '/',
+    isolation: true,
+    strictPort: false,
+    pageHeaders: startHeaders,
+  });
 
-      await runBy(card, () => choose(card, 'WebContainer'));
-      const before = await picture.textContent();
-      await rewrite(card, (source) => source.replace(edit[0], edit[1]));
-      await run(card);
-      await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
-      await expect.poll(() => picture.textContent()).not.toBe(before);
-      const inNode = await shown();
-      await kubectl(page, command);
-      await expect(page.locator('#terminal')).toContainText(answer);
-      expect(standIn.spawned.includes('node engine/one-program.js')).toBe(path === 'plain');
+let site: RunningServer;
+test.beforeAll(async () => {
+  site = await serveAsNpmStart();
+});
+test.afterAll(() => site.close());
 
-      await page.keyboard.press('Escape');
-      await runBy(card, () => choose(card, 'Sandbox'));
-      await expect.poll(shown).toEqual(inNode);
-      await closeAfterPage(page, standIn);
+async function open(page: Page, file = SCORE, url = site.url): Promise<Locator> {
+  await page.goto(url + pageOf(file));
+  return cell(page, file);
+}
+
+async function menuSays(card: Locator, words: string): Promise<void> {
+  await menuOf(card).click();
+  await expect(card.getByRole('group', { name: 'Where programs run' })).toContainText(words);
+  await menuOf(card).click();
+}
+
+async function runsIn(card: Locator, place: 'Sandbox' | 'WebContainer'): Promise<void> {
+  await run(card);
+  await expect(menuOf(card)).toHaveText(`Ran in: ${place}`);
+  await expect(statusOf(card)).toHaveText(/^Ran(?: with your change)?$/);
+  await expect(card.locator('.notice:not([data-notice="link"]), .error')).toHaveCount(0);
+}
+
+const answerOf = (card: Locator): Promise<unknown> =>
+  Promise.all(
+    [card.page().locator('.close-up-stage'), card.locator('.result .sentence'), outputOf(card)].map((part) =>
+      part.textContent(),
+    ),
+  );
+
+async function secondRunIsTheSame(card: Locator): Promise<void> {
+  await runsIn(card, 'Sandbox');
+  await menuSays(card, 'has passed the test');
+  await expect(card).not.toContainText('Comparing with');
+  const inSandbox = await answerOf(card);
+  await runsIn(card, 'WebContainer');
+  await expect.poll(() => answerOf(card)).toEqual(inSandbox);
+}
+
+test('step 14: Run moves to the container, but typing and links don’t, and its death costs nothing', async ({
+  page,
+}) => {
+  const standIn = await serveStandIn();
+  await containersAt(page, standIn.origin);
+  const card = await open(page);
+  await rewrite(card, favorNode2);
+  await secondRunIsTheSame(card);
+
+  const inThePast = await card.evaluate(({ cell: { store } }: CellElement) => {
+    const position = store.run.peek()?.events.findIndex(({ step }) => step === 14) ?? 0;
+    store.moment.value = { position, time: 'step 14', words: '' };
+    return store.command({ kind: 'kubectl', line: 'cordon node-1' });
+  });
+  expect(inThePast.stdout).toBe('node/node-1 cordoned\n');
+  await card.evaluate(({ cell }: CellElement) => cell.run({ trigger: 'typing' }));
+  await expect(menuOf(card)).toHaveText('Ran in: Sandbox');
+
+  await rewrite(
+    card,
+    () => 'for (const call of [fetch, setTimeout]) try { call(); } catch (e) { console.log(e.message); }',
+  );
+  await runsIn(card, 'WebContainer');
+  await expect(outputOf(card)).toContainText(/programs have no network.*waits in real time/s);
+
+  await page.goto(page.url() + (await encodeLink({ cell: SCORE, code: 'console.log(1);' })));
+  await expect.poll(() => codeOf(card)).toContain('console.log(1);');
+  await runsIn(card, 'Sandbox');
+  await rewrite(card, favorNode2);
+  await runsIn(card, 'Sandbox');
+  await card.evaluate(({ cell }: CellElement) => cell.write(cell.source.original, 'reset'));
+
+  await rewrite(card, (text) => `globalThis.process?.kill(process.pid);\n${favorNode2(text)}`);
+  await runsIn(card, 'Sandbox');
+  await expect(outputOf(card)).toContainText('node-2');
+  await menuSays(card, 'didn’t work in this browser');
+  await closeAfterPage(page, standIn);
+});
+
+test('step 7: Run moves to the container, and the terminal’s cluster outlives it', async ({ page }) => {
+  const standIn = await serveStandIn();
+  await containersAt(page, standIn.origin);
+  const card = await open(page, 'steps/mutating-admission.ts');
+  await rewrite(card, (text) => text.replace("team: 'web'", "team: 'night'"));
+  await secondRunIsTheSame(card);
+  await kubectl(page, 'label pod nginx shift=late');
+  await expect(page.locator('#terminal')).toContainText('labeled');
+  standIn.fail('The kernel is gone');
+  await page.waitForFunction(() => document.store?.runtimes.automatic.peek() === 'failed');
+  await kubectl(page, 'get pods --show-labels');
+  await expect(page.locator('#terminal')).toContainText('shift=late,team=night');
+  await closeAfterPage(page, standIn);
+});
+
+test('with a container that’s silent, or gives another trace, the sandbox answers', async ({ page }) => {
+  const silent = await serveSilence();
+  const different = await serveStandIn({ lacks: 'the same trace' });
+  await containersAt(page, silent.origin);
+  const card = await open(page);
+  await runsIn(card, 'Sandbox');
+  await menuSays(card, 'is starting in the background');
+  await runsIn(card, 'Sandbox');
+
+  await page.reload();
+  await page.evaluate(
+    (url) => void Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }),
+    different.origin,
+  );
+  const reason = page.waitForEvent('console', (message) => message.text().includes('stay in the sandbox'));
+  await runsIn(card, 'Sandbox');
+  expect((await reason).text()).toMatch(/Event \d+ is/);
+  await runsIn(card, 'Sandbox');
+  await page.reload();
+  await menuSays(card, 'didn’t work in this browser');
+  await closeAfterPage(page, silent, different);
+});
+
+test('reading, another server, a phone and the pack make no request to another origin', async ({
+  page,
+  browser,
+}) => {
+  const silent = await serveSilence();
+  const { defaultBrowserType, ...pixel } = devices['Pixel 7'];
+  const phone = await browser.newPage(pixel);
+  const elsewhere: string[] = [];
+  for (const each of [page, phone]) {
+    await containersAt(each, silent.origin);
+    each.on('request', (request) => {
+      const { origin, protocol } = new URL(request.url());
+      const opensPage = request.isNavigationRequest() && request.frame() === each.mainFrame();
+      if (protocol.startsWith('http') && !opensPage && !each.url().startsWith(origin)) elsewhere.push(origin);
     });
+  }
+  const staysHere = async (card: Locator): Promise<void> => {
+    await runsIn(card, 'Sandbox');
+    await everythingFetched(card.page());
+    await menuSays(card, 'doesn’t try a WebContainer here');
+    expect(elsewhere).toEqual([]);
+  };
+  const card = await open(page);
+  await readThrough(page);
+  await menuSays(card, 'Run starts a WebContainer');
+  // The browser still has the cookie of `npm start`.
+  await staysHere(await open(page, SCORE, ''));
+  await staysHere(await open(phone));
+  await phone.close();
+  // These headers allow as much as the site's key, which a pack may have.
+  const workshop = unpackWorkshop();
+  unpackParts(`${workshop.folder}/book`);
+  const pack = await serveAsNpmStart(`${workshop.folder}/book`);
+  await staysHere(await open(page, SCORE, pack.url));
+  await closeAfterPage(page, silent, pack);
+  workshop.remove();
+});
+
+test('a chosen container runs a step’s YAML on the plain path', async ({ page }) => {
+  const standIn = await serveStandIn({ lacks: 'threads' });
+  await containersAt(page, standIn.origin);
+  const card = await open(page, 'steps/runc.ts');
+  await rewrite(card, (text) => text.replace('image: nginx', 'image: redis'));
+  await runBy(card, () => choose(card, 'WebContainer'));
+  await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+  await expect(page.locator('.close-up-stage')).toContainText('redis');
+  await expect(card).not.toContainText('Comparing with');
+  const inNode = await answerOf(card);
+  await kubectl(page, 'get -f pod.yaml -o jsonpath={.spec.containers[0].image}');
+  await expect(page.locator('#terminal')).toContainText('redis');
+  expect(standIn.spawned).toContain('node engine/one-program.js');
+
+  await page.keyboard.press('Escape');
+  await runBy(card, () => choose(card, 'Sandbox'));
+  await expect.poll(() => answerOf(card)).toEqual(inNode);
+  await closeAfterPage(page, standIn);
+});

@@ -5,7 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 export const containersAt = (page: Page, origin: string) =>
   page.addInitScript((url) => Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }), origin);
 
-export const menuOf = (card: Locator): Locator => card.getByRole('button', { name: /^Runs in/ });
+export const menuOf = (card: Locator): Locator => card.getByRole('button', { name: /^(?:Runs|Ran) in/ });
 
 export async function choose(card: Locator, runtime: 'Sandbox' | 'WebContainer'): Promise<void> {
   await menuOf(card).click();

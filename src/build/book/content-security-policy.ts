@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { inlineScript } from '../../runtime/sandbox/frame-document.ts';
 import { PROBE } from '../../runtime/sandbox/policy-in-the-way.ts';
 
-/** Where the frames of WebContainers come from; nothing is asked of them before a reader chooses one. */
+/** Where the frames of WebContainers come from. Reading the book never loads one. */
 const WEBCONTAINERS = 'https://stackblitz.com https://*.webcontainer-api.io';
 
 /** The policy of a page with these inline scripts; a script is its exact text between the tags. */

@@ -11,6 +11,7 @@ import { deflateRawSync } from 'node:zlib';
 import { Zip, ZipPassThrough } from 'fflate';
 import { rolldown } from 'rolldown';
 import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
+import { PACK_ATTRIBUTE } from '../../runtime/site-marks.ts';
 import { noticeOf, packagesOf } from '../book/third-party-notices.ts';
 import { packedDocs } from './packed-docs.ts';
 import { withPlainSource } from './plain-source.ts';
@@ -87,8 +88,18 @@ function filesOf(dist: string): Record<string, Uint8Array> {
       (name) => !name.startsWith('cards/') && !leftOut.has(name) && statSync(join(dist, name)).isFile(),
     );
   const files = withPlainSource(new Map(names.sort().map((name) => [name, readFileSync(join(dist, name))])));
-  return Object.fromEntries([...files].map(([name, content]) => [`book/${name}`, content]));
+  return Object.fromEntries([...files].map(([name, content]) => [`book/${name}`, marked(name, content)]));
 }
+
+/** The pack has the site's key and default runtime, so its pages have to know that they aren't on the site. */
+const marked = (name: string, content: Uint8Array): Uint8Array =>
+  name.endsWith('.html')
+    ? Buffer.from(
+        Buffer.from(content)
+          .toString()
+          .replace(/<html\b[^>]*/, `$& ${PACK_ATTRIBUTE}`),
+      )
+    : content;
 
 /** The server as one file, for whichever Node is there. */
 async function nodeServer(): Promise<string> {

@@ -20,6 +20,8 @@ export interface ServeOptions {
   isolation: boolean;
   /** Whether a taken port is an error; otherwise the next free one is taken. */
   strictPort: boolean;
+  /** Sent with each page. */
+  pageHeaders?: Readonly<Record<string, string>>;
   /** What answers beside the files. */
   beside?: Beside;
 }
@@ -52,7 +54,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     files: typeof folder === 'string' ? filesIn(resolve(folder)) : folder,
     base,
     isolation: options.isolation,
-    pageHeaders: beside?.pageHeaders ?? {},
+    pageHeaders: { ...options.pageHeaders, ...beside?.pageHeaders },
   });
   const server = createServer({ requestTimeout: REQUEST_MS_MAX }, (request, response) => {
     const path = (request.url ?? '/').split('?', 1)[0] ?? '/';

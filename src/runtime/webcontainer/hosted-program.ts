@@ -9,6 +9,7 @@ import { host } from '#engine';
 import { yamlFilesOf } from '../card-text.ts';
 import { CellException } from '../errors/errors.ts';
 import { type CellHost, startCellHost } from '../host/cell-host.ts';
+import { forbidGlobals } from '../host/forbidden-globals.ts';
 import { useOwnPorts } from '../host/own-ports.ts';
 import type { EngineNames } from '../link/link.ts';
 import { type LinkedModule, withOriginalPosition } from '../link/linked-module.ts';
@@ -32,8 +33,15 @@ export function hostProgram(tell: Tell): (message: ToNode) => void {
   };
 }
 
-function start({ run, files, entry, isBeside }: Extract<ToNode, { type: 'run' }>, tell: Tell): CellHost {
+function start(
+  { run, files, entry, isBeside, isLikeSandbox }: Extract<ToNode, { type: 'run' }>,
+  tell: Tell,
+): CellHost {
   if (isBeside) useOwnPorts();
+  if (isLikeSandbox) {
+    forbidGlobals();
+    host.send = null;
+  }
   const folder = resolve(folderOf(run));
   let modules: LinkedModule[] = [];
   const tellRun = (message: RunMessage): void => tell({ type: 'message', run, message });

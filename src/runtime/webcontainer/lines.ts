@@ -20,7 +20,14 @@ export type FromNode =
 
 export type ToNode =
   /** Runs the program in the run's folder, with ports of its own if it's beside another one. */
-  | { type: 'run'; run: number; files: readonly string[]; entry: string; isBeside: boolean }
+  | {
+      type: 'run';
+      run: number;
+      files: readonly string[];
+      entry: string;
+      isBeside: boolean;
+      isLikeSandbox?: boolean;
+    }
   | { type: 'command'; run: number; id: number; request: CommandRequest }
   | { type: 'ping'; run: number }
   | { type: 'kill'; run: number };

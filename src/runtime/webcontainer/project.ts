@@ -63,12 +63,22 @@ export async function projectContainer(
   mounted.set(container, has);
   for (const [part, loading] of files) {
     if (has.has(part)) continue;
-    const mounting = loading.then((texts) => mount(container, part, texts));
+    const mounting = loading.then((texts) => inTime(mount(container, part, texts)));
     has.set(part, mounting);
     mounting.catch(() => has.delete(part));
   }
   await Promise.all(parts.map((part) => has.get(part)));
   return container;
+}
+
+const MOUNT_MS = 60_000;
+
+function inTime(mounting: Promise<void>): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const words = `The WebContainer didn’t load the book’s files within ${MOUNT_MS / 1000} s.`;
+    const timer = setTimeout(() => reject(new Error(words)), MOUNT_MS);
+    mounting.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
 }
 
 async function mount(

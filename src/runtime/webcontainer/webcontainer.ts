@@ -6,6 +6,7 @@ import type { WebContainer } from '@webcontainer/api';
 import { needsNode } from '../needs-node.ts';
 import {
   type CellRuntime,
+  CHECKPOINTS_MAX,
   exitCodes,
   type Program,
   type RunningProgram,
@@ -134,13 +135,14 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
       const files = Object.entries(program.files).map(([file, text]) => [`${folder}/${file}`, text] as const);
       await container.mount(fileTree(Object.fromEntries(files)));
       if (over) return process.forget(id);
-      const { isBeside = false } = runOptions;
+      const { isBeside = false, isLikeSandbox = false } = runOptions;
       process.send({
         type: 'run',
         run: id,
         files: Object.keys(program.files),
         entry: program.entry,
         isBeside,
+        isLikeSandbox,
       });
       const { exitCode, printed } = await process.exit;
       fail(`Node.js exited with code ${exitCode}, and your program stopped.`, printed);
@@ -186,6 +188,7 @@ function receiver(
   pong: (activity: Activity) => void,
 ): (message: AboutRun) => void {
   let messages = 0;
+  let checkpoints = 0;
   return (message) => {
     if (message.type === 'started') return state.started();
     if (message.type === 'pong') return pong(message.activity);
@@ -199,6 +202,7 @@ function receiver(
     }
     state.message(message.message);
     if (message.message.type.startsWith('command-')) messages = 0;
+    if (message.message.type === 'checkpoint' && ++checkpoints <= CHECKPOINTS_MAX) messages = 0;
     if (++messages > MESSAGES_MAX) {
       kill();
       state.failed(floodError);

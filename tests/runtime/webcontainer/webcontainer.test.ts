@@ -42,6 +42,15 @@ const errors = () =>
     message.type === 'output' && message.output.kind === 'error' ? [message.output.error.message] : [],
   );
 
+test('a container that never takes the book’s files ends the run', async () => {
+  run = newRun();
+  await client.answer((container) => {
+    container.mount = () => new Promise(() => {});
+  });
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(errors()).toEqual(['The WebContainer didn’t load the book’s files within 60 s.']);
+});
+
 const commandsOf = ({ spawned }: FakeContainer): string[] =>
   spawned.map(({ command, isKilled }) => `${command}${isKilled ? ' (killed)' : ''}`);
 

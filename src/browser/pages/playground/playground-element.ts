@@ -24,7 +24,7 @@ export class PlaygroundElement extends HTMLElement {
     store.startWith({ firstRun: () => playgroundRun(brought) });
     store.runtimes.rememberTypes(playgroundRun(brought).program.files['cluster.ts'] ?? '', '');
     // After a reload, the map shows the cluster that the next command will talk to.
-    if (sessionShelf(location.pathname).read() && store.runtimes.kind.peek() === 'sandbox') void store.open();
+    if (sessionShelf(location.pathname).read()) void store.open();
     this.#start(brought).catch((error: unknown) => {
       console.warn(error);
       this.#part('.problem').textContent = "Couldn't load the editor. Check your connection and reload.";

@@ -1,12 +1,12 @@
 /** What the book needs from StackBlitz's service, as checks that run one after another. Each says what to do if it fails. */
 import headline from '../../../../content/cells/prologue/headline.ts?raw';
 import type { LoadAsset } from '../../../runtime/assets.ts';
-import { programOfText, withFile } from '../../../runtime/card-text.ts';
-import { type CellRuntime, NODE_RUN_TIMEOUT_MS, type Output } from '../../../runtime/protocol.ts';
+import { withFile } from '../../../runtime/card-text.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
 import { whyImpossible } from '../../../runtime/webcontainer/boot-words.ts';
 import { installPackages } from '../../../runtime/webcontainer/install-packages.ts';
 import { pageContainer } from '../../../runtime/webcontainer/page-container.ts';
+import { expectPrinted, expectSameRun, runToEnd } from '../../../runtime/webcontainer/proof.ts';
 import { createWebContainer } from '../../../runtime/webcontainer/webcontainer.ts';
 import { LabTerminal } from './lab-terminal.ts';
 
@@ -43,13 +43,7 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
   const lab = new LabTerminal(load);
   const sameAsInSandbox = async (card: string, printed: RegExp): Promise<string> => {
     const sandbox = createSandbox({ load });
-    const [ours, theirs] = [await ran(sandbox, card), await ran(node, card)];
-    sandbox.dispose();
-    for (const run of [ours, theirs]) expected(run, printed);
-    const longer = ours.events.length > theirs.events.length ? ours : theirs;
-    const at = longer.events.findIndex((_event, index) => ours.events[index] !== theirs.events[index]);
-    if (at >= 0) throw new Error(`Event ${at + 1} is ${theirs.events[at]} instead of ${ours.events[at]}.`);
-    return `${ours.events.length} events`;
+    return `${await expectSameRun(node, sandbox, card, printed).finally(() => sandbox.dispose())} events`;
   };
   return [
     {
@@ -75,7 +69,7 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
       name: 'A program runs',
       async run(signal) {
         await node.boot(signal);
-        const version = expected(await ran(node, 'console.log(process.version);'), /^v\d+\S*$/);
+        const version = expectPrinted(await runToEnd(node, 'console.log(process.version);'), /^v\d+\S*$/);
         const why = node.whyPlain?.replace(/\s+/g, ' ').slice(0, 600);
         return `Node.js ${version}, on the ${why ? `plain path. The fast path failed: ${why}` : 'fast path'}`;
       },
@@ -85,7 +79,7 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
     {
       name: 'Its trace is the same as in the sandbox',
       run: () => sameAsInSandbox(headline, /Running/),
-      advice: `Keep the sandbox as your site’s default, because pictures may differ. ${REPORT}`,
+      advice: `Build with PUBLIC_DEFAULT_RUNTIME=sandbox, because pictures may differ. ${REPORT}`,
     },
     {
       name: 'Steps 9 and 14 run with their YAML files',
@@ -93,37 +87,40 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
         const policy = await sameAsInSandbox(cardOf('validating-admission'), /pod\/nginx created/);
         return `${policy} and ${await sameAsInSandbox(cardOf('score'), /nodes in use/)}`;
       },
-      advice: `Keep the sandbox as your site’s default, because files or long messages get lost. ${REPORT}`,
+      advice: `Build with PUBLIC_DEFAULT_RUNTIME=sandbox, because files or long messages get lost. ${REPORT}`,
     },
     {
       name: 'An error names its line',
       run: async () =>
-        void expected(await ran(node, "import '#engine';\n\nthrow new Error('here');"), /^here \(line 3\)$/),
+        void expectPrinted(
+          await runToEnd(node, "import '#engine';\n\nthrow new Error('here');"),
+          /^here \(line 3\)$/,
+        ),
       advice: `Programs still run, but errors may point to the wrong line. ${REPORT}`,
     },
     {
       name: 'An endless loop doesn’t block the next program',
       async run() {
-        expected(await ran(node, 'while (true);', 1_000), /^Stopped after 1 s/);
-        expected(await ran(node, "console.log('next');"), /^next$/);
+        expectPrinted(await runToEnd(node, 'while (true);', { timeoutMs: 1_000 }), /^Stopped after 1 s/);
+        expectPrinted(await runToEnd(node, "console.log('next');"), /^next$/);
       },
       advice: `After an endless loop, readers will have to reload the page. ${REPORT}`,
     },
     {
       name: 'A program reaches its own HTTP server',
-      run: async () => void expected(await ran(node, SERVER), /^42$/),
+      run: async () => void expectPrinted(await runToEnd(node, SERVER), /^42$/),
       advice: `Allow third-party cookies and service workers for this page, and try again. The book’s webhook servers need this. ${REPORT}`,
     },
     {
       name: 'A program uses a Request and a stream',
-      run: async () => void expected(await ran(node, STREAM), /^42$/),
-      advice: `Keep the sandbox as your site’s default, because “Build your own” needs these. ${REPORT}`,
+      run: async () => void expectPrinted(await runToEnd(node, STREAM), /^42$/),
+      advice: `Build with PUBLIC_DEFAULT_RUNTIME=sandbox, because “Build your own” needs these. ${REPORT}`,
     },
     {
       name: 'A program imports an npm package',
       async run(signal) {
         await installPackages(await pageContainer(), ['yaml'], () => {}, signal);
-        expected(await ran(node, PACKAGE), /^Pod$/);
+        expectPrinted(await runToEnd(node, PACKAGE), /^Pod$/);
       },
       advice:
         'Check that your network lets StackBlitz’s frame download packages, and try again. The book’s own programs don’t need npm.',
@@ -153,31 +150,3 @@ const cardOf = (step: string): string =>
     const [, owner, file] = /cells\/\w+\/([\w-]+)(?:\.ts|\/(.+))$/.exec(path) ?? [];
     return owner === step ? withFile(card, file, text.replaceAll(`'./${step}/`, "'./")) : card;
   }, '');
-
-interface Ran {
-  readonly printed: string;
-  /** Each as JSON. */
-  readonly events: readonly string[];
-}
-
-async function ran(runtime: CellRuntime, card: string, timeoutMs = NODE_RUN_TIMEOUT_MS): Promise<Ran> {
-  const lines: string[] = [];
-  const run = runtime.run(programOfText(card, 'check.ts'), {
-    timeoutMs,
-    onMessage: (message) => message.type === 'output' && lines.push(textOf(message.output)),
-  });
-  const trace = await run.ask({ from: 0, to: Number.MAX_SAFE_INTEGER });
-  run.kill();
-  return { printed: lines.join('\n'), events: (trace?.events ?? []).map((event) => JSON.stringify(event)) };
-}
-
-function textOf(output: Output): string {
-  if (output.kind !== 'error') return output.text;
-  const { message, line } = output.error;
-  return line === undefined ? message : `${message} (line ${line})`;
-}
-
-function expected({ printed }: Ran, pattern: RegExp): string {
-  if (!pattern.test(printed)) throw new Error(`The program printed: ${printed || 'nothing'}`);
-  return printed;
-}

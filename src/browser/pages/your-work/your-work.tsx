@@ -95,7 +95,10 @@ async function saveFile(): Promise<string> {
 async function addFile(file: File): Promise<string> {
   const [work, { openWorkFile }] = await Promise.all([pageWork(), workFile()]);
   const contents = await openWorkFile(file);
-  await work.merge(contents);
+  await work.merge({
+    ...contents,
+    revisions: contents.revisions.map((revision) => ({ ...revision, isFromOutside: true })),
+  });
   return work.trouble ?? `Added ${sizeOf(contents)}. Your work in this browser is still here, too.`;
 }
 

@@ -3,18 +3,41 @@
  * site's default, which is the build's PUBLIC_DEFAULT_RUNTIME (docs/runtimes.md).
  */
 import type { CellRuntime } from '../../../runtime/protocol.ts';
-import { offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
+import { PACK_ATTRIBUTE, START_MARK } from '../../../runtime/site-marks.ts';
+import { offersWebContainer, webContainerKey } from '../../../runtime/webcontainer/webcontainer-key.ts';
+import { browserStorage } from '../../base/dom/browser-storage.ts';
 
-/** Of the choice in localStorage. */
+export type RuntimeChoice = CellRuntime['kind'] | 'automatic';
+
+/** In localStorage: the reader's choice, and when a WebContainer last failed. */
 export const RUNTIME_KEY = 'one-pod.runtime';
+export const FAILURE_KEY = 'one-pod.container-failed';
+const DAY_MS = 86_400_000;
 
-export function chosenRuntime(): CellRuntime['kind'] {
-  let choice: string | null | undefined;
-  try {
-    choice = localStorage.getItem(RUNTIME_KEY);
-  } catch {
-    // Without storage, it's the site's default.
-  }
-  choice ??= import.meta.env.PUBLIC_DEFAULT_RUNTIME;
-  return offersWebContainer && choice === 'webcontainer' ? choice : 'sandbox';
+export const savedRuntime = (): string | undefined => browserStorage()?.getItem(RUNTIME_KEY) ?? undefined;
+
+export const hasFailedLately = (): boolean =>
+  Math.abs(Date.now() - Number(browserStorage()?.getItem(FAILURE_KEY))) < DAY_MS;
+
+export function chosenRuntime(): RuntimeChoice {
+  const saved = savedRuntime();
+  const choice = saved ?? import.meta.env.PUBLIC_DEFAULT_RUNTIME;
+  if (!offersWebContainer || choice === 'sandbox' || location.protocol === 'file:') return 'sandbox';
+  if (choice !== 'webcontainer') return 'automatic';
+  return !hasFailedLately() && (saved || mayStartUnasked()) ? choice : 'sandbox';
 }
+
+/** Phones, tablets and the workshop pack only contact StackBlitz if the reader chooses that. */
+const mayStartUnasked = (): boolean =>
+  navigator.onLine &&
+  !/Mobi|Android/.test(navigator.userAgent) &&
+  !matchMedia('(pointer: coarse)').matches &&
+  !document.documentElement.hasAttribute(PACK_ATTRIBUTE);
+
+/** Whether a WebContainer is likely to work here. Only Chromium has `userAgentData`. */
+export const isWorthTrying = (): boolean =>
+  globalThis.crossOriginIsolated &&
+  'userAgentData' in navigator &&
+  (Boolean(webContainerKey) || document.cookie.includes(START_MARK)) &&
+  mayStartUnasked() &&
+  !hasFailedLately();

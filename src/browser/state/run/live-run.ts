@@ -77,7 +77,7 @@ export class LiveRun {
         this.#receive(message);
       },
     });
-    this.ended = this.realm.exit.then((exitCode) => this.#end(exitCode));
+    this.ended = this.realm.exit.then((exitCode) => this.#end(exitCode, this.realm.ranIn ?? runtime.kind));
   }
 
   #receive(message: RunMessage): void {
@@ -110,7 +110,7 @@ export class LiveRun {
     if (Object.keys(changes).length > 0) this.state.value = { ...before, ...changes, events: this.#events };
   }
 
-  async #end(exitCode: number): Promise<PageRun> {
+  async #end(exitCode: number, ranIn: CellRuntime['kind']): Promise<PageRun> {
     if (this.#unpublished.clusters && !this.#unpublished.untraced) {
       const answer = await this.realm.ask({ from: 0, to: 0, untraced: true });
       this.#note({ untraced: answer?.untraced ?? [] });
@@ -122,7 +122,7 @@ export class LiveRun {
       this.replay.programEvents ?? Number.POSITIVE_INFINITY,
       this.#events.length,
     );
-    this.#publish({ status: statusOf(exitCode), exitCode, outputs, programEvents });
+    this.#publish({ status: statusOf(exitCode), exitCode, ranIn, outputs, programEvents });
     return this.state.peek();
   }
 

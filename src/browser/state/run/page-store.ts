@@ -106,7 +106,7 @@ export class PageStore {
     const before = this.#shown.peek();
     if (this.#latest.peek() !== before || this.isPending.peek()) this.#latest.peek()?.kill();
     const isReplay = replay.fork !== undefined || replay.stretches !== undefined;
-    const runtime = isReplay ? this.runtimes.sandbox : (request.runtime ?? this.runtimes.current);
+    const runtime = (!isReplay && (request.runtime ?? request.container)) || this.runtimes.sandbox;
     // The old cluster stays alive until there's a new one, because the program may never get that far.
     const onCluster = (): void => {
       if (request.trigger !== 'typing') before?.kill();
@@ -188,9 +188,21 @@ export class PageStore {
   /** Runs a command at the moment on the screen. A command that changes the past forks the run there first. */
   async command(request: Command, pace?: Pace): Promise<CommandResult> {
     await this.open();
+    const position = this.run.peek()?.events.length ?? 0;
     const result = (await this.#commandInPast(request, pace)) ?? (await this.#commandNow(request, pace));
+    if (result.exitCode !== exitCodes.ok && (await this.#recover(position)))
+      return this.command(request, pace);
     this.#answer.value = result;
     return result;
+  }
+
+  /** If the run's WebContainer is gone, this repeats the run and its commands in the sandbox, and resolves with true. */
+  async #recover(position: number): Promise<boolean> {
+    const live = this.#shown.peek();
+    const { container, ranIn, status } = live?.state.peek() ?? {};
+    if (!live || !container || ranIn === 'sandbox' || status !== 'done') return false;
+    const isAlive = await live.realm.ask({ from: 0, to: 0 });
+    return !isAlive && !live.isKilled && this.fork({ position });
   }
 
   /** Undefined if the command belongs at the end of the run. */
@@ -207,7 +219,7 @@ export class PageStore {
     const live = this.#shown.peek();
     if (!moment || !live) return undefined;
     const result = await live.realm.command({ ...request, at: moment.position }, pace);
-    const { kind } = live.state.peek().runtime ?? this.runtimes.current;
+    const { kind } = live.state.peek().runtime ?? this.runtimes.sandbox;
     if (!result.forks || kind !== 'sandbox') return result;
     if (await this.fork(moment)) return undefined;
     return refusal("This run can't go back to that moment. Run its program again.");
@@ -242,8 +254,11 @@ export class PageStore {
     return result;
   }
 
-  /** Repeats the run up to a moment, and drops what came after it. False if the run doesn't get there again. */
-  async fork({ position, time }: Pick<Moment, 'position' | 'time'>): Promise<boolean> {
+  /**
+   * Repeats the run up to a moment, and drops what came after it. False if the run doesn't get there again.
+   * Without a `time`, the run keeps its title, and the page keeps its moment.
+   */
+  async fork({ position, time }: { readonly position: number; readonly time?: string }): Promise<boolean> {
     const live = this.#shown.peek();
     if (!live) return false;
     const {
@@ -260,7 +275,7 @@ export class PageStore {
     const request: RunRequest = {
       program,
       trigger: 'terminal',
-      title: `${titleBeforeFork}, changed at ${time}`,
+      title: time ? `${titleBeforeFork}, changed at ${time}` : title,
       titleBeforeFork,
       isClusterTitle,
       cell: cell && { key: cell.key, code: cell.code },
@@ -273,7 +288,7 @@ export class PageStore {
       clusters,
       programEvents,
     };
-    return (await this.#launch(request, replay)).status === 'done';
+    return (await this.#launch(request, replay, !time)).status === 'done';
   }
 
   /** Lets the cluster's clock catch up with the reader's, unless they're looking at an earlier moment. */
@@ -294,7 +309,10 @@ export class PageStore {
 
   /** Asks the run for a part of its trace, or for the bytes of a connection. */
   async ask(question: TraceQuestion): Promise<TraceAnswer | undefined> {
-    return this.#shown.peek()?.realm.ask(question);
+    const answer = await this.#shown.peek()?.realm.ask(question);
+    return !answer && (await this.#recover(this.run.peek()?.events.length ?? 0))
+      ? this.ask(question)
+      : answer;
   }
 
   /** Runs the program on the screen without the reader's change, and puts the result into `without`. */

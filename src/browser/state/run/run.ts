@@ -43,6 +43,8 @@ export interface RunRequest {
   readonly onProgress?: ((now: number) => void) | undefined;
   /** For a program that can't run where the others do. Its cluster doesn't survive a reload. */
   readonly runtime?: CellRuntime | undefined;
+  /** A WebContainer for this run only. Repeats and comparisons use the sandbox. */
+  readonly container?: CellRuntime | undefined;
 }
 
 /** `stopped` means by the reader, or by the next run. */
@@ -53,6 +55,8 @@ export interface PageRun extends RunRequest {
   readonly id: number;
   readonly status: RunStatus;
   readonly exitCode?: number;
+  /** Known once the program has ended. */
+  readonly ranIn?: CellRuntime['kind'];
   /** What the program printed and displayed, and its errors, in order. */
   readonly outputs: readonly Output[];
   /** The built-in plugins that the program replaced with its own. */

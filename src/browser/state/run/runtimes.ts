@@ -1,16 +1,23 @@
-/** Where a page's programs run: in a sandboxed frame, or in a WebContainer if the reader or the site wants that. */
+/** Where a page's programs run: in a sandboxed frame, or in a WebContainer. */
 import { type Signal, signal } from '@preact/signals';
 import { type LoadAsset, prefetchEngine, prefetchParts } from '../../../runtime/assets.ts';
 import type { CellRuntime } from '../../../runtime/protocol.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
+import { type RuntimeChoice, savedRuntime } from './chosen-runtime.ts';
 
 export class Runtimes {
   /** Gets the built files that runtimes need. */
   readonly load: LoadAsset;
-  /** What the reader has chosen. */
-  readonly kind: Signal<CellRuntime['kind']>;
+  /** What the reader has chosen, or else the site's default. */
+  readonly kind: Signal<RuntimeChoice>;
+  /** The reader has chosen WebContainers themselves, so someone else's code may run there too. */
+  readonly hasChosenNode = signal(savedRuntime() === 'webcontainer');
+  /** How far "Automatic" has got on this page. Once a WebContainer has proven itself, this is the runtime for Run. */
+  readonly automatic = signal<'untried' | 'unavailable' | 'trying' | 'failed' | CellRuntime>('untried');
   /** The WebContainer, once a program has asked for it. */
   node: CellRuntime | undefined;
+  /** Run has asked for it as the place for all programs. */
+  isNodeWanted = false;
   /** It has booted for all programs. */
   isNodeReady = false;
   /** Closes the shell that's open in it, whose servers would hold the next run's ports. */
@@ -20,15 +27,10 @@ export class Runtimes {
   readonly #typesByText = new Map<string, string>();
 
   /** @param sandbox takes the place of the browser's, in tests */
-  constructor(load: LoadAsset, kind: CellRuntime['kind'] = 'sandbox', sandbox?: CellRuntime) {
+  constructor(load: LoadAsset, kind: RuntimeChoice = 'sandbox', sandbox?: CellRuntime) {
     this.load = load;
     this.kind = signal(kind);
     this.#sandbox = sandbox;
-  }
-
-  /** Where the next program runs. */
-  get current(): CellRuntime {
-    return (this.kind.peek() === 'webcontainer' && this.isNodeReady && this.node) || this.sandbox;
   }
 
   /** Aborts when the reader chooses a runtime again. */
@@ -36,7 +38,8 @@ export class Runtimes {
     return this.#choice.signal;
   }
 
-  choose(kind: CellRuntime['kind']): void {
+  choose(kind: RuntimeChoice): void {
+    this.hasChosenNode.value = kind === 'webcontainer';
     this.kind.value = kind;
     this.#choice.abort();
     this.#choice = new AbortController();
@@ -53,9 +56,9 @@ export class Runtimes {
     if (types !== undefined) this.#typesByText.set(text, types);
   }
 
-  /** Boots the runtime, so that the first run answers at once. */
+  /** Boots the sandbox, so that the first run answers at once. */
   async warm(): Promise<void> {
-    await this.current.boot(new AbortController().signal);
+    await this.sandbox.boot(new AbortController().signal);
   }
 
   /** Fetches the parts of the engine that a step's program, such as `steps/rollout.ts`, is known to load. */

@@ -16,6 +16,8 @@ export interface Revision {
   readonly tab: string;
   readonly reason: Reason;
   readonly text: string;
+  /** The text came from a link, a handout or a file, or is an edit of such a text. */
+  readonly isFromOutside?: true;
 }
 
 /** A revision that has been typed at for this long, or rested for this long, is finished. */
@@ -60,4 +62,19 @@ export function mergeHistories(a: readonly Revision[], b: readonly Revision[]): 
     if (!known || compareRevisions(known, revision) < 0) merged.set(keyOf(revision), revision);
   }
   return [...merged.values()].sort(compareRevisions);
+}
+
+/**
+ * Whether a card has held text from outside since its last reset. A text that comes back, as after an undo, counts
+ * again. Handouts and dropped files are `restored` texts that the history didn't have.
+ */
+export function hasOutsideText(history: readonly Revision[], original: string): boolean {
+  const wasOutside = new Map([[original, false]]);
+  let isOutside = false;
+  for (const { text, reason, isFromOutside } of history) {
+    isOutside ||= isFromOutside || reason === 'link' || (wasOutside.get(text) ?? reason === 'restored');
+    if (text !== original) wasOutside.set(text, isOutside);
+    if (reason === 'reset') isOutside = false;
+  }
+  return isOutside;
 }

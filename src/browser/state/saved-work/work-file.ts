@@ -10,7 +10,9 @@ const FORMAT = 'one-pod work';
 /** 2: the steps that were read. */
 const VERSION = 2;
 
-export function writeWorkFile({ revisions, solved, read }: Contents): string {
+export function writeWorkFile({ revisions: all, solved, read }: Contents): string {
+  // Opening the file marks every text in it.
+  const revisions = all.map(({ isFromOutside, ...revision }) => revision);
   return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read }, null, 1)}\n`;
 }
 

@@ -9,7 +9,7 @@ import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { Call } from '../../../explain/questions/calls.ts';
 import { fileIn, isRule, isYaml, splitFiles, usesFile, withFile } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
-import type { Output, Program } from '../../../runtime/protocol.ts';
+import type { CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
 import type { Places } from '../../pictures/close-ups/settings.ts';
 import type { Part, SentencePair } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
@@ -96,6 +96,8 @@ export class Cell {
   /** How far a long run has got. */
   readonly progress = signal('');
   readonly result = signal<Result | undefined>(undefined);
+  /** Where the result came from. */
+  readonly ranIn = signal<CellRuntime['kind'] | undefined>(undefined);
   /** The program can't run here, so the card shows what it printed during the build. */
   readonly showsBookOutput = signal(false);
   /** The calls of the reader's functions in the last run that worked, and the text that made them. */

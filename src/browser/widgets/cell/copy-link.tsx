@@ -54,7 +54,7 @@ async function copy({ source, store, text, seed }: Cell, asksAgain = false): Pro
       { source, text: text.value, asksAgain },
       {
         ...(seed.value !== undefined && { seed: seed.value }),
-        ...(store.runtimes.kind.value === 'webcontainer' && { runtime: 'webcontainer' }),
+        ...(store.runtimes.hasChosenNode.value && { runtime: 'webcontainer' }),
         ...(place && { place }),
       },
       copyAddress,

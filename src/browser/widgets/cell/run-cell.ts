@@ -6,8 +6,10 @@ import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts'
 import { withSeed } from '../../../runtime/replay/seed.ts';
 import { timeWords } from '../../../runtime/time-words.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
+import { isWorthTrying } from '../../state/run/chosen-runtime.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell, RunOptions } from './cell.ts';
+import { choiceFor, isLessonCard, needsConsent } from './node/card-runtime.ts';
 import { CLUSTER_FILE } from './own-cluster.ts';
 import { fileNameOf, isStepProgram, programWith, suggestedText, yamlOf } from './source.ts';
 
@@ -35,6 +37,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
       cell.say(...explain.statusOf(run, running.signal.aborted || cell.store.latest.peek()?.id === run.id));
       // The next move of a control has stopped this run, so its result would only flicker.
       if (run.trigger === 'control' && run.status === 'stopped' && !running.signal.aborted) return;
+      cell.ranIn.value = run.ranIn;
       explain.showResult(cell, run, wasAskedFor);
     });
     void explain.explainAdmission(cell, run).catch(console.warn);
@@ -52,10 +55,21 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   const { store } = cell;
   if (cell.origin.peek().kind === 'submission') return startSubmission(cell, wanted);
   const request = requestOf(cell, options);
-  const inSandbox =
-    !needsNode(request.program.files) && (options.from || store.runtimes.kind.peek() === 'sandbox');
+  const { runtimes } = store;
+  const choice = options.from ? 'sandbox' : choiceFor(cell);
+  const isPressed = request.trigger === 'button';
+  const isNode = needsNode(request.program.files);
+  // Only Run starts a WebContainer. Typing then follows a chosen one, because it has timers and a network.
+  runtimes.isNodeWanted ||= choice === 'webcontainer' && isPressed;
+  const inSandbox = !isNode && !(choice === 'webcontainer' && runtimes.isNodeWanted);
+  const isAutomatic =
+    inSandbox && choice === 'automatic' && isPressed && isLessonCard(cell) && !needsConsent(cell);
   const node = inSandbox ? undefined : await cell.load('Node.js', nodeRuntime);
-  const place = inSandbox ? {} : await node?.prepareNode(cell, wanted, () => void cell.run());
+  const proven = isAutomatic && runtimes.automatic.peek();
+  const place =
+    node || isNode
+      ? await node?.prepareNode(cell, wanted, () => void cell.run())
+      : { container: typeof proven === 'object' ? proven : undefined };
   if (!place) return undefined;
   // A control's run is sure to have a cluster, so it can take over the worker in which the engine is warmest.
   if (options.trigger === 'control' && inSandbox && hasOnlyOtherSettings(cell)) store.end();
@@ -73,6 +87,8 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   );
   const run = await ended;
   if (run.runtime) node?.offerShell(cell);
+  if (proven === 'untried' && isWorthTrying())
+    import('./node/automatic.ts').then(({ tryContainer }) => tryContainer(runtimes)).catch(console.warn);
   return run;
 }
 

@@ -5,6 +5,7 @@ import { type PageWork, pageWork } from '../../state/saved-work/page-work.ts';
 import { askToKeep } from '../../state/saved-work/persistence.ts';
 import {
   compareRevisions,
+  hasOutsideText,
   mergeHistories,
   type Reason,
   type Revision,
@@ -34,6 +35,8 @@ export class SavedText {
   readonly work: PageWork;
   readonly #cell: Saveable;
   #toldTrouble: string | undefined;
+  /** A link's text isn't in the history until it's edited, but the editor can undo back to it. */
+  #hasShownLink = false;
 
   static async open(cell: Saveable): Promise<SavedText> {
     const saved = new SavedText(cell, await pageWork());
@@ -44,6 +47,7 @@ export class SavedText {
   private constructor(cell: Saveable, work: PageWork) {
     this.#cell = cell;
     this.work = work;
+    cell.origin.subscribe(({ kind }) => (this.#hasShownLink ||= kind === 'link'));
     work.listen((told) => {
       if (told.type === 'replaced') {
         this.history.value = [];
@@ -60,6 +64,11 @@ export class SavedText {
   get text(): string | undefined {
     const newest = this.history.value.at(-1);
     return newest && newest.reason !== 'reset' ? newest.text : undefined;
+  }
+
+  /** Whether the card has held text from a link, a handout or a file since its last reset. */
+  get hasOutsideText(): boolean {
+    return hasOutsideText(this.history.value, this.#cell.source.original) || this.#hasShownLink;
   }
 
   /** The reason of the last change, if one press can take it back. */
@@ -81,7 +90,10 @@ export class SavedText {
     origin.value = afterEdit(origin.value);
     this.#cell.text.value = text;
     const change = { cell: source.key, text, reason: why, tab: this.work.tab };
-    const revision = revise(this.history.value.at(-1), change, Date.now());
+    if (reason === 'reset') this.#hasShownLink = false;
+    let revision = revise(this.history.value.at(-1), change, Date.now());
+    if (this.#hasShownLink || hasOutsideText([...this.history.value, revision], source.original))
+      revision = { ...revision, isFromOutside: true };
     this.history.value = mergeHistories(this.history.value, [revision]);
     void this.work.keep(revision).then(() => this.#tellTrouble());
   }

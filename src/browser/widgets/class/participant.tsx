@@ -75,7 +75,7 @@ function Invitation({ membership }: { readonly membership: Membership }): VNode 
       <p>
         Join the class? Your instructor will see the name you enter, what you’ve solved, and where you opened
         the solution or picked a wrong answer. If you press “Show the instructor”, they also get that program
-        and how it did, and may show it to the room. Nothing else leaves your computer.
+        and how it did, and may show it to the room. They get nothing else.
       </p>
       <label>
         Name{' '}

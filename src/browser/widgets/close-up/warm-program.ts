@@ -4,7 +4,7 @@ import type { Cell } from '../cell/cell.ts';
 import { programWith } from '../cell/source.ts';
 
 export async function warmProgram({ source, store }: Cell): Promise<void> {
-  if (store.latest.peek() || store.runtimes.kind.peek() !== 'sandbox') return;
+  if (store.latest.peek()) return;
   const run = store.runtimes.sandbox.run(programWith(source, source.original), {
     timeoutMs: BOOK_RUN_TIMEOUT_MS,
     reusesWorker: true,

@@ -6,20 +6,66 @@ afterEach(() => {
   vi.resetModules();
 });
 
-test.each([
-  ['the build says nothing', {}, undefined, 'sandbox'],
-  ['the site’s default', { PUBLIC_DEFAULT_RUNTIME: 'webcontainer' }, undefined, 'webcontainer'],
-  ['the reader’s choice comes first', { PUBLIC_DEFAULT_RUNTIME: 'webcontainer' }, 'sandbox', 'sandbox'],
-  ['a default that doesn’t exist', { PUBLIC_DEFAULT_RUNTIME: 'deno' }, undefined, 'sandbox'],
-  [
-    'a build without WebContainers',
-    { PUBLIC_DEFAULT_RUNTIME: 'webcontainer', PUBLIC_WEBCONTAINER_KEY: '' },
-    'webcontainer',
-    'sandbox',
-  ],
-])('where programs run: %s', async (_case, settings, stored, expected) => {
-  for (const [name, value] of Object.entries(settings)) vi.stubEnv(name, value);
-  vi.stubGlobal('localStorage', { getItem: () => stored ?? null });
-  const { chosenRuntime } = await import('../../../../src/browser/state/run/chosen-runtime.ts');
-  expect(chosenRuntime()).toBe(expected);
+const desktop = {
+  key: 'a-key' as string | undefined,
+  siteDefault: undefined as string | undefined,
+  saved: undefined as string | undefined,
+  failedHoursAgo: 25,
+  protocol: 'https:',
+  cookie: '',
+  userAgent: 'Chrome',
+  isChromium: true,
+  isIsolated: true,
+  onLine: true,
+  isTablet: false,
+  isPack: false,
+};
+type Visit = Partial<typeof desktop>;
+
+function pageOf(visit: Visit) {
+  const { key, siteDefault, saved, protocol, cookie, userAgent, onLine, ...facts } = { ...desktop, ...visit };
+  vi.stubEnv('PUBLIC_WEBCONTAINER_KEY', key);
+  vi.stubEnv('PUBLIC_DEFAULT_RUNTIME', siteDefault);
+  const failedAt = String(Date.now() - facts.failedHoursAgo * 3_600_000);
+  vi.stubGlobal('localStorage', {
+    getItem: (name: string) => (name === 'one-pod.runtime' ? saved : failedAt),
+  });
+  vi.stubGlobal('location', { protocol });
+  vi.stubGlobal('crossOriginIsolated', facts.isIsolated);
+  vi.stubGlobal('navigator', { userAgent, onLine, ...(facts.isChromium && { userAgentData: {} }) });
+  vi.stubGlobal('matchMedia', () => ({ matches: facts.isTablet }));
+  vi.stubGlobal('document', { cookie, documentElement: { hasAttribute: () => facts.isPack } });
+  return import('../../../../src/browser/state/run/chosen-runtime.ts');
+}
+
+test.each<[Visit, string]>([
+  [{}, 'automatic'],
+  [{ siteDefault: 'deno' }, 'automatic'],
+  [{ siteDefault: 'sandbox' }, 'sandbox'],
+  [{ siteDefault: 'sandbox', saved: 'automatic' }, 'automatic'],
+  [{ siteDefault: 'webcontainer' }, 'webcontainer'],
+  [{ siteDefault: 'webcontainer', saved: 'sandbox' }, 'sandbox'],
+  [{ siteDefault: 'webcontainer', protocol: 'file:' }, 'sandbox'],
+  [{ siteDefault: 'webcontainer', failedHoursAgo: 23 }, 'sandbox'],
+  [{ siteDefault: 'webcontainer', isPack: true }, 'sandbox'],
+  [{ siteDefault: 'webcontainer', userAgent: 'iPhone Mobile' }, 'sandbox'],
+  [{ saved: 'webcontainer', isPack: true, isTablet: true }, 'webcontainer'],
+  [{ saved: 'webcontainer', key: '' }, 'sandbox'],
+])('with %j, programs run in: %s', async (visit, expected) => {
+  expect((await pageOf(visit)).chosenRuntime()).toBe(expected);
+});
+
+test.each<[Visit, boolean]>([
+  [{}, true],
+  [{ key: undefined, cookie: 'one-pod-start=1' }, true],
+  [{ key: undefined }, false],
+  [{ isPack: true }, false],
+  [{ userAgent: 'Android' }, false],
+  [{ isTablet: true }, false],
+  [{ isChromium: false }, false],
+  [{ isIsolated: false }, false],
+  [{ onLine: false }, false],
+  [{ failedHoursAgo: 23 }, false],
+])('with %j, Automatic tries a WebContainer: %s', async (visit, expected) => {
+  expect((await pageOf(visit)).isWorthTrying()).toBe(expected);
 });

@@ -21,8 +21,8 @@ async function waitingCard() {
   const cell = new Cell({ key: 'cell.ts', original: '' }, store, async () => {});
   const start = async () => {
     chooseRuntime(store, 'webcontainer');
-    await prepareNode(cell, new AbortController().signal, () => {});
-    return store.runtimes.current.kind;
+    const place = await prepareNode(cell, new AbortController().signal, () => {});
+    return place?.container?.kind ?? 'sandbox';
   };
   const place = start();
   await vi.advanceTimersByTimeAsync(1_000);

@@ -43,6 +43,25 @@ test('a container that starts too late is offered for another run', async () => 
   expect(runs).toBe(1);
 });
 
+test('code from a link only gets Node.js after the reader has agreed', async () => {
+  const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
+  const own = start('node:os');
+  await client.answer();
+  expect(await own).toBe(true);
+  const runLink = (text: string) => {
+    cell.origin.value = { kind: 'link', waitsForRun: true };
+    cell.text.value = text;
+    cell.allowRuns();
+    return prepareNode(cell, wanted.signal, () => runs++);
+  };
+  expect(await runLink("import 'node:http';")).toBeUndefined();
+  expect(wordsOf()).toContain('lets it use the internet');
+  notice()?.actions?.[0]?.press();
+  expect(runs).toBe(1);
+  expect((await prepareNode(cell, wanted.signal, () => {}))?.runtime?.kind).toBe('webcontainer');
+  expect(await runLink("import 'node:net';")).toBeUndefined();
+});
+
 test('an installation ends when npm exits, although its output stays open', async () => {
   const started = start('yaml');
   await client.answer();

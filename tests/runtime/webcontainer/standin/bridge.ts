@@ -15,7 +15,7 @@ import { signalGroup } from '../../../process-group.ts';
 import { createTerminal, type Terminal } from './terminal.ts';
 
 /** Without `raw mode`, a process that asks for it gets no error. Without `node`, a program can't be spawned. */
-export type Lack = 'threads' | 'raw mode' | 'node' | 'npm';
+export type Lack = 'threads' | 'raw mode' | 'node' | 'npm' | 'the same trace';
 
 interface Session {
   base: string;

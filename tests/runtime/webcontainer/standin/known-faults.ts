@@ -43,6 +43,16 @@ if (process.env['STAND_IN_LACKS'] === 'threads')
     },
   });
 
+// Tasks may run in another order (stackblitz/webcontainer-core#980). Another seed changes the trace, too.
+if (process.env['STAND_IN_LACKS'] === 'the same trace')
+  registerHooks({
+    load(url, context, nextLoad) {
+      const loaded = nextLoad(url, context);
+      if (!url.includes('/.built/')) return loaded;
+      return { ...loaded, source: String(loaded.source).replace('new Cluster({', '$& seed: 2,') };
+    },
+  });
+
 // There's no TLS handshake.
 https.createServer = () => {
   throw new Error('TLS is not implemented');

@@ -15,10 +15,11 @@ import {
 import { webContainerKey } from '../../../../runtime/webcontainer/webcontainer-key.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
-import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';
+import { needsConsent } from './card-runtime.ts';
+import { chooseRuntime, rememberFailure } from './choose-runtime.ts';
 import { bootForAll, containerOf, restart } from './container.ts';
 
-type Place = Pick<RunRequest, 'runtime' | 'timeoutMs'>;
+type Place = Pick<RunRequest, 'runtime' | 'container' | 'timeoutMs'>;
 
 /**
  * Undefined if the program can't run, or isn't wanted anymore.
@@ -65,12 +66,12 @@ async function waitForChosen(cell: Cell, wanted: AbortSignal): Promise<Place> {
       : undefined,
   );
   if (hasFailed) {
-    // The next page shouldn't make the reader wait again.
-    rememberRuntime(undefined);
+    rememberFailure();
     runtimes.choose('sandbox');
   }
   const hasChosenAgain = choice.aborted && !wanted.aborted && runtimes.kind.peek() === 'webcontainer';
-  return hasChosenAgain ? waitForChosen(cell, wanted) : {};
+  if (hasChosenAgain) return waitForChosen(cell, wanted);
+  return choice.aborted ? {} : { container: runtimes.node };
 }
 
 const withWayOut = (failure: string): string =>
@@ -83,6 +84,7 @@ async function waitForNode(
   runAgain: () => void,
 ): Promise<Place | undefined> {
   const why = `This program imports ${imports.join(', ').replace(/, ([^,]+)$/, ' and $1')}, so it needs Node.js.`;
+  if (needsConsent(cell) && !allowedCards.has(cell)) return askFirst(cell, why, runAgain);
   const actions = [{ label: 'Stop waiting', press: () => cell.running.peek()?.abort() }];
   const say = (words: string): void =>
     cell.notices.show('node', { words: `${why} ${words}`, tone: 'plain', actions });
@@ -115,6 +117,23 @@ async function waitForNode(
   } finally {
     following.abort();
   }
+}
+
+/** The cards whose code from outside may use Node.js, until a reload or the next link. */
+const allowedCards = new WeakSet<Cell>();
+
+function askFirst(cell: Cell, why: string, runAgain: () => void): undefined {
+  const press = (): void => {
+    allowedCards.add(cell);
+    cell.origin.subscribe(({ waitsForRun }) => waitsForRun && allowedCards.delete(cell));
+    runAgain();
+  };
+  cell.notices.show('node', {
+    words: `${why} It came from a link, a handout or a file, and a WebContainer lets it use the internet.`,
+    tone: 'warning',
+    actions: [{ label: 'Run it in a WebContainer', press }],
+  });
+  cell.say('Didn’t run', 'failed');
 }
 
 /** What the page can know without starting a container. */

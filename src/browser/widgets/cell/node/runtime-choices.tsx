@@ -2,12 +2,13 @@
 import type { RefObject, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { outsideImports } from '../../../../runtime/needs-node.ts';
-import type { CellRuntime } from '../../../../runtime/protocol.ts';
 import { untriedNote } from '../../../../runtime/webcontainer/untried-note.ts';
 import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
+import { hasFailedLately, isWorthTrying, type RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
 import { type Isolation, isolateByWorker, isolation, stopIsolating } from '../../offline/isolation.ts';
 import type { Cell } from '../cell.ts';
 import { isForeign } from '../origin.ts';
+import { choiceFor, isLessonCard, needsConsent } from './card-runtime.ts';
 import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';
 
 export interface ChoicesProps {
@@ -34,15 +35,17 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
     leave();
   };
   const [imported] = outsideImports(cell.program.files);
-  const current = imported ? 'webcontainer' : cell.store.runtimes.kind.value;
-  const choose = (kind: CellRuntime['kind']): void => {
+  const current = imported ? 'webcontainer' : choiceFor(cell);
+  const choose = (kind: RuntimeChoice): void => {
     leave();
-    if (kind === current) return;
+    if (imported) return;
+    if (kind === current) return rememberRuntime(kind);
+    cell.ranIn.value = undefined;
     chooseRuntime(cell.store, kind);
     // Someone else's code waits for Run.
     if (!isForeign(cell.origin.peek())) void cell.run();
   };
-  const choice = (kind: CellRuntime['kind'], name: string, words: string, isPossible: boolean): VNode => (
+  const choice = (kind: RuntimeChoice, name: string, words: string, isPossible: boolean): VNode => (
     <button
       type="button"
       class="choice"
@@ -55,6 +58,12 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
   );
   return (
     <fieldset class="runtime-choices" aria-label="Where programs run" onKeyDown={leaveOnEscape}>
+      {choice(
+        'automatic',
+        'Automatic',
+        'Starts in the sandbox. Run uses a WebContainer once one has passed a test.',
+        offersWebContainer && !imported,
+      )}
       {choice('sandbox', 'Sandbox', 'Starts at once, and works offline.', !imported)}
       {choice(
         'webcontainer',
@@ -65,7 +74,7 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
       <p>
         {imported
           ? `This program imports ${imported}, so it needs Node.js.`
-          : 'Your choice applies to all programs.'}
+          : `${situationOf(cell)} Your choice applies to all programs.`}
       </p>
       {offersWebContainer ? (
         isolated && <Headers isolated={isolated} isForAll={!imported} />
@@ -74,6 +83,25 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
       )}
     </fieldset>
   );
+}
+
+/** Where this card's next run happens, unless the choice already says so. */
+function situationOf(cell: Cell): string {
+  const kind = cell.store.runtimes.kind.value;
+  const automatic = cell.store.runtimes.automatic.value;
+  if (kind !== 'sandbox' && needsConsent(cell))
+    return 'This card has had code from a link, a handout or a file, so it stays in the sandbox until you reset it.';
+  if (kind === 'webcontainer') return '';
+  if (automatic === 'failed' || (typeof automatic === 'string' && hasFailedLately()))
+    return 'A WebContainer didn’t work in this browser, so programs stay in the sandbox for up to a day.';
+  if (kind === 'sandbox') return '';
+  if (!isLessonCard(cell)) return 'Automatic keeps this program in the sandbox.';
+  if (automatic === 'trying') return 'A WebContainer is starting in the background.';
+  if (typeof automatic === 'object')
+    return 'A WebContainer has passed the test, so Run uses it. Typing stays in the sandbox.';
+  return automatic === 'untried' && isWorthTrying()
+    ? 'Run starts a WebContainer in the background.'
+    : 'Automatic doesn’t try a WebContainer here.';
 }
 
 /** @param isForAll after the reload, all programs run in the WebContainer */
@@ -85,10 +113,10 @@ function Headers({
   readonly isForAll: boolean;
 }): VNode | null {
   const [failure, setFailure] = useState<string>();
-  const change = async (act: () => Promise<void>, kind: CellRuntime['kind']): Promise<void> => {
+  const change = async (act: () => Promise<void>, kind?: RuntimeChoice): Promise<void> => {
     try {
       await act();
-      rememberRuntime(kind);
+      if (kind) rememberRuntime(kind);
       location.reload();
     } catch (error) {
       setFailure(
@@ -108,7 +136,7 @@ function Headers({
           </p>
           <button
             type="button"
-            onClick={() => change(isolateByWorker, isForAll ? 'webcontainer' : 'sandbox')}
+            onClick={() => change(isolateByWorker, isForAll ? 'webcontainer' : undefined)}
           >
             Add the headers with a service worker
           </button>

@@ -1,0 +1,41 @@
+/** "Automatic": starts a WebContainer in the background, and gives it to Run if it matches the sandbox. */
+import { START_MARK } from '../../../../runtime/site-marks.ts';
+import { followContainer } from '../../../../runtime/webcontainer/page-container.ts';
+import { prove } from '../../../../runtime/webcontainer/proof.ts';
+import { withFallback } from '../../../../runtime/webcontainer/with-fallback.ts';
+import type { Runtimes } from '../../../state/run/runtimes.ts';
+import { rememberFailure } from './choose-runtime.ts';
+import { containerOf } from './container.ts';
+
+/** Tries once on each page. It never rejects, and only the menu says how it went. */
+export async function tryContainer(runtimes: Runtimes): Promise<void> {
+  const { automatic, sandbox } = runtimes;
+  if (automatic.peek() !== 'untried' || runtimes.kind.peek() !== 'automatic') return;
+  automatic.value = 'trying';
+  if (await hasStrayCookie()) {
+    automatic.value = 'unavailable';
+    return;
+  }
+  const health = new AbortController();
+  health.signal.addEventListener('abort', () => {
+    automatic.value = 'failed';
+    rememberFailure();
+  });
+  followContainer(({ kind }) => kind === 'broken' && health.abort(), health.signal);
+  try {
+    const container = containerOf(runtimes);
+    await container.boot(health.signal);
+    await prove(container, sandbox);
+    if (!health.signal.aborted) automatic.value = withFallback(container, sandbox, health);
+  } catch (error) {
+    console.info('Programs stay in the sandbox.', error);
+    health.abort();
+  }
+}
+
+/** Whether the browser has the cookie of `npm start`, although another server is at this address. */
+async function hasStrayCookie(): Promise<boolean> {
+  if (!document.cookie.includes(START_MARK)) return false;
+  const response = await fetch(location.href, { method: 'HEAD', cache: 'no-store' }).catch(() => undefined);
+  return !response?.headers.has(START_MARK);
+}

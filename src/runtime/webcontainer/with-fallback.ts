@@ -1,0 +1,106 @@
+/**
+ * A WebContainer that the reader doesn't depend on. If a run fails there or goes silent, the sandbox repeats it. The
+ * page only gets the messages of the run that answers.
+ */
+import {
+  type CellRuntime,
+  exitCodes,
+  type Program,
+  type RunMessage,
+  type RunningProgram,
+  type RunOptions,
+} from '../protocol.ts';
+
+/** A simulation reports its progress several times a second. After this long without any, the sandbox starts too. */
+const SILENT_MS = 3_000;
+
+interface Attempt {
+  readonly kind: CellRuntime['kind'];
+  readonly run: RunningProgram;
+  /** Its messages, until it's clear which attempt answers. */
+  readonly held: RunMessage[];
+}
+
+/** @param health aborts when the container has failed. That ends every run in it. */
+export function withFallback(
+  container: CellRuntime,
+  sandbox: CellRuntime,
+  health: AbortController,
+): CellRuntime {
+  const run = (program: Program, options: RunOptions): RunningProgram => {
+    let answering: Attempt | undefined;
+    let second: Attempt | undefined;
+    let silence: ReturnType<typeof setTimeout> | undefined;
+    let exited: (exitCode: Promise<number>) => void;
+    const exit = new Promise<number>((resolve) => {
+      exited = resolve;
+    });
+
+    const watch = (): void => {
+      clearTimeout(silence);
+      if (!answering) silence = setTimeout(repeat, SILENT_MS);
+    };
+    const start = (runtime: CellRuntime): Attempt => {
+      const held: RunMessage[] = [];
+      const onMessage = (message: RunMessage): void => {
+        watch();
+        if (answering?.held === held) options.onMessage(message);
+        else held.push(message);
+      };
+      const onProgress = (now: number): void => {
+        watch();
+        options.onProgress?.(now);
+      };
+      const run = runtime.run(program, { ...options, isLikeSandbox: true, onMessage, onProgress });
+      return { kind: runtime.kind, run, held };
+    };
+    const answerWith = (attempt: Attempt): void => {
+      if (answering) return;
+      answering = attempt;
+      clearTimeout(silence);
+      (attempt === first ? second : first)?.run.kill();
+      for (const message of attempt.held.splice(0)) options.onMessage(message);
+      exited(attempt.run.exit);
+    };
+    const repeat = async (): Promise<void> => {
+      if (answering || second) return;
+      second = start(sandbox);
+      const exitCode = await second.run.exit;
+      if (answering) return;
+      // A program that fails in both places says nothing about the container.
+      if (exitCode === exitCodes.ok || hasError(first, 'WebContainerError')) health.abort();
+      answerWith(second);
+    };
+
+    const first = start(container);
+    watch();
+    health.signal.addEventListener('abort', first.run.kill);
+    void first.run.exit.then((exitCode) =>
+      // A simulation that has used up its time would take as long again.
+      exitCode === exitCodes.ok || hasError(first, 'StillRunning') ? answerWith(first) : repeat(),
+    );
+    const realm = exit.then(() => (answering ?? first).run);
+    return {
+      exit,
+      get ranIn() {
+        return (answering ?? first).kind;
+      },
+      kubectl: async (line) => (await realm).kubectl(line),
+      ask: async (question) => (await realm).ask(question),
+      command: async (request, pace) => (await realm).command(request, pace),
+      complete: async (line, files) => (await realm).complete(line, files),
+      kill() {
+        health.signal.removeEventListener('abort', first.run.kill);
+        answerWith(second ?? first);
+        answering?.run.kill();
+      },
+    };
+  };
+  return { ...container, can: sandbox.can, run };
+}
+
+const hasError = ({ held }: Attempt, name: string): boolean =>
+  held.some(
+    (message) =>
+      message.type === 'output' && message.output.kind === 'error' && message.output.error.name === name,
+  );

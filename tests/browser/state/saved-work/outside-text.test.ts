@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { hasOutsideText, type Reason } from '../../../../src/browser/state/saved-work/revision.ts';
+
+test.each([
+  ['typed a, solution b, undone a', false],
+  ['typed a, typed b, restored a', false],
+  ['typed a, restored handout, typed b', true],
+  ['link a, typed b, solution c', true],
+  ['link a, reset book, typed b', false],
+  ['link a, typed b, reset book, undone b', true],
+  ['link a, reset book, typed b, restored a', true],
+  ['link a, reset book, typed a', true],
+  ['typed a imported, typed b', true],
+  ['typed a imported, reset book imported, typed b, typed book, typed c', false],
+  ['reset a imported, restored a', true],
+])('after %s, the card has text from outside: %s', (changes, expected) => {
+  const history = changes.split(', ').map((change, at) => {
+    const [reason, text = '', imported] = change.split(' ');
+    const revision = { cell: 'a.ts', tab: '', began: at, at, reason: reason as Reason, text };
+    return imported ? { ...revision, isFromOutside: true as const } : revision;
+  });
+  expect(hasOutsideText(history, 'book')).toBe(expected);
+});

@@ -1,0 +1,95 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { type CellRuntime, exitCodes } from '../../../src/runtime/protocol.ts';
+import { createRunState, type RunState } from '../../../src/runtime/run/run-state.ts';
+import { withFallback } from '../../../src/runtime/webcontainer/with-fallback.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const behaviors = {
+  works: (state) => state.message({ type: 'ended', exitCode: 0 }),
+  throws: (state) => state.message({ type: 'ended', exitCode: 1 }),
+  dies: (state) => state.failed({ name: 'WebContainerError', message: 'Gone.' }),
+  hangs: () => {},
+  simulates(state) {
+    setInterval(() => state.message({ type: 'clock', now: 1, events: 1 }), 200);
+    setTimeout(() => state.message({ type: 'ended', exitCode: 0 }), 4_500);
+  },
+} satisfies Record<string, (state: RunState) => void>;
+type Behavior = keyof typeof behaviors;
+
+/** Each program prints where it runs. */
+const runtimeThat = (kind: CellRuntime['kind'], behavior: Behavior) =>
+  ({
+    kind,
+    run(program, options) {
+      const state = createRunState(program, options, { command() {}, stop() {}, end() {} });
+      setTimeout(() => {
+        state.started();
+        state.message({ type: 'output', output: { kind: 'log', level: 'log', text: kind } });
+        behaviors[behavior](state);
+      });
+      return state.run;
+    },
+  }) as CellRuntime;
+
+function start(container: Behavior, sandbox: Behavior) {
+  const health = new AbortController();
+  const printed: string[] = [];
+  const run = withFallback(
+    runtimeThat('webcontainer', container),
+    runtimeThat('sandbox', sandbox),
+    health,
+  ).run(
+    { files: { 'a.ts': '' }, entry: 'a.ts' },
+    {
+      timeoutMs: 5_000,
+      onMessage: (said) =>
+        said.type === 'output' &&
+        printed.push(said.output.kind === 'error' ? said.output.error.name : said.output.text),
+    },
+  );
+  return { run, printed, health };
+}
+
+test.each<[Behavior, Behavior, string[], number, boolean]>([
+  ['works', 'works', ['webcontainer'], 0, false],
+  ['simulates', 'works', ['webcontainer'], 0, false],
+  ['dies', 'works', ['sandbox'], 0, true],
+  ['dies', 'throws', ['sandbox'], 1, true],
+  ['hangs', 'works', ['sandbox'], 0, true],
+  ['throws', 'works', ['sandbox'], 0, true],
+  ['throws', 'throws', ['sandbox'], 1, false],
+  ['hangs', 'hangs', ['sandbox', 'TimedOut'], 124, false],
+])(
+  'a run that %s in the container, and %s in the sandbox',
+  async (container, sandbox, output, exitCode, hasFailed) => {
+    const { run, printed, health } = start(container, sandbox);
+    await vi.advanceTimersByTimeAsync(20_000);
+    expect([printed, run.ranIn, await run.exit, health.signal.aborted]).toEqual([
+      output,
+      output[0],
+      exitCode,
+      hasFailed,
+    ]);
+  },
+);
+
+test('Stop keeps the output so far, and repeats nothing', async () => {
+  const { run, printed, health } = start('hangs', 'works');
+  await vi.advanceTimersByTimeAsync(10);
+  run.kill();
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect([printed, await run.exit, health.signal.aborted]).toEqual([
+    ['webcontainer'],
+    exitCodes.killed,
+    false,
+  ]);
+});
+
+test('an internal error moves the run to the sandbox at once', async () => {
+  const { run, printed, health } = start('hangs', 'works');
+  health.abort();
+  await vi.advanceTimersByTimeAsync(10);
+  expect([printed, await run.exit]).toEqual([['sandbox'], 0]);
+});
