@@ -86,7 +86,7 @@ test('a pasted Deployment stays whole, its link waits for the question, and can 
   await page.keyboard.press('Escape');
   await expect(card).toContainText('Nothing was copied');
   expect(await copied()).not.toContain('#v1.');
-  await card.getByRole('button', { name: 'Copy link' }).dblclick();
+  await card.getByRole('button', { name: 'Copy link' }).click();
   await question.getByRole('checkbox', { name: 'Leave out cluster.yaml' }).check();
   await question.getByRole('button', { name: 'Copy link' }).click();
   await expect.poll(copied).toContain('#v1.');

@@ -1,4 +1,5 @@
 /** A card's YAML files, the controls that edit them, and the buttons in the text that set those controls. */
+import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { cell, codeOf, outputOf, pageOf, retype, rewrite, run, use } from './cell-card.ts';
 import { closeUpOf, scrollToMiddle, setControl } from './close-up-controls.ts';
 import { expect, overflow, phone, test, violations } from './fixtures.ts';
@@ -30,6 +31,12 @@ test('a control writes YAML, typing moves it, and a reload and a link keep the f
   await run(cell(friend, rollout));
   await expect(outputOf(cell(friend, rollout))).toContainText('Lost requests: 0');
   await friend.close();
+
+  const link = card.getByRole('textbox', { name: /^Link to/ });
+  await rewrite(card, (text) => `// Newer\n${text}`);
+  await expect(link).toBeHidden();
+  await use(card, 'Copy link');
+  expect((await decodeLink(new URL(await link.inputValue()).hash)).code).toBe(await codeOf(card));
 });
 
 test('a mistake leads to its line in its file, also from another tab', async ({ page }) => {

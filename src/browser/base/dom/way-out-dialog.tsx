@@ -86,7 +86,10 @@ function AboutFile({ parcel: { standIns = {}, isCleaned }, file, isLeftOut }: Pr
       </header>
       {passwords.length > 0 && (
         <>
-          <p>{passwords.length === 1 ? 'This line' : 'These lines'} may hold a password:</p>
+          <p>
+            {passwords.length === 1 ? 'This line' : 'These lines'} may hold a password, and there may be
+            others:
+          </p>
           <ol translate={false} class={isCleaned ? 'unnumbered' : undefined}>
             {passwords.slice(0, LISTED_MAX).map(({ number, text }) => (
               <li key={number} value={number}>

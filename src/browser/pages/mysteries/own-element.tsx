@@ -98,7 +98,7 @@ function Link({ own, play }: Props): ComponentChildren {
       if (!hash) throw new Error('Nothing was copied.');
       return new URL(hash, play).href;
     });
-    const copied = (await copyText(making)) ? 'Copied the link.' : 'Copy the selected link.';
+    const copied = `${(await copyText(making)) ? 'Copied the link.' : 'Copy the selected link.'} It holds the whole file, with its commands and its answer.`;
     setMade({ text, href: await making });
     const isLocal =
       location.protocol === 'file:' || /^(?:localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname);

@@ -87,7 +87,11 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
           </p>
           <CopyButton
             label="Copy the YAML"
-            copy={async () => ({ text: store.manifest.value, words: 'Copied, with your comments.' })}
+            copy={async () => ({
+              text: store.manifest.value,
+              words: 'It’s the whole manifest, with your comments.',
+            })}
+            sources={[store.manifest.value]}
           />
           <button type="button" onClick={() => store.undoFix()}>
             Undo

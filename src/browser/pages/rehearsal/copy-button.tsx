@@ -5,24 +5,27 @@ import { copyText } from '../../base/dom/copy-text.ts';
 interface CopyProps {
   readonly label: string;
   readonly isDisabled?: boolean;
-  /** The text, and what to say once it's copied. */
+  /** What the text is made from. If one of these changes, the last copy goes away. */
+  readonly sources: readonly unknown[];
+  /** The text, and a sentence on what it holds. */
   copy(): Promise<{ text: string; words: string }>;
 }
 
 const SHOWN_MS = 9_000;
 
 /** If the browser doesn't allow copying, it shows the text instead. */
-export function CopyButton({ label, copy, isDisabled }: CopyProps): ComponentChildren {
+export function CopyButton({ label, copy, sources, isDisabled }: CopyProps): ComponentChildren {
   const [said, setSaid] = useState<{ words: string; text?: string }>();
   useEffect(() => {
     const timer = said && !said.text ? setTimeout(() => setSaid(undefined), SHOWN_MS) : undefined;
     return () => clearTimeout(timer);
   }, [said]);
+  useEffect(() => setSaid(undefined), sources);
   const press = async () => {
     const preparing = copy();
     const isCopied = await copyText(preparing.then(({ text }) => text));
     const { text, words } = await preparing;
-    return isCopied ? { words } : { words: 'Copy this text.', text };
+    return isCopied ? { words: `Copied. ${words}` } : { words: `Copy this text. ${words}`, text };
   };
   return (
     <span class="copy-button">

@@ -122,17 +122,27 @@ function Sharing({ store, root }: StoreProps & { readonly root: string }): Compo
     const made = await sendRehearsal({ manifest: store.manifest.value, setup: store.setup.value });
     if (!made) throw new Error('Nothing was copied.');
     const { fragment, hadSecrets } = made;
-    const words = `Link copied. It holds the manifest${hadSecrets ? ', without the values of Secrets' : ''}. Nothing was sent to a server.`;
+    const words = `The link holds your settings and the manifest${hadSecrets ? ', without the values of Secrets' : ''}. Nothing was sent to a server.`;
     return { text: location.href.replace(/#.*|$/, fragment), words };
   };
   const markdown = async () => ({
     text: report ? `${reportText(report, { site: root.startsWith('http') ? root : undefined })}\n` : '',
-    words: 'Copied. It has the findings and their lines, but not the rest of the manifest.',
+    words: 'It has the findings and their lines, but not the rest of the manifest.',
   });
   return (
     <div class="sharing">
-      <CopyButton label="Copy link" copy={link} isDisabled={!report} />
-      <CopyButton label="Copy as Markdown" copy={markdown} isDisabled={!report || store.isRunning.value} />
+      <CopyButton
+        label="Copy link"
+        copy={link}
+        sources={[store.manifest.value, store.setup.value]}
+        isDisabled={!report}
+      />
+      <CopyButton
+        label="Copy as Markdown"
+        copy={markdown}
+        sources={[report]}
+        isDisabled={!report || store.isRunning.value}
+      />
     </div>
   );
 }

@@ -79,7 +79,7 @@ function Report({ results }: { readonly results: readonly CheckResult[] }): VNod
     `Checked on ${new Date().toISOString().slice(0, 10)} at ${new URL('..', location.href)}, ${webContainerKey ? 'with' : 'without'} a key, runtime ${version}, in ${navigator.userAgent}.`,
   );
   const copy = async (): Promise<void> =>
-    say((await copyText(text)) ? 'Copied.' : 'Couldn’t copy. Select the text below instead.');
+    say((await copyText(text)) ? 'Copied the text below.' : 'Couldn’t copy. Select the text below instead.');
   return (
     <>
       <p class="go">

@@ -2,7 +2,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
-import { exampleOf } from './examples.ts';
 import type { PageProps } from './page.ts';
 
 interface Said {
@@ -16,18 +15,21 @@ export function CopyLink({ page: { telling } }: PageProps): ComponentChildren {
   const [premise, scene] = [telling.shownPremise.value, telling.scene.value];
   useEffect(() => setSaid(undefined), [premise, scene]);
   const makeLink = async () => {
-    const made = await (await import('./link.ts')).sendStory({ ...premise, scene }, telling.originals);
+    const { sendStory, contentsOf } = await import('./link.ts');
+    const made = await sendStory({ ...premise, scene }, telling.originals);
     if (!made) throw new Error('Nothing was copied.');
-    return { address: location.href.replace(/#.*|$/, made.fragment), hadSecrets: made.hadSecrets };
+    return {
+      address: location.href.replace(/#.*|$/, made.fragment),
+      contents: contentsOf(premise, telling.originals, made.hadSecrets),
+    };
   };
   const copy = async (): Promise<Said> => {
     const link = makeLink();
     const isCopied = await copyText(link.then(({ address }) => address));
-    const { address, hadSecrets } = await link;
-    const contents = exampleOf(premise.input)
-      ? ''
-      : ` It holds your ${premise.input.manifest === undefined ? 'command' : 'manifest'}${hadSecrets ? ', without the values of Secrets' : ''}. Nothing was sent to a server.`;
-    return isCopied ? { words: `Link copied.${contents}` } : { words: `Copy this link.${contents}`, address };
+    const { address, contents } = await link;
+    return isCopied
+      ? { words: `Link copied. ${contents}` }
+      : { words: `Copy this link. ${contents}`, address };
   };
   return (
     <span class="copy-link">

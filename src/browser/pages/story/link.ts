@@ -34,7 +34,8 @@ export async function sendStory(link: StoryLink, originals: Sources['originals']
   const isExample = !!exampleOf(link.input);
   const { command, manifest } = input;
   const files = {
-    ...(!isExample && (manifest === undefined ? { command } : { 'manifest.yaml': manifest })),
+    ...(hasOwnCommand(link.input) && { command }),
+    ...(!isExample && manifest !== undefined && { 'manifest.yaml': manifest }),
     ...Object.fromEntries(Object.entries(link.programs).map(([name, text = '']) => [`${name}.ts`, text])),
   };
   const manifests = isExample ? [] : examples.flatMap((example) => example.input.manifest ?? []);
@@ -42,6 +43,25 @@ export async function sendStory(link: StoryLink, originals: Sources['originals']
   const rewritten = await Promise.all(manifests.map((text) => rewrite({ command: '', manifest: text })));
   const known = [...Object.values(originals), ...rewritten.map((each) => each.input.manifest ?? '')];
   return sendOut({ way: 'link', files, known, isCleaned: !isExample }, () => fragmentOf(link, originals));
+}
+
+const hasOwnCommand = ({ command }: StoryInput): boolean =>
+  command !== '' && !examples.some(({ input }) => input.command === command);
+
+/** Tells the reader what a link to this story holds. */
+export function contentsOf(
+  { input, programs, interventions = [] }: Premise,
+  originals: Sources['originals'],
+  hadSecrets: boolean,
+): string {
+  const parts = [
+    'this scene',
+    interventions.length > 0 && 'what you changed in the picture',
+    switchNames.some((name) => programs[name] && programs[name] !== originals[name]) && 'your code',
+    hasOwnCommand(input) && 'the command that you typed',
+    input.manifest !== undefined && !exampleOf(input) && 'your manifest',
+  ].filter((part) => part !== false);
+  return `It holds ${new Intl.ListFormat('en').format(parts)}${hadSecrets ? ', without the values of Secrets' : ''}. Nothing was sent to a server.`;
 }
 
 const rewrite = async (input: StoryInput): Promise<Cleaned> =>

@@ -14,16 +14,22 @@ interface Copied {
   readonly hasLeftOut?: boolean;
 }
 
+const OLD: Copied = { words: 'The link that you copied doesn’t have this change. Press Copy link again.' };
+
 export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   const field = useRef<HTMLInputElement>(null);
-  const [{ words, address, hasLeftOut }, setState] = useState<Partial<Copied>>({});
+  const [copied, setCopied] = useState<Copied & { readonly of: string }>();
+  const current = `${cell.seed.value} ${cell.text.value}`;
+  const setState = (made: Copied): void => setCopied({ ...made, of: current });
+  const isOld = copied?.address && copied.of !== current;
+  const { words, address, hasLeftOut }: Partial<Copied> = isOld ? OLD : (copied ?? {});
   // A layout effect still runs during the click.
   useLayoutEffect(() => void copy(cell).then(setState), []);
   useEffect(() => {
     field.current?.focus();
     field.current?.select();
     field.current?.scrollTo(0, 0);
-  }, [address]);
+  }, [copied]);
   return (
     <>
       <p role="status">{words}</p>
@@ -71,12 +77,21 @@ async function copyAddress(hash: Promise<string>, link: Link): Promise<Copied> {
   const [address, isCopied] = await Promise.all([encoding, copyText(encoding)]);
   const words = [
     isCopied ? 'Copied the link.' : 'Copy the selected link.',
-    link.leftOut
-      ? leftOutWords(link.leftOut, 'your')
-      : `It holds everything that you added to this program and its files${link.place ? ', and the moment on the map' : ''}.`,
+    contentsOf(link),
+    link.leftOut && leftOutWords(link.leftOut, 'your'),
     address.startsWith('file:')
       ? 'It only works on this computer, because you opened the book from a file.'
       : '',
   ];
   return { address, words: words.filter(Boolean).join(' '), hasLeftOut: !!link.leftOut };
+}
+
+function contentsOf({ code, leftOut, seed, place }: Link): string {
+  const own = leftOut ? 'your changes to' : 'everything that you added to';
+  const more = [seed !== undefined && 'the seed', place && 'the moment on the map'].filter(Boolean);
+  const main =
+    code === undefined
+      ? 'the book’s program'
+      : `${own} this program and its files, including any commands in them`;
+  return `It holds ${main}.${more.length > 0 ? ` It also has ${more.join(' and ')}.` : ''}`;
 }

@@ -15,10 +15,13 @@ interface Props {
   readonly cell: Cell;
 }
 
+const ACTIONS: readonly string[] = ['Copy link', 'Download'];
 const SEED_MAX = 2 ** 32 - 1;
 
 export function Tools({ cell }: Props): VNode {
   const [open, setOpen] = useState<string>();
+  // Each press gets a new panel, so one that acts, such as Copy link, acts again.
+  const [presses, setPresses] = useState(0);
   const panels: Readonly<Record<string, FunctionComponent<Props>>> = {
     Changes,
     ...(cell.source.solution && { 'Compare with solution': SolutionChanges }),
@@ -35,8 +38,11 @@ export function Tools({ cell }: Props): VNode {
           <button
             key={name}
             type="button"
-            aria-expanded={name === open}
-            onClick={() => setOpen(name === open ? undefined : name)}
+            aria-expanded={ACTIONS.includes(name) ? undefined : name === open}
+            onClick={() => {
+              setOpen(name === open && !ACTIONS.includes(name) ? undefined : name);
+              setPresses(presses + 1);
+            }}
           >
             {name}
           </button>
@@ -66,7 +72,7 @@ export function Tools({ cell }: Props): VNode {
       </div>
       {Panel && (
         <div class="panel" data-part="panel">
-          <Panel cell={cell} />
+          <Panel key={presses} cell={cell} />
         </div>
       )}
     </>

@@ -32,9 +32,9 @@ export async function copyEmbed(
   if (!code) return { words: 'Nothing was copied.' };
   const words = [
     isCopied ? 'Copied.' : 'Copy this code.',
+    `It has your settings, including any command that you typed there${differsOnlyInSettings(program, original, places) ? '' : ', but not your other edits'}.`,
     'It works in your own HTML pages and slides, unless they sandbox or isolate their frames.',
     'For Medium, dev.to and other sites without iframes, save an image.',
-    differsOnlyInSettings(program, original, places) ? '' : 'It has your settings, but not your other edits.',
     isPublic(step) ? '' : 'It only works where this copy of the book can be opened.',
   ];
   return { words: words.join(' '), code };
