@@ -7,6 +7,7 @@ import { unpackParts } from '../../src/cli/workshop/unpack-parts.ts';
 import { startHeaders } from '../../src/runtime/site-marks.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, codeOf, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
+import { closeUpOf } from './close-up-controls.ts';
 import { everythingFetched, expect, readThrough, test } from './fixtures.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 import { kubectl } from './terminal.ts';
@@ -16,8 +17,7 @@ import { unpackWorkshop } from './unpacked-workshop.ts';
 test.use({ bypassCSP: true, reducedMotion: 'reduce' });
 
 const SCORE = 'steps/score.ts';
-const favorNode2 = (text: string): string =>
-  text.replace('return 0;', "return node.name === 'node-2' ? 100 : 0;");
+const favorNode2 = (text: string): string => text.replace("'none'", "'node-2'");
 
 const serveAsNpmStart = (folder = process.env.SITE_FOLDER ?? 'dist'): Promise<RunningServer> =>
   serve({
@@ -38,6 +38,8 @@ test.afterAll(() => site.close());
 
 async function open(page: Page, file = SCORE, url = site.url): Promise<Locator> {
   await page.goto(url + pageOf(file));
+  // A picture that loads after an edit would run it again.
+  await closeUpOf(page);
   return cell(page, file);
 }
 
@@ -61,13 +63,34 @@ const answerOf = (card: Locator): Promise<unknown> =>
     ),
   );
 
+/** What a screen reader hears from now on, apart from statuses. */
+async function announcementsOn(page: Page): Promise<() => Promise<string[]>> {
+  const heard = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    new MutationObserver((changes) => {
+      for (const { target } of changes) {
+        const region = (target instanceof Element ? target : target.parentElement)?.closest(
+          '[aria-live="polite"]',
+        );
+        if (region) texts.push(region.textContent);
+      }
+    }).observe(document.body, { subtree: true, childList: true, characterData: true });
+    return texts;
+  });
+  return () => heard.jsonValue();
+}
+
 async function secondRunIsTheSame(card: Locator): Promise<void> {
+  const announced = await announcementsOn(card.page());
   await runsIn(card, 'Sandbox');
   await menuSays(card, 'has passed the test');
   await expect(card).not.toContainText('Comparing with');
+  const sentence = await card.locator('.result .sentence').textContent();
+  await expect.poll(announced).toEqual([sentence]);
   const inSandbox = await answerOf(card);
   await runsIn(card, 'WebContainer');
   await expect.poll(() => answerOf(card)).toEqual(inSandbox);
+  await expect.poll(announced).toEqual([sentence, sentence]);
 }
 
 test('step 14: Run moves to the container, but typing and links don’t, and its death costs nothing', async ({
@@ -178,7 +201,7 @@ test('reading, another server, a phone and the pack make no request to another o
   await phone.close();
   // These headers allow as much as the site's key, which a pack may have.
   const workshop = unpackWorkshop();
-  unpackParts(`${workshop.folder}/book`);
+  unpackParts(`${workshop.folder}/book/runtime`);
   const pack = await serveAsNpmStart(`${workshop.folder}/book`);
   await staysHere(await open(page, SCORE, pack.url));
   await closeAfterPage(page, silent, pack);

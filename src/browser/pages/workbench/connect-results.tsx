@@ -5,6 +5,7 @@ import { nameOf } from '../../../explain/questions/run.ts';
 import { lessonKey, type Workbench, workbenchOf } from '../../../explain/workbenches.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Output } from '../../../runtime/protocol.ts';
+import { useAnnouncement } from '../../base/dom/announce.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
@@ -84,6 +85,14 @@ export async function connectResults(element: CellElement): Promise<void> {
   };
 
   const reference = document.querySelector<HTMLAnchorElement>('.input-words a')?.href ?? '';
+  /** The run of the card's current text, once it has ended. */
+  const finalRun = computed(() =>
+    !cell.running.value &&
+    cell.result.value?.code === cell.text.value &&
+    store.latest.value?.status !== 'stopped'
+      ? cell.result.value.run
+      : undefined,
+  );
   let told = built.scene;
   /** What the headline and Result are about: the last whole run, unless the next one is slow. */
   function useToldScene(): { scene: Scene; isPartial: boolean; isOld: boolean } {
@@ -96,6 +105,10 @@ export async function connectResults(element: CellElement): Promise<void> {
   function LiveFindings(): VNode {
     const [scene, isFillingIn] = [playback.scene.value, state.isFillingIn.value];
     const { scene: toldScene, isOld } = useToldScene();
+    useAnnouncement(
+      finalRun.value !== undefined && !isOld && (() => document.querySelector('.finding h2')?.textContent),
+      finalRun.value,
+    );
     return (
       <Findings
         workbench={workbench}

@@ -50,7 +50,7 @@ export function Findings(props: Props): VNode {
   return (
     <>
       <div class="finding" data-failed={trouble ? '' : undefined} data-old={props.isOld || undefined}>
-        <h2 aria-live="polite">{headline}</h2>
+        <h2>{headline}</h2>
         {trouble && <p translate={false}>{trouble.message}</p>}
       </div>
       {program === original && props.starters && (

@@ -20,7 +20,7 @@ import { suggestedText, tabsOf } from './source.ts';
 /** A longer output isn't saved, because it would take more room than all of a reader's texts. */
 const SAVED_OUTPUT_MAX = 100_000;
 
-const COMPARING = ['Comparing with the run without your change…'];
+export const COMPARING = ['Comparing with the run without your change…'];
 
 export const warmComparison = () => import('../../state/change/change-summary.ts');
 

@@ -2,11 +2,13 @@
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { needsNode } from '../../../runtime/needs-node.ts';
+import { useAnnouncement } from '../../base/dom/announce.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';
 import type { Cell, Result } from './cell.ts';
+import { COMPARING } from './explain.ts';
 import {
   changedLines,
   fileNameOf,
@@ -43,6 +45,14 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const isLasting = useLasting(isOld || cell.running.value !== undefined);
   const waits = cell.origin.value.waitsForRun || needsNode(cell.program.files);
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.ending.value;
+  // After a control's run, the picture's caption tells a screen reader what happened.
+  const isFinal = !isOld && !cell.running.value && result.comparison?.sentence !== COMPARING;
+  useAnnouncement(
+    isFinal &&
+      result.wasAskedFor === true &&
+      (() => element.current?.querySelector('.sentence')?.textContent),
+    result.run,
+  );
   const checks = cell.checks.value;
   const picture = usePart(cell, 'the picture', loadPicture, cell.source.subject !== undefined);
   const hasLog = cell.source.driver !== undefined;
@@ -92,8 +102,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
           result.run === undefined &&
           `From your last visit.${cell.source.driver ? '' : ' Run it again to see it in the picture.'}`}
       </p>
-      {/* After a control's run, the picture's caption tells a screen reader what happened. */}
-      <p class="sentence" aria-live={result.wasAskedFor ? 'polite' : 'off'}>
+      <p class="sentence">
         {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}
         {/* The picture's caption already shows these words. */}
         {ending && <span class="visually-hidden">{ending}</span>}

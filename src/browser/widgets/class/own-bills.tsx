@@ -6,6 +6,7 @@ import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import { fetchAssets } from '../../../runtime/assets.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
+import { useAnnouncement } from '../../base/dom/announce.ts';
 import { firstError, type PageRun } from '../../state/run/run.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import type { Cell } from '../cell/cell.ts';
@@ -51,15 +52,16 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   const known = cell.origin.value.waitsForRun ? [] : practice.bills.value;
   const bills = known.flatMap((each) => (each && 'bill' in each.result ? each.result.bill : []));
   const isOld = (each: PracticeBill | undefined): '' | undefined => (each?.text === text ? undefined : '');
+  const sum = bills.length === contestClusters.length && inDollars(totalOf(sumOfBills(bills)));
+  const isFinal = cell.result.value !== undefined && known.every((each) => each?.text === text);
+  useAnnouncement(isFinal && sum !== false && (() => `Your three bills add up to ${sum}.`));
   const look = (index: number): void =>
     void cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]), 'typed');
   return (
     <section class="class-bills" aria-label="Your bills">
       <p>
         The lowest sum wins
-        <b data-old={known.map(isOld).find((old) => old === '')}>
-          {bills.length === contestClusters.length ? inDollars(totalOf(sumOfBills(bills))) : '…'}
-        </b>
+        <b data-old={known.map(isOld).find((old) => old === '')}>{sum || '…'}</b>
       </p>
       {contestClusters.map(({ title }, index) => (
         <button key={title} type="button" aria-pressed={index === viewed} onClick={() => look(index)}>
