@@ -64,3 +64,10 @@ export const sumOfBills = (bills: readonly Bill[]): Bill =>
 
 /** Rounded to cents, so that bills that look the same are a tie. */
 export const totalOf = ({ nodes, pods, zones }: Bill): number => Number((nodes + pods + zones).toFixed(2));
+
+/** The verdict on a plugin that got all its bills. */
+export function verdictOnBills(bills: readonly Bill[]): string {
+  const { pods, zones } = sumOfBills(bills);
+  if (pods + zones === 0) return 'It pays no fines.';
+  return `Its largest fine is for ${pods >= zones ? 'Pods without a node' : 'apps in one zone'}.`;
+}

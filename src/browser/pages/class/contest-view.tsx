@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { Round } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
-import { totalOf } from '../../../explain/questions/bill.ts';
+import { totalOf, verdictOnBills } from '../../../explain/questions/bill.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { BILL_RULES, inDollars } from '../../widgets/class/bill-words.ts';
 import { contestClusters } from '../../widgets/class/contest.ts';
@@ -112,7 +112,15 @@ function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: r
                 {bills[at] && inDollars(totalOf(bills[at]))}
               </td>
             ))}
-            <td>{submission && <CodeLinks instructor={instructor} card={card} submission={submission} />}</td>
+            <td>
+              {submission && (
+                <CodeLinks
+                  instructor={instructor}
+                  card={card}
+                  submission={bill ? { ...submission, verdict: verdictOnBills(bills) } : submission}
+                />
+              )}
+            </td>
           </tr>
         ))}
       </tbody>

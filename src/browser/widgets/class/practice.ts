@@ -1,7 +1,7 @@
 /** A participant's bills on the contest's three clusters. The card's own run gives one, and the others run out of view. */
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
-import { type Bill, meanBillOf, sumOfBills } from '../../../explain/questions/bill.ts';
+import { type Bill, meanBillOf, verdictOnBills } from '../../../explain/questions/bill.ts';
 import { fileIn } from '../../../runtime/card-text.ts';
 import {
   clusterInView,
@@ -74,9 +74,7 @@ export class Practice {
       if ('error' in known.result) return `It gets no bill on ${file}.`;
       bills.push(known.result.bill);
     }
-    const { pods, zones } = sumOfBills(bills);
-    if (pods + zones === 0) return 'It pays no fines.';
-    return `Its largest fine is for ${pods >= zones ? 'Pods without a node' : 'apps in one zone'}.`;
+    return verdictOnBills(bills);
   }
 
   #set(index: number, text: string, outcome: Comparison | Failure): void {
