@@ -135,6 +135,7 @@ test('a class: who takes part shows what they solve, who does not is left alone'
   await invitation.getByLabel('Name').fill('<img src=x onerror=alert(1)>');
   await invitation.getByRole('button', { name: 'Join' }).click();
   await expect(reader.getByText('In the class as <img')).toBeAttached();
+  await expect(reader.getByRole('main')).toBeFocused();
 
   const instructor = await (await browser.newContext()).newPage();
   const classView = /http\S+#key=[\w-]+/.exec(said)?.[0] ?? '';
@@ -148,6 +149,15 @@ test('a class: who takes part shows what they solve, who does not is left alone'
 
   await solve(cell(reader, 'handoff/gather.ts'));
   await expect(table.getByTitle(/^<img src=x onerror=alert\(1\)>: Keep them together/)).toHaveText('✓');
+
+  await reader.goto('your-work/');
+  await expect(reader.getByRole('link', { name: 'download the book' })).toBeVisible();
+  await reader.getByRole('button', { name: 'Leave', exact: true }).click();
+  await expect(reader.getByRole('dialog')).toContainText('close the tab instead');
+  await reader.keyboard.press('Enter');
+  await reader.getByRole('button', { name: 'Leave', exact: true }).click();
+  await reader.getByRole('button', { name: 'Leave and delete' }).click();
+  await expect(instructor.getByRole('rowheader', { name: '<img' })).toHaveCount(0);
 });
 
 test('a link to a line of the engine’s source leads to that line', async () => {

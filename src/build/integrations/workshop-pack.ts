@@ -3,8 +3,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
+import { PACK_FILE } from '../../cli/workshop/pack-zip.ts';
 import { addFromFile } from '../bundles/from-file.ts';
-import { PACK_FILE, pack } from '../workshop-pack/pack.ts';
+import { pack } from '../workshop-pack/pack.ts';
 
 /** The pack contains the whole book and its service worker, so this integration runs after theirs. */
 export function workshopPack(): AstroIntegration {

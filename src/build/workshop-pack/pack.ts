@@ -7,11 +7,9 @@
  */
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { deflateRawSync } from 'node:zlib';
-import { Zip, ZipPassThrough } from 'fflate';
 import { rolldown } from 'rolldown';
+import { asInPack, PACK_FILE, zipOf } from '../../cli/workshop/pack-zip.ts';
 import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
-import { PACK_ATTRIBUTE } from '../../runtime/site-marks.ts';
 import { noticeOf, packagesOf } from '../book/third-party-notices.ts';
 import { packedDocs } from './packed-docs.ts';
 import { withPlainSource } from './plain-source.ts';
@@ -21,8 +19,6 @@ const workshop = join(root, 'src/cli/workshop');
 
 /** Small enough to download over a bad network. */
 export const PACK_BYTES_MAX = 22_000_000;
-/** In the folder of the built book. */
-export const PACK_FILE = 'one-pod.zip';
 
 export interface Packed {
   readonly file: string;
@@ -41,33 +37,9 @@ export async function pack(dist: string): Promise<number> {
     'serve.py': readFileSync(join(workshop, 'serve.py')),
     ...filesOf(dist),
   };
-  const zip = zipOf(contents);
+  const zip = await zipOf(contents);
   writeFileSync(join(dist, PACK_FILE), zip);
   return zip.length;
-}
-
-/** zlib makes the zip 3% smaller than fflate would. */
-class Deflated extends ZipPassThrough {
-  override compression = 8;
-
-  protected override process(content: Uint8Array): void {
-    this.ondata(null, deflateRawSync(content, { level: 9, memLevel: 9 }), true);
-  }
-}
-
-function zipOf(contents: Readonly<Record<string, Uint8Array>>): Uint8Array {
-  const parts: Uint8Array[] = [];
-  const zip = new Zip((error, part) => {
-    if (error) throw error;
-    parts.push(part);
-  });
-  for (const [name, content] of Object.entries(contents)) {
-    const file = new Deflated(`one-pod/${name}`);
-    zip.add(file);
-    file.push(content, true);
-  }
-  zip.end();
-  return Buffer.concat(parts);
 }
 
 /** The pack that the build has put next to the book. */
@@ -88,18 +60,10 @@ function filesOf(dist: string): Record<string, Uint8Array> {
       (name) => !name.startsWith('cards/') && !leftOut.has(name) && statSync(join(dist, name)).isFile(),
     );
   const files = withPlainSource(new Map(names.sort().map((name) => [name, readFileSync(join(dist, name))])));
-  return Object.fromEntries([...files].map(([name, content]) => [`book/${name}`, marked(name, content)]));
+  return Object.fromEntries(
+    [...files].map(([name, content]) => [`book/${name}`, asInPack(name, Buffer.from(content))]),
+  );
 }
-
-/** The pack has the site's key and default runtime, so its pages have to know that they aren't on the site. */
-const marked = (name: string, content: Uint8Array): Uint8Array =>
-  name.endsWith('.html')
-    ? Buffer.from(
-        Buffer.from(content)
-          .toString()
-          .replace(/<html\b[^>]*/, `$& ${PACK_ATTRIBUTE}`),
-      )
-    : content;
 
 /** The server as one file, for whichever Node is there. */
 async function nodeServer(): Promise<string> {

@@ -2,9 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { UserError } from '../user-error.ts';
-import { type BookFiles, filesIn } from '../workshop/book-files.ts';
+import { filesIn } from '../workshop/book-files.ts';
 import { parseOptions } from '../workshop/options.ts';
-import { runWorkshop } from '../workshop/workshop.ts';
+import { asInPack, contentsOf, PACK_FILE, zipOf } from '../workshop/pack-zip.ts';
+import { runWorkshop, type Workshop } from '../workshop/workshop.ts';
 import { ARCHIVE, filesInArchive } from './archive.ts';
 import { withTarball } from './tarball.ts';
 
@@ -23,19 +24,33 @@ The guide for instructors is in the book, at /workshop/class/.`;
 export async function run(args: string[]): Promise<void> {
   const options = parseOptions(args);
   const host = options.host ?? (options.class ? undefined : '127.0.0.1');
-  await runWorkshop({ ...options, host, book: openBook(), folder: process.cwd() });
+  await runWorkshop({ ...options, host, ...openBook(), folder: process.cwd() });
 }
 
-function openBook(): BookFiles {
+function openBook(): Pick<Workshop, 'book' | 'zip'> {
   if (import.meta.url.endsWith('.ts')) {
     const dist = new URL('../../../dist/', import.meta.url);
-    if (existsSync(new URL('index.html', dist))) return filesIn(fileURLToPath(dist));
+    const { about, read } = filesIn(fileURLToPath(dist));
+    if (existsSync(new URL('index.html', dist)))
+      return {
+        book: { about, read: async (path) => asInPack(path, await read(path)) },
+        zip: () => read(PACK_FILE),
+      };
     throw new UserError("The book hasn't been built. Run npm run build first.");
   }
   const archive = new URL(ARCHIVE, import.meta.url);
+  const root = fileURLToPath(new URL('../', archive));
   if (existsSync(archive))
-    return withTarball(filesInArchive(readFileSync(archive)), fileURLToPath(new URL('../', archive)));
+    return { book: withTarball(filesInArchive(readFileSync(archive)), root), zip: () => zipOfPackage(root) };
   throw new UserError(
     'This package was built without the book. Use the workshop pack, or pack it again without ONE_POD_BOOK=none.',
   );
 }
+
+/** The package, with a script that starts it the same way as the workshop pack. */
+const zipOfPackage = async (root: string): Promise<Buffer> =>
+  zipOf({
+    ...(await contentsOf(root, ['LICENSE', 'package.json', 'lib'])),
+    'serve.mjs': Buffer.from("process.argv.splice(2, 0, 'book');\nawait import('./lib/one-pod.js');\n"),
+    'README.txt': Buffer.from('To open the book, run this with Node 22.18 or later:\n\n  node serve.mjs\n'),
+  });

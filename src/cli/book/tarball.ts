@@ -1,9 +1,9 @@
 /** The package without its book and docs. Every copy of the book serves it, so that `npx` can run it from there. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
-import { crc32, gzipSync } from 'node:zlib';
+import { gzipSync } from 'node:zlib';
 import { packTar } from 'modern-tar';
-import type { BookFiles } from '../workshop/book-files.ts';
+import { type BookFiles, withMadeFile } from '../workshop/book-files.ts';
 import { ARCHIVE } from './archive.ts';
 
 /** Next to the book's title page. */
@@ -31,15 +31,5 @@ export async function tarballOf(root: string, lib = join(root, 'lib')): Promise<
 }
 
 /** The installed package packs itself on the first request, so it doesn't have to carry its code twice. */
-export function withTarball(book: BookFiles, root: string): BookFiles {
-  let packed: Promise<Buffer> | undefined;
-  const tarball = (): Promise<Buffer> => (packed ??= tarballOf(root));
-  return {
-    async about(path) {
-      if (path !== PACKAGE_FILE) return book.about(path);
-      const content = await tarball();
-      return { bytes: content.length, version: crc32(content).toString(36) };
-    },
-    read: (path) => (path === PACKAGE_FILE ? tarball() : book.read(path)),
-  };
-}
+export const withTarball = (book: BookFiles, root: string): BookFiles =>
+  withMadeFile(book, PACKAGE_FILE, () => tarballOf(root));

@@ -1,4 +1,5 @@
 /** The files of a built book. Paths start at its root, and use slashes: `3-handoff/score/index.html`. */
+import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
@@ -25,3 +26,22 @@ export const filesIn = (folder: string): BookFiles => ({
   },
   read: (path) => readFile(join(folder, path)),
 });
+
+/** Adds a file that's made when it's first requested. */
+export function withMadeFile(book: BookFiles, name: string, make: () => Promise<Buffer>): BookFiles {
+  let making: Promise<AboutFile & { readonly content: Buffer }> | undefined;
+  const made = () =>
+    (making ??= make().then((content) => ({
+      content,
+      bytes: content.length,
+      version: createHash('sha256').update(content).digest('hex'),
+    })));
+  return {
+    async about(path) {
+      if (path !== name) return book.about(path);
+      const { bytes, version } = await made();
+      return { bytes, version };
+    },
+    read: async (path) => (path === name ? (await made()).content : book.read(path)),
+  };
+}

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { UsageError, UserError } from '../user-error.ts';
 import { filesIn } from './book-files.ts';
 import { parseOptions } from './options.ts';
+import { contentsOf, zipOf } from './pack-zip.ts';
 import { unpackParts } from './unpack-parts.ts';
 import { runWorkshop } from './workshop.ts';
 
@@ -26,7 +27,9 @@ async function start(args: string[]): Promise<void> {
       'The book isn’t in this folder. Unpack the whole zip file, and start the server there.',
     );
   unpackParts(join(book, 'runtime'));
-  await runWorkshop({ ...options, book: filesIn(book), folder });
+  const zip = async (): Promise<Buffer> =>
+    zipOf(await contentsOf(folder, ['README.txt', 'LICENSE', 'serve.mjs', 'serve.py', 'book']));
+  await runWorkshop({ ...options, book: filesIn(book), zip, folder });
 }
 
 try {

@@ -2,18 +2,21 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../user-error.ts';
-import type { BookFiles } from './book-files.ts';
+import { type BookFiles, withMadeFile } from './book-files.ts';
 import { asClassEdition } from './class/class-edition.ts';
 import type { OpenedClass } from './class/open-class.ts';
 import { greeting, otherPortWarning } from './greeting.ts';
 import { reachOf } from './lan-addresses.ts';
 import type { WorkshopOptions } from './options.ts';
+import { PACK_FILE } from './pack-zip.ts';
 import { type RunningServer, serve } from './site-server.ts';
 
 export interface Workshop extends WorkshopOptions {
   readonly book: BookFiles;
   /** Where class.sqlite and the folder `mysteries` are. */
   readonly folder: string;
+  /** Makes the zip that a class's participants can take home. */
+  zip(): Promise<Buffer>;
 }
 
 /** Resolves after Ctrl+C. Rejects with a UserError if the server can't start. */
@@ -43,11 +46,11 @@ export async function runWorkshop(workshop: Workshop): Promise<void> {
   }
 }
 
-async function listen({ book, port, host }: Workshop, opened?: OpenedClass): Promise<RunningServer> {
+async function listen({ book, zip, port, host }: Workshop, opened?: OpenedClass): Promise<RunningServer> {
   try {
     const beside = opened && { beside: opened.requests };
     return await serve({
-      folder: opened ? asClassEdition(book) : book,
+      folder: opened ? withMadeFile(asClassEdition(book), PACK_FILE, zip) : book,
       port,
       host,
       base: '/',

@@ -5,6 +5,7 @@ import { countOfKind } from '../../../explain/progress-keys.ts';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { counted } from '../../base/words/count-words.ts';
+import { hasClass } from '../../state/class/has-class.ts';
 import { writeLooseFile } from '../../state/saved-work/loose-files.ts';
 import { deleteAttempts } from '../../state/saved-work/mystery-attempts.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
@@ -77,6 +78,15 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
       <p data-part="status" role="status">
         {status}
       </p>
+      {hasClass() && (
+        <p>
+          This address stops working after the class. To keep going at home, save your work, and{' '}
+          <a href="../one-pod.zip" download>
+            download the book
+          </a>
+          . Unzip it, run <code>node serve.mjs</code>, and open your file under “Your work”.
+        </p>
+      )}
       {contents && <WorkList contents={contents} places={places} onRestore={restore} />}
     </>
   );

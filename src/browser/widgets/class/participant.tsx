@@ -1,7 +1,9 @@
 /** What a participant sees of a class: the invitation, handouts, and a line in the footer. It only loads if there's a class. */
+import '../../base/dom/way-out-dialog.css';
 import './participant.css';
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
+import { announce } from '../../base/dom/announce.ts';
 import { mount } from '../../base/dom/mount.ts';
 import { isInstructor } from '../../state/class/instructor-key.ts';
 import { followLesson } from '../../state/class/lesson.ts';
@@ -31,8 +33,8 @@ export async function takePart(): Promise<void> {
   // Near the top, so that Tab gets there before the text.
   mount(
     <div class="class-messages">
-      <HandoutOffer />
       <Invitation membership={membership} />
+      <HandoutOffer />
     </div>,
     (host) => document.querySelector('.skip')?.after(host),
   );
@@ -66,9 +68,17 @@ function Invitation({ membership }: { readonly membership: Membership }): VNode 
   if (membership.member.value || membership.hasDeclined.value) return null;
   const join = async (event: Event): Promise<void> => {
     event.preventDefault();
+    if (isJoining) return;
     setJoining(true);
     await membership.join(name);
     setJoining(false);
+    if (!membership.member.peek()) return;
+    announce('You’ve joined the class.');
+    moveFocusOn();
+  };
+  const decline = (): void => {
+    membership.decline();
+    moveFocusOn();
   };
   return (
     <form class="class-invitation" aria-label="Join the class" onSubmit={join}>
@@ -87,10 +97,10 @@ function Invitation({ membership }: { readonly membership: Membership }): VNode 
           onInput={({ currentTarget }) => setName(currentTarget.value)}
         />
       </label>
-      <button type="submit" disabled={isJoining}>
+      <button type="submit" aria-disabled={isJoining}>
         Join
       </button>
-      <button type="button" onClick={() => membership.decline()}>
+      <button type="button" onClick={decline}>
         Not now
       </button>
       <p role="status">{membership.trouble.value || null}</p>
@@ -98,21 +108,50 @@ function Invitation({ membership }: { readonly membership: Membership }): VNode 
   );
 }
 
+/** For a button that's about to disappear. The focus goes to the offer of a handout, or else to the text. */
+function moveFocusOn(): void {
+  const next =
+    document.querySelector<HTMLElement>('section.class-invitation button') ?? document.querySelector('main');
+  next?.focus({ preventScroll: true });
+}
+
 function MemberLine({ membership }: { readonly membership: Membership }): VNode | null {
+  const question = useRef<HTMLDialogElement>(null);
   const member = membership.member.value;
   if (!member) return null;
   const trouble = membership.trouble.value;
+  const leave = async (): Promise<void> => {
+    question.current?.close();
+    await membership.leave();
+    if (membership.member.peek()) return;
+    announce('You’ve left the class.');
+    moveFocusOn();
+  };
   return (
-    <p class="class-membership">
-      In the class as {member.name || `participant ${member.number}`}{' '}
-      <button
-        type="button"
-        title="If you leave, the instructor’s computer deletes your name, results and code."
-        onClick={() => membership.leave()}
-      >
-        Leave
-      </button>
-      <span role="status">{trouble && ` ${trouble}`}</span>
-    </p>
+    <>
+      <p class="class-membership">
+        In the class as {member.name || `participant ${member.number}`}{' '}
+        <button type="button" onClick={() => question.current?.showModal()}>
+          Leave
+        </button>
+        <span role="status">{trouble && ` ${trouble}`}</span>
+      </p>
+      <dialog ref={question} class="way-out" aria-label="Leave the class?">
+        <h2>Leave the class?</h2>
+        <p>
+          Your instructor’s computer deletes your name, your results, the code that you sent, and your place
+          in the finale. You can’t undo that.
+        </p>
+        <p>If you’re done for today, close the tab instead. That keeps them all.</p>
+        <div class="answers">
+          <button type="button" class="plain-button" onClick={leave}>
+            Leave and delete
+          </button>
+          <button type="button" class="main-button" autofocus onClick={() => question.current?.close()}>
+            Stay
+          </button>
+        </div>
+      </dialog>
+    </>
   );
 }
