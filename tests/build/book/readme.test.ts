@@ -1,7 +1,11 @@
-/** The README's counts are those of the book. */
+/** The README's counts are those of the book, and its plugin does what it says. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { readCardText } from '../../../src/build/book/card-files.ts';
+import { smallFiles } from '../../../src/build/book/small.ts';
 import { bookSteps } from '../../../src/build/book/steps.ts';
+import { withFile } from '../../../src/runtime/card-text.ts';
+import { runText } from '../../content/run-cell.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 const countsOf = (pattern: RegExp): number[] =>
@@ -15,4 +19,15 @@ test.each([
   ['steps in part two', /(\d+) more/g, stepsIn(2)],
 ])('%s', (_what, pattern, count) => {
   expect([...new Set(countsOf(pattern))]).toEqual([count]);
+});
+
+test('the lines of the compact control plane', () => {
+  const lines = Object.values(smallFiles()).join('\n').split('\n').length;
+  expect(readme).toContain(`about ${(Math.round(lines / 100) * 100).toLocaleString('en')} lines`);
+});
+
+test('the plugin sends nginx to node-2', async () => {
+  const [, plugin = ''] = /```ts(.*?)```/s.exec(readme) ?? [];
+  const { shown } = await runText(withFile(readCardText('steps/score.ts'), 'plugin.ts', plugin));
+  expect(shown.join()).toContain('node-2 has the highest total');
 });

@@ -13,6 +13,7 @@ test('the agendas add up, and all that the instructor’s pages name is in the b
   expect([...read('agenda').matchAll(/<Agenda minutes=\{(\d+)\}/g)].map(([, minutes]) => minutes)).toEqual([
     '90',
     '90',
+    '90',
     '480',
     '210',
   ]);
