@@ -21,7 +21,9 @@ export function followText(runs: StepRuns, playback: Playback, card: Element): (
     playback.show(cue === 'start' ? start : cue === 'end' ? undefined : cue.dataset['cue'], how);
   };
 
+  let followedY = scrollY;
   const follow = (): void => {
+    followedY = scrollY;
     // iOS lets the text scroll behind the enlarged picture.
     if (runs.isProjected.peek() || root.dataset['picture'] === 'large') return;
     const [line, used, before] = [readingLine(), runs.used.peek(), runs.part.peek()];
@@ -50,6 +52,10 @@ export function followText(runs: StepRuns, playback: Playback, card: Element): (
   runs.used.subscribe(noteUse);
   new ResizeObserver(noteUse).observe(body);
   addEventListener('scroll', follow, { passive: true });
+  // A scroll's event waits for the next frame. If it came after a press of Play, it would stop the picture again.
+  document
+    .getElementById('picture')
+    ?.addEventListener('click', () => scrollY !== followedY && follow(), true);
   addEventListener('resize', follow);
   document.addEventListener('toggle', follow, true);
   addEventListener('projected', followProjector);
