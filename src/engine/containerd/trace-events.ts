@@ -35,6 +35,8 @@ export interface ContainerdEvents {
     /** Such as `SIGTERM`. */
     readonly signal: string;
     readonly effect: 'handled' | 'dropped' | 'fatal';
+    /** How far a shell has got with the trap for an earlier signal. A trap waits for the current command to end. */
+    readonly trap?: 'waiting' | 'running' | 'returned';
     /** The container's processes, the first one first. Empty for a server that nothing has looked at. */
     readonly processes: readonly { readonly pid: number; readonly command: string }[];
   };

@@ -185,6 +185,8 @@ export class LinuxProcess {
   readonly isProbe: boolean;
   /** What the process does when it gets a signal, by its number. */
   readonly handlers: Map<number, () => void> = new Map();
+  /** In a shell, how far the trap for the last signal has got. */
+  trap: 'waiting' | 'running' | 'returned' | undefined;
   readonly #children = new Set<LinuxProcess>();
   #killedBy: number | undefined;
   #stopWaiting: (() => void) | undefined;

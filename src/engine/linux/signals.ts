@@ -23,3 +23,6 @@ export function signalNumber(text: string): number | undefined {
   const index = signalNames.indexOf(text.toUpperCase().replace(/^SIG/, ''));
   return index < 0 ? undefined : index + 1;
 }
+
+/** Takes a handler's place if a process ignores the signal. */
+export const SIG_IGN = (): void => {};

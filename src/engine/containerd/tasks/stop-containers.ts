@@ -4,7 +4,7 @@
  */
 import { CriError } from '../../api/types/cri-v1.ts';
 import { removeNetwork } from '../../cni/remove.ts';
-import { SIGKILL, signalNames, signalNumber } from '../../linux/signals.ts';
+import { SIG_IGN, SIGKILL, signalNames, signalNumber } from '../../linux/signals.ts';
 import { ensureRemoved, kill } from '../../runc/rare-commands.ts';
 import { type Micros, millis } from '../../sim/time.ts';
 import { exitContainer, exitSandbox, giveUp, noteSandboxExit } from './container-exit.ts';
@@ -99,7 +99,16 @@ function noteSignal({ emit }: Node, task: Task, signal: number): void {
   const members = [...(processes?.processes.values() ?? [])]
     .filter(({ group }) => group.cgroup === processes?.cgroup)
     .map(({ pid, command }) => ({ pid, command }));
-  const effect = processes?.main?.effectOf(signal) ?? (signal === SIGKILL ? 'fatal' : 'handled');
-  const details = { signal: `SIG${signalNames[signal - 1]}`, effect, processes: members };
+  const main = processes?.main;
+  const isIgnored = signal !== SIGKILL && main?.handlers.get(signal) === SIG_IGN;
+  const effect = isIgnored
+    ? 'dropped'
+    : (main?.effectOf(signal) ?? (signal === SIGKILL ? 'fatal' : 'handled'));
+  const details = {
+    signal: `SIG${signalNames[signal - 1]}`,
+    effect,
+    processes: members,
+    ...(main?.trap && { trap: main.trap }),
+  };
   emit('container.signaled', 21, { ...identityOf(task), ...details }, { aside: true });
 }

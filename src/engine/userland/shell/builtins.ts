@@ -2,7 +2,7 @@
 
 import { Errno, nodeAt } from '../../linux/files.ts';
 import { Interrupted } from '../../linux/process.ts';
-import { SIGTERM, signalNames, signalNumber } from '../../linux/signals.ts';
+import { SIG_IGN, SIGTERM, signalNames, signalNumber } from '../../linux/signals.ts';
 import { kill } from '../commands/system.ts';
 import { type Options, readOptions, UsageError } from '../options.ts';
 import { printf } from '../printf.ts';
@@ -224,7 +224,7 @@ async function trap(shell: ShellState, args: readonly string[]): Promise<number>
       handlers.delete(number);
     } else {
       shell.traps.set(number, script);
-      handlers.set(number, () => shell.trapped(number));
+      handlers.set(number, script ? () => shell.trapped(number) : SIG_IGN);
     }
   }
   // To run a trap for EXIT, bash handles SIGTERM. So it also stops as PID 1, unlike the other shells.

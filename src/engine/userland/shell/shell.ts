@@ -224,6 +224,7 @@ export class Shell implements ShellState {
   trapped(signal: number): void {
     const script = this.traps.get(signal);
     if (script) this.#pending.push(script);
+    if (this.process.trap !== 'running') this.process.trap = 'waiting';
     this.process.interrupt();
   }
 
@@ -242,7 +243,9 @@ export class Shell implements ShellState {
   async #runTraps(): Promise<void> {
     for (let script = this.#pending.shift(); script !== undefined; script = this.#pending.shift()) {
       const { status } = this;
+      this.process.trap = 'running';
       await this.evaluate(script);
+      this.process.trap = 'returned';
       this.status = status;
     }
   }

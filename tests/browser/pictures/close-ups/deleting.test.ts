@@ -80,3 +80,13 @@ test('deleting a Pod that doesn’t exist shows kubectl’s error', async () => 
   const { scene } = await play(closeUp, code({}, ['delete -f pod.yaml', 'delete pod shop']));
   expect(scene.stopped).toContain('pods "shop" not found');
 });
+
+test('a trap doesn’t start while the shell waits for its command, so it earns no tick', async () => {
+  const { caption, isGoalMet, hint } = await play(
+    closeUp,
+    code({}, ['- sleep 1h & wait', "- trap 'exit 0' TERM; sleep 1h"]),
+  );
+  expect(caption).toMatch(/^The handler never started/);
+  expect(isGoalMet).toBe(false);
+  expect(hint).toContain('& wait');
+});

@@ -15,6 +15,8 @@ const handlers: readonly Option[] = [
   ['sleep 10; exit 0', 'saves first'],
 ];
 
+const NEVER_STARTED = 'The handler never started. Put “& wait” after the command.';
+
 const PAUSE_MS = 25_000;
 const SAVE_MS = 10_000;
 
@@ -43,12 +45,18 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Give the script a handler, and make it end with SIGKILL anyway.',
-      isMet: ({ stop, killedAt }) => stop?.effect === 'handled' && killedAt !== undefined,
-      finding: (facts) =>
-        endsLate(facts)
+      isMet: ({ stop, killedAt, trap }) =>
+        stop?.effect === 'handled' && killedAt !== undefined && trap !== 'waiting',
+      finding(facts) {
+        if (facts.trap === 'returned') return 'A handler has to end the script itself.';
+        return endsLate(facts)
           ? 'Even a little extra time wasn’t enough.'
-          : 'A handler only gets the time that’s left.',
-      hint: ({ stop }) => (stop?.effect === 'handled' ? 'It ended in time. What if it had less?' : undefined),
+          : 'A handler only gets the time that’s left.';
+      },
+      hint({ stop, trap }) {
+        if (trap === 'waiting') return NEVER_STARTED;
+        return stop?.effect === 'handled' ? 'It ended in time. What if it had less?' : undefined;
+      },
     },
     {
       text: 'Hold SIGTERM back for 25\u00a0seconds, and still give the script time to save its work.',
@@ -62,6 +70,8 @@ export const closeUp: CloseUp<Facts> = {
         if (!stop) return undefined;
         if (stop.effect === 'dropped')
           return hasPreStop ? 'SIGTERM comes later, but is still ignored.' : undefined;
+        if (facts.trap === 'waiting') return NEVER_STARTED;
+        if (facts.trap === 'returned') return 'The handler ran, but it didn’t exit.';
         if (killedAt !== undefined)
           return `Saving takes 10\u00a0s, and only ${secondsOf(killedAt - stop.at)} were left.`;
         return hasSaved(facts)

@@ -19,6 +19,8 @@ export interface Facts {
   /** Of several containers, the picture shows the one that ended last. */
   readonly stop: Signal | undefined;
   readonly killedAt: number | undefined;
+  /** How far a shell's handler had got by then. */
+  readonly trap: Signaled['trap'];
   readonly exit: { readonly at: number; readonly code: number } | undefined;
   /** The kubelet has asked the API server to remove the Pod. */
   readonly isConfirmed: boolean;
@@ -66,6 +68,7 @@ export function read(run: Run, key: string): Facts | undefined {
       processes: stop.data.processes,
     },
     killedAt: kill && since(kill),
+    trap: kill?.data.trap,
     exit: exit && { at: since(exit), code: exit.data.exitCode ?? 0 },
     isConfirmed: ofKind(later.events, 'request.sent').some(
       ({ actor, data }) =>

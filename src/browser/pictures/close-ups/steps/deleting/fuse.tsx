@@ -32,7 +32,7 @@ export function Fuse({
   const hooked = signaled * eased(progress('Hook'), 0.4, 1);
   const now = mix(hooked, killedAt ?? exit?.at ?? goneAt ?? endAt, progress('Wait'));
   const isOut = eased(Math.max(progress('Kill'), progress('Exit'), progress('Remove')), 0, 0.3);
-  const isUsed = stop?.effect === 'handled';
+  const isUsed = stop?.effect === 'handled' && (facts.trap ?? 'running') === 'running';
   const rope = `M${rounded(end)} ${FUSE_Y}H${rounded(Math.min(end, mix(end, xOf(now), laid)))}`;
   return (
     <At opacity={eased(laid, 0, 0.2)}>

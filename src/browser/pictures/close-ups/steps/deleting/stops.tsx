@@ -41,7 +41,7 @@ export function stops(facts: Facts): Stop[] {
             caption:
               stop.effect === 'dropped'
                 ? `For ${secondsOf(left)}, nothing happens.`
-                : `The handler works for ${secondsOf(left)}.`,
+                : `${facts.trap === 'waiting' ? 'The handler waits' : 'The process keeps running'} for ${secondsOf(left)}.`,
             shows: secondsOf(left),
             seconds: 1.8,
           },
@@ -71,7 +71,22 @@ function signalOf({ signal, effect }: Signal): ComponentChildren {
   return <>containerd sends {name} to the first process.</>;
 }
 
-function removalOf({ goneAt, isConfirmed, finalizers, hasPreStop, killedAt, stop, exit }: Facts): string {
+const endings: Readonly<Record<Signal['effect'], string>> = {
+  handled: 'The handler exited',
+  dropped: 'The process ended by itself',
+  fatal: 'The signal ended it',
+};
+
+function removalOf({
+  goneAt,
+  isConfirmed,
+  finalizers,
+  hasPreStop,
+  killedAt,
+  trap,
+  stop,
+  exit,
+}: Facts): string {
   if (goneAt === undefined)
     return finalizers.length > 0
       ? 'The Pod stays, held by a finalizer.'
@@ -80,10 +95,14 @@ function removalOf({ goneAt, isConfirmed, finalizers, hasPreStop, killedAt, stop
     return `The Pod is removed without its kubelet${stop && !exit ? ', while its process still runs' : ''}.`;
   if (!stop || !exit) return 'The kubelet removes the Pod.';
   if (killedAt === undefined)
-    return `${stop.effect === 'handled' ? 'The handler exited' : 'The signal ended it'}, so the Pod is gone after ${secondsOf(goneAt)}.`;
+    return `${endings[stop.effect]}, so the Pod is gone after ${secondsOf(goneAt)}.`;
   const left = secondsOf(killedAt - stop.at);
   if (stop.effect === 'dropped' && hasPreStop)
     return `preStop took ${secondsOf(stop.at)}. PID 1 ignored ${stop.signal} for ${left}, so containerd killed it.`;
+  if (stop.effect === 'handled' && trap === 'waiting')
+    return `The handler never started: the shell waited for its command, and was killed after ${left}.`;
+  if (stop.effect === 'handled' && trap === 'returned')
+    return `The handler ran, but the script went on, so containerd killed it after ${left}.`;
   return stop.effect === 'dropped'
     ? `PID 1 has no ${stop.signal} handler, so containerd waited ${left}, then killed it.`
     : `The handler wasn’t done after ${left}, so containerd killed it.`;
