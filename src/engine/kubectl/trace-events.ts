@@ -17,6 +17,13 @@ export interface KubectlEvents {
   };
   /** None of the files has the context that `--context` or `current-context` names. */
   'context.missing': { readonly context: string; readonly files: readonly KubeconfigFile[] };
+  /** The context's user has no credentials, so kubectl asks for a name instead of calling the server. */
+  'credentials.missing': {
+    readonly context: string;
+    readonly cluster: string;
+    readonly server: string;
+    readonly files: readonly KubeconfigFile[];
+  };
   'object.built': { readonly object: unknown };
   'command.finished': {
     readonly line: string;

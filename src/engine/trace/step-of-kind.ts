@@ -5,7 +5,7 @@ import type { EventKind } from './events.ts';
 
 const kindsOfStep: Partial<Record<Step, readonly EventKind[]>> = {
   1: ['command.started', 'object.built'],
-  2: ['kubeconfig.loaded', 'context.missing'],
+  2: ['kubeconfig.loaded', 'context.missing', 'credentials.missing'],
   3: ['connection.opened', 'handshake.failed'],
   4: ['request.sent'],
   10: ['etcd.put', 'etcd.deleted', 'etcd.compacted', 'lease.granted', 'lease.expired'],

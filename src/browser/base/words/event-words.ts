@@ -43,6 +43,8 @@ export function describe(event: TraceEvent): string {
       return `kubectl reads ${data.path}: the server is ${data.server}, and the user is ${data.user}`;
     case 'context.missing':
       return `kubectl finds no context called ${data.context}`;
+    case 'credentials.missing':
+      return `kubectl finds no credentials for ${data.server}`;
     case 'object.built':
       return 'kubectl builds the object that it will send';
     case 'command.finished':

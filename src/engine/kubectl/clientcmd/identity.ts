@@ -11,12 +11,18 @@ import type { Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
 import { isPem, keyPairError, parseCertificate, subjectOf } from './certificate-text.ts';
 import type { AuthInfo, Chosen, ClusterEntry } from './config-file.ts';
-import type { Kubeconfig, TlsConfig } from './kubeconfig.ts';
+import type { Kubeconfig, KubeconfigFile, TlsConfig } from './kubeconfig.ts';
 
 type Identity = Pick<Kubeconfig, 'headers' | 'repeatedHeaders' | 'tls' | 'credentials'>;
 
 /** Over plain HTTP, the server is only told whom to impersonate. */
-export function identityOf(session: Session, server: string, chosen: Chosen, files: Files): Identity {
+export function identityOf(
+  session: Session,
+  server: string,
+  chosen: Chosen,
+  files: Files,
+  loaded: readonly KubeconfigFile[],
+): Identity {
   const { user, cluster } = chosen;
   const impersonated = impersonation(user);
   if (!server.startsWith('https://')) return impersonated;
@@ -25,7 +31,15 @@ export function identityOf(session: Session, server: string, chosen: Chosen, fil
   const { context, certificate } = session.environment.kubeconfig;
   const isKnown =
     user['client-certificate'] || user['client-certificate-data'] || user.exec || (!context && certificate);
-  if (!authorization && !isKnown) askForPassword(session);
+  if (!authorization && !isKnown) {
+    session.emit('credentials.missing', {
+      context: chosen.contextName,
+      cluster: chosen.clusterName,
+      server,
+      files: loaded,
+    });
+    askForPassword(session);
+  }
   const tls = tlsOf(cluster, files);
   if (session.environment.env?.DISABLE_HTTP2)
     klog(session, 'I', 'http.go:136', 'HTTP2 has been explicitly disabled');

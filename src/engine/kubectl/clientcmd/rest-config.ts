@@ -67,7 +67,7 @@ export function restConfig(session: Session, files: Files, loaded: Loaded | Erro
     proxy: cluster['proxy-url'] ?? '',
     // Plain HTTP uses Go's default transport, which ignores the setting.
     uncompressed: server.startsWith('https:') && cluster['disable-compression'] === true,
-    ...identityOf(session, server, chosen, files),
+    ...identityOf(session, server, chosen, files, filesOf(loaded)),
   };
 }
 

@@ -3,7 +3,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Switch } from '../kit/controls.tsx';
 import { Drawing } from './kubeconfig/drawing.tsx';
-import { type Facts, read, skipped, subjects } from './kubeconfig/facts.ts';
+import { type Facts, read, subjects } from './kubeconfig/facts.ts';
 import { settings } from './kubeconfig/settings.ts';
 import { stops } from './kubeconfig/stops.tsx';
 
@@ -16,7 +16,6 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  skipped,
   tellsCommands: true,
   ground: 'kubectl',
   description:
@@ -48,17 +47,26 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make kubectl call production, without renaming anything.',
-      isMet: ({ host, cluster }) => host === PROD && cluster === 'kubernetes',
+      isMet: ({ host, cluster, lacksCredentials }) =>
+        host === PROD && cluster === 'kubernetes' && !lacksCredentials,
       finding: ({ files }) =>
         files.some(({ cluster }) => cluster?.use === 'ignored' && cluster.host !== PROD)
           ? 'The order of the files decides.'
           : 'No other entry overrides prod’s address now.',
-      hint: ({ host }) => (host === PROD ? 'That’s prod, but you renamed it.' : undefined),
+      hint({ host, lacksCredentials }) {
+        if (host !== PROD) return undefined;
+        return lacksCredentials
+          ? 'That’s prod, but which file has your credentials?'
+          : 'That’s prod, but you renamed it.';
+      },
     },
     {
       text: 'Use the test context, and make it reach production by accident.',
-      isMet: ({ context, isMisled, files, host }) =>
-        context === 'test' && isMisled && files.some(({ cluster }) => cluster?.host === host),
+      isMet: ({ context, isMisled, files, host, lacksCredentials }) =>
+        context === 'test' &&
+        !lacksCredentials &&
+        isMisled &&
+        files.some(({ cluster }) => cluster?.host === host),
       finding: 'The mistake works both ways.',
       hint({ context, host, fileCount }) {
         if (context === 'test' && fileCount > 1)

@@ -173,6 +173,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           <PassOrFail isGood={false} shown={eased(picked, 0.8, 1)} />
         </At>
       )}
+      {facts.lacksCredentials && (
+        <At spot={[contextX + entryWidth / 2 - 4, ROWS.context + 20]}>
+          <PassOrFail isGood={false} shown={eased(progress('Cluster'), 0.8, 1)} />
+        </At>
+      )}
       {!target && (
         <At spot={[clusterX - 12, ROWS.server + 24]} opacity={called}>
           <Text color="var(--ink)" width={width / 3} isBold>

@@ -38,6 +38,7 @@ export interface Facts {
   readonly hasWritten: boolean;
   /** The context's own file has another address for its cluster than the one that kubectl uses. */
   readonly isMisled: boolean;
+  readonly lacksCredentials: boolean;
   readonly hasConnected: boolean;
   readonly hasFailed: boolean;
 }
@@ -48,13 +49,15 @@ const FILES_MAX = 3;
 export const serverNameOf = ({ context, cluster }: File): string | undefined =>
   context && context.cluster === cluster?.name && !context.name.includes('@') ? context.name : cluster?.name;
 
-const commandsOf = (run: Run): Command[] => commandsWith(run, 'kubeconfig.loaded', 'context.missing');
+const KINDS = ['kubeconfig.loaded', 'context.missing', 'credentials.missing'] as const;
+
+const commandsOf = (run: Run): Command[] => commandsWith(run, ...KINDS);
 
 export const subjects = (run: Run): string[] => subjectsOf(commandsOf(run));
 
 /** A context that doesn't exist leads to no cluster and no user. */
 function loadedBy({ events }: Command): Loaded | undefined {
-  const [event] = ofKind(events, 'kubeconfig.loaded', 'context.missing');
+  const [event] = ofKind(events, ...KINDS);
   return event && { path: '', server: '', cluster: '', user: '', ...event.data };
 }
 
@@ -81,16 +84,11 @@ export function read(run: Run, subject: string): Facts | undefined {
       ofKind(command.events, 'request.sent').some(({ data }) => data.method !== 'GET') &&
       ofKind(command.events, 'command.finished')[0]?.data.exitCode === 0,
     isMisled: own?.use === 'ignored' && own.name === loaded.cluster && own.host !== host,
+    lacksCredentials: ofKind(command.events, 'credentials.missing').length > 0,
     hasConnected: ofKind(command.events, 'connection.opened').length > 0,
     hasFailed: ofKind(command.events, 'command.finished').some(({ data }) => data.exitCode !== 0),
   };
 }
-
-/** Without credentials, kubectl asks for a username before it has loaded anything that the picture could draw. */
-export const skipped = (run: Run): string | undefined =>
-  ofKind(run.events, 'command.finished').some(({ data }) => data.stdout.startsWith('Please enter Username'))
-    ? 'Your kubeconfig has no credentials for this user, so kubectl asks for a name, and stops.'
-    : undefined;
 
 const isUsed = ({ current, context, cluster }: File): boolean =>
   [current, context, cluster].some((entry) => entry?.use === 'used');

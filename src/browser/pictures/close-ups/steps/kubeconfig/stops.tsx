@@ -35,16 +35,24 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'Cluster',
-      caption: !source
-        ? 'No context leads to a cluster.'
-        : isShared
-          ? `The first cluster called ${cluster} wins.`
-          : `The context names the cluster ${cluster}, whose entry has the address.`,
+      caption: facts.lacksCredentials
+        ? 'kubectl finds the address, but no credentials, so it asks for a name, and stops.'
+        : !source
+          ? 'No context leads to a cluster.'
+          : isShared
+            ? `The first cluster called ${cluster} wins.`
+            : `The context names the cluster ${cluster}, whose entry has the address.`,
       shows: files.map((file) => file.cluster),
       isMissed: isMissing,
       seconds: 1.4,
     },
-    { name: 'Call', caption: callCaption(facts), shows: host, isMissed: isMissing, seconds: 1.2 },
+    {
+      name: 'Call',
+      caption: callCaption(facts),
+      shows: host,
+      isMissed: isMissing || facts.lacksCredentials,
+      seconds: 1.2,
+    },
   ];
 }
 
