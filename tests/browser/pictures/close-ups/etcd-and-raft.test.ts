@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/etcd-and-raft.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/etcd-and-raft.tsx';
+import { code } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, runText, runWith } from './play.ts';
 
 const two = ['etcd-3', 'etcd-2'];
@@ -78,4 +79,15 @@ test('a new leader overwrites what the old one couldn’t commit', async () => {
 test('the picture follows a renamed Pod, and not the dry run before it', async () => {
   const { facts } = await play(closeUp, (card) => card.replace("('run nginx", "('run web"));
   expect(facts.pod).toBe('web');
+});
+
+test('a leader that stops after the write loses its crown', async () => {
+  const { at, text, caption } = await play(
+    closeUp,
+    code({}, ['await answer);', "await answer);\nawait cluster.stop('etcd-1');"]),
+  );
+  expect(at('Answer').text).toContain('etcd-1, leader');
+  expect(at('Answer').caption).toContain('at least 2 of 3 disks');
+  expect(text).toContain('etcd-1, down etcd-2, leader');
+  expect(caption).toBe('nginx is stored. Then etcd-1 stops, and etcd-2 becomes the leader.');
 });

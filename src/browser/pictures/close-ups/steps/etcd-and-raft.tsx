@@ -27,7 +27,7 @@ export const closeUp: CloseUp<Facts> = {
     'The Pod lands on the leader’s disk, and crosses to the other members. A timer runs until a majority has it.',
   Controls: () => (
     <>
-      <Group label="Running">
+      <Group label="Up at first">
         {['etcd-1', 'etcd-2', 'etcd-3'].map((name) => (
           <Switch key={name} setting="stopped" item={name} label={name} inverted />
         ))}

@@ -84,8 +84,10 @@ interface MemberProps extends DrawingProps<Facts> {
 function Machine({ member, size, facts, progress }: MemberProps & { size: number }): ComponentChildren {
   const { name, isStopped, backAt } = member;
   const isBack = backAt !== undefined && progress(stopOf(member, facts)) > WAITED;
-  const isOff = isStopped && !isBack;
-  const state = isOff ? 'down' : name === facts.leader && 'leader';
+  const later = progress('Later') > 0.5 ? facts.afterward : undefined;
+  const isOff = (isStopped && !isBack) || later?.stopped.includes(name);
+  const isLeader = name === (later ?? facts).leader;
+  const state = isOff ? 'down' : isLeader && 'leader';
   return (
     <>
       <At scale={size}>
@@ -93,7 +95,7 @@ function Machine({ member, size, facts, progress }: MemberProps & { size: number
       </At>
       <At spot={[0, -2]}>
         {isOff && <Badge tone="quiet" mark="asleep" />}
-        {name === facts.leader && <path d="M-13 8-16-9-7-2 0-13 7-2 16-9 13 8Z" fill="#fff" />}
+        {isLeader && <path d="M-13 8-16-9-7-2 0-13 7-2 16-9 13 8Z" fill="#fff" />}
       </At>
       <Text y={22 * size + 12} tone={isOff ? undefined : 'server'} width={76 * size}>
         {state && size > 1.1 ? `${name}, ${state}` : name}

@@ -36,6 +36,8 @@ export interface Facts {
   readonly storedAt?: number;
   /** How many voters still run at the end, if that's no majority. */
   readonly minority?: { readonly running: number; readonly voters: number };
+  /** The members that went down after the Pod was stored, and who leads at the end. Undefined if neither changed. */
+  readonly afterward?: { readonly stopped: readonly string[]; readonly leader: string | undefined };
   readonly answer?: { readonly at: number; readonly error?: string };
 }
 
@@ -74,7 +76,13 @@ function readRequest(run: Run, pod: string, request: number): Facts | undefined 
     ...(put && { storedAt: put.at - first.at }),
     ...(response && { answer: { at: response.at - first.at, ...(error && { error }) } }),
   };
-  if (last) return { ...common, ...readMembers(run, first, last, put), ...minorityIn(run) };
+  if (last)
+    return {
+      ...common,
+      ...readMembers(run, first, last, put),
+      ...minorityIn(run),
+      ...(put && changesAfter(run, put)),
+    };
   const name = put?.actor ?? '';
   const alone = { name, isStopped: false, isLearner: false, isCutOff: false, hasLostIt: false };
   return {
@@ -85,8 +93,23 @@ function readRequest(run: Run, pod: string, request: number): Facts | undefined 
   };
 }
 
+const lastStatesIn = (events: readonly TraceEvent[]): Map<string, MemberState> =>
+  new Map(ofKind(events, 'raft.state').map(({ data }) => [data.name, data]));
+
+const leaderOf = (states: ReadonlyMap<string, MemberState>): string | undefined =>
+  [...states.values()].filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term)[0]?.name;
+
+function changesAfter({ events }: Run, put: TraceEvent): Pick<Facts, 'afterward'> {
+  const [before, last] = [lastStatesIn(events.slice(0, put.id)), lastStatesIn(events)];
+  const stopped = [...last.keys()].filter(
+    (name) => last.get(name)?.role === 'stopped' && before.get(name)?.role !== 'stopped',
+  );
+  const leader = leaderOf(last);
+  return stopped.length > 0 || leader !== leaderOf(before) ? { afterward: { stopped, leader } } : {};
+}
+
 function minorityIn(run: Run): Pick<Facts, 'minority'> {
-  const last = new Map(ofKind(run.events, 'raft.state').map(({ data }) => [data.name, data]));
+  const last = lastStatesIn(run.events);
   const voters = [...last.values()].toSorted((a, b) => b.committed - a.committed)[0]?.conf.voters ?? [];
   const running = voters.filter((name) => last.get(name)?.role !== 'stopped').length;
   return running < majorityOf(voters.length) ? { minority: { running, voters: voters.length } } : {};

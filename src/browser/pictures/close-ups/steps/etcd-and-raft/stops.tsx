@@ -18,11 +18,14 @@ export function stopOf({ name, isStopped, isCutOff }: Member, { leader }: Facts)
   return name === leader ? 'Leader' : isStopped || isCutOff ? 'Back' : 'Copy';
 }
 
-const shareOf = ({ majority, members }: Facts): string =>
-  `${majority} of ${counted(members.filter(({ isLearner }) => !isLearner).length, 'disk')}`;
+function shareOf(facts: Facts): string {
+  const { majority, members } = facts;
+  const disks = counted(members.filter(({ isLearner }) => !isLearner).length, 'disk');
+  return `${copiesOf(facts).length > majority ? 'at least ' : ''}${majority} of ${disks}`;
+}
 
 export function stops(facts: Facts): TimedStop[] {
-  const { pod, members, majority, leader, isStuckInRead, storedAt, answer } = facts;
+  const { pod, members, leader, isStuckInRead, storedAt, answer, afterward } = facts;
   const savedAt = (stop: string): number[] =>
     members.flatMap((member) => (stopOf(member, facts) === stop ? (member.savedAt ?? []) : []));
   const [written = 0] = savedAt('Leader');
@@ -43,8 +46,7 @@ export function stops(facts: Facts): TimedStop[] {
       at: storedAt,
       caption: (
         <>
-          {pod} is on {copiesOf(facts).length > majority && 'at least '}
-          {shareOf(facts)}, so <Name tone="good">it’s stored</Name>
+          {pod} is on {shareOf(facts)}, so <Name tone="good">it’s stored</Name>
           {answer?.error && ' after all, despite the error'}.
         </>
       ),
@@ -77,17 +79,29 @@ export function stops(facts: Facts): TimedStop[] {
       ? [{ name: 'Copy', at: copied, caption: copyCaption(facts), shows: savedAt('Copy'), seconds: 1.8 }]
       : []),
     ...ending,
+    ...(afterward
+      ? [{ name: 'Later', at: last, caption: laterCaption(facts, afterward), shows: afterward }]
+      : []),
     ...(isLost ? [{ name: 'Lost', at: last, caption: `A new leader overwrites ${pod}.` }] : []),
     ...(storedAt === undefined ? [{ name: 'Majority', at: last, caption: '', isMissed: true }] : []),
   ];
 }
 
+function laterCaption(facts: Facts, { stopped, leader }: NonNullable<Facts['afterward']>): string {
+  const start = `${facts.pod} is stored. Then`;
+  if (facts.minority) {
+    const { running, voters } = facts.minority;
+    return `${start} etcd loses its majority, with ${running} of ${counted(voters, 'member')} left, and can’t write.`;
+  }
+  const leads = leader
+    ? `${leader} ${leader === facts.leader ? 'stays' : 'becomes'} the leader`
+    : 'there’s no new leader yet';
+  if (stopped.length === 0) return `${start} ${leader ? leads : 'etcd loses its leader'}.`;
+  return `${start} ${stopped.length > 1 ? `${stopped.length} members stop` : `${stopped} stops`}, and ${leads}.`;
+}
+
 function answerCaption(facts: Facts, { at, error }: NonNullable<Facts['answer']>): ComponentChildren {
   const time = unbrokenTime(at);
-  if (!error && facts.minority) {
-    const { running, voters } = facts.minority;
-    return `${facts.pod} is stored. Then etcd loses its majority, with ${running} of ${counted(voters, 'member')} left, and can’t write.`;
-  }
   if (!error)
     return at < HANG_MICROS
       ? `${facts.pod} is on a majority, ${shareOf(facts)}, so the API server gets its answer after ${time}.`
