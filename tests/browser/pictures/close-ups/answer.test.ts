@@ -80,7 +80,27 @@ test.each<[string, Edit, string]>([
   [
     'kubeconfig',
     ["'~/.kube/config' }", "'prod.yaml' }"],
-    'Your kubeconfig has no credentials for this user, so kubectl asks for a name, and stops.',
+    'kubectl finds the address, but no credentials, so it asks for a name, and stops.',
+  ],
+  [
+    'deleting',
+    ['- sleep 1h & wait', "- trap 'echo bye' TERM; while true; do sleep 1; done"],
+    'The handler ran, but the script went on, so containerd killed it after 30 s.',
+  ],
+  [
+    'deleting',
+    ['- sleep 1h & wait', "- trap '' TERM; sleep 5 & wait"],
+    'The process ended by itself, so the Pod is gone after 6 s.',
+  ],
+  [
+    'mutating-admission',
+    ["'web' };", "'web' }; spec.automountServiceAccountToken = false;"],
+    'Your webhook set automountServiceAccountToken to false, and made 1 more change. The token was already mounted, and it stays.',
+  ],
+  [
+    'mutating-admission',
+    ["['CREATE']", "['UPDATE']"],
+    'ServiceAccount added the token’s volume. No webhook was called for this Pod.',
   ],
 ])('%s: a changed caption is the whole answer (%#)', async (step, edit, answer) => {
   expect(await answerTo(step, edit)).toBe(answer);

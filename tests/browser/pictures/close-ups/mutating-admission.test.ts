@@ -108,3 +108,19 @@ test('the plugins after one that throws are never reached', async () => {
     'DefaultTolerationSeconds not reached 0,0',
   ]);
 });
+
+const adding = (line: string) => play(closeUp, code({}, ["'web' };", `'web' }; ${line}`]));
+
+test('an emptyDir in place of the token’s volume meets the goal', async () => {
+  const { isGoalMet, caption } = await adding(
+    'spec.volumes = [{ name: spec.volumes[0].name, emptyDir: {} }];',
+  );
+  expect(isGoalMet).toBe(true);
+  expect(caption).toBe('Your webhook replaced the token’s volume, so the mount has no token.');
+});
+
+test('above a long rejection, the sheet only has the lines that caused it', async () => {
+  const { text } = await adding("spec.containers.push({ name: 'Side', image: 'busybox' });");
+  expect(text).toContain('- name: Side');
+  expect(text).not.toMatch(/mountPath|team: web/);
+});

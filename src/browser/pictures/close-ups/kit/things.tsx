@@ -135,8 +135,7 @@ interface ReasonProps {
 /** An error or a refusal in full, on as many lines as it takes. Its bottom edge is centered on the origin. */
 export function Reason({ width, children }: ReasonProps): ComponentChildren {
   const room = width - TAG_PADDING;
-  const lines = wrapped(children, room, REASON_LINES_MAX).length;
-  const height = lines * LINE_HEIGHT + 10;
+  const height = reasonHeight(children, width);
   return (
     <At spot={[0, -height / 2]}>
       <Box tone="bad" width={width} height={height} radius={8} fill="var(--card)" stroke="var(--solid)" />
@@ -146,6 +145,9 @@ export function Reason({ width, children }: ReasonProps): ComponentChildren {
     </At>
   );
 }
+
+export const reasonHeight = (words: string, width: number): number =>
+  wrapped(words, width - TAG_PADDING, REASON_LINES_MAX).length * LINE_HEIGHT + 10;
 
 /** As many as a drawing has room for. */
 const REASON_LINES_MAX = 18;

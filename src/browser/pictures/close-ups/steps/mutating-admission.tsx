@@ -3,7 +3,7 @@ import type { CloseUp } from '../close-up.ts';
 import { Switch } from '../kit/controls.tsx';
 import { type WithTable, withTable } from './admission/with-table.tsx';
 import { Drawing } from './mutating-admission/drawing.tsx';
-import { type Facts, hasNoToken, read } from './mutating-admission/facts.ts';
+import { type Facts, hasEmptyMount, hasNoToken, read } from './mutating-admission/facts.ts';
 import { judgeLimits } from './mutating-admission/limits-goal.ts';
 import { settings } from './mutating-admission/settings.ts';
 import { stops } from './mutating-admission/stops.tsx';
@@ -28,6 +28,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   ...withTable(onePod, (requests) => ({ limits: judgeLimits(requests) })),
   settings,
   tells: (facts) => !facts.table && (facts.rejection ?? facts.invalid) !== undefined,
+  reason: (facts) => (facts.table ? undefined : whyNoEffect(facts)),
   Controls: () => (
     <>
       <Switch setting="disabled" item="ServiceAccount" label="ServiceAccount plugin" inverted />
@@ -39,10 +40,12 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
       text: 'Get a Pod without a token, but leave automount on.',
       needsWorkingPods: true,
       isMet: (facts) => !facts.table && hasNoToken(facts) && !podOptsOut(facts),
-      finding: (facts) =>
-        !facts.table && hadToken(facts)
-          ? 'Your webhook removed the token’s mount.'
-          : 'ServiceAccount added no token.',
+      finding(facts) {
+        if (facts.table || !hadToken(facts)) return 'ServiceAccount added no token.';
+        return hasEmptyMount(facts)
+          ? 'Your webhook replaced the token’s volume.'
+          : 'Your webhook removed the token’s mount.';
+      },
       hint(facts) {
         if (facts.table) return undefined;
         return podOptsOut(facts) ? 'automount is off. Who adds the token?' : webhookHint(facts);
@@ -51,11 +54,24 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   ],
 };
 
-function webhookHint({ lines, rejection }: Facts): string | undefined {
+const optsOutLate = ({ lines, containers }: Facts): boolean =>
+  lines.some((line) => line.added > 0 && optsOut(line)) && containers.some(({ hasToken }) => hasToken);
+
+/** Why the stored Pod isn't what the webhook asked for. */
+function whyNoEffect(facts: Facts): string[] | undefined {
+  const { mutators, rejection, invalid } = facts;
+  if ((rejection ?? invalid) !== undefined) return undefined;
+  if (mutators.every(({ kind }) => kind === 'plugin')) return ['No webhook was called for this Pod.'];
+  if (optsOutLate(facts)) return ['The token was already mounted, and it stays.'];
+  if (mutators.some(({ name, written }) => name === 'DefaultTolerationSeconds' && written[1] > 0))
+    return ['In round 2, the default tolerations come back.'];
+  return undefined;
+}
+
+function webhookHint(facts: Facts): string | undefined {
+  const { lines, rejection } = facts;
   if (rejection !== undefined) return undefined;
   if (lines.some(({ tokenOf, removed }) => tokenOf && removed))
     return 'ServiceAccount ran again and put the token back. What if it didn’t run at all?';
-  const isLate =
-    lines.some((line) => line.added > 0 && optsOut(line)) && lines.some(({ tokenOf }) => tokenOf);
-  return isLate ? 'Too late: the token is already there.' : undefined;
+  return optsOutLate(facts) ? 'Too late: the token is already there.' : undefined;
 }

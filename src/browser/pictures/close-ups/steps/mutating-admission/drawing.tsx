@@ -7,7 +7,7 @@ import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { POD_BARS } from '../../kit/components.tsx';
 import { At, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { CallPill, PassOrFail, Reason, Stamp, Station } from '../../kit/things.tsx';
+import { CallPill, PassOrFail, Reason, reasonHeight, Stamp, Station } from '../../kit/things.tsx';
 import { type Facts, FIRST_MUTATOR_STOP, type Mutator } from './facts.ts';
 import { type GrowingLine, linesAt } from './growing-lines.ts';
 import { ARRIVED, PodSheet } from './pod-sheet.tsx';
@@ -34,6 +34,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
     0.6,
     1,
   );
+  const reason = rejection ?? invalid ?? '';
   const authorOf = ({ author }: GrowingLine): string =>
     mutators.some((each) => each.name === author && isOnlyWebhook(each, facts)) ? 'your webhook' : author;
   const titleOf = (mutator: Mutator): string =>
@@ -100,6 +101,8 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
           time={time}
           width={width - 18}
           height={HEIGHT - SHEET - 8}
+          covered={rejected > 0 ? reasonHeight(reason, width - 36) + 4 : 0}
+          reason={rejected > 0 ? reason : ''}
           hasBars={width === WIDE}
           authorOf={authorOf}
         />
@@ -107,13 +110,13 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       <At spot={[clamp(x - 92, 80, width - 100), WAY]}>
         <CallPill call={call} width={160} />
       </At>
-      <At spot={[width - 80, SHEET + 24]}>
+      <At spot={[width - 80, SHEET + 12]}>
         <Stamp tone="bad" shown={rejected}>
           rejected
         </Stamp>
       </At>
       <At spot={[width / 2, HEIGHT - 14]} opacity={rejected}>
-        <Reason width={width - 36}>{rejection ?? invalid ?? ''}</Reason>
+        <Reason width={width - 36}>{reason}</Reason>
       </At>
     </>
   );

@@ -12,6 +12,8 @@ export interface Row {
 /** A list's items are as deep as their fields, so their dash counts as half a level less. */
 const depthOf = ({ text }: GrowingLine): number => text.search(/[^ -]/) - (/^ *- /.test(text) ? 1 : 0);
 
+const wordsIn = (text: string): string[] => text.match(/\w+/g) ?? [];
+
 /** The position of a line, and of each line above it that it's nested in. */
 function withParents(lines: readonly GrowingLine[], index: number): number[] {
   const line = lines[index];
@@ -22,8 +24,9 @@ function withParents(lines: readonly GrowingLine[], index: number): number[] {
 /**
  * A stop that changes nothing shows the token's mount and what the reader wrote, and else the containers.
  * @param room how many rows fit
+ * @param reason why the Pod is rejected. The reader's lines that it mentions come first.
  */
-export function excerptAt(all: readonly GrowingLine[], stop: number, room: number): Row[] {
+export function excerptAt(all: readonly GrowingLine[], stop: number, room: number, reason: string): Row[] {
   const kept = new Set(linesAt(all, stop));
   const lines = all.filter((line) => kept.has(line) || line.removed === stop);
   const changed = lines.filter(({ added, removed }) => added === stop || removed === stop);
@@ -32,12 +35,18 @@ export function excerptAt(all: readonly GrowingLine[], stop: number, room: numbe
     mounts.length > 0 ? mounts : lines.filter(({ text }) => /^[ -]*(?:image|automount\w+):/.test(text));
   const wanted =
     changed.length > 0 ? changed : [...evidence, ...lines.filter(({ tone }) => tone === 'reader')];
-  const rank = ({ tokenOf, text, tone }: GrowingLine): number =>
-    text.endsWith(':') ? 3 : tone === 'reader' ? 0 : tokenOf ? 1 : 2;
+  const mentioned = new Set(wordsIn(reason));
+  const rank = ({ tokenOf, text, tone }: GrowingLine): number => {
+    if (text.endsWith(':')) return 3;
+    if (tone === 'reader') return -wordsIn(text).filter((word) => mentioned.has(word)).length;
+    return tokenOf ? 1 : 2;
+  };
   let shown = new Set<number>();
   for (const line of wanted.toSorted((a, b) => rank(a) - rank(b))) {
     const more = new Set([...shown, ...withParents(lines, lines.indexOf(line))]);
     if (more.size <= room) shown = more;
+    // The most important line gives up its outer parents.
+    else if (shown.size === 0) shown = new Set([...more].slice(more.size - room));
   }
   const isFocus = (line: GrowingLine): boolean =>
     wanted.includes(line) ||

@@ -105,7 +105,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     return writer < 0 ? Math.min(version, 1) : FIRST_MUTATOR_STOP + writer;
   };
 
-  const { containers = [] } = (versions.at(-1)?.object as Partial<Pod> | undefined)?.spec ?? {};
+  const { containers = [], volumes } = (versions.at(-1)?.object as Partial<Pod> | undefined)?.spec ?? {};
   const { message = '' } = ofKind(request, 'response.sent')[0]?.data ?? {};
   const failure = podFailureOf(run);
   return {
@@ -116,9 +116,12 @@ export function read(run: Run, pod: string): Facts | undefined {
     sender: versions[0]?.author.role === 'controller' ? 'a controller' : 'kubectl',
     containers: containers.map(({ name, volumeMounts = [] }) => ({
       name,
-      hasToken: volumeMounts.some(
-        (mount) => mount.mountPath === TOKEN_PATH || mount.name?.startsWith('kube-api-access-'),
-      ),
+      hasToken: volumeMounts.some((mount) => {
+        const { projected, secret } = volumes?.find((volume) => volume?.name === mount.name) ?? {};
+        return secret
+          ? mount.mountPath === TOKEN_PATH
+          : projected?.sources?.some((source) => source?.serviceAccountToken);
+      }),
     })),
     ...(isRejected && { rejection: message }),
     ...(ofKind(request, 'object.validated')[0]?.data.causes[0] && { invalid: message }),
@@ -128,6 +131,11 @@ export function read(run: Run, pod: string): Facts | undefined {
 
 export const hasNoToken = ({ containers, rejection, invalid }: Facts): boolean =>
   (rejection ?? invalid) === undefined && containers.every(({ hasToken }) => !hasToken);
+
+/** ServiceAccount's mount is still there, but its volume holds something else. */
+export const hasEmptyMount = (facts: Facts): boolean =>
+  hasNoToken(facts) &&
+  facts.lines.some(({ tokenOf, removed, tone }) => tokenOf && !removed && tone !== 'reader');
 
 const callerOf = ({ data }: Call): string => ('hook' in data ? data.hook : undefined) ?? data.plugin;
 

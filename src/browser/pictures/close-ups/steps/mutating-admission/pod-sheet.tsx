@@ -25,15 +25,19 @@ interface Props {
   readonly time: number;
   readonly width: number;
   readonly height: number;
+  /** Why the Pod is rejected, and how much of the sheet's bottom those words cover. */
+  readonly reason: string;
+  readonly covered: number;
   readonly hasBars: boolean;
   authorOf(line: GrowingLine): string;
 }
 
 /** Its top left corner is the origin. */
-export function PodSheet({ name, lines, time, width, height, hasBars, authorOf }: Props): ComponentChildren {
+export function PodSheet(props: Props): ComponentChildren {
+  const { name, lines, time, width, height, reason, covered, hasBars, authorOf } = props;
   const stop = Math.floor(time + 1 - ARRIVED);
   const written = eased(arrival(time, stop), ARRIVED, 0.8);
-  const rows = excerptAt(lines, stop, Math.floor((height - HEADER - 4) / PITCH));
+  const rows = excerptAt(lines, stop, Math.floor((height - covered - HEADER - 4) / PITCH), reason);
   const left = hasBars ? BARS_WIDTH + 18 : 6;
   const authorAt = (row: Row | undefined): string | undefined =>
     row?.isFocus ? (row.line.removed === stop ? 'deleted' : authorOf(row.line)) : undefined;
@@ -47,7 +51,7 @@ export function PodSheet({ name, lines, time, width, height, hasBars, authorOf }
       </Text>
       {hasBars && (
         <At spot={[10, HEADER + 2]}>
-          <Bars lines={linesAt(lines, stop)} height={height - HEADER - 10} />
+          <Bars lines={linesAt(lines, stop)} height={Math.max(0, height - covered - HEADER - 10)} />
         </At>
       )}
       {rows.map((row, index) => {

@@ -5,7 +5,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { fitted, Name } from '../../kit/text.tsx';
 import { changeWords } from '../admission/changes.ts';
-import { type Facts, FIRST_MUTATOR_STOP, type Mutator } from './facts.ts';
+import { type Facts, FIRST_MUTATOR_STOP, hasEmptyMount, type Mutator } from './facts.ts';
 import { linesAt } from './growing-lines.ts';
 
 const shortNames: Readonly<Record<string, string>> = {
@@ -115,6 +115,7 @@ function answerOf(facts: Facts, last: number): ComponentChildren {
     facts.containers.every(({ hasToken }) => hasToken);
   if (isBack && mutator.changes[0].some(({ verb }) => verb === 'removed'))
     return <>{who} removed the token’s mount, but round 2 added one again.</>;
+  if (hasEmptyMount(facts)) return <>{who} replaced the token’s volume, so the mount has no token.</>;
   return (
     <>
       {did.length <= SHORT_EFFECT && <>{tokenWords(facts, last)} </>}
@@ -123,8 +124,13 @@ function answerOf(facts: Facts, last: number): ComponentChildren {
   );
 }
 
+/** What the book's webhook does. The reader's own changes are told first. */
+const BOOK_CHANGE = 'added the label team=web';
+
 function effectOf({ outcome, changes: [first, second] }: Mutator): string {
-  const [change, ...others] = [...first, ...second].map(changeWords);
+  const [change, ...others] = [...first, ...second]
+    .map(changeWords)
+    .sort((a, b) => Number(a === BOOK_CHANGE) - Number(b === BOOK_CHANGE));
   if (!change) return outcome === 'ignored' ? 'failed, and was ignored' : 'returned no changes';
   const words = fitted(change, 400);
   if (others.includes(change)) return `${words} twice`;
