@@ -52,6 +52,8 @@ claims:
   no-wait:
     - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.CheckGracefulDelete }
   no-timer:
+    - { claim: node-dies/out-of-service }
+    - { source: pkg/controller/podgc/gc_controller.go, function: PodGCController.gcOrphaned }
     - { source: staging/src/k8s.io/apiserver/pkg/registry/rest/delete.go, function: BeforeDelete }
     - { recording: story/scenarios/kubelet-down-long.json, at: e0143, holds: Terminating }
   recorded:

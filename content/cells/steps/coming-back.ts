@@ -1,13 +1,19 @@
 import type { ControllerApi, ReplicaSet } from '#engine';
-import { Cluster, type Controller, display } from '#engine';
+import {
+  Cluster,
+  type Controller,
+  display,
+  labelSelector,
+} from '#engine';
 
 async function reconcile(set: ReplicaSet, api: ControllerApi) {
   const wanted = set.spec?.replicas ?? 1;
+  const selector = labelSelector(set.spec?.selector);
 
-  // Count the Pods with the label, unless they're terminating.
+  // Count the Pods that match, unless they're terminating.
   const pods = api
     .list('Pod')
-    .filter((pod) => pod.metadata.labels?.app === 'web')
+    .filter((pod) => selector.matches(pod.metadata.labels))
     .filter((pod) => !pod.metadata.deletionTimestamp);
 
   // Create the ones that are missing.
