@@ -40,10 +40,7 @@ for (const [name, options] of widths)
         const card = cell(page, quietNodes);
         await rewrite(card, (source) => `// A note.\n${source}`);
         await run(card);
-        await expect(answerOf(page)).toHaveText(
-          'Your change makes no difference: the same things happen, and the output is the same.',
-          { timeout: 20_000 },
-        );
+        await expect(answerOf(page)).toHaveText('The output is the same.', { timeout: 20_000 });
         await rewrite(card, () => 'const answer = 42;\n');
         await run(card);
         await expect(resultOf(page)).toContainText('This program has no output.');

@@ -97,7 +97,12 @@ test.describe('with motion', () => {
     await page.goto(score);
     const closeUp = await liveCloseUp(page);
     const clock = clockOf(closeUp);
-    await closeUp.getByRole('button', { name: 'Play', exact: true }).click();
+    // A scroll's event comes with the next frame, which is after this press.
+    await closeUp.getByRole('button', { name: 'Play', exact: true }).evaluate((play: HTMLElement) => {
+      scrollBy({ top: 200, behavior: 'instant' });
+      play.click();
+      return new Promise(requestAnimationFrame);
+    });
     await expect(closeUp.getByRole('button', { name: 'Pause' })).toBeVisible();
     await expect(closeUp.getByRole('button', { name: 'Replay' })).toBeVisible({ timeout: 30_000 });
     await clock.press('Home');

@@ -34,7 +34,7 @@ for (const editor of ['monaco', 'codemirror'] as const)
     await clickBeforeZero(card);
     const placeOf = async (part: Locator) => (await part.boundingBox()) ?? { x: Number.NaN, y: Number.NaN };
     const before = await placeOf(card.locator('.setting:visible').last());
-    const foot = await placeOf(card.locator('.go'));
+    const code = await placeOf(card.locator('.text'));
     await page.keyboard.type('node.name === ');
     await expect(outputOf(card)).toContainText('whole number');
     await expect(closeUp).toContainText('This is the last run that worked.');
@@ -46,7 +46,7 @@ for (const editor of ['monaco', 'codemirror'] as const)
       const after = await placeOf(card.locator('.setting:visible').last());
       expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(2);
     }).toPass();
-    expect(await placeOf(card.locator('.go'))).toEqual(foot);
+    expect(await placeOf(card.locator('.text'))).toEqual(code);
     await page.keyboard.insertText("'node-2' ? 50 : ");
     await expect(caption).toHaveText('node-2 beats node-1 by 147 points, thanks to your plugin.');
     await expect(card.locator('.calls')).toContainText('node-2 → 50');

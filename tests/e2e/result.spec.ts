@@ -31,32 +31,29 @@ for (const [[name, size], details] of oneThenSoak(sizes))
   });
 
 for (const [[name, size], details] of oneThenSoak(sizes, 1))
-  test(`${name}: an old result is gray, until the program runs again`, details, async ({ page }) => {
-    await page.setViewportSize(size);
-    await page.goto(score);
-    const card = await runWithNode3(page);
-    await rewrite(card, (source) => `// A note.\n${wantNode3(source)}`);
-    await expect(resultOf(page)).toHaveClass(/\bold\b/);
-    await run(card);
-    await expect(resultOf(page)).not.toHaveClass(/\bold\b/);
-  });
-
-for (const [[name, size], details] of oneThenSoak(sizes, 2))
-  test(`${name}: after a reload, the reader's last result is back`, details, async ({ page }) => {
-    await page.setViewportSize(size);
-    await page.goto(score);
-    const card = await runWithNode3(page);
-    // The result is saved before the two runs are compared.
-    await expect(resultOf(page).locator('.sides')).toBeAttached();
-    await page.reload();
-    await expect(resultOf(page)).toContainText(
-      'From your last visit. Run it again to see it in the picture.',
-    );
-    await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
-    await run(card);
-    await expect(resultOf(page)).not.toContainText('From your last visit');
-    await expect(answerOf(page)).toContainText('node-3 instead of node-1', { timeout: 20_000 });
-  });
+  test(
+    `${name}: an old result is gray until the next run, which is back after a reload`,
+    details,
+    async ({ page }) => {
+      await page.setViewportSize(size);
+      await page.goto(score);
+      const card = await runWithNode3(page);
+      await rewrite(card, (source) => `// A note.\n${wantNode3(source)}`);
+      await expect(resultOf(page)).toHaveClass(/\bold\b/);
+      await run(card);
+      await expect(resultOf(page)).not.toHaveClass(/\bold\b/);
+      // The result is saved before the two runs are compared.
+      await expect(resultOf(page).locator('.sides')).toBeAttached();
+      await page.reload();
+      await expect(resultOf(page)).toContainText(
+        'From your last visit. Run it again to see it in the picture.',
+      );
+      await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
+      await run(card);
+      await expect(resultOf(page)).not.toContainText('From your last visit');
+      await expect(answerOf(page)).toContainText('node-3 instead of node-1', { timeout: 20_000 });
+    },
+  );
 
 const widths = [
   ['desktop', desktop],
@@ -138,10 +135,29 @@ test('a result that the reader has scrolled away from doesn’t pull the page ba
   await expect(heading).toBeInViewport();
 });
 
-test('on a step, a changed caption is the answer, before Run and after it', async ({ page }) => {
+test('on a step, the answer and the changed lines are in view while typing, and stay after Run', async ({
+  page,
+}) => {
   await page.goto('7-life/deleting/');
   await liveCloseUp(page);
   const card = cell(page, 'steps/deleting.ts');
+  const code = card.locator('.text');
+  // The result's own place is below the window.
+  await code.evaluate((element) => element.scrollIntoView({ block: 'end', behavior: 'instant' }));
+  await card.locator('.line', { hasText: 'Seconds: 30' }).click();
+  await expect(card.locator('.cm-content')).toBeFocused();
+  const place = await code.boundingBox();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Backspace');
+  await expect(card.locator('ins')).toHaveText('That took 4 s.');
+  await expect(card.locator('del')).toHaveText('That took 31 s.');
+  await expect(card.locator('del')).toBeInViewport({ ratio: 1 });
+  expect(await code.boundingBox()).toEqual(place);
+  await page.keyboard.insertText('0\n  hostname: mine');
+  await expect(answerOf(page)).toHaveText(
+    'The output is the same. With your change, the hostname of app is mine.',
+  );
+
   await card.evaluate(({ cell }: CellElement) =>
     cell.write(cell.source.original.replace('- sleep 1h', "- trap 'sleep 40' TERM; sleep 1h"), 'typed'),
   );

@@ -6,6 +6,7 @@ import { type ComponentChildren, type FunctionComponent, isValidElement, toChild
 import type { Run } from '../../../explain/questions/run.ts';
 import { failureSentence } from '../../state/change/failure-sentence.ts';
 import { shortenerOf } from '../../state/change/generated-names.ts';
+import { saysTheSame } from '../../state/change/same-words.ts';
 import { clipped, type SentencePair } from '../../state/change/sentence.ts';
 import type { CloseUp } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';
@@ -44,16 +45,3 @@ const textOf = (caption: ComponentChildren): string =>
       return textOf(typeof type === 'string' ? props.children : (type as FunctionComponent)(props));
     })
     .join('');
-
-/** Any edit moves a run's times a little. A longer request, for example, takes longer to send. */
-const NOISE = 0.05;
-
-function saysTheSame(caption: string, other: string): boolean {
-  // Every second piece is a time.
-  const [pieces = [], others = []] = [caption, other].map((text) => text.split(/([\d.]+)\sms\b/));
-  const isClose = (a: number, b: number): boolean => Math.abs(a - b) <= Math.max(1, NOISE * b);
-  return (
-    pieces.length === others.length &&
-    pieces.every((piece, at) => (at % 2 ? isClose(Number(piece), Number(others[at])) : piece === others[at]))
-  );
-}

@@ -3,8 +3,8 @@
  * phone, and so that they scroll sideways while the text around them wraps.
  */
 import type { VNode } from 'preact';
+import { blocksIn, type KubectlTable } from '../../base/code/kubectl-tables.ts';
 import { Folded, FoldedLines, restClass } from './folded.tsx';
-import { blocksIn, type KubectlTable } from './kubectl-tables.ts';
 import { Sideways } from './sideways.tsx';
 import { WholeWords } from './whole-words.tsx';
 

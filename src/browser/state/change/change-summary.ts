@@ -1,30 +1,30 @@
 /**
  * Answers "What did my change do?" in one sentence. It compares the two runs, from what matters most (a refused request)
- * to what matters least (a line of output), and describes the first difference.
+ * to what matters least (a stored field), and describes the first difference.
  */
 
-import type { TraceEvent } from '#engine';
-import type { Output } from '../../../runtime/protocol.ts';
 import { timeWords } from '../../../runtime/time-words.ts';
 import { counted, countOf } from '../../base/words/count-words.ts';
 import { objectIn } from '../../base/words/kind-words.ts';
 import { newFailure } from './failed-command.ts';
 import { listed, type Moved, movedWords } from './moved-words.ts';
 import { type FieldChange, fieldChanges, fieldWords, weightOf } from './object-changes.ts';
-import { outputWords, quoted } from './output-changes.ts';
+import {
+  type MarkedLine,
+  markedWords,
+  markLines,
+  outputWords,
+  quoted,
+  sameOutputWords,
+} from './output-changes.ts';
+import { outputLinesOf, type Ran } from './output-lines.ts';
 import { printed } from './printed.ts';
 import { factsOf, type PodFacts, type RunFacts } from './run-facts.ts';
 import type { Part, SentencePair } from './sentence.ts';
 
-export interface Ran {
-  readonly events: readonly TraceEvent[];
-  readonly outputs: readonly Output[];
-}
-
-export type { Part };
+export type { Part, Ran };
 
 export interface ChangeSummary {
-  /** Empty if there's nothing worth saying. */
   readonly parts: readonly Part[];
   /** How many events have happened when the difference shows, with the change and without it. */
   readonly after?: number;
@@ -37,8 +37,7 @@ type Side = 'With' | 'Without';
 interface Compared {
   readonly before: RunFacts;
   readonly after: RunFacts;
-  readonly printedBefore: string;
-  readonly printedAfter: string;
+  readonly lines: readonly MarkedLine[];
   /** How a sentence about `before` begins. Either run can be the reader's, so no difference may assume it. */
   readonly otherSide: Side;
 }
@@ -46,40 +45,37 @@ interface Compared {
 type Difference = (compared: Compared) => ChangeSummary | undefined;
 
 /** The sentence for the reader's run, and the one for the book's. */
-export function compareRuns(book: Ran, own: Ran): SentencePair {
-  const { parts, failedCommand = [] } = summarizeChange(book, own);
+export function compareRuns(book: Ran, own: Ran, showsMarks = false): SentencePair {
+  const { parts, failedCommand = [] } = summarizeChange(book, own, 'With', showsMarks);
   return { sentence: parts, without: summarizeChange(own, book, 'Without').parts, failedCommand };
 }
 
-export function summarizeChange(before: Ran, after: Ran, side: Side = 'With'): ChangeSummary {
+/** @param showsMarks the card marks the output's changed lines, so the sentence needn't quote them */
+export function summarizeChange(
+  before: Ran,
+  after: Ran,
+  side: Side = 'With',
+  showsMarks = false,
+): ChangeSummary {
   const facts = { before: factsOf(before.events), after: factsOf(after.events) };
-  const compared: Compared = {
-    ...facts,
-    printedBefore: facts.before.shorten(printed(before.outputs)),
-    printedAfter: facts.after.shorten(printed(after.outputs)),
-    otherSide: side === 'With' ? 'Without' : 'With',
-  };
-  const failed = newFailure(facts.before.failedCommands, facts.after.failedCommands, compared.printedAfter);
+  const [old, now] = [outputLinesOf(before), outputLinesOf(after)];
+  const lines = markLines(old, now);
+  const compared: Compared = { ...facts, lines, otherSide: side === 'With' ? 'Without' : 'With' };
+  const same = lines.some(({ change }) => change) ? '' : sameOutputWords(old, now);
+  const output = facts.after.shorten(printed(after.outputs));
+  const failed = newFailure(facts.before.failedCommands, facts.after.failedCommands, output);
   const failedCommand = failed ? [' ', ...failed] : [];
+  const start = `${showsMarks && same ? `${same} ` : ''}${side} your change, `;
   for (const difference of differences) {
     const found = difference(compared);
     if (!found) continue;
-    const start = `${side} your change, `;
     if (failed && difference === differentOutput) return { parts: [start, ...failed], failedCommand };
+    if (showsMarks && !same && difference === differentOutput) return { parts: markedWords(lines) };
     const added = difference === differentAnswers ? [] : failedCommand;
     return { ...found, parts: [start, ...found.parts, '.', ...added], failedCommand };
   }
-  if (printed(before.outputs) !== printed(after.outputs)) return { parts: [] };
-  return {
-    parts: areEqual(before.events, after.events)
-      ? ['Your change makes no difference: the same things happen, and the output is the same.']
-      : ['Your change affects some details of the run, but the output is the same.'],
-  };
+  return { parts: [same] };
 }
-
-const areEqual = (before: readonly TraceEvent[], after: readonly TraceEvent[]): boolean =>
-  before.length === after.length &&
-  after.every((event, index) => JSON.stringify(event) === JSON.stringify(before[index]));
 
 /** A request that's refused in only one of the runs, or for another reason. */
 const differentAnswers: Difference = ({ before, after, otherSide }) => {
@@ -173,6 +169,9 @@ const differentPods: Difference = ({ before, after }) => {
   return parts && { parts, ...places };
 };
 
+const someOf = (pods: readonly string[]): string =>
+  listed(pods.length > 3 ? [...pods.slice(0, 2), countOf(pods.length - 2, 'other Pod')] : pods);
+
 function podsWords(
   added: readonly string[],
   gone: readonly string[],
@@ -181,9 +180,10 @@ function podsWords(
   const [one, other] = [added[0], gone[0]];
   if (one !== undefined && added.length === 1 && gone.length === 1)
     return ['the Pod is ', { mark: one }, ` instead of ${other}`];
-  if (added.length > gone.length) {
-    if (added.length > 1 || one === undefined)
-      return ['there are ', { mark: countOf(added.length, 'more Pod') }];
+  if (one !== undefined && other !== undefined)
+    return ['the cluster has ', { mark: someOf(added) }, ` instead of ${someOf(gone)}`];
+  if (one !== undefined) {
+    if (added.length > 1) return ['there are ', { mark: countOf(added.length, 'more Pod') }];
     return before === 0 ? [`${one} is `, { mark: 'created' }] : ["there's another Pod: ", { mark: one }];
   }
   if (gone.length > 1) return ['there are ', { mark: `${countOf(gone.length, 'Pod')} fewer` }];
@@ -257,7 +257,10 @@ const differentPrograms: Difference = ({ before, after }) => {
   return undefined;
 };
 
-const differentObjects: Difference = ({ before, after }) => {
+/** A stored field often just repeats the edit, so a changed line of output comes first. A figure has no line to quote. */
+const differentObjects: Difference = ({ before, after, lines }) => {
+  const changed = lines.find(({ change }) => change);
+  if (changed && !changed.figure) return undefined;
   const shorten = (text: string): string => before.shorten(after.shorten(text));
   const shortened = (part: Part): Part =>
     typeof part === 'string' ? shorten(part) : { mark: shorten(part.mark) };
@@ -329,8 +332,8 @@ const differentTimes: Difference = ({ before, after }) => {
 /** A run that's this much longer or shorter prints other ages, so its length comes first. */
 const LONGER_US = 2_000_000;
 
-const differentOutput: Difference = ({ before, after, printedBefore, printedAfter }) => {
-  const parts = outputWords(printedBefore, printedAfter);
+const differentOutput: Difference = ({ before, after, lines }) => {
+  const parts = outputWords(lines);
   if (Math.abs(after.end - before.end) < LONGER_US) return parts && { parts };
   const [length, was] = [after, before].map(({ end }) => `${Math.round(end / 1_000_000)} s`);
   return {

@@ -1,40 +1,83 @@
-/** The first line in which two outputs differ. */
+/** The lines in which two outputs differ, and the words for them. */
+import { commonSubsequence } from '../../../engine/trace/common-subsequence.ts';
 import { countOf } from '../../base/words/count-words.ts';
+import type { OutputLine } from './output-lines.ts';
+import { saysTheSame } from './same-words.ts';
 import type { Part } from './sentence.ts';
+
+export interface MarkedLine extends OutputLine {
+  readonly change?: 'added' | 'gone' | undefined;
+}
 
 /** The rest of a longer line is in the output. */
 const QUOTED_MAX = 70;
 
-const linesOf = (text: string): string[] =>
-  text.split('\n').flatMap((line) => line.trim().replace(/\s+/g, ' ') || []);
+/** All lines of `after`, and those of `before` that are gone. A new line comes before the one that it replaces. */
+export function markLines(before: readonly OutputLine[], after: readonly OutputLine[]): MarkedLine[] {
+  const oldKeys = before.map(({ key }) => key);
+  const timed = oldKeys.filter((key) => /\d\s?ms\b/.test(key));
+  const steady = (key: string): string => timed.find((other) => saysTheSame(key, other)) ?? key;
+  const shared = commonSubsequence(
+    oldKeys.map(steady),
+    after.map(({ key }) => steady(key)),
+  );
+  const lines: MarkedLine[] = [];
+  let [old, now] = [0, 0];
+  for (const [inBefore, inAfter] of [...shared, [before.length, after.length] as const]) {
+    for (const line of after.slice(now, inAfter)) lines.push({ ...line, change: 'added' });
+    for (const line of before.slice(old, inBefore)) lines.push({ ...line, change: 'gone' });
+    lines.push(...after.slice(inAfter, inAfter + 1));
+    [old, now] = [inBefore + 1, inAfter + 1];
+  }
+  return withoutShuffledRows(lines);
+}
 
-/** The lines that are left after each of the others has taken away one like it. */
-function without(lines: readonly string[], others: readonly string[]): string[] {
-  const left = new Map<string, number>();
-  for (const line of others) left.set(line, (left.get(line) ?? 0) + 1);
-  return lines.filter((line) => {
-    const count = left.get(line) ?? 0;
-    left.set(line, count - 1);
-    return count <= 0;
-  });
+/** kubectl sorts by name, so the order of rows with generated names means nothing. */
+function withoutShuffledRows(lines: readonly MarkedLine[]): MarkedLine[] {
+  const moved = new Set<MarkedLine>();
+  for (const gone of lines.filter(({ change, key }) => change === 'gone' && key.includes('-…'))) {
+    const twin = lines.find((line) => line.change === 'added' && line.key === gone.key && !moved.has(line));
+    if (twin) moved.add(gone).add(twin);
+  }
+  return lines
+    .filter((line) => !(moved.has(line) && line.change === 'gone'))
+    .map((line) => (moved.has(line) ? { ...line, change: undefined } : line));
+}
+
+/** For two outputs without a marked line. */
+export function sameOutputWords(before: readonly OutputLine[], after: readonly OutputLine[]): string {
+  const [old, now] = [before, after].map((lines) => `${lines.map(({ cells }) => cells)}`.replace(/ +/g, ' '));
+  return old === now
+    ? 'The output is the same.'
+    : 'The output is the same, apart from times or generated names.';
+}
+
+/** The sentence above marked lines, which also explains their signs. */
+export function markedWords(lines: readonly MarkedLine[]): readonly Part[] {
+  const [added = 0, gone = 0] = ['added', 'gone'].map(
+    (kind) => lines.filter(({ change }) => change === kind).length,
+  );
+  const gains = added ? ['gains ', { mark: `${countOf(added, 'line')} (+)` }] : [];
+  const loses = gone ? ['loses ', { mark: `${countOf(gone, 'line')} (−)` }] : [];
+  return ['With your change, the output ', ...gains, added && gone ? ' and ' : '', ...loses, '.'];
 }
 
 export const quoted = (line: string): string =>
   line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line;
 
-/** The words after "With your change,". Undefined if both have the same lines. */
-export function outputWords(before: string, after: string): readonly Part[] | undefined {
-  const [old, now] = [linesOf(before), linesOf(after)];
-  const [added, gone] = [without(now, old), without(old, now)];
-  const [line, other] = [added[0], gone[0]];
+/** The words after "With your change,", which quote the first marked line. */
+export function outputWords(lines: readonly MarkedLine[]): readonly Part[] | undefined {
+  const [added = [], gone = []] = ['added', 'gone'].map((kind) =>
+    lines.filter(({ change }) => change === kind),
+  );
+  const [line, other] = [added[0], gone[0]].map((each) => each && quoted(each.key.trim()));
   const more = Math.max(added.length, gone.length) - 1;
   const rest = more > 0 ? `, and ${countOf(more, 'more line')} ${more === 1 ? 'is' : 'are'} different` : '';
   if (line === undefined)
-    return other === undefined
-      ? undefined
-      : ["the program doesn't print “", { mark: quoted(other) }, `”${rest}`];
-  if (other === undefined) return ['the program also prints “', { mark: quoted(line) }, `”${rest}`];
-  const isReplaced = now.indexOf(line) === old.indexOf(other) && quoted(line) !== quoted(other);
-  const instead = isReplaced ? ` instead of “${quoted(other)}”` : '';
-  return ['the program prints “', { mark: quoted(line) }, `”${instead}${rest}`];
+    return other === undefined ? undefined : ["the program doesn't print “", { mark: other }, `”${rest}`];
+  if (other === undefined) return ['the program also prints “', { mark: line }, `”${rest}`];
+  const start = lines.findIndex(({ change }) => change === 'added');
+  const isReplaced =
+    lines.slice(start).find(({ change }) => change !== 'added') === gone[0] && line !== other;
+  return ['the program prints “', { mark: line }, `”${isReplaced ? ` instead of “${other}”` : ''}${rest}`];
 }

@@ -11,6 +11,7 @@ import { fileIn, isRule, isYaml, splitFiles, usesFile, withFile } from '../../..
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
 import type { Places } from '../../pictures/close-ups/settings.ts';
+import type { MarkedLine } from '../../state/change/output-changes.ts';
 import type { Part, SentencePair } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Trigger } from '../../state/run/run.ts';
@@ -42,6 +43,8 @@ export interface Result {
   readonly sentence?: readonly Part[] | undefined;
   /** The comparison with the book's run. It's the bold sentence if neither they nor the picture have one. */
   readonly comparison?: SentencePair | undefined;
+  /** The output of a step's edited program, compared with the book's. */
+  readonly lines?: readonly MarkedLine[] | undefined;
   /** What Kubernetes did after an error, or a hint. Code is in backquotes. */
   readonly advice?: string | undefined;
   /** Mistakes in the YAML files that didn't stop the program. */

@@ -7,6 +7,8 @@ import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml } from '../../../runtime/card-text.ts';
+import { markedWords, markLines, sameOutputWords } from '../../state/change/output-changes.ts';
+import { outputLinesOf } from '../../state/change/output-lines.ts';
 import { printed } from '../../state/change/printed.ts';
 import type { Part, SentencePair } from '../../state/change/sentence.ts';
 import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
@@ -19,6 +21,12 @@ import { suggestedText, tabsOf } from './source.ts';
 
 /** A longer output isn't saved, because it would take more room than all of a reader's texts. */
 const SAVED_OUTPUT_MAX = 100_000;
+
+/** A longer output is shown without marks, because drawing them would slow down typing. */
+const MARKED_CHARS_MAX = 20_000;
+
+/** After this long without a key, a second run doesn't get in the reader's way. */
+const REST_MS = 500;
 
 export const COMPARING = ['Comparing with the run without your change…'];
 
@@ -68,8 +76,9 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     advice,
     wasAskedFor,
     sentence: writtenSentence(cell, run),
+    ...(!hasError && markOutput(cell, run)),
     // The real sentence takes this line's place, so nothing below it moves.
-    comparison: isCompared ? { sentence: COMPARING } : undefined,
+    ...(isCompared && { comparison: { sentence: COMPARING } }),
     note:
       (hasError || hasBrokenYaml(run.events)) && !hasCluster && !cell.source.driver
         ? `The picture and kubectl still show ${before}.`
@@ -83,6 +92,20 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
       .peek()
       ?.work.keepRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs })
       .catch(console.warn);
+}
+
+/** Compares a step's output with the one from the build, which needs no second run. */
+function markOutput({ source, seed }: Cell, run: PageRun): Pick<Result, 'lines' | 'comparison'> {
+  const isWhole = run.status === 'done' && !run.from && !hasBrokenYaml(run.events);
+  if (!source.bookLines || !run.cell?.original || !isWhole || (seed.peek() ?? 1) !== 1) return {};
+  if (printed(run.outputs).length > MARKED_CHARS_MAX) return {};
+  const own = outputLinesOf(run);
+  const lines = markLines(source.bookLines, own);
+  const isSame = !lines.some(({ change }) => change);
+  return {
+    lines,
+    comparison: { sentence: isSame ? [sameOutputWords(source.bookLines, own)] : markedWords(lines) },
+  };
 }
 
 /** The author's sentence, if this run is the suggested change as it was tested. */
@@ -171,9 +194,26 @@ export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
   const show = (comparison: SentencePair): void => revise(cell, run.id, () => ({ comparison }));
   try {
     const [without, { compareRuns }] = await Promise.all([cell.store.compare(), warmComparison()]);
-    show(without ? compareRuns(without, run) : { sentence: [] });
+    show(without ? compareRuns(without, run, cell.result.peek()?.lines !== undefined) : { sentence: [] });
   } catch (error) {
     console.warn(error);
     show({ sentence: ["Couldn't compare the runs. Check your connection and run the program again."] });
   }
+}
+
+/** Once typing rests, a step gets the same sentence as after Run. The book's program only runs the first time. */
+export async function compareAtRest(cell: Cell, run: PageRun): Promise<void> {
+  const isWanted = (): boolean => {
+    const [result, answer] = [cell.result.peek(), cell.answer.peek()];
+    const isCurrent = cell.store.run.peek()?.id === run.id && cell.text.peek() === run.cell?.code;
+    const isAnswered = result?.sentence ?? (answer?.run === run.id && answer.sentence);
+    return isCurrent && !isAnswered && result?.lines !== undefined && run.kept === 0;
+  };
+  await new Promise((resolve) => setTimeout(resolve, REST_MS));
+  if (!isWanted()) return;
+  const [without, { summarizeChange }] = await Promise.all([cell.store.compare(), warmComparison()]);
+  if (without && isWanted())
+    revise(cell, run.id, () => ({
+      comparison: { sentence: summarizeChange(without, run, 'With', true).parts },
+    }));
 }

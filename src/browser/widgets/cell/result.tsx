@@ -5,9 +5,11 @@ import { needsNode } from '../../../runtime/needs-node.ts';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
+import { MarkedOutput } from '../../pictures/output/marked-output.tsx';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';
 import type { Cell, Result } from './cell.ts';
+import { dockResult } from './dock.ts';
 import { COMPARING } from './explain.ts';
 import {
   changedLines,
@@ -64,6 +66,11 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
     </p>
   );
 
+  const lines = !isWithout && result.lines?.some(({ change }) => change) ? result.lines : undefined;
+  const isDocked =
+    cell.source.bookLines !== undefined && !result.wasAskedFor && cell.editor.value !== undefined;
+
+  useEffect(() => (isDocked && element.current ? dockResult(element.current) : undefined), [isDocked]);
   useEffect(() => {
     if (result.wasAskedFor && element.current) bringIntoView(element.current, cell);
   }, [result.run]);
@@ -74,19 +81,22 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   }, [without, picture, checks.length > 0]);
 
   const output = useMemo(
-    () => (
-      <Output
-        // Until the log has loaded, its text stands in.
-        key={log ? 'drawn' : 'text'}
-        outputs={outputs}
-        isWhole={hasLog}
-        drawOwn={log?.drawStoreLog}
-        onLine={(line, column, file = cell.source.key) => void cell.edit(line, column, file)}
-        namesFiles={cell.namesFiles}
-        onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
-      />
-    ),
-    [outputs, log],
+    () =>
+      lines ? (
+        <MarkedOutput lines={lines} isBrief={!result.wasAskedFor} />
+      ) : (
+        <Output
+          // Until the log has loaded, its text stands in.
+          key={log ? 'drawn' : 'text'}
+          outputs={outputs}
+          isWhole={hasLog}
+          drawOwn={log?.drawStoreLog}
+          onLine={(line, column, file = cell.source.key) => void cell.edit(line, column, file)}
+          namesFiles={cell.namesFiles}
+          onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
+        />
+      ),
+    [outputs, lines, log],
   );
 
   return (
@@ -100,6 +110,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
         {isOld && waits && !cell.running.value && 'From before your last change. Run it again.'}
         {!isOld &&
           result.run === undefined &&
+          !cell.running.value &&
           `From your last visit.${cell.source.driver ? '' : ' Run it again to see it in the picture.'}`}
       </p>
       <p class="sentence">
@@ -142,7 +153,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
         ))}
       <div class="output" data-part="output">
         {!hasError && advice}
-        {outputs.length > 0 ? output : <p class="caption">This program has no output.</p>}
+        {lines || outputs.length > 0 ? output : <p class="caption">This program has no output.</p>}
         {hasError && advice}
         {result.note && !isWithout && <p class="caption">{result.note}</p>}
       </div>

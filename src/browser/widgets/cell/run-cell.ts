@@ -44,6 +44,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
     void explain.markFileProblems(cell, run).catch(console.warn);
     await explain.checkExercise(cell, run);
     if (wasAskedFor) void explain.compareWithBook(cell, run);
+    else if (run.trigger === 'typing') void explain.compareAtRest(cell, run).catch(console.warn);
   }
   if (cell.running.peek() === running) cell.running.value = undefined;
   // The reader may be offline by the time they run the next program.

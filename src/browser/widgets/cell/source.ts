@@ -3,6 +3,7 @@
 import { isWorkbench, workbenchOf } from '../../../explain/workbenches.ts';
 import { type Files, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
+import type { OutputLine } from '../../state/change/output-lines.ts';
 import type { ExpectedEffect } from '../../state/change/written-sentence.ts';
 import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
 import type { LineRange } from '../editor/editor.ts';
@@ -31,6 +32,8 @@ export interface CellSource {
   /** The suggested change: texts of the program, and what takes their place. */
   readonly edits?: readonly (readonly [text: string, replacement: string])[] | undefined;
   readonly outcome?: ExpectedEffect | undefined;
+  /** What a step's program printed during the build. */
+  readonly bookLines?: readonly OutputLine[] | undefined;
   readonly starters?: readonly Starter[] | undefined;
   /** The program's lines that are in view at first, and what the others do. */
   readonly lines?: LineRange | undefined;

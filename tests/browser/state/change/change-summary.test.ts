@@ -122,6 +122,8 @@ test('another label, another image, another name', async () => {
 test.each([
   [['a'], ['a', 'b'], "there's another Pod: [b]"],
   [['a'], ['a', 'b', 'c'], 'there are [two more Pods]'],
+  [['a', 'b'], ['c', 'd'], 'the cluster has [c and d] instead of a and b'],
+  [['a'], ['b', 'c'], 'the cluster has [b and c] instead of a'],
   [['a', 'b'], ['a'], "there's [no Pod b]"],
 ])('the Pods %j become %j', async (before, after, words) => {
   const runs = (names: string[]): Program => ({ commands: names.map((name) => `run ${name} --image nginx`) });
@@ -170,12 +172,24 @@ test('a Pod that’s gone by the end is still compared', async () => {
   );
 });
 
-test('events of the same kinds at the same times can still differ', async () => {
-  const before = await ran({});
-  const events = before.events.map((event) =>
-    event.kind === 'command.started' ? { ...event, data: { ...event.data, line: 'another' } } : event,
+test('each Deployment’s Pods are counted by themselves', async () => {
+  const both = (webs: number, apis: number): Program => ({
+    commands: [`${web} --replicas ${webs}`, `create deployment api --image nginx --replicas ${apis}`],
+  });
+  expect(await summary(both(1, 1), both(1, 2))).toBe(
+    'With your change, api ends up with [2 Pods] instead of 1.',
   );
-  expect(wordsOf(summarizeChange(before, { ...before, events }).parts)).not.toContain('no difference');
+});
+
+test('a stored field ranks below the output', async () => {
+  const [book, own] = [await ran({ prints: 'a' }), await ran({ options: labels('data'), prints: 'b' })];
+  expect(wordsOf(compareRuns(book, own).sentence)).toContain('prints “[b]” instead of “a”');
+  expect(wordsOf(compareRuns(book, own, true).sentence)).toBe(
+    'With your change, the output gains [one line (+)] and loses [one line (−)].',
+  );
+  expect(wordsOf(compareRuns(book, { ...own, outputs: book.outputs }, true).sentence)).toBe(
+    'The output is the same. With your change, nginx has the label [team=data].',
+  );
 });
 
 const pod = (container: object, ...others: object[]): Program => ({
@@ -216,9 +230,7 @@ test('the map says why a Pod is not starting', async () => {
 });
 
 test('nothing differs', async () => {
-  expect(await summary({ prints: 'a' }, { prints: 'a' })).toBe(
-    'Your change makes no difference: the same things happen, and the output is the same.',
-  );
+  expect(await summary({ prints: 'a' }, { prints: 'a' })).toBe('The output is the same.');
 });
 
 test('the sentence for the book’s run has each run on its own side', async () => {

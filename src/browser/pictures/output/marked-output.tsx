@@ -1,0 +1,114 @@
+/** An edited program's output. New lines have a plus, and the book's lines that are gone have a minus. */
+import type { ComponentChildren, VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { counted } from '../../base/words/count-words.ts';
+import type { MarkedLine } from '../../state/change/output-changes.ts';
+import { LINES_SHOWN } from './folded.tsx';
+import { Output } from './output.tsx';
+import { Sideways } from './sideways.tsx';
+
+interface Props {
+  readonly lines: readonly MarkedLine[];
+  /** Folds the unchanged lines away, so that the marked ones come first. */
+  readonly isBrief: boolean;
+}
+
+/** A longer cell may wrap, so that its end is in view. */
+const UNWRAPPED_CHARS_MAX = 30;
+
+export function MarkedOutput({ lines, isBrief }: Props): VNode {
+  const [showsAll, setShowsAll] = useState(false);
+  const blocks = blocksOf(lines);
+  const isCut = isBrief || lines.findLastIndex(({ change }) => change) >= LINES_SHOWN;
+  const wanted = blocks.flatMap((block) =>
+    block.filter((line) => !isCut || line.change || (line.isHead && block.some(({ change }) => change))),
+  );
+  const folded = lines.length - Math.min(wanted.length, LINES_SHOWN);
+  const shown = new Set(showsAll || folded < 2 ? lines : wanted.slice(0, LINES_SHOWN));
+  const oldWords = new Set(
+    lines.flatMap(({ change, cells }) => (change === 'gone' ? cells.join(' ').split(/\s+/) : [])),
+  );
+
+  const textOf = ({ change, cells, key }: MarkedLine, text = ''): ComponentChildren => {
+    if (change !== 'added') return change ? <del>{text}</del> : text;
+    // In a line that's mostly as it was, the new words stand out.
+    const words = cells.join(' ').trim().split(/\s+/);
+    const isSimilar = 3 * words.filter((word) => oldWords.has(word)).length >= words.length;
+    const isNew = (word: string): boolean => isSimilar && !oldWords.has(word) && key.includes(word);
+    return (
+      <ins>
+        {text.split(/(\S+)/).map((word, at) => (at % 2 && isNew(word) ? <b key={at}>{word}</b> : word))}
+      </ins>
+    );
+  };
+
+  const rowOf = (line: MarkedLine, at: number): VNode => {
+    const Cell = line.isHead ? 'th' : 'td';
+    return (
+      <tr key={at} data-change={line.change} hidden={!shown.has(line)}>
+        {line.cells.map((text, column) => (
+          <Cell key={column} class={text.length > UNWRAPPED_CHARS_MAX ? 'long' : undefined}>
+            {textOf(line, text)}
+          </Cell>
+        ))}
+      </tr>
+    );
+  };
+
+  const draw = (block: Block): VNode => {
+    const [first] = block;
+    if (first.cells.length > 1)
+      return (
+        <Sideways>
+          <table class="kubectl">
+            <tbody>{block.map(rowOf)}</tbody>
+          </table>
+        </Sideways>
+      );
+    return (
+      <div data-change={block.find(({ change }) => change)?.change}>
+        {first.figure ? (
+          <Output outputs={[first.figure]} />
+        ) : (
+          <pre>
+            {textOf(first, first.cells[0])}
+            {'\n'}
+          </pre>
+        )}
+      </div>
+    );
+  };
+
+  return (
+    <div class="marked-lines">
+      {blocks.map((block, at) => (
+        <div key={at} hidden={!block.some((line) => shown.has(line))}>
+          {draw(block)}
+        </div>
+      ))}
+      {folded >= 2 && (
+        <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
+          {showsAll ? 'Show less' : `Show ${counted(folded, 'more line')}`}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** A table, a figure, or one line of text. */
+type Block = [MarkedLine, ...MarkedLine[]];
+
+function blocksOf(lines: readonly MarkedLine[]): Block[] {
+  const blocks: Block[] = [];
+  for (const line of lines) {
+    const { cells, isHead, figure } = line;
+    const isRow = cells.length > 1 && !isHead;
+    // New text may come between a table and its rows that are gone.
+    const block = isRow
+      ? blocks.findLast(([head]) => head.cells.length === cells.length)
+      : figure && blocks.findLast(([first]) => first.figure === figure);
+    if (block) block.push(line);
+    else blocks.push([line]);
+  }
+  return blocks;
+}

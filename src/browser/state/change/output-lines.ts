@@ -1,0 +1,67 @@
+/** A program's output as the lines that the reader sees, in a form that can be compared with another run's. */
+import type { TraceEvent } from '#engine';
+import { toYaml } from '../../../explain/object-text.ts';
+import type { Output } from '../../../runtime/protocol.ts';
+import { blocksIn, type KubectlTable } from '../../base/code/kubectl-tables.ts';
+import { shortenerOf } from './generated-names.ts';
+import { printed } from './printed.ts';
+
+export interface Ran {
+  readonly events: readonly TraceEvent[];
+  readonly outputs: readonly Output[];
+}
+
+export interface OutputLine {
+  /** A line outside a table has one cell. */
+  readonly cells: readonly string[];
+  /** Its text without ages and generated names. */
+  readonly key: string;
+  /** It has a table's titles. */
+  readonly isHead?: boolean;
+  /** The output that it belongs to, if that's drawn as a figure, such as the bars of scores. */
+  readonly figure?: Output;
+}
+
+const AGE_TITLE = /^(?:AGE|CREATED|LAST SEEN)$/;
+/** In a row without titles, in RESTARTS, and as a timestamp. */
+const AGE = /(?<=\S {3,})(?:\d+[dhms]){1,2}(?= {3}|$)|\(\w+ ago\)|\d{4}-\d\d-\d\dT[\d:.]+Z/g;
+/** A UID, a container's ID, a veth's name, and the number of a Linux namespace. */
+const ID =
+  /\b(?:[\da-f]{8}-[\da-f-]{27}|(?=\d*[a-f])[\da-f]{13}(?:[\da-f]{51})?|veth[\da-f]{8}|40265\d{5})\b/g;
+
+export function outputLinesOf({ outputs, events }: Ran): OutputLine[] {
+  const shorten = shortenerOf(events);
+  const keyOf = (text: string): string =>
+    shorten(text.trimEnd())
+      .replace(AGE, '…')
+      .replace(ID, '…')
+      .replace(/(\S)\s+/g, '$1 ');
+  const plain = (text = ''): OutputLine[] =>
+    text.split('\n').flatMap((line) => (line.trim() ? { cells: [line], key: keyOf(line) } : []));
+  const table = ({ titles, rows }: KubectlTable): OutputLine[] => [
+    { cells: titles, key: keyOf(titles.join(' ')), isHead: true },
+    ...rows.map((cells) => ({
+      cells,
+      key: keyOf(cells.map((cell, at) => (AGE_TITLE.test(titles[at] ?? '') ? '…' : cell)).join(' ')),
+    })),
+  ];
+
+  return outputs.flatMap((output) => {
+    const [text, view] = [printed([output]), output.kind === 'view' ? output.view : undefined];
+    try {
+      if (!view || view.kind === 'text')
+        return blocksIn(text).flatMap((block) =>
+          'rows' in block ? table(block) : block.lines.flatMap(plain),
+        );
+      if (view.kind === 'object') return [...plain(view.title), ...plain(toYaml(view.value))];
+      if (view.kind === 'table' && view.columns.every(({ isCustom }) => isCustom === undefined)) {
+        const titles = view.columns.map(({ title }) => `${title}`);
+        const rows = view.rows.map((row) => row.map(({ text, detail = '' }) => `${text} ${detail}`.trim()));
+        return [...plain(view.title), ...table({ titles, rows }), ...plain(view.caption)];
+      }
+    } catch {
+      // A reader's `view()` can return anything. Its text can still be compared.
+    }
+    return plain(text).map((line) => ({ ...line, figure: output }));
+  });
+}

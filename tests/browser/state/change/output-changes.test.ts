@@ -1,0 +1,66 @@
+/** Which lines of an edited program's output are marked. */
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { expect, test } from 'vitest';
+import { MarkedOutput } from '../../../../src/browser/pictures/output/marked-output.tsx';
+import { markLines, sameOutputWords } from '../../../../src/browser/state/change/output-changes.ts';
+import { type OutputLine, outputLinesOf } from '../../../../src/browser/state/change/output-lines.ts';
+import { Cluster, type TraceEvent, type View } from '../../../../src/engine/index.ts';
+
+const linesOf = (text: string, events: readonly TraceEvent[] = []): OutputLine[] =>
+  outputLinesOf({ events, outputs: [{ kind: 'log', level: 'log', text }] });
+
+const marks = (before: OutputLine[], after: OutputLine[]): string[] =>
+  markLines(before, after).flatMap(({ change, key }) => (change ? `${change} ${key}` : []));
+
+test.each([
+  ['a\nb\nc', 'a\nx\nc\nc', ['added x', 'gone b', 'added c']],
+  ['a\nb', 'b\na', ['gone a', 'added a']],
+  ['a', '', ['gone a']],
+  ['NAME   AGE\na      1s', 'NAME     AGE\na        2m5s\nlonger   1s', ['added longer …']],
+  ['a   1 (5s ago)   9s', 'a   1 (8s ago)   12s', []],
+  ['NAME   GRACE\na      30s', 'NAME   GRACE\na      10s', ['added a 10s', 'gone a 30s']],
+  ['dev vethf59205df 3e44d18e71359', 'dev veth0a1b2c3d e1914b4702586', []],
+  ['web-https', 'web-smtps', ['added web-smtps', 'gone web-https']],
+  ['in 306ms', 'in 307ms', []],
+  ['in 306ms', 'in 612ms', ['added in 612ms', 'gone in 306ms']],
+])('%j becomes %j', (before, after, expected) => {
+  expect(marks(linesOf(before), linesOf(after))).toEqual(expected);
+});
+
+test('generated names and their order aren’t marked, but the sentence admits to them', async () => {
+  const listed = async (seed: number): Promise<OutputLine[]> => {
+    const cluster = new Cluster({ seed });
+    await cluster.kubectl('create deployment web --image nginx --replicas 3');
+    await cluster.sleep('200ms');
+    const { stdout } = await cluster.kubectl(
+      'get pods -o custom-columns=NAME:.metadata.name,NODE:.spec.nodeName',
+    );
+    return linesOf(stdout, cluster.trace.events);
+  };
+  const [one, other] = [await listed(1), await listed(2)];
+  expect(one.map(({ key }) => key)).toContain('web-… node-3');
+  expect(marks(one.slice(1), other.slice(1).reverse())).toEqual([]);
+  expect(marks(one, other)).toEqual([]);
+  expect(sameOutputWords(one, other)).toBe('The output is the same, apart from times or generated names.');
+});
+
+test('a malformed view is compared by its text', () => {
+  const lines = outputLinesOf({
+    events: [],
+    outputs: [{ kind: 'view', view: { kind: 'table' } as View, text: 'b' }],
+  });
+  expect(marks([], lines)).toEqual(['added b']);
+});
+
+test('while typing, only the marked lines and their table’s titles are in view', () => {
+  const output = (status: string): OutputLine[] =>
+    linesOf(`1\n2\n3\nNAME   STATUS\na      Running\nb      ${status}`);
+  const lines = markLines(output('Running'), output('Error'));
+  const shown = (isBrief: boolean): string =>
+    renderToString(h(MarkedOutput, { lines, isBrief }))
+      .replace(/<(div|tr)[^>]* hidden.*?<\/\1>/gs, '')
+      .replace(/(?:<[^>]*>|\s)+/g, ' ');
+  expect(shown(true)).toBe(' NAME STATUS b Error b Running Show 4 more lines ');
+  expect(shown(false)).toBe(' 1 2 3 NAME STATUS a Running b Error b Running ');
+});
