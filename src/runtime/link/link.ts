@@ -36,7 +36,7 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
     const known = linked.get(file);
     if (known) return known;
     visiting.push(file);
-    const module = readSource(program.files[file] ?? '', file);
+    const module = readOnce(program.files[file] ?? '', file);
     for (const statement of module.imports) {
       if (statement.specifier === undefined) continue;
       const fail = (name: string, message: string) =>
@@ -66,6 +66,28 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
 
   visit(program.entry);
   return [...linked.values()];
+}
+
+/** Each file's last module. An edit changes one file, and a program can have dozens. */
+const lastModules = new Map<string, LinkedModule>();
+const undeclaredIn = new WeakMap<LinkedModule, ReturnType<typeof undeclaredNames>>();
+const exportedBy = new WeakMap<LinkedModule, string[]>();
+
+function readOnce(source: string, file: string): LinkedModule {
+  const last = lastModules.get(file);
+  const module = last?.source === source ? last : readSource(source, file);
+  lastModules.set(file, module);
+  return module;
+}
+
+function cached<Value>(
+  cache: WeakMap<LinkedModule, Value>,
+  module: LinkedModule,
+  read: (js: string) => Value,
+): Value {
+  const value = cache.get(module) ?? read(module.js);
+  cache.set(module, value);
+  return value;
 }
 
 export function exportsOf(js: string): string[] {
@@ -179,7 +201,9 @@ function checkNames(
 
 /** A hook that uses a missing name would only fail when it's called, and the browser wouldn't say where the name is from. */
 function refuseMissingImports(module: LinkedModule, engine: EngineNames): void {
-  const missing = undeclaredNames(module.js).find(({ name }) => engine.values.includes(name));
+  const missing = cached(undeclaredIn, module, undeclaredNames).find(({ name }) =>
+    engine.values.includes(name),
+  );
   if (!missing) return;
   const { name, start } = missing;
   const hint = `Add this line at the top: \`import { ${name} } from '${ENGINE}';\``;
@@ -189,7 +213,7 @@ function refuseMissingImports(module: LinkedModule, engine: EngineNames): void {
 function namesOf(module: LinkedModule): EngineNames {
   const types = module.source.matchAll(/^export\s+(?:declare\s+)?(?:type|interface)\s+([\w$]+)/gm);
   return {
-    values: exportsOf(module.js),
+    values: cached(exportedBy, module, exportsOf),
     types: [...types].flatMap((match) => match[1] ?? []),
   };
 }
