@@ -100,6 +100,14 @@ export class TimedStep {
     await this.page.waitForTimeout(2 * LOOKING_MS);
   }
 
+  /** Opens the editor, with the cursor at the end of the line that has these words. */
+  async openEditorAt(words: string): Promise<void> {
+    await openEditor(this.page.locator('one-pod-cell'));
+    await this.page.locator('.view-line', { hasText: words }).click();
+    await this.page.keyboard.press('End');
+    await this.page.waitForTimeout(2 * LOOKING_MS);
+  }
+
   /** How many characters follow the digit on its line, which differs between books. */
   async #afterDigit(card: Locator): Promise<number> {
     return /weight:\s\d\s\};/.test(`${await card.textContent()}`) ? ' };'.length : ';'.length;

@@ -28,7 +28,7 @@ for (const [index, [name, viewport, press]] of ways.entries())
     await page.goto('');
     await press(page.locator('main a[href*="0-prologue"]').first());
     await page.waitForURL('0-prologue/');
-    const next = page.locator('main a[rel="next"]').last();
+    const next = page.locator(':is(main, [data-fills-window] .bar) a[rel="next"]').last();
     for (const path of readersWay.slice(1)) {
       const number = steps.find((step) => step.path === path)?.number;
       await press(next);

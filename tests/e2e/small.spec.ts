@@ -1,19 +1,33 @@
-/** "Build your own Kubernetes": its cards in both runtimes, its exercises, and its download. */
+/** "Build your own Kubernetes": its cards in both runtimes, its exercises, "Your cluster", and its download. */
 import { readFileSync } from 'node:fs';
+import { DatabaseSync } from 'node:sqlite';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
+import { withTabs } from '../../src/browser/pages/small/cluster-text.ts';
+import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { smallAnswer, smallFiles } from '../../src/build/book/small.ts';
-import { coursePages } from '../../src/explain/course.ts';
+import { ClassRequests } from '../../src/cli/workshop/class/class-requests.ts';
+import { ClassStore } from '../../src/cli/workshop/class/class-store.ts';
+import { serve } from '../../src/cli/workshop/site-server.ts';
+import { courseExercises, coursePages, YOUR_CLUSTER } from '../../src/explain/course.ts';
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { useBrowser } from './browsers/use-browser.ts';
-import { cell, outputOf, rewrite, run, runBy, statusOf, use } from './cell-card.ts';
-import { expect, test } from './fixtures.ts';
+import { cell, codeOf, outputOf, programOf, rewrite, run, runBy, statusOf, use } from './cell-card.ts';
+import { expect, phone, test, violations } from './fixtures.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 
 const [SCHEDULER, MACHINE] = ['8-small/scheduler/', '8-small/your-machine/'];
 const answer = (key: string, which = 'other-solution'): string => smallAnswer(`content/cells/${key}`, which);
+const answers = Object.fromEntries(courseExercises.map((key) => [key.replace('small/', ''), answer(key)]));
+const CLUSTER = YOUR_CLUSTER.key;
+const SCHEDULE = smallFiles()['schedule.ts'] ?? '';
+const ONLY_NODE_2 = SCHEDULE.replace('room > 0', "node.metadata.name === 'node-2'");
+const challengeSolution = (id: string): string =>
+  readFileSync(`content/cells/small/challenges/${id}/solution.ts`, 'utf8')
+    .replaceAll('../../', './')
+    .trimEnd();
 
 /** The downloaded files that differ from the book's. */
 async function ownFilesIn(page: Page): Promise<Record<string, string>> {
@@ -26,7 +40,20 @@ async function ownFilesIn(page: Page): Promise<Record<string, string>> {
   return Object.fromEntries(own.map(([name]) => [name, textOf(name)]));
 }
 
-test('the download has the last passing answers, and no experiment', async ({ page }) => {
+const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click();
+
+async function kubectl(page: Page, words: string): Promise<void> {
+  await page.getByLabel('kubectl command').fill(`kubectl ${words}`);
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.own-run .command').last()).toContainText(words);
+}
+
+async function edit(page: Page, tab: string, text: string): Promise<void> {
+  await page.getByRole('tab', { name: tab }).click();
+  await cell(page, CLUSTER).evaluate(({ cell }: CellElement, typed) => cell.type(typed), text);
+}
+
+async function solveTheExercises(page: Page): Promise<void> {
   await page.goto('8-small/');
   for (const { exercise } of coursePages) {
     if (!exercise) break;
@@ -39,6 +66,7 @@ test('the download has the last passing answers, and no experiment', async ({ pa
     await run(card);
     await expect(card.locator('.sentence')).toContainText('Solved:');
     await expect(page.locator(`nav a[data-to-exercise="${exercise}"]`)).toHaveAttribute('data-solved');
+    if (exercise === 'small/schedule.ts') await breakTheKubelet(page);
     if (exercise === 'small/reconcile.ts') {
       await rewrite(card, () => answer(exercise, 'near-miss-only-up'));
       await run(card);
@@ -49,31 +77,9 @@ test('the download has the last passing answers, and no experiment', async ({ pa
       coursePages[coursePages.findIndex((each) => each.exercise === exercise) + 1]?.path ?? '',
     );
   }
-  await expect(page.locator('.small-download [data-own]')).toHaveText([
-    'Yours',
-    'Yours',
-    /when it last passed/,
-  ]);
-  expect(await ownFilesIn(page)).toEqual({
-    'update.ts': answer('small/update.ts'),
-    'schedule.ts': answer('small/schedule.ts'),
-    'reconcile.ts': answer('small/reconcile.ts'),
-  });
-});
+}
 
-test('a link to the first page finds its card, and its code stays out of the download', async ({ page }) => {
-  const key = 'small/schedule.ts';
-  await page.goto(`8-small/${await encodeLink({ cell: key, code: answer(key) })}`);
-  await expect(cell(page, key).getByText('a program that someone else wrote')).toBeVisible();
-  const downloading = page.waitForEvent('download');
-  await use(cell(page, 'small/kubelet.ts'), 'Download');
-  expect(readFileSync(await (await downloading).path(), 'utf8').trimEnd()).toBe(smallFiles()['kubelet.ts']);
-  await page.goto(MACHINE);
-  expect(await ownFilesIn(page)).toEqual({});
-});
-
-test('an exception names its line, and an endless loop is stopped', async ({ page }) => {
-  await page.goto(SCHEDULER);
+async function breakTheKubelet(page: Page): Promise<void> {
   const card = cell(page, 'small/kubelet.ts');
   const comment = '// A real kubelet would start the containers here.';
   const line = (smallFiles()['kubelet.ts'] ?? '').split('\n').findIndex((each) => each.includes(comment)) + 1;
@@ -83,6 +89,163 @@ test('an exception names its line, and an endless loop is stopped', async ({ pag
   await rewrite(card, (source) => source.replace(comment, 'while (true) {}'));
   await run(card);
   await expect(statusOf(card)).toHaveText('Took too long');
+}
+
+async function runThemTogether(page: Page): Promise<void> {
+  const [card, log] = [cell(page, CLUSTER), page.locator('.own-run .scroller')];
+  await expect(card.getByRole('tab', { name: 'your answer' })).toHaveText([
+    /update/,
+    /schedule/,
+    /reconcile/,
+  ]);
+  for (const line of ['apply -f web.yaml', 'run box --image busybox -l team=x', 'get pods -o yaml'])
+    await kubectl(page, line);
+  await expect(log).toContainText('refused: Forbidden by admission');
+  await log.evaluate((element) => element.scrollTo(0, 40));
+  await edit(page, 'schedule.ts', ONLY_NODE_2);
+  await expect(page.locator('.moved').first()).toHaveText('nginx was on node-1');
+  expect(await log.evaluate(({ scrollTop }) => scrollTop)).toBe(40);
+  expect(await violations(page)).toEqual([]);
+  await press(page, 'Remove kubectl run box');
+  await expect(log.locator('.command')).toHaveCount(3);
+  await press(page, 'Start over with these');
+  await expect(page.locator('.tray').first()).toContainText('cordoned');
+  await page.locator('.own-run').getByRole('button', { name: 'Undo' }).click();
+  await expect(log).toContainText('get pods -o yaml');
+
+  await edit(page, 'schedule.ts', SCHEDULE.replace('room > 0', 'node.no.such'));
+  await expect(page.locator('.bug')).toContainText('schedule.ts, line 13:');
+  await press(page, 'Download');
+  await expect(page.getByRole('dialog')).toContainText(
+    'Plain nginx wouldn’t start on this cluster. schedule.ts, line 13',
+  );
+  await page.keyboard.press('Escape');
+  await press(page, 'Reset tab');
+  await expect(card.getByRole('tab', { name: 'your answer' })).toHaveCount(3);
+  await edit(page, 'schedule.ts', ONLY_NODE_2);
+  await page.reload();
+  await expect(log.locator('.command')).toHaveCount(3);
+}
+
+async function openALinkOnAPhone(page: Page): Promise<void> {
+  const code = withTabs(await codeOf(cell(page, CLUSTER)), { 'custom.ts': challengeSolution('lost-node') });
+  const own = { ...answers, 'schedule.ts': ONLY_NODE_2 };
+  await page.setViewportSize(phone);
+  await page.goto(YOUR_CLUSTER.path + (await encodeLink({ cell: CLUSTER, code })));
+  await expect(page.getByRole('tab', { name: 'custom.ts from the link' })).toBeVisible();
+  await press(page, 'Download');
+  expect(await ownFilesIn(page)).toEqual(own);
+  await page.keyboard.press('Escape');
+  // An edit saves the link's text, which still hasn't run.
+  await edit(page, 'web.yaml', '# Empty.');
+  await page.goto(MACHINE);
+  expect(await ownFilesIn(page)).toEqual(own);
+  await page.goto(YOUR_CLUSTER.path);
+  await expect(page.locator('.own-run h2')).toHaveText('Read this code, and then run it.');
+  await run(cell(page, CLUSTER));
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await kubectl(page, 'delete node node-2');
+  await expect(page.getByText('deletes nginx')).toBeInViewport();
+}
+
+async function takeANewerAnswer(page: Page): Promise<void> {
+  const [key, newer] = ['small/schedule.ts', `// Newer.\n${SCHEDULE}`];
+  // A link to the first page finds its card.
+  await page.goto(`8-small/${await encodeLink({ cell: key, code: '// Linked.' })}`);
+  await expect(cell(page, key).getByText('a program that someone else wrote')).toBeVisible();
+  await rewrite(cell(page, key), () => newer);
+  await run(cell(page, key));
+  const downloading = page.waitForEvent('download');
+  await use(cell(page, 'small/kubelet.ts'), 'Download');
+  expect(readFileSync(await (await downloading).path(), 'utf8').trimEnd()).toBe(
+    await programOf(cell(page, 'small/kubelet.ts')),
+  );
+  await page.goto(MACHINE);
+  await expect(page.locator('.small-download [data-own]')).toHaveText([
+    /answer/,
+    /Edited/,
+    /answer/,
+    /Edited/,
+    /Edited/,
+  ]);
+  await press(page, 'Use my latest answer');
+  expect(await ownFilesIn(page)).toEqual({
+    ...answers,
+    'schedule.ts': newer,
+    'custom.ts': challengeSolution('lost-node'),
+  });
+}
+
+test('answers run together and reach the download, without experiments or a link that hasn’t run', async ({
+  page,
+}) => {
+  test.slow();
+  for (const step of [solveTheExercises, runThemTogether, openALinkOnAPhone, takeANewerAnswer])
+    await test.step(step.name, () => step(page));
+});
+
+test('a class hands out a cluster, checks a challenge, and projects what’s sent in', async ({
+  page,
+  browser,
+}) => {
+  test.slow();
+  const contents = JSON.parse(readFileSync('dist/class/contents.json', 'utf8'));
+  const store = new ClassStore(new DatabaseSync(':memory:'));
+  const beside = new ClassRequests({ store, key: 'key', contents, mysteries: { all: [], problems: [] } });
+  const server = await serve({
+    folder: 'dist',
+    port: 0,
+    host: 'localhost',
+    base: '/',
+    isolation: false,
+    strictPort: true,
+    beside,
+  });
+  const ana = await browser.newPage({ serviceWorkers: 'block' });
+  try {
+    await page.goto(`${server.url}class/#key=key`);
+    await expect(page.getByText('No one has joined yet.')).toBeVisible();
+    await page.goto(server.url + YOUR_CLUSTER.path);
+    await kubectl(page, 'cordon node-1');
+    await press(page, 'Hand to the room');
+
+    await ana.goto(server.url + SCHEDULER);
+    await press(ana, 'Join');
+    await expect(ana.getByRole('form', { name: 'Join the class' })).toBeHidden();
+    await ana.locator('.exercise').getByRole('button', { name: 'Show the instructor' }).click();
+    await expect(ana.getByText('Sent. Your instructor')).toBeVisible();
+    await ana.getByRole('button', { name: 'Open', exact: true }).click();
+    await expect(ana.locator('.own-run .tray').first()).toContainText('cordoned');
+    await press(ana, 'Check my cluster');
+    await expect(ana.locator('.challenge-sheet header')).toContainText(/Not solved yet.*cordoned/);
+    await edit(ana, 'schedule.ts', challengeSolution('cordon'));
+    await press(ana, 'Check my cluster');
+    await expect(ana.locator('.challenge-sheet header')).toContainText(/Solved.*step\s13/);
+    await press(ana, 'Back to your commands');
+    await expect(ana.locator('.command')).toHaveCount(2);
+    await press(ana, 'Show the instructor');
+    await expect(ana.getByText('Sent. Your instructor')).toBeVisible();
+
+    await page.goto(`${server.url}class/`);
+    await expect(page.getByRole('columnheader', { name: 'Build your own' })).toBeVisible();
+    await expect(page.locator('td.trying, td.solved')).toHaveText(['?', '✓']);
+    const downloading = page.waitForEvent('download');
+    await press(page, 'Export as CSV');
+    expect(readFileSync(await (await downloading).path(), 'utf8')).toMatch(
+      /Close a node,goal.*Write schedule.ts,exercise/s,
+    );
+    for (const { id, cell: key } of store.code.submissions()) {
+      await page.goto(`${server.url}${key === CLUSTER ? YOUR_CLUSTER.path : SCHEDULER}#submission/${id}`);
+      await expect(page.getByText('Code from the room')).toBeVisible();
+      await run(cell(page, key));
+      const sheet = page.locator('.sheet:visible');
+      await expect(sheet).toContainText('creates nginx');
+      expect((await sheet.boundingBox())?.width).toBeGreaterThan(400);
+    }
+  } finally {
+    await ana.close();
+    await server.close();
+  }
 });
 
 test.describe('in Firefox, from a file', () => {
@@ -97,6 +260,13 @@ test.describe('in Firefox, from a file', () => {
     await expect.poll(textOf('.exercise .run:enabled')).toContain('Run');
     await page.evaluate((run) => document.querySelector<HTMLElement>(run)?.click(), '.exercise .run');
     await expect.poll(textOf('.exercise .sentence')).toContain("Not solved yet. nginx isn't on node-1");
+    await open(YOUR_CLUSTER.path);
+    await expect.poll(textOf('.notices')).toContain('Paste them into their tabs.');
+    await page.evaluate(
+      (first) => document.querySelector<HTMLElement>(first)?.click(),
+      '.cluster-prompt button',
+    );
+    await expect.poll(textOf('.own-run .sheet')).toContain('web-2 is Running');
     await open(MACHINE);
     await expect.poll(textOf('.small-download [role="status"]')).toContain('Opened from a file, Firefox');
   });

@@ -5,7 +5,7 @@ import { type Challenge, challenges } from '../../../../content/cells/small/chal
 import { Words } from '../../base/code/words.tsx';
 
 export interface ChallengeActions {
-  type(lines: readonly string[]): void;
+  startOver(lines: readonly string[]): void;
   check(challenge: Challenge): void;
   showSolution(challenge: Challenge): void;
   backToCommands(): void;
@@ -16,9 +16,11 @@ interface Props {
   /** The build has none. */
   readonly actions?: ChallengeActions;
   readonly canRun?: boolean;
+  /** The reader's commands could hide a symptom, so its button starts over, and says so. */
+  readonly hasCommands?: boolean;
 }
 
-export function Challenges({ solved = [], actions, canRun }: Props): VNode {
+export function Challenges({ solved = [], actions, canRun, hasCommands }: Props): VNode {
   const [open, setOpen] = useState(
     (challenges.find((each) => !solved.includes(each)) ?? challenges[0]) as Challenge,
   );
@@ -63,8 +65,8 @@ export function Challenges({ solved = [], actions, canRun }: Props): VNode {
       <div class="task" tabIndex={0}>
         <div class="symptom">
           <pre translate={false}>{commands.join('\n')}</pre>
-          <button type="button" disabled={!canRun} onClick={() => actions?.type(commands)}>
-            Type these
+          <button type="button" disabled={!canRun} onClick={() => actions?.startOver(commands)}>
+            {hasCommands ? 'Start over with these' : 'Type these'}
           </button>
         </div>
         <p>

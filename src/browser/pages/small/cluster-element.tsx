@@ -1,5 +1,5 @@
 /** The `<one-pod-cell>` of "Your cluster". It connects the card to the log, the challenges and the download. */
-import { effect } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { challenges } from '../../../../content/cells/small/challenges/texts.ts';
 import { challengeKey } from '../../../explain/course.ts';
@@ -21,6 +21,7 @@ import { ChallengeSheet } from './challenge-sheet.tsx';
 import { Challenges } from './challenges.tsx';
 import { ClusterCell } from './cluster-cell.ts';
 import { ClusterPage } from './cluster-page.ts';
+import { commandsIn, FIRST_COMMAND } from './cluster-text.ts';
 import { RunningCluster } from './running-cluster.tsx';
 
 const part = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
@@ -68,12 +69,19 @@ export class ClusterElement extends CellElement {
 
 function connectViews(cell: ClusterCell, page: ClusterPage): void {
   const [own, sheet] = [part('.own-run'), part('.challenge-sheet')];
+  const canUndo = computed(() => page.canUndo);
+  const hasCommands = computed(() => commandsIn(cell.text.value).some((line) => line !== FIRST_COMMAND));
   const close = (): void => {
     page.backToCommands();
     part('.own-run .scroller').focus();
   };
   replace(own, () => (
-    <RunningCluster {...page.shown.value} waitsForRun={cell.origin.value.waitsForRun} actions={page} />
+    <RunningCluster
+      {...page.shown.value}
+      canUndo={canUndo.value}
+      waitsForRun={cell.origin.value.waitsForRun}
+      actions={page}
+    />
   ));
   replace(
     sheet,
@@ -90,6 +98,7 @@ function connectViews(cell: ClusterCell, page: ClusterPage): void {
   replace(part('.challenges'), () => (
     <Challenges
       solved={challenges.filter(({ id }) => challengeKey(id) in pageProgress().marker.value.solved)}
+      hasCommands={hasCommands.value}
       canRun={!cell.origin.value.waitsForRun}
       actions={page}
     />

@@ -10,7 +10,7 @@ import { showSide } from '../workbench/sides.ts';
 import type { Sheet } from './challenge-sheet.tsx';
 import type { ChallengeActions } from './challenges.tsx';
 import type { ClusterCell } from './cluster-cell.ts';
-import { FIRST_COMMAND, tabsIn } from './cluster-text.ts';
+import { commandsIn, FIRST_COMMAND, tabsIn, withCommands } from './cluster-text.ts';
 import { runAside } from './run-aside.ts';
 import type { ClusterActions } from './running-cluster.tsx';
 import { followLog, type Shown } from './shown-log.ts';
@@ -28,6 +28,11 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     this.shown = computed(() => ({ ...shown.value, log: this.#withOwners(shown.value.log) }));
     cell.result.subscribe((result) => {
       if (result?.wasAskedFor) this.backToCommands();
+    });
+    shown.subscribe(({ error }) => {
+      const sheet = this.sheet.peek();
+      // An old check mustn't cover a new error.
+      if (error && sheet?.kind === 'check' && sheet.text !== cell.text.peek()) this.backToCommands();
     });
     cell.origin.subscribe(({ waitsForRun }) => {
       if (!waitsForRun) return;
@@ -63,7 +68,22 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     );
   };
 
-  readonly startOver = (): void => void this.#cell.changeCommands(() => [FIRST_COMMAND], 'restored');
+  startOver(lines: readonly string[] = []): void {
+    this.backToCommands();
+    showSide('result');
+    void this.#cell.changeCommands(() => [FIRST_COMMAND, ...lines], 'restored');
+  }
+
+  /** Whether the last change replaced or removed commands. */
+  get canUndo(): boolean {
+    const { saved, text, source, resetLabel } = this.#cell;
+    const before = saved.value?.replacedText ?? source.original;
+    return resetLabel === 'Undo' && withCommands(before, commandsIn(text.value)) === text.value;
+  }
+
+  undo(): void {
+    void this.#cell.reset();
+  }
 
   readonly goToLine = (line: number, column: number, file?: string): void => {
     showSide('code');

@@ -28,13 +28,15 @@ interface Props {
 const labels = {
   'the book’s': 'The book’s',
   'your answer': 'Your answer',
-  edited: 'Edited in Your cluster',
+  edited: 'Edited in “Your cluster”',
 } as const;
 
 export function Download({ text, sources, isForeign, lacksLink, trouble, offered, onTake }: Props): VNode {
   const trial = useNginxTrial(withCommands(text, []));
+  // A link can hold other files too, such as a serve.ts, which never runs in the page.
+  const tabs = Object.fromEntries(Object.entries(tabsIn(text)).filter(([name]) => name in sources.book));
   const save = (): void =>
-    downloadAs(new Blob([zipOf(tabsIn(text))], { type: 'application/zip' }), 'control-plane.zip');
+    downloadAs(new Blob([zipOf(tabs)], { type: 'application/zip' }), 'control-plane.zip');
   return (
     <>
       <div role="status">
@@ -48,7 +50,7 @@ export function Download({ text, sources, isForeign, lacksLink, trouble, offered
         {lacksLink && <p>The code from the link is left out, because you haven’t run it.</p>}
       </div>
       <ul role="list">
-        {Object.keys(tabsIn(text)).map((tab) => {
+        {Object.keys(tabs).map((tab) => {
           const owner = whose(text, tab, sources);
           return (
             <li key={tab}>

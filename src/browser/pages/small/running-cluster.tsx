@@ -1,6 +1,6 @@
 /** The right side of "Your cluster". The nodes and the prompt stay in view, and the log scrolls between them. */
 import type { VNode } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { Words } from '../../base/code/words.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';
@@ -14,52 +14,48 @@ export interface ClusterActions {
   type(lines: readonly string[]): void;
   remove(index: number): void;
   startOver(): void;
+  undo(): void;
   goToLine(line: number, column: number, file?: string): void;
   run(timeoutMs?: number): void;
 }
 
 interface Props extends Shown {
   readonly waitsForRun?: boolean;
+  readonly canUndo?: boolean;
   /** The build has none. */
   readonly actions?: ClusterActions;
 }
 
-export function RunningCluster({ log, before, error, isOld, waitsForRun, actions }: Props): VNode {
+export function RunningCluster({ log, before, error, isOld, waitsForRun, canUndo, actions }: Props): VNode {
   const allowed = waitsForRun ? undefined : actions;
   const scroller = useRef<HTMLElement>(null);
   const count = log.commands.length;
+  const lines = log.commands.map(({ line }) => line).join('\n');
   const lastCount = useRef(count);
-  const hasGrown = count > lastCount.current;
+  const hasGrown = useMemo(() => count > lastCount.current, [lines]);
   // Only a new command scrolls the log. After an edit, the reader is watching the rows in view.
   useLayoutEffect(() => {
     if (hasGrown) scroller.current?.scrollTo(0, scroller.current.scrollHeight);
     lastCount.current = count;
-  }, [count]);
+  }, [lines]);
   const remove = (index: number): void => {
     if (index === count - 1) scroller.current?.focus({ preventScroll: true });
     allowed?.remove(index);
   };
+  let headline = before ? editWords(before, log) : 'Type a command, or change the code.';
+  if (isOld)
+    headline = waitsForRun ? 'Read this code, and then run it.' : 'This log is from before your changes.';
   return (
     <>
       <header>
-        {error ? (
-          <ClusterError error={error} isOld={isOld} actions={actions} />
-        ) : (
-          <h2>
-            {waitsForRun
-              ? 'Read this code, and then run it.'
-              : before
-                ? editWords(before, log)
-                : 'Type a command, or change the code.'}
-          </h2>
-        )}
+        {error ? <ClusterError error={error} isOld={isOld} actions={actions} /> : <h2>{headline}</h2>}
         {waitsForRun && (
           <button type="button" class="plain-button" onClick={() => actions?.run()}>
             Run it
           </button>
         )}
         <p class="visually-hidden" role="status">
-          {before ? editWords(before, log) : hasGrown && log.commands.at(-1)?.printed}
+          {before ? headline : hasGrown && log.commands.at(-1)?.printed}
         </p>
       </header>
       <div class="store-log" data-old={isOld || undefined}>
@@ -77,11 +73,16 @@ export function RunningCluster({ log, before, error, isOld, waitsForRun, actions
       </div>
       <footer>
         <span>After each edit, these commands run again on a new cluster.</span>
+        {canUndo && (
+          <button type="button" onClick={() => actions?.undo()}>
+            Undo
+          </button>
+        )}
         <button
           type="button"
           disabled={!allowed}
           title="Removes your commands, and keeps your code"
-          onClick={allowed?.startOver}
+          onClick={() => allowed?.startOver()}
         >
           Start over
         </button>

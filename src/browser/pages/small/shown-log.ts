@@ -47,7 +47,11 @@ export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
         seen = last.log;
       [shownCode, shownAt] = [code, performance.now()];
       shown.value = log
-        ? { log, error, before: error ? undefined : seen }
+        ? {
+            log,
+            error: error && { ...error, message: log.bug?.message ?? error.message },
+            before: error ? undefined : seen,
+          }
         : { log: listing(last.log, commandsIn(code)), error, isOld: true };
     };
     if (!error || wasAskedFor || !isEdit) return draw();

@@ -1,7 +1,6 @@
 /** What "Your cluster" and its download say about a run. */
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
-import { counted } from '../../base/words/count-words.ts';
 import { podsIn } from '../../pictures/output/trays.tsx';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import type { Outcome } from './run-aside.ts';
@@ -13,14 +12,19 @@ const errorWords = ({ file, line, message }: CellError): string =>
 export function editWords(before: StoreLog, after: StoreLog): string {
   const nodesIn = (log: StoreLog) => new Map(podsIn(log).map(({ name, node }) => [name, node]));
   const [old, now] = [nodesIn(before), nodesIn(after)];
-  const changes = [...new Set([...now.keys(), ...old.keys()])].flatMap((name) => {
-    if (!now.has(name)) return `${name} is gone`;
-    if (old.has(name) && old.get(name) === now.get(name)) return [];
-    return now.get(name) ? `${name} is on ${now.get(name)}` : `${name} has no node`;
+  const changed = [...new Set([...now.keys(), ...old.keys()])].filter(
+    (name) => old.has(name) !== now.has(name) || old.get(name) !== now.get(name),
+  );
+  const placeOf = (name: string): string => {
+    if (!now.has(name)) return 'gone';
+    return now.get(name) ? `on ${now.get(name)}` : 'without a node';
+  };
+  const clauses = [...new Set(changed.map(placeOf))].map((place) => {
+    const names = changed.filter((name) => placeOf(name) === place);
+    return `${names.join(' and ')} ${names.length > 1 ? 'are' : 'is'} ${place}`;
   });
-  if (changes.length > 3)
-    return `Your edit affects ${counted(changes.length, 'Pod')}. For example, ${changes[0]}.`;
-  if (changes.length > 0) return `With your edit, ${new Intl.ListFormat('en').format(changes)}.`;
+  if (changed.length > 2) return `Your edit changed where ${changed.length} Pods end up.`;
+  if (changed.length > 0) return `With your edit, ${clauses.join(', and ')}.`;
   const rowsIn = ({ commands }: StoreLog): string =>
     JSON.stringify(commands.map(({ rows }) => rows.map(({ words, admission }) => [words, admission])));
   return rowsIn(before) === rowsIn(after)

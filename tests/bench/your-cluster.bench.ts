@@ -1,0 +1,66 @@
+/** From a key to the painted log of 20 commands, in turns with typing on step 14. The goal is a ratio of at most 2. */
+import { setTimeout } from 'node:timers/promises';
+import { YOUR_CLUSTER } from '../../src/explain/course.ts';
+import { type Bench, median } from './bench.ts';
+import { TimedStep } from './timed-step.ts';
+
+const TURNS = 4;
+const KEYS_PER_TURN = 5;
+const REST_MS = 600;
+
+/** They follow the page's own first command. */
+const commands = [
+  'apply -f web.yaml',
+  ...['redis', 'httpd', 'busybox'].flatMap((name) => [
+    `run ${name} --image ${name}`,
+    'scale rs web --replicas 4',
+    'get pods',
+    `label pod ${name} tier=test`,
+    `delete pod ${name}`,
+    'scale rs web --replicas 2',
+  ]),
+];
+
+export const bench: Bench = {
+  name: 'your-cluster',
+  async run({ site, browser }) {
+    const open = async (path: string) => TimedStep.open(await browser(), (await site()).url + path);
+    const step = await open('3-handoff/score/');
+    await step.openEditor();
+    const cluster = await open(YOUR_CLUSTER.path);
+    const { page } = cluster;
+    for (const [at, command] of commands.entries()) {
+      await page.getByLabel('kubectl command').fill(`kubectl ${command}`);
+      await page.keyboard.press('Enter');
+      await page
+        .locator('.command')
+        .nth(at + 1)
+        .waitFor();
+    }
+    // Each key then switches between spreading and packing, so that Pods move.
+    await cluster.openEditorAt('fitting.sort');
+    await page.keyboard.insertText(' if (0 % 2) fitting.reverse();');
+    for (const _ of ' % 2) fitting.reverse();') await page.keyboard.press('ArrowLeft');
+
+    const pages = [step, cluster].map((timed) => ({ timed, times: [] as number[] }));
+    for (let turn = 0; turn < TURNS; turn++)
+      for (const { timed, times } of pages) {
+        await setTimeout(REST_MS);
+        for (let key = 0; key < KEYS_PER_TURN; key++) {
+          times.push((await timed.type(9 - (times.length % 8))).ms);
+          await setTimeout(50);
+        }
+      }
+    const rows = await page.locator('.own-run .row').count();
+    for (const { timed } of pages) await timed.page.close();
+    const [step14Ms = 0, editMs = 0] = pages.map(({ times }) => Math.round(median(times)));
+    return {
+      commands: commands.length + 1,
+      rows,
+      editMs,
+      step14Ms,
+      ratio: Number((editMs / step14Ms).toFixed(2)),
+      goal: 'at most 2',
+    };
+  },
+};

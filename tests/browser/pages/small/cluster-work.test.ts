@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest';
+import { offeredAnswers, whose } from '../../../../src/browser/pages/small/answers.ts';
+import {
+  commandLines,
+  commandsIn,
+  tabsIn,
+  withCommands,
+  withTabs,
+} from '../../../../src/browser/pages/small/cluster-text.ts';
+import { ClusterWork } from '../../../../src/browser/pages/small/cluster-work.ts';
+import { bookCluster } from '../../../../src/browser/pages/small/programs.ts';
+import type { Revision } from '../../../../src/browser/state/saved-work/revision.ts';
+
+const TAB = 'schedule.ts';
+const BOOK = tabsIn(bookCluster)[TAB] ?? '';
+const clusterWith = (text: string): string => withTabs(bookCluster, { [TAB]: text });
+
+/** Saved work with these texts, by their keys. */
+async function workWith(texts: Record<string, string | undefined>) {
+  const revisions = Object.entries(texts).flatMap(([cell, text]): Revision[] =>
+    text === undefined ? [] : [{ cell, text, began: 0, at: 0, tab: 'earlier', reason: 'typed' }],
+  );
+  const history = async (key: string) => revisions.filter(({ cell }) => cell === key);
+  const work = new ClusterWork(
+    { tab: 'this', history, keep: async (one) => void revisions.push(one) },
+    bookCluster,
+  );
+  await work.read();
+  return { work, history };
+}
+
+test.for([
+  ['nothing has passed', undefined, undefined, undefined, BOOK, 'the book’s', false],
+  ['the first answer', 'one', undefined, undefined, 'one', 'your answer', false],
+  ['a newer answer for an untouched tab', 'two', 'one', 'one', 'two', 'your answer', false],
+  ['an edited answer', 'one', 'one', 'edit', 'edit', 'edited', false],
+  ['a newer answer for an edited tab', 'two', 'one', 'edit', 'edit', 'edited', true],
+  ['a tab that was edited before the exercise', 'one', undefined, 'edit', 'edit', 'edited', true],
+  ['a handout with the book’s text', 'one', 'one', BOOK, BOOK, 'the book’s', true],
+  ['the book’s solution as an answer', BOOK, undefined, undefined, BOOK, 'the book’s', false],
+] as const)('%s', async ([, passed, taken, saved, text, owner, isOffered]) => {
+  const { work } = await workWith({
+    'small/schedule.ts': 'a later attempt',
+    'small/admission.ts': 'an experiment',
+    'Passed: small/schedule.ts': passed,
+    'Notes: small/cluster.ts': JSON.stringify({ taken: { [TAB]: taken } }),
+    'small/cluster.ts': saved && clusterWith(saved),
+  });
+  expect(work.ownText).toBe(clusterWith(text));
+  expect(whose(work.ownText, TAB, work.sources)).toBe(owner);
+  expect(offeredAnswers(work.ownText, work.sources)).toEqual(isOffered ? [TAB] : []);
+});
+
+test('taking an offered answer keeps the edit in the history, even if the notes are damaged', async () => {
+  const { work, history } = await workWith({
+    'Passed: small/schedule.ts': 'one',
+    'Notes: small/cluster.ts': '{"tak',
+    'small/cluster.ts': clusterWith('edit'),
+  });
+  work.takeAnswer(TAB);
+  await work.read();
+  expect((await history('small/cluster.ts')).map(({ text }) => tabsIn(text)[TAB])).toEqual(['edit', 'one']);
+  expect(work.notes.taken).toEqual({ [TAB]: 'one' });
+});
+
+test('a saved link that hasn’t run isn’t the reader’s own text', async () => {
+  const { work } = await workWith({ 'small/cluster.ts': clusterWith('linked') });
+  work.note({ beforeLink: clusterWith('edit') });
+  await work.read();
+  expect(work.ownText).toBe(clusterWith('edit'));
+});
+
+test('pasted lines become commands, which are saved as they are', () => {
+  const lines = commandLines(
+    '\uFEFF$ kubectl run a \\\r\n  --image b\r\n\r\n# why\n- kubectl get "a: #b"\n//# file=custom.ts',
+  );
+  expect(lines).toEqual(['kubectl run a --image b', 'kubectl get "a: #b"', '//# file=custom.ts']);
+  for (const some of [lines, []]) {
+    expect(commandsIn(withCommands(bookCluster, some))).toEqual(some);
+    expect(tabsIn(withCommands(bookCluster, some))).toEqual(tabsIn(bookCluster));
+  }
+});
