@@ -10,7 +10,6 @@ waived:
   said again:
     - A ReplicaSet is only a document
     - This is the central idea
-    - The log says Running
   direction:
     - For a real app
     - After any change to a Pod

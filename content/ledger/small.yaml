@@ -22,14 +22,15 @@ waived:
   comparison:
     - If you've used ETag
   direction:
-    - It's about 1,400 short lines
+    - It's about 1,700 short lines
     - You write three functions
-    - At the end, you'll type
-    - Each of the four pages
+    - Then they run together
+    - Each of the five pages
     - Ours go into a Map
     - The second tab
     - PUT has a catch
     - Your edit only counts
     - Here, Ana and Ben get
     - Ana sends hers back
-    - Your function is called by
+    - The Registry calls update
+    - This card runs our

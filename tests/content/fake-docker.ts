@@ -1,6 +1,7 @@
 /**
  * Stands in for the `docker` command. Each container is a file in the folder $FAKE_DOCKER, and each call is a line in
- * its file `calls`. The image `nginx` runs until its file is changed or removed, `crash` exits, and no other exists.
+ * its file `calls`. The image `nginx` runs until its file is changed or removed, and `crash` exits.
+ * `late` is like `nginx`, but has no port until it has been asked three times. No other image exists.
  */
 import { randomUUID } from 'node:crypto';
 import {
@@ -18,6 +19,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 export interface FakeContainer {
   readonly id: string;
   readonly label: string;
+  readonly name?: string;
   readonly image: string;
   readonly exitCode?: number;
 }
@@ -68,10 +70,10 @@ export class FakeDocker {
     switch (command) {
       case 'image':
       case 'pull':
-        if (['nginx', 'crash'].includes(last)) return '';
+        if (['nginx', 'crash', 'late'].includes(last)) return '';
         throw new Error(`pull access denied for ${last}`);
       case 'create': {
-        const container = { id: randomUUID(), label: flag('--label='), image: last };
+        const container = { id: randomUUID(), label: flag('--label='), name: flag('--name='), image: last };
         this.write(last === 'crash' ? { ...container, exitCode: 3 } : container);
         return container.id;
       }
@@ -79,16 +81,28 @@ export class FakeDocker {
         return id;
       case 'port':
         if (this.read(id)?.exitCode !== undefined) throw new Error('no public port');
+        if (
+          this.read(id)?.image === 'late' &&
+          this.calls().filter((call) => `${call}` === `${args}`).length < 3
+        )
+          return '';
         return '127.0.0.1:32768';
       case 'wait':
         while (this.read(id) && this.read(id)?.exitCode === undefined) await sleep(50);
         return `${this.read(id)?.exitCode ?? 137}`;
+      case 'logs':
+        return `Last words of ${this.read(last)?.image}`;
+      case 'kill':
+        this.write({ ...(this.read(id) as FakeContainer), exitCode: 137 });
+        return id;
       case 'rm':
         for (const each of args) rmSync(this.#fileOf(each), { force: true });
         return '';
       case 'ps':
         return this.containers()
-          .flatMap(({ id, label }) => (label === flag('--filter=label=') ? id : []))
+          .filter(({ label }) => ['', label].includes(flag('--filter=label=')))
+          .filter(({ name = '' }) => name.includes(flag('name=')))
+          .map(({ id }) => id)
           .join('\n');
       default:
         throw new Error(`unknown command: docker ${command}`);

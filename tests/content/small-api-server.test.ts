@@ -42,8 +42,7 @@ test.each<[string, string, unknown, number, string]>([
   ['GET', '/api/v1/namespaces/other/pods', undefined, 400, "doesn't support"],
   ['GET', `${PODS}/a/log`, undefined, 400, "doesn't support GET"],
   ['GET', `${PODS}?labelSelector=a`, undefined, 400, "doesn't support the selector"],
-  ['GET', `${PODS}?fieldSelector=spec.nodeName!=a`, undefined, 400, "doesn't support the selector"],
-  ['GET', `${PODS}?fieldSelector=status.phase=Running`, undefined, 400, "doesn't support the field"],
+  ['GET', `${PODS}?fieldSelector=status.podIP=a`, undefined, 400, "doesn't support the field"],
   ['POST', `${PODS}?dryRun=All`, pod('b'), 400, "doesn't support dry runs"],
   ['DELETE', `${PODS}/a`, { dryRun: ['All'] }, 400, "doesn't support dry runs"],
   ['POST', PODS, '{', 400, "isn't JSON"],
@@ -57,6 +56,7 @@ test.each<[string, string, unknown, number, string]>([
   ['PATCH', `${PODS}/a`, { metadata: { resourceVersion: '7' } }, 409, 'has been modified'],
   ['PATCH', `${PODS}/a`, { metadata: { labels: { team: 'crypto' } } }, 403, 'no team'],
   ['POST', PODS, { ...pod('b'), spec: {} }, 400, 'needs an image'],
+  ['PUT', `${PODS}/a/status`, { metadata: { resourceVersion: '7' } }, 409, 'has been modified'],
   ['POST', PODS, pod('a'), 409, 'pods/a exists'],
   ['PUT', `${PODS}/b`, pod('b'), 404, 'pods/b is gone'],
   ['POST', SETS, set({ selector: {} }), 400, 'needs selector.matchLabels'],
@@ -111,6 +111,20 @@ test('a replaced Pod keeps its node and its status, and a status leaves the rest
     spec: { nodeName: 'n', containers: [{ image: 'redis' }] },
     status: { phase: 'Running' },
   });
+});
+
+test('a status skips admission, and a Pod gets its namespace without it', async () => {
+  const { store, send } = await start();
+  expect(store.get('pods/a')?.metadata.namespace).toBe('default');
+  store.put('pods/b', pod('b'));
+  await send('PUT', `${PODS}/b/status`, { status: { phase: 'Running' } });
+  expect(store.get('pods/b')?.metadata).toEqual({ name: 'b', resourceVersion: '3' });
+});
+
+test('a server-side apply is told what to do', async () => {
+  const { send } = await start();
+  const response = await send('PATCH', `${PODS}/a`, pod('a'), 'application/apply-patch+yaml');
+  expect((await response.json()).message).toContain('Add --server-side=false');
 });
 
 test('a strategic patch merges containers by name, or is refused', async () => {

@@ -1,22 +1,23 @@
 // @module-tag slow
 /** The small control plane's download, with plain Node.js, our kubectl, and a fake `docker` on the PATH. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join, resolve } from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { replicaSet } from '../../content/cells/small/driver/manifests.ts';
 import { readText } from '../../src/build/book/read-text.ts';
 import { smallAnswer } from '../../src/build/book/small.ts';
 import { runToEnd } from '../interop/real-programs.ts';
 import { FakeDocker } from './fake-docker.ts';
 import { serveDownload, unzipDownload } from './small-download.ts';
+import { followLastPage, lastPage, soon } from './small-last-page.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
-const soon = (assertion: () => unknown) => vi.waitFor(assertion, { timeout: 90_000, interval: 100 });
 
 /** What our kubectl prints, with single spaces. */
-async function kubectl(url: string, line: string): Promise<string> {
-  const words = ['src/runtime/bridge/kubectl.ts', `--server=${url}`, ...line.split(' ')];
-  const { stdout, stderr } = await runToEnd(process.execPath, words);
+async function kubectl(url: string, line: string, cwd = '.'): Promise<string> {
+  const words = [resolve('src/runtime/bridge/kubectl.ts'), `--server=${url}`, ...line.split(' ')];
+  const { stdout, stderr } = await runToEnd(process.execPath, words, { cwd });
   return (stdout + stderr).replace(/ +/g, ' ').trim();
 }
 
@@ -64,14 +65,70 @@ test('our kubectl can run, apply, label, scale and replace', async () => {
   expect(await kubectl(url, `replace -f ${file}`)).toBe('replicaset.apps/web replaced');
 });
 
-test('a part that gets a refusal says so, and the others go on', async () => {
-  const { url, folder, server } = await serveDownload();
-  const file = join(folder, 'web.yaml');
-  writeFileSync(file, readText(file).replaceAll('app: web', 'team: crypto'));
-  await kubectl(url, `apply -f ${file}`);
-  await server.printed(/controller: .*there's no team "crypto"/);
+const edited = (name: string, from: string, to: string) => ({
+  [name]: readText(`content/cells/small/${name}`).replace(from, to),
+});
+
+const createSet = (url: string, set: object) =>
+  fetch(`${url}/apis/apps/v1/replicasets`, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify(set),
+  });
+
+test('the server prints writes, exceptions and rejected promises, and goes on', async () => {
+  const folder = unzipDownload({
+    ...edited('reconcile.ts', 'await api.create', 'api.create'),
+    ...edited('custom.ts', '// After', 'pod.no.such; //'),
+    ...edited('admission.ts', 'const { team', "if (pod.metadata.name === 'odd') pod.no.such; $&"),
+  });
+  const { url, server } = await serveDownload({ folder });
+  await createSet(url, replicaSet('miner', 1, { team: 'crypto' }));
+  await server.printed(/await missing.*there's no team "crypto"/);
+  await create(url, 'odd', 'nginx');
+  await server.printed(/API server: .*TypeError.*\n.*admission.ts:\d+/);
   await create(url, 'nginx', 'nginx');
-  await soon(async () => expect(await rowsAt(url)).toEqual(['nginx Running node-1']));
+  await server.printed(/custom: .*TypeError.*\n.*custom.ts:8/);
+  await server.printed(/4 kubectl: creates nginx.*5 scheduler: nginx → node-1.*6 node-1: nginx is Running/s);
+  expect(await (await fetch(url)).text()).toContain('kubectl --context small run nginx');
+});
+
+test('a part that never rests is paused until the next write, and one that is refused says so', async () => {
+  const { url, server } = await serveDownload();
+  await createSet(url, replicaSet('web', 1));
+  await createSet(url, replicaSet('shop', 2, { app: 'web' }));
+  await server.printed(/controller: paused.*web also counts the Pods of shop/);
+  await fetch(`${url}/apis/apps/v1/replicasets/shop`, { method: 'DELETE' });
+  await createSet(url, replicaSet('miner', 1, { team: 'crypto' }));
+  await server.printed(/controller: refused: there's no team "crypto"/);
+  await soon(async () => expect(await rowsAt(url)).toEqual([expect.stringContaining('Running')]));
+});
+
+test('its test and its types pass, and both notice a mistake', async () => {
+  const tsc = [
+    resolve('node_modules/@typescript/native/bin/tsc'),
+    '--typeRoots',
+    resolve('node_modules/@types'),
+  ];
+  const outcomes = (cwd: string) =>
+    Promise.all([['--test'], tsc].map((args) => runToEnd(process.execPath, args, { cwd })));
+  expect(await outcomes(unzipDownload())).toMatchObject([
+    { exitCode: 0, stdout: expect.stringContaining('pass 1') },
+    { exitCode: 0, stdout: '' },
+  ]);
+  expect(await outcomes(unzipDownload(edited('schedule.ts', 'best.node', 'best')))).toMatchObject([
+    { exitCode: 1 },
+    { stdout: expect.stringMatching(/^schedule.ts.*Candidate/) },
+  ]);
+});
+
+test('its README names each file, and no command can reach another cluster', () => {
+  const folder = unzipDownload();
+  const readme = readText(join(folder, 'README.md'));
+  const names = readdirSync(folder).filter((name) => name.endsWith('.ts'));
+  expect(new Set(readme.match(/[\w.-]+\.ts/g))).toEqual(new Set(names));
+  for (const text of [readme, lastPage, readText(join(folder, 'serve.ts'))])
+    expect(text.match(/(?:^ *|`)kubectl (?!--context small ).*/gm)).toBeNull();
 });
 
 test('a web page is refused', async () => {
@@ -103,25 +160,25 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     return { docker, options: { folder, flags: ['--docker'], env } };
   }
 
-  test('a container starts, comes back, and goes with its Pod', async () => {
+  test('the last page’s commands work in their order', async () => {
     const { docker, options } = withFakeDocker();
-    const { url } = await serveDownload(options);
-    const warned = await kubectl(url, 'run nginx --image nginx --port 8080 --env A=b -- --privileged');
-    expect(warned).toContain('Warning: our kubelet ignores args, env');
-    await soon(async () =>
-      expect(await rowsAt(url)).toEqual(['nginx Running node-1 0 http://127.0.0.1:32768']),
-    );
-    expect(await kubectl(url, 'get pods')).toMatch(/^NAME STATUS NODE RESTARTS URL\nnginx Running/);
-    const label = `--label=one-pod.server=${new URL(url).port}`;
-    expect(docker.calls()).toContainEqual(['create', label, '--publish=127.0.0.1::8080', '--', 'nginx']);
+    const { url, folder } = await serveDownload(options);
+    await followLastPage({
+      kubectl: (line) => kubectl(url, line.replace('--context small ', ''), folder),
+      docker: (line) => docker.run(line.split(' ')),
+    });
+  });
 
-    for (const container of docker.containers()) docker.write({ ...container, exitCode: 137 });
-    await soon(async () =>
-      expect(await rowsAt(url)).toEqual(['nginx Running node-1 1 http://127.0.0.1:32768']),
-    );
-    expect(docker.containers()).toHaveLength(1);
-    await kubectl(url, 'delete pod nginx');
-    await soon(() => expect(docker.containers()).toEqual([]));
+  test('Docker only gets a name, an image and a port, which it may report late', async () => {
+    const { docker, options } = withFakeDocker();
+    const { url, server } = await serveDownload(options);
+    const warned = await kubectl(url, 'run web --image late --port 8080 --env A=b -- --privileged');
+    expect(warned).toContain('Warning: our kubelet ignores args, env');
+    await server.printed(/web is Running\n.*web: \+url/);
+    expect(await rowsAt(url)).toEqual(['web Running node-1 0 http://127.0.0.1:32768']);
+    const name = expect.stringMatching(/^--name=small_web_\w+$/);
+    const label = `--label=one-pod.server=${new URL(url).port}`;
+    expect(docker.calls()).toContainEqual(['create', name, label, '--publish=127.0.0.1::8080', '--', 'late']);
   });
 
   test('a bad image or an exit gets a reason, and a back-off', async () => {
@@ -129,14 +186,23 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     const { url } = await serveDownload(options);
     await create(url, 'flag', '--help; true');
     await create(url, 'crash', 'crash');
+    await create(url, 'retry', 'crash', { restartPolicy: 'OnFailure' });
     await create(url, 'once', 'crash', { restartPolicy: 'Never' });
     await create(url, 'port', '', {
       containers: [{ image: 'nginx', ports: [{ containerPort: '0.0.0.0:80:80' }] }],
     });
     const statuses = async () => (await rowsAt(url)).map((row) => row.split(' ')[1]);
     await soon(async () =>
-      expect(await statuses()).toEqual(['ImagePullBackOff', 'CrashLoopBackOff', 'Error', 'StartError']),
+      expect(await statuses()).toEqual([
+        'ImagePullBackOff',
+        'CrashLoopBackOff',
+        'CrashLoopBackOff',
+        'Error',
+        'StartError',
+      ]),
     );
+    const { status } = await (await fetch(`${url}${PODS}/once`)).json();
+    expect(status.message).toBe('The container exited with code 3.\nLast words of crash');
     expect(docker.calls()).toContainEqual(['pull', '--', '--help; true']);
     expect(docker.calls().join()).not.toContain('0.0.0.0');
   });
@@ -160,6 +226,8 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     expect(second).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('set PORT to another') });
     expect(docker.containers()).toHaveLength(11);
 
+    void server.stop('SIGINT');
+    await server.printed(/Removing the containers/);
     await server.stop('SIGINT');
     expect(docker.containers()).toEqual([others]);
     docker.write({ id: 'left-over', label: `one-pod.server=${PORT}`, image: 'nginx' });

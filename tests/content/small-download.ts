@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { onTestFinished } from 'vitest';
-import { bookFiles } from '../../src/browser/pages/small/parts.ts';
 import { zipOf } from '../../src/browser/pages/small/zip.ts';
 import type { Files } from '../../src/runtime/card-text.ts';
 import { type RunningProgram, start } from '../interop/real-programs.ts';
@@ -13,7 +12,7 @@ import { type RunningProgram, start } from '../interop/real-programs.ts';
 export function unzipDownload(own: Files = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-small-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
-  for (const [name, bytes] of Object.entries(unzipSync(zipOf({ ...bookFiles, ...own })))) {
+  for (const [name, bytes] of Object.entries(unzipSync(zipOf(own)))) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), bytes);
   }

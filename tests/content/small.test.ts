@@ -18,7 +18,15 @@ const course = sectionsOf({ slug: COURSE, title: '', steps: [] })
   .map(({ text }) => text)
   .join('');
 const files = smallFiles();
-const onYourMachine = ['serve.ts', 'listen.ts', 'docker.ts', 'docker-kubelet.ts', 'pod-worker.ts'];
+const onYourMachine = [
+  'serve.ts',
+  'parts.ts',
+  'brake.ts',
+  'listen.ts',
+  'docker.ts',
+  'docker-kubelet.ts',
+  'pod-worker.ts',
+];
 
 test('the course has the number of lines', () => {
   const lines = Object.values(files).join('\n').split('\n').length;
@@ -90,7 +98,7 @@ describe('a mistake names its line', { tags: ['slow'] }, () => {
   test.each([
     ['store', 'this.#log.push(change);'],
     ['registry', 'mutate(sent);'],
-    ['admission', "pod.metadata.namespace = 'default';"],
+    ['admission', "const { team = '' } = pod.metadata.labels ?? {};"],
     ['scheduler', 'return room;'],
     ['kubelet', '// A real kubelet would start the containers here.'],
   ])('an exception in %s.ts', async (part, code) => {
@@ -150,5 +158,7 @@ describe.each(courseExercises)('the exercise %s', (key) => {
 test('a controller that runs away gets a few rows, and the number of the rest', async () => {
   const part = 'content/cells/small/reconcile.ts';
   const { outputs } = await runAtBuild(part, { text: smallAnswer(part, 'near-miss-always-creates') });
-  expect(outputs.map(storeLogIn)[0]?.commands.at(-1)).toMatchObject({ rows: { length: 12 }, more: 88 });
+  const last = outputs.map(storeLogIn).at(-1)?.commands.at(-1);
+  // One set, 100 Pods, and six of them bound and started. The 13th row is the error.
+  expect(last).toMatchObject({ rows: { length: 13 }, more: 1 + 100 + 2 * 6 - 12 });
 });

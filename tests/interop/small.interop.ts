@@ -1,10 +1,11 @@
 /** The small control plane with the real kubectl and Docker, and its scheduler with the real API server. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { Client } from '../../content/cells/small/client.ts';
 import { scheduler } from '../../content/cells/small/scheduler.ts';
 import { serveDownload } from '../content/small-download.ts';
+import { followLastPage } from '../content/small-last-page.ts';
 import { realCluster } from './real-cluster.ts';
 import { kubectl, needs, runToEnd, start } from './real-programs.ts';
 
@@ -28,7 +29,8 @@ test('the real kubectl → the small control plane', async (context) => {
   expect(await run('run nginx --image nginx')).toBe('pod/nginx created\n');
   await watch.printed(/nginx +Pending +<none>\nnginx +Pending +node-2\nnginx +Running +node-2\n/);
   expect(await run('wait pod/nginx --for=condition=Ready')).toBe('pod/nginx condition met\n');
-  expect(await run('get nodes')).toBe('NAME\nnode-1\nnode-2\n');
+  expect(await run('get nodes')).toBe('NAME     STATUS\nnode-1   Ready\nnode-2   Ready\n');
+  expect(await run('describe node node-2')).toMatch(/1 in total.*nginx/s);
   expect(await run('version')).toContain('Server Version: v1.36');
   expect(await run('describe pod nginx')).toMatch(/Node: +node-2.*team=web.*Status: +Running/s);
   expect(await run('label pod nginx a=b')).toBe('pod/nginx labeled\n');
@@ -45,6 +47,15 @@ test('the real kubectl → the small control plane', async (context) => {
   await watch.printed(/web-3 +Running/);
   expect(await run('get pods -l app=web -o jsonpath={..image}')).toBe('nginx nginx httpd');
   expect(await run('describe rs web')).toMatch(/3 desired/);
+  expect(await run('get all')).toMatch(/pod\/nginx.*replicaset.apps\/web/s);
+  expect(await run('set image rs/web nginx=redis')).toContain('image updated');
+  expect(await run('cordon node-1')).toBe('node/node-1 cordoned\n');
+  expect(await run('delete node node-1')).toContain('deleted');
+  await expect(run('apply --server-side -f web.yaml')).rejects.toThrow('Add --server-side=false');
+  // A new terminal has the reader's usual kubeconfig. Here, that's the same server by another name.
+  const usual = join(folder, 'usual.yaml');
+  writeFileSync(usual, readFileSync(kubeconfig, 'utf8').replaceAll('small', 'usual'));
+  await expect(kubectl(usual, '--context small get pods')).rejects.toThrow('context was not found');
 
   await expect(run('run miner --image busybox --labels team=crypto')).rejects.toThrow('no team "crypto"');
   await expect(run('run . --image nginx')).rejects.toThrow("isn't a valid name");
@@ -59,32 +70,18 @@ test('the real kubectl → the small control plane → a real Docker → nginx',
   const docker = (...args: string[]) => runToEnd('docker', args);
   if ((await docker('image', 'inspect', 'nginx')).exitCode !== 0)
     context.skip('Start Docker, and pull or import an image called nginx. This test pulls nothing.');
-  const { kubeconfig, url, server } = await serveDownload({ flags: ['--docker'] });
-  const run = (line: string): Promise<string> => kubectl(kubeconfig, line);
-  const soon = (assertion: () => unknown) => vi.waitFor(assertion, { timeout: 60_000, interval: 500 });
-  const containers = async (): Promise<string> =>
-    (await docker('ps', '-aq', `--filter=label=one-pod.server=${new URL(url).port}`)).stdout.trim();
-  const showsWelcome = async (restarts: number): Promise<void> => {
-    const row = new RegExp(`nginx +Running +node-1 +${restarts} +(http://127.0.0.1:\\d+)`);
-    const [, address = ''] = row.exec(await run('get pods')) ?? [];
-    expect(await (await fetch(address)).text()).toContain('Welcome to nginx!');
-  };
-
-  await run('run nginx --image nginx');
-  await soon(() => showsWelcome(0));
-  await docker('kill', await containers());
-  await soon(() => showsWelcome(1));
-  await run('delete pod nginx');
-  await soon(async () => expect(await containers()).toBe(''));
-
-  // Docker refuses this name without asking a registry.
-  await run('run bad --image nginx --overrides {"spec":{"containers":[{"name":"bad","image":"NGINX"}]}}');
-  await soon(async () => expect(await run('get pod bad')).toContain('ImagePullBackOff'));
-  expect(await run('describe pod bad')).toMatch(/Message: .*lowercase/);
-  await run('run last --image nginx');
-  await run('wait pod/last --for=condition=Ready');
+  const { kubeconfig, url, server, folder } = await serveDownload({ flags: ['--docker'] });
+  const own = `ps --filter=label=one-pod.server=${new URL(url).port}`;
+  const ownDocker = async (line: string): Promise<string> =>
+    (await docker(...line.replace(/^ps/, own).split(' '))).stdout.trim();
+  await followLastPage({
+    // Docker refuses a name that looks like an ID without asking a registry.
+    kubectl: (line) => kubectl(kubeconfig, line.replace('nginx:typo', 'a'.repeat(64)), { cwd: folder }),
+    docker: ownDocker,
+    open: async (address) => expect(await (await fetch(address)).text()).toContain('Welcome to nginx!'),
+  });
   await server.stop('SIGINT');
-  expect(await containers()).toBe('');
+  expect(await ownDocker('ps -aq')).toBe('');
 });
 
 test('the small scheduler → the real API server', async (context) => {

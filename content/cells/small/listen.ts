@@ -48,5 +48,6 @@ async function requestOf(sent: IncomingMessage) {
 
 function refusalOf(error: unknown): Response {
   if (error instanceof Status) return error.toResponse();
+  console.error('API server:', error);
   return new Status('InternalError', `${error}`).toResponse();
 }

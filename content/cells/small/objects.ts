@@ -22,6 +22,7 @@ export interface KubeObject {
   /** What has become of that. */
   status?: {
     phase?: string;
+    reason?: string;
     conditions?: { type: string; status: string }[];
     allocatable?: { pods?: string };
   };

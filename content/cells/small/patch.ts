@@ -12,8 +12,12 @@ const mergeKeys = new Map([
 const wholeLists = ['command', 'args', 'tolerations'];
 
 /**
- * Returns a copy with the patch's fields. `null` removes one.
- * A strategic patch, from `kubectl apply`, also merges lists.
+ * Returns a copy with the patch's fields. For example,
+ * `{ a: 1, b: 2 }` with `{ a: null, c: 3 }` becomes
+ * `{ b: 2, c: 3 }`.
+ *
+ * A list is replaced, unless the patch is "strategic". That
+ * kind can change one container, and leave the others alone.
  */
 export function patched<Old>(
   old: Old | undefined,
@@ -22,21 +26,25 @@ export function patched<Old>(
 ): Old {
   const fields = new Map(Object.entries(old ?? {}));
   for (const [key, value] of Object.entries(patch)) {
+    // A `$` starts an instruction. We can skip one about order.
+    if (isStrategic && key.startsWith('$setElementOrder/'))
+      continue;
+    if (isStrategic && key.startsWith('$'))
+      unsupported(`${key} in a patch. Use kubectl replace`);
+
     const before = fields.get(key);
-    if (isStrategic && key.startsWith('$')) {
-      if (!key.startsWith('$setElementOrder/'))
-        unsupported(`${key} in a patch. Use kubectl replace`);
-    } else if (value === null) fields.delete(key);
-    else if (typeof value !== 'object') fields.set(key, value);
-    else if (!Array.isArray(value))
-      fields.set(key, patched(before, value, isStrategic));
-    else if (isStrategic && Array.isArray(before))
+    const isList = Array.isArray(value);
+    if (value === null) fields.delete(key);
+    else if (isList && isStrategic && Array.isArray(before))
       fields.set(key, merged(key, before, value));
+    else if (!isList && typeof value === 'object')
+      fields.set(key, patched(before, value, isStrategic));
     else fields.set(key, value);
   }
   return Object.fromEntries(fields) as Old;
 }
 
+/** Patches each item of a list, such as each container. */
 function merged(name: string, old: Fields[], patch: Fields[]) {
   if (wholeLists.includes(name)) return patch;
   const key =

@@ -38,6 +38,7 @@ export async function keepRunning(job: Job): Promise<void> {
     await report(status);
     if (['Succeeded', 'Failed'].includes(status.phase)) return;
 
+    // STATUS shows the reason for a second, and then the wait.
     await sleep(1000, null, { signal });
     const seconds = BACK_OFF[failures] ?? 300;
     if (seconds > 0) await report(backingOff(status));
@@ -54,14 +55,23 @@ async function runOnce(
   const { image = '', ports } = pod.spec?.containers?.[0] ?? {};
   const port = ports?.[0]?.containerPort ?? 80;
   const conditions = [{ type: 'Ready', status: 'True' }];
+  const running = { phase: 'Running', restarts, conditions };
+  const message = "Docker hasn't reported the port.";
+  const onStart = (url?: string) =>
+    report(url ? { ...running, url } : { ...running, message });
+  const launch = {
+    pod: pod.metadata.name,
+    image,
+    port,
+    onStart,
+  };
   try {
-    const code = await docker.run(image, port, signal, (url) =>
-      report({ phase: 'Running', url, restarts, conditions }),
-    );
+    const { code, output } = await docker.run(launch, signal);
+    const exited = `The container exited with code ${code}.`;
     return {
       phase: phaseAfterExit(pod, code),
       reason: code === 0 ? 'Completed' : 'Error',
-      message: `The container exited with code ${code}.`,
+      message: `${exited}\n${output}`.trim(),
     };
   } catch (error) {
     const { name, message } = error as Error;

@@ -32,7 +32,10 @@ export function keepScheduling(
   });
 }
 
-function roomOn(node: KubeObject, pods: KubeObject[]): number {
+export function roomOn(
+  node: KubeObject,
+  pods: KubeObject[],
+): number {
   const placed = pods.filter(
     (pod) =>
       pod.spec?.nodeName === node.metadata.name &&

@@ -1,16 +1,22 @@
-import { setImmediate } from 'node:timers/promises';
 import { apiServer } from './api-server.ts';
-import { Client } from './client.ts';
-import { controller } from './controller.ts';
 import { Docker } from './docker.ts';
 import { dockerKubelet } from './docker-kubelet.ts';
-import { kubelet } from './kubelet.ts';
 import { HOST, listen } from './listen.ts';
 import type { KubeObject } from './objects.ts';
+import { startParts } from './parts.ts';
 import type { PodStatus } from './pod-worker.ts';
-import { scheduler } from './scheduler.ts';
 import { Store } from './store.ts';
 import { type Columns, columnsByKind } from './tables.ts';
+
+const HOW_TO_USE = `This is your control plane's API server.
+To use it, open a terminal in its folder, and type:
+
+  export KUBECONFIG="$PWD/kubeconfig.yaml"
+  kubectl --context small run nginx --image nginx
+  kubectl --context small get pods
+
+README.md has more, including the line for PowerShell.
+`;
 
 function quit(...lines: string[]): never {
   console.error(lines.join('\n'));
@@ -29,15 +35,21 @@ const withContainers: Columns = {
   Restarts: (pod) => statusOf(pod).restarts ?? 0,
   URL: (pod) => statusOf(pod).url ?? '<none>',
 };
-const server = apiServer(new Store(), {
+const store = new Store();
+const server = apiServer(store, {
   columns: {
     ...columnsByKind,
     ...(usesDocker && { Pod: withContainers }),
   },
 });
 
+const site = async (request: Request) =>
+  new URL(request.url).pathname === '/'
+    ? new Response(HOW_TO_USE)
+    : server(request);
+
 const { PORT = '8080' } = process.env;
-const port = await listen(server, Number(PORT)).catch((error) =>
+const port = await listen(site, Number(PORT)).catch((error) =>
   quit(
     `Couldn't listen on port ${PORT} (${error.code}).`,
     'Stop the program that uses it, or set PORT to another',
@@ -56,31 +68,33 @@ await docker
       'or leave out --docker.',
     ),
   );
+
+// A second Ctrl+C also interrupts the first one's `docker rm`.
+// So each one starts over, and only the last one exits.
+let interrupts = 0;
 if (docker)
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
-    process.once(signal, async () => {
+    process.on(signal, async () => {
+      const mine = ++interrupts;
       console.log('Removing the containers…');
-      await docker.close().catch(console.error);
+      const error = await docker.close().catch(String);
+      if (mine < interrupts) return;
+      if (error) quit(error);
       process.exit();
     });
 
-function clientFor(part: string): Client {
-  const api = new Client(`http://${HOST}`, async (request) => {
-    // Even a part that never rests leaves kubectl a turn.
-    await setImmediate();
-    return server(request);
-  });
-  api.onError = (error) => console.error(`${part}: ${error}`);
-  return api;
-}
+// A bug in one part shouldn't end the whole cluster.
+process.on('uncaughtException', (error) =>
+  console.error(error),
+);
+process.on('unhandledRejection', (error) =>
+  console.error('Is an await missing?', error),
+);
 
 console.log(`Listening at http://${HOST}:${port}`);
-await Promise.all([
-  controller(clientFor('controller')),
-  scheduler(clientFor('scheduler')),
-  ...['node-1', 'node-2'].map((node) =>
-    docker
-      ? dockerKubelet(clientFor(node), node, docker)
-      : kubelet(clientFor(node), node),
-  ),
-]);
+console.log(HOW_TO_USE);
+startParts(
+  store,
+  server,
+  docker && ((api, node) => dockerKubelet(api, node, docker)),
+);

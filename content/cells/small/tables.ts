@@ -40,7 +40,10 @@ export function tableOf(
     apiVersion: 'meta.k8s.io/v1',
     kind: 'Table',
     metadata: { resourceVersion },
-    columnDefinitions: titles.map((name) => ({ name })),
+    columnDefinitions: titles.map((name) => ({
+      name,
+      format: name === 'Name' ? 'name' : '',
+    })),
     rows: objects.map((object) => ({
       object,
       cells: [

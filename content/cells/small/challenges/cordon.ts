@@ -1,4 +1,5 @@
-import type { Scenario, Seen } from '../driver/play.ts';
+import type { Scenario } from '../driver/play.ts';
+import type { Seen } from '../driver/seen.ts';
 import type { KubeObject } from '../objects.ts';
 import { BEFORE_THE_CHALLENGE, isRunning, nameOf, nodeOf, removedIn } from './pods.ts';
 

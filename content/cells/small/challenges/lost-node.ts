@@ -1,5 +1,6 @@
 import { replicaSet } from '../driver/manifests.ts';
-import type { Scenario, Seen } from '../driver/play.ts';
+import type { Scenario } from '../driver/play.ts';
+import type { Seen } from '../driver/seen.ts';
 import { BEFORE_THE_CHALLENGE, isRunning, isWeb, nameOf, nodeOf, removedIn, wrongCount } from './pods.ts';
 
 /** No node has this label. */

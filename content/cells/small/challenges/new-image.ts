@@ -1,5 +1,6 @@
 import { replicaSet } from '../driver/manifests.ts';
-import type { Scenario, Seen } from '../driver/play.ts';
+import type { Scenario } from '../driver/play.ts';
+import type { Seen } from '../driver/seen.ts';
 import type { KubeObject } from '../objects.ts';
 import { BEFORE_THE_CHALLENGE, hasEnded, isRunning, isWeb, nameOf, removedIn, wrongCount } from './pods.ts';
 

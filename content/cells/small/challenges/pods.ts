@@ -1,5 +1,5 @@
 /** What the challenges' checks ask about Pods. */
-import type { Seen } from '../driver/play.ts';
+import type { Seen } from '../driver/seen.ts';
 import { hasLabels, type KubeObject } from '../objects.ts';
 
 export const nameOf = (pod: KubeObject): string => pod.metadata.name;

@@ -1,5 +1,6 @@
 /** Turns what followed from each command into rows. */
 import type { KubeObject } from '../objects.ts';
+import { wordsOf } from '../words.ts';
 import type { Entry } from './entries.ts';
 import type {
   Column,
@@ -9,7 +10,6 @@ import type {
   StoreLog,
 } from './store-log.ts';
 import type { Options, Terminal, Typed } from './terminal.ts';
-import { wordsOf } from './words.ts';
 
 /** The page refuses a view that's much longer than this. */
 const CHARS_MAX = 400_000;

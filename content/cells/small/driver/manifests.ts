@@ -4,8 +4,8 @@ import type { Labels } from '../objects.ts';
 export function replicaSet(
   name: string,
   replicas: number,
+  labels: Labels = { app: name },
 ): object {
-  const labels = { app: name };
   const containers = [{ name: 'nginx', image: 'nginx' }];
   return {
     apiVersion: 'apps/v1',

@@ -10,9 +10,9 @@ import { isWatch } from '../queries.ts';
 import { Registry } from '../registry.ts';
 import { Status } from '../status.ts';
 import type { Store } from '../store.ts';
+import { changesBetween } from '../words.ts';
 import { bugOf } from './bugs.ts';
 import type { Entry, Thrown } from './entries.ts';
-import { changesBetween } from './words.ts';
 
 export const URL_OF_SERVER = 'http://127.0.0.1:8080';
 

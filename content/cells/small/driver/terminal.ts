@@ -147,8 +147,9 @@ export class Terminal {
     const { line, printed } = typed;
     const [verb, first = '', second] = line.split(/\s+/);
     if (verb === 'kubectl') {
-      const { stdout, stderr, exitCode } =
-        await this.#kubectl(line);
+      const { stdout, stderr, exitCode } = await this.#kubectl(
+        withoutCache(line),
+      );
       printed.push((stdout + stderr).trimEnd());
       typed.failed = exitCode !== 0 && stderr !== '';
     } else if (this.options.onlyKubectl) {
@@ -198,3 +199,10 @@ export class Terminal {
     host.output(log as never, textOf(log));
   }
 }
+
+/** Our kubectl has cached what `all` means in Kubernetes. */
+const withoutCache = (line: string): string =>
+  line.replace(
+    /^kubectl(?=.*[\s,]all\b)/,
+    '$& --cache-dir=empty',
+  );

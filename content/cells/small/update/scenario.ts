@@ -1,4 +1,7 @@
-import { play, type Seen } from '../driver/play.ts';
+import { play } from '../driver/play.ts';
+import type { Choose } from '../driver/random-runs.ts';
+import { namesOf, type Seen } from '../driver/seen.ts';
+import type { KubeObject } from '../objects.ts';
 import { Store } from '../store.ts';
 
 // The versions go from 8 to 10, which as text sorts before 8.
@@ -13,11 +16,50 @@ const labelsOf = ({ pods }: Seen) => pods.find(({ metadata }) => metadata.name =
 
 const copy = (who: string): string => `kubectl label pod nginx ${who}=yes --dry-run=client -o yaml > ${who}`;
 
+function nextCommand(choose: Choose, objects: KubeObject[]): string {
+  const who = choose(['Ana', 'Ben']);
+  const replace = `${who}$ kubectl replace -f ${who.toLowerCase()}`;
+  if (!namesOf(objects).includes('nginx')) return choose([replace, 'kubectl run nginx --image nginx']);
+  const read = `${who}$ kubectl get pod nginx -o yaml > ${who.toLowerCase()}`;
+  const label = `kubectl label pod ${choose(['nginx', 'redis'])} --overwrite color=${choose(['red', 'green', 'blue'])}`;
+  return choose([read, read, replace, replace, replace, label, label, 'kubectl delete pod nginx']);
+}
+
+/** A copy is up to date if nginx hasn't been written since it was read. */
+function brokenRule({ history, writes, refusals: [refusal], pods }: Seen): string | undefined {
+  const { line = '', by } = history.at(-1) ?? {};
+  if (!line.includes('replace'))
+    return refusal && `kubectl was told ${refusal.reason}, although its change was based on the stored Pod.`;
+  const readAt = history.findLastIndex((typed) => typed.by === by && typed.line.includes('>'));
+  const since = history.slice(readAt, -1).flatMap(({ entries }) => entries);
+  const isStale = since.some((entry) => entry.kind === 'write' && entry.key === 'pods/nginx');
+  if (!isStale)
+    return writes.length === 1 && !refusal
+      ? undefined
+      : `${by}'s copy was up to date, so it has to be stored, once.`;
+  if (writes.length > 0)
+    return `${by}'s copy was stored, although nginx had changed since ${by} read it. Only store a copy with the very same version.`;
+  const reason = namesOf(pods).includes('nginx') ? 'Conflict' : 'NotFound';
+  return refusal?.reason === reason
+    ? undefined
+    : `${by} was told ${refusal?.reason ?? 'that it worked'}, instead of ${reason}.`;
+}
+
 await play({
   own: 'update',
   store,
   outcome: "Ben's stale copy is refused, and **Ana's label survives**.",
   setup: ['kubectl run nginx --image nginx'],
+  random: {
+    setup: [
+      'kubectl run redis --image redis',
+      'kubectl run nginx --image nginx',
+      `Ana$ ${copy('ana')}`,
+      `Ben$ ${copy('ben')}`,
+    ],
+    next: nextCommand,
+    judge: brokenRule,
+  },
   stages: [
     {
       goal: "stores a copy that's up to date",

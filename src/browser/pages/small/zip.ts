@@ -15,12 +15,54 @@ contexts:
     cluster: small
 current-context: small`;
 
-/** Without it, a package.json in a folder above could make Node.js read the files as CommonJS. */
-const PACKAGE = '{ "type": "module" }';
+const PACKAGE = {
+  private: true,
+  type: 'module',
+  scripts: { start: 'node serve.ts', test: 'node --test', check: 'tsc' },
+  devDependencies: { '@types/node': '^24', typescript: '^6' },
+};
 
-/** @param parts the text of each file, by its name */
-export function zipOf(parts: Files): Uint8Array<ArrayBuffer> {
-  const files = Object.entries({ ...parts, 'kubeconfig.yaml': KUBECONFIG, 'package.json': PACKAGE });
+/** It only accepts the TypeScript that Node.js can run. */
+const TSCONFIG = {
+  compilerOptions: {
+    target: 'es2023',
+    module: 'nodenext',
+    types: ['node'],
+    strict: true,
+    noEmit: true,
+    allowImportingTsExtensions: true,
+    erasableSyntaxOnly: true,
+    verbatimModuleSyntax: true,
+    skipLibCheck: true,
+  },
+};
+
+const sources = import.meta.glob<string>(
+  [
+    '../../../../content/cells/small/*.ts',
+    '../../../../content/cells/small/controller/web.yaml',
+    '../../../../content/cells/small/project/*',
+  ],
+  { query: '?raw', import: 'default', eager: true },
+);
+
+/** The download has them all in one folder. */
+const bookFiles: Files = Object.fromEntries(
+  Object.entries(sources).map(([path, text]) => [
+    path.replace(/.*\//, ''),
+    text.replaceAll('\r\n', '\n').replaceAll("from '../", "from './").trimEnd(),
+  ]),
+);
+
+/** @param tabs the files that take the place of the book's, by their names */
+export function zipOf(tabs: Files): Uint8Array<ArrayBuffer> {
+  const files = Object.entries({
+    ...bookFiles,
+    ...tabs,
+    'kubeconfig.yaml': KUBECONFIG,
+    'package.json': JSON.stringify(PACKAGE, null, 2),
+    'tsconfig.json': JSON.stringify(TSCONFIG, null, 2),
+  });
   return zipSync(
     Object.fromEntries(files.map(([name, text]) => [`control-plane/${name}`, strToU8(`${text}\n`)])),
   );

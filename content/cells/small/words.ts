@@ -1,7 +1,7 @@
 /** What a write did, in a few words. */
-import type { KubeObject } from '../objects.ts';
-import type { ReplicaSet } from '../replica-set.ts';
-import type { Change } from '../store.ts';
+import type { KubeObject } from './objects.ts';
+import type { ReplicaSet } from './replica-set.ts';
+import type { Change } from './store.ts';
 
 export function wordsOf({
   key,
@@ -14,9 +14,10 @@ export function wordsOf({
   const node = after.spec?.nodeName;
   if (node !== before.spec?.nodeName)
     return `${name} → ${node}`;
-  const phase = after.status?.phase;
-  if (phase !== before.status?.phase)
-    return `${name} is ${phase}`;
+  const [was, is] = [before, after].map(
+    ({ status }) => status?.reason ?? status?.phase,
+  );
+  if (was !== is) return `${name} is ${is}`;
   const [had, has] = [before, after].map(replicasOf);
   if (had !== has) return `${name}: replicas ${had} → ${has}`;
   const isCordoned = after.spec?.unschedulable ?? false;

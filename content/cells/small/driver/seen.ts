@@ -1,0 +1,64 @@
+/** What an exercise's checks get to see. */
+import type { KubeObject } from '../objects.ts';
+import { bugWords } from './bugs.ts';
+import type { Refusal, Write } from './entries.ts';
+import type { Terminal, Typed } from './terminal.ts';
+
+export interface SeenWrite extends Write {
+  /** All objects, just before this write. */
+  objects: KubeObject[];
+}
+
+/** What followed from some commands, and what's left after. */
+export interface Seen {
+  writes: SeenWrite[];
+  refusals: Refusal[];
+  objects: KubeObject[];
+  pods: KubeObject[];
+  /** Every command since the cluster started. */
+  history: Typed[];
+}
+
+/** Says what's wrong, if anything is. */
+export type Judge = (seen: Seen) => string | undefined;
+
+export const ofKind = (
+  kind: string,
+  objects: KubeObject[],
+): KubeObject[] =>
+  objects.filter((object) => object.kind === kind);
+
+export const namesOf = (objects: KubeObject[]): string[] =>
+  objects.map(({ metadata }) => metadata.name);
+
+/** A line such as `Ana$ kubectl …` says who types it. */
+export async function tryCommands(
+  terminal: Terminal,
+  commands: string[],
+  judge: Judge,
+): Promise<string | undefined> {
+  let objects = terminal.store.list();
+  const writes: SeenWrite[] = [];
+  const refusals: Refusal[] = [];
+  for (const command of commands) {
+    const [line = '', by] = command.split('$ ').reverse();
+    const { entries } = await terminal.type(line, by);
+    if (terminal.bug) return bugWords(terminal.bug);
+    for (const entry of entries) {
+      if (entry.kind === 'refusal') refusals.push(entry);
+      if (entry.kind !== 'write') continue;
+      writes.push({ ...entry, objects });
+      objects = objects
+        .filter((object) => object !== entry.before)
+        .concat(entry.after ?? []);
+    }
+  }
+  const pods = terminal.objects('Pod');
+  return judge({
+    writes,
+    refusals,
+    objects,
+    pods,
+    history: terminal.typed,
+  });
+}

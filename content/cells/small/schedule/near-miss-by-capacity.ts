@@ -1,0 +1,12 @@
+import type { Client } from '../client.ts';
+import { hasLabels, type KubeObject } from '../objects.ts';
+import type { Candidate } from '../scheduling.ts';
+
+/** Picks a node for a Pod that has none. */
+export async function schedule(api: Client, pod: KubeObject, candidates: Candidate[]): Promise<void> {
+  const fitting = candidates.filter(({ node, room }) => room > 0 && hasLabels(node, pod.spec?.nodeSelector));
+  const capacity = ({ node }: Candidate): number => Number(node.status?.allocatable?.pods);
+  fitting.sort((a, b) => capacity(b) - capacity(a));
+  const [best] = fitting;
+  if (best) await api.bind(pod, best.node);
+}

@@ -1,0 +1,10 @@
+import type { Client } from '../client.ts';
+import { hasLabels, type KubeObject } from '../objects.ts';
+import type { Candidate } from '../scheduling.ts';
+
+/** Picks a node for a Pod that has none. */
+export async function schedule(api: Client, pod: KubeObject, candidates: Candidate[]): Promise<void> {
+  const fitting = candidates.filter(({ node, room }) => room > 0 && hasLabels(node, pod.spec?.nodeSelector));
+  fitting.sort((a, b) => b.room - a.room);
+  for (const { node } of fitting) await api.bind(pod, node);
+}
