@@ -12,4 +12,5 @@ waived:
     - This is the central idea
   direction:
     - For a real app
+    - This card runs our
     - After any change to a Pod

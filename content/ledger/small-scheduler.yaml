@@ -19,4 +19,5 @@ waived:
   direction:
     - Then it calls schedule
     - In its commands
+    - It's only an experiment
     - Add - kubectl delete pod nginx

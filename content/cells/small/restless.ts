@@ -29,7 +29,8 @@ export function whyRestless(
     if (rival)
       return (
         `The ReplicaSet ${set.metadata.name} also counts the ` +
-        `Pods of ${rival.metadata.name}. Give each its own labels.`
+        `Pods of ${rival.metadata.name}. Give each ` +
+        'its own labels.'
       );
   }
   return (

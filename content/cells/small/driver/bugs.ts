@@ -3,8 +3,10 @@ import { host } from '#engine';
 import type { Thrown } from './entries.ts';
 import type { Bug, Place } from './store-log.ts';
 
-const OWN_FILE =
-  /\b((?:admission|update|schedule|reconcile|custom)\.ts)[^:/]*:(\d+):\d+\)?$/;
+const NAMES = 'admission|update|schedule|reconcile|custom';
+const OWN_FILE = new RegExp(
+  String.raw`\b((?:${NAMES})\.ts)[^:/]*:(\d+):\d+\)?$`,
+);
 /** Safari's frames name the function, but not its file. */
 const OWN_FUNCTION =
   /^(mutate|validate|update|schedule|reconcile)@/;

@@ -100,12 +100,13 @@ export class CheckedClient extends Client {
       return;
     this.#isStopped = true;
     const message =
-      `Stopped after ${LIMITS[what]} ${what} for one command, ` +
-      "because this part doesn't come to rest.";
+      `Stopped after ${LIMITS[what]} ${what} for one ` +
+      "command, because this part doesn't come to rest.";
     const hint =
       what === 'writes'
         ? whyRestless(this.#network.store, this.#writesInARow)
-        : "Don't wait in a loop. Return, and the next change wakes it again.";
+        : "Don't wait in a loop. Return, and the next " +
+          'change wakes it again.';
     this.onError(new Mistake(message, hint));
   }
 
@@ -116,8 +117,10 @@ export class CheckedClient extends Client {
     const mistake = new Mistake(
       `Your function didn't wait for api.${method}.`,
       method === 'list'
-        ? 'Write await in front of it. Without that, you get a promise instead of the list.'
-        : "Write await in front of it. For a loop, use for…of, since forEach doesn't wait.",
+        ? 'Write await in front of it. Without that, you ' +
+            'get a promise instead of the list.'
+        : 'Write await in front of it. For a loop, use ' +
+            "for…of, since forEach doesn't wait.",
     );
     // Only an exception ends a loop that never awaits.
     if (this.#calls.size > LIMITS.writes) throw mistake;

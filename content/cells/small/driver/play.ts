@@ -86,7 +86,7 @@ function verdict(
   const goals = stages.map(({ goal }) => goal);
   if (random)
     goals.push(
-      `follows the rules for ${RANDOM_COMMANDS} random commands`,
+      `stays correct for ${RANDOM_COMMANDS} random commands`,
     );
   const checks = goals.map((goal, at): Check => {
     if (at === failedAt)
