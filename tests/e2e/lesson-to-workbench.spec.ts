@@ -83,7 +83,7 @@ test('plugin.ts goes from step 14 through the workbench to one-pod extender, and
   await expect(noticeOf(page, 'lesson')).toContainText('Your code from step 14 came along.');
   const filled = withFile(readCardText(WORKBENCH), 'plugin.ts', PLUGIN);
   expect(await codeOf(workbench)).toBe(filled);
-  await expect(page.locator('.finding h2')).toContainText(/^Your plugin (?:frees|lowers|raises|puts|leaves)/);
+  await expect(page.locator('.report')).toContainText('node-2 → 100');
   const [file = ''] = await download(page, 'plugin.ts');
   expect(file).toBe(PLUGIN);
   const NodeNames = ['node-1', 'node-2'];

@@ -104,8 +104,8 @@ test('kubectl says that it doesn’t reach the busy days, and its Pods go throug
 test('on a phone, the finding and Run stay in view on both tabs', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const { card, closeUp, headline } = await openWorkbench(page, 'score');
-  await chooseStarter(page, 'Pack tightly');
-  await expect.poll(() => codeOf(card)).toContain('milliCpu');
+  await closeUp.getByRole('button', { name: 'Pack tightly' }).click();
+  await expect.poll(() => codeOf(card)).toContain('const share');
   await page.getByRole('button', { name: 'Result' }).click();
   await closeUp.getByText('days meet the goal').scrollIntoViewIfNeeded();
   for (const tab of ['Result', 'Code']) {

@@ -9,7 +9,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import type { Notice } from '../../widgets/cell/notices.tsx';
 import { FROM_LINK, OWN } from '../../widgets/cell/origin.ts';
-import { ruleFileOf } from '../../widgets/cell/with-rule.ts';
+import { usedRuleOf } from '../../widgets/cell/with-rule.ts';
 import { carriedBy } from './lesson-link.ts';
 import { type LessonWork, lessonWork } from './lesson-work.ts';
 
@@ -52,7 +52,7 @@ export async function bringLessonAlong(hash: string): Promise<void> {
   let words = `This is your work from the workbench. Your code on ${step} is different.`;
   if (isUntouched)
     words = `Your code on ${step} is a program in one file. It can run here in place of this one.`;
-  else if (!found.tab || !ruleFileOf(cell.text.peek()))
+  else if (!found.tab || !usedRuleOf(cell.text.peek()))
     words += ' It replaces this whole program, and you can undo that.';
   say({
     tone: 'plain',

@@ -7,7 +7,7 @@ import { asWorkbenchProgram } from '../../widgets/cell/one-file-program.ts';
 import {
   type BookCard,
   readersFiles,
-  ruleFileOf,
+  usedRuleOf,
   withInputsOf,
   withRule,
 } from '../../widgets/cell/with-rule.ts';
@@ -24,7 +24,7 @@ export type LessonWork = { readonly text: string; readonly tab?: string } | 'not
 export function lessonWork(workbench: Workbench, book: BookCard, { lesson, current }: Texts): LessonWork {
   // A lesson's text with its busy day on is a whole workbench.
   if (homeOf(lessonKey(workbench), lesson) === workbenchKey(workbench)) return { text: lesson };
-  const tab = workbench.name === 'validate' ? policyFileOf(lesson) : ruleFileOf(lesson);
+  const tab = workbench.name === 'validate' ? policyFileOf(lesson) : usedRuleOf(lesson);
   if (!tab) return oneFileWork(workbench, book, { lesson, current });
   // Older work may have changed the workbench's files in the lesson.
   const inputs = Object.entries(readersFiles(lesson, book)).filter(([name]) =>

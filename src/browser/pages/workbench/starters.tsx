@@ -29,7 +29,7 @@ export function StarterButtons({ starters, onChoose }: ButtonsProps): VNode {
   );
 }
 
-/** The menu names the starter that the card has. */
+/** The menu marks the starter that the card has. */
 export function Starters({ cell }: { readonly cell: Cell }): VNode {
   const menu = useRef<HTMLDetailsElement>(null);
   useEffect(() => closeWhenLeft(menu.current as HTMLDetailsElement), []);
@@ -40,13 +40,9 @@ export function Starters({ cell }: { readonly cell: Cell }): VNode {
     menu.current?.querySelector('summary')?.focus();
     void startWith(cell, starter);
   };
-  const used = starters.find(isUsed);
   return (
     <details ref={menu} class="starter-menu">
-      <summary>
-        {used ? 'Starter' : 'Starters'}
-        {used && <b>: {used.title}</b>}
-      </summary>
+      <summary>Starters</summary>
       <div>
         {starters.map((starter) => (
           <button

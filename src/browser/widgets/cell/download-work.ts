@@ -9,7 +9,7 @@ import { hasEditedCode } from '../../pictures/close-ups/settings.ts';
 import { longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 import { withoutBusyDay } from './one-file-program.ts';
-import { PROFILE_LINE, ruleFileOf } from './with-rule.ts';
+import { PROFILE_LINE, usedRuleOf } from './with-rule.ts';
 
 const [WEBHOOK_FILE, POLICY_FILE] = ['webhook.ts', 'policy.yaml'];
 
@@ -18,7 +18,7 @@ export async function downloadWork(cell: Cell, fileName: string): Promise<string
   await cell.keep();
   if (cell.origin.peek().waitsForRun) return 'This program came from a link. Read it, and press Run first.';
   const text = cell.text.peek();
-  const file = ruleFileOf(text);
+  const file = usedRuleOf(text);
   const code = file ? (fileIn(text, file) ?? '') : `${withoutBusyDay(fileIn(text) ?? '')}\n`;
   if (fileIn(text, 'scheduler.yaml') === undefined) return downloadAdmission(cell, code, fileName);
   // Trying a profile adds a line to the program, which isn't the reader's code.

@@ -1,9 +1,9 @@
 /** Puts a starter or a lesson's rule on a workbench. Files move whole. */
-import { type Files, fileIn, isRule, joinFiles, splitFiles } from '../../../runtime/card-text.ts';
+import { type Files, fileIn, isRule, joinFiles, splitFiles, usesFile } from '../../../runtime/card-text.ts';
 import { literal } from '../../pictures/close-ups/places/literal.ts';
 import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
 import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
-import type { CellSource, Starter } from './source.ts';
+import { type CellSource, ruleFileOf, type Starter } from './source.ts';
 
 /** A workbench as the book has it. */
 export interface BookCard extends Pick<CellSource, 'original' | 'starters'> {
@@ -19,9 +19,9 @@ const INPUT_SETTINGS = ['request', 'user', 'groups', 'extra', 'level', 'disabled
 export const PROFILE_LINE = /\n *profile: .*,$/m;
 
 /** plugin.ts or webhook.ts. Undefined for a program that doesn't import one, such as older work in one file. */
-export function ruleFileOf(text: string): string | undefined {
-  const { first, others } = splitFiles(text);
-  return Object.keys(others).find((name) => isRule(name) && first.includes(`./${name.replace('.ts', '')}`));
+export function usedRuleOf(text: string): string | undefined {
+  const name = ruleFileOf(text);
+  return usesFile(text, name) ? name : undefined;
 }
 
 /** The files next to the program that the reader has changed or added. */
@@ -42,7 +42,7 @@ export function withRule(current: string, book: BookCard, { tab, files }: Omit<S
     ...readersFiles(current, book),
     [tab]: files[tab] ?? '',
   };
-  const program = ruleFileOf(current) ? current : withInputsOf(current, book.original, book.places);
+  const program = usedRuleOf(current) ? current : withInputsOf(current, book.original, book.places);
   const text = joinFiles({ first: fileIn(program) ?? '', others });
   // The book's webhook doesn't run next to a policy. The reader's keeps its switch.
   const keepsSwitch = tab !== WEBHOOK && others[WEBHOOK] !== fileIn(book.original, WEBHOOK);
@@ -51,7 +51,7 @@ export function withRule(current: string, book: BookCard, { tab, files }: Omit<S
 
 /** A starter replaces the whole rule, so that the result is its own. Work in one file keeps its YAML. */
 export function withStarter(current: string, book: BookCard, starter: Starter): string {
-  if (!ruleFileOf(current)) return withRule(current, book, starter);
+  if (!usedRuleOf(current)) return withRule(current, book, starter);
   const { first, others } = splitFiles(current);
   const booksRule = Object.entries(splitFiles(book.original).others).filter(
     ([name]) => isRule(name) || RULE_YAML.includes(name),
