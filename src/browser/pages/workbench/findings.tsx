@@ -23,6 +23,8 @@ interface Props extends FrameProps {
   readonly trouble?: Trouble | undefined;
   /** The finding of the last whole run, while the next one's days fill in. */
   readonly headline?: string | undefined;
+  /** The headline says that day 1 didn't repeat. */
+  readonly isUnrepeated?: boolean;
   /** The headline is about an earlier text than the editor's. */
   readonly isOld?: boolean;
   /** The scene is from a run that has ended without errors. */
@@ -50,7 +52,15 @@ export function Findings(props: Props): VNode {
   return (
     <>
       <div class="finding" data-failed={trouble ? '' : undefined} data-old={props.isOld || undefined}>
-        <h2>{headline}</h2>
+        <h2>
+          {headline}
+          {props.isUnrepeated && !trouble && !props.waitsForRun && (
+            <>
+              {' '}
+              <a href={props.reference.replace(/#.*|$/, '#keep-state')}>See how to keep state.</a>
+            </>
+          )}
+        </h2>
         {trouble && <p translate={false}>{trouble.message}</p>}
       </div>
       {program === original && props.starters && (

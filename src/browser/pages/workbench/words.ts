@@ -6,7 +6,7 @@ import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { headlineFor, resultLines } from '../../pictures/close-ups/steps/admission/outcome-words.ts';
 import type { Table } from '../../pictures/close-ups/steps/admission/rows.ts';
 import type { Day } from '../../pictures/close-ups/steps/scheduling/day/facts.ts';
-import { dayLines, resultOf } from '../../pictures/close-ups/steps/scheduling/day/words.tsx';
+import { resultOf } from '../../pictures/close-ups/steps/scheduling/day/words.tsx';
 import { fileTriedOn, hasBooksInput } from './input-file.ts';
 
 /** A program that the reader has rewritten may have neither. */
@@ -20,10 +20,10 @@ export function headlineOf({ name }: Workbench, scene: Scene): string {
 }
 
 /** The outcome in words, without the numbers that the picture has. */
-export function outcomesOf(scene: Scene): string[] {
+export function outcomesOf(scene: Scene): readonly string[] {
   const { day, table } = busyDayIn(scene);
   if (table) return resultLines(table.outcome);
-  return day ? dayLines(day) : [];
+  return day?.remarks ?? [];
 }
 
 /** The file with the nodes and Pods, or with the objects. */

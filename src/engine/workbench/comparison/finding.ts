@@ -1,9 +1,9 @@
 /** What a rule changes, in a sentence or two. It only names differences that chance doesn't explain. */
 import { listed } from '../../display/listed.ts';
 import type { Comparison, DayOutcome } from './comparison.ts';
-import { appsInOneZone, meanOf, type Side, shortNumber, verdictOf } from './figures.ts';
+import { appsInOneZone, meanOf, placesFewer, type Side, shortNumber, verdictOf } from './figures.ts';
 import { shownNumber } from './more-figures.ts';
-import { type ComparisonResult, type Row, resultOf } from './result.ts';
+import { type ComparisonResult, isChange, isSearched, type Row, resultOf } from './result.ts';
 import { changeOf, type Shift } from './shift.ts';
 import { shortName } from './short-name.ts';
 import { lackOf } from './untested-words.ts';
@@ -21,6 +21,7 @@ const capitalized = (words: string): string =>
   words.replace(/^[a-z](?![^\s]*[/-])/, (first) => first.toUpperCase());
 
 export function findingOf(comparison: Comparison, result: ComparisonResult = resultOf(comparison)): string {
+  if (comparison.repeats === false) return 'Day 1 didn’t repeat, so the figures may be skewed.';
   const gaps = result.untested.filter(({ figure }) => figure === undefined);
   if (result.outcome === 'untested') return `Your rule couldn’t be tested, because ${lackOf(gaps)}.`;
   if (result.outcome === 'failed')
@@ -51,17 +52,24 @@ function preemptionsOf(days: Comparison['days']): string {
 
 function changesOf(comparison: Comparison, { rows, leading, shift }: ComparisonResult): string {
   const those = (verdict: Row['verdict']): Row[] => rows.filter((each) => each.verdict === verdict);
-  const isOwn = leading?.figure === 'own';
+  const own = rows.filter((row) => row.figure === 'own' && isChange(row)).slice(0, NAMES_MAX);
+  const allCosts = those('worse').map((each) => costOf(each, comparison));
+  // Pods that don't fit and Pods that wait may only rule out chance together.
+  const namesUnplaced = those('worse').some(({ figure }) => figure === 'pending' || figure === 'waiting');
+  if (!namesUnplaced && placesFewer(comparison.days)) allCosts.unshift('fewer Pods get a node');
+  const preempted = those('rises').find(({ figure }) => figure === 'preempted');
+  if (preempted && own.length + those('better').length > 0) allCosts.push('more Pods are preempted');
   // A gain is never named without its first cost.
-  const room = FACTS_MAX - (isOwn ? 1 : 0);
-  const gains = those('better').slice(0, Math.min(2, room - Math.min(1, those('worse').length)));
-  const costs = those('worse').slice(0, Math.min(2, room - gains.length));
-  const hasRoom = isOwn || gains.length === 0 || gains.length + costs.length < 2;
-  const neutral = leading && hasRoom ? movementOf(leading, shift) : '';
-  const gained = capitalized(listed(gains.map((each) => gainOf(each, comparison))));
-  const lost = costs.map((each) => costOf(each, comparison)).join(', and ');
-  if (gained) return `${gained}${lost && `, but ${lost}`}.${neutral && ` ${neutral}.`}`;
-  return neutral ? `${neutral}${lost && `, and ${lost}`}.` : `With your rule, ${lost}.`;
+  const room = FACTS_MAX - own.length;
+  const gains = those('better').slice(0, Math.min(2, room - Math.min(1, allCosts.length)));
+  const lost = allCosts.slice(0, Math.min(2, room - gains.length)).join(', and ');
+  const gained = [
+    own.map((row) => movementOf(row)).join(', and '),
+    capitalized(listed(gains.map((each) => gainOf(each, comparison)))),
+  ].filter(Boolean);
+  if (gained.length > 0) return `${gained.join('. ')}${lost && `, but ${lost}`}.`;
+  if (!leading || (lost && isSearched(leading))) return `With your rule, ${lost}.`;
+  return `${movementOf(leading, shift)}${lost && `, and ${lost}`}.`;
 }
 
 /** Such as "Nodes with Job Pods fall from 7.1 to 3 on average". */
@@ -97,20 +105,24 @@ function costOf(series: Row, comparison: Comparison): string {
   if (series.figure === 'waiting') return 'Pods are held back';
   if (series.figure === 'nodes') return `it takes ${nodesOf(series, comparison)}`;
   if (series.figure === 'cost') return `the cost rises ${fromTo(series)}`;
-  const { names, days } = appsBehind(series, comparison);
+  const { names, days, isNew } = appsBehind(series, comparison);
   const [thing, one, many] =
     series.figure === 'pending'
       ? ['Pod', 'lacks a node', 'lack a node']
       : ['app', 'ends up in one zone', 'end up in one zone'];
   // A longer list would read as if all of them were hit on the same day.
   if (names.length === 0 || names.length > NAMES_MAX) {
+    if (series.without.some(Boolean)) return `more ${thing}s ${many}`;
     const range = rangeOf(series.with);
     return Math.max(...series.with) > 1
       ? `${range} ${thing}s ${many}`
       : `one ${thing} ${range === '1' ? '' : 'often '}${one}`;
   }
+  const verb = names.length > 1 ? many : one;
+  if (!isNew)
+    return thing === 'Pod' ? `more ${listed(names)} Pods ${many}` : `${listed(names)} ${verb} more often`;
   const often = days.every((count) => count === comparison.days.length) ? '' : 'often ';
-  return `${listed(names)} ${often}${names.length > 1 ? many : one}`;
+  return `${listed(names)} ${often}${verb}`;
 }
 
 function rangeOf(values: readonly number[]): string {
@@ -129,8 +141,16 @@ function nodesOf(series: Row, { nodes, days }: Comparison): string {
   return `${sign < 0 ? `${amount} of ${nodes.length} nodes` : more}${isMixed ? ' on average' : ''}`;
 }
 
-/** The apps that changed the same way as the figure, the clearest first, each with its number of days under the rule. */
-function appsBehind({ figure, verdict }: Row, comparison: Comparison): { names: string[]; days: number[] } {
+interface Apps {
+  readonly names: readonly string[];
+  /** On how many days the figure counts each app, with the rule. */
+  readonly days: readonly number[];
+  /** Without the rule, the figure never counts any of them. */
+  readonly isNew: boolean;
+}
+
+/** The apps that changed the same way as the figure, the clearest first. */
+function appsBehind({ figure, verdict }: Row, comparison: Comparison): Apps {
   const { pods, days } = comparison;
   const appsOf = ({ places }: DayOutcome): string[] =>
     figure === 'zones'
@@ -147,5 +167,6 @@ function appsBehind({ figure, verdict }: Row, comparison: Comparison): { names: 
   return {
     names: found.sort((a, b) => b.size - a.size).map(({ app }) => shortName(app, all)),
     days: found.map((each) => each.days),
+    isNew: !found.some(({ app }) => hit.without.some((apps) => apps.includes(app))),
   };
 }

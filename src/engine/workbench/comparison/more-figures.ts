@@ -109,6 +109,8 @@ function groupsOfPods(cluster: Cluster): Measure[] {
     const amounts = groupsByPod.map((groups) => Number(groups.includes(group)));
     if (seen.has(`${amounts}`)) return [];
     seen.add(`${amounts}`);
+    // A node's total includes DaemonSets' Pods and static Pods, as `node.pods` does.
+    if (group === 'Pods') amounts.fill(1);
     const countsOf = (places: Places): number[] => sumsOf(cluster, amounts, places);
     const stack: Measure = {
       figure: 'stack',

@@ -1,7 +1,7 @@
 /** What a comparison found. The headline, the sentences below it and the table all come from this, so they agree. */
 import type { Comparison, UntestedField } from './comparison.ts';
 import { placesFewer, type Series, type Side, seriesOf, verdictOf } from './figures.ts';
-import { membersOf } from './members.ts';
+import { type Member, membersOf } from './members.ts';
 import { type MoreFigure, moreFiguresOf, relativeChangeOf } from './more-figures.ts';
 import { changeOf, type Shift, shiftOf } from './shift.ts';
 
@@ -16,16 +16,20 @@ export interface ComparisonResult {
   readonly outcome: 'untested' | 'failed' | 'changed' | 'chance' | 'unmoved';
   readonly hasMovedPods: boolean;
   readonly rows: readonly Row[];
-  /** The row that rises or falls which says most about the rule: the reader's own, or the largest change. */
+  /** The most telling row that rises or falls: the reader's own, preempted Pods, or else the largest change. */
   readonly leading: Row | undefined;
   readonly shift: Shift | undefined;
   readonly untested: readonly UntestedField[];
-  /** The app that lacks a node most often with the rule, on how many days, and the scheduler's reason. */
-  readonly unfit: { readonly app: string; readonly days: number; readonly reason: string } | undefined;
+  /** Of the apps that lack a node with the rule, the one that the rule hurts most. */
+  readonly unfit: Member | undefined;
 }
 
 export const isChange = ({ verdict }: Row): boolean =>
   ['better', 'worse', 'rises', 'falls'].includes(verdict);
+
+/** Whether the row is only there because a search among many figures found a change in it. */
+export const isSearched = ({ figure }: Row): boolean =>
+  ['shift', 'fullest', 'spread', 'stack'].includes(figure);
 
 export function resultOf(comparison: Comparison): ComparisonResult {
   const { days, untested = [] } = comparison;
@@ -33,11 +37,12 @@ export function resultOf(comparison: Comparison): ComparisonResult {
   const hasMovedPods = days.some((day) =>
     day.with.places.some((place, pod) => place !== day.without.places[pod]),
   );
+  const hasFewer = placesFewer(days);
   const gaps = untested.filter(({ figure }) => figure === undefined);
   // Without a field, a rule often refuses every node, or treats all alike. With a wrong status, it can do anything.
   const isUntested =
     gaps.some(({ cause }) => cause === 'unstarted') ||
-    (gaps.length > 0 && (hasFailed || !hasMovedPods || placesFewer(days)));
+    (gaps.length > 0 && (hasFailed || !hasMovedPods || hasFewer));
   const series = seriesOf(comparison);
   if (isUntested || hasFailed) {
     const rows = series.map((row): Row => ({ ...row, verdict: 'not tested' }));
@@ -47,37 +52,34 @@ export function resultOf(comparison: Comparison): ComparisonResult {
   const isBlind = (name: string): boolean => untested.some(({ figure }) => figure === name);
   const table = series.map((row): Row => {
     if (row.figure !== 'own') return row;
-    return isBlind(row.name) ? { ...row, verdict: 'not tested' } : neutral(row);
+    return neutral({ ...row, verdict: isBlind(row.name) ? 'not tested' : verdictOf(row.without, row.with) });
   });
   const shift = hasMovedPods ? shiftOf(comparison) : undefined;
   const found = [
     ...(shift ? [{ figure: 'shift' as const, name: `Pods on ${shift.name}`, ...sidesOf(shift) }] : []),
     ...(hasMovedPods ? moreFiguresOf(comparison) : []),
-  ].map((row) => neutral({ ...row, verdict: 'better' }));
+  ].map((row) => neutral({ ...row, verdict: hasFewer && changeOf(row) < 0 ? 'fewer Pods' : 'better' }));
   const rows = [...table, ...preemptions(comparison), ...found];
   // One group's gain is another's loss, and the smaller group shows better how much has moved.
   const sizeOf = (row: Row): number =>
     Math.max(...(row.figure === 'shift' ? (shift?.groups ?? []) : [row]).map(relativeChangeOf));
   const moving = rows.filter(({ verdict }) => verdict === 'rises' || verdict === 'falls');
-  const [unfit] = membersOf(comparison, 'pending').sort((a, b) => b.with - a.with);
+  const [unfit] = membersOf(comparison, 'pending')
+    .filter((app) => app.with > 0)
+    .sort((a, b) => b.with - b.without - (a.with - a.without));
   return {
-    outcome: rows.some(isChange)
-      ? 'changed'
-      : hasMovedPods || comparison.changesPreemption
-        ? 'chance'
-        : 'unmoved',
+    outcome:
+      hasFewer || rows.some(isChange)
+        ? 'changed'
+        : hasMovedPods || comparison.changesPreemption
+          ? 'chance'
+          : 'unmoved',
     hasMovedPods,
     rows,
-    leading: moving.find(({ figure }) => figure === 'own') ?? moving.sort((a, b) => sizeOf(b) - sizeOf(a))[0],
+    leading: moving.find((row) => !isSearched(row)) ?? moving.sort((a, b) => sizeOf(b) - sizeOf(a))[0],
     shift,
     untested,
-    unfit: unfit?.with
-      ? {
-          app: unfit.name,
-          days: unfit.with,
-          reason: unfit.note.replace(/ (?:no new claims to deallocate|preemption: ).*/, ''),
-        }
-      : undefined,
+    unfit,
   };
 }
 

@@ -76,7 +76,10 @@ export async function runDays(
     return untested.length > 0 ? { missing: [...new Set(untested.map(shortFieldOf))], untested } : {};
   };
   // A page reports a real cluster's days as they come. For a small one, the first day shouldn't have to wait.
-  const missing = isPasted || workload.pods.length > PODS_ENOUGH ? await findMissing() : undefined;
+  const isReal = isPasted || workload.pods.length > PODS_ENOUGH;
+  // Day 1 has to be the first to call the plugin, or repeating it might not reveal the plugin's state.
+  const first = isReal && (await scheduleDay(workload, planDay(workload, seed, 0), rule, interval));
+  const missing = isReal ? await findMissing() : undefined;
   const start = deepFreeze({
     nodes,
     pods: podsOf({ ...workload, pods: read.pods }),
@@ -112,7 +115,7 @@ export async function runDays(
   while (days.length < plannedDays && !days.at(-1)?.with.error) {
     const plan = planDay(workload, seed, days.length);
     const without = outcomeOf(known[days.length] ?? (await scheduleDay(workload, plan, standard, interval)));
-    const scheduled = await scheduleDay(workload, plan, rule, interval);
+    const scheduled = (days.length === 0 && first) || (await scheduleDay(workload, plan, rule, interval));
     const day = deepFreeze({ order: plan.order, without, with: outcomeOf(scheduled) });
     days.push(day);
     const isTraced = days.length * nodes.length * plan.order.length <= TRACED_PAIRS_MAX;

@@ -13,17 +13,20 @@ export function ruleNameOf({ isConfigured, days }: Comparison): string {
 }
 
 /** The sentences that neither the headline nor the table has. Code is in backquotes. */
-export function remarksOf(comparison: Comparison, { untested, unfit }: ComparisonResult): string[] {
-  const days = inDays(comparison.days.length);
-  return [
-    ...adviceFor(untested),
-    ...(unfit
-      ? [
-          `With ${ruleNameOf(comparison)}, ${unfit.app} lacks a node on ${unfit.days} of ${days}: ${unfit.reason}`,
-        ]
-      : []),
-  ];
+export function remarksOf(comparison: Comparison, result: ComparisonResult): string[] {
+  const { untested, unfit, hasMovedPods } = result;
+  if (comparison.repeats === false) return [UNREPEATED];
+  if (!unfit) return adviceFor(untested);
+  const lack = `${unfit.name} lacks a node on ${unfit.with} of ${inDays(comparison.days.length)}`;
+  const sides = hasMovedPods
+    ? `with ${ruleNameOf(comparison)}, and ${unfit.with === unfit.without ? 'also ' : ''}on ${unfit.without || 'none'} without`
+    : 'with the default scheduler';
+  const reason = unfit.note.replace(/ (?:no new claims to deallocate|preemption: ).*/, '');
+  return [...adviceFor(untested), `${lack} ${sides}. ${reason}`];
 }
+
+const UNREPEATED =
+  'We ran day 1 twice, and its Pods went to different nodes. A variable at the top of your file keeps its value from day to day. Random numbers have the same effect.';
 
 /** What `display(comparison.findings)` shows. Saved programs print its rows, so other figures go in the caption. */
 export function findingsOf(comparison: Comparison): View {

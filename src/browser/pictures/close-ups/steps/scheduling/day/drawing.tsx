@@ -18,8 +18,8 @@ const HEADER = 14;
 
 export function DayDrawing({ facts: day, progress, width }: DrawingProps<Day>): ComponentChildren {
   const half = (width - 3 * MARGIN) / 2;
-  const { height } = useMemo(() => layoutOf(day.series, width), [day, width]);
-  const bottom = HEIGHT - 8 - (day.error ? 4 * ROW_HEIGHT : height);
+  const { height } = useMemo(() => layoutOf(day, width), [day, width]);
+  const bottom = HEIGHT - 4 - ROW_HEIGHT - height;
   const figures = useMemo(() => <FigureRows day={day} width={width} />, [day, width]);
   return (
     <>
@@ -34,7 +34,7 @@ export function DayDrawing({ facts: day, progress, width }: DrawingProps<Day>): 
           <Reason width={width - 2 * MARGIN}>{day.error}</Reason>
         </At>
       ) : (
-        <At spot={[0, bottom + 4]} opacity={8 * progress('Pods')}>
+        <At spot={[0, bottom + 2 + ROW_HEIGHT]} opacity={8 * progress('Pods')}>
           {figures}
         </At>
       )}

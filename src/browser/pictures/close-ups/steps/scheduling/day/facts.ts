@@ -46,9 +46,13 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
   /** For each of the comparison's nodes, what its Pods request, and how many of them make it count as in use. */
   readonly loads: Readonly<Record<Side, readonly { amount: number; pods: number }[]>>;
   readonly open?: OpenFigure | undefined;
+  /** Every figure, if the reader has unfolded the table. */
+  readonly unfolded?: readonly OpenFigure[] | undefined;
   /** For each day so far. */
   readonly figures: Readonly<Record<Side, readonly DayFigures[]>>;
   readonly series: readonly Row[];
+  /** The index of the most telling row that rises or falls, or -1. */
+  readonly leading: number;
   readonly ruleName: string;
   readonly sentence: string;
   /** What neither the sentence nor the table says. */
@@ -63,7 +67,7 @@ export const APPS_MAX = 8;
 const BLOCKS_MAX = 150;
 
 /** A scene's view is the day, the resource and maybe the figure that the reader picked, such as `7 memory 2`. */
-export const viewOf = (number: number, resource: string, figure?: number): string =>
+export const viewOf = (number: number, resource: string, figure?: number | 'all'): string =>
   `${number} ${resource} ${figure ?? ''}`.trim();
 
 /** A comparison that failed shows the day on which it did. */
@@ -121,11 +125,14 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     blocks: { without: blocksOf('without'), with: blocksOf('with') },
     loads: { without: loadsOf('without'), with: loadsOf('with') },
     open: opened(comparison, result, Number(figure)),
+    unfolded:
+      figure === 'all' ? result.rows.flatMap((_, at) => opened(comparison, result, at) ?? []) : undefined,
     figures: {
       without: days.map((each) => each.without.figures),
       with: days.map((each) => each.with.figures),
     },
     series: result.rows,
+    leading: result.leading ? result.rows.indexOf(result.leading) : -1,
     ruleName: ruleNameOf(comparison),
     sentence: findingOf(comparison, result),
     remarks: remarksOf(comparison, { ...result, unfit: isUnfitNews ? result.unfit : undefined }),

@@ -1,9 +1,13 @@
 /** Which of a busy day's figures fit under its drawing, with room for their whole names. */
-import { isChange, type Row } from '../../../../../../engine/workbench/comparison/result.ts';
+import { isChange, isSearched, type Row } from '../../../../../../engine/workbench/comparison/result.ts';
 import { WIDE } from '../../../close-up.ts';
 import { LINE_HEIGHT, widthOf, wrapped } from '../../../kit/text.tsx';
+import type { Day } from './facts.ts';
 
-export const ROW_HEIGHT = 22;
+export const ROW_HEIGHT = 20;
+/** The rows share this height however few they are, so the nodes above them keep their size. */
+const ROWS_HEIGHT = 5 * ROW_HEIGHT;
+/** Only rows that may have got worse can make the table this tall. */
 const HEIGHT_MAX = 7 * ROW_HEIGHT;
 const LINES_MAX = 3;
 /** Between a name and the edges of its button. */
@@ -26,23 +30,46 @@ export interface FigureLayout {
   readonly height: number;
 }
 
-/** If there are too many rows, those that didn't change go first. */
-export function layoutOf(series: readonly Row[], width: number): FigureLayout {
+/** We can't tell which way is worse for the reader's own figures. */
+const mayBeWorse = (row: Row): boolean =>
+  row.verdict === 'worse' ||
+  (row.figure === 'preempted' ? row.verdict === 'rises' : row.figure === 'own' && isChange(row));
+
+/** Sorts rows so that the reader's own come first. */
+export const ownFirst = (a: Pick<Row, 'figure'>, b: Pick<Row, 'figure'>): number =>
+  Number(b.figure === 'own') - Number(a.figure === 'own');
+
+export function layoutOf({ series, leading }: Pick<Day, 'series' | 'leading'>, width: number): FigureLayout {
   const [least, most, mean] = width === WIDE ? [132, 250, 46] : [116, 200, 36];
-  const label = Math.min(
-    most,
-    Math.max(least, ...series.map(({ name }) => Math.ceil(widthOf(name)) + PADDING)),
-  );
   const sized = series.map((row, index) => {
-    const lines = wrapped(row.name, label - PADDING, LINES_MAX).length;
+    const lines = wrapped(row.name, most - PADDING, LINES_MAX).length;
     return { row, index, lines, height: ROW_HEIGHT + (lines - 1) * LINE_HEIGHT };
   });
-  const rankOf = ({ row }: { row: Row }): number => 2 * Number(isChange(row)) + Number(row.figure === 'own');
-  let room = HEIGHT_MAX;
-  const kept = sized.toSorted((a, b) => rankOf(b) - rankOf(a)).filter(({ height }) => (room -= height) >= 0);
+  // The rows that rank last are folded first.
+  const rankOf = ({ row, index }: Pick<PlacedRow, 'row' | 'index'>): number =>
+    [
+      row.verdict === 'worse',
+      mayBeWorse(row),
+      row.figure === 'own',
+      row.verdict === 'better',
+      index === leading,
+      !isSearched(row),
+      true,
+    ].indexOf(true);
+  const kept = new Set<number>();
+  let used = 0;
+  for (const { row, index, height } of sized.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    if (used + height > (mayBeWorse(row) ? HEIGHT_MAX : ROWS_HEIGHT)) continue;
+    kept.add(index);
+    used += height;
+  }
+  const height = Math.max(used, ROWS_HEIGHT);
+  const gap = Math.min(PADDING, (height - used) / kept.size);
   let top = 0;
   const rows = sized
-    .filter((each) => kept.includes(each))
-    .map((each) => ({ ...each, middle: (top += each.height) - each.height / 2 }));
-  return { rows, label, mean, height: top };
+    .filter(({ index }) => kept.has(index))
+    .sort((a, b) => ownFirst(a.row, b.row))
+    .map((each) => ({ ...each, middle: (top += each.height + gap) - (each.height + gap) / 2 }));
+  const longest = Math.max(least, ...rows.map(({ row }) => Math.ceil(widthOf(row.name)) + PADDING));
+  return { rows, label: Math.min(most, longest), mean, height };
 }

@@ -1,10 +1,13 @@
-/** An open figure: its Pods, apps or nodes. It's HTML, so that long reasons wrap and many rows scroll. */
+/** An open figure with its Pods, apps or nodes, or the list of all figures. It's HTML, so that long reasons wrap and many rows scroll. */
 import type { ComponentChildren } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
+import { meanOf } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { shownNumber } from '../../../../../../engine/workbench/comparison/more-figures.ts';
 import { VIEW } from '../../../close-up.ts';
 import { PickContext } from '../../../kit/openable.tsx';
 import { type Day, type OpenFigure, viewOf } from './facts.ts';
+import { ownFirst } from './figure-layout.ts';
+import { verdicts } from './figure-rows.tsx';
 
 const meanings: Partial<Record<OpenFigure['figure'], readonly [rows: string, none: string]>> = {
   pending: ['Days on which a Pod of each app had no node', 'Every Pod had a node on every day.'],
@@ -13,39 +16,67 @@ const meanings: Partial<Record<OpenFigure['figure'], readonly [rows: string, non
   zones: ['Days on which each app ran in only one zone', 'No app ran in only one zone.'],
   preempted: ['Days on which a Pod of each app was preempted', ''],
   fullest: ['The share that its Pods request on each day', ''],
-  shift: ['Pods on each group of nodes, on average', ''],
+  shift: ['Pods on each group of nodes, on average and apart from DaemonSets’', ''],
   cost: ['Days on which each node was paid for', 'No node was in use.'],
 };
 
-export function FigurePanel({
-  day,
-  open,
-}: {
-  readonly day: Day;
-  readonly open: OpenFigure;
-}): ComponentChildren {
+export function FigurePanel({ day }: { readonly day: Day }): ComponentChildren {
+  const { open, unfolded = [] } = day;
   const pick = useContext(PickContext);
   const back = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => back.current?.focus({ preventScroll: true }), []);
   const close = (): void => {
     const stage = back.current?.closest('.close-up-stage');
-    const view = viewOf(day.number, day.resource, open.index);
+    const view = viewOf(day.number, day.resource, open?.index ?? 'all');
     pick?.(VIEW + viewOf(day.number, day.resource));
     const buttons = [...(stage?.querySelectorAll<SVGElement>('[data-view]') ?? [])];
     requestAnimationFrame(() =>
       buttons.find(({ dataset }) => dataset['view'] === view)?.focus({ preventScroll: true }),
     );
   };
-  const [rows, none] = meanings[open.figure] ?? ['This figure on each day', ''];
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape comes from the button inside.
     <div class="close-up-panel requests" onKeyDown={({ key }) => key === 'Escape' && close()}>
       <div class="close-up-back">
         <button ref={back} type="button" class="tool" onClick={close}>
-          <span aria-hidden="true">←</span> All figures
+          <span aria-hidden="true">←</span> Back
         </button>
-        <b>{open.name}</b>
+        <b>{open?.name ?? `Averages, without → with ${day.ruleName}`}</b>
       </div>
+      {open && <Members day={day} open={open} />}
+      {unfolded.toSorted(ownFirst).map((each) => (
+        <Figure key={each.index} day={day} open={each} />
+      ))}
+    </div>
+  );
+}
+
+interface Props {
+  readonly day: Day;
+  readonly open: OpenFigure;
+}
+
+function Figure({ day, open }: Props): ComponentChildren {
+  const row = day.series[open.index];
+  if (!row) return null;
+  const [tone, words] = verdicts[row.verdict];
+  return (
+    <details class="figure-row">
+      <summary>
+        <b>{row.name}</b>{' '}
+        <span class="request-end" data-tone={tone} title={words}>
+          {shownNumber(row, meanOf(row.without))} → {shownNumber(row, meanOf(row.with))}, {row.verdict}
+        </span>
+      </summary>
+      <Members day={day} open={open} />
+    </details>
+  );
+}
+
+function Members({ day, open }: Props): ComponentChildren {
+  const [rows, none] = meanings[open.figure] ?? ['This figure on each day', ''];
+  return (
+    <>
       <p class="request-note">
         {open.members.length > 0 ? `${rows}, without → with ${day.ruleName}.` : none}
       </p>
@@ -60,6 +91,6 @@ export function FigurePanel({
           </b>
         </div>
       ))}
-    </div>
+    </>
   );
 }

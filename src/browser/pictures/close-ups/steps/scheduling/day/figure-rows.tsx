@@ -4,6 +4,7 @@ import { useContext } from 'preact/hooks';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { shownNumber } from '../../../../../../engine/workbench/comparison/more-figures.ts';
 import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
+import { counted } from '../../../../../base/words/count-words.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import type { Tone } from '../../../../shapes/tone.ts';
 import { VIEW } from '../../../close-up.ts';
@@ -15,10 +16,11 @@ import { type Day, viewOf } from './facts.ts';
 import { layoutOf, PADDING, ROW_HEIGHT } from './figure-layout.ts';
 
 const MARGIN = 7;
+const MORE_WIDTH = 72;
 const SWING = 11;
 const SIDES = ['without', 'with'] as const;
 
-const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
+export const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
   better: ['good', 'Better, by more than chance explains'],
   worse: ['bad', 'Worse, by more than chance explains'],
   rises: ['reader', 'Rises, by more than chance explains'],
@@ -31,7 +33,7 @@ const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
 
 export function FigureRows({ day, width }: { readonly day: Day; readonly width: number }): ComponentChildren {
   const pick = useContext(PickContext);
-  const { rows, label, mean, height } = layoutOf(day.series, width);
+  const { rows, label, mean, height } = layoutOf(day, width);
   const strip = (width - label) / 2 - mean - MARGIN;
   const pitch = (strip - 4) / day.plannedDays;
   const leftOf = (side: Side): number => (side === 'with' ? width - MARGIN - strip : MARGIN);
@@ -41,14 +43,14 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
     const yOf = (value: number): number =>
       most > least ? SWING * (0.5 - (value - least) / (most - least)) : 0;
     const [tone, words] =
-      side === 'with' ? verdicts[row.verdict] : (['quiet', 'The mean of all days'] as const);
+      side === 'with' ? verdicts[row.verdict] : (['quiet', 'The average of all days'] as const);
     const dots = row[side].map((value, index) => `M${rounded(xOf(side, index))} ${rounded(yOf(value))}h0`);
     return (
       <g key={side} data-tone={tone} data-days={dots.length}>
         {new Set(row[side]).size > 1 && (
           <>
             <At spot={[leftOf(side) + strip / 2, 0]}>
-              <Box width={strip} height={ROW_HEIGHT - 3} radius={4} fill="var(--card)" />
+              <Box width={strip} height={ROW_HEIGHT - 2} radius={4} fill="var(--card)" />
             </At>
             <path
               d={dots.join('')}
@@ -63,7 +65,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
           {tone !== 'quiet' && (
             <Box
               width={mean - 4}
-              height={ROW_HEIGHT - 4}
+              height={ROW_HEIGHT - 3}
               radius={6}
               stroke="var(--solid)"
               isDashed={tone === 'bad'}
@@ -76,13 +78,29 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
       </g>
     );
   };
+  const folded = day.series.length - rows.length;
   return (
     <>
+      <Text x={width / 2} y={-ROW_HEIGHT / 2}>
+        {`Averages of ${counted(day.figures.with.length, 'day')}`}
+      </Text>
+      {folded > 0 && (
+        <At spot={[width - MARGIN - MORE_WIDTH / 2, -ROW_HEIGHT / 2]}>
+          <ViewButton
+            view={viewOf(day.number, day.resource, 'all')}
+            label={`Show ${counted(folded, 'more figure')}`}
+          >
+            <Box width={MORE_WIDTH} height={2 * ROW_HEIGHT} fill="transparent" />
+            <Box width={MORE_WIDTH} height={ROW_HEIGHT - 3} fill="var(--card)" />
+            <Text color="var(--ink)" isBold>{`${folded} more ›`}</Text>
+          </ViewButton>
+        </At>
+      )}
       {rows.map(({ row, index, lines, middle, height }) => (
         <At key={index} spot={[0, middle]}>
           <At spot={[width / 2, 0]}>
             <ViewButton view={viewOf(day.number, day.resource, index)} label={`Open ${row.name}`}>
-              <Box width={label - 2} height={height - 3} fill="var(--card)" />
+              <Box width={label - 2} height={height - 2} fill="var(--card)" />
               <Text width={label - PADDING} lines={lines} color="var(--ink)">
                 {row.name}
               </Text>

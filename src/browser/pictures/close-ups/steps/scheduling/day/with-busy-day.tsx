@@ -51,8 +51,7 @@ export function withBusyDay<Facts extends { readonly pod: string; readonly day?:
       return facts.day ? stops.map((stop) => ({ ...stop, fillsIn: true })) : stops;
     },
     panel({ day, pod }) {
-      const open = pod ? undefined : day?.open;
-      return day && open && (() => <FigurePanel day={day} open={open} />);
+      return !pod && (day?.open || day?.unfolded) ? () => <FigurePanel day={day} /> : undefined;
     },
     Drawing({ facts, ...props }) {
       if (facts.day && !facts.pod) return <DayDrawing {...props} facts={facts.day} />;

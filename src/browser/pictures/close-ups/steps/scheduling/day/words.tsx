@@ -1,8 +1,5 @@
 /** A busy day's stops, which end with what the reader's rule changed, or why it changed nothing. */
-import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
-import { changeOf } from '../../../../../../engine/workbench/comparison/shift.ts';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
-import { series } from '../../../../../../explain/words.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
 import type { Stop } from '../../../close-up.ts';
 import { COLUMNS_MAX, resourceWords } from './columns.ts';
@@ -36,9 +33,8 @@ export function dayStops(day: Day, point: ExtensionPoint): Stop[] {
 }
 
 export function resultOf(day: Day, point: ExtensionPoint): string {
-  if (day.outcome === 'untested') return day.sentence;
+  if (day.outcome === 'untested' || day.repeats === false) return day.sentence;
   if (day.error) return `Your plugin failed on day ${day.number}, so the comparison stopped there.`;
-  if (day.repeats === false) return `${day.sentence} But your plugin doesn’t repeat a day.`;
   if (day.outcome !== 'unmoved') return day.sentence;
   if (day.isConfigured)
     return day.unusedProfiles.length > 0
@@ -49,21 +45,4 @@ export function resultOf(day: Day, point: ExtensionPoint): string {
       ? 'Your plugin never changed the winner, so no Pod moved. Try more points, or more weight.'
       : 'Your plugin never ruled out the winner, so no Pod moved.';
   return `Your plugin ${point === 'score' ? 'preferred no node' : 'let every node through'}. Edit it, or try a starter.`;
-}
-
-/** What a workbench says below the editor, without the numbers that the picture has. Code is in backquotes. */
-export function dayLines({ series: rows, remarks }: Pick<Day, 'series' | 'remarks'>): string[] {
-  const labels = { better: 'Better', worse: 'Worse', rises: 'Up', falls: 'Down' } as const;
-  const changes = Object.entries(labels).flatMap(([wanted, label]) => {
-    const names = rows.filter(({ verdict }) => verdict === wanted).map(changeWords);
-    return names.length > 0 ? `${label}: ${series(names, 'and', names.length)}.` : [];
-  });
-  return [changes.join(' '), ...remarks].filter(Boolean);
-}
-
-function changeWords(row: Row): string {
-  if (row.figure === 'own') return `“${row.name}”`;
-  if (row.verdict === 'rises' || row.verdict === 'falls') return row.name;
-  if (row.figure === 'cost') return `a ${changeOf(row) > 0 ? 'higher' : 'lower'} cost`;
-  return `${changeOf(row) > 0 ? 'more' : 'fewer'} ${row.name}`;
 }
