@@ -120,6 +120,8 @@ export interface ApiServerEvents {
     readonly request: RequestId;
     readonly plugin: string;
     readonly hook?: string;
+    /** If `hook` is a policy, the binding that applied it. */
+    readonly binding?: string;
     readonly before: unknown;
     readonly object: unknown;
     readonly patch: readonly PatchOperation[];
@@ -156,6 +158,8 @@ export interface ApiServerEvents {
     readonly request: RequestId;
     readonly plugin: string;
     readonly hook?: string;
+    /** If `hook` is a policy, the binding that applied it. */
+    readonly binding?: string;
     readonly allowed: boolean;
     readonly message?: string;
     /** A denial's message, without the webhook's or the object's name. It's empty if a webhook gave no reason. */

@@ -1,6 +1,6 @@
 /** What admission did with the reader's requests, summed up. The headline, Result and the table are all made from it. */
 import type { EventData } from '#engine';
-import { type Admission, deciding } from '../questions/admission.ts';
+import { type Admission, deciding, passedIn } from '../questions/admission.ts';
 import { isObjection, type Result } from '../questions/rule-verdicts.ts';
 
 /** The results that need the most attention come first. */
@@ -21,7 +21,9 @@ export interface Group {
   readonly result: Result;
   /** Its requests, in the order in which they were sent. */
   readonly titles: readonly string[];
-  /** The same requests, by the guesses that their result rests on. Each guess is worded to follow "unless". */
+  /** Those that a hook let through in `default`, because they name no namespace. */
+  readonly inDefault: readonly string[];
+  /** All its requests, by the guesses that their result rests on. Each guess is worded to follow "unless". */
   readonly cases: readonly { readonly unless: readonly string[]; readonly titles: readonly string[] }[];
 }
 
@@ -44,7 +46,11 @@ export function outcomeOf(
   requests: ReadonlyMap<string, Admission>,
   rules: EventData['trial.started']['rules'],
 ): Tally {
-  const rows = [...requests].map(([title, admission]) => ({ title, decided: deciding(admission) }));
+  const rows = [...requests].map(([title, admission]) => ({
+    title,
+    decided: deciding(admission),
+    isInDefault: [admission, ...admission.dependents].some(passedIn),
+  }));
   const groups = ORDER.flatMap((result): Group[] => {
     const own = rows.filter(({ decided }) => decided.result === result);
     const cases = new Map<string, { unless: string[]; titles: string[] }>();
@@ -54,8 +60,10 @@ export function outcomeOf(
       known.titles.push(title);
       cases.set(`${unless}`, known);
     }
+    const isPass = result === 'allowed' || result === 'changed';
+    const inDefault = own.flatMap(({ title, isInDefault }) => (isPass && isInDefault ? title : []));
     return own.length > 0
-      ? [{ result, titles: own.map(({ title }) => title), cases: [...cases.values()] }]
+      ? [{ result, titles: own.map(({ title }) => title), inDefault, cases: [...cases.values()] }]
       : [];
   });
   const hasActed = ({ result }: { result: Result }): boolean =>

@@ -34,6 +34,8 @@ export interface Admission {
   readonly events: readonly TraceEvent[];
   /** It's from a file of objects, and not from a command. */
   readonly isFromFile: boolean;
+  /** The values that a hook got, and that the reader didn't supply. */
+  readonly filled?: readonly EventData['admission.filled'][];
   /** What controllers then sent for it: the most severe request for each kind that's worth showing. */
   dependents: readonly Admission[];
   /** The most severe of those. */
@@ -45,6 +47,10 @@ export const deciding = (admission: Admission): Admission =>
   admission.dependent && weightOf(admission.dependent) > weightOf(admission)
     ? admission.dependent
     : admission;
+
+/** The namespace that we chose for a request that a hook let through. The hook may answer differently in another. */
+export const passedIn = ({ filled, result }: Pick<Admission, 'filled' | 'result'>): string | undefined =>
+  result === 'allowed' || result === 'changed' ? filled?.[0]?.namespace : undefined;
 
 /** Whether the program sent a file of objects. Older saved programs did that with kubectl. */
 export const hasSentObjects = ({ events }: Run): boolean =>
@@ -89,8 +95,9 @@ export function admissionsOf(run: Run, isAtHome: (sent: unknown) => boolean = ()
   const judge = (write: Write, trial: Tried | undefined, origin?: Admission): Admission => {
     const admission = admissionOf(write, trial, hasValidating);
     const guesses = ofKind(write.events, 'admission.guessed').map(({ data }) => data);
-    if (guesses.length === 0 || isAtHome((origin ?? admission).sent)) return admission;
-    return withVerdicts(admission, withGuesses(admission.verdicts, guesses));
+    const filled = ofKind(write.events, 'admission.filled').map(({ data }) => data);
+    if (guesses.length + filled.length === 0 || isAtHome((origin ?? admission).sent)) return admission;
+    return withVerdicts({ ...admission, filled }, withGuesses(admission.verdicts, guesses));
   };
   /** Controllers' requests without a row so far. An object that others need is stored before its own turn. */
   const early: Write[] = [];
@@ -190,7 +197,9 @@ const mayObject = (event: TraceEvent): boolean => verdictsIn(event).some(isObjec
 const rankOf = ({ kind }: Admission): number => Number(kind === 'Pod') - Number(kind === 'Event');
 
 function addDependent(origin: Admission, admission: Admission): void {
-  const isSameKind = ({ kind }: Admission): boolean => kind === admission.kind;
+  // A workload's update is tried on both an old Pod and a new one.
+  const isSameKind = ({ kind, operation }: Admission): boolean =>
+    kind === admission.kind && (origin.operation !== 'update' || operation === admission.operation);
   const earlier = origin.dependents.find(isSameKind);
   if (earlier && weightOf(earlier) >= weightOf(admission)) return;
   const [first, ...rest] = [...origin.dependents.filter((each) => each !== earlier), admission]

@@ -128,9 +128,9 @@ export function verdictsIn({ kind, data }: TraceEvent): RuleVerdict[] {
   }
 }
 
-/** The name of a plugin, a webhook or a policy. The trace adds a policy's binding in parentheses. */
+/** The name of a plugin, a webhook or a policy. */
 export const authorOf = ({ plugin, hook }: { plugin: string; hook?: string | undefined }): string =>
-  hook?.split(' (')[0] ?? plugin;
+  hook ?? plugin;
 
 /** Whether a verdict says more than that the request went through. */
 export const isNotable = ({ result }: Pick<RuleVerdict, 'result'>): boolean =>

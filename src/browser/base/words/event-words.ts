@@ -85,6 +85,8 @@ export function describe(event: TraceEvent): string {
       return `${data.name} doesn't match the request`;
     case 'admission.guessed':
       return `The answer of ${data.rule} depends on ${data.about}`;
+    case 'admission.filled':
+      return 'A webhook gets values that we filled in';
     case 'policy.evaluated':
       return `The policy ${data.policy} has a result: ${data.result}`;
     case 'manifest.sent':

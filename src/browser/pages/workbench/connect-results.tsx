@@ -32,6 +32,7 @@ import { offerPastedCluster } from './pasted-cluster.ts';
 import { problemsOf } from './problems.tsx';
 import { offerProfiles } from './profiles.ts';
 import { Report } from './report.tsx';
+import { switchOffSample } from './sample-webhook.ts';
 import { showSide } from './sides.ts';
 import { startWith } from './starters.tsx';
 import { settledTrouble } from './trouble.ts';
@@ -120,6 +121,7 @@ export async function connectResults(element: CellElement): Promise<void> {
         program={state.program.value}
         label={state.label.value}
         headline={headlineOf(workbench, toldScene)}
+        isUnrepeated={busyDayIn(toldScene).day?.repeats === false}
         isOld={isOld}
         waitsForRun={waitsForRun(cell)}
         trouble={trouble.value}
@@ -180,6 +182,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   offerNewerProgram(cell);
   offerToListFunctions(cell);
   offerProfiles(cell);
+  if (workbench.name === 'mutate') switchOffSample(cell, closeUp.settings);
   offerPastedCluster(cell).catch(console.warn);
   repeatEarlyPresses(clock);
   void warm.then(() => store.runtimes.warmParser()).catch(console.warn);

@@ -127,6 +127,8 @@ export class Cell {
   /** The same for the last run, even after it has ended. The next run aborts it, to stop what still listens. */
   lastRun: AbortController | undefined;
   opening: Opening | undefined;
+  /** Lets the page change another file along with what the reader types or pastes. */
+  amendEdit = (text: string): string => text;
   /** Resolves when the mouse button is up. Until then, the printed code stays. */
   released: Promise<void> | undefined;
   /** How far each file is scrolled. */
@@ -291,7 +293,7 @@ export class Cell {
 
   /** Takes the open file's new text at once, even if saving hasn't loaded yet. */
   type(content: string): void {
-    const text = withFile(this.text.peek(), this.tab.peek(), content);
+    const text = this.amendEdit(withFile(this.text.peek(), this.tab.peek(), content));
     if (!this.saved.peek()) this.text.value = text;
     void this.write(text, 'typed');
   }

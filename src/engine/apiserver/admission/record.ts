@@ -119,7 +119,8 @@ function linksOf(events: readonly TraceEvent[]): ChainLink[] {
 
 /** Adds a trace event's outcome to `links`. A webhook call adds an entry, which the answer overwrites. */
 function add(links: ChainLink[], event: AdmissionEvent, phase: ChainLink['phase'], round: number): void {
-  const name = (event.data.hook as string | undefined) ?? event.data.plugin;
+  const binding = 'binding' in event.data ? ` (${event.data.binding})` : '';
+  const name = `${event.data.hook ?? event.data.plugin}${binding}`;
   const again = round > 1 && phase === 'mutating' ? 'called again because a webhook changed the object' : '';
   const put = (outcome: ChainLink['outcome'], note = again, patch?: readonly PatchOperation[]): void => {
     const link: ChainLink = { name, phase, outcome, ...(note && { note }), ...(patch && { patch }) };

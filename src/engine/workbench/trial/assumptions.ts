@@ -86,7 +86,8 @@ export class Assumptions {
       metadata.name === name &&
       (kind !== 'ServiceAccount' || (metadata.namespace || 'default') === namespace);
     if (await this.#storeFromFile(isIt)) return false;
-    if (what) await sender.assume(manifest, object, `There's no ${what} ${name}, so we assumed one.`);
+    if (what)
+      await sender.assume(manifest, object, `There's no ${what} ${name}, so we assumed one.`, 'aside');
     else await sender.store({ ...manifest, object }, 'assumed');
     return true;
   }
@@ -142,7 +143,7 @@ export class Assumptions {
     const served = isWidened ? ` in ${versions.map(({ name }) => name).join(' and ')}` : '';
     const words = `${kind} has no CustomResourceDefinition, so we assumed ${scope === 'Cluster' ? 'a cluster-scoped' : 'a namespaced'} one${served}${parts} without a schema or defaults.`;
     this.#guesses.addDefinition(wanted);
-    await sender.assume(manifest, definition, words);
+    await sender.assume(manifest, definition, words, 'aside');
   }
 
   /** The rules may know a kind's irregular plural, its scope, its subresources and its other versions. */

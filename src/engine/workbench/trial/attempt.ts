@@ -28,7 +28,7 @@ export async function prepare({ sender, assumptions, options }: Trial, manifest:
   if (manifest.object.kind === 'Pod' && sender.stored(manifest) && !sender.isOwn(manifest)) {
     await sender.remove(manifest);
     const words = `There already was a Pod ${manifestName(manifest.object)}. We deleted it to make room for yours.`;
-    sender.note(manifest, manifest.lineOf(), words);
+    sender.note(manifest, manifest.lineOf(), words, 'aside');
   }
   return true;
 }
@@ -71,7 +71,7 @@ export async function tryTemplate(
     sender.report(dependent, { ...answer, refusal }, workload);
     if (object.kind === 'Pod') {
       const words = `For the ${stored.kind} ${manifestName(stored)}, we made a Pod from its template and sent it as a dry run.`;
-      sender.note(manifest, manifest.lineOf(), words);
+      sender.note(manifest, manifest.lineOf(), words, 'aside');
     }
     if (refusal) return;
   }

@@ -63,7 +63,7 @@ export async function noteTypeWarnings(
         policy,
         line,
         `Type check: ${words}.${isForSome ? " That's harmless if the rule checks for it first." : ''}`,
-        true,
+        'warning',
       );
     }
   }

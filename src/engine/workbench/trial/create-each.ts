@@ -67,6 +67,7 @@ export async function createEach(trial: Trial, manifests: readonly Manifest[]): 
         manifest,
         manifest.lineOf(),
         `We started the CronJob ${name} early, to see what happens to its Pods.`,
+        'aside',
       );
     }
     for (const uid of waiting.keys()) await settle(uid);

@@ -68,10 +68,10 @@ export function selectorGuesses(
 /** The names of the policy's bindings that denied the request, or else of those that warned. */
 function objectingBindings({ name }: Rule, events: readonly TraceEvent[]): string[] {
   const answers = events.flatMap(({ kind, data }) =>
-    kind === 'admission.validated' && data.message && data.hook?.startsWith(`${name} (`) ? data : [],
+    kind === 'admission.validated' && data.message && data.hook === name ? data : [],
   );
   const denials = answers.filter(({ allowed }) => !allowed);
-  return (denials.length > 0 ? denials : answers).map(({ hook = '' }) => hook.slice(name.length + 2, -1));
+  return (denials.length > 0 ? denials : answers).flatMap(({ binding }) => binding ?? []);
 }
 
 function requirementsOf({ namespaceSelector = {} }: MatchResources): Requirement[] {

@@ -11,7 +11,7 @@ import type { TrialParts } from './parts.ts';
 import type { Rule } from './rules.ts';
 import type { SendOptions } from './send-options.ts';
 import { createdIn } from './sender.ts';
-import type { Guess } from './trace-events.ts';
+import type { FilledIn, Guess } from './trace-events.ts';
 import { podSpecOf } from './workloads.ts';
 
 type Kind = { readonly apiVersion?: string; readonly kind?: string };
@@ -39,6 +39,9 @@ const POD_CLASSES = [
     fields: ['overhead', 'nodeSelector', 'tolerations'],
   },
 ] as const;
+
+/** One field of a `spec` for each kind of class. */
+const CLASS_FIELDS = ['priority', 'overhead', 'storageClassName', 'ingressClassName'];
 
 export class Guesses {
   readonly #parts: TrialParts;
@@ -134,6 +137,24 @@ export class Guesses {
     return isKnown ? undefined : labelsGuess(namespace, 'sets its own level');
   }
 
+  /** Every guess in the request that a hook gets. */
+  filledIn(attributes: AdmissionAttributes): FilledIn {
+    const { object, oldObject, user, namespace } = attributes;
+    const subject = object?.metadata ? object : oldObject;
+    const isUnplaced = this.lacksNamespace(attributes);
+    const guesses = [
+      ...CLASS_FIELDS.map((field) => subject && this.#classGuess(subject, field)),
+      oldObject && 'status' in oldObject ? this.#statusGuess({ path: [] }, oldObject) : undefined,
+      this.#definitionGuess({ path: [] }, subject),
+    ];
+    const values = [
+      isUnplaced && `the namespace \`${namespace}\``,
+      this.#isReader(user.name) && !this.#given.user && `the user \`${user.name}\``,
+      ...guesses.map((guess) => guess?.about),
+    ];
+    return { values: values.flatMap((value) => value || []), ...(isUnplaced && { namespace }) };
+  }
+
   /** @param reads all that the rule read for this request */
   guessIn(
     read: FieldRead,
@@ -149,8 +170,10 @@ export class Guesses {
         return inner === 'labels' || inner === 'annotations'
           ? this.#labelGuess(inner, key, read, attributes)
           : undefined;
-      case 'request':
-        return field === 'userInfo' && this.#isReader(user.name) ? this.#userGuess(inner) : undefined;
+      case 'request': {
+        const guess = field === 'userInfo' && this.#isReader(user.name) && this.#userGuess(inner);
+        return guess ? { ...guess, isUser: true } : undefined;
+      }
       case 'authorizer':
         return this.#permissionsGuess(read, attributes);
       case 'params':
@@ -158,7 +181,7 @@ export class Guesses {
       default: {
         const subject = object ?? oldObject;
         const ofClass = field === 'spec' && subject && this.#classGuess(subject, inner);
-        if (ofClass || rule.isHook) return ofClass || undefined;
+        if (ofClass) return ofClass;
         if (field !== 'status') return this.#definitionGuess(read, subject);
         // The definition decides whether a new object keeps its status.
         return oldObject

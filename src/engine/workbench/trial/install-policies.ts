@@ -71,19 +71,19 @@ export async function installPolicies(
     await assumptions.define({ apiVersion, kind }, policy, isNamespaced);
     if (own.length > 0) continue;
     const words = `This policy takes its params from a ${kind}, but ${policy.file} has none. Add one below a line with ---.`;
-    sender.note(policy, policy.lineOf('spec.paramKind'), words, true);
+    sender.note(policy, policy.lineOf('spec.paramKind'), words, 'warning');
   }
   for (const binding of bindings) {
     await store(withActions(sender, inVersion1(sender, binding)));
     if (policies.some((policy) => bindingsOf(policy).includes(binding))) continue;
     const words = `This binding is for the policy ${binding.object.spec.policyName}, which isn't in ${binding.file}.`;
-    sender.note(binding, binding.lineOf('spec.policyName'), words, true);
+    sender.note(binding, binding.lineOf('spec.policyName'), words, 'warning');
   }
   const params = new Set(policies.flatMap(paramsOf));
   for (const manifest of params) {
     await store(manifest);
     const words = `The ${manifest.object.kind} ${manifestName(manifest.object)} in ${manifest.file} was only used as params.`;
-    sender.note(manifest, manifest.lineOf(), words);
+    sender.note(manifest, manifest.lineOf(), words, 'aside');
   }
   for (const policy of policies) {
     if (bindingsOf(policy).length === 0) await assumeBinding(sender, policy, paramsOf(policy)[0]);
@@ -104,7 +104,7 @@ function inVersion1<T extends KubeObject>(sender: Sender, manifest: Manifest<T>)
   if (![`${API_VERSION}alpha1`, `${API_VERSION}beta1`].includes(apiVersion)) return manifest;
   const words = `This cluster doesn't serve policies in ${apiVersion.split('/')[1]}, so we read that as v1.`;
   const pasted = { apiVersion, kind, name: manifestName(manifest.object) };
-  sender.note(manifest, manifest.lineOf('apiVersion'), words, false, pasted);
+  sender.note(manifest, manifest.lineOf('apiVersion'), words, 'aside', pasted);
   return { ...manifest, object: { ...manifest.object, apiVersion: API_VERSION } };
 }
 

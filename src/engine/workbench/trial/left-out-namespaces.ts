@@ -1,5 +1,5 @@
 /**
- * Tells whether a rule only reads the namespace to leave out a few, such as kube-system. Its answer for an object in
+ * Tells whether a policy only reads the namespace to leave out a few, such as kube-system. Its answer for an object in
  * `default` then holds in all the others.
  */
 import type {
@@ -16,25 +16,8 @@ export const NAME_LABEL = 'kubernetes.io/metadata.name';
 /** A pattern can match any number of namespaces, unless it's about the cluster's own. */
 const SYSTEM_PATTERN = /kube-|system/;
 
-export const onlyLeavesOut = ({ source, isHook }: Rule): boolean =>
-  isHook ? hookOnlyLeavesOut(source) : new PolicyAnalysis(JSON.parse(source)).onlyLeavesOut();
-
-const EARLY_RETURN = /\bif\s*\([^;{}]*\)\s*\{?\s*return\s*\{\s*allowed:\s*true,?\s*\}/g;
-const IS_ONE_OF =
-  /namespace\s*===?\s*['"]|namespace\??\.startsWith\(['"]kube-|(?<=[(|&]\s*)(?:\w+|\[[^\]]*\])\.(?:includes|has)\([\w.]*namespace\)/g;
-
-/** Knows the usual spelling, `if (namespace === 'kube-system') return { allowed: true }`, and a few like it. */
-function hookOnlyLeavesOut(source: string): boolean {
-  // Parameters, declarations, messages and comments don't decide anything.
-  const body = source.replace(/^[^)]*\)|\b(?:const|let)\s*\{[^}]*\}|\bmessage:\s*`[^`]*`|(?<=\s)\/\/.*/g, '');
-  const rest = body
-    .replace(EARLY_RETURN, (statement) =>
-      /['"]default['"]|!\(/.test(statement) ? statement : statement.replace(IS_ONE_OF, ''),
-    )
-    .replace(/namespace\s*!==?\s*['"]kube-/g, '');
-  // If its code has no sign of a namespace, the read was in a function that it calls.
-  return /\bnamespace\b/.test(source) && !/\bnamespace\b/.test(rest);
-}
+export const onlyLeavesOut = ({ source }: Rule): boolean =>
+  new PolicyAnalysis(JSON.parse(source)).onlyLeavesOut();
 
 /** Where an expression is in a policy. */
 interface Position {

@@ -47,6 +47,11 @@ export function matchedRequests(
   };
 }
 
+export const namesPodUpdates = (rule: NamedRule): boolean =>
+  names(rule, 'update') &&
+  (rule.apiGroups ?? ['']).some((group) => group === '' || group === '*') &&
+  rule.resources.some((resource) => /^(?:pods|\*)(?:\/\*)?$/.test(resource));
+
 const operationOf: Readonly<Record<TrialRequest, string>> = {
   create: 'CREATE',
   update: 'UPDATE',

@@ -5,6 +5,8 @@ import { isUnservedWebhook, named, prepare, type Trial, tryTemplate } from './at
 import { storeDependents } from './deleted-with.ts';
 import { isFoundation } from './install-policies.ts';
 import type { Manifest } from './manifest-file.ts';
+import { namesPodUpdates } from './matched-requests.ts';
+import { resourceRulesOf, rulesOf } from './rules.ts';
 import type { TrialRequest } from './send-options.ts';
 import { type Reply, type Sender, unsent, type Who } from './sender.ts';
 import { asController, podOf, podSpecOf, templateOf } from './workloads.ts';
@@ -27,10 +29,13 @@ export async function requestEach(
   const { sender } = trial;
   const [first] = manifests;
   if (!first) return;
+  // What we put into a request can decide its answer, unless the file says what to update.
+  const isGiven = operation === 'update' && copiesIn(manifests).some(({ length }) => length > 1);
   sender.note(
     first,
     1,
     `We stored each object first, as if it were older than your rules. ${notes[operation] ?? ''}`.trim(),
+    notes[operation] && !isGiven ? 'note' : 'aside',
   );
   // Deleting a namespace or a definition takes other objects with it, so those come last.
   const rank = (manifest: Manifest): number => Number(operation === 'delete' && isFoundation(manifest));
@@ -76,6 +81,7 @@ async function updateWith(trial: Trial, copies: readonly Manifest[], stored: Kub
     const applied = sender.applied(manifest);
     const answer = await sender.write(applied, 'update', options);
     const id = sender.report(manifest, answer);
+    if (manifest === copies[0]) await updatePod(trial, manifest, id, stored);
     if (!answer.body) continue;
     sender.adopt(applied);
     const hasNewTemplate = !deepEqual(templateOf(before), templateOf(answer.body));
@@ -83,6 +89,25 @@ async function updateWith(trial: Trial, copies: readonly Manifest[], stored: Kub
       await tryTemplate(trial, manifest, id, answer.body, !hasNewTemplate);
     before = answer.body;
   }
+}
+
+/**
+ * Updates a Pod that the workload already had, if a rule is about that. The update changes nothing.
+ * @param workload the id of its `manifest.tried`
+ */
+async function updatePod(
+  { sender, options }: Trial,
+  manifest: Manifest,
+  workload: number,
+  stored: KubeObject,
+): Promise<void> {
+  if (!templateOf(stored) || !resourceRulesOf(rulesOf(sender.parts)).some(namesPodUpdates)) return;
+  const pod = { ...manifest, object: podOf(stored) };
+  const { refusal } = sender.stored(pod) ? {} : await sender.store(pod, 'assumed');
+  const answer = refusal
+    ? unsent('update', `We couldn't store its Pod first: ${refusal.message}`)
+    : await send(sender, pod, 'update', options);
+  sender.report(pod, answer, workload);
 }
 
 const replicasOf = (object: KubeObject): number => Number(Object(object).spec?.replicas ?? 1);
@@ -132,12 +157,7 @@ async function remove(
 /** A connection fails this way after admission has allowed it. */
 const NOT_CONNECTED = /^(?:pod \S+ does not have a host assigned|Upgrade request required)$/;
 
-async function send(
-  sender: Sender,
-  manifest: Manifest,
-  operation: Exclude<Operation, 'update'>,
-  who: Who,
-): Promise<Reply> {
+async function send(sender: Sender, manifest: Manifest, operation: Operation, who: Who): Promise<Reply> {
   const { object } = manifest;
   const { path, namespace } = sender.placeOf(manifest);
   const container = podSpecOf(object)?.containers?.[0]?.name ?? '';
@@ -152,6 +172,7 @@ async function send(
     }) as const;
   const requests: Record<typeof operation, Omit<ApiRequest, 'path'>> = {
     delete: { method: 'DELETE', body: { propagationPolicy: 'Background' } },
+    update: patch('merge', {}),
     scale: patch('merge', { replicas: replicasOf(object) + 1 }),
     exec: connect({ ...terminal, command: 'sh' }),
     attach: connect(terminal),
@@ -168,7 +189,7 @@ async function send(
       },
     },
   };
-  const target = operation === 'delete' ? path : `${path}/${operation}`;
+  const target = operation === 'delete' || operation === 'update' ? path : `${path}/${operation}`;
   const answer = await sender.send(object, { ...requests[operation], path: target }, who, operation);
   if (answer.refusal?.reason === 'NotFound' && target !== path)
     return unsent(operation, `The kind ${object.kind} has no ${operation}.`);

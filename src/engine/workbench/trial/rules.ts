@@ -23,7 +23,7 @@ export interface Rule {
   /** Each of its bindings skips a request for which it finds no params. */
   readonly needsParams?: boolean;
   readonly paramKind?: ParamKind | undefined;
-  /** A policy's `spec` as JSON, or a hook's code. */
+  /** A policy's `spec` as JSON. It's empty for a hook, which is only judged by running it. */
   readonly source: string;
 }
 
@@ -56,7 +56,7 @@ export const rulesOf = ({ server, options }: TrialParts): Rule[] =>
       match: { ...hook, resourceRules: hook.rules },
       bindings: [],
       conditions: [],
-      source: 'review' in hook ? String(hook.review) : '',
+      source: '',
     }));
     return [...policies, ...hooks];
   });

@@ -42,6 +42,9 @@ export interface Reply {
   readonly body?: KubeObject;
 }
 
+/** A `note` may decide a result, and an `aside` only says how the trial was set up. */
+type NoteLevel = 'warning' | 'note' | 'aside';
+
 const STRICT = { fieldValidation: 'Strict' };
 /** The limit for all of an object's annotations. */
 const ANNOTATIONS_BYTES_MAX = 256 * 1024;
@@ -70,13 +73,21 @@ export class Sender {
     { file }: Pick<Manifest, 'file'>,
     line: number,
     message: string,
-    isWarning = false,
+    level: NoteLevel = 'note',
     pasted?: EventData['manifest.noted']['pasted'],
   ): void {
+    const isWarning = level === 'warning';
     const text = `${isWarning ? `Warning: ${file}, line ${line}` : 'Note'}: ${message}`;
     const isNew = !this.output.includes(text);
     if (isNew || pasted)
-      this.emit('manifest.noted', 9, { file, line, message, isWarning, ...(pasted && { pasted }) });
+      this.emit('manifest.noted', 9, {
+        file,
+        line,
+        message,
+        isWarning,
+        ...(level === 'aside' && { isAside: true }),
+        ...(pasted && { pasted }),
+      });
     if (isNew) this.output.push(text);
   }
 
@@ -143,7 +154,7 @@ export class Sender {
     ).length;
     if (bytes <= ANNOTATIONS_BYTES_MAX) return { ...manifest, object };
     const words = `The ${object.kind} ${metadata.name} is too large for kubectl apply's annotation, so we left that out, as --server-side does.`;
-    this.note(manifest, manifest.lineOf(), words);
+    this.note(manifest, manifest.lineOf(), words, 'aside');
     return { ...manifest, object: given };
   }
 
@@ -231,15 +242,25 @@ export class Sender {
     const { refusal } = await this.send(object, request, 'assumed', 'update');
     // Without that subresource, the status was stored with the object.
     if (!refusal || refusal.reason === 'NotFound') return true;
-    this.note(manifest, manifest.lineOf('status'), `We couldn't store this status: ${refusal.message}`, true);
+    this.note(
+      manifest,
+      manifest.lineOf('status'),
+      `We couldn't store this status: ${refusal.message}`,
+      'warning',
+    );
     return false;
   }
 
   /** Stores an object that `manifest` needs, and says so. */
-  async assume(manifest: Manifest<unknown>, object: KubeObject, words: string): Promise<void> {
+  async assume(
+    manifest: Manifest<unknown>,
+    object: KubeObject,
+    words: string,
+    level?: NoteLevel,
+  ): Promise<void> {
     const { refusal } = await this.store({ ...manifest, object }, 'assumed');
     const message = refusal ? `${words} But that failed: ${refusal.message}` : words;
-    this.note(manifest, manifest.lineOf(), message, refusal !== undefined);
+    this.note(manifest, manifest.lineOf(), message, refusal ? 'warning' : level);
   }
 
   /** Deletes the object at once, without asking the rules. */

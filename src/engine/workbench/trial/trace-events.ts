@@ -15,6 +15,7 @@ export interface TrialRule {
   readonly otherRequests: readonly string[];
   /** It matches requests that the cluster's own parts send all the time. */
   readonly busyWith?: 'pod updates' | 'every resource' | undefined;
+  /** Only a policy tells this before it runs. For a hook, see `isUser` in `admission.guessed`. */
   readonly readsUser: boolean;
 }
 
@@ -26,6 +27,16 @@ export interface Guess {
   readonly advice: string;
   /** How it could be wrong, such as "the namespace has `exempt`". */
   readonly unless: string;
+  /** It's a field of the request's `userInfo`. */
+  readonly isUser?: true;
+}
+
+/** The values in a request that the reader didn't supply. */
+export interface FilledIn {
+  /** Such as `the values of the PriorityClass high`. Code is in backquotes. */
+  readonly values: readonly string[];
+  /** Where the request went, if its object names no namespace. */
+  readonly namespace?: string;
 }
 
 export interface TrialEvents {
@@ -37,6 +48,8 @@ export interface TrialEvents {
     /** What the rule made of the guess. A change counts as `objected`. `missing` is an error, because the guess lacks a field. */
     readonly outcome: 'passed' | 'objected' | 'missing';
   };
+  /** A hook got these values. We can't tell whether its answer rests on them. */
+  'admission.filled': FilledIn & { readonly request: number };
   /** The rules are in place, and a file's objects are sent next. */
   'trial.started': {
     readonly file: string;
@@ -76,6 +89,8 @@ export interface TrialEvents {
     readonly line: number;
     readonly message: string;
     readonly isWarning: boolean;
+    /** It only says how the trial was set up. Where that decides a result, the result names its guess. */
+    readonly isAside?: true;
     /** It's about a policy or a binding in an older version, which was read as `v1`. */
     readonly pasted?: { readonly apiVersion: string; readonly kind: string; readonly name: string };
   };

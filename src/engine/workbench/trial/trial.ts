@@ -88,7 +88,7 @@ async function run(
   if (wanted === 'objects' && objects.length === 0) {
     const words =
       "This file has a policy, but no objects to try it on. Add some below a line with ---, or paste the policy into step 9's policy.yaml.";
-    sender.note({ file }, 1, words, true);
+    sender.note({ file }, 1, words, 'warning');
   } else if (wanted === 'objects')
     for (const policy of manifests.filter(isPolicy)) {
       const words = `${manifestName(policy.object)} in ${file} is a policy, so it runs as one of your rules and isn't tested itself.`;

@@ -50,7 +50,7 @@ export class RuleWatch {
     this.#guesses = guesses;
   }
 
-  /** The same chain, which also emits `admission.guessed`. */
+  /** The same chain, which also emits `admission.guessed` and `admission.filled`. */
   watched(chain: AdmissionChain): AdmissionChain {
     const watch =
       <T>(
@@ -72,6 +72,9 @@ export class RuleWatch {
           const events = this.#trace.events.slice(start).filter(({ data }) => Object(data).request === id);
           const phase = { attributes, context, events, hookReads, isRefused };
           for (const rule of this.rules) if (rule.isValidating === isValidating) this.#check(rule, phase);
+          const filled =
+            events.some(({ kind }) => kind === 'hook.called') && this.#guesses.filledIn(attributes);
+          if (filled && filled.values.length > 0) context.emit('admission.filled', filled);
           if (isRefused) this.#checkPodSecurity(phase);
         }
       };
@@ -120,7 +123,7 @@ export class RuleWatch {
 }
 
 const hasMutated = ({ name }: Rule, events: readonly TraceEvent[]): boolean =>
-  events.some(({ kind, data }) => kind === 'admission.mutated' && data.hook?.split(' ')[0] === name);
+  events.some(({ kind, data }) => kind === 'admission.mutated' && data.hook === name);
 
 const policyAnswers = (rule: Rule, events: readonly TraceEvent[]): RuleAnswer[] =>
   events.flatMap(({ kind, data }) => {

@@ -121,8 +121,13 @@ function partsOf(error: string): Pick<Evaluation, 'reason' | 'missingKey'> {
 }
 
 /** How the trace names the policy and its binding. */
-export const invocationName = ({ policy, binding }: Invocation<Policy>): string =>
-  binding ? `${policy.metadata.name} (${binding.metadata.name})` : (policy.metadata.name ?? '');
+export const invocationNames = ({
+  policy,
+  binding,
+}: Invocation<Policy>): { hook: string; binding?: string } => ({
+  hook: policy.metadata.name ?? '',
+  ...(binding && { binding: binding.metadata.name ?? '' }),
+});
 
 /** Returns the request converted to the matching version, or undefined if it doesn't match. */
 export function matchedBy(

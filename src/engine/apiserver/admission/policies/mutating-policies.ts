@@ -18,7 +18,7 @@ import { MUTATING_POLICIES } from '../order.ts';
 import { patchBetween } from '../patched.ts';
 import type { Reinvocation } from '../reinvocation.ts';
 import { activation } from './activation.ts';
-import { type Invocation, invocationName, invocationsOf, traceEvaluation } from './bound-policies.ts';
+import { type Invocation, invocationNames, invocationsOf, traceEvaluation } from './bound-policies.ts';
 import { Evaluator, OutOfBudget } from './expression.ts';
 import { FieldReads, type Reads } from './field-reads.ts';
 import { compileConditions, conditionsHold, readsOfConditions } from './match-conditions.ts';
@@ -127,7 +127,7 @@ export class MutatingPolicyRound {
       this.#reinvocation.wanted = true;
       context.emit('admission.mutated', {
         plugin: MUTATING_POLICIES,
-        hook: invocationName(invocation),
+        ...invocationNames(invocation),
         before: attributes.object,
         object: current.object,
         patch: patchBetween(attributes.object, current.object),
@@ -180,7 +180,7 @@ function denial(
   const [message] = messages as [string];
   context.emit('admission.validated', {
     plugin: MUTATING_POLICIES,
-    hook: invocationName(first.invocation),
+    ...invocationNames(first.invocation),
     allowed: false,
     message: first.message,
   });

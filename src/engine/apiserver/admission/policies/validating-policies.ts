@@ -17,7 +17,7 @@ import { activation } from './activation.ts';
 import {
   type Evaluation,
   type Invocation,
-  invocationName,
+  invocationNames,
   invocationsOf,
   traceEvaluation,
 } from './bound-policies.ts';
@@ -69,7 +69,7 @@ export function validateByPolicies(attributes: AdmissionAttributes, context: Adm
     const message = first?.message ?? warned;
     context.emit('admission.validated', {
       plugin: VALIDATING_POLICIES,
-      hook: invocationName(invocation),
+      ...invocationNames(invocation),
       allowed: first === undefined,
       ...(message !== undefined && { message }),
     });

@@ -1,5 +1,5 @@
 /** The outcome of the reader's requests in words: a workbench's headline, its Result, and the table's counts. */
-import type { Tally } from '../../../../../explain/admission/outcome.ts';
+import type { Group, Tally } from '../../../../../explain/admission/outcome.ts';
 import type { Result } from '../../../../../explain/questions/rule-verdicts.ts';
 import { count, series } from '../../../../../explain/words.ts';
 
@@ -33,9 +33,18 @@ export const wordsOf = (result: Result): string => (result === 'ignored' ? 'fail
 export const unlessWords = (unless: readonly string[] = []): string =>
   unless.length > 0 ? `, unless ${unless.join(', or ')}` : '';
 
+/** What follows a count of passes, if we chose their namespace. */
+function whereOf({ titles, inDefault }: Group): string {
+  if (inDefault.length === 0) return '';
+  return inDefault.length === titles.length ? ' in default' : ` (${inDefault.length} in default)`;
+}
+
 /** The results that occur, each with its number of rows. */
 export const countsOf = ({ groups }: Tally): { result: Result; words: string }[] =>
-  groups.map(({ result, titles }) => ({ result, words: `${titles.length} ${wordsOf(result)}` }));
+  groups.map((group) => ({
+    result: group.result,
+    words: `${group.titles.length} ${wordsOf(group.result)}${whereOf(group)}`,
+  }));
 
 export function headlineFor({ groups, isOneRule, canMutate }: Tally): string {
   const total = groups.reduce((sum, { titles }) => sum + titles.length, 0);
@@ -44,14 +53,19 @@ export function headlineFor({ groups, isOneRule, canMutate }: Tally): string {
   const countOf = (wanted: Result): number =>
     groups.find(({ result }) => result === wanted)?.titles.length ?? 0;
   const phrases = (verbs: typeof deeds): string[] =>
-    groups.flatMap(({ result, titles }) => (verbs[result] ? `${verbs[result]} ${titles.length}` : []));
+    groups
+      .filter(({ result }) => verbs[result])
+      .map(
+        (group, at) =>
+          `${verbs[group.result]} ${group.titles.length}${at === 0 ? ` of ${requests}` : ''}${whereOf(group)}`,
+      );
   const [guessed, untested] = [countOf('depends'), countOf('not tested')];
   const depend = guessed > 0 && `${guessed} ${guessed === 1 ? 'depends' : 'depend'} on a guess`;
   const unseen = untested > 0 && `${untested} ${untested === 1 ? 'wasn’t' : 'weren’t'} tested`;
   const another = (...open: (string | false)[]): string =>
     open.some(Boolean) ? ` Another ${open.filter(Boolean).join(', and ')}.` : '';
-  const sentence = ([first, ...others]: readonly string[], unless = ''): string =>
-    `${isOneRule ? 'Your rule' : 'Admission'} ${series([`${first} of ${requests}`, ...others], 'and', groups.length)}${unless}.`;
+  const sentence = (parts: readonly string[], unless = ''): string =>
+    `${isOneRule ? 'Your rule' : 'Admission'} ${series(parts, 'and', groups.length)}${unless}.`;
 
   const [only, ...more] = groups.flatMap(({ result, cases }) => (deeds[result] ? cases : []));
   // There's room for one guess. Result has the others.

@@ -3,7 +3,7 @@ import type { EventData } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
 import { type Coverage, coverageOf } from '../../../../../explain/admission/coverage.ts';
 import { outcomeOf, type Tally } from '../../../../../explain/admission/outcome.ts';
-import { type Admission, deciding } from '../../../../../explain/questions/admission.ts';
+import { type Admission, deciding, passedIn } from '../../../../../explain/questions/admission.ts';
 import {
   authorOf,
   isNotable,
@@ -22,6 +22,8 @@ export interface RowAnswer {
   readonly words: string;
   /** What a result of `depends` depends on. */
   readonly about?: string | undefined;
+  /** For a hook's pass, the namespace that we chose. */
+  readonly namespace?: string | undefined;
   /** The guesses that any other result rests on. */
   readonly unless?: readonly string[];
 }
@@ -55,13 +57,17 @@ export interface Table {
   readonly rows: readonly Row[];
   /** What the headline, Result and the counts say. */
   readonly outcome: Tally;
-  /** What was assumed, and warnings about the rules. */
+  /** Warnings about the rules, and the assumptions that may decide a result. */
   readonly notes: readonly string[];
+  /** The other notes. */
+  readonly asides: readonly string[];
+  /** The values that a hook got, and that the reader didn't supply. */
+  readonly filled: readonly string[];
   /** The reader's rules, if the program sent a file of objects. */
   readonly rules: EventData['trial.started']['rules'];
   /** Which of the requests that the rules match were tried, if the program sent a file of objects. */
   readonly coverage?: Coverage | undefined;
-  /** What the rules wait for that matched nothing. */
+  /** For each unmatched rule, the requests that it would match. */
   readonly waiting: readonly string[];
   /** The file to check on a real cluster. Only creations and updates can be checked with `kubectl apply`. */
   readonly fileToCheck?: string | undefined;
@@ -94,15 +100,19 @@ export function tableOf(
   subject: string,
 ): Table {
   const open = requests.get(subject);
-  const noted = ofKind(events, 'manifest.noted').map(({ data: { file, line, message, isWarning } }) =>
-    isWarning ? `${file}, line ${line}: ${message}` : message,
-  );
+  const noted = ofKind(events, 'manifest.noted').map(({ data }) => data);
+  const notes = noted
+    .filter(({ isAside }) => !isAside)
+    .sort((a, b) => Number(b.isWarning) - Number(a.isWarning))
+    .map(({ file, line, message, isWarning }) => (isWarning ? `${file}, line ${line}: ${message}` : message));
   const own = open ? [detailOf(subject, open)] : [];
   const others = open?.dependents.map((each) => detailOf(dependentTitle(each, open), each)) ?? [];
   const started = ofKind(events, 'trial.started').at(-1)?.data;
-  const verdicts = [...requests.values()]
-    .flatMap((admission) => [admission, ...admission.dependents])
-    .flatMap(({ verdicts }) => verdicts);
+  const all = [...requests.values()].flatMap((admission) => [admission, ...admission.dependents]);
+  const verdicts = all.flatMap(({ verdicts }) => verdicts);
+  const userReaders = ofKind(events, 'admission.guessed').flatMap(({ data }) =>
+    data.isUser ? data.rule : [],
+  );
   const matched = new Set(verdicts.flatMap(({ by, result }) => (result === 'not matched' ? [] : by)));
   // A rule may match a request that a plugin such as PodSecurity has denied first.
   const wasOvertaken = verdicts.some(({ by, result }) => result === 'denied' && !isRules({ by }));
@@ -115,9 +125,14 @@ export function tableOf(
     notes: [
       kept ? 'This run is too long for the table, so the last requests may be missing.' : [],
       clusterUseWarning(events) ?? [],
-      [...new Set(noted)],
+      [...new Set(notes)],
     ].flat(),
-    rules: started?.wanted === 'objects' ? started.rules : [],
+    asides: [...new Set(noted.flatMap(({ message, isAside }) => (isAside ? message : [])))],
+    filled: [...new Set(all.flatMap(({ filled = [] }) => filled).flatMap(({ values }) => values))],
+    rules:
+      started?.wanted === 'objects'
+        ? started.rules.map((rule) => (userReaders.includes(rule.name) ? { ...rule, readsUser: true } : rule))
+        : [],
     coverage:
       started?.wanted === 'objects' && started.rules.length > 0
         ? coverageOf([...requests.values()], started)
@@ -157,7 +172,7 @@ const isApplied = ({ operation, isFromFile }: Admission): boolean =>
 
 function dependentTitle({ kind, name, operation }: Admission, owner: Admission): string {
   if (kind === owner.kind && name === owner.name) return `A controller’s ${operation}`;
-  const isExpected = operation === 'create' || operation === owner.operation;
+  const isExpected = operation === 'create' || (operation === owner.operation && operation !== 'update');
   return `Its ${kind.endsWith('s') ? kind : `${kind}s`}${isExpected ? '' : ` (${operation})`}`;
 }
 
@@ -175,14 +190,22 @@ function rowOf(title: string, admission: Admission): Row {
     result: decided.result,
     ...(decided !== admission && decided.kind === 'Pod' && { isCountedByPods: true }),
     ending: endingOf(admission),
-    answers: isNotable(admission) ? notable : [{ result, by, words: '' }, ...notable],
+    answers: isNotable(admission)
+      ? notable
+      : [{ result, by, words: '', namespace: passedIn(admission) }, ...notable],
     dependents: dependents.map((each) => rowOf(dependentTitle(each, admission), each)),
   };
 }
 
 function answerOf(verdict: RuleVerdict, admission: Admission): RowAnswer {
   const unless = verdict.guesses?.map((guess) => guess.unless) ?? [];
-  return { ...plainAnswerOf(verdict, admission), ...(unless.length > 0 && { unless }) };
+  const isHook = ofKind(admission.events, 'hook.called').some(({ data }) => data.hook === verdict.by);
+  const namespace = isHook && passedIn({ ...admission, result: verdict.result });
+  return {
+    ...plainAnswerOf(verdict, admission),
+    ...(namespace && { namespace }),
+    ...(unless.length > 0 && { unless }),
+  };
 }
 
 function plainAnswerOf(

@@ -45,13 +45,14 @@ const ROWS_MAX = 14;
 const PITCH = (HEIGHT - 4) / ROWS_MAX;
 
 export function Summary({
-  table: { rows, failure },
+  table: { rows, outcome, failure },
   width,
 }: {
   table: Table;
   width: number;
 }): ComponentChildren {
   if (failure) return <Text x={width / 2} y={HEIGHT / 2}>{`Couldn’t use ${failure.file}`}</Text>;
+  const inDefault = outcome.groups.flatMap((group) => group.inDefault);
   const shown = rows.length > ROWS_MAX ? rows.slice(0, ROWS_MAX - 1) : rows;
   return (
     <>
@@ -62,7 +63,7 @@ export function Summary({
             {row.title}
           </Text>
           <Text x={width / 2 - 12} anchor="end" tone={toneOfResult[row.result]} isBold>
-            {row.result}
+            {inDefault.includes(row.title) ? `${row.result} in default` : row.result}
           </Text>
         </At>
       ))}

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useContext, useState } from 'preact/hooks';
 import type { Result } from '../../../../../explain/questions/rule-verdicts.ts';
+import { series } from '../../../../../explain/words.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { BUSY_DAY } from '../../close-up.ts';
@@ -25,7 +26,7 @@ export const toneOfResult: Readonly<Record<Result, Tone>> = {
   'not matched': 'quiet',
 };
 
-const NOTES_IN_VIEW = 2;
+const NOTES_IN_VIEW = 3;
 
 interface Props {
   readonly table: Table;
@@ -37,7 +38,7 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
   const time = table.open ? Number.POSITIVE_INFINITY : played;
   const pick = useContext(PickContext);
   const [wanted, setWanted] = useState<Result | undefined>(undefined);
-  const { rows, outcome, coverage, notes, waiting, failure, rules, open, details } = table;
+  const { rows, outcome, coverage, notes, asides, filled, waiting, failure, rules, open, details } = table;
   const counts = countsOf(outcome);
   const filter = counts.find(({ result }) => result === wanted)?.result;
   return (
@@ -61,7 +62,12 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
       )}
       <SendControls rules={rules} />
       {coverage && <p class="request-tried">{triedWords(coverage)}</p>}
-      <Notes notes={[...(coverage ? busyWarnings(coverage) : []), ...waiting, ...notes]} />
+      {filled.length > 0 && (
+        <Note
+          text={`We filled in ${series(filled, 'and', filled.length)}. With other values, your webhook may answer differently.`}
+        />
+      )}
+      <Notes asides={asides} notes={[...(coverage ? busyWarnings(coverage) : []), ...waiting, ...notes]} />
       {rows.length > 0 && (
         <p class="request-heading">
           <span>
@@ -90,15 +96,23 @@ const LastCheck = ({ file }: { file: string }): ComponentChildren => (
   />
 );
 
-function Notes({ notes }: Pick<Table, 'notes'>): ComponentChildren {
-  const paragraphs = notes.map((note) => <Note key={note} text={note} />);
+function Notes({ notes, asides }: Pick<Table, 'notes' | 'asides'>): ComponentChildren {
+  const folded = [...notes.slice(NOTES_IN_VIEW), ...asides];
   return (
     <>
-      {paragraphs.slice(0, NOTES_IN_VIEW)}
-      {notes.length > NOTES_IN_VIEW && (
+      {notes.slice(0, NOTES_IN_VIEW).map((note) => (
+        <Note key={note} text={note} />
+      ))}
+      {folded.length > 0 && (
         <details>
-          <summary>{counted(notes.length - NOTES_IN_VIEW, 'more note')}</summary>
-          {paragraphs.slice(NOTES_IN_VIEW)}
+          <summary>
+            {notes.length > NOTES_IN_VIEW
+              ? counted(folded.length, 'more note')
+              : `${counted(folded.length, 'note')} on how we set this up`}
+          </summary>
+          {folded.map((note) => (
+            <Note key={note} text={note} tone={notes.includes(note) ? 'reader' : 'quiet'} />
+          ))}
         </details>
       )}
     </>
@@ -183,7 +197,10 @@ function sourceOf({ result, by, about }: RowAnswer): string {
 
 const AnswerWords = (answer: RowAnswer): ComponentChildren => (
   <span class="request-answer" data-result={answer.result}>
-    <b data-tone={toneOfResult[answer.result]}>{wordsOf(answer.result)}</b>{' '}
+    <b data-tone={toneOfResult[answer.result]}>
+      {wordsOf(answer.result)}
+      {answer.namespace && ` in ${answer.namespace}`}
+    </b>{' '}
     <i>
       {sourceOf(answer)}
       {withCode(unlessWords(answer.unless))}

@@ -51,7 +51,7 @@ export function stops(facts: Facts): Stop[] {
       return {
         name,
         caption: captionOf(gate, facts),
-        plays: ({ callee, object }) => object === pod && own.some((each) => isCalled(each, callee)),
+        plays: ({ callee, object }) => object === pod && own.some(({ name }) => name === callee),
         shows: own,
         isMissed: gate.outcome === 'not reached',
         seconds: 1.8,
@@ -66,9 +66,6 @@ export function stops(facts: Facts): Stop[] {
     },
   ];
 }
-
-/** A policy's call also names its binding, in parentheses. */
-const isCalled = ({ name }: Gate, callee: string): boolean => callee.split(' (')[0] === name;
 
 const quoted = (parts: readonly Part[]): string =>
   parts.length > 2
