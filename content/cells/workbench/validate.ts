@@ -1,9 +1,10 @@
 import { Cluster, display } from '#engine';
 import { webhook } from './validate/webhook.ts';
 
+const hasWebhook = false;
 const cluster = new Cluster({
   admission: {
-    validating: [webhook],
+    validating: hasWebhook ? [webhook] : [],
     // The level of each namespace that doesn't set its own.
     podSecurity: 'privileged',
   },

@@ -24,7 +24,11 @@ function format(value: unknown, path: readonly object[], indent: string): string
   if (value instanceof Error) return `${value.name}: ${value.message}`;
   if (path.length >= DEPTH_MAX) return Array.isArray(value) ? '[…]' : '{…}';
   try {
-    return formatObject(value, [...path, value], indent);
+    // As in Node.js, an object can say what to print in its place.
+    const shown =
+      Object.getOwnPropertyDescriptor(value, Symbol.for('nodejs.util.inspect.custom'))?.value.call(value) ??
+      value;
+    return typeof shown === 'object' ? formatObject(shown, [...path, value], indent) : String(shown);
   } catch (error) {
     return `[a value that can't be shown: ${String(error)}]`; // The reader's getter or proxy threw.
   }

@@ -32,7 +32,7 @@ import { offerPastedCluster } from './pasted-cluster.ts';
 import { problemsOf } from './problems.tsx';
 import { offerProfiles } from './profiles.ts';
 import { Report } from './report.tsx';
-import { switchOffSample } from './sample-webhook.ts';
+import { connectSampleWebhook } from './sample-webhook.ts';
 import { showSide } from './sides.ts';
 import { startWith } from './starters.tsx';
 import { settledTrouble } from './trouble.ts';
@@ -82,7 +82,7 @@ export async function connectResults(element: CellElement): Promise<void> {
     const added = withOwnFigure(cell.text.peek());
     if (!added) return;
     await cell.write(added.text, 'solution');
-    edit(added.line, 5);
+    edit(added.line, 5, added.file);
   };
 
   const reference = document.querySelector<HTMLAnchorElement>('.input-words a')?.href ?? '';
@@ -182,7 +182,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   offerNewerProgram(cell);
   offerToListFunctions(cell);
   offerProfiles(cell);
-  if (workbench.name === 'mutate') switchOffSample(cell, closeUp.settings);
+  connectSampleWebhook(cell, closeUp.settings);
   offerPastedCluster(cell).catch(console.warn);
   repeatEarlyPresses(clock);
   void warm.then(() => store.runtimes.warmParser()).catch(console.warn);

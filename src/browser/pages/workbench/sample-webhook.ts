@@ -1,4 +1,8 @@
-/** Switches off Mutate's sample webhook when the reader adds a policy. Otherwise, its changes would pass for the policy's. */
+/**
+ * Keeps our sample webhook out of a policy's results. Adding a policy switches the sample off, and editing the sample
+ * switches it on.
+ */
+import { computed } from '@preact/signals';
 import { fileIn, isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
@@ -9,34 +13,47 @@ const POLICY = /^[^#\n]*\bkind["']? *: *["']?(?:Mutating|Validating)AdmissionPol
 const hasPolicy = (text: string): boolean =>
   Object.entries(splitFiles(text).others).some(([name, content]) => isYaml(name) && POLICY.test(content));
 
-function runsSample(text: string, original: string, places: Places): boolean {
-  const settings = settingsIn(text, places);
-  const sample = fileIn(withSettings(original, settings, places), FILE);
-  return settings['hasWebhook'] === true && fileIn(text, FILE)?.trim() === sample?.trim();
-}
-
-export function switchOffSample(
+export function connectSampleWebhook(
   cell: Pick<Cell, 'source' | 'text' | 'notices' | 'write' | 'amendEdit'>,
   places: Places = {},
 ): void {
   const { original } = cell.source;
-  const switchOn = (): void =>
-    void cell.write(withSettings(cell.text.peek(), { hasWebhook: true }, places), 'typed');
+  const { hasWebhook } = places;
+  if (!hasWebhook) return;
+  const inWebhook = Object.fromEntries(Object.entries(places).filter(([, { file }]) => file === FILE));
+  const isSample = (text: string): boolean =>
+    fileIn(text, FILE)?.trim() ===
+    fileIn(withSettings(original, settingsIn(text, inWebhook), inWebhook), FILE)?.trim();
+  const isOff = (text: string): boolean => settingsIn(text, { hasWebhook })['hasWebhook'] === false;
+  const switched = (text: string, isOn: boolean): string => withSettings(text, { hasWebhook: isOn }, places);
+  const press = (): void => void cell.write(switched(cell.text.peek(), true), 'typed');
+  const say = (words: string | undefined): void =>
+    cell.notices.show(
+      'webhook',
+      words ? { tone: 'plain', words, actions: [{ label: 'Switch it on', press }] } : undefined,
+    );
+
   let hadPolicy = false;
   cell.amendEdit = (text) => {
     const before = cell.text.peek();
+    if (fileIn(text, FILE) !== fileIn(before, FILE))
+      return isOff(text) && isSample(before) ? switched(text, true) : text;
     // A reader who has run both keeps both, even while they replace their policy.
-    hadPolicy = before !== original && (hadPolicy || hasPolicy(before));
-    if (hadPolicy || !hasPolicy(text) || !runsSample(text, original, places)) return text;
-    cell.notices.show('sample', {
-      tone: 'plain',
-      words: 'We switched off our sample webhook, so the table only shows what your policy does.',
-      actions: [{ label: 'Switch it on', press: switchOn }],
-    });
-    return withSettings(text, { hasWebhook: false }, places);
+    hadPolicy = (hadPolicy && before !== original) || hasPolicy(before);
+    if (hadPolicy || !hasPolicy(text) || !isSample(text)) return text;
+    const amended = switched(text, false);
+    if (amended !== text) say('We switched off our sample webhook, so the table only shows your policy.');
+    return amended;
   };
-  cell.text.subscribe((text) => {
-    if (cell.notices.byName.peek()['sample'] && settingsIn(text, places)['hasWebhook'])
-      cell.notices.show('sample', undefined);
+  const state = computed(() => {
+    const text = cell.text.value;
+    if (fileIn(text, FILE) === undefined || !isOff(text)) return 'on';
+    return isSample(text) ? 'sample off' : 'own off';
+  });
+  let last = 'on';
+  state.subscribe((now) => {
+    if (now === 'own off') say('Your webhook is switched off.');
+    else if (now === 'on' || last === 'own off') say(undefined);
+    last = now;
   });
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { countOf } from '../../../../src/browser/base/words/count-words.ts';
-import { inputFileOf, inputWords, outcomesOf } from '../../../../src/browser/pages/workbench/words.ts';
+import { inputFileOf, inputWords } from '../../../../src/browser/pages/workbench/words.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
@@ -24,19 +24,4 @@ test.for(workbenches)('$name says what’s in its file', (workbench) => {
   expect(words).toContain(`${all('Deployment').reduce((sum, { spec }) => sum + spec.replicas, 0)} Pods`);
   for (const { metadata, spec } of all('Deployment'))
     expect(words).toMatch(new RegExp(`\\b${spec.replicas} (small )?${metadata.name}\\b`));
-});
-
-test('Result says which way each figure went', () => {
-  const series = [
-    ['pending', 'Pods that don’t fit', 'better', 0],
-    ['cost', 'cost', 'worse', 2],
-    ['own', 'spread', 'rises', 2],
-    ['shift', 'Pods on node-1', 'falls', 0],
-    ['nodes', 'nodes in use', 'could be chance', 2],
-    ['zones', 'apps in one zone', 'could be chance', 1],
-  ].map(([figure, name, verdict, after]) => ({ figure, name, verdict, without: [1], with: [after] }));
-  expect(outcomesOf({ subjects: [], facts: { day: { series, remarks: ['A remark.'] } } })).toEqual([
-    'Better: fewer Pods that don’t fit. Worse: a higher cost. Up: “spread”. Down: Pods on node-1.',
-    'A remark.',
-  ]);
 });

@@ -17,6 +17,7 @@ import { manifestsIn } from '../../../../src/engine/workbench/trial/manifest-fil
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import {
   binding,
+  cronJob,
   fileOf,
   object,
   pod,
@@ -120,6 +121,53 @@ test('a row says what it depends on, and typing that settles it', async () => {
   expect(open('Pod a').caption).toBe("The answer for Pod a depends on the user's extra.");
   expect((await tableFor(files, { extra: ['a.io/node=a'] })).text).toContain('Pod a allowed by p');
   expect((await tableFor(files, { request: 'delete' })).text).not.toContain('dry-run');
+});
+
+test('a hook’s pass names the namespace, and one line lists what we filled in', async () => {
+  const objects = fileOf(pod('a', { priorityClassName: 'high' }), pod('b', {}, { namespace: 'shop' }));
+  const files = { 'policy.yaml': '', 'objects.yaml': objects };
+  const { text, caption } = await tableFor(files, { hasWebhook: true });
+  expect(caption).toMatch(/^2 allowed \(1 in default\)/);
+  expect(text).toMatch(/Pod a allowed in default by .* Pod shop\/b allowed by/);
+  expect(text).toContain(
+    'We filled in the namespace default, the user kubernetes-admin and the values of the PriorityClass high.',
+  );
+  expect(text).not.toContain('Groups');
+  const hook = fileIn(programOf(validating), 'webhook.ts')?.replace(
+    'review({ object }) {',
+    'review(request) { who(request);',
+  );
+  const reading = { ...files, 'webhook.ts': `${hook}\nconst who = (request) => request.userInfo.username;` };
+  expect((await tableFor(reading, { hasWebhook: true })).text).toMatch(/2 depends User Groups/);
+});
+
+test('notes that decide nothing are set aside', async () => {
+  const { facts } = await tableFor({
+    'policy.yaml': fileOf(policy('true', rule('pods', 'CREATE'))),
+    'objects.yaml': fileOf(cronJob('c', { namespace: 'shop' })),
+  });
+  expect(facts.table).toMatchObject({
+    notes: [expect.stringContaining('has no binding')],
+    asides: [expect.stringContaining('no namespace shop'), expect.stringContaining('CronJob c early')],
+    filled: [],
+  });
+});
+
+test('an update reaches a workload’s old Pod, if a rule is about that', async () => {
+  const kinds = ['StatefulSet', 'DaemonSet', 'Deployment'].map((kind) => workload(kind, 'w'));
+  const fixed = workload('Deployment', 'w', {}, { hostname: 'a' });
+  const update = (resources: string) =>
+    tableFor(
+      {
+        'policy.yaml': fileOf(policy('has(object.spec.hostname)', rule(resources, 'CREATE UPDATE'))),
+        'objects.yaml': fileOf(...kinds, fixed, cronJob('c')),
+      },
+      { request: 'update' },
+    );
+  const { caption, text } = await update('pods');
+  expect(caption).toMatch(/^4 denied\./);
+  expect(text).toMatch(/Deployment w .* Its Pods \(update\) denied .* Its Pods allowed/);
+  expect((await update('services')).text).not.toContain('Its Pods (update)');
 });
 
 test('the book’s objects never depend on a guess', async () => {

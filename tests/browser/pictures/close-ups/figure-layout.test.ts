@@ -7,26 +7,44 @@ import {
 } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/figure-layout.ts';
 import type { Row } from '../../../../src/engine/workbench/comparison/result.ts';
 
-const row = (name: string, verdict: Row['verdict'] = 'same'): Row => ({
-  figure: 'nodes',
+const row = (name: string, verdict: Row['verdict'] = 'same', figure: Row['figure'] = 'nodes'): Row => ({
+  figure,
   name,
   verdict,
   without: [],
   with: [],
 });
 
-test.for([NARROW, WIDE])('at a width of %i, every name is whole, and every change has its row', (width) => {
+test.for([NARROW, WIDE])('at a width of %i, every name is whole, and what got worse has its row', (width) => {
   const changed = [
     'Pods on karpenter.k8s.aws/instance-generation=6',
     'most Pods of priority system-cluster-critical on one node',
     'nvidia.com/gpu on the fullest node',
   ];
-  const all = [...[...'abcde'].map((name) => row(name)), ...changed.map((name) => row(name, 'falls'))];
-  const { rows, label, height } = layoutOf(all, width);
+  const all = [...[...'abcde'].map((name) => row(name)), ...changed.map((name) => row(name, 'worse'))];
+  const { rows, label, height } = layoutOf({ series: all, leading: -1 }, width);
   const drawn = rows.map(({ row, lines }) => wrapped(row.name, label - PADDING, lines).join(''));
   expect(drawn.slice(-3).map((name) => name.replaceAll(' ', ''))).toEqual(
     changed.map((name) => name.replaceAll(' ', '')),
   );
   expect(rows.map(({ index }) => all[index])).toEqual(rows.map(({ row }) => row));
-  expect(height).toBeLessThanOrEqual(154);
+  expect(height).toBeLessThanOrEqual(140);
+});
+
+test('five rows are in view, with the reader’s first, and they take the same room as four', () => {
+  const usual = [row('a'), row('b'), row('c', 'better'), row('d', 'worse')];
+  const series = [
+    ...usual,
+    row('mine', 'same', 'own'),
+    row('x', 'rises', 'shift'),
+    row('y', 'rises', 'stack'),
+  ];
+  const { rows, height } = layoutOf({ series, leading: 6 }, WIDE);
+  expect(rows.map(({ row }) => row.name)).toEqual(['mine', 'a', 'c', 'd', 'y']);
+  expect(height).toBe(layoutOf({ series: usual, leading: -1 }, WIDE).height);
+});
+
+test('the reader’s figures never push out a row that got worse', () => {
+  const series = [row('cost', 'worse'), ...[...'abcdefgh'].map((name) => row(name, 'falls', 'own'))];
+  expect(layoutOf({ series, leading: 1 }, WIDE).rows.at(-1)?.row.name).toBe('cost');
 });

@@ -22,8 +22,12 @@ describe.each(workbenches)('$name', async (workbench) => {
   ];
 
   test('each control has its place, also in saved work', () => {
-    for (const text of [original, released])
-      expect(Object.keys(settingsIn(text, closeUp.settings))).toEqual(Object.keys(closeUp.settings ?? {}));
+    const names = Object.keys(closeUp.settings ?? {});
+    expect(Object.keys(settingsIn(original, closeUp.settings))).toEqual(names);
+    // Validate's program in one file has no webhook to switch.
+    expect(Object.keys(settingsIn(released, closeUp.settings))).toEqual(
+      names.filter((name) => workbench.name !== 'validate' || name !== 'hasWebhook'),
+    );
   });
 
   test.each([...closeUp.goals.keys()])('goal %i takes its own answer', { tags: ['slow'] }, async (goal) => {

@@ -40,6 +40,8 @@ test.for([
   ['020p', '0202', 'Makes room for cart.'],
   ['020w', '0202', 'Holds back fewer Pods.'],
   ['0213', '020p', 'With your rule, cart lacks a node.'],
+  ['020p', '02pp', 'With your rule, more cart Pods lack a node.'],
+  ['0202', `020p 020w${' 0202'.repeat(4)}`, 'With your rule, fewer Pods get a node.'],
   ['0202', '020w', 'With your rule, Pods are held back.'],
   ['0202', '0202 0203', 'With your rule, it takes one more node on 15 of 30 days.'],
 ])('from %s to %s: %s', ([before = '', after = '', sentence]) => {

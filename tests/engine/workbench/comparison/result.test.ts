@@ -179,3 +179,51 @@ test.for<[string, (pod: ReadonlyPod, node: NodeInfo) => unknown, RegExp, string]
   });
   expect((await answer({ ...rule, cluster: pasted.replace(place, added), days: 1 })).untested).toEqual([]);
 });
+
+test('the reader’s figure leads the headline with its cost, and a searched figure stays out', async () => {
+  const rule = using({
+    filter: (_, { pods }) => (pods.length > 2 ? Status.unschedulable('full') : undefined),
+  });
+  const { headline, changes } = await answer({
+    ...rule,
+    figures: { Pods: (nodes) => nodes.flatMap(({ pods }) => pods).length },
+  });
+  expect(headline).toMatch(/^“Pods” falls from 16 to 12, but [^.]* a node\.$/);
+  expect(changes).toEqual(['Pods that don’t fit worse', 'Pods falls']);
+  const packed = await answer(using({ score: (_, { name }) => (name === 'a1' ? 100 : 0) }));
+  expect(packed.changes.length).toBeGreaterThan(1);
+  expect(packed.headline).toBe('Frees 3 of 4 nodes.');
+});
+
+test.for([
+  [0, 'with the default scheduler.'],
+  [100, 'with your plugin, and also on 2 without.'],
+] as const)(
+  'a Pod that never fits isn’t blamed on a plugin that gives %i points',
+  async ([points, words]) => {
+    const cluster = fileOf([...objects, pod('big', { containers: containers(99) })]);
+    const { remarks } = await answer({
+      ...using({ score: (_, { name }) => (name === 'a1' ? points : 0) }),
+      cluster,
+      days: 2,
+    });
+    expect(remarks).toEqual([expect.stringContaining(`big lacks a node on 2 of 2 days ${words}`)]);
+  },
+);
+
+test('state that only affects the first day is the headline, also for a pasted cluster', async () => {
+  for (const cluster of [pasted, fileOf(objects)]) {
+    let left = 8;
+    const rule = using({ score: (_, { name }) => (name === 'a1' && left-- > 0 ? 100 : 0) });
+    expect((await answer({ ...rule, cluster, days: 1 })).headline).toMatch(/^Day 1 didn’t repeat/);
+  }
+});
+
+test('the most Pods on one node include a DaemonSet’s', () => {
+  const pods = [false, false, true].map((isFixed) => ({ isFixed, priorityClass: '0' }));
+  const days = Array(30).fill({ without: { places: [0, 1, 1] }, with: { places: [1, 1, 1] } });
+  const found = moreFiguresOf({ nodes: [{}, {}], pods, days } as unknown as Comparison);
+  expect(found.map((each) => [each.name, each.without[0], each.with[0]])).toEqual([
+    ['most Pods on one node', 2, 3],
+  ]);
+});

@@ -1,6 +1,7 @@
 /** A pass depends on what the reader's cluster and kubectl would add: classes, a namespace, and the user that a hook gets. */
 import { describe, expect, test } from 'vitest';
 import type { SendOptions, ValidatingHook } from '#engine';
+import { formatValue } from '../../../../src/runtime/host/format-value.ts';
 import { answers, binding, cronJob, object, pod, policy, rule, workload } from './trial.ts';
 
 const pods = rule('pods', 'CREATE');
@@ -79,7 +80,16 @@ describe('an assumed class', () => {
     expect(await answers(policy('!has(object.spec.overhead)', pods), objects)).toEqual([
       'depends: the values of the RuntimeClass kata',
     ]);
-    expect(await byHook(({ object }) => ({ allowed: !object.spec.priority }), objects)).toEqual([GUESS]);
+  });
+
+  test('is settled by a later file', async () => {
+    const high = object('PriorityClass scheduling.k8s.io/v1', 'high', { value: 0 });
+    const [early, late] = [pod('a', { priorityClassName: 'high' }), pod('b', { priorityClassName: 'high' })];
+    expect(await answers([modest, binding(), early], [high, late])).toEqual([
+      GUESS,
+      'not matched',
+      'allowed',
+    ]);
   });
 });
 
@@ -137,13 +147,30 @@ describe('the namespace of an object without one', () => {
     ]);
   });
 
-  test('counts for a hook, unless that only leaves out a few', async () => {
-    expect(await byHook(({ namespace }) => ({ allowed: namespace !== 'prod' }), [pod('a')])).toEqual([GUESS]);
-    const leavesOut: ValidatingHook['review'] = ({ namespace, name }) => {
-      if (namespace === 'kube-system' || ['ops', 'ci'].includes(namespace)) return { allowed: true };
-      return { allowed: name === 'a' };
-    };
-    expect(await byHook(leavesOut, [pod('a'), pod('b')])).toEqual(['allowed', 'denied']);
+  const isLive = (namespace: unknown): boolean => namespace === 'prod';
+  const decide: ValidatingHook['review'] = (request) => ({ allowed: !isLive(request.namespace) });
+
+  test.for<ValidatingHook['review']>([
+    ({ namespace }) => ({ allowed: namespace !== 'prod' }),
+    new Function("return req => ({ allowed: req.namespace !== 'prod' })")(),
+    (request) => decide(request),
+    decide.bind(undefined),
+    (request) => decide({ ...request }),
+    ({ object }) => ({ allowed: !isLive(structuredClone(object).metadata.namespace) }),
+  ])('is named in a hook’s pass, however the hook is spelled (%#)', async (review) => {
+    const placed = ['default', 'prod'].map((namespace) => pod('b', {}, { namespace }));
+    expect(await byHook(review, [pod('a'), ...placed, cronJob('c')])).toEqual([
+      'allowed in default',
+      'allowed',
+      'denied',
+      'allowed in default',
+    ]);
+  });
+
+  test('leaves a hook’s denial alone', async () => {
+    expect(await byHook(({ namespace }) => ({ allowed: namespace === 'kube-system' }), [pod('a')])).toEqual([
+      'denied',
+    ]);
   });
 });
 
@@ -155,13 +182,29 @@ describe('the user that a hook gets', () => {
 
   test('counts for the requests in which it read a field', async () => {
     const objects = [pod('a'), pod('b'), workload('Deployment', 'c')];
-    expect(await byHook(review, objects)).toEqual(["depends: the user's groups", 'allowed', 'allowed']);
+    expect(await byHook(review, objects)).toEqual([
+      "depends: the user's groups",
+      'allowed in default',
+      'allowed in default',
+    ]);
     expect(await byHook(review, [pod('a')], { groups: ['guests'] })).toEqual(['denied']);
   });
 
-  test('doesn’t count if it only prints the request', async () => {
-    expect(await byHook((request) => ({ allowed: JSON.stringify(request) !== '' }), [pod('a')])).toEqual([
-      'allowed',
-    ]);
+  test.for<ValidatingHook['review']>([
+    (request) => ({ allowed: JSON.stringify(request) !== '' && isAdmin(request.userInfo) }),
+    ({ userInfo }) => ({ allowed: isAdmin({ ...userInfo }) }),
+    (request) => review(structuredClone(request)),
+    ({ userInfo }) => ({ allowed: !JSON.stringify(userInfo).includes('guests') }),
+  ])('counts after printing, and in a copy (%#)', async (each) => {
+    expect(await byHook(each, [pod('a')], { user: 'jane' })).toEqual(["depends: the user's groups"]);
   });
+
+  test.for<(value: unknown) => string>([JSON.stringify, formatValue])(
+    'doesn’t count if it only prints the request (%#)',
+    async (print) => {
+      expect(
+        await byHook((request) => ({ allowed: print(request).includes('kubernetes-admin') }), [pod('a')]),
+      ).toEqual(['allowed in default']);
+    },
+  );
 });

@@ -2,7 +2,12 @@
 import { Cluster, type ClusterOptions, host, type SendOptions } from '#engine';
 
 import { outcomeOf } from '../../../../src/explain/admission/outcome.ts';
-import { type Admission, admissionsOf, deciding } from '../../../../src/explain/questions/admission.ts';
+import {
+  type Admission,
+  admissionsOf,
+  deciding,
+  passedIn,
+} from '../../../../src/explain/questions/admission.ts';
 
 export const fileOf = (...objects: readonly object[]): string =>
   objects.map((object) => JSON.stringify(object, null, 1)).join('\n---\n');
@@ -117,7 +122,8 @@ export const answers = async (...args: Parameters<typeof trial>): Promise<string
     const { result, verdicts } = deciding(admission);
     const [{ unless = [] } = {}] = outcomeOf(new Map([['', admission]]), []).groups[0]?.cases ?? [];
     const about = verdicts.find((each) => each.about)?.about;
-    return `${result}${unless.map((words) => `, unless ${words}`).join('')}${about ? `: ${about}` : ''}`;
+    const namespace = passedIn(deciding(admission));
+    return `${result}${namespace ? ` in ${namespace}` : ''}${unless.map((words) => `, unless ${words}`).join('')}${about ? `: ${about}` : ''}`;
   });
 
 /** A mutating policy `m` that sets the label `team` of new Pods to this expression. */

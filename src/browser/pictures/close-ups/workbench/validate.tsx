@@ -28,13 +28,16 @@ const level: Place = {
     literal('podSecurity: ').find(text) ?? ruleSettings['level']?.find(text) ?? newLevel.find(text),
 };
 
+const hasWebhook: Place = { ...literal('const hasWebhook = '), keepsTab: true, isSample: true };
+
 export const closeUp: typeof lesson = {
   ...lesson,
   program: 'workbench/validate.ts',
-  settings: { ...sendLine, ...ruleSettings, level },
+  settings: { ...sendLine, ...ruleSettings, level, hasWebhook },
   Controls: () => (
     <>
       <Switch setting="readsInit" label="second rule" />
+      <Switch setting="hasWebhook" label="webhook" />
       <Choice setting="level" label="PodSecurity" options={levels} />
     </>
   ),

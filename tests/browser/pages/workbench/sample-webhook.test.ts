@@ -1,0 +1,55 @@
+/** When an edit moves the switch of a workbench's webhook. */
+import { signal } from '@preact/signals';
+import { expect, test } from 'vitest';
+import { connectSampleWebhook } from '../../../../src/browser/pages/workbench/sample-webhook.ts';
+import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
+import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
+import { Notices } from '../../../../src/browser/widgets/cell/notices.tsx';
+import { readCardText } from '../../../../src/build/book/card-files.ts';
+import { withFile } from '../../../../src/runtime/card-text.ts';
+
+const POLICY = 'kind: MutatingAdmissionPolicy';
+
+function open({ program: key, settings }: typeof mutate | typeof validate, saved = (text: string) => text) {
+  const original = readCardText(key);
+  const [text, notices] = [signal(original), new Notices()];
+  const write = async (next: string) => void (text.value = next);
+  const cell = { source: { key, original }, text, notices, write, amendEdit: (next: string) => next };
+  connectSampleWebhook(cell, settings);
+  text.value = saved(original);
+  return {
+    notice: () => notices.byName.value['webhook'],
+    /** Returns whether the webhook is on afterward. */
+    type(file: string, content: string) {
+      text.value = cell.amendEdit(withFile(text.value, file, content));
+      return settingsIn(text.value, settings)['hasWebhook'];
+    },
+  };
+}
+
+test.for(['policy.yaml', 'objects.yaml'])('only the first policy in %s switches the sample off', (file) => {
+  const { type, notice } = open(mutate, (text) => withSettings(text, { reinvokes: true }, mutate.settings));
+  expect([type(file, `# ${POLICY}`), type(file, `${POLICY}Binding`), type(file, POLICY)]).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  expect(notice()?.words).toContain('switched off our sample');
+  notice()?.actions?.[0]?.press();
+  expect([notice(), type(file, ''), type(file, POLICY)]).toEqual([undefined, true, true]);
+});
+
+test.for([
+  ['a saved policy', (text: string) => withFile(text, 'policy.yaml', POLICY)],
+  ['the reader’s webhook', (text: string) => text.replace("team: 'web'", "team: 'db'")],
+] as const)('with %s, the switch stays on', ([, saved]) => {
+  const { type, notice } = open(mutate, saved);
+  expect([type('policy.yaml', `${POLICY}\n`), notice()]).toEqual([true, undefined]);
+});
+
+test('editing the sample switches it on, and a webhook that the reader switched off stays off', () => {
+  expect(open(validate).type('webhook.ts', '// Mine')).toBe(true);
+  const { type, notice } = open(validate, (text) => withFile(text, 'webhook.ts', '// Mine'));
+  expect([type('webhook.ts', '// Ours'), notice()?.words]).toEqual([false, 'Your webhook is switched off.']);
+});
