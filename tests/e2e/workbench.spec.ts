@@ -1,9 +1,13 @@
 /** The workbench's page: what stays in view, and what it says about a mistake. */
 import { workbenches } from '../../src/explain/workbenches.ts';
+import { withFile } from '../../src/runtime/card-text.ts';
+import { labeling } from '../engine/workbench/trial/trial.ts';
 import { codeOf, editorOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 import { chooseStarter, openWorkbench } from './workbench.ts';
+
+const RETURN = 'return node.name === favorite ? 100 : 0;';
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1366, height: 768 } });
 
@@ -25,9 +29,9 @@ test('each workbench has its code, its result and its goal on one screen', async
   }
 });
 
-test('at 1024 px, Result is whole, and offers a figure of the reader’s own', async ({ page }) => {
+test('at 1024 px, Result offers a figure, the table unfolds, and state gets a warning', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
-  const { closeUp, headline } = await openWorkbench(page, 'score');
+  const { card, closeUp, headline } = await openWorkbench(page, 'score');
   const result = page.getByRole('region', { name: 'Result' });
   await chooseStarter(page, 'Pack tightly');
   await expect(headline).toContainText(/frees/i);
@@ -37,44 +41,59 @@ test('at 1024 px, Result is whole, and offers a figure of the reader’s own', a
   await expect(page.locator('[data-old]')).toHaveCount(0);
   const hidden = () => result.locator('.output').evaluate((each) => each.scrollHeight - each.clientHeight);
   await expect.poll(hidden).toBeLessThanOrEqual(1);
+  const more = closeUp.getByRole('button', { name: /more figures/ });
+  await more.press('Enter');
+  await expect(closeUp.locator('.figure-row summary').first()).toContainText('busy nodes');
+  await expect(closeUp.getByText('most Pods on one node').first()).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(more).toBeFocused();
+  const counting =
+    "let calls = 0;\nexport const plugin = { name: 'Yours', score: () => Math.min(100, calls++) };";
+  await rewrite(card, (text) => withFile(text, 'plugin.ts', counting));
+  await run(card);
+  await expect(headline).toContainText('Day 1 didn’t repeat');
+  await expect(headline.getByRole('link')).toHaveAttribute('href', /reference\/#keep-state$/);
 });
 
-test('a wrong field leads to milliCpu, and moves nothing', async ({ page }) => {
+test('a wrong field leads to milliCpu and moves nothing, and console.log shows its first lines', async ({
+  page,
+}) => {
   const { card, headline, problems } = await openWorkbench(page, 'score');
-  await card.locator('.line', { hasText: 'return 0;' }).click();
+  await card.locator('.line', { hasText: RETURN }).click();
   await expect(editorOf(card).locator(':focus')).toBeAttached();
   const before = await editorOf(card).boundingBox();
   await rewrite(card, (text) =>
-    text.replace('return 0;', 'const used = node.requested.cpu;\n  return used / 100;'),
+    text.replace(RETURN, 'const used = node.requested.cpu;\n  return used / 100;'),
   );
   await run(card);
   await expect(headline).toHaveText('Your program has an error.');
   await expect(problems).toContainText('NaN');
   await expect(problems).toContainText('requested.milliCpu');
-  await expect(problems).toContainText("score.ts, line 17 Property 'cpu' does not exist", {
+  await expect(problems).toContainText("plugin.ts, line 11 Property 'cpu' does not exist", {
     timeout: 60_000,
   });
   expect(await editorOf(card).boundingBox()).toEqual(before);
-});
 
-test('console.log in score shows its first lines, and counts the others', async ({ page }) => {
-  const { card, problems } = await openWorkbench(page, 'score');
-  await rewrite(card, (text) => text.replace('return 0;', 'console.log(node.name);\n  return 0;'));
+  await rewrite(card, (text) =>
+    text.replace('return used / 100;', 'return 0;').replace(/const used.*/, 'console.log(node.name);'),
+  );
   await run(card);
   const printed = page.getByRole('region', { name: 'Console' });
   await expect(printed.locator('pre')).toHaveText(/^node-\d\nnode-\d\nnode-\d$/);
   const more = printed.getByRole('button', { name: /^\d,\d{3} more lines$/ });
   await expect(more).toBeInViewport();
   await expect(problems).toContainText('None');
-  const before = await printed.boundingBox();
+  const folded = await printed.boundingBox();
   await more.press('Enter');
   expect((await printed.boundingBox())?.height).toBeGreaterThan(300);
   await printed.getByRole('button', { name: 'Show less' }).press('Enter');
-  expect(await printed.boundingBox()).toEqual(before);
+  expect(await printed.boundingBox()).toEqual(folded);
 });
 
-test('the divider gives the editor more room, and kubectl talks to the run', async ({ page }) => {
-  const { card } = await openWorkbench(page, 'mutate');
+test('the divider gives the editor more room, kubectl talks to the run, and a policy runs alone', async ({
+  page,
+}) => {
+  const { card, closeUp, headline } = await openWorkbench(page, 'mutate');
   const heightOf = async (): Promise<number> => (await card.locator('.code').boundingBox())?.height ?? 0;
   const before = await heightOf();
   await page.getByRole('separator', { name: 'Height of the editor' }).hover();
@@ -82,6 +101,16 @@ test('the divider gives the editor more room, and kubectl talks to the run', asy
   await page.mouse.move(300, 640);
   await page.mouse.up();
   expect(await heightOf()).toBeGreaterThan(before + 60);
+  await card.getByRole('tab', { name: 'policy.yaml' }).click();
+  await card.locator('.line', { hasText: 'Paste a' }).click();
+  await expect(card.locator('.cm-content')).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText(
+    JSON.stringify(labeling("'a'", { matchConditions: [{ name: 'never', expression: 'false' }] })),
+  );
+  await expect(card).toContainText('We switched off our sample webhook');
+  await expect(closeUp.getByRole('switch', { name: 'webhook', exact: true })).not.toBeChecked();
+  await expect(headline).toHaveText('Your rule ran on none of the requests.');
   await card.getByRole('link', { name: 'kubectl' }).click();
   await kubectl(page, 'get pods');
   await expect(lastAnswer(page)).toContainText('has-sidecar');

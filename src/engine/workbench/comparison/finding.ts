@@ -67,7 +67,9 @@ function changesOf(comparison: Comparison, { rows, leading, shift }: ComparisonR
     own.map((row) => movementOf(row)).join(', and '),
     capitalized(listed(gains.map((each) => gainOf(each, comparison)))),
   ].filter(Boolean);
-  if (gained.length > 0) return `${gained.join('. ')}${lost && `, but ${lost}`}.`;
+  // We can't tell whether a change in the reader's own figure is a gain.
+  const link = gains.length > 0 ? 'but' : 'and';
+  if (gained.length > 0) return `${gained.join('. ')}${lost && `, ${link} ${lost}`}.`;
   if (!leading || (lost && isSearched(leading))) return `With your rule, ${lost}.`;
   return `${movementOf(leading, shift)}${lost && `, and ${lost}`}.`;
 }

@@ -15,6 +15,7 @@ import { startersOf } from '../../../../src/build/book/starters.ts';
 import { policyFileOf } from '../../../../src/explain/admission/policy-file.ts';
 import { admissionsOf } from '../../../../src/explain/questions/admission.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
+import { recordedProgram, releases } from '../../../released/recordings.ts';
 import { draw, programOf, runText } from './play.ts';
 
 async function busyDay<Facts>(
@@ -318,7 +319,10 @@ describe('a webhook', { tags: ['slow'] }, () => {
   });
 
   test('that uses the cluster gets a warning, and no hint', async () => {
-    expect(await hook("cluster.pod('a');")).toMatchObject({
+    const inOneFile = recordedProgram(mutating.program, releases[4]);
+    expect(
+      await play(mutating, () => inOneFile.replace(/metadata.labels = .*/, "cluster.pod('a');")),
+    ).toMatchObject({
       text: expect.stringContaining('only works in the book'),
       hint: undefined,
     });

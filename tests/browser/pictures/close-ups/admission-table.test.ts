@@ -138,7 +138,7 @@ test('a hook’s pass names the namespace, and one line lists what we filled in'
     'review(request) { who(request);',
   );
   const reading = { ...files, 'webhook.ts': `${hook}\nconst who = (request) => request.userInfo.username;` };
-  expect((await tableFor(reading, { hasWebhook: true })).text).toMatch(/2 depends User Groups/);
+  expect((await tableFor(reading, { hasWebhook: true })).text).toMatch(/2 depends UserGroups/);
 });
 
 test('notes that decide nothing are set aside', async () => {
@@ -155,11 +155,11 @@ test('notes that decide nothing are set aside', async () => {
 
 test('an update reaches a workload’s old Pod, if a rule is about that', async () => {
   const kinds = ['StatefulSet', 'DaemonSet', 'Deployment'].map((kind) => workload(kind, 'w'));
-  const fixed = workload('Deployment', 'w', {}, { hostname: 'a' });
+  const fixed = workload('Deployment', 'w', {}, { hostPID: true });
   const update = (resources: string) =>
     tableFor(
       {
-        'policy.yaml': fileOf(policy('has(object.spec.hostname)', rule(resources, 'CREATE UPDATE'))),
+        'policy.yaml': fileOf(policy('has(object.spec.hostPID)', rule(resources, 'CREATE UPDATE'))),
         'objects.yaml': fileOf(...kinds, fixed, cronJob('c')),
       },
       { request: 'update' },

@@ -210,7 +210,9 @@ test('a Pod without a node has its reason, and isn’t also an app in one zone',
   ]);
   expect(membersOf(comparison, 'nodes')).toEqual([{ name: 'a1', note: 'a', without: 4, with: 4 }]);
   expect(comparison.findings.view()).toMatchObject({
-    caption: expect.stringMatching(/ml lacks a node on 4 of 4 days: 0\/2 nodes .* affinity\/selector\.$/),
+    caption: expect.stringMatching(
+      /ml lacks a node on 4 of 4 days with the default scheduler\. 0\/2 nodes .* affinity\/selector\.$/,
+    ),
   });
 });
 

@@ -188,7 +188,7 @@ test('the reader’s figure leads the headline with its cost, and a searched fig
     ...rule,
     figures: { Pods: (nodes) => nodes.flatMap(({ pods }) => pods).length },
   });
-  expect(headline).toMatch(/^“Pods” falls from 16 to 12, but [^.]* a node\.$/);
+  expect(headline).toMatch(/^“Pods” falls from 16 to 12, and [^.]* a node\.$/);
   expect(changes).toEqual(['Pods that don’t fit worse', 'Pods falls']);
   const packed = await answer(using({ score: (_, { name }) => (name === 'a1' ? 100 : 0) }));
   expect(packed.changes.length).toBeGreaterThan(1);

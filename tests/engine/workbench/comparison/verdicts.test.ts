@@ -126,11 +126,11 @@ test('a plugin gets credit if it acted on any day', () => {
   expect(ruleNameOf({ ...compared('0', '0'), isConfigured: true })).toBe('your changes');
 });
 
-test('the caption names the app that lacks a node most often with the reader’s rule', () => {
+test('the caption names the app that lacks a node, with its days on both sides', () => {
   const captionOf = (before: string, after: string) =>
     (findingsOf(compared(before, after)) as { caption: string }).caption.replace(/^.*?\. ?/, '');
   expect(captionOf('p21p', '0213 021p 021p')).toBe(
-    'With your plugin, cart lacks a node on 20 of 30 days: Full on side 1.',
+    'cart lacks a node on 20 of 30 days with your plugin, and on 30 without. Full on side 1.',
   );
   expect([captionOf('021p', '0213'), captionOf('0213', '0213')]).toEqual(['', '']);
 });
@@ -156,9 +156,9 @@ test.for<[string, string, Options, string]>([
   ],
   ['0202', '0203', {}, 'With your rule, it takes one more node.'],
   ['0202', '0203 0213', {}, 'With your rule, it takes 1–2 more nodes.'],
-  ['0213', '0202', { own: [5, 2] }, 'Frees 2 of 4 nodes. “waste” falls from 5 to 2.'],
+  ['0213', '0202', { own: [5, 2] }, '“waste” falls from 5 to 2. Frees 2 of 4 nodes.'],
   ['0202', '0213', { own: [2, 5] }, '“waste” rises from 2 to 5, and it takes 2 more nodes.'],
-  ['021p', '0202', { own: [5, 2] }, 'Makes room for cart and frees 1 of 4 nodes. “waste” falls from 5 to 2.'],
+  ['021p', '0202', { own: [5, 2] }, '“waste” falls from 5 to 2. Makes room for cart and frees 1 of 4 nodes.'],
   ['0202', 'p1p3', { own: [2, 5] }, '“waste” rises from 2 to 5, and auth and cart lack a node.'],
   [
     '0202',
@@ -173,18 +173,8 @@ test.for<[string, string, Options, string]>([
   ['p202 02p2', '0202', { days: 8 }, 'Makes room for more Pods.'],
   ['0002 0200', '0202', { days: 8 }, 'Spreads more apps over zones.'],
   ['0202', '0002 0200', { days: 8 }, 'With your rule, one app ends up in one zone.'],
-  [
-    '0202',
-    '0002',
-    { apps: 'shop/db shop/db web web' },
-    'Pods on nodes with zone=a rise from 2 to 3, and db ends up in one zone.',
-  ],
-  [
-    '0202',
-    '0002',
-    { apps: 'shop/db shop/db db db' },
-    'Pods on nodes with zone=a rise from 2 to 3, and shop/db ends up in one zone.',
-  ],
+  ['0202', '0002', { apps: 'shop/db shop/db web web' }, 'With your rule, db ends up in one zone.'],
+  ['0202', '0002', { apps: 'shop/db shop/db db db' }, 'With your rule, shop/db ends up in one zone.'],
 ])('from %s to %s with %j: %s', ([before, after, options, sentence]) => {
   expect(findingOf(compared(before, after, options))).toBe(sentence);
 });

@@ -67,7 +67,7 @@ describe('a namespace’s labels', () => {
     };
     const cluster = { admission: { mutating: [hook] } };
     expect(await answers([], [pod('a'), pod('b', {}, inShop)], { cluster })).toEqual([
-      'allowed',
+      'allowed in default',
       SHOPS_LABELS,
     ]);
   });

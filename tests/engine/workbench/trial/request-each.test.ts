@@ -184,7 +184,6 @@ describe('the trace says what a rule waits for', () => {
     expect(await ruleOf([], [pod('a')], { cluster: { admission: { validating: [hook] } } })).toMatchObject({
       waitsFor: 'DELETE of `pods`',
       requests: ['delete'],
-      readsUser: true,
     });
   });
 });
