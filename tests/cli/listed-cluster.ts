@@ -14,8 +14,11 @@ export const podOn = (nodeName: string | undefined, name: string): Json => ({
   spec: { nodeName, containers: [{ name: 'app', image: 'nginx' }] },
 });
 
-/** @param lists the objects, by the plural of their resource */
-export async function listedCluster(lists: Record<string, Json[]>) {
+/**
+ * @param lists the objects, by the plural of their resource
+ * @param forbidden the resources that get a 403
+ */
+export async function listedCluster(lists: Record<string, Json[]>, forbidden: readonly string[] = []) {
   const podWatches = new Set<Response & NodeJS.WritableStream>();
   const unsent: string[] = [];
   const flush = (): void => {
@@ -24,6 +27,10 @@ export async function listedCluster(lists: Record<string, Json[]>) {
   const listener = await listen({ port: 0, limits: { shutdownMs: 0 } }, (request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://localhost');
     const resource = pathname.split('/').at(-1) ?? '';
+    if (forbidden.includes(resource)) {
+      response.statusCode = 403;
+      return void response.end('{"message":"forbidden"}');
+    }
     if (searchParams.has('watch')) {
       if (resource !== 'pods') return;
       podWatches.add(response);

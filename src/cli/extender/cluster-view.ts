@@ -8,6 +8,7 @@ import { objectKey } from '../../engine/api/object.ts';
 import { SchedulerCache } from '../../engine/scheduler/cache/cache.ts';
 import { UNFINISHED, watchedResources } from '../../engine/scheduler/cache/watched-resources.ts';
 import { RequestError } from '../server/body.ts';
+import { log } from '../service/log.ts';
 import { UserError } from '../user-error.ts';
 import type { Connection } from './connection.ts';
 import { type Collection, Reflector } from './reflector.ts';
@@ -22,11 +23,13 @@ export class ClusterView {
   /** Undefined if there's no cluster to watch. */
   connection: Connection | undefined;
   readonly #reflectors = new Map<ListedResource, Pick<Reflector<KubeObject>, 'store' | 'connected'>>();
+  /** The error for each resource that our user may not list. */
+  readonly #forbidden = new Map<ListedResource, string>();
   readonly #nominated = new Map<string, readonly ReadonlyPod[]>();
   readonly #changes = new EventEmitter();
 
-  /** @param everything also the other resources that a plugin can look up with its handle */
-  async watch(connection: Connection, everything: boolean): Promise<void> {
+  /** Watches all that a plugin can look up with its handle. Only nodes and Pods have to be readable. */
+  async watch(connection: Connection): Promise<void> {
     this.connection = connection;
     const start = async <T extends KubeObject>(
       resource: ListedResource,
@@ -35,11 +38,11 @@ export class ClusterView {
       const reflector = new Reflector(connection, collection);
       this.#reflectors.set(resource, reflector);
       await reflector.start().catch((error: Error) => {
+        const message = `Couldn't list ${resource} at ${connection.server}: ${error.message || String(error)}`;
+        const status = !collection.changed && error instanceof RequestError && error.status;
+        if (status === 403) this.#forbidden.set(resource, message);
         // An older cluster doesn't have all of the other resources.
-        if (!collection.changed && error instanceof RequestError && error.status === 404) return;
-        throw new UserError(
-          `Couldn't list ${resource} at ${connection.server}: ${error.message || String(error)}`,
-        );
+        else if (status !== 404) throw new UserError(message);
       });
     };
     // Nodes come first, because the cache looks through all Pods for each new node.
@@ -49,10 +52,13 @@ export class ClusterView {
       query: { fieldSelector: UNFINISHED },
       changed: this.#podChanged,
     });
-    if (everything)
-      await Promise.all(
-        watchedResources.map(({ resource, root }) => start(resource, { path: `${root}/${resource}` })),
-      );
+    await Promise.all(
+      watchedResources.map(({ resource, root }) => start(resource, { path: `${root}/${resource}` })),
+    );
+    if (this.#forbidden.size > 0)
+      log('warn', 'your plugins may not look up these resources', {
+        resources: [...this.#forbidden.keys()].sort().join(', '),
+      });
   }
 
   /** Without a cluster to watch, the nodes in a request are all we know. */
@@ -72,7 +78,9 @@ export class ClusterView {
     return [...this.#reflectors.values()].every(({ connected }) => connected);
   }
 
+  /** Throws a UserError for a forbidden resource, so that a plugin doesn't take it for empty. */
   store(resource: ListedResource): ReadonlyMap<string, KubeObject> | undefined {
+    if (this.#forbidden.has(resource)) throw new UserError(this.#forbidden.get(resource));
     return this.#reflectors.get(resource)?.store;
   }
 

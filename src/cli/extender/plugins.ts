@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { inspect } from 'node:util';
 import { ApiClient, type ClusterOptions, type Handle, type PluginOrFactory, parseDuration } from '#engine';
 import { readYaml } from '../../engine/api/go-yaml/read-yaml.ts';
 import { loadConfiguration } from '../../engine/scheduler/configuration/configuration.ts';
@@ -16,6 +17,7 @@ import { Simulation } from '../../engine/sim/simulation.ts';
 import { configurationIn, withoutPlugins } from '../../engine/workbench/comparison/configuration.ts';
 import type { ProgramRun } from '../program.ts';
 import { RequestError } from '../server/body.ts';
+import { exported } from '../service/exported.ts';
 import { isObject } from '../service/json.ts';
 import { UserError } from '../user-error.ts';
 import type { ClusterView } from './cluster-view.ts';
@@ -33,8 +35,6 @@ export interface PluginSettings {
   readonly configured: boolean;
   /** The configuration from `--config`, without its entries for the program's plugins. */
   readonly kept?: SchedulerConfiguration | undefined;
-  /** Only a factory gets a handle, with which it can look up more than nodes and Pods. */
-  readonly usesHandle: boolean;
 }
 
 const servedPoints: readonly ExtensionPoint[] = ['preFilter', 'filter', 'preScore', 'score'];
@@ -46,7 +46,7 @@ export function pluginsIn(
   view: ClusterView,
   configFile?: string,
 ): { framework: Framework; handle: Handle; settings: PluginSettings } {
-  const options = schedulerOptionsIn(program);
+  const options = schedulerOptionsIn(program, file);
   const given = configFile === undefined ? undefined : readConfiguration(configFile);
   const config = given ?? options.config;
   const configuration =
@@ -65,11 +65,10 @@ export function pluginsIn(
     replaces: names.filter((name) => defaultReferences().some((builtIn) => builtIn.name === name)),
     configured: !given && config !== undefined,
     kept: given && withoutPlugins(given, names),
-    usesHandle: ownPlugins(options).some((plugin) => 'create' in plugin),
   };
   if (!settings.filters && settings.weight === 0)
     throw new UserError(
-      `${file} has no plugin that filters or scores. Export one, or pass it to a cluster: new Cluster({ scheduler: { plugins: [{ plugin: MyPlugin }] } }).`,
+      `${file} has no plugin that filters or scores. Export one: export const plugin = { name: 'Yours', score(pod, node) { … } }.`,
     );
   return { framework, handle, settings };
 }
@@ -89,10 +88,17 @@ const ownPlugins = ({ plugins = [], score = [] }: SchedulerOptions): PluginOrFac
   [...plugins, ...score].map(({ plugin }) => plugin);
 
 /** Those of the last cluster that has plugins, or else the exported plugins. */
-function schedulerOptionsIn({ options, exports }: ProgramRun): SchedulerOptions {
-  const exported = [...new Set(Object.values(exports).flat())].filter(isPlugin);
-  const found = options.findLast(({ scheduler = {} }) => ownPlugins(scheduler).length > 0);
-  return found?.scheduler ?? { plugins: exported.map((plugin) => ({ plugin })) };
+function schedulerOptionsIn(program: ProgramRun, file: string): SchedulerOptions {
+  const found = program.options.findLast(({ scheduler = {} }) => ownPlugins(scheduler).length > 0);
+  if (found?.scheduler) return found.scheduler;
+  const plugins = exported(program, 'plugin', isPlugin);
+  const { weight } = program.exports;
+  if (weight === undefined) return { plugins: plugins.map((plugin) => ({ plugin })) };
+  if (typeof weight !== 'number' || !Number.isSafeInteger(weight) || weight < 0)
+    throw new UserError(
+      `The weight in ${file} is ${inspect(weight)}. It has to be a positive whole number: export const weight = 3.`,
+    );
+  return { plugins: plugins.map((plugin) => ({ plugin, weight })) };
 }
 
 const isPlugin = (value: unknown): value is PluginOrFactory =>

@@ -39,7 +39,7 @@ await answerCalls<PluginOptions, PluginCall>(async (program, { file, config, cre
   const { framework, handle, settings } = pluginsIn(program, file, view, config);
   if (credentials) {
     const connection = (await import('./connection.ts')).connect(credentials);
-    await view.watch(connection, settings.usesHandle);
+    await view.watch(connection);
     log('info', 'watching the cluster', {
       server: connection.server,
       nodes: view.cache.nodeCount,

@@ -13,8 +13,8 @@ import type { HookCall, HookProgram } from './thread.ts';
 
 export const help = `Usage: one-pod webhook FILE [OPTIONS] > webhook.yaml
 
-Serves the admission hooks in a program over HTTPS, and prints the manifests
-that install them. The log goes to standard error.
+Serves a webhook.ts, or the admission hooks in a program, over HTTPS. Prints the
+manifests that install them. The log goes to standard error.
 
 Options:
 ${addressHelp(PORT)}

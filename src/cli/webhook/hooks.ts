@@ -4,6 +4,7 @@ import { deepFreeze } from '../../engine/api/object.ts';
 import { ignoredField } from '../../engine/apiserver/admission/hook-call.ts';
 import { whyIgnored } from '../../engine/apiserver/admission/response-advice.ts';
 import type { ProgramRun } from '../program.ts';
+import { exported } from '../service/exported.ts';
 import { isObject, isStringList } from '../service/json.ts';
 import { UserError } from '../user-error.ts';
 
@@ -46,10 +47,10 @@ export function hooksIn(program: ProgramRun, { file, validating }: HookOptions):
   const found =
     program.options
       .map(({ admission }) => [...among(admission?.mutating, true), ...among(admission?.validating, false)])
-      .findLast((hooks) => hooks.length > 0) ?? among(Object.values(program.exports).flat(), !validating);
+      .findLast((hooks) => hooks.length > 0) ?? among(exported(program, 'webhook', isHook), !validating);
   if (found.length === 0)
     throw new UserError(
-      `${file} has no hook with a review function. Export one, or pass it to a cluster: new Cluster({ admission: { mutating: [MyHook] } }).`,
+      `${file} has no hook with a review function. Export one: export const webhook = { name, rules, review(request) { … } }.`,
     );
   const paths = found.map(({ settings }) => settings.path);
   const twice = found.find(({ settings }, index) => paths.indexOf(settings.path) < index);

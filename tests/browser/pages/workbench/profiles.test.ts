@@ -17,7 +17,7 @@ test('the profile that was tried goes into the download, and from there into the
   expect(text.match(/profile: .*/g)).toEqual(["profile: 'tight',"]);
   const kept = parse(configurationOf(text, original, false) ?? '');
   expect(kept.profiles).toEqual([{ schedulerName: 'default-scheduler', plugins: { score: { enabled } } }]);
-  const settings = { filters: false, weight: 3, replaces: [], configured: false, usesHandle: false, kept };
+  const settings = { filters: false, weight: 3, replaces: [], configured: false, kept };
   expect(schedulerConfiguration(settings, 'yours', { url: '', watches: true })).toMatchObject({
     profiles: [{ schedulerName: 'yours', plugins: { score: { enabled } } }],
   });

@@ -1,0 +1,78 @@
+// @module-tag slow
+/** A reader's plugin.ts and webhook.ts, served as the book downloads them. */
+import { expect, onTestFinished, test } from 'vitest';
+import { listedCluster, podOn } from './listed-cluster.ts';
+import { recorded } from './recorded.ts';
+import { cell, objectsIn, onePod, startService } from './running-service.ts';
+
+const fromWindows = (text: string): string => `\uFEFF${text.replaceAll('\n', '\r\n')}`;
+
+const HELPERS = `
+  export enum Points { None, Some = 20 }
+  export const table = new Map<string, Points>();
+  function fill() { table.set('n1', Points.Some); }
+  fill();
+  export const comparison = (name: string) => table.get(name) ?? Points.None;`;
+
+const PLUGIN = fromWindows(`
+  import type { AnyPlugin } from '#engine';
+  ${HELPERS}
+  export const draft: AnyPlugin = { name: 'Yours', score: () => 100 };
+  export const plugin: AnyPlugin = {
+    ...draft,
+    filter: (pod, node, { handle }) => void (pod.metadata.name === 'nosy' && handle.list('services')),
+    score: (pod, node, { handle, podRequests }) =>
+      comparison(node.name) * handle.nodes().length + (podRequests.milliCpu / 10) * handle.list('namespaces').length,
+  };
+  export const weight = 7;`);
+
+const named = (name: string) => ({ metadata: { name } });
+
+test.each(['score/plugin.ts', 'score.ts'])(
+  'the extender serves %s with its weight and a handle',
+  async (file) => {
+    const { kubeconfig, close } = await listedCluster(
+      { nodes: ['n0', 'n1', 'n2'].map(named), namespaces: [named('default')] },
+      ['services'],
+    );
+    onTestFinished(close);
+    const files = { 'score/plugin.ts': PLUGIN, 'score.ts': cell('steps/score.ts'), kubeconfig };
+    const extender = await startService(`extender ${file}`, files);
+    onTestFinished(async () => void (await extender.stop()));
+    expect(objectsIn(extender.printed)[0].extenders).toMatchObject([{ weight: 7 }]);
+    const Pod = podOn(undefined, 'web');
+    Pod.spec.containers[0].resources = { requests: { cpu: '200m' } };
+    const NodeNames = ['n0', 'n1'];
+    expect(await extender.post('/prioritize', { Pod, NodeNames })).toEqual([
+      { Host: 'n0', Score: 2 },
+      { Host: 'n1', Score: 8 },
+    ]);
+    expect(await extender.post('/filter', { Pod: podOn(undefined, 'nosy'), NodeNames })).toEqual({
+      Error: expect.stringContaining("Couldn't list services"),
+    });
+  },
+);
+
+test('without a weight, a factory has weight 1, and a weight that kube-scheduler would refuse is an error', async () => {
+  const factory = "export const plugin = { name: 'Yours', create: () => ({ score: () => 1 }) };";
+  const run = (source: string) => onePod('extender plugin.ts --image mine', { 'plugin.ts': source });
+  expect((await run(factory)).stdout).toMatch(/prioritizeVerb: prioritize\s+weight: 1\n/);
+  expect((await run(`${factory} export const weight = 2.5;`)).stderr).toContain(
+    'The weight in plugin.ts is 2.5.',
+  );
+});
+
+test('the webhook serves only the export `webhook`, and says so', async () => {
+  const webhook = await startService('webhook webhook.ts --validating', {
+    'webhook.ts': fromWindows(`
+      import type { ValidatingHook } from '#engine';
+      ${HELPERS}
+      export const draft: ValidatingHook = { name: 'yours.example.com', rules: [], review: () => ({ allowed: true }) };
+      export const webhook = { ...draft, review: () => ({ allowed: false, status: { message: Points[comparison('n1')] } }) };`),
+  });
+  onTestFinished(async () => void (await webhook.stop()));
+  expect(objectsIn(webhook.printed).map(({ kind }) => kind)).toEqual(['ValidatingWebhookConfiguration']);
+  const { response } = await webhook.post('/validate/yours.example.com', recorded('webhook')[0].request);
+  expect(response).toMatchObject({ allowed: false, status: { message: 'Some' } });
+  await expect.poll(() => webhook.log.map(({ msg }) => msg).join()).toContain('Only the export "webhook"');
+});
