@@ -130,6 +130,8 @@ const entries = [
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,
   // src/build/book/small.ts finds these by their folder.
   /^content\/cells\/small\/driver\/(?:driver|check)\.ts$/,
+  // src/build/book/recipes.ts finds these by their names.
+  /^content\/recipes\/[\w-]+\.ts$/,
   // retired.test.ts checks that the table names each of these.
   /^content\/cells\/retired\//,
   // A close-up and its styles are found by the name of their step or workbench, and so is a workbench's program.

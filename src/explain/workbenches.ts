@@ -8,28 +8,28 @@ export interface Workbench {
   /** Two workbenches share each title, and their labels tell them apart. */
   readonly title: 'Scheduler plugin' | 'Admission hook';
   readonly label: string;
-  /** The entry of the reference that says what its function can read. */
+  /** The part of the reference that says what its function can read. */
   readonly reference: string;
 }
 
 const [SCHEDULER, ADMISSION] = ['Scheduler plugin', 'Admission hook'] as const;
 
 export const workbenches: readonly Workbench[] = [
-  { name: 'filter', step: 'filter', title: SCHEDULER, label: 'Filter', reference: 'NodeInfo' },
-  { name: 'score', step: 'score', title: SCHEDULER, label: 'Score', reference: 'NodeInfo' },
+  { name: 'filter', step: 'filter', title: SCHEDULER, label: 'Filter', reference: 'plugins' },
+  { name: 'score', step: 'score', title: SCHEDULER, label: 'Score', reference: 'plugins' },
   {
     name: 'mutate',
     step: 'mutating-admission',
     title: ADMISSION,
     label: 'Mutate',
-    reference: 'AdmissionRequest',
+    reference: 'webhooks',
   },
   {
     name: 'validate',
     step: 'validating-admission',
     title: ADMISSION,
     label: 'Validate',
-    reference: 'AdmissionRequest',
+    reference: 'webhooks',
   },
 ];
 

@@ -76,7 +76,7 @@ test('the reference comes last, and its list of types isn’t searched', async (
   const search = await searchAt(baseURL);
   const found = await search('Cluster');
   expect(found[0]).toBe('/glossary/#cluster');
-  expect(found.slice(-2)).toContain('/reference/#Cluster');
+  expect(found.slice(-2)).toContain('/reference/a-cluster/#Cluster');
   expect(found.slice(0, -2).filter((address) => address.startsWith('/reference/'))).toEqual([]);
-  expect(await search('VsphereVirtualDiskVolumeSource')).not.toContain('/reference/#kubernetes-types');
+  expect(await search('VsphereVirtualDiskVolumeSource')).not.toContain('/reference/kubernetes-types/');
 });

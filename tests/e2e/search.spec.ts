@@ -59,7 +59,7 @@ test('the search knows the words of the glossary and the names of the engine, an
   const field = page.getByRole('searchbox');
   for (const [words, place] of [
     ['PLEG', '/glossary/#pleg'],
-    ['defaultNormalizeScore', '/reference/#defaultNormalizeScore'],
+    ['defaultNormalizeScore', '/reference/nodes-and-pods-in-plugins/#defaultNormalizeScore'],
   ] as const) {
     await field.fill(words);
     await expect(page.getByRole('main').locator(`li a[href$="${place}"]`)).toBeVisible();

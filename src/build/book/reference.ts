@@ -1,5 +1,7 @@
-/** The order of the reference page: what a plugin or a hook needs comes first. */
-import type { PublicName } from './public-surface.ts';
+/** The reference's sections, each of which is a page. */
+import { type PublicName, publicSurface } from './public-surface.ts';
+import { readText } from './read-text.ts';
+import { untilFilesChange } from './until-files-change.ts';
 
 interface Group {
   readonly title: string;
@@ -217,6 +219,17 @@ const groups: readonly Group[] = [
     first: ['host', 'Host'],
   },
 ];
+
+export const referenceSections: () => ReferenceGroup[] = untilFilesChange(() =>
+  referenceOf(publicSurface((file) => readText(`src/engine/${file}`))),
+);
+
+/** The path of an export's entry, with its anchor. Throws an Error if there's no such export. */
+export function pathOfExport(name: string): string {
+  const section = referenceSections().find(({ names }) => names.some((each) => each.name === name));
+  if (!section) throw new Error(`There's a link to ${name} in the reference, but #engine doesn't export it.`);
+  return `reference/${section.id}/#${name}`;
+}
 
 /** All names in their groups. Throws where a group names what is not exported, or a name has no group. */
 export function referenceOf(surface: readonly PublicName[]): ReferenceGroup[] {
