@@ -1,6 +1,7 @@
 /** `kubectl config use-context`, `set-context` and the others that change a kubeconfig. Source: k8s.io/kubectl/pkg/cmd/config. */
 
 import { base64 } from '../../api/encoding/base64.ts';
+import { goText } from '../../api/encoding/go-values.ts';
 import { readBase64 } from '../../api/go-json/own-forms.ts';
 import { changeableConfig } from '../clientcmd/config-changes.ts';
 import type { AuthInfo, ClusterEntry, Config, ExecConfig } from '../clientcmd/config-file.ts';
@@ -228,7 +229,7 @@ export async function renameContext(session: Session): Promise<void> {
 
 const textFields = {
   clusters: /^(server|tls-server-name|certificate-authority(-data)?|proxy-url)$/,
-  users: /^(client-(certificate|key)(-data)?|token|tokenFile|username|password)$/,
+  users: /^(client-(certificate|key)(-data)?|token|tokenFile|act-as(-uid)?|username|password)$/,
   contexts: /^(cluster|user|namespace)$/,
 };
 
@@ -257,13 +258,25 @@ function withProperty(config: Config, property: string, value: string | undefine
   const isSwitch = list === 'clusters' && ['insecure-skip-tls-verify', 'disable-compression'].includes(field);
   if (list === 'users' && value !== undefined && /\.exec\.\w+$/.test(rest))
     throw new CommandError(`unable to parse one or more field values of ${property}`);
+  if (list === 'users') checkImpersonation(config.users.get(name), rest, value);
+  // kubectl doesn't know the file's names for these fields, and takes `NAME.as` for a user that isn't there.
+  if (value === undefined && /^as(-|$)/.test(field)) return config;
   if (dot < 0 || !(value === undefined || isSwitch || textFields[list].test(field)))
     throw new CommandError(`can't set a map to a value: ${property}`);
   if (value === undefined && !entries.has(name))
     throw new CommandError(`current map key \`${name}\` is invalid`);
   const parsed = isSwitch ? parseBool(value ?? 'false') : value;
-  entries.set(name, present({ ...entries.get(name), [field]: parsed }));
+  entries.set(name, present({ ...entries.get(name), [field.replace(/^act-as/, 'as')]: parsed }));
   return { ...config, [list]: entries } as Config;
+}
+
+/** The property `act-as` is the file's `as`. Its groups and its extra attributes can only be removed as a whole. */
+function checkImpersonation(user: AuthInfo | undefined, path: string, value: string | undefined): void {
+  if (path.includes('.act-as-user-extra.')) throw new CommandError('string is not of type struct');
+  if (value === undefined) return;
+  if (path.endsWith('.act-as-groups')) throw new CommandError('unrecognized slice type. string');
+  if (path.endsWith('.act-as-user-extra'))
+    throw new CommandError(`can't set a map to a value: ${goText(user?.['as-user-extra'] ?? {})}`);
 }
 
 export async function setProperty(session: Session): Promise<void> {
