@@ -1,6 +1,6 @@
 /** Requests that the API server passes on to Pods, Services and kubelets. */
 import { expect, test } from 'vitest';
-import { Cluster } from '../../../src/engine/index.ts';
+import { Cluster, type ValidatingHook } from '../../../src/engine/index.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
 const services = '/api/v1/namespaces/default/services';
@@ -50,4 +50,23 @@ test.each([
   const { status, body } = await cluster.request({ method: 'GET', path });
   expect((body as { message: string }).message).toMatch(words);
   expect(status).toBe(code);
+});
+
+test.each([
+  [`${pods}/web:80/proxy/a/b`, 'web:80', { kind: 'PodProxyOptions', path: '/a/b' }],
+  [`${services}/web/proxy/`, 'web', { kind: 'ServiceProxyOptions', path: '/' }],
+  ['/api/v1/nodes/node-1/proxy', 'node-1', { kind: 'NodeProxyOptions' }],
+])('%s goes through admission before its target is looked up', async (path, name, options) => {
+  const seen: unknown[] = [];
+  const hook: ValidatingHook = {
+    name: 'audit.example.com',
+    rules: [{ operations: ['CONNECT'], resources: ['*/proxy'] }],
+    review(request) {
+      seen.push(request.name, request.kind.kind, request.object);
+      return { allowed: false, status: { code: 403 } };
+    },
+  };
+  const cluster = new Cluster({ admission: { validating: [hook] } });
+  expect((await cluster.request({ method: 'GET', path })).status).toBe(403);
+  expect(seen).toEqual([name, options.kind, { apiVersion: 'v1', ...options }]);
 });

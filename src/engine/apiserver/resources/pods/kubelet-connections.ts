@@ -13,10 +13,10 @@ import { ErrorList } from '../../../api/validation/field-errors.ts';
 import { seconds } from '../../../sim/time.ts';
 import { attributesOf } from '../../authorization.ts';
 import { integer } from '../../decoding/options.ts';
-import { attributes } from '../../endpoints/admit.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
 import type { NonResourceAnswer } from '../../responses.ts';
+import { admitConnection } from './admit-connection.ts';
 
 const KUBELET_PORT = 10_250;
 const DIAL_TIMEOUT_MICROS = seconds(30);
@@ -36,7 +36,7 @@ export async function podLog(context: RequestContext, pods: Resource): Promise<N
 export const connectTo =
   (action: 'exec' | 'attach' | 'portForward') =>
   async (context: RequestContext, pods: Resource): Promise<{ status: number; body: unknown }> => {
-    await admitConnection(context, pods, action);
+    await admitConnection(context, pods, optionsOf(context.request, action));
     await checkMayCreate(context);
     const pod = await podOf(context, pods);
     const container = action === 'portForward' ? '' : containerOf(pod, context.request.query?.container);
@@ -45,12 +45,10 @@ export const connectTo =
     return { status: 200, body: await ask(context, pods, pod, action, container) };
   };
 
-/** Webhooks and policies get the options of the connection as its object. Source: endpoints/handlers/rest.go `ConnectResource`. */
-async function admitConnection(context: RequestContext, pods: Resource, action: string): Promise<void> {
-  const { server, request, step } = context;
+function optionsOf(request: ApiRequest, action: string): Pick<KubeObject, 'kind' | 'apiVersion'> {
   const { query = {} } = request;
   const command = commandOf(request);
-  const options = {
+  return {
     kind: `Pod${action.charAt(0).toUpperCase()}${action.slice(1)}Options`,
     apiVersion: 'v1',
     ...Object.fromEntries(
@@ -62,10 +60,6 @@ async function admitConnection(context: RequestContext, pods: Resource, action: 
     ...(query.ports && { ports: query.ports.split(',').map(Number) }),
     ...(command.length > 0 && { command }),
   };
-  const asked = attributes(context, pods, 'CONNECT', options as KubeObject, undefined, false);
-  await server.admission.admit(asked, context);
-  await server.admission.validate(asked, context);
-  context.step = step;
 }
 
 /** Throws a 422. Source: pkg/apis/core/validation `ValidatePodLogOptions`. */

@@ -13,6 +13,7 @@ import { RandomStream } from '../../../sim/random.ts';
 import { podNetwork } from '../../pod-network.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Connect, Resource } from '../../resource.ts';
+import { admitConnection } from './admit-connection.ts';
 
 interface Target {
   readonly address: string;
@@ -23,6 +24,7 @@ const OWN_ADDRESS = '172.18.0.2';
 const KUBELET_PORT = '10250';
 
 export const proxyToPod: Connect = async (context, pods) => {
+  await admitProxy(context, pods);
   const { name, port } = partsOf(context, 'pod');
   const pod = (await stored(context, pods, name)) as DeepReadonly<Pod>;
   const declared = pod.spec.containers.flatMap(({ ports = [] }) => ports)[0]?.containerPort;
@@ -32,6 +34,7 @@ export const proxyToPod: Connect = async (context, pods) => {
 };
 
 export const proxyToService: Connect = async (context, services) => {
+  await admitProxy(context, services);
   const { server, info } = context;
   const { name, port } = partsOf(context, 'service');
   let portName = port;
@@ -56,6 +59,7 @@ export const proxyToService: Connect = async (context, services) => {
 
 /** Only the kubelet's own port: nothing else listens on a node. */
 export const proxyToNode: Connect = async (context, nodes) => {
+  await admitProxy(context, nodes);
   const { name, port } = partsOf(context, 'node');
   await stored(context, nodes, name);
   const kubelet = kubeletServers(context.server.sim).get(`kubelet/${name}`);
@@ -68,6 +72,12 @@ export const proxyToNode: Connect = async (context, nodes) => {
   return { status, body, contentType: 'text/plain; charset=utf-8' };
 };
 
+function admitProxy(context: RequestContext, resource: Resource): Promise<void> {
+  const path = pathBelow(context);
+  const options = { kind: `${resource.kind}ProxyOptions`, apiVersion: 'v1', ...(path && { path }) };
+  return admitConnection(context, resource, options);
+}
+
 /** Parses a proxy target: `web`, `web:80` or `http:web:80`. */
 function partsOf({ info }: RequestContext, what: string): { readonly name: string; readonly port: string } {
   const [, , name = '', port = ''] = /^(?:(https?|):(?=.*:))?([^:]+)(?::([^:]*))?$/.exec(info.name) ?? [];
@@ -78,10 +88,10 @@ function partsOf({ info }: RequestContext, what: string): { readonly name: strin
 const stored = ({ server, info }: RequestContext, resource: Resource, name: string): Promise<unknown> =>
   server.storage.get(resource, info.namespace, name);
 
-/** The path after `/proxy`, such as `/index.html`. If it's empty, a real server redirects to `/`. */
+/** The path after `/proxy`, such as `/index.html`. */
 function pathBelow({ request, info }: RequestContext): string {
   const [, rest = ''] = request.path.split(`/${info.name}/proxy`);
-  return rest || '/';
+  return rest;
 }
 
 async function passOn(context: RequestContext, target: Target): ReturnType<Connect> {
@@ -96,7 +106,8 @@ async function passOn(context: RequestContext, target: Target): ReturnType<Conne
     if (!network) throw new Error('No route to host');
     const response = await network.request(target, {
       method: request.method,
-      path: pathBelow(context) + (query && `?${query}`),
+      // A real server redirects an empty path to `/`.
+      path: (pathBelow(context) || '/') + (query && `?${query}`),
       headers: { ...headers, host: `${target.address}:${target.port}` },
       body: request.bodyText ?? '',
       client: OWN_ADDRESS,

@@ -1,0 +1,18 @@
+/** Admission for exec, attach, port-forward and proxy. Source: endpoints/handlers/rest.go, `ConnectResource`, 1.36.4. */
+import type { KubeObject } from '../../../api/object.ts';
+import { attributes } from '../../endpoints/admit.ts';
+import type { RequestContext } from '../../request/request-context.ts';
+import type { Resource } from '../../resource.ts';
+
+/** Webhooks and policies get the options of the connection as its object. */
+export async function admitConnection(
+  context: RequestContext,
+  resource: Resource,
+  options: Pick<KubeObject, 'kind' | 'apiVersion'>,
+): Promise<void> {
+  const { server, step } = context;
+  const asked = attributes(context, resource, 'CONNECT', options as KubeObject, undefined, false);
+  await server.admission.admit(asked, context);
+  await server.admission.validate(asked, context);
+  context.step = step;
+}
