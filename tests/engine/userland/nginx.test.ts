@@ -1,15 +1,15 @@
 /** nginx in its official image: what its setup script does, and when it goes to the background. */
-import { expect, test } from 'vitest';
-import { Cluster, type ConfigMap, type Pod } from '../../../src/engine/index.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Cluster, type ConfigMap, host, type Pod } from '../../../src/engine/index.ts';
 
 // biome-ignore lint/suspicious/noTemplateCurlyInString: envsubst fills it in
 const template = 'server { server_name $host; location / { return 200 "Today: ${SOUP}, $SOUP"; } }';
 
 /** A Pod with a template for nginx's configuration, five seconds after its creation. */
-async function started(program: object): Promise<Cluster> {
+async function started(program: object, text = template, defaultMode = 0o644): Promise<Cluster> {
   const cluster = new Cluster();
   const metadata = { name: 'web' };
-  const data = { 'default.conf.template': template, 'notes.txt': 'not a template' };
+  const data = { 'default.conf.template': text, 'notes.txt': 'not a template' };
   await cluster.create({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data } as ConfigMap);
   const volumeMounts = [{ name: 'templates', mountPath: '/etc/nginx/templates' }];
   const env = [{ name: 'SOUP', value: 'tomato' }];
@@ -20,7 +20,7 @@ async function started(program: object): Promise<Cluster> {
     spec: {
       restartPolicy: 'Never',
       containers: [{ name: 'web', image: 'nginx', env, volumeMounts, ...program }],
-      volumes: [{ name: 'templates', configMap: { name: 'web' } }],
+      volumes: [{ name: 'templates', configMap: { name: 'web', defaultMode } }],
     },
   } as Pod);
   await cluster.sleep('5s');
@@ -80,4 +80,46 @@ test('a directive on the command line needs its semicolon', async () => {
 test('nginx goes on in the background of a shell', async () => {
   const cluster = await started({ command: ['sh', '-c', 'nginx; sleep 1000'] });
   expect(await page(cluster)).toContain('Welcome to nginx!');
+});
+
+const PORT = `\${PORT:-8090}`;
+
+test.each([
+  [`server { listen ${PORT}; }`, `invalid port in "${PORT}" of the "listen" directive`],
+  [`server { listen [::]:${PORT}; }`, `invalid port in "[::]:${PORT}" of the "listen" directive`],
+  [`upstream app { server app:${PORT}; }`, `invalid port in upstream "app:${PORT}"`],
+  [
+    `server { location / { proxy_pass http://app:${PORT}; } }`,
+    'the closing bracket in "PORT" variable is missing',
+  ],
+  [`keepalive_timeout ${PORT};`, '"keepalive_timeout" directive invalid value'],
+])("a shell's default stays in the template, and nginx refuses it: %s", async (text, message) => {
+  const { stdout } = await (await started({}, text)).kubectl('logs web');
+  expect(stdout).toContain(`[emerg] ${message} in /etc/nginx/conf.d/default.conf:1`);
+});
+
+test.each([
+  ['/5-a.sh', 0o755, /Launching \S+5-a.sh\n.*Launching \S+10-listen/, true],
+  ['/40-a.envsh', 0o755, /Sourcing \S+40-a.envsh\n.*Configuration complete/, true],
+  ['/40-a.sh', 0o644, /Ignoring \S+40-a.sh, not executable/, false],
+  ['/a.txt', 0o755, /Ignoring \S+a.txt\n/, false],
+  ['', 0o755, /^\S+ No files found in \S+ skipping configuration\n\d/, false],
+])(
+  'a mount at /docker-entrypoint.d%s is logged, and a script that would run gets a note',
+  async (file, mode, log, hasNote) => {
+    const mountPath = `/docker-entrypoint.d${file}`;
+    const volumeMounts = [{ name: 'templates', mountPath, ...(file && { subPath: 'notes.txt' }) }];
+    const note = vi.spyOn(host, 'note').mockImplementation(() => {});
+    onTestFinished(() => note.mockRestore());
+    const cluster = await started({ volumeMounts }, template, mode);
+    const { stdout } = await cluster.kubectl('logs web');
+    expect(stdout).toMatch(log);
+    expect(JSON.stringify(note.mock.calls).includes(`your script ${mountPath}`)).toBe(hasNote);
+  },
+);
+
+test('NGINX_ENTRYPOINT_QUIET_LOGS silences the setup scripts, which still run', async () => {
+  const cluster = await started({ env: [{ name: 'NGINX_ENTRYPOINT_QUIET_LOGS', value: '1' }] });
+  expect((await cluster.kubectl('logs web')).stdout).not.toContain('.sh:');
+  expect(await page(cluster)).toContain('Today:');
 });

@@ -102,11 +102,12 @@ interface Token {
   readonly quoted: boolean;
 }
 
+/** Inside a word, `}` is an ordinary character, and so is `{` after `$`. */
 function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
   let line = 1;
   for (const [whole, comment, double, single, plain] of text.matchAll(
-    /(#[^\n]*)|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|([{};]|(?:\$\{\w+\}|[^\s{};])+)|\s+/gs,
+    /(#[^\n]*)|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|([{};]|(?:\$\{|[^\s{;])+)|\s+/gs,
   )) {
     const quoted = double ?? single;
     if (comment === undefined && (quoted ?? plain) !== undefined)

@@ -113,8 +113,8 @@ function mistakeIn(directive: Directive, block: readonly Directive[], context: s
   if (values.length < least || values.length > most)
     return `invalid number of arguments in "${name}" directive`;
   const [first = ''] = values;
-  if (name === 'listen' && (/^\$/.test(first) || Number(first) > 65_535))
-    return `${first.startsWith('$') ? 'host not found' : 'invalid port'} in "${first}" of the "listen" directive`;
+  const wrongValue = valueMistake(directive);
+  if (wrongValue) return wrongValue;
   const isSame = (other: Directive): boolean => `${other.values}` === `${values}`;
   if (name === 'location' && !/^[~@]/.test(first) && named(block, name).find(isSame) !== directive)
     return `duplicate location "${values.at(-1)}"`;
@@ -123,6 +123,31 @@ function mistakeIn(directive: Directive, block: readonly Directive[], context: s
   if (/^(daemon|gzip|sendfile|tcp_no.*)$/.test(name) && !/^(on|off)$/i.test(first))
     return `invalid value "${first}" in "${name}" directive, it must be "on" or "off"`;
   return undefined;
+}
+
+const WITH_VARIABLES =
+  /^(access_log|add_header|alias|error_page|index|proxy_pass|proxy_set_header|return|root|try_files)$/;
+
+/** Finds a value that nginx can't read, such as a shell's `${PORT:-80}`, which envsubst leaves in a template. */
+function valueMistake({ name, values }: Directive): string | undefined {
+  const [first = ''] = values;
+  if (name === 'listen' && hasInvalidPort(first))
+    return `invalid port in "${first}" of the "listen" directive`;
+  if (name === 'listen' && first.startsWith('$'))
+    return `host not found in "${first}" of the "listen" directive`;
+  if (name === 'server' && hasInvalidPort(first)) return `invalid port in upstream "${first}"`;
+  if (name === 'worker_connections' && !/^\d+$/.test(first)) return `invalid number "${first}"`;
+  if (/^worker_processes$|_timeout$|buffer_size$/.test(name) && first.includes('$'))
+    return `"${name}" directive invalid value`;
+  if (name === 'return' && first.startsWith('${')) return `invalid return code "${first}"`;
+  const unclosed = WITH_VARIABLES.test(name) ? /\$\{(\w+)(?![\w}])/.exec(values.join(' '))?.[1] : undefined;
+  return unclosed && `the closing bracket in "${unclosed}" variable is missing`;
+}
+
+function hasInvalidPort(address: string): boolean {
+  if (address.startsWith('unix:')) return false;
+  const port = /^\d+$/.test(address) ? address : /:(.*)/.exec(address.replace(/^\[.*\]/, ''))?.[1];
+  return port !== undefined && !(/^\d+$/.test(port) && Number(port) >= 1 && Number(port) <= 65_535);
 }
 
 function unsimulatedPart(name: string, values: readonly string[], hasBlock: boolean): string | undefined {

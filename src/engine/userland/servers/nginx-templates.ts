@@ -12,7 +12,7 @@ export async function fillInTemplates(process: LinuxProcess): Promise<void> {
   const suffix = setting('TEMPLATE_SUFFIX', '.template');
   const folder = setting('OUTPUT_DIR', '/etc/nginx/conf.d');
   if (!files.exists(templates)) return;
-  const log = (text: string): Promise<void> => process.print(`20-envsubst-on-templates.sh: ${text}\n`);
+  const log = (text: string): Promise<void> => logSetup(process, `20-envsubst-on-templates.sh: ${text}`);
   for (const path of filesIn(process, templates)) {
     if (!path.endsWith(suffix)) continue;
     const target = `${folder}${path.slice(templates.length, -suffix.length)}`;
@@ -27,8 +27,13 @@ export async function fillInTemplates(process: LinuxProcess): Promise<void> {
   }
 }
 
+/** Prints a line from one of the image's setup scripts. */
+export async function logSetup(process: LinuxProcess, text: string): Promise<void> {
+  if (!process.environment.get('NGINX_ENTRYPOINT_QUIET_LOGS')) await process.print(`${text}\n`);
+}
+
 /** The paths of all files in a folder, also of those that links lead to. */
-function filesIn(process: LinuxProcess, folder: string): string[] {
+export function filesIn(process: LinuxProcess, folder: string): string[] {
   const { files, user } = process;
   return files.list(folder, user).flatMap(([name]) => {
     const path = `${folder}/${name}`;

@@ -1,5 +1,5 @@
 /**
- * nginx in its official image: the entrypoint's scripts, the master and its workers, files from /usr/share/nginx/html,
+ * nginx in its official image: the master and its workers, files from /usr/share/nginx/html,
  * and both logs. Source: nginxinc/docker-nginx, nginx 1.30.
  */
 
@@ -11,7 +11,6 @@ import { addressesOf } from '../../linux/sockets.ts';
 import { seconds } from '../../sim/time.ts';
 import { formatDate, noteTimeZone, parseSeconds } from '../commands/dates.ts';
 import { daemonize, type Program } from '../program.ts';
-import { execArguments } from './docker-entrypoint.ts';
 import { noteMemoryNeeds } from './memory-needs.ts';
 import { type NginxConfiguration, readConfiguration } from './nginx-configuration.ts';
 import { filesOf, valuesOf } from './nginx-directives.ts';
@@ -27,42 +26,6 @@ import {
   workerUser,
   writePidFile,
 } from './nginx-startup.ts';
-import { fillInTemplates } from './nginx-templates.ts';
-
-/** `/docker-entrypoint.sh`: prepares the configuration if the command is nginx, and becomes the command. */
-export const dockerEntrypoint: Program = async (process, args) => {
-  if (/^nginx(-debug)?$/.test(args[0] ?? '')) {
-    const log = (text: string): Promise<void> => process.print(`${text}\n`);
-    const script = '/docker-entrypoint.sh:';
-    const ipv6 = '10-listen-on-ipv6-by-default.sh: info:';
-    const configuration = '/etc/nginx/conf.d/default.conf';
-    await log(`${script} /docker-entrypoint.d/ is not empty, will attempt to perform configuration`);
-    await log(`${script} Looking for shell scripts in /docker-entrypoint.d/`);
-    await log(`${script} Launching /docker-entrypoint.d/10-listen-on-ipv6-by-default.sh`);
-    await log(ipv6Result(process, configuration).replace(/^/, `${ipv6} `).replace('\n', `\n${ipv6} `));
-    await log(`${script} Sourcing /docker-entrypoint.d/15-local-resolvers.envsh`);
-    await log(`${script} Launching /docker-entrypoint.d/20-envsubst-on-templates.sh`);
-    await fillInTemplates(process);
-    await log(`${script} Launching /docker-entrypoint.d/30-tune-worker-processes.sh`);
-    await log(`${script} Configuration complete; ready for start up`);
-  }
-  return execArguments(process, args);
-};
-
-function ipv6Result({ files, user }: LinuxProcess, path: string): string {
-  if (!files.exists(path)) return `${path} is not a file or does not exist`;
-  const text = files.read(path, user);
-  try {
-    files.create(path, user, true);
-  } catch {
-    return `can not modify ${path} (read-only file system?)`;
-  }
-  const checked = `Getting the checksum of ${path}`;
-  if (!/^ {4}listen {7}80;$/m.test(text) || text.includes('[::]'))
-    return `${checked}\n${path} differs from the packaged version`;
-  files.write(path, user, text.replace('    listen       80;', '    listen       80;\n    listen  [::]:80;'));
-  return `${checked}\nEnabled listen on IPv6 in ${path}`;
-}
 
 export const nginx: Program = async (process, args) => {
   const mistake = commandLineMistake(args);
