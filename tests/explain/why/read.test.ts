@@ -116,6 +116,9 @@ test.each([
   ['\u001f\u008b\b\0', "isn't a text file"],
   [`---\nkind: Pod\na: b: ${SECRET}\n`, "isn't valid near line 3"],
   [`{"a": ${SECRET}}`, "The JSON isn't valid"],
+  [`{\n  // ${SECRET}\n  "kind": "Pod"\n}`, "Line 2 has a comment, which JSON doesn't allow"],
+  ['// mine\n{"items": [\n{"kind": "Pod" /* a " or } */}]}', 'Line 3 has a comment'],
+  ['{"kind": "Pod", # mine\n"spec": {}}', 'Line 1 has a comment'],
   ['{"items": [{"kind": "Pod"', 'ends too early'],
   [
     yamlOf([pod('web', {}, SECRET)]),
@@ -127,6 +130,11 @@ test.each([
   const message = await read(text).catch((error: Error) => error.message);
   expect(message).toContain(expected);
   expect(message).not.toContain(SECRET);
+});
+
+test('a comment in front of JSON is skipped', async () => {
+  const json = JSON.stringify(pod('web', {}));
+  expect(contents(await read(`/* my\nPod */\n${json}`))).toEqual(contents(await read(json)));
 });
 
 test('kubectl describe gives the same rows as the export', async () => {

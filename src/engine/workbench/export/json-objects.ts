@@ -2,6 +2,7 @@
 
 import { parseJson } from '../../api/go-json/json-text.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';
+import { commentInJson } from './paste-mistakes.ts';
 import { InputError } from './shape.ts';
 import type { ObjectSink } from './yaml-objects.ts';
 
@@ -95,6 +96,7 @@ export class JsonObjects {
     } catch (error) {
       if (!(error instanceof ParseError)) throw error;
       const line = this.#line + lineBreaksIn(before + text.slice(0, error.at));
+      if (/^(?:\/[/*]|#)/.test(text.slice(error.at))) return new InputError(commentInJson(line));
       if (error.at < text.trimEnd().length)
         return new InputError(`The JSON isn't valid near line ${line}. Was the file edited?`);
     }
@@ -105,7 +107,7 @@ export class JsonObjects {
   #next(text: string, from: number): number {
     if (this.#depth > 0) return this.#nextBracket(text, from);
     const rest = text.slice(from);
-    const start = rest.search(/(?:\[\s*)?\{\s*"/);
+    const start = rest.search(/(?:\[\s*)?\{\s*["/]/);
     if (start < 0) this.#between = /[[{][\s{]*$/.exec(rest.slice(-GAP_MAX))?.[0] ?? '';
     return start < 0 ? text.length : from + start;
   }

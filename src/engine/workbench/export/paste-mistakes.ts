@@ -64,6 +64,9 @@ const withoutBlockStrings = (part: string): string =>
 const COMMAND = /^(?:(?:[^\s#]\S* ){0,3}\S*[$%>❯] ?)?(?:kubectl|k|oc|helm|kustomize|cat) [^:]/;
 const JSON_COMMENT = /^(?:[^"]|"(?:[^"\\]|\\.)*")*?(?<!:)\/[/*]/;
 
+export const commentInJson = (line: number): string =>
+  `Line ${line} has a comment, which JSON doesn't allow. Remove it.`;
+
 /** Names a command that was copied along with its output, or a comment in JSON. */
 function strayLine(part: string, firstLine: number): { message: string; line: number } | undefined {
   const isJson = /^\s*(?:\/[/*].*\s*)*[{[]/.test(part);
@@ -71,8 +74,7 @@ function strayLine(part: string, firstLine: number): { message: string; line: nu
     const line = firstLine + index;
     if (COMMAND.test(text))
       return { message: `Line ${line} is a command. Remove it, and keep only what it printed.`, line };
-    if (isJson && JSON_COMMENT.test(text))
-      return { message: `Line ${line} has a comment, which JSON doesn't allow. Remove it.`, line };
+    if (isJson && JSON_COMMENT.test(text)) return { message: commentInJson(line), line };
   }
   return undefined;
 }

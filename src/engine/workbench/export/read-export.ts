@@ -49,7 +49,7 @@ function startReading(head: string, cluster: ObjectSink, other?: LineReader): Re
     reader.write(start);
     return reader;
   };
-  if (/^[\s[]*\{\s*"/.test(content)) return started(new JsonObjects(cluster, first + 1), content);
+  if (isJson(content)) return started(new JsonObjects(cluster, first + 1), content);
   const isDescription =
     /^\s*Name:\s|\nName:\s/.test(text) ||
     !/^[ -]*["']?(?:apiVersion|kind|items)["']? *:|[{,] *"?kind"?:/m.test(text);
@@ -59,6 +59,11 @@ function startReading(head: string, cluster: ObjectSink, other?: LineReader): Re
   const yaml = pasted ? unwrapYaml(code.map((line) => (isNoise(line) ? '' : line))).join('\n') : head;
   return started(byLine(new YamlObjects(cluster, isLarge)), yaml);
 }
+
+/** JSON may start with a comment, or have one before its first key. */
+const isJson = (text: string): boolean =>
+  /^[\s[]*\{\s*"/.test(text) ||
+  (/^[\s[{]*\/[/*]/.test(text) && /"\s*:/.test(text) && !/^(?:apiVersion|kind|Name):/m.test(text));
 
 function byLine(objects: LineReader): Reader {
   let rest = '';
