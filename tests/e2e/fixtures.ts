@@ -55,6 +55,7 @@ export const lookups = [
   'extras/',
   'glossary/',
   'reference/',
+  'reference/controllers/',
   'engine-tour/',
   'kubernetes-source/',
   'claims/',

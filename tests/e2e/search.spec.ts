@@ -67,6 +67,12 @@ test('the search knows the words of the glossary and the names of the engine, an
   await field.fill('zyzzyva');
   await expect(page.getByRole('status')).toHaveText('The book doesn’t mention “zyzzyva”.');
   await expect(found).toHaveCount(0);
+  await test.step('the reference’s first page leads to an export by its anchor', async () => {
+    await page.goto('reference/#defaultNormalizeScore');
+    await expect(page.getByRole('heading', { name: 'defaultNormalizeScore' })).toBeInViewport();
+    await page.goBack();
+    await expect(page).toHaveURL(/search\//);
+  });
 });
 
 test('/ in an editor is a letter', async ({ page }) => {
