@@ -49,10 +49,3 @@ function cellsInDraft(name: string, text: string): readonly CellInText[] {
 
 /** The page with the programs that saved work and permalinks know as mysteries. */
 export const MYSTERY_PROGRAMS = 'mysteries/programs/';
-
-/** The path of a program's page, with its anchor. Throws an Error if no page has it. */
-export function placeOfCell(file: string): string {
-  const cell = placedThings().cells.get(file);
-  if (!cell) throw new Error(`There's a link to the program ${file}, but no step or chapter has it.`);
-  return `${cell.path}#${file}`;
-}

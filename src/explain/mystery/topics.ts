@@ -5,7 +5,6 @@ export const difficulties = ['easy', 'medium', 'hard'] as const;
 /** The domains of the CKA exam. */
 export const topics = ['architecture', 'workloads', 'networking', 'storage', 'troubleshooting'] as const;
 
-export type Difficulty = (typeof difficulties)[number];
 export type Topic = (typeof topics)[number];
 
 export const topicTitles: Readonly<Record<Topic, string>> = {

@@ -1,8 +1,6 @@
 /** The goals, exercises and mysteries whose solution the reader opened before solving them. */
 import { pageProgress, saveUsedSolutions } from './progress.ts';
 
-export const usedSolutions = (): readonly string[] => pageProgress().usedSolutions.value;
-
 /** `cell` is the name under which it's saved as solved. Reading the solution afterward doesn't count. */
 export function noteUsedSolution(cell: string): void {
   const { marker, usedSolutions: used } = pageProgress();

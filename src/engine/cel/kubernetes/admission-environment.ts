@@ -78,7 +78,7 @@ const VARIABLES = 'kubernetes.variables';
 export interface AdmissionEnvironmentOptions {
   /** Whether there is `params`. */
   readonly params?: boolean;
-  /** Whether there is `authorizer`; true if nothing is said. */
+  /** Whether expressions can use `authorizer`. Defaults to true. */
   readonly authorizer?: boolean;
   /** Whether `Object{}` and `JSONPatch{}` can be made. */
   readonly patchTypes?: boolean;

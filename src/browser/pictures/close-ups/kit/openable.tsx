@@ -6,10 +6,6 @@ import { VIEW } from '../close-up.ts';
 /** Undefined in a picture that can't be used, such as the small one in a card. */
 export const PickContext = createContext<((subject: string) => void) | undefined>(undefined);
 
-/** Words such as "Click a Pod", which only show where that works. */
-export const OpenHint = ({ children }: { readonly children: ComponentChildren }): ComponentChildren =>
-  useContext(PickContext) && children;
-
 interface Props {
   /** One of the close-up's `subjects`, such as `default/web-1`. */
   readonly subject: string;

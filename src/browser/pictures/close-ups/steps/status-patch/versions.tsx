@@ -19,7 +19,7 @@ import type { Facts, Version } from './facts.ts';
 const [SHEETS, GROUND] = [52, 294];
 const BAR = 7;
 const BAR_LENGTHS = [0.5, 0.8, 0.62, 0.9, 0.66, 0.84, 0.55, 0.88, 0.7, 0.78];
-/** In this share of its stop's move, an author gets the last version. Then it writes. */
+/** The fraction of the animation in which an author reads the last version. Then it writes. */
 const READ = 0.35;
 
 const heightOf = (index: number): number => 58 + BAR * (POD_BARS.length + 2 * index);

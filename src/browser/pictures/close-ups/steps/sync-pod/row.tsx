@@ -13,7 +13,7 @@ import { Parts } from './parts.tsx';
 import type { Phase } from './phases.ts';
 import { timeOf } from './stops.tsx';
 
-/** A call takes this share of its stop's move. Then its result appears on the node. */
+/** The fraction of the animation that's spent on the call. Then its result appears on the node. */
 export const CALL = 0.7;
 
 export const toneOf = (name: Phase['name']): Tone => (name === 'volumes' ? 'kubelet' : 'runtime');

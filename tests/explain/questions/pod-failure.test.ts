@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { Cluster } from '#engine';
+import { podFailureOf } from '../../../src/explain/questions/pod-failure.ts';
+
+test.each([
+  ['Always', 0, true],
+  ['Always', 3, true],
+  ['OnFailure', 0, undefined],
+  ['OnFailure', 3, true],
+  ['Never', 0, undefined],
+  ['Never', 3, false],
+])(
+  'with restartPolicy %s, exit code %i is a failure that restarts: %s',
+  async (policy, exitCode, restarts) => {
+    const cluster = new Cluster();
+    await cluster.kubectl(`run job --image busybox --restart ${policy} -- sh -c "exit ${exitCode}"`);
+    await cluster.sleep('8s');
+    expect(podFailureOf(cluster.trace)).toEqual(
+      restarts === undefined ? undefined : expect.objectContaining({ kind: 'exited', exitCode, restarts }),
+    );
+  },
+);
