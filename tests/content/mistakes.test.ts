@@ -88,7 +88,7 @@ test.for([
   ['score', 'export const plugin', 'const plugin', 5, /doesn't export `plugin`.*write `export`/s],
   ['review', 'const webhook', 'const mine', 3, /doesn't export `webhook`/],
   ['filter', ', Status }', ' }', 10, /Status isn't imported/],
-  ['score', /'none'([\s\S]*)= 3/, "'a'$1= '3'", 15, /weight/],
+  ['score', /'none'([\s\S]*)= 3/, "'a'$1= '3'", 14, /weight/],
   ['score', 'weight = 3', 'weight = 0', undefined, /weight of 0.*uses 1/],
 ] as const)('%s: %s becomes %s', { tags: ['slow'] }, async ([name, from, to, line, words]) => {
   expect(await runWith(name, (rule) => rule.replace(from, to))).toMatchObject({

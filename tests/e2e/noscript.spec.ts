@@ -16,7 +16,10 @@ test('a step has its question, its text, its programs with their output, and its
     new RegExp(`14 of ${stepPages.length}\\s*Score`),
   );
   expect((await main.locator('.prose').textContent())?.length).toBeGreaterThan(1000);
-  await expect(main.locator('one-pod-cell').first()).toBeVisible();
+  await expect(main.locator('one-pod-cell').first().locator('.code:visible')).toContainText([
+    'export const plugin',
+    'new Cluster',
+  ]);
   await expect(page.getByRole('img', { name: 'In the cluster: the scheduler' })).toBeVisible();
 });
 

@@ -1,7 +1,7 @@
 /** A reader's own function in a step's card or on a workbench: its mistakes, and the file that they take to their cluster. */
 import { Cluster } from '#engine';
 import { fileIn, withFile } from '../../src/runtime/card-text.ts';
-import { cell, codeOf, editorOf, outputOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
+import { cell, codeOf, editorOf, openEditor, outputOf, rewrite, run, statusOf, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { score } from './run-column.ts';
 import { chooseStarter, download, openWorkbench } from './workbench.ts';
@@ -40,59 +40,82 @@ test('a filter that rules out none of the book’s nodes is downloaded with the 
   expect(plugin).toContain("'tape'");
 });
 
-test('a bad score is an error, and the card says what Kubernetes does', async ({ page }) => {
+test('completion, types and errors work across step 14’s tabs, and a screen reader gets the code', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto(score);
   const card = cell(page, 'steps/score.ts');
-  await rewrite(card, (text) => text.replace('return 0;', 'return 2000;'));
+  await expect(card.getByRole('tab')).toHaveText(['plugin.ts', 'score.ts']);
   await run(card);
-  await expect(statusOf(card)).toContainText('error');
-  await expect(outputOf(card)).toContainText('nginx stays Pending');
-});
-
-test('an error waits while the list of completions is open', async ({ page }) => {
-  await page.goto(score);
-  const card = cell(page, 'steps/score.ts');
-  await card.locator('.line', { hasText: 'return 0;' }).click();
+  await card.locator('.line', { hasText: '100 : 0;' }).click();
   await expect(editorOf(card).locator(':focus')).toBeAttached();
-  await page.keyboard.press('End');
-  await page.keyboard.insertText(' node.');
-  const error = outputOf(card).getByText('A name is missing');
-  await expect(error).toBeAttached();
-  await expect(async () => {
-    await page.keyboard.press('Control+Space');
-    await expect(card.locator('.suggest-widget')).toContainText('allocatable', { timeout: 5_000 });
-  }).toPass();
-  await expect(error).toBeHidden();
-  await page.keyboard.press('Escape');
-  await expect(error).toBeVisible();
+
+  await test.step('Monaco’s text is in the accessibility tree', async () => {
+    const devtools = await page.context().newCDPSession(page);
+    const { nodes } = await devtools.send('Accessibility.getFullAXTree');
+    const box = nodes.find(({ name }) => `${name?.value}`.startsWith('Editor for plugin.ts'));
+    expect(box?.value?.value).toBe(fileIn(await codeOf(card), 'plugin.ts'));
+  });
+
+  await test.step('an error waits while the list of completions is open', async () => {
+    await page.keyboard.press('End');
+    await page.keyboard.insertText(' node.');
+    const error = outputOf(card).getByText('A name is missing');
+    await expect(error).toBeAttached();
+    await expect(async () => {
+      await page.keyboard.press('Control+Space');
+      await expect(card.locator('.suggest-widget')).toContainText('allocatable', { timeout: 5_000 });
+    }).toPass();
+    await expect(error).toBeHidden();
+    await page.keyboard.press('Escape');
+    await expect(error).toBeVisible();
+    await expect(card.locator('.calls')).toContainText('Earlier calls');
+    expect((await statusOf(card).boundingBox())?.height, 'the status has one line').toBeLessThan(25);
+  });
+
+  await test.step('a type error in the other tab leads there, and a missing weight is none', async () => {
+    await rewrite(card, (text) =>
+      text.replace('export const weight = 3;', '').replace('const taint', 'display(plugin.nam);\n$&'),
+    );
+    await run(card);
+    await expect(card.locator('.type-problem')).toContainText("Check score.ts, line 9: Property 'nam'");
+    await card.locator('.type-problem button').click();
+    await expect(card.getByRole('tab', { selected: true })).toHaveText('score.ts');
+    await expect(card.locator('.squiggly-error')).toHaveCount(1);
+  });
+
+  await test.step('a bad score leads back to the rule, and the card says what Kubernetes does', async () => {
+    await rewrite(card, (text) => text.replace(': 0;', ': 2000;'));
+    await run(card);
+    await expect(statusOf(card)).toContainText('error');
+    await expect(outputOf(card)).toContainText('nginx stays Pending');
+    await outputOf(card).getByRole('button', { name: 'plugin.ts, line 9' }).click();
+    await expect(card.getByRole('textbox', { name: 'Editor for plugin.ts' })).toBeFocused();
+    await use(card, 'Changes');
+    await expect(card.locator('.panel')).toContainText(/plugin\.ts.*2000/s);
+  });
 });
 
-test('a pasted program replaces the folded lines too, and its denial is in the status', async ({
+test('Select All leaves the folded lines alone, but a pasted program replaces them too', async ({
   page,
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto(pageOf('steps/mutating-admission.ts'));
-  const card = cell(page, 'steps/mutating-admission.ts');
-  await card.locator('.line', { hasText: 'allowed: true, patch' }).click();
-  await expect(editorOf(card).locator(':focus')).toBeAttached();
-  const program = (await codeOf(card)).replace('true, patch', "false, status: { message: 'Not here' }");
-  await page.evaluate((text) => navigator.clipboard.writeText(`${text}\n`), fileIn(program));
+  await page.goto(score);
+  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
+  await openEditor(card);
+  const program = (await codeOf(card))
+    .replace('run nginx', 'run NGINX')
+    .replace(/await cluster\.kubectl\((.*)\);[\s\S]*/, 'display(await cluster.kubectl($1));');
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText('// Gone.');
+  await expect.poll(() => codeOf(card)).toMatch(/^\/\/ Gone\.\n.*new Cluster/s);
+  await page.evaluate((text) => navigator.clipboard.writeText(`${text}\n`), program);
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.press('ControlOrMeta+v');
-  await expect(outputOf(card)).toContainText('Not here');
   await expect(statusOf(card)).toHaveText('A request was rejected');
   expect(await codeOf(card)).toBe(program);
-});
-
-test('a request that’s read as a number gets a hint', async ({ page }) => {
-  await page.goto(score);
-  const card = cell(page, 'steps/score.ts');
-  await rewrite(card, (text) =>
-    text.replace('return 0;', 'return Number(pod.spec.containers[0].resources?.requests?.cpu);'),
-  );
-  await run(card);
-  await expect(outputOf(card)).toContainText('podRequests(pod)');
 });
 
 test('a retired program only appears when a link names it', async ({ page }) => {

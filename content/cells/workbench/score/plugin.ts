@@ -4,9 +4,8 @@ const favorite = 'none';
 
 export const plugin: AnyPlugin = {
   name: 'Yours',
-  // Gives each node from 0 to 100 points.
-  // Try node.labels, node.pods, node.requested.milliCpu,
-  // state.podRequests.milliCpu or state.handle.nodes().
+  // Gives each node from 0 to 100 points. Try node.labels,
+  // node.requested, state.podRequests or state.handle.nodes().
   score(pod, node, state) {
     return node.name === favorite ? 100 : 0;
   },

@@ -1,6 +1,7 @@
 /** Scrolls a projected card to what the room came to see: the reader's function, or a policy's validations. */
 
-const RULE = /^(?:(?:async )?function (?:score|filter|review|reconcile)\(| {2}validations:)/;
+const RULE =
+  /^(?:(?:async )?function (?:score|filter|review|reconcile)\(| {2}(?:async )?(?:score|filter|review)\(.*\{$| {2}validations:)/;
 const COMMENT = /^\s*(?:\/\/|#)/;
 
 /** The comment above the rule stays in view if there's room for both. */
@@ -8,7 +9,9 @@ export function scrollToRule(card: Element): void {
   const code = card.querySelector('.card .code');
   const lines = [...(code?.querySelectorAll('code > .line') ?? [])];
   const at = lines.findIndex(({ textContent }) => RULE.test(textContent));
-  const [first, last] = [lines[at], lines.slice(at).find(({ textContent }) => textContent === '}')];
+  const first = lines[at];
+  const end = first?.textContent.startsWith(' ') ? '  },' : '}';
+  const last = lines.slice(at).find(({ textContent }) => textContent === end);
   if (!code || !first) return;
   const comment =
     lines[lines.slice(0, at).findLastIndex(({ textContent }) => !COMMENT.test(textContent)) + 1] ?? first;

@@ -35,9 +35,15 @@ export function Card({
 }: Props & { readonly hasResult?: boolean }): VNode {
   return (
     <>
-      <CardText cell={cell} colors={colors} />
+      <CardText cell={cell} colors={colors}>
+        {reference && (
+          <a class="reference" href={reference}>
+            Reference
+          </a>
+        )}
+      </CardText>
       {hasResult && <CardCalls cell={cell} />}
-      <CardButtons cell={cell} reference={reference} />
+      <CardButtons cell={cell} />
       <TypeProblem cell={cell} />
       {hasResult && <CardResult cell={cell} />}
     </>
@@ -89,7 +95,7 @@ export function CardText({ cell, colors, children }: RenderableProps<Props>): VN
 }
 
 /** The row with Run, and what its buttons open. Its children follow Tools. */
-export function CardButtons({ cell, reference, children }: RenderableProps<Omit<Props, 'colors'>>): VNode {
+export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cell'>>): VNode {
   const hasTools = useSignal(false);
   const [status, { check }] = [cell.status.value, cell.source];
   const tools = usePart(cell, 'the tools', loadTools, hasTools.value);
@@ -116,11 +122,6 @@ export function CardButtons({ cell, reference, children }: RenderableProps<Omit<
           Tools
         </button>
         {children}
-        {reference && (
-          <a class="reference" href={reference}>
-            Reference
-          </a>
-        )}
         {cell.running.value && isSlow && (
           <button type="button" class="stop" onClick={() => cell.running.value?.abort()}>
             Stop

@@ -32,7 +32,7 @@ interface Explained {
 /** What V8, SpiderMonkey and JavaScriptCore say when a program changes a frozen object. */
 const FROZEN = /read.?only|not extensible|non-(?:writable|configurable)|(?:Cannot|Unable to) delete property/;
 
-const NO_CLUSTER = /^cluster is not defined|variable: cluster$/;
+const NO_CLUSTER = /\bcluster is not defined|variable: cluster$/;
 const NO_CLUSTER_HINT =
   'This file also runs outside the book, so it has no `cluster`. A webhook gets its request, and a plugin has `state.handle`.';
 

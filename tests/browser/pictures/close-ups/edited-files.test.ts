@@ -18,7 +18,7 @@ import {
   withSettings,
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { joinFiles, splitFiles } from '../../../../src/runtime/card-text.ts';
+import { isYaml, joinFiles, splitFiles } from '../../../../src/runtime/card-text.ts';
 import { cases } from '../../../soak.ts';
 import { controlValues } from './control-values.ts';
 
@@ -119,8 +119,11 @@ describe.each([...steps, ...workbenches])('%s', async (name) => {
       const { first, others } = splitFiles(original);
       const { program, own } = withOwnLines(first, habits);
       const files = [...new Set(Object.values(places).flatMap(({ file }) => file ?? []))];
-      const yaml = files.map((file) => [file, reformattedYaml(others[file] ?? '', habits)]);
-      const edited = joinFiles({ first: program, others: { ...others, ...Object.fromEntries(yaml) } });
+      const tabs = files.map((file) => [
+        file,
+        (isYaml(file) ? reformattedYaml : reformatted)(others[file] ?? '', habits),
+      ]);
+      const edited = joinFiles({ first: program, others: { ...others, ...Object.fromEntries(tabs) } });
       const changed = withSettings(edited, { [name]: value }, places);
       const withoutOwn = edited.replace(own, '');
       expect(settingsIn(withoutOwn, places), 'no format grays a control').toEqual(
@@ -136,7 +139,9 @@ describe.each([...steps, ...workbenches])('%s', async (name) => {
       expect(got.first.split('/* mine */').length).toBe(program.split('/* mine */').length);
       expect(meaningOf(got.first.replace(own, ''))).toEqual(meaningOf(wanted.first));
       for (const file of files)
-        expect(objectsIn(got.others[file])).toEqual(objectsIn(OWN_OBJECT + wanted.others[file]));
+        if (!isYaml(file))
+          expect(meaningOf(got.others[file] ?? '')).toEqual(meaningOf(wanted.others[file] ?? ''));
+        else expect(objectsIn(got.others[file])).toEqual(objectsIn(OWN_OBJECT + wanted.others[file]));
     });
     fc.assert(property, { seed: 1, numRuns: cases(25), endOnFailure: true });
   });

@@ -5,13 +5,14 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { lastCaptionOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { ruleFileOf } from '../../../../src/browser/widgets/cell/source.ts';
 import { solutions } from '../../../../src/build/book/goal-solutions.ts';
 import { cellsIn, withEdits } from '../../../../src/build/book/placed-cells.ts';
 import { retiredPrograms } from '../../../../src/build/book/retired.ts';
 import { partOneSteps } from '../../../../src/build/book/steps.ts';
 import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
-import { fileIn, splitFiles } from '../../../../src/runtime/card-text.ts';
+import { fileIn } from '../../../../src/runtime/card-text.ts';
 import { cells, runCell } from '../../../content/run-cell.ts';
 import { controlValues } from './control-values.ts';
 import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
@@ -55,7 +56,8 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
     const programs = cellsIn(main).filter(({ exercise }) => exercise === undefined);
     expect(programs.map(({ file }) => file)).toEqual([`steps/${step}.ts`]);
     expect(closeUp.program).toBe(`steps/${step}.ts`);
-    const [, first = 1, last = splitFiles(programOf(closeUp)).first.split('\n').length] =
+    const opened = fileIn(programOf(closeUp), ruleFileOf(programOf(closeUp))) ?? '';
+    const [, first = 1, last = opened.split('\n').length] =
       /<Cell file="steps\/[^>]*? lines=\{\[(\d+), (\d+)\]\}/.exec(main)?.map(Number) ?? [];
     expect(last - first + 1, 'lines in view').toBeLessThanOrEqual(MOST_LINES);
     expect(Object.keys(settingsIn(programOf(closeUp), closeUp.settings ?? {}))).toEqual(

@@ -88,7 +88,7 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['workbench/filter', 0, code({}, ['cpu: 6, memory: 12Gi', 'cpu: 1'])],
   ['score', 0, code({ favorite: 'node-2', yourWeight: 4 }, taintNode2)],
   ['workbench/score', 0, code({}, ['cpu: 6, memory: 12Gi', 'cpu: 1'])],
-  ['workbench/score', 1, code({}, ["=== 'none'", '.match(/[135]/)'], ['cpu: 6, memory: 12Gi', 'cpu: 1'])],
+  ['workbench/score', 1, code({}, ['=== favorite', '.match(/[135]/)'], ['cpu: 6, memory: 12Gi', 'cpu: 1'])],
   [
     'bind',
     0,

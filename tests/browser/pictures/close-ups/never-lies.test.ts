@@ -135,7 +135,7 @@ test('a half-typed plugin keeps the last good picture and its cluster, until the
   const { store, state, edit } = await stepWith(score as CloseUp);
   await state.set({ favorite: 'node-2' });
   const good = state.scene.value;
-  const halfTyped = state.original.replace('return 0;', 'return nod;');
+  const halfTyped = state.original.replace(': 0;', ': nod;');
   await edit(halfTyped, { trigger: 'typing' });
   expect([state.scene.value, state.label.value?.words]).toEqual([good, stillShown]);
   expect((await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout).toContain('node-2');
@@ -145,7 +145,7 @@ test('a half-typed plugin keeps the last good picture and its cluster, until the
 
 test('a typed score of 2000 is drawn, as a Pod that stays Pending', async () => {
   const { state, edit } = await stepWith(score as CloseUp);
-  await edit(state.original.replace('return 0;', 'return 2000;'), { trigger: 'typing' });
+  await edit(state.original.replace(': 0;', ': 2000;'), { trigger: 'typing' });
   expect(JSON.stringify(state.scene.value.facts)).toContain('returns an invalid score 2000');
 });
 

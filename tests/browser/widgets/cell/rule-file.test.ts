@@ -1,0 +1,75 @@
+/** A card whose rule is a file of its own: its tabs, its controls, its download, and files that are dropped on it. */
+import { strFromU8, unzipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { doubtsIn, settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { settings } from '../../../../src/browser/pictures/close-ups/steps/score/settings.ts';
+import { zipOf } from '../../../../src/browser/widgets/cell/download-program.ts';
+import { withDroppedCode } from '../../../../src/browser/widgets/cell/dropped-code.ts';
+import { programWith, shownTabs } from '../../../../src/browser/widgets/cell/source.ts';
+import { readCard } from '../../../../src/build/book/card-files.ts';
+import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
+import { recordedProgram, releases } from '../../../released/recordings.ts';
+
+const [score, filter] = [readCard('steps/score.ts'), readCard('steps/filter.ts')];
+
+test('the rule is the first tab, and the program is the last', () => {
+  expect(shownTabs(filter, filter.original)).toEqual(['plugin.ts', 'pod.yaml', 'filter.ts']);
+  const validate = { ...readCard('workbench/validate.ts'), tab: 'policy.yaml' };
+  expect(shownTabs(validate, validate.original)).toEqual([
+    'policy.yaml',
+    'webhook.ts',
+    'objects.yaml',
+    'validate.ts',
+  ]);
+});
+
+test('the slider adds a weight to a file that has none', () => {
+  const text = score.original.replace('export const weight = 3;', '');
+  expect(settingsIn(text, settings)).toMatchObject({ yourWeight: 3 });
+  expect(withSettings(text, { yourWeight: 4 }, settings)).toBe(
+    score.original.replace('const weight = 3', 'const weight = 4'),
+  );
+});
+
+test.each([
+  ['export const weight = 2 * 2;', 'is set by your code'],
+  ['const w = 2; export { w as weight };', 'is set by your code'],
+  ['const weight = 2;', 'needs “export”'],
+])('the slider leaves %s alone', (line, doubt) => {
+  const text = score.original.replace('export const weight = 3;', line);
+  expect(doubtsIn(text, settings)['yourWeight']).toContain(doubt);
+  expect(withSettings(text, { yourWeight: 1 }, settings)).toBe(text);
+});
+
+test('a download’s files import each other, and can be dropped back', () => {
+  const text = withSettings(score.original, { favorite: 'node-2', taintWeight: 1 }, settings);
+  const zipped = Object.entries(unzipSync(zipOf(programWith(score, text))));
+  const files = Object.fromEntries(zipped.map(([name, bytes]) => [name, strFromU8(bytes)]));
+  expect(files['score.mts']).toContain("import { plugin } from './plugin.mts';");
+  expect(files['plugin.mts']).toContain("from 'one-pod';");
+  expect(withDroppedCode(score, score.original, 'plugin.ts', files)?.text).toBe(text);
+});
+
+test.each([
+  ['mine.ts', 'plugin.ts'],
+  ['mine.ts', 'pod.yaml'],
+  ['plugin.ts', 'filter.ts'],
+])('%s, dropped on %s, replaces the rule', (name, target) => {
+  const code = "export const plugin = { name: 'Mine' };";
+  expect(withDroppedCode(filter, filter.original, target, { [name]: code })).toEqual({
+    tab: 'plugin.ts',
+    text: withFile(filter.original, 'plugin.ts', code),
+  });
+});
+
+test('a dropped program in one file replaces the rule too, and its controls work', () => {
+  const older = fileIn(recordedProgram('steps/score.ts', releases[4])) ?? '';
+  expect(withDroppedCode(score, score.original, 'plugin.ts', { 'old.ts': older })?.text).toBe(older);
+  expect(withSettings(older, { yourWeight: 7 }, settings)).toContain('plugin.name, weight: 7');
+});
+
+test('several files need the names of their tabs', () => {
+  expect(
+    withDroppedCode(score, score.original, 'plugin.ts', { 'a.ts': '', 'plugin.ts': '' }),
+  ).toBeUndefined();
+});
