@@ -39,7 +39,7 @@ test('generated names and their order aren’t marked, but the sentence admits t
     return linesOf(stdout, cluster.trace.events);
   };
   const [one, other] = [await listed(1), await listed(2)];
-  expect(one.map(({ key }) => key)).toContain('web-… node-3');
+  expect(one.map(({ key }) => key)).toContain('web-… node-2');
   expect(marks(one.slice(1), other.slice(1).reverse())).toEqual([]);
   expect(marks(one, other)).toEqual([]);
   expect(sameOutputWords(one, other)).toBe('The output is the same, apart from times or generated names.');

@@ -72,7 +72,7 @@ function signalOf({ signal, effect }: Signal): ComponentChildren {
 }
 
 const endings: Readonly<Record<Signal['effect'], string>> = {
-  handled: 'The handler exited',
+  handled: 'The handler ran and the process exited',
   dropped: 'The process ended by itself',
   fatal: 'The signal ended it',
 };
