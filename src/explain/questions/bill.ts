@@ -71,3 +71,7 @@ export function verdictOnBills(bills: readonly Bill[]): string {
   if (pods + zones === 0) return 'It pays no fines.';
   return `Its largest fine is for ${pods >= zones ? 'Pods without a node' : 'apps in one zone'}.`;
 }
+
+/** A plugin may have failed on its author's computer, and still get bills from the instructor. Those then decide. */
+export const rankedVerdict = (sent: string, bills: readonly Bill[]): string =>
+  /^Error:|no bill|hasn’t run/.test(sent) ? verdictOnBills(bills) : sent;

@@ -26,7 +26,7 @@ async function classWithPlugins(folder = newFolder()) {
   const submit = (token?: string, verdict = 'It pays no fines.', text = 'code') =>
     started.ask('POST', 'submissions', token, { cell: CONTEST_CELL, text, verdict });
   for (const [at, token] of tokens.slice(0, -1).entries())
-    await submit(token, at === 2 ? 'Error: Stopped after 5 s' : undefined);
+    await submit(token, [undefined, 'Error: Stopped after 5 s', '+1'][at]);
   const save = (body: object, token?: string) => started.ask('PUT', 'ranking', token, body);
   const startFinale = async (sent = finale) =>
     (await started.ask('POST', 'finale', undefined, { round: sent })).json();
@@ -51,9 +51,9 @@ test.for(['practice', 'finale'])(
     await (name === 'finale' ? runFinale() : save({ round, results }));
     expect(contestIn(await csv())).toEqual([
       'round,place,bill,bill_1,bill_2,bill_3,verdict,books_solution',
-      `${name},3,27.75,9.25,9.25,9.25,Its largest fine is for apps in one zone.,no`,
+      `${name},3,27.75,9.25,9.25,9.25,It pays no fines.,no`,
       `${name},1,6.75,1.25,2.25,3.25,Its largest fine is for apps in one zone.,yes`,
-      `${name},1,6.75,3.25,2.25,1.25,Its largest fine is for apps in one zone.,no`,
+      `${name},1,6.75,3.25,2.25,1.25,"'+1",no`,
       `${name},,,,,,"'=SUM(A1) '@cmd",`,
       ',,,,,,,',
     ]);

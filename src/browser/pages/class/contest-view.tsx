@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { Round } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
-import { totalOf, verdictOnBills } from '../../../explain/questions/bill.ts';
+import { rankedVerdict, totalOf } from '../../../explain/questions/bill.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { BILL_RULES, inDollars } from '../../widgets/class/bill-words.ts';
 import { contestClusters } from '../../widgets/class/contest.ts';
@@ -117,7 +117,9 @@ function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: r
                 <CodeLinks
                   instructor={instructor}
                   card={card}
-                  submission={bill ? { ...submission, verdict: verdictOnBills(bills) } : submission}
+                  submission={
+                    bill ? { ...submission, verdict: rankedVerdict(submission.verdict, bills) } : submission
+                  }
                 />
               )}
             </td>

@@ -1,7 +1,7 @@
 /** The code that participants have sent, card by card and grouped by its verdict, and what the instructor has handed out. */
 import type { VNode } from 'preact';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
-import { verdictOnBills } from '../../../explain/questions/bill.ts';
+import { rankedVerdict } from '../../../explain/questions/bill.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { pageLesson } from '../../state/class/lesson.ts';
 import { CONTEST_CELL, contestEntries } from '../../widgets/class/contest.ts';
@@ -22,11 +22,10 @@ export function RoomCode({
     key === CONTEST_CELL
       ? entries
       : submissions.filter((each) => each.cell === key && !entries.includes(each));
-  // A bill from the instructor's run replaces what the participant's own computer said.
   const rows = instructor.contestRows;
   const asRanked = (sent: Submission): Submission => {
     const bills = rows.find(({ submission }) => submission?.id === sent.id)?.bills;
-    return bills ? { ...sent, verdict: verdictOnBills(bills) } : sent;
+    return bills ? { ...sent, verdict: rankedVerdict(sent.verdict, bills) } : sent;
   };
   // A class goes through the book in order, so the card that it's working on comes first.
   const cards = plan.cards

@@ -2,7 +2,7 @@
  * The class as a table for a spreadsheet. A participant gets a line for each task that they solved, sent code for, or
  * whose solution they used, or one line if there's none. Each of their lines says how they did in the contest.
  */
-import { sumOfBills, totalOf, verdictOnBills } from '../../../explain/questions/bill.ts';
+import { rankedVerdict, sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
 import type { Participant } from './class-store.ts';
 import { contestEntries, isForContest } from './contest-entries.ts';
 import { placeOf, type SavedRanking, type SavedRankings } from './saved-ranking.ts';
@@ -73,7 +73,7 @@ function taskLines(
   }));
 }
 
-/** The verdict from the participant's own computer only counts until the instructor has run their plugin. */
+/** If a plugin got no bill, its verdict is the error. */
 function contestLine(entry: Submission, { round, results }: SavedRanking): Line {
   const result = results[entry.id];
   const verdict = asText((result?.error ?? entry.verdict).replace(/[\s\p{Cc}]+/gu, ' '));
@@ -87,7 +87,7 @@ function contestLine(entry: Submission, { round, results }: SavedRanking): Line 
   return {
     ...ranked,
     ...(result.isUnrepeatable && { verdict: `Day 1 doesn’t repeat. ${verdict}`.trim() }),
-    verdict: verdictOnBills(bills),
+    verdict: rankedVerdict(verdict, bills),
     ...{ bill, bill_1, bill_2, bill_3 },
     place: String(place ?? placeOf(bills, Object.values(results))),
     books_solution: yesOrNo(isBooksSolution),
