@@ -41,7 +41,7 @@ describe('on the Score workbench', async () => {
   const { original, choose } = await open('workbench/score.ts');
 
   test.each([
-    ['a weight', (text: string) => text.replace('weight = 3', 'weight = 9')],
+    ['a weight', (text: string) => text.replace('weight = 3;', 'weight = 9;')],
     ['a configuration', (text: string) => withFile(text, 'scheduler.yaml', 'a: b')],
     ['a profile', (text: string) => withProfile(text, 'a')],
   ])('%s goes', (_, edit) => {

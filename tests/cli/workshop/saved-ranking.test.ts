@@ -52,7 +52,7 @@ test.for(['practice', 'finale'])(
     expect(contestIn(await csv())).toEqual([
       'round,place,bill,bill_1,bill_2,bill_3,verdict,books_solution',
       `${name},3,27.75,9.25,9.25,9.25,It pays no fines.,no`,
-      `${name},1,6.75,1.25,2.25,3.25,Its largest fine is for apps in one zone.,yes`,
+      `${name},1,6.75,1.25,2.25,3.25,Day 1 doesn’t repeat. Its largest fine is for apps in one zone.,yes`,
       `${name},1,6.75,3.25,2.25,1.25,"'+1",no`,
       `${name},,,,,,"'=SUM(A1) '@cmd",`,
       ',,,,,,,',

@@ -4,7 +4,7 @@ import type { NodeInfo } from '#engine';
 
 type Figure = (nodes: NodeInfo[]) => number;
 
-// What else to count at the end of each day. Less is better.
+// What else to count at the end of each day.
 export const figures: Record<string, Figure> = {
   'db Pods on HDDs': (nodes) =>
     nodes

@@ -77,14 +77,14 @@ export function differsOnlyInSettings(
   return sorted(rebuilt) === sorted(text) && undone(rebuilt) === undone(text);
 }
 
-/** Whether the reader's own function may have changed. Comments, settings and lines that only use the cluster don't count. */
+/** Whether the reader's own function may have changed. Comments, settings, figures and lines that only use the cluster don't count. */
 export function hasEditedCode(
   text: string,
   original: string,
   places: Places = constantsIn(original),
 ): boolean {
   const bare = (each: string): string =>
-    codeIn(each)
+    codeIn(withFile(each, 'figures.ts', ''))
       .replace(/^ *(?:await cluster\.|display\().*/gm, '')
       .replace(/\/\/.*|\s/g, '');
   return text !== original && bare(text) !== bare(withSettings(original, settingsIn(text, places), places));

@@ -86,8 +86,7 @@ function contestLine(entry: Submission, { round, results }: SavedRanking): Line 
   );
   return {
     ...ranked,
-    ...(result.isUnrepeatable && { verdict: `Day 1 doesn’t repeat. ${verdict}`.trim() }),
-    verdict: rankedVerdict(verdict, bills),
+    verdict: `${result.isUnrepeatable ? 'Day 1 doesn’t repeat. ' : ''}${rankedVerdict(verdict, bills)}`,
     ...{ bill, bill_1, bill_2, bill_3 },
     place: String(place ?? placeOf(bills, Object.values(results))),
     books_solution: yesOrNo(isBooksSolution),

@@ -25,7 +25,7 @@ const openCheapest = (used: number, more = ''): string =>
   let points = node.pods.length > 0 ? ${used} : Math.max(0, Math.round(50 - 20 * pricePerCpu));
   ${more}
   return points;`);
-const outvoting = (text: string): string => text.replace('weight = 3', 'weight = 100');
+const outvoting = (text: string): string => text.replace('weight = 3;', 'weight = 100;');
 
 /** The plugin after each of the agenda's hints. */
 export const followHints = [

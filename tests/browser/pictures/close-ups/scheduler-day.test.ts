@@ -157,7 +157,7 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
   const improves: Readonly<Record<string, string>> = {
     'Keep db on SSDs': 'db Pods on HDDs',
     'Avoid the costliest node': 'cost',
-    'Skip the small nodes': 'nodes in use',
+    'One db per zone': 'zones without db',
     'Pack tightly': 'nodes in use',
     'Prefer cheap nodes': 'cost',
     'Save SSDs for db': 'db Pods on HDDs',
