@@ -1,8 +1,9 @@
 /** "Your cluster" as it opens: its card, the log of its first command, and the challenges' solutions. */
 import type { ChallengeId } from '../../../content/cells/small/challenges/texts.ts';
 import type { StoreLog } from '../../../content/cells/small/driver/store-log.ts';
+import { bookCluster } from '../../browser/pages/small/book-cluster.ts';
 import { COMMANDS_FILE, tabsIn } from '../../browser/pages/small/cluster-text.ts';
-import { bookCluster, CLUSTER_DRIVER } from '../../browser/pages/small/programs.ts';
+import { CLUSTER_DRIVER } from '../../browser/pages/small/programs.ts';
 import { outcomeOf } from '../../browser/pages/small/run-aside.ts';
 import { type CellSource, fileNameOf, programWith } from '../../browser/widgets/cell/source.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';

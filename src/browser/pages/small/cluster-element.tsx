@@ -42,10 +42,19 @@ export class ClusterElement extends CellElement {
     connectTyping();
     followKeyboard();
     connectViews(cell, new ClusterPage(cell, JSON.parse(this.dataset['built'] ?? '')));
-    void cell.keep().then(() => part('#picture').setAttribute('data-ready', ''));
+    part('#picture').setAttribute('data-ready', '');
+    // A first visit has no answers to wait for.
+    if (pageProgress().marker.peek().texts.length > 0) void cell.keep();
     void whileReading()
+      .then(() => cell.keep())
       .then(() => warmProgram(cell))
-      .then(() => Promise.allSettled([cell.store.runtimes.warmParser(), import('./download.tsx')]));
+      .then(() =>
+        Promise.allSettled([
+          cell.store.runtimes.warmParser(),
+          import('./download.tsx'),
+          import('./try-nginx.ts'),
+        ]),
+      );
   }
 
   protected override createCell(source: CellSource): ClusterCell {

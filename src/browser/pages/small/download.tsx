@@ -2,14 +2,11 @@
 import { render, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { downloadAs } from '../../base/dom/download.ts';
-import { storeOf } from '../../state/run/store-of.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import { offeredAnswers, type Sources, whose } from './answers.ts';
+import { bookCluster } from './book-cluster.ts';
 import { tabsIn, withCommands } from './cluster-text.ts';
 import { ClusterWork, mayLackOtherPages, whenWorkChanges } from './cluster-work.ts';
-import { bookCluster, nginxProgram } from './programs.ts';
-import { runAside } from './run-aside.ts';
-import { nginxWarning } from './words.ts';
 import { zipOf } from './zip.ts';
 
 interface Props {
@@ -84,9 +81,10 @@ function useNginxTrial(text: string): { readonly warning?: string | undefined } 
   );
   useEffect(() => {
     if (warnings.has(text)) return;
-    void runAside(storeOf(document.body).runtimes.sandbox, nginxProgram(text)).then((outcome) =>
-      setWarnings((known) => new Map(known).set(text, nginxWarning(outcome))),
-    );
+    void import('./try-nginx.ts')
+      .then(({ tryNginx }) => tryNginx(text))
+      .catch(() => 'Couldn’t try nginx on this cluster. Check your connection and reload.')
+      .then((warning) => setWarnings((known) => new Map(known).set(text, warning)));
   }, [text]);
   return warnings.has(text) ? { warning: warnings.get(text) } : undefined;
 }

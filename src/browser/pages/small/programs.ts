@@ -1,37 +1,29 @@
-/** The book's text of "Your cluster", and the programs that try out a reader's. */
+/** The programs that try out a reader's cluster. */
 import type { ChallengeId } from '../../../../content/cells/small/challenges/texts.ts';
 import { YOUR_CLUSTER } from '../../../explain/course.ts';
 import { type Files, programOfText } from '../../../runtime/card-text.ts';
+import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Program } from '../../../runtime/protocol.ts';
-import { fileNameOf } from '../../widgets/cell/source.ts';
-import { FIRST_COMMAND, withCommands, withTabs } from './cluster-text.ts';
+import { FIRST_COMMAND, withCommands } from './cluster-text.ts';
 
 const FOLDER = 'content/cells/small';
-const TABS = ['admission.ts', 'update.ts', 'schedule.ts', 'reconcile.ts', 'custom.ts', 'controller/web.yaml'];
 
 const sources = import.meta.glob<string>(
   [
     '../../../../content/cells/small/*.ts',
     '../../../../content/cells/small/{driver,challenges}/**/*.ts',
-    '../../../../content/cells/small/controller/web.yaml',
     '!**/{*solution,near-miss-*}.ts',
   ],
   { query: '?raw', import: 'default', eager: true },
 );
 
 const book: Files = Object.fromEntries(
-  Object.entries(sources).map(([path, text]) => [
-    path.slice(path.indexOf(FOLDER)),
-    text.replaceAll('\r\n', '\n').trimEnd(),
-  ]),
+  Object.entries(sources)
+    .filter(([path, text]) => !needsNode({ [path]: text }))
+    .map(([path, text]) => [path.slice(path.indexOf(FOLDER)), text]),
 );
 
 export const CLUSTER_DRIVER = `${FOLDER}/driver/your-cluster.ts`;
-
-export const bookCluster: string = withCommands(
-  withTabs('', Object.fromEntries(TABS.map((path) => [fileNameOf(path), book[`${FOLDER}/${path}`] ?? '']))),
-  [FIRST_COMMAND],
-);
 
 const filesWith = (text: string): Files => ({
   ...book,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { offeredAnswers, whose } from '../../../../src/browser/pages/small/answers.ts';
+import { bookCluster } from '../../../../src/browser/pages/small/book-cluster.ts';
 import {
   commandLines,
   commandsIn,
@@ -8,7 +9,6 @@ import {
   withTabs,
 } from '../../../../src/browser/pages/small/cluster-text.ts';
 import { ClusterWork } from '../../../../src/browser/pages/small/cluster-work.ts';
-import { bookCluster } from '../../../../src/browser/pages/small/programs.ts';
 import type { Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 
 const TAB = 'schedule.ts';

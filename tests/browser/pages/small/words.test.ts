@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
-import { bookCluster, nginxProgram } from '../../../../src/browser/pages/small/programs.ts';
+import { bookCluster } from '../../../../src/browser/pages/small/book-cluster.ts';
+import { nginxProgram } from '../../../../src/browser/pages/small/programs.ts';
 import { outcomeOf } from '../../../../src/browser/pages/small/run-aside.ts';
 import { challengeVerdict, editWords, nginxWarning } from '../../../../src/browser/pages/small/words.ts';
 import { runAtBuild } from '../../../../src/build/prerender/prerender.ts';

@@ -1,0 +1,9 @@
+/** Tries plain nginx on a reader's cluster, before they download it. */
+import { storeOf } from '../../state/run/store-of.ts';
+import { nginxProgram } from './programs.ts';
+import { runAside } from './run-aside.ts';
+import { nginxWarning } from './words.ts';
+
+/** Resolves to a warning, or to undefined if nginx runs. */
+export const tryNginx = async (text: string): Promise<string | undefined> =>
+  nginxWarning(await runAside(storeOf(document.body).runtimes.sandbox, nginxProgram(text)));
