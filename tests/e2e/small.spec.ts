@@ -103,7 +103,7 @@ async function runThemTogether(page: Page): Promise<void> {
   await expect(log).toContainText('refused: Forbidden by admission');
   await log.evaluate((element) => element.scrollTo(0, 40));
   await edit(page, 'schedule.ts', ONLY_NODE_2);
-  await expect(page.locator('.moved').first()).toHaveText('nginx was on node-1');
+  await expect(page.locator('.moved')).toHaveText('web-1 was on node-1');
   expect(await log.evaluate(({ scrollTop }) => scrollTop)).toBe(40);
   expect(await violations(page)).toEqual([]);
   await press(page, 'Remove kubectl run box');
