@@ -40,6 +40,8 @@ export interface Admission {
   dependents: readonly Admission[];
   /** The most severe of those. */
   dependent?: Admission | undefined;
+  /** The values that we filled in for any dependent, even one that isn't shown. */
+  filledForDependents?: readonly string[];
 }
 
 /** The request that a row counts with: its own, or a controller's. */
@@ -197,6 +199,8 @@ const mayObject = (event: TraceEvent): boolean => verdictsIn(event).some(isObjec
 const rankOf = ({ kind }: Admission): number => Number(kind === 'Pod') - Number(kind === 'Event');
 
 function addDependent(origin: Admission, admission: Admission): void {
+  for (const { values } of admission.filled ?? [])
+    origin.filledForDependents = [...new Set([...(origin.filledForDependents ?? []), ...values])];
   // A workload's update is tried on both an old Pod and a new one.
   const isSameKind = ({ kind, operation }: Admission): boolean =>
     kind === admission.kind && (origin.operation !== 'update' || operation === admission.operation);

@@ -113,5 +113,11 @@ function PictureCaption(props: StageProps): ComponentChildren {
   const { scene, clock } = props;
   const { day } = busyDayIn(scene);
   if (scene.subject !== BUSY_DAY || clock.time.value <= clock.end.value - 1) return <Caption {...props} />;
-  return day && !day.error && 'Each dot is a day. Select a Pod to see why it went there.';
+  return (
+    day &&
+    !day.error &&
+    !day.open &&
+    !day.unfolded &&
+    'Each dot is a day. Select a Pod to see why it went there.'
+  );
 }

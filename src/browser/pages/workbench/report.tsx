@@ -28,7 +28,7 @@ export function Report(props: Props): VNode {
   const { scene, outputs, problems, calls, noResult, advice, isOld, onAddFigure } = props;
   const { day } = noResult ? {} : busyDayIn(scene);
   const lines = noResult ? [] : outcomesOf(scene);
-  const isMeasured = day?.outcome === 'changed' || day?.outcome === 'chance';
+  const isMeasured = day?.repeats !== false && (day?.outcome === 'changed' || day?.outcome === 'chance');
   const caveat = isMeasured && 'On a real cluster, your rule would only affect new Pods.';
   const last = noResult ?? (caveat || (lines.length === 0 && 'None'));
   return (

@@ -58,7 +58,12 @@ export function resultOf(comparison: Comparison): ComparisonResult {
   const found = [
     ...(shift ? [{ figure: 'shift' as const, name: `Pods on ${shift.name}`, ...sidesOf(shift) }] : []),
     ...(hasMovedPods ? moreFiguresOf(comparison) : []),
-  ].map((row) => neutral({ ...row, verdict: hasFewer && changeOf(row) < 0 ? 'fewer Pods' : 'better' }));
+  ].map((row) =>
+    neutral({
+      ...row,
+      verdict: hasFewer && row.figure !== 'shift' && changeOf(row) < 0 ? 'fewer Pods' : 'better',
+    }),
+  );
   const rows = [...table, ...preemptions(comparison), ...found];
   // One group's gain is another's loss, and the smaller group shows better how much has moved.
   const sizeOf = (row: Row): number =>

@@ -141,6 +141,17 @@ test('a hook’s pass names the namespace, and one line lists what we filled in'
   expect((await tableFor(reading, { hasWebhook: true })).text).toMatch(/2 depends UserGroups/);
 });
 
+test('that line also covers a claim that the table leaves out', async () => {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const db = workload('StatefulSet', 'db', { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec }] });
+  const hook = `${fileIn(programOf(validating), 'webhook.ts')}`.replace(
+    "'pods'",
+    "$&, 'persistentvolumeclaims'",
+  );
+  const { facts } = await tableFor({ 'objects.yaml': fileOf(db), 'webhook.ts': hook }, { hasWebhook: true });
+  expect(facts.table?.filled).toEqual(['the namespace `default`', "your cluster's default StorageClass"]);
+});
+
 test('notes that decide nothing are set aside', async () => {
   const { facts } = await tableFor({
     'policy.yaml': fileOf(policy('true', rule('pods', 'CREATE'))),

@@ -36,7 +36,7 @@ test('five rows are in view, with the reader’s first, and they take the same r
   const series = [
     ...usual,
     row('mine', 'same', 'own'),
-    row('x', 'rises', 'shift'),
+    row('x', 'rises', 'spread'),
     row('y', 'rises', 'stack'),
   ];
   const { rows, height } = layoutOf({ series, leading: 6 }, WIDE);

@@ -128,7 +128,7 @@ export function tableOf(
       [...new Set(notes)],
     ].flat(),
     asides: [...new Set(noted.flatMap(({ message, isAside }) => (isAside ? message : [])))],
-    filled: [...new Set(all.flatMap(({ filled = [] }) => filled).flatMap(({ values }) => values))],
+    filled: [...new Set(all.flatMap(filledIn))],
     rules:
       started?.wanted === 'objects'
         ? started.rules.map((rule) => (userReaders.includes(rule.name) ? { ...rule, readsUser: true } : rule))
@@ -166,6 +166,11 @@ export function failureIn({ events }: Pick<Run, 'events'>): Table['failure'] {
   }
   return undefined;
 }
+
+const filledIn = ({ filled = [], filledForDependents = [] }: Admission): string[] => [
+  ...filled.flatMap(({ values }) => values),
+  ...filledForDependents,
+];
 
 const isApplied = ({ operation, isFromFile }: Admission): boolean =>
   isFromFile && (operation === 'create' || operation === 'update');

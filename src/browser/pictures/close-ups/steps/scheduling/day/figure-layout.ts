@@ -53,6 +53,7 @@ export function layoutOf({ series, leading }: Pick<Day, 'series' | 'leading'>, w
       row.figure === 'own',
       row.verdict === 'better',
       index === leading,
+      row.figure === 'shift',
       !isSearched(row),
       true,
     ].indexOf(true);
