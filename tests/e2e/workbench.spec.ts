@@ -69,7 +69,7 @@ test('a wrong field leads to milliCpu and moves nothing, and console.log shows i
   await expect(headline).toHaveText('Your program has an error.');
   await expect(problems).toContainText('NaN');
   await expect(problems).toContainText('requested.milliCpu');
-  await expect(problems).toContainText("plugin.ts, line 11 Property 'cpu' does not exist", {
+  await expect(problems).toContainText("plugin.ts, line 10 Property 'cpu' does not exist", {
     timeout: 60_000,
   });
   expect(await editorOf(card).boundingBox()).toEqual(before);

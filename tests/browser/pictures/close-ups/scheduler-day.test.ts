@@ -23,9 +23,10 @@ import { cloudExport } from '../../../engine/workbench/comparison/clusters.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 const steps = { filter, score } as unknown as Record<'filter' | 'score', CloseUp<{ day: Day }>>;
+const RETURN = 'return node.name === favorite ? 100 : 0;';
 const threeDays = ['  figures,', 'figures, days: 3,'] as const;
 const scoring = (points: string, isOnDays = true) =>
-  code({ yourWeight: 1 }, ['return 0;', `return ${points};`], ...(isOnDays ? [threeDays] : []));
+  code({ yourWeight: 1 }, [RETURN, `return ${points};`], ...(isOnDays ? [threeDays] : []));
 const textOf = (change: ReturnType<typeof code>): string => change(programOf(score), score.settings);
 const share = 'node.requested.milliCpu / node.allocatable.milliCpu';
 /** Source text for a number below `bound` that only depends on the Pod, the node, its Pods and the seed. */
@@ -38,7 +39,7 @@ test.each([
   ["node.name === 'node-1' ? 9 : 0", false, 'backed node-1, which would have won anyway.'],
   ["node.name === 'node-2' ? 3 : 0", false, 'wins a tie with'],
   [`Math.round(100 * ${share})`, true, 'After 3 days, none of our figures changed by more than chance.'],
-  ['allNodes().length', true, 'Your plugin preferred no node.'],
+  ['state.handle.nodes().length', true, 'Your plugin preferred no node.'],
   ['2000', true, 'Your plugin failed on day 1'],
 ])('a score of %s, on busy days: %s', async (points, isOnDays, words) => {
   expect((await play(isOnDays ? score : lesson, scoring(points, isOnDays))).caption).toMatch(words);
@@ -147,7 +148,7 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
 
   test.each([1, 2, 3, 4])('random answers and a constant meet no goal, at weight %i', async (seed) => {
     for (const points of [lot(seed, 101), '100']) {
-      const change = code({ yourWeight: seed }, ['return 0;', `return ${points};`]);
+      const change = code({ yourWeight: seed }, [RETURN, `return ${points};`]);
       for (const goal of [0, 1]) expect((await play(score, change, goal)).isGoalMet).toBe(false);
     }
     const change = code({}, ["node.labels['disk'] === 'broken'", `${lot(seed, 1 + seed)} === 0`]);
@@ -186,7 +187,7 @@ test('captions agree with the points, for random plugins', { tags: ['slow'] }, a
     const program = textOf(
       code(
         { yourWeight: 1 + (seed % 4) },
-        ['return 0;', `return ${points};`],
+        [RETURN, `return ${points};`],
         ['  figures,', `days: 1, seed: ${seed},`],
       ),
     );
