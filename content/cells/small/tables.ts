@@ -42,6 +42,7 @@ export function tableOf(
     metadata: { resourceVersion },
     columnDefinitions: titles.map((name) => ({
       name,
+      type: 'string',
       format: name === 'Name' ? 'name' : '',
     })),
     rows: objects.map((object) => ({

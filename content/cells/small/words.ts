@@ -55,7 +55,7 @@ function fieldsOf(
 ): [string, string][] {
   if (value == null || BOOKKEEPING.test(name)) return [];
   if (typeof value !== 'object')
-    return [[path, `${name}=${value}`]];
+    return [[path, `${name}=${value}`.replace(/\n.*/s, '…')]];
   return Object.entries(value).flatMap(([key, inner]) =>
     fieldsOf(
       inner,
