@@ -16,7 +16,7 @@ import { policyFileOf } from '../../../../src/explain/admission/policy-file.ts';
 import { admissionsOf } from '../../../../src/explain/questions/admission.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../../../released/recordings.ts';
-import { draw, programOf, runText } from './play.ts';
+import { draw, play, programOf, runText } from './play.ts';
 
 async function busyDay<Facts>(
   closeUp: CloseUp<Facts>,
