@@ -104,7 +104,7 @@ function answerCaption(facts: Facts, { at, error }: NonNullable<Facts['answer']>
   const time = unbrokenTime(at);
   if (!error)
     return at < HANG_MICROS
-      ? `${facts.pod} is on a majority, ${shareOf(facts)}, so the API server gets its answer after ${time}.`
+      ? `${facts.pod} is on a majority, ${shareOf(facts)}, so etcd answers after ${time}.`
       : `The request waited ${time} for a majority, and now it succeeds.`;
   const givesUp = <Name tone="bad">gives up</Name>;
   const disks = copiesOf(facts).filter(({ savedAt = 0 }) => savedAt <= at).length;
