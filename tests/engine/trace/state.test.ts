@@ -62,6 +62,8 @@ describe('the history equals etcd at 200 random positions', () => {
     (name) =>
       name.endsWith('.ts') &&
       !/[\\/](check|solution|(near-miss|starter)-[\w-]+|other-solution)\.ts$/.test(name) &&
+      // A program imports these.
+      !/[\\/](plugin|webhook|figures)\.ts$/.test(name) &&
       // It has a control plane of its own, which leaves no trace.
       !/^small[\\/]/.test(name) &&
       // It runs in a process of its own.
