@@ -121,7 +121,7 @@ test('step 14: Run moves to the container, but typing and links don’t, and its
   await page.goto(page.url() + (await encodeLink({ cell: SCORE, code: 'console.log(1);' })));
   await expect.poll(() => codeOf(card)).toContain('console.log(1);');
   await runsIn(card, 'Sandbox');
-  await rewrite(card, favorNode2);
+  await rewrite(card, () => 'console.log(2);');
   await runsIn(card, 'Sandbox');
   await card.evaluate(({ cell }: CellElement) => cell.write(cell.source.original, 'reset'));
 
@@ -129,6 +129,11 @@ test('step 14: Run moves to the container, but typing and links don’t, and its
   await runsIn(card, 'Sandbox');
   await expect(outputOf(card)).toContainText('node-2');
   await menuSays(card, 'didn’t work in this browser');
+
+  // An editor can undo the reset.
+  await rewrite(card, () => 'console.log(2);');
+  await page.reload();
+  await menuSays(card, 'has had code from a link');
   await closeAfterPage(page, standIn);
 });
 

@@ -2,6 +2,7 @@
 
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { fileIn } from '../../../runtime/card-text.ts';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { type Link, LinkError, leftOutWords } from '../permalink/link.ts';
 import { placeAt } from '../permalink/place.ts';
@@ -88,10 +89,11 @@ async function copyAddress(hash: Promise<string>, link: Link): Promise<Copied> {
 
 function contentsOf({ code, leftOut, seed, place }: Link): string {
   const own = leftOut ? 'your changes to' : 'everything that you added to';
+  const commands = fileIn(code ?? '', 'commands.yaml')
+    ? 'the commands that you typed'
+    : 'any commands in them';
   const more = [seed !== undefined && 'the seed', place && 'the moment on the map'].filter(Boolean);
   const main =
-    code === undefined
-      ? 'the book’s program'
-      : `${own} this program and its files, including any commands in them`;
+    code === undefined ? 'the book’s program' : `${own} this program and its files, including ${commands}`;
   return `It holds ${main}.${more.length > 0 ? ` It also has ${more.join(' and ')}.` : ''}`;
 }

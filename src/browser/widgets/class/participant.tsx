@@ -144,11 +144,11 @@ function MemberLine({ membership }: { readonly membership: Membership }): VNode 
         </p>
         <p>If you’re done for today, close the tab instead. That keeps them all.</p>
         <div class="answers">
+          <button type="button" class="main-button" onClick={() => question.current?.close()}>
+            Stay
+          </button>
           <button type="button" class="plain-button" onClick={leave}>
             Leave and delete
-          </button>
-          <button type="button" class="main-button" autofocus onClick={() => question.current?.close()}>
-            Stay
           </button>
         </div>
       </dialog>
