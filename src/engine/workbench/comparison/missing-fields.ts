@@ -4,6 +4,7 @@
  */
 import { type GoType, kindType } from '../../api/go-types/go-types.ts';
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
+import { CycleState } from '../../plugin-api/scheduling/framework.ts';
 import { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import { host } from '../../sim/host.ts';
 import { micros } from '../../sim/time.ts';
@@ -123,6 +124,8 @@ class MissedReads {
   readonly watch = <T extends object>(code: T): T =>
     new Proxy({} as T, {
       has: (_, key) => key in code,
+      // The scheduler gives a factory's plugin its name.
+      set: (_, key, value) => Reflect.set(code, key, value),
       get: (_, key) => {
         const member: unknown = Reflect.get(code, key);
         if (typeof member !== 'function') return member;
@@ -141,7 +144,20 @@ class MissedReads {
     });
   }
 
+  #state(state: CycleState): CycleState {
+    return new Proxy(state, {
+      get: (_, key) => {
+        const member: unknown = key === 'handle' ? this.#handle(state.handle) : Reflect.get(state, key);
+        return typeof member === 'function' ? member.bind(state) : member;
+      },
+    });
+  }
+
   readonly #copy = (value: unknown): unknown => {
+    if (value instanceof CycleState) {
+      if (!this.#copies.has(value)) this.#copies.set(value, this.#state(value));
+      return this.#copies.get(value);
+    }
     if (Array.isArray(value))
       return value.some((each) => this.#copy(each) !== each) ? value.map(this.#copy) : value;
     const { kind = '' } = Object(value) as Partial<KubeObject>;

@@ -4,6 +4,7 @@ import {
   type AnyPlugin,
   type Comparison,
   type ComparisonOptions,
+  type CycleState,
   compareSchedulers,
   host,
   type NodeInfo,
@@ -130,6 +131,20 @@ test.for<[string, Test]>([
     );
     expect(new Set(rows.map(({ verdict }) => verdict))).toEqual(new Set(['not tested']));
     expect(remarks).toEqual([expect.stringContaining('test cluster')]);
+  }
+});
+
+test('a read through state.handle counts too, also in a factory’s plugin', async () => {
+  const score = (_pod: ReadonlyPod, _node: NodeInfo, state: CycleState): number => {
+    state.write('Yours', state.podRequests);
+    return Number(state.handle.nodes().some(({ pods }) => pods.some(({ status }) => status?.startTime)));
+  };
+  for (const plugin of [
+    { name: 'Yours', score },
+    { name: 'Yours', create: () => ({ score }) },
+  ]) {
+    const { headline } = await answer({ scheduler: { plugins: [{ plugin }] }, cluster: pasted, days: 1 });
+    expect(headline).toContain('it reads a Pod’s startTime');
   }
 });
 
