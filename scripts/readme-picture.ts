@@ -1,5 +1,37 @@
-/** Copies the story's poster from the built book to the README: `npm run generate:readme-picture`. */
+/** Takes the README's picture of step 14 from the built book: `npm run generate:readme-picture`. */
+import { resolve } from 'node:path';
+import { chromium } from 'playwright';
 import sharp from 'sharp';
+import { serve } from '../src/cli/workshop/site-server.ts';
+import { installedChromium } from './chromium.ts';
 
-// The package ships the picture, and a palette makes it much smaller.
-await sharp('dist/cards/one-pod.png').png({ palette: true }).toFile('docs/poster.png');
+const folder = resolve('dist');
+const site = await serve({
+  folder,
+  port: 0,
+  host: 'localhost',
+  base: '/',
+  isolation: true,
+  strictPort: true,
+});
+const browser = await chromium.launch({ executablePath: installedChromium() });
+try {
+  const page = await browser.newPage({
+    viewport: { width: 1366, height: 768 },
+    reducedMotion: 'reduce',
+    serviceWorkers: 'block',
+  });
+  await page.goto(new URL('3-handoff/score/', site.url).href);
+  const card = page.locator('one-pod-cell[data-file="steps/score.ts"]');
+  await card.getByRole('button', { name: 'Make this change' }).click();
+  await card.locator('.sentence', { hasText: 'instead of node-1' }).waitFor();
+  await card.evaluate((element) => element.scrollIntoView());
+  await page.getByText('thanks to your plugin').filter({ visible: true }).first().waitFor();
+  // The package ships the picture, and a palette makes it much smaller.
+  await sharp(await page.screenshot())
+    .png({ palette: true })
+    .toFile('docs/step-14.png');
+} finally {
+  await browser.close();
+  await site.close();
+}
