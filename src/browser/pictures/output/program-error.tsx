@@ -39,7 +39,11 @@ export function ProgramError({
         )}
         <b>{name}</b> <span class="message">{message}</span>
       </p>
-      {hint && <p class="hint">{hint}</p>}
+      {hint && (
+        <p class="hint">
+          {hint.split(/`([^`]+)`/).map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+        </p>
+      )}
       {longerMs !== undefined && onLonger && (
         <button type="button" onClick={() => onLonger(longerMs)}>
           Run it for up to {longerMs / 1000} s
