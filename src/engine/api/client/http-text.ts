@@ -1,6 +1,7 @@
 /** Sends plain HTTP requests to the API server, for clients such as curl and wget. */
 import type { ApiRequest, Transport } from './client.ts';
 import { type OpenBody, send } from './open-body.ts';
+import { splitTarget } from './request-target.ts';
 
 export interface TextRequest {
   readonly method: string;
@@ -16,16 +17,6 @@ export interface TextResponse {
   readonly body: string;
   /** The rest of the body, if the response stays open. */
   readonly open?: OpenBody | undefined;
-}
-
-/** Splits a target such as `/api/v1/pods?limit=1` into its path and its query. */
-export function splitTarget(target: string): { path: string; query: Record<string, string> } {
-  const [path = '', search = ''] = target.split(/\?(.*)/s);
-  const pairs = search
-    .split('&')
-    .filter(Boolean)
-    .map((pair) => pair.split(/=(.*)/s).map(decodeURIComponent));
-  return { path, query: Object.fromEntries(pairs.map(([name, value = '']) => [name, value])) };
 }
 
 export async function sendText(transport: Transport, request: TextRequest): Promise<TextResponse> {

@@ -6,7 +6,8 @@
 import { compareQuantities, isQuantity } from '../../api/quantities.ts';
 import type { Subject } from '../../api/types/rbac-v1.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
-import { parsePairs, resourcesAndPairs } from '../command-line/pairs.ts';
+import { parsePairs } from '../command-line/pairs.ts';
+import { resourcesAndPairs } from '../command-line/resources-and-pairs.ts';
 import { CommandError } from '../errors/errors.ts';
 import { writingFlags } from '../printers/reporting.ts';
 import { fileFlags, infosOf, MISSING, namesFiles } from '../resource/builder.ts';

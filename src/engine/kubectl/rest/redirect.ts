@@ -1,7 +1,7 @@
 /** Follows redirects on the same server. Source: Go's net/http, `redirectBehavior`. */
 
 import type { ApiRequest, ApiResponse } from '../../api/client/client.ts';
-import { splitTarget } from '../../api/client/http-text.ts';
+import { splitTarget } from '../../api/client/request-target.ts';
 import { requestTarget } from '../../api/client/request-text.ts';
 import { parseServer } from './server-url.ts';
 
