@@ -12,6 +12,13 @@ import { fileIn, splitFiles, withFile } from '../../src/runtime/card-text.ts';
 import { closeUpOf, recordedProgram, releases } from '../released/recordings.ts';
 import { programOf, runText } from './run-cell.ts';
 
+/** Today's card with the YAML files of a recorded text, since a starter keeps those. */
+const withYamlOf = (recorded: string, card: string): string =>
+  Object.entries(splitFiles(recorded).others).reduce(
+    (text, [name, yaml]) => withFile(text, name, yaml),
+    card,
+  );
+
 async function open(key: string) {
   const [original, starters, { settings }] = [programOf(key), startersOf(key), await closeUpOf(key)];
   const choose = (text: string, starter: Starter | string): string =>
@@ -30,8 +37,8 @@ describe.each(workbenches.map(workbenchKey))('%s', async (key) => {
     const text = choose(original, starter);
     expect(splitFiles(text).others).toMatchObject(starter.files);
     for (const other of starters) expect(choose(choose(original, other), starter)).toBe(text);
-    for (const release of releases.slice(3))
-      expect(choose(recordedProgram(key, release), starter)).toBe(text);
+    for (const old of releases.slice(3).map((release) => recordedProgram(key, release)))
+      expect(choose(old, starter)).toBe(choose(withYamlOf(old, original), starter));
     const oneDay = text.replace('  figures,', '$& days: 1,');
     expect(await runText(oneDay)).toMatchObject({ error: undefined, readerErrors: [], notes: [] });
   });
@@ -78,5 +85,7 @@ test('objects, the request and its user stay', async () => {
       mutate.settings,
     );
   for (const text of [original, recordedProgram('workbench/mutate.ts', releases[4])])
-    expect(choose(edit(text), 'Add a sidecar')).toBe(edit(choose(original, 'Add a sidecar')));
+    expect(choose(edit(text), 'Add a sidecar')).toBe(
+      edit(choose(withYamlOf(text, original), 'Add a sidecar')),
+    );
 });

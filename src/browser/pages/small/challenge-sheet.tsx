@@ -6,14 +6,14 @@ import { Words } from '../../base/code/words.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';
 import { Trays } from '../../pictures/output/trays.tsx';
 import { changedLines } from '../../widgets/cell/source.ts';
-import type { Outcome } from './run-aside.ts';
+import type { LogOrError } from './run-aside.ts';
 import type { ClusterActions } from './running-cluster.tsx';
 import { challengeVerdict } from './words.ts';
 
 export type Sheet = { readonly challenge: Challenge } & (
   | { readonly kind: 'solution'; readonly bookText: string }
   /** It has no outcome while it runs. */
-  | { readonly kind: 'check'; readonly text: string; readonly outcome?: Outcome }
+  | { readonly kind: 'check'; readonly text: string; readonly outcome?: LogOrError }
 );
 
 interface Props {

@@ -9,17 +9,17 @@ import {
 } from '../../../runtime/protocol.ts';
 import { storeLogIn } from '../../pictures/output/store-log.tsx';
 
-export interface Outcome {
+export interface LogOrError {
   readonly log: StoreLog | undefined;
   readonly error: CellError | undefined;
 }
 
-export const outcomeOf = (outputs: readonly Output[]): Outcome => ({
+export const outcomeOf = (outputs: readonly Output[]): LogOrError => ({
   log: outputs.flatMap((output) => storeLogIn(output) ?? []).at(-1),
   error: outputs.find((output) => output.kind === 'error')?.error,
 });
 
-export async function runAside(sandbox: CellRuntime, program: Program): Promise<Outcome> {
+export async function runAside(sandbox: CellRuntime, program: Program): Promise<LogOrError> {
   const outputs: Output[] = [];
   const run = sandbox.run(program, {
     // No button offers more time for these runs.

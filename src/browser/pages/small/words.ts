@@ -3,7 +3,7 @@ import type { StoreLog } from '../../../../content/cells/small/driver/store-log.
 import type { CellError } from '../../../runtime/protocol.ts';
 import { podsIn } from '../../pictures/output/trays.tsx';
 import { fileNameOf } from '../../widgets/cell/source.ts';
-import type { Outcome } from './run-aside.ts';
+import type { LogOrError } from './run-aside.ts';
 
 const errorWords = ({ file, line, message }: CellError): string =>
   file && line ? `${fileNameOf(file)}, line ${line}: ${message}` : message;
@@ -32,12 +32,12 @@ export function editWords(before: StoreLog, after: StoreLog): string {
     : 'Your edit changed the log, and moved no Pod.';
 }
 
-export interface Verdict {
+export interface ChallengeVerdict {
   readonly isSolved: boolean;
   readonly words: string;
 }
 
-export function challengeVerdict({ log, error }: Outcome): Verdict {
+export function challengeVerdict({ log, error }: LogOrError): ChallengeVerdict {
   const checks = log?.checks ?? [];
   const failed = checks.find(({ passed }) => !passed);
   if (failed || error || checks.length === 0)
@@ -50,7 +50,7 @@ export function challengeVerdict({ log, error }: Outcome): Verdict {
 }
 
 /** For a run of nothing but `kubectl run nginx`. Undefined if nginx runs. */
-export function nginxWarning({ log, error }: Outcome): string | undefined {
+export function nginxWarning({ log, error }: LogOrError): string | undefined {
   if (error?.failure) return `Couldn’t try nginx on this cluster. ${error.message}`;
   const pods = log ? podsIn(log) : [];
   if (pods.some(({ phase }) => phase === 'Running')) return undefined;

@@ -333,6 +333,12 @@ async function etcdMembers(): Promise<void> {
   });
 }
 
+async function withoutCredentials(): Promise<void> {
+  const cluster = new Cluster();
+  await cluster.kubectl('config unset users.kubernetes-admin');
+  await cluster.kubectl('get pods');
+}
+
 test('every call that emits an event is found by the events that it emits', async () => {
   for (const scenario of [
     admission,
@@ -344,6 +350,7 @@ test('every call that emits an event is found by the events that it emits', asyn
     ownRules,
     etcdAlone,
     etcdMembers,
+    withoutCredentials,
   ])
     await scenario();
   const wrong: string[] = [];
