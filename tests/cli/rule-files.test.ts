@@ -62,17 +62,19 @@ test('without a weight, a factory has weight 1, and a weight that kube-scheduler
   );
 });
 
-test('the webhook serves only the export `webhook`, and says so', async () => {
+test('the webhook serves the export `webhook` instead of its draft, and says that it serves others too', async () => {
   const webhook = await startService('webhook webhook.ts --validating', {
     'webhook.ts': fromWindows(`
       import type { ValidatingHook } from '#engine';
       ${HELPERS}
       export const draft: ValidatingHook = { name: 'yours.example.com', rules: [], review: () => ({ allowed: true }) };
+      export const other = { ...draft, name: 'other.example.com' };
       export const webhook = { ...draft, review: () => ({ allowed: false, status: { message: Points[comparison('n1')] } }) };`),
   });
   onTestFinished(async () => void (await webhook.stop()));
   expect(objectsIn(webhook.printed).map(({ kind }) => kind)).toEqual(['ValidatingWebhookConfiguration']);
   const { response } = await webhook.post('/validate/yours.example.com', recorded('webhook')[0].request);
   expect(response).toMatchObject({ allowed: false, status: { message: 'Some' } });
-  await expect.poll(() => webhook.log.map(({ msg }) => msg).join()).toContain('Only the export "webhook"');
+  await expect.poll(() => webhook.log.map(({ msg }) => msg).join()).toContain('Every exported webhook');
+  expect(objectsIn(webhook.printed)[0].webhooks).toHaveLength(2);
 });

@@ -12,12 +12,11 @@ import { fileIn, splitFiles, withFile } from '../../src/runtime/card-text.ts';
 import { closeUpOf, recordedProgram, releases } from '../released/recordings.ts';
 import { programOf, runText } from './run-cell.ts';
 
-/** Today's card with the YAML files of a recorded text, since a starter keeps those. */
-const withYamlOf = (recorded: string, card: string): string =>
-  Object.entries(splitFiles(recorded).others).reduce(
-    (text, [name, yaml]) => withFile(text, name, yaml),
-    card,
-  );
+/** Today's card with a recorded text's policy.yaml, whose comments differ. Old work keeps its YAML. */
+function withPolicyOf(recorded: string, card: string): string {
+  const policy = fileIn(recorded, 'policy.yaml');
+  return policy === undefined ? card : withFile(card, 'policy.yaml', policy);
+}
 
 async function open(key: string) {
   const [original, starters, { settings }] = [programOf(key), startersOf(key), await closeUpOf(key)];
@@ -38,7 +37,7 @@ describe.each(workbenches.map(workbenchKey))('%s', async (key) => {
     expect(splitFiles(text).others).toMatchObject(starter.files);
     for (const other of starters) expect(choose(choose(original, other), starter)).toBe(text);
     for (const old of releases.slice(3).map((release) => recordedProgram(key, release)))
-      expect(choose(old, starter)).toBe(choose(withYamlOf(old, original), starter));
+      expect(choose(old, starter)).toBe('policy.yaml' in starter.files ? text : withPolicyOf(old, text));
     const oneDay = text.replace('  figures,', '$& days: 1,');
     expect(await runText(oneDay)).toMatchObject({ error: undefined, readerErrors: [], notes: [] });
   });
@@ -86,6 +85,6 @@ test('objects, the request and its user stay', async () => {
     );
   for (const text of [original, recordedProgram('workbench/mutate.ts', releases[4])])
     expect(choose(edit(text), 'Add a sidecar')).toBe(
-      edit(choose(withYamlOf(text, original), 'Add a sidecar')),
+      edit(withPolicyOf(text, choose(original, 'Add a sidecar'))),
     );
 });

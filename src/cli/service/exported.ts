@@ -2,17 +2,18 @@
 import type { ProgramRun } from '../program.ts';
 import { log } from './log.ts';
 
-/** As in the book, the export called `name` is the only one that counts. Without it, all exports that fit do. */
-export function exported<T>(
+/** All exports that fit. The one called `name` replaces others with its plugin's or hook's name, such as its drafts. */
+export function exported<T extends { readonly name: string }>(
   { exports }: ProgramRun,
   name: 'plugin' | 'webhook',
   fits: (value: unknown) => value is T,
 ): T[] {
   const among = (values: unknown[]): T[] => [...new Set(values.flat())].filter(fits);
-  const all = among(Object.values(exports));
   const named = among([exports[name]]);
-  if (named.length === 0) return all;
-  if (all.length > named.length)
-    log('warn', `Only the export "${name}" is served. To serve the others too, rename it.`);
-  return named;
+  const served = among(Object.values(exports)).filter(
+    (each) => named.includes(each) || !named.some((other) => other.name === each.name),
+  );
+  if (named.length > 0 && served.length > named.length)
+    log('warn', `Every exported ${name} is served, although the book only runs the export "${name}".`);
+  return served;
 }
