@@ -258,9 +258,12 @@ function timeoutError(
     };
   }
   if (activity === 'simulating') {
+    const moment = clusterTime
+      ? `, when the cluster was at ${timeWords(clusterTime, { isPrecise: true })}`
+      : '';
     return {
       name: 'StillRunning',
-      message: `${after}, when the cluster was at ${timeWords(clusterTime, { isPrecise: true })}. It was still busy.`,
+      message: `${after}${moment}. It was still busy.`,
       hint: 'Give it more time. If your program waits for something, check that it can happen.',
     };
   }

@@ -4,18 +4,20 @@ import type { Seen } from '../driver/seen.ts';
 import { BEFORE_THE_CHALLENGE, isRunning, isWeb, nameOf, nodeOf, removedIn, wrongCount } from './pods.ts';
 
 /** No node has this label. */
-const waiting = {
+const needsGpu = {
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: 'waiting' },
-  spec: { nodeSelector: { disk: 'tape' }, containers: [{ name: 'nginx', image: 'nginx' }] },
+  metadata: { name: 'needs-gpu' },
+  spec: { nodeSelector: { gpu: 'yes' }, containers: [{ name: 'nginx', image: 'nginx' }] },
 };
 
 function bystander(seen: Seen, deleted?: string): string | undefined {
   const pod = removedIn(seen).find((each) => nodeOf(each) !== deleted);
   if (!pod) return undefined;
-  const why = nodeOf(pod) ? `although ${nodeOf(pod)} still exists` : 'which was only waiting for a node';
-  return `Your cluster removed ${nameOf(pod)}, ${why}.`;
+  const why = nodeOf(pod)
+    ? `although ${nodeOf(pod)} still exists`
+    : 'which was only waiting for a node that fits';
+  return `Your cluster removed the Pod ${nameOf(pod)}, ${why}.`;
 }
 
 function leftBehind(seen: Seen, deleted: string): string | undefined {
@@ -28,12 +30,12 @@ export function lostNode(): Scenario {
   let deleted = '';
   return {
     nodes: ['node-1', 'node-2', 'node-3', 'node-4'],
-    files: { 'web.yaml': [replicaSet('web', 3)], 'waiting.yaml': [waiting] },
+    files: { 'web.yaml': [replicaSet('web', 3)], 'needs-gpu.yaml': [needsGpu] },
     outcome: 'when a node is deleted, **web gets new Pods on the others**.',
     stages: [
       {
         goal: 'keeps a Pod that waits for a node',
-        commands: () => ['kubectl apply -f waiting.yaml'],
+        commands: () => ['kubectl apply -f needs-gpu.yaml'],
         judge: bystander,
       },
       {

@@ -41,7 +41,7 @@ export const challenges: readonly Challenge[] = [
     title: 'Lose a node',
     commands: ['kubectl apply -f web.yaml', 'kubectl delete node node-1', 'kubectl get pods'],
     symptom: 'The deleted node’s Pods say Running forever.',
-    task: 'None of them should, and a ReplicaSet should get new Pods on the other nodes.',
+    task: 'Get rid of those Pods, so that their ReplicaSet gets new ones on the other nodes.',
     hints: [
       'Your ReplicaSet controller would replace those Pods if they were gone. But a change to a node doesn’t wake it.',
       'The controller in `custom.ts` is called for each Pod whenever a Pod or a node changes.',
@@ -57,7 +57,7 @@ export const challenges: readonly Challenge[] = [
     title: 'Roll out an image',
     commands: ['kubectl apply -f web.yaml', 'kubectl set image replicaset/web nginx=nginx:1.29'],
     symptom: 'Nothing happens to the ReplicaSet’s Pods.',
-    task: 'Replace them, with never more than one down, even if the new image can’t start. Our pretend kubelet never starts the image `broken`.',
+    task: 'Replace them, with never more than one down, even if the new image can’t start. Our pretend kubelet never starts an image named `broken`.',
     hints: [
       'Delete one of the Pods by hand. Which image does its replacement get?',
       'In `reconcile.ts`, compare each Pod’s image with the one in `set.spec.template`. Delete one old Pod per call.',

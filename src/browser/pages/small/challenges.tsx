@@ -70,7 +70,14 @@ export function Challenges({ solved = [], actions, canRun, hasCommands }: Props)
           </button>
         </div>
         <p>
-          <b>{symptom}</b> <Words of={task} />
+          {solved.includes(open) ? (
+            <>
+              <b>Solved.</b> <s>{symptom}</s>
+            </>
+          ) : (
+            <b>{symptom}</b>
+          )}{' '}
+          <Words of={task} />
         </p>
         <ol ref={list} aria-label="Hints" aria-live="polite">
           {hints.slice(0, hintCount).map((hint) => (

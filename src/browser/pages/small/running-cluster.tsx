@@ -110,7 +110,7 @@ function ClusterError({ error, isOld, actions }: ErrorProps): VNode {
         <Words of={message} />
       </b>
       <p>
-        <Words of={hint} /> {isOld && 'The log is from the last run that worked.'}{' '}
+        <Words of={hint} /> {isOld && 'The log isn’t from this code.'}{' '}
         {longerMs && (
           <button type="button" onClick={() => actions?.run(longerMs)}>
             Run it for up to {longerMs / 1000} s

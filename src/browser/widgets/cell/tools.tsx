@@ -28,7 +28,7 @@ export function Tools({ cell }: Props): VNode {
     History,
     'Copy link': CopyLink,
     ...(!cell.source.beside && { Download }),
-    ...(cell.source.driver && { Download: DownloadPart }),
+    ...(cell.source.driver && !cell.source.firstFile && { Download: DownloadPart }),
   };
   const Panel = panels[open ?? ''];
   return (
@@ -101,9 +101,8 @@ function Download({ cell }: Props): VNode {
 
 /** A part of the small control plane. */
 function DownloadPart({ cell }: Props): VNode {
-  const tab = cell.source.firstFile && cell.tab.peek();
-  const name = tab ?? fileNameOf(cell.source.firstFile ?? cell.source.key);
-  useEffect(() => downloadAs(new Blob([`${fileIn(cell.text.peek(), tab)}\n`]), name), []);
+  const name = fileNameOf(cell.source.key);
+  useEffect(() => downloadAs(new Blob([`${fileIn(cell.text.peek())}\n`]), name), []);
   return (
     <p>
       To run this version, put <code>{name}</code> into the folder <code>control-plane</code>, which you get

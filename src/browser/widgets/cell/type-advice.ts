@@ -9,6 +9,8 @@ export function withTypeAdvice<Found extends Problem>(
   problem: Found | undefined,
   program: string,
 ): Found | undefined {
+  if (problem?.message.endsWith("is possibly 'undefined'."))
+    return { ...problem, message: `${problem.message} To read from it safely, write ?. after it.` };
   if (!problem || !OF_DEPLOYMENT.test(problem.message) || program.includes('AdmissionRequest<'))
     return problem;
   const names = new Set(program.match(/(?<=:\s*)(?:AdmissionRequest|(?:Mutating|Validating)Hook)\b(?!<)/g));
