@@ -343,7 +343,7 @@ export const contract: ContractCase[] = [
     { ...cell("import { Cluster } from '#engine';", 'await new Cluster().simulate();'), timeoutMs: 500 },
     {
       name: 'StillRunning',
-      message: 'Stopped after 0.5 s, when the cluster was at 0 ms. It was still busy.',
+      message: 'Stopped after 0.5 s. It was still busy.',
       hint: 'Give it more time. If your program waits for something, check that it can happen.',
       longerMs: 3_000,
     },

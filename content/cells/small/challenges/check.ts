@@ -9,7 +9,7 @@ import type { ChallengeId } from './texts.ts';
 const scenarios = { cordon, 'lost-node': lostNode, 'new-image': newImage };
 
 export const checkChallenge = (id: ChallengeId): Promise<void> =>
-  play({ ...scenarios[id](), explain: withHooksPart });
+  play({ ...scenarios[id](), explain: withHooksPart, rowsShown: 40 });
 
 /** Adds what the reader's admission hook did to a failed check's Pods, if that could be the cause. */
 function withHooksPart(problem: string, entries: Entry[]): string {
