@@ -7,6 +7,7 @@ import { savedFile } from './hands.ts';
 
 const file = 'steps/score.ts';
 
+test.use({ reducedMotion: 'reduce' });
 test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 test('the last letters survive if the page is closed while the database is busy', async ({

@@ -17,6 +17,8 @@ import { cell, codeOf, openEditor, outputOf, pageOf, run, statusOf, write } from
 import { expect, test } from './fixtures.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
+/** Large parts that no test here asks the server for. */
+const notCopied = ['source', 'from-file', 'embed'].map((part) => join(dist, part));
 const BYTES_MAX = 10_000_000;
 
 test.use({ serviceWorkers: 'allow' });
@@ -26,7 +28,7 @@ let folder: string;
 let server: RunningServer;
 test.beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'offline-'));
-  cpSync(dist, folder, { recursive: true, filter: (path) => !path.startsWith(join(dist, 'source')) });
+  cpSync(dist, folder, { recursive: true, filter: (path) => !notCopied.includes(path) });
   server = await start();
 });
 test.afterEach(async () => {

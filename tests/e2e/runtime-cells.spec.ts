@@ -29,6 +29,9 @@ const cells = (await readdir(folder, { recursive: true }))
 
 const samples = cells.filter((file, index) => dirname(file) !== dirname(cells[index - 1] ?? ''));
 
+// The programs share a page, which each worker would have to start.
+test.describe.configure({ mode: 'default' });
+
 let site: RuntimeSite;
 test.beforeAll(async () => {
   site = await startRuntimeSite('book');

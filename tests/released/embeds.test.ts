@@ -4,6 +4,7 @@
  * also draws the released program, so rewording a caption doesn't break the comparison.
  */
 import { describe, expect, test } from 'vitest';
+import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { programOfFragment } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../src/browser/pictures/close-ups/share/version-2.ts';
@@ -37,6 +38,22 @@ const ONE_POD_SETTINGS = [
 ];
 const BUSY_DAY_SETTINGS = ['request', 'user', 'groups', 'extra'];
 
+interface Replayed {
+  readonly shown: readonly string[];
+  readonly before: Drawn<unknown>;
+}
+
+/** By program, since releases have many in common. */
+const replayed = new Map<string, Promise<Replayed>>();
+
+function replay(closeUp: CloseUp, program: string): Promise<Replayed> {
+  const result =
+    replayed.get(program) ??
+    runText(program).then((run) => ({ shown: run.shown, before: draw(closeUp, run) }));
+  replayed.set(program, result);
+  return result;
+}
+
 describe.each(releases)('release $name', (release) => {
   const { embeds, embedVersion } = release;
   for (const { step, fragment, settings, printed } of embeds)
@@ -54,9 +71,8 @@ describe.each(releases)('release $name', (release) => {
       // A release's own busy day is in the text that it saved for the workbench.
       const workbench = !former && settings['busyDay'] && workbenchAfter(closeUp.program);
       const released = recordedProgram(workbench ? workbenchKey(workbench) : closeUp.program, release);
-      const run = await runText(withSettings(released, settings, places));
-      expect(run.shown.map(withoutSummary)).toEqual(printed.map(withoutSummary));
-      const before = draw(closeUp, run);
+      const { shown, before } = await replay(closeUp, withSettings(released, settings, places));
+      expect(shown.map(withoutSummary)).toEqual(printed.map(withoutSummary));
       const today = await play(closeUp, () => program);
       // Version 2's busy days had other Pods.
       if (former && settings['busyDay'])

@@ -7,9 +7,23 @@ import { isStepProgram, shownTabs } from '../../src/browser/widgets/cell/source.
 import { withOwnFiles } from '../../src/browser/widgets/class/sent-files.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { readCard, readCardText } from '../../src/build/book/card-files.ts';
-import { draw } from '../browser/pictures/close-ups/play.ts';
-import { programFor, runText } from '../content/run-cell.ts';
+import { type Drawn, draw } from '../browser/pictures/close-ups/play.ts';
+import { type CellRun, programFor, runText } from '../content/run-cell.ts';
 import { classCode, closeUpOf, recordedProgram, releases, withoutSummary } from './recordings.ts';
+
+interface Opened extends Pick<CellRun, 'shown' | 'error'> {
+  readonly picture?: Drawn<unknown>;
+}
+
+async function open(cell: string, text: string): Promise<Opened> {
+  const run = await runText(programFor(cell, text));
+  const { shown, error } = run;
+  if (error || !isStepProgram({ key: cell })) return { shown, error };
+  return { shown, error, picture: draw(await closeUpOf(homeOf(cell, text)), run, { program: text }) };
+}
+
+/** By card and text, since releases have many in common. */
+const opened = new Map<string, Opened>();
 
 describe.each(releases)('release $name', ({ workFile, links }) => {
   const { revisions } = readWorkFile(workFile);
@@ -25,13 +39,13 @@ describe.each(releases)('release $name', ({ workFile, links }) => {
   for (const [index, { cell, text }] of revisions.entries()) {
     const name = basename(cell, '.ts');
     test(`${name} saved as text ${index + 1} prints what it printed`, { tags: ['slow'] }, async () => {
-      const run = await runText(programFor(cell, text));
+      const run = opened.get(cell + text) ?? (await open(cell, text));
+      opened.set(cell + text, run);
       expect(run.error).toBeUndefined();
       expect(run.shown.map(withoutSummary)).toEqual(links[index]?.printed?.map(withoutSummary));
-      if (!isStepProgram({ key: cell })) return;
-      const picture = draw(await closeUpOf(homeOf(cell, text)), run, { program: text });
-      expect(picture.stops).not.toEqual([]);
-      expect(picture.text).not.toMatch(/undefined|NaN/);
+      if (!run.picture) return;
+      expect(run.picture.stops).not.toEqual([]);
+      expect(run.picture.text).not.toMatch(/undefined|NaN/);
     });
   }
 });
