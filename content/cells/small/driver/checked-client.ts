@@ -1,5 +1,6 @@
 /** A part's client, which also notices the usual mistakes. */
 import { Client, Refused } from '../client.ts';
+import { resources } from '../discovery.ts';
 import type { KubeObject } from '../objects.ts';
 import { whyRestless } from '../restless.ts';
 import { Mistake } from './bugs.ts';
@@ -9,6 +10,7 @@ import { type Network, URL_OF_SERVER } from './network.ts';
 const LIMITS = { requests: 2_000, writes: 100 };
 
 export class CheckedClient extends Client {
+  #name: string;
   #network: Network;
   #sent = { requests: 0, writes: 0 };
   #writesInARow = 0;
@@ -19,6 +21,7 @@ export class CheckedClient extends Client {
 
   constructor(name: string, network: Network) {
     super(URL_OF_SERVER, network.connect(name));
+    this.#name = name;
     this.#network = network;
     this.onError = (error) => {
       // A refused write already has its row.
@@ -37,7 +40,15 @@ export class CheckedClient extends Client {
         `api.list needs a path, and got ${path}.`,
         "Pass '/pods', '/nodes' or '/replicasets'.",
       );
-    return this.#follow('list', super.list(path));
+    const kind = resources.find(
+      ({ name }) => path === `/${name}`,
+    )?.kind;
+    const call = kind
+      ? this.#limited('GET', () =>
+          this.#network.list(this.#name, kind),
+        )
+      : super.list(path);
+    return this.#follow('list', call);
   }
 
   override create(pod: KubeObject): Promise<void> {
@@ -85,6 +96,15 @@ export class CheckedClient extends Client {
     object?: object,
   ): Promise<Response> {
     if (path.includes('watch=')) this.#watches++;
+    return this.#limited(method, () =>
+      super.send(method, path, object),
+    );
+  }
+
+  #limited<Result>(
+    method: string,
+    send: () => Promise<Result>,
+  ): Promise<Result> {
     if (method === 'GET') this.#writesInARow = 0;
     else {
       this.#writesInARow++;
@@ -92,7 +112,7 @@ export class CheckedClient extends Client {
     }
     this.#count('requests');
     if (this.#isStopped) return new Promise(() => {});
-    return super.send(method, path, object);
+    return send();
   }
 
   #count(what: keyof typeof LIMITS): void {

@@ -76,13 +76,25 @@ export class Network {
   }
 
   connect(sender: string): Server {
-    return (request) => {
-      const response = this.#last.then(() =>
-        this.#deliver(sender, request),
-      );
-      this.#last = response;
-      return response;
-    };
+    return (request) =>
+      this.#inTurn(() => this.#deliver(sender, request));
+  }
+
+  /** Most requests are lists, which are faster without HTTP. */
+  list(sender: string, kind: string): Promise<KubeObject[]> {
+    return this.#inTurn(async () => {
+      this.sender = sender;
+      const items = this.store
+        .list()
+        .filter((object) => object.kind === kind);
+      return JSON.parse(JSON.stringify(items));
+    });
+  }
+
+  #inTurn<Result>(act: () => Promise<Result>): Promise<Result> {
+    const result = this.#last.then(act);
+    this.#last = result;
+    return result;
   }
 
   /** Waits until all parts are idle. */
