@@ -12,10 +12,14 @@ const enabled = [taint, room];
 const config = {
   profiles: [{ plugins: { score: { enabled } } }],
 };
-const cluster = new Cluster({ scheduler: { plugins, config } });
+const cluster = new Cluster({
+  scheduler: { plugins, config },
+  nodeLabels: {
+    'node-2': { disk: 'ssd' },
+    'node-3': { disk: 'hdd' },
+  },
+});
 
-await cluster.kubectl('label node node-2 disk=ssd');
-await cluster.kubectl('label node node-3 disk=hdd');
 await cluster.kubectl('run nginx --image nginx');
 await cluster.until({ pod: 'nginx', settled: true });
 if (cluster.pod('nginx')) display(cluster.scores('nginx').why);

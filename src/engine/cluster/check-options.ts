@@ -1,7 +1,4 @@
-/**
- * Finds cluster options that are misspelled or have the wrong type. Whether a value makes sense is checked by
- * the component that uses it.
- */
+/** Finds cluster options that are misspelled or have the wrong type. Each component checks its own values. */
 
 import type { LabelSelector } from '../api/generated/core-v1.ts';
 import type { AuditPolicy, AuditRule } from '../api/types/audit-v1.ts';
@@ -150,6 +147,7 @@ const clusterOptions = options<ClusterOptions>({
   }),
   faults: listOf(object),
   deadline: duration,
+  nodeLabels: recordOf(recordOf(string)),
   explainsWaits: anything,
   kubeSystem: anything,
   standIns: options<NonNullable<ClusterOptions['standIns']>>({

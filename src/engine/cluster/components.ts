@@ -44,7 +44,7 @@ export class Components implements ClusterParts {
   /** Throws an Error if an option is wrong. */
   constructor(options: ClusterOptions) {
     const { admission = {}, authorizers = [], scheduler = {}, images = {}, standIns = {} } = options;
-    const nodes = nodeOptions(options.nodes, images);
+    const nodes = nodeOptions(options.nodes, images, options.nodeLabels);
     this.options = options;
     this.#nodes = nodes;
     const sim = (this.sim = new Simulation(options));

@@ -45,14 +45,11 @@ const recordedNodes: readonly NodeOptions[] = [
   },
 ];
 
-/**
- * Turns the `nodes` option into a list of nodes. For example, `nodes: 3` gives three identical workers and
- * the control-plane node. `images` maps a node's name to the images that are already on that node.
- * Throws an Error if an option is wrong.
- */
+/** Turns the options `nodes`, `images` and `nodeLabels` into a list of nodes. Throws an Error if one is wrong. */
 export function nodeOptions(
   nodes: number | readonly NodeOptions[] | undefined,
   images: Readonly<Record<string, readonly string[]>> = {},
+  labels: Readonly<Record<string, NodeOptions['labels']>> = {},
 ): readonly NodeOptions[] {
   const all = typeof nodes === 'number' ? equalNodes(nodes) : (nodes ?? recordedNodes);
   for (const node of all) checkNode(node);
@@ -60,10 +57,12 @@ export function nodeOptions(
   const twice = names.find((name, index) => names.indexOf(name) !== index);
   if (twice !== undefined)
     throw new Error(`There are two nodes called ${twice}. Give each node its own name.`);
-  const unknown = Object.keys(images).find((name) => !names.includes(name));
-  if (unknown !== undefined)
-    throw new Error(`You set images for ${unknown}, but the nodes are ${names.join(', ')}.`);
-  return all.map((node) => ({ ...node, images: [...(node.images ?? []), ...(images[node.name] ?? [])] }));
+  for (const [what, byNode] of Object.entries({ images, labels }))
+    for (const name of Object.keys(byNode).filter((each) => !names.includes(each)))
+      throw new Error(`You set ${what} for ${name}, but the nodes are ${names.join(', ')}.`);
+  return all
+    .map((node) => (labels[node.name] ? { ...node, labels: { ...node.labels, ...labels[node.name] } } : node))
+    .map((node) => ({ ...node, images: [...(node.images ?? []), ...(images[node.name] ?? [])] }));
 }
 
 function equalNodes(count: number): readonly NodeOptions[] {

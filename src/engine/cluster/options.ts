@@ -21,6 +21,8 @@ export interface ClusterOptions extends SimulationOptions {
   readonly nodes?: number | readonly NodeOptions[];
   /** Images that are already on a node: `{ 'node-1': ['nginx'] }`. */
   readonly images?: Readonly<Record<string, readonly string[]>>;
+  /** More labels for a node: `{ 'node-2': { disk: 'ssd' } }`. */
+  readonly nodeLabels?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** What the cluster assumes about images, volumes and webhooks that it doesn't have. */
   readonly standIns?: StandInOptions;
   /**
