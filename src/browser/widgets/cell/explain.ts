@@ -1,5 +1,6 @@
 /** What a card says about a run: its bold sentence, an exercise's checks, and the comparison with the book's run. */
 
+import { signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
 import type { Check } from '../../../explain/exercise/checks.ts';
 import { callsOf } from '../../../explain/questions/calls.ts';
@@ -7,28 +8,32 @@ import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml } from '../../../runtime/card-text.ts';
-import { markedWords, markLines, sameOutputWords } from '../../state/change/output-changes.ts';
-import { outputLinesOf } from '../../state/change/output-lines.ts';
-import { printed } from '../../state/change/printed.ts';
-import type { Part, SentencePair } from '../../state/change/sentence.ts';
-import { changeSentence, exerciseSentence } from '../../state/change/written-sentence.ts';
+import type { SentencePair } from '../../state/change/sentence.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
-import { keepPassedText } from '../../state/saved-work/passed-texts.ts';
 import type { Cell, Result } from './cell.ts';
-import { explainMistakes } from './mistakes.ts';
 import { isForeign } from './origin.ts';
-import { suggestedText, tabsOf } from './source.ts';
+import { tabsOf } from './source.ts';
 
 /** A longer output isn't saved, because it would take more room than all of a reader's texts. */
 const SAVED_OUTPUT_MAX = 100_000;
-
-/** A longer output is shown without marks, because drawing them would slow down typing. */
-const MARKED_CHARS_MAX = 20_000;
 
 /** After this long without a key, a second run doesn't get in the reader's way. */
 const REST_MS = 500;
 
 export const COMPARING = ['Comparing with the run without your change…'];
+
+type EditedResult = typeof import('./edited-result.ts');
+
+/** Undefined until it has loaded. */
+export const editedResult = signal<EditedResult | undefined>(undefined);
+
+export const loadEditedResult = async (): Promise<EditedResult> =>
+  (editedResult.value ??= await import('./edited-result.ts'));
+
+/** Loads what `showResult` needs for this run. */
+export async function prepareResult(cell: Cell, run: PageRun): Promise<void> {
+  if (run.cell?.original || firstError(run)) await cell.load('the output', loadEditedResult);
+}
 
 export const warmComparison = () => import('../../state/change/change-summary.ts');
 
@@ -58,7 +63,9 @@ export function statusOf(run: PageRun, byReader: boolean): Parameters<Cell['say'
 export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void {
   const { id, exitCode = 0, swapped } = run;
   const code = run.cell?.code ?? '';
-  const { outputs, advice } = explainMistakes(cell.source, code, run, cell.places.peek());
+  const edited = editedResult.peek();
+  const { outputs = run.outputs, advice } =
+    edited?.explainMistakes(cell.source, code, run, cell.places.peek()) ?? {};
   const shown = cell.store.run.peek();
   const hasCluster = shown?.id === id;
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
@@ -75,8 +82,8 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     run: id,
     advice,
     wasAskedFor,
-    sentence: writtenSentence(cell, run),
-    ...(!hasError && markOutput(cell, run)),
+    sentence: edited?.writtenSentence(cell, run),
+    ...(!hasError && edited?.markOutput(cell, run)),
     // The real sentence takes this line's place, so nothing below it moves.
     ...(isCompared && { comparison: { sentence: COMPARING } }),
     note:
@@ -92,30 +99,6 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
       .peek()
       ?.work.keepRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs })
       .catch(console.warn);
-}
-
-/** Compares a step's output with the one from the build, which needs no second run. */
-function markOutput({ source, seed }: Cell, run: PageRun): Pick<Result, 'lines' | 'comparison'> {
-  const isWhole = run.status === 'done' && !run.from && !hasBrokenYaml(run.events);
-  if (!source.bookLines || !run.cell?.original || !isWhole || (seed.peek() ?? 1) !== 1) return {};
-  if (printed(run.outputs).length > MARKED_CHARS_MAX) return {};
-  const own = outputLinesOf(run);
-  const lines = markLines(source.bookLines, own);
-  const isSame = !lines.some(({ change }) => change);
-  return {
-    lines,
-    comparison: { sentence: isSame ? [sameOutputWords(source.bookLines, own)] : markedWords(lines) },
-  };
-}
-
-/** The author's sentence, if this run is the suggested change as it was tested. */
-function writtenSentence({ source, seed }: Cell, run: PageRun): readonly Part[] | undefined {
-  const isAsTested = run.status === 'done' && !run.from && run.cell?.original && (seed.peek() ?? 1) === 1;
-  if (!isAsTested || !source.outcome) return undefined;
-  return changeSentence(source.outcome, suggestedText(source), {
-    code: run.cell?.code ?? '',
-    output: printed(run.outputs),
-  });
 }
 
 function swappedWords(names: readonly string[]): string | undefined {
@@ -168,8 +151,11 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
     return;
   }
   const shownRun = cell.result.peek()?.run;
-  const check = await cell.load('the exercise’s checks', () => checksOf(file));
-  if (!check) return;
+  const loaded = await cell.load('the exercise’s checks', () =>
+    Promise.all([checksOf(file), loadEditedResult()]),
+  );
+  if (!loaded) return;
+  const [check, { exerciseSentence, keepPassedText }] = loaded;
   const results = check(await allEvents(cell, run), run.outputs);
   if (cell.result.peek()?.run !== shownRun) return;
   const isSolved = results.every(({ passed }) => passed);

@@ -5,12 +5,10 @@ import { needsNode } from '../../../runtime/needs-node.ts';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
-import { MarkedOutput } from '../../pictures/output/marked-output.tsx';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';
 import type { Cell, Result } from './cell.ts';
-import { dockResult } from './dock.ts';
-import { COMPARING } from './explain.ts';
+import { COMPARING, editedResult } from './explain.ts';
 import {
   changedLines,
   fileNameOf,
@@ -66,11 +64,15 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
     </p>
   );
 
+  const edited = editedResult.value;
   const lines = !isWithout && result.lines?.some(({ change }) => change) ? result.lines : undefined;
   const isDocked =
     cell.source.bookLines !== undefined && !result.wasAskedFor && cell.editor.value !== undefined;
 
-  useEffect(() => (isDocked && element.current ? dockResult(element.current) : undefined), [isDocked]);
+  useEffect(
+    () => (isDocked && element.current ? edited?.dockResult(element.current) : undefined),
+    [isDocked, edited],
+  );
   useEffect(() => {
     if (result.wasAskedFor && element.current) bringIntoView(element.current, cell);
   }, [result.run]);
@@ -82,8 +84,8 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
 
   const output = useMemo(
     () =>
-      lines ? (
-        <MarkedOutput lines={lines} isBrief={!result.wasAskedFor} />
+      lines && edited ? (
+        <edited.MarkedOutput lines={lines} isBrief={!result.wasAskedFor} />
       ) : (
         <Output
           // Until the log has loaded, its text stands in.

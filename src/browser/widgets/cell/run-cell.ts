@@ -25,6 +25,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
   const explaining = cell.load('the output', explanations);
   const run = await start(cell, options, running.signal);
   const explain = await explaining;
+  if (run) await explain?.prepareResult(cell, run);
   if (cell.running.peek() !== running) return;
   const refusal = options.from && run?.outputs.find(({ kind }) => kind === 'error');
   if (refusal && refusal.kind === 'error' && refusal.error.name === 'ForkRefused') {
@@ -158,7 +159,9 @@ export async function warmCell({ source, store, program, text }: Cell): Promise<
   await Promise.allSettled([
     store.runtimes.warm(),
     store.runtimes.warmParts(source.key),
-    explanations().then(({ checksOf }) => (source.check ? checksOf(source.check) : undefined)),
+    explanations().then(({ checksOf, loadEditedResult }) =>
+      Promise.all([loadEditedResult(), source.check && checksOf(source.check)]),
+    ),
     needsNode(program.files) && nodeRuntime(),
     text.peek() !== source.original && store.runtimes.warmParser(),
   ]);
