@@ -24,7 +24,8 @@ import { surroundings } from './src/cli/surroundings.ts';
 const groups = Object.entries({
   // Without time-words.ts here, the title page would download all of `store` for that one function.
   base: /preload-helper|node_modules\/@?preact\/|runtime\/time-words\.ts$|browser\/(?:base\/dom\/(?:first-interaction|narrow)|state\/saved-work\/used-solutions)\.ts$/,
-  store: /browser\/state\/run\/store-of\.ts$/,
+  // A page without a card needs source.ts and workbenches.ts to read saved work.
+  store: /(?:browser\/state\/run\/store-of|widgets\/cell\/source|explain\/workbenches)\.ts$/,
   card: /browser\/widgets\/cell\/cell-element\.tsx$/,
   // Without this group, the Playground would download all of `result` for these small files.
   helpers: /(?:output\/whole-words\.tsx|words\/count-words\.ts|questions\/run\.ts)$/,

@@ -1,8 +1,6 @@
 /** The `<one-pod-cell>` of "Your cluster". It connects the card to the log, the challenges and the download. */
-import { computed, effect } from '@preact/signals';
+import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
-import { challenges } from '../../../../content/cells/small/challenges/texts.ts';
-import { challengeKey } from '../../../explain/course.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
 import { storeOf } from '../../state/run/store-of.ts';
@@ -17,19 +15,10 @@ import { warmProgram } from '../../widgets/close-up/warm-program.ts';
 import { connectDivider } from '../workbench/divider.ts';
 import { connectSides } from '../workbench/sides.ts';
 import { connectTyping } from '../workbench/typing.ts';
-import { ChallengeSheet } from './challenge-sheet.tsx';
-import { Challenges } from './challenges.tsx';
 import { ClusterCell } from './cluster-cell.ts';
-import { ClusterPage } from './cluster-page.ts';
-import { commandsIn, FIRST_COMMAND } from './cluster-text.ts';
-import { RunningCluster } from './running-cluster.tsx';
+import { holdPresses } from './hold-presses.ts';
 
 const part = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
-
-function replace(still: HTMLElement, View: () => VNode | undefined): void {
-  still.replaceChildren();
-  render(<View />, still);
-}
 
 export class ClusterElement extends CellElement {
   declare cell: ClusterCell;
@@ -41,7 +30,7 @@ export class ClusterElement extends CellElement {
     connectSides();
     connectTyping();
     followKeyboard();
-    connectViews(cell, new ClusterPage(cell, JSON.parse(this.dataset['built'] ?? '')));
+    void this.#connectViews();
     part('#picture').setAttribute('data-ready', '');
     // A first visit has no answers to wait for.
     if (pageProgress().marker.peek().texts.length > 0) void cell.keep();
@@ -51,10 +40,26 @@ export class ClusterElement extends CellElement {
       .then(() =>
         Promise.allSettled([
           cell.store.runtimes.warmParser(),
-          import('./download.tsx'),
+          import('./download.tsx').then(({ loadZip }) => loadZip()),
           import('./try-nginx.ts'),
         ]),
       );
+  }
+
+  /** The build has drawn the book's cluster, so the views only load once something may change. */
+  async #connectViews(): Promise<void> {
+    const { cell } = this;
+    const presses = holdPresses([part('.own-run'), part('.challenges')]);
+    const hasWork = new Promise((resolve) =>
+      effect(() => {
+        if (cell.saved.value || cell.running.value) resolve(undefined);
+      }),
+    );
+    await Promise.race([whileReading(), presses.isWanted, hasWork]);
+    const views = await cell.load('the cluster', () => import('./cluster-views.tsx'));
+    if (!views) return;
+    views.connectViews(cell, JSON.parse(this.dataset['built'] ?? ''));
+    presses.release();
   }
 
   protected override createCell(source: CellSource): ClusterCell {
@@ -76,49 +81,6 @@ export class ClusterElement extends CellElement {
   }
 }
 
-function connectViews(cell: ClusterCell, page: ClusterPage): void {
-  const [own, sheet] = [part('.own-run'), part('.challenge-sheet')];
-  const canUndo = computed(() => page.canUndo);
-  const hasCommands = computed(() => commandsIn(cell.text.value).some((line) => line !== FIRST_COMMAND));
-  const close = (): void => {
-    page.backToCommands();
-    part('.own-run .scroller').focus();
-  };
-  replace(own, () => (
-    <RunningCluster
-      {...page.shown.value}
-      canUndo={canUndo.value}
-      waitsForRun={cell.origin.value.waitsForRun}
-      actions={page}
-    />
-  ));
-  replace(
-    sheet,
-    () =>
-      page.sheet.value && (
-        <ChallengeSheet
-          sheet={page.sheet.value}
-          text={cell.text.value}
-          onLine={page.goToLine}
-          onClose={close}
-        />
-      ),
-  );
-  replace(part('.challenges'), () => (
-    <Challenges
-      solved={challenges.filter(({ id }) => challengeKey(id) in pageProgress().marker.value.solved)}
-      hasCommands={hasCommands.value}
-      canRun={!cell.origin.value.waitsForRun}
-      actions={page}
-    />
-  ));
-  effect(() => {
-    sheet.hidden = !page.sheet.value;
-    if (page.sheet.value) sheet.focus();
-  });
-  effect(() => void (part('#picture').ariaBusy = cell.running.value ? 'true' : null));
-}
-
 async function openDownload(cell: ClusterCell): Promise<void> {
   const [loaded] = await Promise.all([
     cell.load('the download', () => import('./download.tsx')),
@@ -126,7 +88,7 @@ async function openDownload(cell: ClusterCell): Promise<void> {
   ]);
   if (!loaded) return;
   const [dialog, box] = [part('.cluster-download') as HTMLDialogElement, part('.small-download')];
-  replace(box, () => (
+  const Download = (): VNode => (
     <loaded.Download
       text={cell.trustedText}
       sources={cell.sources}
@@ -135,7 +97,8 @@ async function openDownload(cell: ClusterCell): Promise<void> {
       offered={cell.offered}
       onTake={(tab) => void cell.startTabOver(tab)}
     />
-  ));
+  );
+  render(<Download />, box);
   // Otherwise, it would try nginx after every key.
   dialog.addEventListener('close', () => render(null, box), { once: true });
   dialog.showModal();

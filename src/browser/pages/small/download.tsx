@@ -2,12 +2,12 @@
 import { render, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { downloadAs } from '../../base/dom/download.ts';
+import { whileReading } from '../../base/dom/first-interaction.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import { offeredAnswers, type Sources, whose } from './answers.ts';
 import { bookCluster } from './book-cluster.ts';
 import { tabsIn, withCommands } from './cluster-text.ts';
 import { ClusterWork, mayLackOtherPages, whenWorkChanges } from './cluster-work.ts';
-import { zipOf } from './zip.ts';
 
 interface Props {
   /** A text that the reader has written or run. */
@@ -28,16 +28,23 @@ const labels = {
   edited: 'Edited in “Your cluster”',
 } as const;
 
+export const loadZip = () => import('./zip.ts');
+
 export function Download({ text, sources, isForeign, lacksLink, trouble, offered, onTake }: Props): VNode {
   const trial = useNginxTrial(withCommands(text, []));
   // A link can hold other files too, such as a serve.ts, which never runs in the page.
   const tabs = Object.fromEntries(Object.entries(tabsIn(text)).filter(([name]) => name in sources.book));
+  const [hasFailed, setHasFailed] = useState(false);
   const save = (): void =>
-    downloadAs(new Blob([zipOf(tabs)], { type: 'application/zip' }), 'control-plane.zip');
+    void loadZip().then(
+      ({ zipOf }) => downloadAs(new Blob([zipOf(tabs)], { type: 'application/zip' }), 'control-plane.zip'),
+      () => setHasFailed(true),
+    );
   return (
     <>
       <div role="status">
         {trial?.warning && <p class="warning">{trial.warning}</p>}
+        {hasFailed && <p class="warning">Couldn’t load the files. Check your connection and reload.</p>}
         {trouble && (
           <p class="warning">
             {trouble}, so this download has the book’s files. To get yours, press Download on the page “Your
@@ -110,4 +117,5 @@ export async function offerDownload(box: HTMLElement): Promise<void> {
   );
   box.replaceChildren();
   render(<SavedDownload />, box);
+  whileReading().then(loadZip).catch(console.warn);
 }

@@ -1,0 +1,63 @@
+/** Makes the log and the challenges of "Your cluster" live. */
+import { computed, effect } from '@preact/signals';
+import { render, type VNode } from 'preact';
+import { challenges } from '../../../../content/cells/small/challenges/texts.ts';
+import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import { challengeKey } from '../../../explain/course.ts';
+import { pageProgress } from '../../state/saved-work/progress.ts';
+import { ChallengeSheet } from './challenge-sheet.tsx';
+import { Challenges } from './challenges.tsx';
+import type { ClusterCell } from './cluster-cell.ts';
+import { ClusterPage } from './cluster-page.ts';
+import { commandsIn, FIRST_COMMAND } from './cluster-text.ts';
+import { RunningCluster } from './running-cluster.tsx';
+
+const part = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
+
+/** Preact reuses the build's elements, so the prompt keeps its text and the focus. */
+const takeOver = (still: HTMLElement, View: () => VNode | undefined): void => render(<View />, still);
+
+/** @param built the log of the book's text */
+export function connectViews(cell: ClusterCell, built: StoreLog): void {
+  const page = new ClusterPage(cell, built);
+  const [own, sheet] = [part('.own-run'), part('.challenge-sheet')];
+  const canUndo = computed(() => page.canUndo);
+  const hasCommands = computed(() => commandsIn(cell.text.value).some((line) => line !== FIRST_COMMAND));
+  const close = (): void => {
+    page.backToCommands();
+    part('.own-run .scroller').focus();
+  };
+  takeOver(own, () => (
+    <RunningCluster
+      {...page.shown.value}
+      canUndo={canUndo.value}
+      waitsForRun={cell.origin.value.waitsForRun}
+      actions={page}
+    />
+  ));
+  takeOver(
+    sheet,
+    () =>
+      page.sheet.value && (
+        <ChallengeSheet
+          sheet={page.sheet.value}
+          text={cell.text.value}
+          onLine={page.goToLine}
+          onClose={close}
+        />
+      ),
+  );
+  takeOver(part('.challenges'), () => (
+    <Challenges
+      solved={challenges.filter(({ id }) => challengeKey(id) in pageProgress().marker.value.solved)}
+      hasCommands={hasCommands.value}
+      canRun={!cell.origin.value.waitsForRun}
+      actions={page}
+    />
+  ));
+  effect(() => {
+    sheet.hidden = !page.sheet.value;
+    if (page.sheet.value) sheet.focus();
+  });
+  effect(() => void (part('#picture').ariaBusy = cell.running.value ? 'true' : null));
+}
