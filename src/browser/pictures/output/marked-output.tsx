@@ -15,6 +15,8 @@ interface Props {
 
 /** A longer cell may wrap, so that its end is in view. */
 const UNWRAPPED_CHARS_MAX = 30;
+/** With fewer lines, the button would take most of the room that it saves. */
+const FOLDED_MIN = 3;
 
 export function MarkedOutput({ lines, isBrief }: Props): VNode {
   const [showsAll, setShowsAll] = useState(false);
@@ -24,7 +26,7 @@ export function MarkedOutput({ lines, isBrief }: Props): VNode {
     block.filter((line) => !isCut || line.change || (line.isHead && block.some(({ change }) => change))),
   );
   const folded = lines.length - Math.min(wanted.length, LINES_SHOWN);
-  const shown = new Set(showsAll || folded < 2 ? lines : wanted.slice(0, LINES_SHOWN));
+  const shown = new Set(showsAll || folded < FOLDED_MIN ? lines : wanted.slice(0, LINES_SHOWN));
   const oldWords = new Set(
     lines.flatMap(({ change, cells }) => (change === 'gone' ? cells.join(' ').split(/\s+/) : [])),
   );
@@ -86,7 +88,7 @@ export function MarkedOutput({ lines, isBrief }: Props): VNode {
           {draw(block)}
         </div>
       ))}
-      {folded >= 2 && (
+      {folded >= FOLDED_MIN && (
         <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
           {showsAll ? 'Show less' : `Show ${counted(folded, 'more line')}`}
         </button>

@@ -15,6 +15,7 @@ import {
   firstFileOf,
   hasSuggestedChange,
   isStepProgram,
+  ruleFileOf,
   suggestedText,
 } from './source.ts';
 import { usePart } from './use-part.ts';
@@ -66,6 +67,8 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
 
   const edited = editedResult.value;
   const lines = !isWithout && result.lines?.some(({ change }) => change) ? result.lines : undefined;
+  // A rule's file is never folded, so its output is, and both fit on one screen.
+  const isBrief = !result.wasAskedFor || ruleFileOf(result.code) !== undefined;
   const isDocked =
     cell.source.bookLines !== undefined && !result.wasAskedFor && cell.editor.value !== undefined;
 
@@ -85,7 +88,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const output = useMemo(
     () =>
       lines && edited ? (
-        <edited.MarkedOutput lines={lines} isBrief={!result.wasAskedFor} />
+        <edited.MarkedOutput lines={lines} isBrief={isBrief} />
       ) : (
         <Output
           // Until the log has loaded, its text stands in.
