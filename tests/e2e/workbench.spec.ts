@@ -35,7 +35,7 @@ test('at 1024 px, Result offers a figure, the table unfolds, and state gets a wa
   const result = page.getByRole('region', { name: 'Result' });
   await chooseStarter(page, 'Pack tightly');
   await expect(headline).toContainText(/frees/i);
-  await result.getByRole('button', { name: 'Add your own figure' }).click();
+  await result.getByRole('button', { name: 'Add your own row' }).click();
   await expect(closeUp.getByRole('button', { name: 'Open busy nodes' })).toBeVisible();
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   await expect(page.locator('[data-old]')).toHaveCount(0);

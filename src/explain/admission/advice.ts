@@ -104,5 +104,5 @@ function kubeSystemAdvice({ namespace, kind, verdicts, events }: Admission): str
   const by = verdicts.find(isRefusal)?.by ?? '';
   const lockout = `rejects a ${kind} in \`kube-system\`. That can lock out the cluster’s own parts, such as DNS and the network plugin, and then other Pods stop working too. Leave that namespace out with a \`namespaceSelector\`.`;
   if (hooks.includes(by)) return `Your webhook ${lockout} \`one-pod webhook\` always does.`;
-  return policies.includes(by) ? `Your policy ${lockout}` : undefined;
+  return policies.includes(by) ? `The policy ${lockout}` : undefined;
 }

@@ -41,6 +41,13 @@ function unlessOf({ result, verdicts }: Admission): string[] {
   return all.every(({ length }) => length > 0) ? (all[0] ?? []).map(({ unless }) => unless) : [];
 }
 
+/** What got the result, such as `the Pods of Deployment shop`. */
+function subjectOf(title: string, admission: Admission): string {
+  const { kind } = deciding(admission);
+  if (kind === admission.kind) return title;
+  return `the ${kind.endsWith('s') ? kind : `${kind}s`} of ${title}`;
+}
+
 /** @param requests by their titles */
 export function outcomeOf(
   requests: ReadonlyMap<string, Admission>,
@@ -48,16 +55,17 @@ export function outcomeOf(
 ): Tally {
   const rows = [...requests].map(([title, admission]) => ({
     title,
+    subject: subjectOf(title, admission),
     decided: deciding(admission),
     isInDefault: [admission, ...admission.dependents].some(passedIn),
   }));
   const groups = ORDER.flatMap((result): Group[] => {
     const own = rows.filter(({ decided }) => decided.result === result);
     const cases = new Map<string, { unless: string[]; titles: string[] }>();
-    for (const { title, decided } of own) {
+    for (const { subject, decided } of own) {
       const unless = unlessOf(decided);
       const known = cases.get(`${unless}`) ?? { unless, titles: [] };
-      known.titles.push(title);
+      known.titles.push(subject);
       cases.set(`${unless}`, known);
     }
     const isPass = result === 'allowed' || result === 'changed';

@@ -77,7 +77,7 @@ export const writeRequestsOf = (run: Run): Write[] =>
 
 /**
  * Requests that only set up the rules are left out.
- * @param isAtHome whether an object is meant for the simulated cluster, so that nothing about it is a guess
+ * @param isAtHome whether an object is meant for the simulated cluster, so that its result never depends on a guess
  */
 export function admissionsOf(run: Run, isAtHome: (sent: unknown) => boolean = () => false): Admission[] {
   const writes = writeRequestsOf(run);
@@ -98,7 +98,8 @@ export function admissionsOf(run: Run, isAtHome: (sent: unknown) => boolean = ()
     const admission = admissionOf(write, trial, hasValidating);
     const guesses = ofKind(write.events, 'admission.guessed').map(({ data }) => data);
     const filled = ofKind(write.events, 'admission.filled').map(({ data }) => data);
-    if (guesses.length + filled.length === 0 || isAtHome((origin ?? admission).sent)) return admission;
+    if (guesses.length + filled.length === 0) return admission;
+    if (isAtHome((origin ?? admission).sent)) return { ...admission, filled };
     return withVerdicts({ ...admission, filled }, withGuesses(admission.verdicts, guesses));
   };
   /** Controllers' requests without a row so far. An object that others need is stored before its own turn. */

@@ -30,6 +30,8 @@ export function Report(props: Props): VNode {
   const lines = noResult ? [] : outcomesOf(scene);
   const isMeasured = day?.repeats !== false && (day?.outcome === 'changed' || day?.outcome === 'chance');
   const caveat = isMeasured && 'On a real cluster, your rule would only affect new Pods.';
+  const hasOffer = isMeasured && lines.length < 2 && onAddFigure;
+  const hasAmber = hasOffer && day?.series.some(({ verdict }) => verdict === 'rises' || verdict === 'falls');
   const last = noResult ?? (caveat || (lines.length === 0 && 'None'));
   return (
     <>
@@ -47,15 +49,16 @@ export function Report(props: Props): VNode {
         {lines.map((line) => (
           <p key={line}>{withCode(line)}</p>
         ))}
-        {isMeasured && lines.length < 2 && onAddFigure && (
+        {hasOffer && (
           <p class="offer">
-            Is your rule about something else?{' '}
+            Want the table to measure more?{' '}
             <button type="button" onClick={onAddFigure}>
-              Add your own figure
+              Add your own row
             </button>
           </p>
         )}
         {last && <p class="none">{last}</p>}
+        {hasAmber && <p class="none">Amber marks a change that could be good or bad.</p>}
       </Part>
       <Part name="Console">
         <Console outputs={outputs} />

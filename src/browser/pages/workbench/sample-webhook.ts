@@ -1,17 +1,40 @@
 /**
- * Keeps our sample webhook out of a policy's results. Adding a policy switches the sample off, and editing the sample
- * switches it on.
+ * Keeps our samples out of the reader's results. Adding a policy switches the sample webhook off. Editing that webhook
+ * switches it on, and comments out the sample policy.
  */
 import { computed } from '@preact/signals';
-import { fileIn, isYaml, splitFiles } from '../../../runtime/card-text.ts';
+import { fileIn, isYaml, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 
 const FILE = 'webhook.ts';
+const POLICY_FILE = 'policy.yaml';
 const POLICY = /^[^#\n]*\bkind["']? *: *["']?(?:Mutating|Validating)AdmissionPolicy\b/m;
 
 const hasPolicy = (text: string): boolean =>
   Object.entries(splitFiles(text).others).some(([name, content]) => isYaml(name) && POLICY.test(content));
+
+/** Returns a function that comments out the sample policy if it's untouched, and says so. */
+function connectSamplePolicy(
+  cell: Pick<Cell, 'source' | 'text' | 'notices' | 'write'>,
+): (text: string) => string {
+  const sample = fileIn(cell.source.original, POLICY_FILE) ?? '';
+  const commented = sample.replace(/^(?=.)/gm, '# ');
+  const press = (): void => void cell.write(withFile(cell.text.peek(), POLICY_FILE, sample), 'typed');
+  // The button mustn't replace a policy that the reader has written since.
+  cell.text.subscribe((text) => {
+    if (fileIn(text, POLICY_FILE) !== commented) cell.notices.show('policy', undefined);
+  });
+  return (text) => {
+    if (!POLICY.test(sample) || fileIn(text, POLICY_FILE) !== sample) return text;
+    cell.notices.show('policy', {
+      tone: 'plain',
+      words: 'We commented out our sample policy, so the table only shows your webhook.',
+      actions: [{ label: 'Run both', press }],
+    });
+    return withFile(text, POLICY_FILE, commented);
+  };
+}
 
 export function connectSampleWebhook(
   cell: Pick<Cell, 'source' | 'text' | 'notices' | 'write' | 'amendEdit'>,
@@ -33,11 +56,14 @@ export function connectSampleWebhook(
       words ? { tone: 'plain', words, actions: [{ label: 'Switch it on', press }] } : undefined,
     );
 
+  const withoutSamplePolicy = connectSamplePolicy(cell);
   let hadPolicy = false;
   cell.amendEdit = (text) => {
     const before = cell.text.peek();
-    if (fileIn(text, FILE) !== fileIn(before, FILE))
-      return isOff(text) && isSample(before) ? switched(text, true) : text;
+    if (fileIn(text, FILE) !== fileIn(before, FILE)) {
+      if (!isSample(before)) return text;
+      return switched(isSample(text) ? text : withoutSamplePolicy(text), true);
+    }
     // A reader who has run both keeps both, even while they replace their policy.
     hadPolicy = (hadPolicy && before !== original) || hasPolicy(before);
     if (hadPolicy || !hasPolicy(text) || !isSample(text)) return text;

@@ -5,12 +5,21 @@ import type { Problem } from '../editor/editor.ts';
 const OF_DEPLOYMENT =
   /^Property '(?:template|replicas|selector|strategy|minReadySeconds|paused)' does not exist/;
 
+/** A lookup table without a type only takes the keys that it was written with. */
+const OF_LOOKUP = /type 'string' can't be used to index type '\{ [^:]+: (number|string|boolean);/;
+
 export function withTypeAdvice<Found extends Problem>(
   problem: Found | undefined,
   program: string,
 ): Found | undefined {
   if (problem?.message.endsWith("is possibly 'undefined'."))
     return { ...problem, message: `${problem.message} To read from it safely, write ?. after it.` };
+  const valueType = problem && OF_LOOKUP.exec(problem.message)?.[1];
+  if (problem && valueType)
+    return {
+      ...problem,
+      message: `To look up any string in this object, give it a type, as in const table: Record<string, ${valueType}> = { … }.`,
+    };
   if (!problem || !OF_DEPLOYMENT.test(problem.message) || program.includes('AdmissionRequest<'))
     return problem;
   const names = new Set(program.match(/(?<=:\s*)(?:AdmissionRequest|(?:Mutating|Validating)Hook)\b(?!<)/g));

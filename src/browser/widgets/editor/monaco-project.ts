@@ -52,6 +52,7 @@ export class Project {
     for (const [path, text] of Object.entries(beside))
       if (path !== file && path.endsWith('.ts')) this.#copy(this.#root + path, text);
     this.model = monaco.editor.createModel(value, 'typescript', monaco.Uri.parse(this.#root + file));
+    this.model.onDidChangeContent(({ changes }) => this.#dropEditedProblems(changes));
   }
 
   /** Also checks them again after a pause, because a change in the open file can break them. */
@@ -68,6 +69,14 @@ export class Project {
     this.#markerListener.dispose();
     for (const address of this.#copies.keys()) this.#copy(address, undefined);
     this.model.dispose();
+  }
+
+  /** The next check can take seconds, and a problem shouldn't outlast its code. */
+  #dropEditedProblems(changes: readonly { readonly range: monaco.IRange }[]): void {
+    const isEdited = monaco.editor
+      .getModelMarkers({ resource: this.model.uri, owner: 'typescript' })
+      .some((marker) => changes.some(({ range }) => monaco.Range.areIntersectingOrTouching(marker, range)));
+    if (isEdited) monaco.editor.setModelMarkers(this.model, 'typescript', []);
   }
 
   #copy(address: string, text: string | undefined): void {

@@ -7,7 +7,7 @@ import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/wo
 import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
 import { Notices } from '../../../../src/browser/widgets/cell/notices.tsx';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { withFile } from '../../../../src/runtime/card-text.ts';
+import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 
 const POLICY = 'kind: MutatingAdmissionPolicy';
 
@@ -19,7 +19,8 @@ function open({ program: key, settings }: typeof mutate | typeof validate, saved
   connectSampleWebhook(cell, settings);
   text.value = saved(original);
   return {
-    notice: () => notices.byName.value['webhook'],
+    notice: (name = 'webhook') => notices.byName.value[name],
+    policy: () => fileIn(text.value, 'policy.yaml'),
     /** Returns whether the webhook is on afterward. */
     type(file: string, content: string) {
       text.value = cell.amendEdit(withFile(text.value, file, content));
@@ -52,4 +53,21 @@ test('editing the sample switches it on, and a webhook that the reader switched 
   expect(open(validate).type('webhook.ts', '// Mine')).toBe(true);
   const { type, notice } = open(validate, (text) => withFile(text, 'webhook.ts', '// Mine'));
   expect([type('webhook.ts', '// Ours'), notice()?.words]).toEqual([false, 'Your webhook is switched off.']);
+});
+
+test('the first edit of the webhook comments out the sample policy, and a button brings it back', () => {
+  const { type, notice, policy } = open(validate);
+  const sample = policy();
+  type('webhook.ts', '// Mine');
+  expect(policy()).not.toMatch(/^[^#]/m);
+  notice('policy')?.actions?.[0]?.press();
+  type('webhook.ts', '// Ours');
+  expect([policy(), notice('policy')]).toEqual([sample, undefined]);
+});
+
+test.for(['policy.yaml', 'webhook.ts'])('with a saved %s, the policy stays', (file) => {
+  const { type, notice, policy } = open(validate, (text) => withFile(text, file, POLICY));
+  const saved = policy();
+  type('webhook.ts', '// Mine');
+  expect([policy(), notice('policy')]).toEqual([saved, undefined]);
 });

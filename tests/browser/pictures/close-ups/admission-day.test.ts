@@ -342,7 +342,7 @@ describe('a webhook', { tags: ['slow'] }, () => {
       const { text } = await busyDay(mutating, (card) =>
         withStarter(card, { original: card, places: mutating.settings }, starter),
       );
-      expect(text).toContain('changed by');
+      expect(text).toMatch(/changed (?:in default )?by/);
       expect(text).not.toMatch(/twice|Called again|rejected/);
     },
   );

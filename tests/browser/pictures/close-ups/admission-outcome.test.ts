@@ -149,3 +149,8 @@ test.for<[object, object, SendOptions, string, string?]>([
     warning ? [expect.stringContaining(`p matches ${warning}`)] : [],
   );
 });
+
+test('Result names a workload’s Pods if only they were denied', async () => {
+  const { outcome } = await table(policy('false', rule('pods', 'CREATE')), [workload('Deployment', 'a')]);
+  expect(resultLines(outcome)[0]).toBe('Denied: the Pods of Deployment a.');
+});

@@ -52,7 +52,9 @@ test('a reader’s Pod named nginx is the only nginx, and the counts add up', as
   );
   const { text, caption, open, scene } = await tableFor({ 'objects.yaml': objects });
   expect(caption).toBe('1 denied, 1 not tested, 1 allowed, 1 not matched. Select a row for details.');
-  expect(text).toContain('A workload is counted by its Pods. API server Pod nginx denied by no-privileged');
+  expect(text).toContain(
+    'The totals use the result of “Its Pods”. API server Pod nginx denied by no-privileged',
+  );
   expect(text).not.toContain('nginx allowed');
   expect(scene.calls?.filter(({ object }) => object === 'nginx')).toMatchObject([{ result: 'rejected' }]);
   expect(text).toContain(
@@ -226,4 +228,11 @@ test('the switches know how saved programs spell their settings', () => {
         !c.?securityContext.?privileged.orValue(false))
     message: No privileged init containers.`;
   expect(settingsIn(withFile('', 'policy.yaml', saved), step9.settings)['readsInit']).toBe(true);
+});
+
+test('a hook’s pass names the namespace of the book’s objects, too', async () => {
+  const commented = fileIn(programOf(validating), 'policy.yaml')?.replace(/^/gm, '# ') ?? '';
+  const { text } = await tableFor({ 'policy.yaml': commented }, { hasWebhook: true });
+  expect(text).toMatch(/Pod plain allowed in default by .* Its Pods allowed in default by .*cni allowed by/);
+  expect(text).not.toContain('Tried');
 });

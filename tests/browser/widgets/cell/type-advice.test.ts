@@ -10,3 +10,9 @@ test('a hook that reads a Deployment’s field is told which types to write', ()
   );
   expect(withTypeAdvice(problem, program.replace('Request', 'Request<Job>'))).toBe(problem);
 });
+
+test('a lookup table is told which type to have', () => {
+  const message =
+    "Element implicitly has an 'any' type because expression of type 'string' can't be used to index type '{ ssd: number; hdd: number; }'.";
+  expect(withTypeAdvice({ ...problem, message }, '')?.message).toContain('Record<string, number>');
+});

@@ -1,7 +1,7 @@
 /** The Mutate workbench: step 7's table of requests, with its own controls and goal. */
 import { Switch } from '../kit/controls.tsx';
 import { oneOf } from '../places/lines.ts';
-import { mapped } from '../places/place.ts';
+import { mapped, type Place, Unsure } from '../places/place.ts';
 import { sendLine } from '../steps/admission/send-line.ts';
 import { LIMIT } from '../steps/mutating-admission/limits-goal.ts';
 import { webhookSettings } from '../steps/mutating-admission/settings.ts';
@@ -13,10 +13,19 @@ const hasWebhook = mapped(
   (isOn) => (isOn ? 'on' : 'off'),
 );
 
+const reinvokes: Place = {
+  ...webhookSettings['reinvokes'],
+  find(text) {
+    const found = webhookSettings['reinvokes']?.find(text);
+    if (!found) throw new Unsure("needs reinvocationPolicy: 'IfNeeded' in your webhook");
+    return found;
+  },
+};
+
 export const closeUp: typeof lesson = {
   ...lesson,
   program: 'workbench/mutate.ts',
-  settings: { ...sendLine, ...webhookSettings, hasWebhook: { ...hasWebhook, keepsTab: true } },
+  settings: { ...sendLine, ...webhookSettings, reinvokes, hasWebhook: { ...hasWebhook, keepsTab: true } },
   Controls: () => (
     <>
       <Switch setting="disabled" item="ServiceAccount" label="ServiceAccount plugin" inverted />

@@ -7,7 +7,7 @@ import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { BUSY_DAY } from '../../close-up.ts';
 import { PickContext } from '../../kit/openable.tsx';
-import { busyWarnings, triedWords } from './coverage-words.ts';
+import { busyWarnings, hasSeveralRequests, triedWords } from './coverage-words.ts';
 import type { MarkedLine } from './marked-lines.ts';
 import { countsOf, unlessWords, wordsOf } from './outcome-words.ts';
 import type { Detail, Row, RowAnswer, Table } from './rows.ts';
@@ -61,7 +61,7 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
         </fieldset>
       )}
       <SendControls rules={rules} />
-      {coverage && <p class="request-tried">{triedWords(coverage)}</p>}
+      {coverage && hasSeveralRequests(coverage) && <p class="request-tried">{triedWords(coverage)}</p>}
       {filled.length > 0 && (
         <Note
           text={`We filled in ${series(filled, 'and', filled.length)}. With other values, your webhook may answer differently.`}
@@ -73,7 +73,7 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
           <span>
             {rows.length > 1 &&
               rows.some((row) => row.isCountedByPods) &&
-              'A workload is counted by its Pods.'}
+              'The totals use the result of “Its Pods”.'}
           </span>
           <span>API server</span>
         </p>

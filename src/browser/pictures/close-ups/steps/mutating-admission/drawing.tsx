@@ -122,8 +122,10 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   );
 }
 
-/** How many lines the Pod gained or lost at a stop, with a sign. */
+/** How many lines the Pod gained or lost at a stop, with a sign, or else how many changed. */
 function growthAt(lines: readonly GrowingLine[], stop: number): string {
   const growth = linesAt(lines, stop).length - linesAt(lines, stop - 1).length;
+  const written = lines.filter(({ added }) => added === stop).length;
+  if (growth === 0 && written > 0) return `${written} changed`;
   return `${growth < 0 ? '−' : '+'}${counted(Math.abs(growth), 'line')}`;
 }

@@ -34,7 +34,8 @@ function mistakeIn(admission: Admission, title: string): string | undefined {
   if (!refusal)
     return UNWANTED.includes(title) ? `${title} still gets in. Which fields does your rule read?` : undefined;
   if (refusal.result === 'failed') return `Your rule has an error for ${title}.`;
-  if (!refusal.expression) return `${title} was rejected by ${refusal.by}. Can your policy decide instead?`;
+  if (!refusal.expression)
+    return `${title} was rejected by ${refusal.by}. This goal needs a policy to decide.`;
   if (UNWANTED.includes(title)) return undefined;
   return namespace === 'kube-system'
     ? 'The network plugin has to get in. Your rule can read request.namespace.'
