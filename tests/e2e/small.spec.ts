@@ -260,6 +260,9 @@ test.describe('in Firefox, from a file', () => {
     await expect.poll(textOf('.exercise .run:enabled')).toContain('Run');
     await page.evaluate((run) => document.querySelector<HTMLElement>(run)?.click(), '.exercise .run');
     await expect.poll(textOf('.exercise .sentence')).toContain("Not solved yet. nginx isn't on node-1");
+    // The tests' Firefox shares its storage between files, so this comes before anything is saved.
+    await open(MACHINE);
+    await expect.poll(textOf('.small-download [role="status"]')).toContain('Opened from a file, Firefox');
     await open(YOUR_CLUSTER.path);
     await expect.poll(textOf('.notices')).toContain('Paste them into their tabs.');
     await page.evaluate(
@@ -267,8 +270,6 @@ test.describe('in Firefox, from a file', () => {
       '.cluster-prompt button',
     );
     await expect.poll(textOf('.own-run .sheet')).toContain('web-2 is Running');
-    await open(MACHINE);
-    await expect.poll(textOf('.small-download [role="status"]')).toContain('Opened from a file, Firefox');
   });
 });
 

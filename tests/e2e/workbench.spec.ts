@@ -74,9 +74,7 @@ test('a wrong field leads to milliCpu and moves nothing, and console.log shows i
   });
   expect(await editorOf(card).boundingBox()).toEqual(before);
 
-  await rewrite(card, (text) =>
-    text.replace('return used / 100;', 'return 0;').replace(/const used.*/, 'console.log(node.name);'),
-  );
+  await rewrite(card, (text) => text.replace(RETURN, 'console.log(node.name);\n    return 0;'));
   await run(card);
   const printed = page.getByRole('region', { name: 'Console' });
   await expect(printed.locator('pre')).toHaveText(/^node-\d\nnode-\d\nnode-\d$/);
