@@ -131,7 +131,7 @@ export function Drawing({ closeUp, scene, clock, width }: StageProps & { width: 
 export function Caption({ closeUp, scene, clock }: StageProps): ComponentChildren {
   const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
   if (scene.subject === undefined) return 'This run has several candidates. Pick the one to draw.';
-  if (scene.facts === undefined) return 'This run never got to this step.';
+  if (scene.facts === undefined) return 'This run didn’t get far enough for this picture.';
   const stop = stops.slice(0, stopAt(clock.time.value) + 1).findLast(({ isMissed }) => !isMissed);
   return withMarkedNames(stop?.caption);
 }

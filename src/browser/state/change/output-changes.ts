@@ -29,7 +29,21 @@ export function markLines(before: readonly OutputLine[], after: readonly OutputL
     lines.push(...after.slice(inAfter, inAfter + 1));
     [old, now] = [inBefore + 1, inAfter + 1];
   }
-  return withoutShuffledRows(lines);
+  return withNewNamesMarked(withoutShuffledRows(lines), before);
+}
+
+/** Of rows that only differ in a generated name, the new one is one whose name wasn't there before. */
+function withNewNamesMarked(lines: readonly MarkedLine[], before: readonly OutputLine[]): MarkedLine[] {
+  const oldNames = new Set(before.map(({ cells }) => cells[0]));
+  const marked = lines.map((line) => ({ ...line }));
+  for (const line of marked) {
+    if (line.change !== 'added' || !line.key.includes('-…') || !oldNames.has(line.cells[0])) continue;
+    const twin = marked.find(
+      ({ change, key, cells }) => !change && key === line.key && !oldNames.has(cells[0]),
+    );
+    if (twin) [twin.change, line.change] = ['added', undefined];
+  }
+  return marked;
 }
 
 /** kubectl sorts by name, so the order of rows with generated names means nothing. */

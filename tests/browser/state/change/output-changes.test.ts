@@ -45,6 +45,13 @@ test('generated names and their order aren’t marked, but the sentence admits t
   expect(sameOutputWords(one, other)).toBe('The output is the same, apart from times or generated names.');
 });
 
+test('an extra Pod is marked, and not the one that sorts last', () => {
+  const rows = (...names: string[]): OutputLine[] =>
+    names.map((name) => ({ key: 'web-… Running', cells: [name, 'Running'] }));
+  const lines = markLines(rows('web-n87hz', 'web-rpshk'), rows('web-b9mzc', 'web-n87hz', 'web-rpshk'));
+  expect(lines.map(({ change }) => change)).toEqual(['added', undefined, undefined]);
+});
+
 test('a malformed view is compared by its text', () => {
   const lines = outputLinesOf({
     events: [],
