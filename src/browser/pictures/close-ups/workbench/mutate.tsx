@@ -1,7 +1,7 @@
 /** The Mutate workbench: step 7's table of requests, with its own controls and goal. */
 import { Switch } from '../kit/controls.tsx';
 import { oneOf } from '../places/lines.ts';
-import { mapped, type Place, Unsure } from '../places/place.ts';
+import { mapped, type Place, type Places, Unsure } from '../places/place.ts';
 import { sendLine } from '../steps/admission/send-line.ts';
 import { LIMIT } from '../steps/mutating-admission/limits-goal.ts';
 import { webhookSettings } from '../steps/mutating-admission/settings.ts';
@@ -22,10 +22,15 @@ const reinvokes: Place = {
   },
 };
 
+const places: Places = { ...sendLine, ...webhookSettings, reinvokes, hasWebhook };
+
 export const closeUp: typeof lesson = {
   ...lesson,
   program: 'workbench/mutate.ts',
-  settings: { ...sendLine, ...webhookSettings, reinvokes, hasWebhook: { ...hasWebhook, keepsTab: true } },
+  // The program's settings only set up the trial, so the reader's rule stays in view.
+  settings: Object.fromEntries(
+    Object.entries(places).map(([name, place]) => [name, { ...place, keepsTab: !place.file }]),
+  ),
   Controls: () => (
     <>
       <Switch setting="disabled" item="ServiceAccount" label="ServiceAccount plugin" inverted />
