@@ -158,7 +158,7 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
   const improves: Readonly<Record<string, string>> = {
     'Keep db on SSDs': 'db Pods on HDDs',
     'Avoid the costliest node': 'cost',
-    'One db per zone': 'zones without db',
+    'Keep api away from db': 'nodes with both apps',
     'Pack tightly': 'nodes in use',
     'Prefer cheap nodes': 'cost',
     'Save SSDs for db': 'db Pods on HDDs',
