@@ -293,7 +293,7 @@ test('a cell is run, edited and left by the keyboard alone', async ({ page }) =>
   const card = cell(page, 'steps/score.ts');
   await card.getByRole('textbox', { name: 'Edit plugin.ts' }).focus();
   await page.keyboard.press('Enter');
-  await expect(card.locator('.monaco-editor')).toBeVisible({ timeout: 10_000 });
+  await expect(card.locator('.monaco-editor')).toBeVisible();
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type("\nconsole.log('by keyboard');");
   await runBy(card, () => page.keyboard.press('Shift+Enter'));

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
 import { listsNames, readsPrices, scoring } from '../browser/pages/class/plugins.ts';
 import { cell, codeOf, rewrite, run, statusOf } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
 import { desktop, overflow, phone, expect as quickExpect, test, violations } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
@@ -46,14 +47,21 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   const laptop = await browser.newContext({
     baseURL: address.origin,
     viewport: { width: 1280, height: 720 },
+    reducedMotion: 'reduce',
   });
+  await chooseEditor(laptop, 'codemirror');
   const view = await laptop.newPage();
   await view.goto(address.href);
   await expect(view.getByText('No one has joined yet')).toBeVisible();
 
   const sentCode: string[] = [];
   const join = async (name: string, viewport = desktop): Promise<Page> => {
-    const page = await browser.newPage({ baseURL: `http://${ROOM_HOST}:${address.port}/`, viewport });
+    const page = await browser.newPage({
+      baseURL: `http://${ROOM_HOST}:${address.port}/`,
+      viewport,
+      reducedMotion: 'reduce',
+    });
+    await chooseEditor(page, 'codemirror');
     page.on(
       'request',
       (request) => request.postData()?.includes('export const plugin') && sentCode.push(name),

@@ -5,6 +5,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { NPX } from '../../src/build/book/site.ts';
 import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
 import { cell, codeOf, pageOf, run, solve, statusOf } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
 import { chooseStarter } from './workbench.ts';
@@ -37,6 +38,8 @@ async function serveAtSubpath(folder: string): Promise<RunningServer> {
 
 /** Each stop needs another part of the book that loads on demand. */
 async function journey(page: Page, root: string): Promise<void> {
+  await chooseEditor(page, 'codemirror');
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   const open = (path: string, hash = '') =>
@@ -60,6 +63,10 @@ async function journey(page: Page, root: string): Promise<void> {
     await run(cell(page, file));
     await expect(statusOf(cell(page, file))).toHaveText('Ran');
   }
+
+  await open('8-small/your-cluster/');
+  await page.getByRole('button', { name: 'Check my cluster' }).click();
+  await expect(page.locator('.challenge-sheet header')).toContainText('landed on node-1');
 
   await open('mysteries/play/', '#forbidden');
   await page.getByRole('button', { name: 'Start', exact: true }).click();

@@ -3,6 +3,7 @@ import { expect, test } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts';
 import { bookMystery } from '../../src/build/book/mysteries.ts';
 import { variantOf } from '../../src/explain/mystery/variant.ts';
+import { soakUnless } from '../soak.ts';
 import type { InteractivePage } from './browsers/driven-page.ts';
 import { Reader } from './browsers/reader.ts';
 import { useBrowser } from './browsers/use-browser.ts';
@@ -17,6 +18,8 @@ spec: {containers: [{name: shop, image: nginx}]}
 for (const name of ['WebKitGTK', 'Firefox'] as const) {
   test.describe(name, () => {
     const browser = useBrowser(name);
+    // Most stops are made in one of the two browsers, and a soak makes them all in both.
+    const [inWebKit, inFirefox] = [soakUnless(name === 'WebKitGTK'), soakUnless(name === 'Firefox')];
     let page: InteractivePage;
     let reader: Reader;
     test.beforeAll(async () => {
@@ -31,7 +34,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await page.evaluate(() => localStorage.setItem('one-pod.editor', 'codemirror'), undefined);
     }
 
-    test('a scene’s action changes the story', async () => {
+    test('a scene’s action changes the story', inWebKit, async () => {
       await open('');
       await reader.press('Follow it');
       // A slow scroll passes through the title, which would undo the scene's action.
@@ -42,7 +45,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('#scene-send', 'was refused');
     });
 
-    test('step 13’s picture follows its text and its what-ifs', async () => {
+    test('step 13’s picture follows its text and its what-ifs', inFirefox, async () => {
       await open('3-handoff/filter/');
       await reader.sees('one-pod-close-up[data-ready]');
       expect(await page.evaluate(readStep, undefined)).toEqual([]);
@@ -58,7 +61,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('.cm-line', "run nginx --image redis'");
     });
 
-    test('a scoring plugin that’s typed into step 14 changes the picture', async () => {
+    test('a scoring plugin that’s typed into step 14 changes the picture', inWebKit, async () => {
       await open('3-handoff/score/');
       expect(await reader.textOf('.close-up-caption')).not.toContain('node-3');
       await reader.typeAfter('score(pod', " if (node.name === 'node-3') return 77;");
@@ -66,18 +69,18 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('.close-up-caption', 'node-3');
     });
 
-    test('a webhook that’s typed into step 7 changes the picture', async () => {
+    test('a webhook that’s typed into step 7 changes the picture', inFirefox, async () => {
       await open('2-gate/mutating-admission/');
       await reader.typeAfter('patched(object', " spec.hostname = 'typed';");
       await reader.sees('.close-up-stage', 'hostname');
     });
 
-    for (const [path, typed, seen] of [
-      ['2-gate/defaulting-and-validation/', 'imagePullPolicy: Sometimes', 'Unsupported value'],
-      ['5-first-breath/runc/', 'command: [ngnix]', 'StartError'],
-      ['7-life/rollout/', 'lifecycle: {preStop: {sleep: {seconds: 5}}}', 'Lost requests: 0'],
+    for (const [path, typed, seen, where] of [
+      ['2-gate/defaulting-and-validation/', 'imagePullPolicy: Sometimes', 'Unsupported value', inWebKit],
+      ['5-first-breath/runc/', 'command: [ngnix]', 'StartError', inFirefox],
+      ['7-life/rollout/', 'lifecycle: {preStop: {sleep: {seconds: 5}}}', 'Lost requests: 0', inFirefox],
     ] as const)
-      test(`YAML that’s typed into ${path} runs`, async () => {
+      test(`YAML that’s typed into ${path} runs`, where, async () => {
         await open(path);
         await reader.press(path.includes('rollout') ? 'deployment.yaml' : 'pod.yaml');
         await reader.typeAfter('image: nginx', `\n${typed}`);
@@ -98,13 +101,13 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('.cm-line', '// arrived');
     });
 
-    test('the terminal creates a Pod', async () => {
+    test('the terminal creates a Pod', inWebKit, async () => {
       await open('playground/');
       await reader.runCommand('kubectl run typed --image nginx');
       await reader.sees('[role="log"]', 'pod/typed created');
     });
 
-    test('a pasted manifest gets its story', async () => {
+    test('a pasted manifest gets its story', inFirefox, async () => {
       await open('');
       await reader.press('Your own YAML');
       await reader.paste('dialog textarea', MANIFEST);
@@ -112,12 +115,12 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('#scene-store', 'pasted-shop');
     });
 
-    test('the rehearsal plays a rollout', async () => {
+    test('the rehearsal plays a rollout', inWebKit, async () => {
       await open('rehearsal/');
       await reader.sees('[data-event="rollout"]', 'never finishes');
     });
 
-    test('a mystery starts broken, and its fix solves it', async () => {
+    test('a mystery starts broken, and its fix solves it', inFirefox, async () => {
       await open('mysteries/play/#stuck-pending/1');
       await reader.press('Start');
       await reader.sees('[role="log"]', /0\/1 +Pending/);
