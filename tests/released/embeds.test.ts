@@ -71,7 +71,10 @@ describe.each(releases)('release $name', (release) => {
       // A release's own busy day is in the text that it saved for the workbench.
       const workbench = !former && settings['busyDay'] && workbenchAfter(closeUp.program);
       const released = recordedProgram(workbench ? workbenchKey(workbench) : closeUp.program, release);
-      const { shown, before } = await replay(closeUp, withSettings(released, settings, places));
+      // A lesson's text already runs one Pod, and the switch would replace it with today's program.
+      const { busyDay, ...onePod } = settings;
+      const wanted = former || busyDay ? settings : onePod;
+      const { shown, before } = await replay(closeUp, withSettings(released, wanted, places));
       expect(shown.map(withoutSummary)).toEqual(printed.map(withoutSummary));
       const today = await play(closeUp, () => program);
       // Version 2's busy days had other Pods.

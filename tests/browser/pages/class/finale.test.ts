@@ -103,10 +103,12 @@ test('each of the agenda’s hints lowers the bill, to the amount that it names'
 });
 
 test('a plugin pays for the Pods that it refuses, and another seed doesn’t count', async () => {
-  const refusesMl = booksAnswer.replace(
-    "name: 'Yours', score",
-    "$&, filter: (pod: ReadonlyPod) => pod.metadata.labels?.['app'] === 'ml' ? Status.unschedulable('no') : undefined",
-  );
+  const refusesMl = booksAnswer
+    .replace('import type { AnyPlugin }', 'import { type AnyPlugin, Status }')
+    .replace(
+      "name: 'Yours'",
+      "$&, filter: (pod) => pod.metadata.labels?.['app'] === 'ml' ? Status.unschedulable('no') : undefined",
+    );
   const seeded = booksAnswer.replace('compareSchedulers({', '$& seed: 9,');
   const rows = await ranked({ refusesMl, seeded }, false);
   expect(rows.map((row) => row.slice(0, 2))).toEqual([
