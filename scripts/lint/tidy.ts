@@ -133,7 +133,7 @@ const entries = [
   // src/build/book/recipes.ts finds these by their names.
   /^content\/recipes\/[\w-]+\.ts$/,
   // src/browser/pages/small/programs.ts starts these by their paths.
-  /^content\/cells\/small\/(?:driver\/your-cluster|challenges\/check)\.ts$/,
+  /^content\/cells\/small\/(?:driver\/your-cluster|challenges\/check-challenge)\.ts$/,
   // retired.test.ts checks that the table names each of these.
   /^content\/cells\/retired\//,
   // A close-up and its styles are found by the name of their step or workbench, and so is a workbench's program.

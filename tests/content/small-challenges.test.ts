@@ -19,7 +19,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 /** The words of the first check that fails. */
 async function verdictOf(id: ChallengeId, tabs: Files): Promise<string> {
   const entry = join(folder, 'entry.ts');
-  const first = `import { checkChallenge } from './challenges/check.ts';\nawait checkChallenge('${id}');`;
+  const first = `import { checkChallenge } from './challenges/check-challenge.ts';\nawait checkChallenge('${id}');`;
   writeFileSync(entry, first);
   const { outputs } = await runAtBuild(entry, { text: joinFiles({ first, others: tabs }) });
   return check([], outputs).find(({ passed }) => !passed)?.words ?? 'solved';

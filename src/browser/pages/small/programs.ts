@@ -38,6 +38,6 @@ export const nginxProgram = (text: string): Program => ({
 
 export function checkProgram(text: string, id: ChallengeId): Program {
   const entry = `${FOLDER}/challenges/run.ts`;
-  const code = `import { checkChallenge } from './check.ts';\nawait checkChallenge('${id}');`;
+  const code = `import { checkChallenge } from './check-challenge.ts';\nawait checkChallenge('${id}');`;
   return { files: { ...filesWith(text), [entry]: code }, entry };
 }
