@@ -107,7 +107,7 @@ test('during a slow run, the control moves in the next frame, and only the newes
   await releaseRun(page);
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   const { programs } = await page.evaluate(() => window.sandboxPort);
-  expect(programs.map((text) => /plugin.name, weight: (\d)/.exec(text)?.[1])).toEqual(['2', '4']);
+  expect(programs.map((text) => /const weight = (\d)/.exec(text)?.[1])).toEqual(['2', '4']);
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-3');
 });
 

@@ -3,7 +3,7 @@ import { type Signal, signal } from '@preact/signals';
 import { type LoadAsset, prefetchEngine, prefetchParts } from '../../../runtime/assets.ts';
 import type { CellRuntime } from '../../../runtime/protocol.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
-import { type RuntimeChoice, savedRuntime } from './chosen-runtime.ts';
+import type { RuntimeChoice } from './chosen-runtime.ts';
 
 export class Runtimes {
   /** Gets the built files that runtimes need. */
@@ -11,7 +11,7 @@ export class Runtimes {
   /** What the reader has chosen, or else the site's default. */
   readonly kind: Signal<RuntimeChoice>;
   /** The reader has chosen WebContainers themselves, so someone else's code may run there too. */
-  readonly hasChosenNode = signal(savedRuntime() === 'webcontainer');
+  readonly hasChosenNode = signal(false);
   /** How far "Automatic" has got on this page. Once a WebContainer has proven itself, this is the runtime for Run. */
   readonly automatic = signal<'untried' | 'unavailable' | 'trying' | 'failed' | CellRuntime>('untried');
   /** The WebContainer, once a program has asked for it. */

@@ -1,6 +1,6 @@
 /** How an element gets its page's store. Everything below the element gets the store as an argument or a prop. */
 import { fetchAssets } from '../../../runtime/assets.ts';
-import { chosenRuntime } from './chosen-runtime.ts';
+import { chosenRuntime, savedRuntime } from './chosen-runtime.ts';
 import { sessionShelf } from './left-cluster.ts';
 import { PageStore } from './page-store.ts';
 import { runtimeFolder } from './runtime-folder.ts';
@@ -14,9 +14,12 @@ declare global {
 
 /** The document holds the store, and creates it when the first element asks. */
 export function storeOf({ ownerDocument: page }: Element): PageStore {
-  page.store ??= new PageStore(
-    new Runtimes(fetchAssets(runtimeFolder), chosenRuntime()),
-    sessionShelf(page.location.pathname),
-  );
+  page.store ??= new PageStore(chosenRuntimes(), sessionShelf(page.location.pathname));
   return page.store;
+}
+
+function chosenRuntimes(): Runtimes {
+  const runtimes = new Runtimes(fetchAssets(runtimeFolder), chosenRuntime());
+  runtimes.hasChosenNode.value = savedRuntime() === 'webcontainer';
+  return runtimes;
 }
