@@ -28,6 +28,7 @@ export interface Plan {
 const LEFT_FOR_SOAK = 'Left for npm run soak: more seeds, widths and browsers.';
 
 const isSlow: TestFilter = ({ tags = [] }) => tags.includes('slow');
+const isOfEngine = (file: string): boolean => file.startsWith('tests/engine/');
 
 export function planOf(command: Command, selection: Selection, hasBrowser: boolean): Plan {
   const inBrowser = (...stages: Row): Row =>
@@ -54,6 +55,8 @@ export function planOf(command: Command, selection: Selection, hasBrowser: boole
   const project = (title: string, id: string, folder?: string): Stage =>
     browserTests(title, [`--project=${id}`, ...playwright], folder);
   const otherBrowserTests = [project('browser', 'chromium'), project('browser, alone', 'alone')];
+  const slowTests = (title: string, words: readonly string[]): Stage =>
+    nodeTests(title, ['--tagsFilter=slow', ...vitest, ...words], isSlow);
   switch (command) {
     case 'test':
       return {
@@ -69,9 +72,20 @@ export function planOf(command: Command, selection: Selection, hasBrowser: boole
     case 'test:slow':
       return {
         parts: [
-          [[wholeBuild], golden],
+          // The build only uses one core, and the engine's tests don't need it.
+          [
+            [wholeBuild],
+            [...golden, slowTests('engine, slow', ['--maxWorkers=1', ...slowTestFiles().filter(isOfEngine)])],
+          ],
           // After the build, because some of these use the runs that it keeps.
-          [[nodeTests('Node.js, slow', ['--tagsFilter=slow', ...vitest, ...slowTestFiles()], isSlow)]],
+          [
+            [
+              slowTests(
+                'Node.js, slow',
+                slowTestFiles().filter((file) => !isOfEngine(file)),
+              ),
+            ],
+          ],
           [inBrowser(...otherBrowserTests)],
         ],
         left: ['Left for npm test: lint, types, the other Node.js tests, and the journeys.', LEFT_FOR_SOAK],

@@ -33,10 +33,13 @@ test('the slow tests are exactly those that npm test leaves out', async () => {
   expect(await linesOf('test')).toEqual(
     expect.arrayContaining(['vitest run --tagsFilter=!slow', 'playwright test --project=journeys']),
   );
+  const ofEngine = slowTestFiles().filter((file) => file.startsWith('tests/engine/'));
+  const others = slowTestFiles().filter((file) => !ofEngine.includes(file));
   expect(await linesOf('test:slow')).toEqual([
     'npm run build',
     'npm run golden -- tests/golden/recordings --check-stamp',
-    `vitest run --tagsFilter=slow ${slowTestFiles().join(' ')}`,
+    `vitest run --tagsFilter=slow --maxWorkers=1 ${ofEngine.join(' ')}`,
+    `vitest run --tagsFilter=slow ${others.join(' ')}`,
     'playwright test --project=chromium',
     'playwright test --project=alone',
   ]);
@@ -61,7 +64,7 @@ test('a file has slow tests if it names the tag, which no helper does for it', (
 
 test('a shard runs its part of each kind of test', async () => {
   const [_build, _golden, ...tests] = await linesOf('test:slow', '--shard', '2/3');
-  expect(tests.map((line) => line.includes('--shard=2/3'))).toEqual([true, true, true]);
+  expect(tests.map((line) => line.includes('--shard=2/3'))).toEqual([true, true, true, true]);
 });
 
 test.each<[Command, string[], string[]]>([
