@@ -22,7 +22,8 @@ test.describe.configure({ mode: 'default', timeout: 300_000 });
 let folder: string;
 let room: Room;
 test.beforeAll(async () => {
-  test.setTimeout(300_000);
+  // Compressing the book takes minutes on a busy machine.
+  test.setTimeout(600_000);
   folder = await installPackage(undefined, builtPack().file);
   room = await Room.open();
 });

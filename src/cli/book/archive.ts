@@ -1,6 +1,6 @@
 /**
  * The book in the package is two brotli streams, after the length of the first. The first has the pages, which compress
- * well together, and the second has the editor. The first line of the first lists all files' paths and sizes as JSON.
+ * well together, and the second has the scripts. The first line of the first lists all files' paths and sizes as JSON.
  * The server keeps them in memory, so it never writes to node_modules.
  */
 import { brotliCompressSync, brotliDecompressSync, constants, crc32 } from 'node:zlib';
@@ -10,18 +10,18 @@ import type { BookFiles } from '../workshop/book-files.ts';
 /** Next to the command's code. */
 export const ARCHIVE = 'book.br';
 
-/** The editor's scripts have nothing in common with the pages, and only they are worth the slower compression. */
-const isEditor = (path: string): boolean => /^_astro\/(?:monaco|ts\.worker).*\.js$/.test(path);
+/** Scripts have little in common with the pages, and only they are worth the slower compression. */
+const isScript = (path: string): boolean => /\.js$|^runtime\//.test(path);
 const LENGTH_BYTES = 4;
 
 export function archiveOf(files: ReadonlyMap<string, Uint8Array>): Buffer {
-  const pages = [...files].filter(([path]) => !isEditor(path));
-  const editor = [...files].filter(([path]) => isEditor(path));
-  const sizes = [...pages, ...editor].map(([path, content]) => [path, content.length]);
+  const pages = [...files].filter(([path]) => !isScript(path));
+  const scripts = [...files].filter(([path]) => isScript(path));
+  const sizes = [...pages, ...scripts].map(([path, content]) => [path, content.length]);
   const first = compressed([Buffer.from(`${JSON.stringify(sizes)}\n`), ...contentsOf(pages)], 9);
   const length = Buffer.alloc(LENGTH_BYTES);
   length.writeUInt32BE(first.length);
-  return Buffer.concat([length, first, compressed(contentsOf(editor), 10)]);
+  return Buffer.concat([length, first, compressed(contentsOf(scripts), 10)]);
 }
 
 const contentsOf = (files: readonly [string, Uint8Array][]): Uint8Array[] =>
