@@ -5,7 +5,7 @@ import { fileNameOf } from '../../widgets/cell/source.ts';
 
 export const COMMANDS_FILE = 'commands.yaml';
 export const FIRST_COMMAND = 'kubectl run nginx --image nginx';
-/** Each edit runs all of them again. */
+/** Each edit runs all the commands again. */
 export const COMMANDS_MAX = 100;
 
 const FIRST_TAB = fileNameOf(YOUR_CLUSTER.firstFile);
