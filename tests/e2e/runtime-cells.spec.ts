@@ -19,7 +19,9 @@ const cells = (await readdir(folder, { recursive: true }))
   .filter(
     (file) =>
       file.endsWith('.ts') &&
-      !/[\\/](check|solution|other-solution|plugin|webhook|figures|(near-miss|starter)-[\w-]+)\.ts$/.test(file),
+      !/[\\/](check|solution|other-solution|plugin|webhook|figures|(near-miss|starter)-[\w-]+)\.ts$/.test(
+        file,
+      ),
   )
   // Their servers all want the same ports; node-programs.spec.ts runs them.
   .filter((file) => !needsNode({ [file]: readFileSync(join(folder, file), 'utf8') }))
