@@ -105,11 +105,8 @@ test('without a browser, npm test runs the rest and says how to get one, and the
 });
 
 describe.runIf(process.platform === 'linux')('.ci/run', () => {
-  test.each([
-    ['echo 7 passed, 0 failed, 2 skipped', '12 passed, 0 failed', 0],
-    ['echo 7 passed, 2 failed; exit 1', '12 passed, 2 failed', 1],
-    ['echo Killed; exit 137', '5 passed, 1 failed', 1],
-  ])('adds the slow tests to a quick run that does this: %s', (quick, lastLine, status) => {
+  /** @param quick the shell commands that stand in for `npm test` */
+  function runWith(quick: string): { lines: string[]; status: number | null } {
     const bin = mkdtempSync(join(tmpdir(), 'one-pod-ci-'));
     onTestFinished(() => rmSync(bin, { recursive: true }));
     const npm = `case "$2" in test) ${quick};; test:slow) echo 5 passed, 0 failed;; esac`;
@@ -117,7 +114,22 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
     for (const [name, script] of Object.entries({ npm, npx: '', 'apt-get': '' }))
       writeFileSync(join(bin, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
     const env = { PATH: [bin, process.env['PATH']].join(delimiter) };
-    const ran = spawnSync('bash', [join(root, '.ci/run')], { env, encoding: 'utf8' });
-    expect([ran.stdout.trimEnd().split('\n').at(-1), ran.status]).toEqual([lastLine, status]);
+    const { stdout, status } = spawnSync('bash', [join(root, '.ci/run')], { env, encoding: 'utf8' });
+    return { lines: stdout.split('\n').filter(Boolean), status };
+  }
+
+  test.each([
+    ['echo 7 passed, 0 failed, 2 skipped', '12 passed, 0 failed', 0],
+    ['echo 7 passed, 2 failed; exit 1', '12 passed, 2 failed', 1],
+    ['echo Killed; exit 137', '5 passed, 1 failed', 1],
+  ])('adds the slow tests to a quick run that does this: %s', (quick, lastLine, expected) => {
+    const { lines, status } = runWith(quick);
+    expect([lines.at(-1), status]).toEqual([lastLine, expected]);
+  });
+
+  test('names a quick test’s failure again after the slow tests', () => {
+    const failure = '  failed; alone: npm run lint';
+    const { lines } = runWith(`echo '${failure}'; echo 7 passed, 1 failed; exit 1`);
+    expect(lines.slice(-3)).toEqual(['npm run test failed.', failure, '12 passed, 1 failed']);
   });
 });
