@@ -22,7 +22,8 @@ export const apiServerSwitch = ({ sim, network, kubelets }: ClusterParts): Switc
     for (const close of openWatches(sim)) close();
   },
   start() {
-    network.refusal = undefined;
+    // Both the program and its machine have to be back.
+    if (!sim.outages.has('kube-apiserver')) network.refusal = undefined;
   },
 });
 

@@ -20,7 +20,24 @@ export function switchesOf(parts: ClusterParts): Map<string, Switch> {
   // All registries stop at once.
   switches.set('registry', { step: 19, outages: ['registry stopped'] });
   for (const [name, each] of nodeSwitches(parts)) switches.set(name, each);
+  const machine = switches.get('control-plane');
+  if (machine && !parts.options.kubeSystem)
+    switches.set('control-plane', withControlPlane(machine, apiServerSwitch(parts)));
   if (parts.options.kubeSystem)
     for (const { nodeName } of parts.kubelets) switches.set(`kube-proxy/${nodeName}`, { step: 18 });
   return switches;
 }
+
+/** Without `kubeSystem`, the control plane has no containers that could stop with its machine. */
+const withControlPlane = (machine: Switch, apiServer: Switch): Switch => ({
+  step: machine.step,
+  outages: [...(machine.outages ?? []), 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'],
+  async stop() {
+    await machine.stop?.();
+    await apiServer.stop?.();
+  },
+  async start() {
+    await apiServer.start?.();
+    await machine.start?.();
+  },
+});

@@ -116,3 +116,26 @@ test.each<[Fault, RegExp]>([
   await expect(new Cluster({ nodes: 2 }).setFaults([fault])).rejects.toThrow(words);
   await expect(new Cluster({ nodes: 2, faults: [fault] }).sleep('1s')).rejects.toThrow(words);
 });
+
+test('the control plane stops with its machine, and the other nodes keep their Pods', async () => {
+  const cluster = new Cluster({ nodes: 2 });
+  const pods = async (): Promise<string> => {
+    const { stdout, stderr } = await cluster.kubectl('get pods');
+    return stdout + stderr;
+  };
+  await cluster.kubectl('create deployment web --image nginx');
+  await cluster.sleep('30s');
+  await cluster.stop('control-plane');
+  await cluster.sleep('6m');
+  expect(await pods()).toContain('was refused');
+  await cluster.stop('kube-apiserver');
+  await cluster.start('kube-apiserver');
+  expect(await pods()).toContain('was refused');
+
+  await cluster.start('control-plane');
+  await cluster.kubectl('scale deployment web --replicas 2');
+  await cluster.sleep('3m');
+  expect((await pods()).match(/1\/1 +Running +0 /g)).toHaveLength(2);
+  expect(await pods()).toMatch(/ 9m3\ds$/m);
+  expect((await cluster.kubectl('get nodes')).stdout).not.toContain('NotReady');
+});

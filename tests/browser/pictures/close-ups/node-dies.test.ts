@@ -59,3 +59,9 @@ test('both halves of the picture count the Pods that don’t fit', async () => {
   const { text } = await play(closeUp, (program) => program.replace('--replicas 2', '--replicas 5'));
   expect(text.match(/\+3/g)).toHaveLength(2);
 });
+
+test('no controller is left to notice that the control plane’s machine is off', async () => {
+  const { stops, caption } = await play(closeUp, (program) => program.replace("'node-1'", "'control-plane'"));
+  expect(stops).toEqual(['Before', 'Failure']);
+  expect(caption).toContain('The API server stops with its machine.');
+});

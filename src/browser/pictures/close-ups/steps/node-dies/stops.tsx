@@ -23,6 +23,8 @@ function captionOf(
     case 'Before':
       return 'Each kubelet sends a heartbeat every 10\u00a0seconds.';
     case 'Failure':
+      if (name === 'control-plane' && failure === 'power')
+        return 'The API server stops with its machine. Pods on other nodes keep running.';
       return isLast
         ? `The run ends before the control plane misses ${name}, so its last report stays.`
         : `${name} goes silent, so its last report stays.`;
