@@ -23,6 +23,7 @@ const mistakes: [name: keyof typeof places, body: string, line: number | undefin
   ['score', 'return 2000;', 0, /from 0 to 100.*nginx stays Pending/s],
   ['score', 'return 1 / 3;', 0, /whole number.*stays Pending/s],
   ['score', 'node.pods.length;', 0, /returned undefined/],
+  ['score', "return node.labels['disk'] === 'hdd' ? 0 / 0 : 1;", 0, /NaN.*The node was node-3/s],
   ['score', 'return node.', 1, /after this dot/],
   ['score', 'const a = node.\n  return 1;', 1, /after this dot/],
   ['score', 'return 1 +', 2, /Unexpected/],

@@ -426,7 +426,7 @@ export class Framework {
         if (settled instanceof Status) return settled;
         score = settled;
       }
-      const error = wrongScore(plugin.name, score);
+      const error = wrongScore(plugin.name, score, node.name);
       if (error) return error;
       raw[index] = score;
       if (known) known[node.position] = score;
@@ -453,8 +453,8 @@ export class Framework {
       plugin.normalizeScore?.(scores, pod, state),
     );
     if (status) return status;
-    for (const { score } of scores) {
-      const error = wrongScore(plugin.name, score, 'normalizeScore');
+    for (const { name, score } of scores) {
+      const error = wrongScore(plugin.name, score, name, 'normalizeScore');
       if (error) return error;
     }
     const normalized = this.#memory(`${plugin.name} normalized`, raw.length);

@@ -32,9 +32,15 @@ function normalizedText(error: unknown): string {
 }
 
 /** Reports an answer of the wrong type, and says what was expected. */
-export function wrongAnswer(plugin: string, point: string, answer: unknown, expected: string): Status {
+export function wrongAnswer(
+  plugin: string,
+  point: string,
+  answer: unknown,
+  expected: string,
+  hint?: string,
+): Status {
   const message = `${point} returned ${describe(answer)}, but ${expected}`;
-  host.readerError(plugin, new TypeError(message));
+  host.readerError(plugin, Object.assign(new TypeError(message), { hint }));
   return Status.error(message);
 }
 
@@ -51,13 +57,18 @@ export function wrongStatus(plugin: string, point: string, answer: unknown): Sta
 }
 
 /** Returns an Error status if the score isn't a whole number. */
-export function wrongScore(plugin: string, score: unknown, point = 'score'): Status | undefined {
+export function wrongScore(
+  plugin: string,
+  score: unknown,
+  node: string,
+  point = 'score',
+): Status | undefined {
   if (Number.isSafeInteger(score)) return undefined;
   const advice =
     Number.isFinite(score) && !Number.isInteger(score)
       ? 'a score has to be a whole number. Use Math.round(…) or Math.floor(…)'
       : 'a score has to be a whole number from 0 to 100';
-  return wrongAnswer(plugin, point, score, advice);
+  return wrongAnswer(plugin, point, score, advice, `The node was ${node}.`);
 }
 
 /** Reports a score that is too small or too large once it is normalized. */
