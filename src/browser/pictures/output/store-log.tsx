@@ -44,7 +44,7 @@ interface SheetProps extends Pick<ErrorActions, 'onLine'> {
 
 /** Put it in an element with the class `store-log`. */
 export function LogSheet(props: SheetProps): VNode {
-  const { columns, commands, folded, problem } = props.log;
+  const { columns, commands, folded, problem, bug } = props.log;
   const drawn = commands.map((command, at) => <CommandRows key={at} {...props} command={command} at={at} />);
   const writes = commands
     .slice(0, folded)
@@ -68,7 +68,8 @@ export function LogSheet(props: SheetProps): VNode {
         </details>
       )}
       {drawn.slice(folded)}
-      {problem && <p class="problem">{problem}</p>}
+      {/* A bug is already the verdict above the log. */}
+      {problem && !bug && <p class="problem">{problem}</p>}
     </div>
   );
 }
