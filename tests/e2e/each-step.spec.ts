@@ -1,5 +1,5 @@
 /**
- * What holds on every step's page. Loading a step and its engine takes longer than most checks, so the checks share three
+ * What holds on every step's page. Loading a step and its engine takes longer than most checks, so the checks share two
  * visits, and a failure names its check. Add a check for all steps to one of these visits.
  */
 import type { Page } from '@playwright/test';
@@ -10,12 +10,13 @@ import { cell, outputOf, runBy } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf, enlarge, expectWhole, liveCloseUp, setControl } from './close-up-controls.ts';
 import { countRounds, runCell } from './downloaded.ts';
-import { expect, overflow, test } from './fixtures.ts';
+import { expect, overflow, phone, test } from './fixtures.ts';
 import { readStep } from './read-step.ts';
 import { answerOf } from './run-column.ts';
 import { look } from './screen.ts';
 import { expectSteadyOnPhone } from './steady-page.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
+import { expectTidyWrapping } from './wrapped-code.ts';
 
 const laptop = { width: 1280, height: 720 };
 
@@ -24,32 +25,30 @@ test.use({ viewport: laptop, reducedMotion: 'reduce' });
 
 for (const step of bookSteps())
   test.describe(`step ${step.number} (${step.name})`, () => {
-    test('is read and changed on a laptop', async ({ page }) => {
-      await chooseEditor(page, 'codemirror');
-      await test.step('the whole picture is in the smallest window with two columns', async () => {
-        await page.setViewportSize({ width: 1024, height: 640 });
-        await page.goto(step.path);
-        await expectWhole(await liveCloseUp(page));
-      });
-      await test.step('the first screen has at most 20 controls', () => expectFewControls(page, step));
-      await expectPicturesFollowText(page, { width: 1366, height: 768 });
-      await test.step('after Run, the suggested change and a command, the controls, the whole picture and the newest output are on the screen', () =>
-        expectResultsInView(page, step));
-    });
-
-    test('is read on a phone', async ({ page }) => {
+    test('is read on a phone and on a laptop', async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'no-preference' });
       await test.step('nothing is cut off, nothing moves, and no other host is asked', () =>
         expectSteadyOnPhone(page, step.path));
       await page.emulateMedia({ reducedMotion: 'reduce' });
+      await test.step('the whole picture is in the smallest window with two columns', async () => {
+        await page.setViewportSize({ width: 1024, height: 640 });
+        await expectWhole(await liveCloseUp(page));
+      });
+      await test.step('the first screen has at most 20 controls', () => expectFewControls(page, step));
+      await expectPicturesFollowText(page, { width: 1366, height: 768 });
       await expectPicturesFollowText(page, { width: 390, height: 664 });
+      await page.setViewportSize(phone);
+      await test.step('the code wraps between its words', () => expectTidyWrapping(page));
     });
 
-    test('runs, and follows a control', async ({ page }) => {
+    test('is run and changed', async ({ page }) => {
+      await chooseEditor(page, 'codemirror');
       await test.step('at most three rounds of requests come before the first run', () =>
         expectFewRounds(page, step));
+      await test.step('after Run, the suggested change and a command, the controls, the whole picture and the newest output are on the screen', () =>
+        expectResultsInView(page, step));
       if (step.name in solutions)
-        await test.step('a control changes the picture, which fits a desktop and a phone', () =>
+        await test.step('after Reset, a control changes the picture, which fits a desktop and a phone', () =>
           expectControlToWork(page, step));
     });
   });
@@ -77,7 +76,6 @@ const expectPicturesFollowText = (page: Page, size: typeof laptop): Promise<void
   });
 
 async function expectResultsInView(page: Page, { name }: BookStep): Promise<void> {
-  await page.setViewportSize(laptop);
   await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
   const closeUp = await liveCloseUp(page);
   await expect(closeUp.locator('.close-up-name')).toHaveAttribute('data-book');
@@ -120,15 +118,22 @@ async function expectFewRounds(page: Page, { name, path }: BookStep): Promise<vo
   expect.soft(needed[0]?.file).toBe('first-run.json');
   expect.soft(needed.filter(({ round }) => round > 3)).toEqual([]);
   expect.soft(needed.length).toBeLessThanOrEqual(32);
-}
-
-async function expectControlToWork(page: Page, { name }: BookStep): Promise<void> {
   // The first output comes before the end of the run.
   await page.waitForFunction(
     (file) => !document.querySelector<CellElement>(`one-pod-cell[data-file="${file}"]`)?.cell.running.value,
     `steps/${name}.ts`,
   );
+}
+
+async function expectControlToWork(page: Page, { name }: BookStep): Promise<void> {
+  // This closes the terminal.
+  await page.keyboard.press('Escape');
+  await cell(page, `steps/${name}.ts`)
+    .locator('.go')
+    .getByRole('button', { name: 'Reset', exact: true })
+    .click();
   const closeUp = await closeUpOf(page);
+  await expect(closeUp.locator('.close-up-name p')).toHaveText('Showing the book’s program.');
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   const stage = closeUp.locator('.close-up-stage');
   const before = await stage.innerHTML();

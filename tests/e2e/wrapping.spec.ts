@@ -1,119 +1,33 @@
 /** Long lines on a phone: code wraps between its words, and a wrapped line stays apart from its neighbors. */
-import type { Locator } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
 import { cell, editorOf, openEditor, pageOf, rewrite } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { expect, phone, stepPages, test } from './fixtures.ts';
+import { expect, phone, test } from './fixtures.ts';
+import { brokenWords, expectTidyWrapping, linesThatLoseTheirIndent } from './wrapped-code.ts';
 
 test.use({ viewport: phone });
 
-/** The words and flags that are on two lines. Only one that's longer than a line has to be, such as a digest. */
-const brokenWords = (code: Locator): Promise<string[]> =>
-  code.evaluateAll((elements) =>
-    elements.flatMap((element) => {
-      const broken: string[] = [];
-      const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
-      const range = new Range();
-      while (texts.nextNode()) {
-        const text = texts.currentNode as Text;
-        const words = text.parentElement?.closest('pre, .cm-line') ? /(?<![\w-])--[a-z]+|\w+/g : /\w+/g;
-        for (const { index, 0: word } of text.data.matchAll(words)) {
-          range.setStart(text, index);
-          range.setEnd(text, index + word.length);
-          const lines = new Set([...range.getClientRects()].map(({ y }) => Math.round(y)));
-          if (lines.size > 1 && word.length < 30) broken.push(word);
-        }
-      }
-      return broken;
-    }),
-  );
-
-/**
- * The lines that wrap, and continue to the left of their own start. Indents count up to 16 spaces, and only if a phone has
- * room for the line's longest word after them.
- */
-const linesThatLoseTheirIndent = (blocks: Locator): Promise<string[]> =>
-  blocks.evaluateAll((elements) =>
-    elements.flatMap((element) => {
-      const lines: { text: string; start?: DOMRect; isLost?: boolean }[] = [{ text: '' }];
-      const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
-      const range = new Range();
-      while (texts.nextNode()) {
-        const node = texts.currentNode as Text;
-        for (const { index, 0: piece } of node.data.matchAll(/\n| |[^\n ]+/g)) {
-          if (piece === '\n') lines.push({ text: '' });
-          const line = lines.at(-1);
-          if (!line || piece === '\n') continue;
-          line.text += piece;
-          if (piece === ' ' && (line.start || line.text.length <= 16)) continue;
-          range.setStart(node, index);
-          range.setEnd(node, index + piece.length);
-          for (const box of range.getClientRects()) {
-            line.start ??= box;
-            if (box.top > line.start.top + 8 && box.left < line.start.left - 1) line.isLost = true;
-          }
-        }
-      }
-      const hasRoom = (text: string): boolean =>
-        (text.match(/\w+/g) ?? []).every(({ length }) => length >= 30 || text.search(/\S/) + length <= 28);
-      return lines.filter(({ isLost, text }) => isLost && hasRoom(text)).map(({ text }) => text);
-    }),
-  );
-
-/** The lines of a table in the text that take more than one row. */
-const wrappedRows = (blocks: Locator): Promise<string[]> =>
-  blocks.evaluateAll((elements) =>
-    elements
-      .flatMap((element) => [...element.querySelectorAll<HTMLElement>('.line')])
-      .filter((line) => line.offsetHeight > 1.5 * Number.parseFloat(getComputedStyle(line).lineHeight))
-      .map((line) => line.textContent)
-      .filter((text) => /\S {2,}\S/.test(text)),
-  );
-
-test('no step breaks a word of its code, loses an indent or wraps a table', async ({ page }) => {
-  test.slow();
-  for (const path of [...stepPages, 'playground/#typescript']) {
-    await page.goto(path);
-    await page.locator('main details, [data-folded]').evaluateAll((closed) => {
-      for (const element of closed) {
-        element.setAttribute('open', '');
-        element.removeAttribute('data-folded');
-      }
-    });
-    expect.soft(await brokenWords(page.locator('main code')), path).toEqual([]);
-    expect.soft(await linesThatLoseTheirIndent(page.locator('main pre')), path).toEqual([]);
-    expect
-      .soft(
-        await wrappedRows(page.locator('main pre:is([data-language="text"], [data-language="plaintext"])')),
-        path,
-      )
-      .toEqual([]);
-  }
+// each-step.spec.ts does the same for the steps.
+test('the Playground’s code wraps between its words', async ({ page }) => {
+  await page.goto('playground/#typescript');
+  await expectTidyWrapping(page);
 });
 
-test('neither does a line that the reader wrote, in the editor or outside it', async ({ page }) => {
+test('the reader’s lines keep their words and their indents, in the editor and outside it', async ({
+  page,
+}) => {
   const file = 'first-breath/four-processes.ts';
   await chooseEditor(page, 'codemirror');
   await page.goto(pageOf(file));
   const card = cell(page, file);
-  await rewrite(card, (source) => source.replace('execve|', 'execve|mount|'));
-  await expect(card.locator('.line.own')).toContainText('execve|mount|');
+  const comment = `      // ${'a long comment '.repeat(6)}\n`;
+  await rewrite(card, (source) => comment + source.replace('execve|', 'execve|mount|'));
+  await expect(card.locator('.line.own')).toContainText(['a long comment', 'execve|mount|']);
+  expect(await linesThatLoseTheirIndent(card.locator('.line.own'))).toEqual([]);
   expect(await brokenWords(card.locator('[data-part="code"]'))).toEqual([]);
   await openEditor(card);
   await expect(editorOf(card)).toContainText('execve|mount|');
   expect(await brokenWords(editorOf(card))).toEqual([]);
-});
-
-test('a long line that the reader wrote keeps its indent, in the editor and outside it', async ({ page }) => {
-  const file = 'first-breath/four-processes.ts';
-  await chooseEditor(page, 'codemirror');
-  await page.goto(pageOf(file));
-  const card = cell(page, file);
-  await rewrite(card, (source) => `      // ${'a long comment '.repeat(6)}\n${source}`);
-  await expect(card.locator('.line.own')).toContainText('a long comment');
-  expect(await linesThatLoseTheirIndent(card.locator('.line.own'))).toEqual([]);
-  await openEditor(card);
-  await expect(editorOf(card)).toContainText('a long comment');
   expect(await linesThatLoseTheirIndent(card.locator('.cm-line'))).toEqual([]);
 });
 
