@@ -40,52 +40,51 @@ test('fields and bytes point at each other, with the mouse and with keys', async
   await expect(podMessage(page)).toBeFocused();
 });
 
-test("it shows the reader's own command as text, and the same bytes as the book and Node", async ({
-  page,
-}) => {
-  const cluster = new Cluster();
-  await cluster.kubectl('run nginx --image nginx');
-  const inNode = Buffer.from((await cluster.wire()).pcapng());
-  const viewer = viewerOf(page);
-  const downloaded = async () => {
-    const [file] = await Promise.all([page.waitForEvent('download'), viewer.getByRole('link').click()]);
-    return readFileSync(await file.path());
-  };
+test('the viewer follows the terminal', async ({ page }) => {
   await page.setViewportSize(desktop);
   await page.goto(STEP);
-  await podMessage(page).click();
-  expect(await downloaded()).toEqual(inNode);
+  const viewer = viewerOf(page);
+
+  await test.step("it shows the reader's own command as text, and the same bytes as the book and Node", async () => {
+    const cluster = new Cluster();
+    await cluster.kubectl('run nginx --image nginx');
+    const inNode = Buffer.from((await cluster.wire()).pcapng());
+    const downloaded = async () => {
+      const [file] = await Promise.all([page.waitForEvent('download'), viewer.getByRole('link').click()]);
+      return readFileSync(await file.path());
+    };
+    await podMessage(page).click();
+    expect(await downloaded()).toEqual(inNode);
+    await viewer.getByRole('button', { name: 'Close' }).click();
+
+    await expect(await kubectl(page, "run mine --image mine --env 'A=<i>mine</i>'")).toContainText(
+      'pod/mine created',
+    );
+    await page.keyboard.press('Escape');
+    await podMessage(page).click();
+    await expect.poll(litText(viewer)).toContain('mine');
+    const connections = viewer.getByRole('combobox', { name: 'Connection' });
+    await expect(connections).toContainText('<i>mine</i>');
+    await connections.selectOption({ index: 0 });
+    await expect.poll(litText(viewer)).toBe('"image":"nginx"');
+    expect(await downloaded()).toEqual(inNode);
+  });
   await viewer.getByRole('button', { name: 'Close' }).click();
 
-  await expect(await kubectl(page, "run mine --image mine --env 'A=<i>mine</i>'")).toContainText(
-    'pod/mine created',
-  );
-  await page.keyboard.press('Escape');
-  await podMessage(page).click();
-  await expect.poll(litText(viewer)).toContain('mine');
-  const connections = viewer.getByRole('combobox', { name: 'Connection' });
-  await expect(connections).toContainText('<i>mine</i>');
-  await connections.selectOption({ index: 0 });
-  await expect.poll(litText(viewer)).toBe('"image":"nginx"');
-  expect(await downloaded()).toEqual(inNode);
-});
-
-test('it shows the WebSocket of an exec, with and without its mask', async ({ page }) => {
-  await page.setViewportSize(desktop);
-  await page.goto(STEP);
-  // The step's program ends before the container has started.
-  await expect(await kubectl(page, 'wait pod/nginx --for=condition=Ready')).toContainText('condition met');
-  await kubectl(page, 'echo hello | kubectl exec -i nginx -- wc -c');
-  await expect(lastAnswer(page)).toHaveText('6');
-  await page.keyboard.press('Escape');
-  await podMessage(page).click();
-  const viewer = viewerOf(page);
-  const connections = viewer.getByRole('combobox', { name: 'Connection' });
-  await connections.selectOption({ label: 'WebSocket: kubectl exec -i nginx -- wc -c' });
-  await viewer.getByRole('option', { name: 'kubectl: stdin', exact: true }).click();
-  await expect.poll(litText(viewer)).toBe('hello·');
-  await viewer.getByRole('button', { name: 'Decrypted' }).click();
-  await expect(chosenField(viewer)).toContainText('masked payload');
+  await test.step('it shows the WebSocket of an exec, with and without its mask', async () => {
+    // The step's program ends before the container has started.
+    await expect(await kubectl(page, 'wait pod/nginx --for=condition=Ready')).toContainText('condition met');
+    await kubectl(page, 'echo hello | kubectl exec -i nginx -- wc -c');
+    await expect(lastAnswer(page)).toHaveText('6');
+    await page.keyboard.press('Escape');
+    await podMessage(page).click();
+    const connections = viewer.getByRole('combobox', { name: 'Connection' });
+    await connections.selectOption({ label: 'WebSocket: kubectl exec -i nginx -- wc -c' });
+    await viewer.getByRole('option', { name: 'kubectl: stdin', exact: true }).click();
+    await expect.poll(litText(viewer)).toBe('hello·');
+    await viewer.getByRole('button', { name: 'Decrypted' }).click();
+    await expect(chosenField(viewer)).toContainText('masked payload');
+  });
 });
 
 test.describe('on a phone', () => {

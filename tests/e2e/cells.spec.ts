@@ -22,7 +22,11 @@ import { lastAnswer, openKubectl } from './terminal.ts';
 const handoff = pageOf('steps/score.ts');
 const gate = pageOf('gate/add-team.ts');
 
-test('a cell runs, and prints what it printed when the book was built', async ({ page }) => {
+test('a cell prints what it printed when the book was built, and Run fetches no editor', async ({ page }) => {
+  const scripts: string[] = [];
+  page.on('response', (response) => {
+    if (response.url().endsWith('.js')) scripts.push(response.url());
+  });
   await page.goto(handoff);
   const card = cell(page, 'steps/score.ts');
   const prerendered = await outputOf(card).textContent();
@@ -31,32 +35,17 @@ test('a cell runs, and prints what it printed when the book was built', async ({
   await expect(outputOf(card)).toBeVisible();
   expect(await outputOf(card).textContent()).toBe(prerendered);
   await expect(statusOf(card)).toHaveText('Ran');
+  expect(scripts.filter((url) => /monaco|codemirror/i.test(url))).toEqual([]);
 });
 
-test('a changed ScorePlugin moves the Pod, in the table and in the sentence', async ({ page }) => {
-  await page.goto(handoff);
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await retype(card, wantNode2);
-  await run(card);
-  await expect(outputOf(card)).toContainText('node-2 ✓');
-  await expect(statusOf(card)).toHaveText('Ran with your change');
-  await expect(resultOf(page)).toContainText('nginx goes to node-2 instead of node-1');
-});
-
-test('a changed hook changes the stored object', async ({ page }) => {
+test('a changed hook changes the stored object, and Reset can be undone', async ({ page, context }) => {
+  await chooseEditor(context, 'codemirror');
   await page.goto(gate);
   const card = cell(page, 'gate/add-team.ts');
   await expect(outputOf(card)).toContainText('team: web');
   await rewrite(card, (source) => source.replace("= 'web'", "= 'database'"));
   await run(card);
   await expect(outputOf(card)).toContainText('team: database');
-});
-
-test('reset brings the original back, and can be undone', async ({ page, context }) => {
-  await chooseEditor(context, 'codemirror');
-  await page.goto(gate);
-  const card = cell(page, 'gate/add-team.ts');
-  await rewrite(card, (source) => source.replace("= 'web'", "= 'database'"));
   await card.getByRole('button', { name: 'Reset', exact: true }).click();
   await expect(card.getByRole('button', { name: 'Undo reset' })).toBeVisible();
   await run(card);
@@ -64,16 +53,6 @@ test('reset brings the original back, and can be undone', async ({ page, context
   await card.getByRole('button', { name: 'Undo reset' }).click();
   await run(card);
   await expect(outputOf(card)).toContainText('team: database');
-});
-
-test('no editor code is fetched before the reader points at the code', async ({ page }) => {
-  const scripts: string[] = [];
-  page.on('response', (response) => {
-    if (response.url().endsWith('.js')) scripts.push(response.url());
-  });
-  await page.goto(handoff);
-  await run(cell(page, 'steps/score.ts'));
-  expect(scripts.filter((url) => /monaco|codemirror/i.test(url))).toEqual([]);
 });
 
 test('the editor helps, and looks like the page in both schemes', async ({ page }) => {
@@ -109,6 +88,14 @@ test('the editor helps, and looks like the page in both schemes', async ({ page 
   }
   await retype(card, (source) => source.replace('node.pods.length', 'node.pods.size'));
   await expect(card.locator('.squiggly-error').first()).toBeVisible({ timeout: 10_000 });
+
+  await test.step('a changed ScorePlugin moves the Pod, in the table and in the sentence', async () => {
+    await retype(card, wantNode2);
+    await run(card);
+    await expect(outputOf(card)).toContainText('node-2 ✓');
+    await expect(statusOf(card)).toHaveText('Ran with your change');
+    await expect(resultOf(page)).toContainText('nginx goes to node-2 instead of node-1');
+  });
 });
 
 test('errors point at the line, and the next run is as if there had been none', async ({ page }) => {
@@ -172,31 +159,56 @@ test('errors point at the line, and the next run is as if there had been none', 
   }
 });
 
-test('a Filter that refuses every node: until says what the Pod waits for, and whose line it is', async ({
-  page,
-}) => {
+test('a program waits for its cluster', async ({ page }) => {
   await page.goto(handoff);
   const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await rewrite(card, () =>
-    [
-      "import { Cluster, type FilterPlugin, Status } from '#engine';",
-      '',
-      'const Nobody: FilterPlugin = {',
-      "  name: 'Nobody',",
-      "  filter: () => Status.unschedulable('node(s) were too quiet'),",
-      '};',
-      '',
-      'const cluster = new Cluster({ scheduler: { plugins: [{ plugin: Nobody }] } });',
-      "await cluster.kubectl('run nginx --image nginx');",
-      "await cluster.until({ pod: 'nginx', phase: 'Running' });",
-    ].join('\n'),
-  );
-  await run(card);
-  const output = outputOf(card);
-  await expect(output).toContainText('nginx is still Pending: 0/4 nodes are available:');
-  await expect(output).toContainText('node(s) were too quiet');
-  await expect(output).toContainText('Nobody');
-  await expect(page.getByRole('button', { name: 'Line 5', exact: true })).toBeVisible();
+
+  await test.step('a Filter that refuses every node: until says what the Pod waits for, and whose line it is', async () => {
+    await rewrite(card, () =>
+      [
+        "import { Cluster, type FilterPlugin, Status } from '#engine';",
+        '',
+        'const Nobody: FilterPlugin = {',
+        "  name: 'Nobody',",
+        "  filter: () => Status.unschedulable('node(s) were too quiet'),",
+        '};',
+        '',
+        'const cluster = new Cluster({ scheduler: { plugins: [{ plugin: Nobody }] } });',
+        "await cluster.kubectl('run nginx --image nginx');",
+        "await cluster.until({ pod: 'nginx', phase: 'Running' });",
+      ].join('\n'),
+    );
+    await run(card);
+    const output = outputOf(card);
+    await expect(output).toContainText('nginx is still Pending: 0/4 nodes are available:');
+    await expect(output).toContainText('node(s) were too quiet');
+    await expect(output).toContainText('Nobody');
+    await expect(page.getByRole('button', { name: 'Line 5', exact: true })).toBeVisible();
+  });
+
+  await test.step('two commands in a Promise.all are two processes, in the order written', async () => {
+    await rewrite(card, () =>
+      [
+        "import { Cluster, display } from '#engine';",
+        'const cluster = new Cluster();',
+        "await Promise.all([cluster.kubectl('run one --image nginx'), cluster.kubectl('run two --image nginx')]);",
+        "display((await cluster.kubectl('get pods -o name')).stdout);",
+      ].join('\n'),
+    );
+    await run(card);
+    await expect(outputOf(card)).toContainText(/pod\/one\s+pod\/two/);
+  });
+
+  await test.step('a forgotten await is named', async () => {
+    await rewrite(
+      card,
+      () =>
+        "import { Cluster } from '#engine';\nconst cluster = new Cluster();\ncluster.kubectl('run nginx --image nginx');",
+    );
+    await run(card);
+    await expect(outputOf(card)).toContainText("cluster.kubectl('run nginx --image nginx')");
+    await expect(page.getByRole('button', { name: 'Line 3' })).toBeVisible();
+  });
 });
 
 test('a hook that fails is shown at its line, and the API server answers as the real one does', async ({
@@ -239,34 +251,6 @@ test('output that needs a part of the page that cannot be loaded says so', async
   await card.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(card).toContainText("Couldn't load the output.");
   consoleErrors.length = 0;
-});
-
-test('two commands in a Promise.all are two processes, in the order written', async ({ page }) => {
-  await page.goto(handoff);
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await rewrite(card, () =>
-    [
-      "import { Cluster, display } from '#engine';",
-      'const cluster = new Cluster();',
-      "await Promise.all([cluster.kubectl('run one --image nginx'), cluster.kubectl('run two --image nginx')]);",
-      "display((await cluster.kubectl('get pods -o name')).stdout);",
-    ].join('\n'),
-  );
-  await run(card);
-  await expect(outputOf(card)).toContainText(/pod\/one\s+pod\/two/);
-});
-
-test('a forgotten await is named', async ({ page }) => {
-  await page.goto(handoff);
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await rewrite(
-    card,
-    () =>
-      "import { Cluster } from '#engine';\nconst cluster = new Cluster();\ncluster.kubectl('run nginx --image nginx');",
-  );
-  await run(card);
-  await expect(outputOf(card)).toContainText("cluster.kubectl('run nginx --image nginx')");
-  await expect(page.getByRole('button', { name: 'Line 3' })).toBeVisible();
 });
 
 test('cells load without moving the text', async ({ page }) => {

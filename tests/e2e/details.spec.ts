@@ -27,26 +27,27 @@ for (const size of [desktop, phone])
     await expect(page.locator('.line.named')).toContainText('node.selected');
   });
 
-test('the arrow keys go through the events, and a write shows what it changed', async ({ page }) => {
+test('the events of a run', async ({ page }) => {
   await page.goto(score);
   await openMap(page);
-  await goToEvent(page, 'etcd.put');
-  await expect(eventOf(page)).toContainText('/registry/pods/default/nginx');
-  await page.keyboard.press('ArrowDown');
-  await expect(eventsOf(page).nth(1)).toBeFocused();
-  await expect(eventOf(page).locator('ins').first()).toContainText('nodeName: node-1');
-  await button(page, 'Previous event').click();
-  await expect(eventsOf(page).first()).toHaveAttribute('aria-current', 'true');
-  await playerOf(page).getByRole('searchbox').fill('nothing like this');
-  await expect(playerOf(page)).toContainText('No events match.');
-});
 
-test('a connection has a button for its bytes', async ({ page }) => {
-  await page.goto(score);
-  await openMap(page);
-  await goToEvent(page, 'connection.opened');
-  await button(page, 'Show the bytes').click();
-  await expect(page.getByRole('dialog')).toContainText('ClientHello');
+  await test.step('the arrow keys go through the events, and a write shows what it changed', async () => {
+    await goToEvent(page, 'etcd.put');
+    await expect(eventOf(page)).toContainText('/registry/pods/default/nginx');
+    await page.keyboard.press('ArrowDown');
+    await expect(eventsOf(page).nth(1)).toBeFocused();
+    await expect(eventOf(page).locator('ins').first()).toContainText('nodeName: node-1');
+    await button(page, 'Previous event').click();
+    await expect(eventsOf(page).first()).toHaveAttribute('aria-current', 'true');
+    await playerOf(page).getByRole('searchbox').fill('nothing like this');
+    await expect(playerOf(page)).toContainText('No events match.');
+  });
+
+  await test.step('a connection has a button for its bytes', async () => {
+    await goToEvent(page, 'connection.opened');
+    await button(page, 'Show the bytes').click();
+    await expect(page.getByRole('dialog')).toContainText('ClientHello');
+  });
 });
 
 test('a changed program runs on from a moment of the run without the change', async ({ page }) => {

@@ -6,40 +6,44 @@ import { kubectl } from './terminal.ts';
 
 const handoff = pageOf('steps/score.ts');
 
-test('an endless loop is stopped after 5 s, and the page stays alive', async ({ page }) => {
+test('a program that runs away is ended', async ({ page }) => {
   await page.goto(handoff);
   const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await rewrite(card, (source) =>
-    source.replace(/score: \(pod, node\) =>[^,]*,[^\n]*/, 'score: () => { for (;;); },'),
-  );
-  await card.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(statusOf(card)).toHaveText('Running…');
-  await page.getByRole('link', { name: 'Skip to the text' }).focus();
-  await expect(outputOf(card)).toContainText('Stopped after 5 s', { timeout: 12_000 });
-  await expect(outputOf(card)).toContainText('PreferQuietNodes');
-  await expect(page.getByRole('button', { name: 'Line 5', exact: true })).toBeVisible();
-  await run(cell(page, 'steps/score.ts'));
-  await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('397');
-});
 
-test('a running cell can be stopped', async ({ page }) => {
-  await page.goto(handoff);
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await rewrite(card, () => 'for (;;);');
-  await card.getByRole('button', { name: 'Run', exact: true }).click();
-  await card.getByRole('button', { name: 'Stop' }).click();
-  await expect(statusOf(card)).toHaveText('Stopped');
-});
+  await test.step('an endless loop is stopped after 5 s, and the page stays alive', async () => {
+    await rewrite(card, (source) =>
+      source.replace(/score: \(pod, node\) =>[^,]*,[^\n]*/, 'score: () => { for (;;); },'),
+    );
+    await card.getByRole('button', { name: 'Run', exact: true }).click();
+    await expect(statusOf(card)).toHaveText('Running…');
+    await page.getByRole('link', { name: 'Skip to the text' }).focus();
+    await expect(outputOf(card)).toContainText('Stopped after 5 s', { timeout: 12_000 });
+    await expect(outputOf(card)).toContainText('PreferQuietNodes');
+    await expect(page.getByRole('button', { name: 'Line 5', exact: true })).toBeVisible();
+    await run(cell(page, 'steps/score.ts'));
+    await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('397');
+  });
 
-test('a cell that is run ends the one that runs', async ({ page }) => {
-  await page.goto(handoff);
-  const looping = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await rewrite(looping, () => 'for (;;);');
-  await looping.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(statusOf(looping)).toHaveText('Running…');
-  await run(cell(page, 'steps/score.ts'));
-  await expect(statusOf(looping)).toHaveText('Stopped because you ran another program');
-  await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('397');
+  await test.step('a running cell can be stopped', async () => {
+    await rewrite(card, () => 'for (;;);');
+    await card.getByRole('button', { name: 'Run', exact: true }).click();
+    await card.getByRole('button', { name: 'Stop' }).click();
+    await expect(statusOf(card)).toHaveText('Stopped');
+  });
+
+  await test.step('a cell that is run ends the one that runs', async () => {
+    await card.getByRole('button', { name: 'Run', exact: true }).click();
+    await expect(statusOf(card)).toHaveText('Running…');
+    await run(cell(page, 'steps/score.ts'));
+    await expect(statusOf(card)).toHaveText('Stopped because you ran another program');
+    await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('397');
+  });
+
+  await test.step('10 MB of output is cut, and said so', async () => {
+    await rewrite(card, () => "for (let i = 0; i < 100; i++) console.log('x'.repeat(100_000));");
+    await run(card);
+    await expect(outputOf(card)).toContainText('only the first million characters');
+  });
 });
 
 test('an editor that cannot be loaded says so, and the cell still runs', async ({
@@ -81,14 +85,6 @@ test('an editor whose workers haven’t loaded when the network is cut goes on, 
   expect(thrown).toEqual([]);
   // The browser itself logs each request that failed.
   expect(consoleErrors.splice(0).filter((error) => !error.startsWith('Failed to load resource'))).toEqual([]);
-});
-
-test('10 MB of output is cut, and said so', async ({ page }) => {
-  await page.goto(handoff);
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await rewrite(card, () => "for (let i = 0; i < 100; i++) console.log('x'.repeat(100_000));");
-  await run(card);
-  await expect(outputOf(card)).toContainText('only the first million characters');
 });
 
 const tenMegabytes = [

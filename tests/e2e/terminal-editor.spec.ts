@@ -18,79 +18,81 @@ async function keys(page: Page, text: string): Promise<void> {
 
 test.beforeEach(({ page }) => page.goto('playground/'));
 
-test('vi has its keys: only :q! discards a change, and Escape never does', async ({ page }) => {
-  await kubectl(page, 'cat > f.yaml <<EOF\nname: a\nDB_HOST: b\nEOF');
-  await kubectl(page, 'vi f.yaml');
-  await keys(page, '/DB_');
-  // The match is marked after a short delay, and its contrast is checked below.
-  await expect(fileOf(page).locator('.cm-searchMatch')).toHaveText('DB_');
-  await page.keyboard.press('Enter');
-  await keys(page, 'iMY_⎋⎋⎋:q\n');
-  await expect(terminalOf(page)).toContainText('No write since last change.');
-  await expect(fileOf(page)).toContainText('MY_DB_HOST: b');
-  expect(await violations(page)).toEqual([]);
-  await keys(page, ':q!\n');
-  await expect(lineOf(page)).toBeFocused();
-  await expect(lineOf(page)).toHaveValue('');
-  expect(await saved(page, 'f.yaml')).toBe('name: a\nDB_HOST: b\n');
-  await kubectl(page, 'vi f.yaml');
-  await keys(page, 'dd:w\nx:q!\n');
-  await expect(lineOf(page)).toBeFocused();
-  expect(await saved(page, 'f.yaml')).toBe('DB_HOST: b\n');
-  await kubectl(page, 'vi f.yaml');
-  await keys(page, 'A2⎋ZZ');
-  await kubectl(page, 'cat f.yaml');
-  await expect(lastAnswer(page)).toHaveText('DB_HOST: b2');
+test('vi changes a file', async ({ page }) => {
+  await test.step('vi has its keys: only :q! discards a change, and Escape never does', async () => {
+    await kubectl(page, 'cat > f.yaml <<EOF\nname: a\nDB_HOST: b\nEOF');
+    await kubectl(page, 'vi f.yaml');
+    await keys(page, '/DB_');
+    // The match is marked after a short delay, and its contrast is checked below.
+    await expect(fileOf(page).locator('.cm-searchMatch')).toHaveText('DB_');
+    await page.keyboard.press('Enter');
+    await keys(page, 'iMY_⎋⎋⎋:q\n');
+    await expect(terminalOf(page)).toContainText('No write since last change.');
+    await expect(fileOf(page)).toContainText('MY_DB_HOST: b');
+    expect(await violations(page)).toEqual([]);
+    await keys(page, ':q!\n');
+    await expect(lineOf(page)).toBeFocused();
+    await expect(lineOf(page)).toHaveValue('');
+    expect(await saved(page, 'f.yaml')).toBe('name: a\nDB_HOST: b\n');
+    await kubectl(page, 'vi f.yaml');
+    await keys(page, 'dd:w\nx:q!\n');
+    await expect(lineOf(page)).toBeFocused();
+    expect(await saved(page, 'f.yaml')).toBe('DB_HOST: b\n');
+    await kubectl(page, 'vi f.yaml');
+    await keys(page, 'A2⎋ZZ');
+    await kubectl(page, 'cat f.yaml');
+    await expect(lastAnswer(page)).toHaveText('DB_HOST: b2');
+  });
+
+  await test.step('in vi, one Escape closes the list of completions and ends the insertion', async () => {
+    await kubectl(page, 'cat > f.yaml <<EOF\napiVersion: v1\nkind: pod\nEOF');
+    await kubectl(page, 'vi f.yaml');
+    await expect(fileOf(page)).toContainText('Did you mean “Pod”?');
+    await keys(page, 'ggjfprPometa');
+    await expect(terminalOf(page).getByRole('option', { name: /^metadata/ })).toBeVisible();
+    await keys(page, '⎋');
+    await expect(terminalOf(page).getByRole('option')).toHaveCount(0);
+    await keys(page, ':wq\n');
+    await expect(lineOf(page)).toBeFocused();
+    expect(await saved(page, 'f.yaml')).toBe('apiVersion: v1\nkind: Pod\nmeta\n');
+  });
+
+  await test.step('vi on a node writes the file there', async () => {
+    await kubectl(page, 'ssh node-1\nsudo vi notes.txt');
+    await keys(page, 'ihello⎋:wq\n');
+    await kubectl(page, 'cat /root/notes.txt');
+    await expect(lastAnswer(page)).toHaveText('hello');
+    await expect(page.locator('#terminal .sign')).toHaveText('root@node-1:~#');
+  });
 });
 
-test('kubectl edit opens again when the change is rejected, and asks before it discards one', async ({
-  page,
-}) => {
-  await kubectl(page, 'create deployment web --image nginx');
-  await kubectl(page, 'edit deployment web');
-  await keys(page, '/^  replicas\n$i-⎋:wq\n');
-  await expect(fileOf(page)).toContainText('# * spec.replicas: Invalid value: -1');
-  await keys(page, '/^  replicas\n$Xr2:x\n');
-  await expect(lastAnswer(page)).toContainText('deployment.apps/web edited');
-  await expect(lineOf(page)).toBeFocused();
+test('kubectl edit changes an object', async ({ page }) => {
+  await test.step('kubectl edit opens again when the change is rejected, and asks before it discards one', async () => {
+    await kubectl(page, 'create deployment web --image nginx');
+    await kubectl(page, 'edit deployment web');
+    await keys(page, '/^  replicas\n$i-⎋:wq\n');
+    await expect(fileOf(page)).toContainText('# * spec.replicas: Invalid value: -1');
+    await keys(page, '/^  replicas\n$Xr2:x\n');
+    await expect(lastAnswer(page)).toContainText('deployment.apps/web edited');
+    await expect(lineOf(page)).toBeFocused();
 
-  await kubectl(page, 'edit deployment web');
-  await keys(page, 'Gdd⎋');
-  await button(page, 'Cancel').press('Enter');
-  await expect(button(page, 'Keep editing')).toBeFocused();
-  await button(page, 'Discard').click();
-  await expect(lastAnswer(page)).toHaveText('Edit cancelled, no changes made.');
-});
+    await kubectl(page, 'edit deployment web');
+    await keys(page, 'Gdd⎋');
+    await button(page, 'Cancel').press('Enter');
+    await expect(button(page, 'Keep editing')).toBeFocused();
+    await button(page, 'Discard').click();
+    await expect(lastAnswer(page)).toHaveText('Edit cancelled, no changes made.');
+  });
 
-test('in vi, one Escape closes the list of completions and ends the insertion', async ({ page }) => {
-  await kubectl(page, 'cat > f.yaml <<EOF\napiVersion: v1\nkind: pod\nEOF');
-  await kubectl(page, 'vi f.yaml');
-  await expect(fileOf(page)).toContainText('Did you mean “Pod”?');
-  await keys(page, 'ggjfprPometa');
-  await expect(terminalOf(page).getByRole('option', { name: /^metadata/ })).toBeVisible();
-  await keys(page, '⎋');
-  await expect(terminalOf(page).getByRole('option')).toHaveCount(0);
-  await keys(page, ':wq\n');
-  await expect(lineOf(page)).toBeFocused();
-  expect(await saved(page, 'f.yaml')).toBe('apiVersion: v1\nkind: Pod\nmeta\n');
-});
-
-test('someone who doesn’t know vi clicks, types and presses Save', async ({ page }) => {
-  await kubectl(page, 'create configmap shop --from-literal color=red');
-  await kubectl(page, 'edit configmap shop');
-  await fileOf(page).locator('.cm-line', { hasText: 'color: red' }).click();
-  await keys(page, 'dish');
-  await button(page, 'Save').click();
-  await kubectl(page, 'get configmap shop -o jsonpath={.data.color}');
-  await expect(lastAnswer(page)).toHaveText('reddish');
-});
-
-test('vi on a node writes the file there', async ({ page }) => {
-  await kubectl(page, 'ssh node-1\nsudo vi notes.txt');
-  await keys(page, 'ihello⎋:wq\n');
-  await kubectl(page, 'cat /root/notes.txt');
-  await expect(lastAnswer(page)).toHaveText('hello');
-  await expect(page.locator('#terminal .sign')).toHaveText('root@node-1:~#');
+  await test.step('someone who doesn’t know vi clicks, types and presses Save', async () => {
+    await kubectl(page, 'create configmap shop --from-literal color=red');
+    await kubectl(page, 'edit configmap shop');
+    await fileOf(page).locator('.cm-line', { hasText: 'color: red' }).click();
+    await keys(page, 'dish');
+    await button(page, 'Save').click();
+    await kubectl(page, 'get configmap shop -o jsonpath={.data.color}');
+    await expect(lastAnswer(page)).toHaveText('reddish');
+  });
 });
 
 test('a manifest is saved as it’s typed, applied and compared', async ({ page }) => {

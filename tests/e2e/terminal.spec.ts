@@ -37,60 +37,84 @@ test('commands run against the cluster of the current run, with or without the w
   await expect(logOf(page)).toContainText(/On the cluster of .*plugin\.ts:/);
 });
 
-test('a Deployment gets its Pods, is scaled, and goes with them', async ({ page }) => {
+test('commands change the step’s cluster', async ({ page }) => {
   await page.goto(handoff);
-  await kubectl(page, 'create deployment web --image nginx --replicas 2');
-  await expect(lastAnswer(page)).toHaveText('deployment.apps/web created');
-  await kubectl(page, 'rollout status deployment/web');
-  await expect(lastAnswer(page)).toContainText('deployment "web" successfully rolled out');
-  await kubectl(page, 'scale deployment web --replicas 3');
-  await expect(lastAnswer(page)).toHaveText('deployment.apps/web scaled');
-  await kubectl(page, 'get pods -l app=web --no-headers');
-  await expect(lastAnswer(page)).toHaveText(/^(web-\w+-\w{5} [^\n]+\n?){3}$/);
-  await kubectl(page, 'delete deployment web');
-  await expect(lastAnswer(page)).toHaveText('deployment.apps "web" deleted from default namespace');
-  await kubectl(page, 'wait --for=delete pod -l app=web');
-  await expect(lastAnswer(page)).not.toContainText('…');
-  await kubectl(page, 'get pods -l app=web');
-  await expect(lastAnswer(page)).toHaveText('No resources found in default namespace.');
-});
 
-test('-w streams, and Ctrl-C stops it', async ({ page }) => {
-  await page.goto(handoff);
-  await kubectl(page, 'run nginx --image nginx');
-  await kubectl(page, 'get pods -w');
-  await expect(lastAnswer(page)).toContainText('Running');
-  await expect(statusOf(page)).toContainText('Watching… the cluster is at');
-  const before = await statusOf(page).textContent();
-  await expect(statusOf(page)).not.toHaveText(before ?? '');
-  // What is typed meanwhile waits for its turn.
-  await kubectl(page, 'get nodes');
-  await lineOf(page).press('Control+c');
-  await expect(lastAnswer(page)).toContainText('control-plane');
-  await expect(page.locator('#terminal .answer').nth(1)).toContainText('^C');
-  await expect(statusOf(page)).toHaveText('');
-});
-
-test('-w is stopped by the Stop button; a long command shows progress and is stopped by it, too', async ({
-  page,
-}) => {
-  await page.goto(handoff);
-  const stop = terminalOf(page).getByRole('button', { name: 'Stop' });
-  await atBothWidths(page, async () => {
-    await kubectl(page, 'get pods -w');
-    await expect(lastAnswer(page)).toContainText('nginx');
-    await stop.click();
-    await expect(lastAnswer(page)).toHaveText(/\^C$/);
+  await test.step('a Deployment gets its Pods, is scaled, and goes with them', async () => {
+    await kubectl(page, 'create deployment web --image nginx --replicas 2');
+    await expect(lastAnswer(page)).toHaveText('deployment.apps/web created');
+    await kubectl(page, 'rollout status deployment/web');
+    await expect(lastAnswer(page)).toContainText('deployment "web" successfully rolled out');
+    await kubectl(page, 'scale deployment web --replicas 3');
+    await expect(lastAnswer(page)).toHaveText('deployment.apps/web scaled');
+    await kubectl(page, 'get pods -l app=web --no-headers');
+    await expect(lastAnswer(page)).toHaveText(/^(web-\w+-\w{5} [^\n]+\n?){3}$/);
+    await kubectl(page, 'delete deployment web');
+    await expect(lastAnswer(page)).toHaveText('deployment.apps "web" deleted from default namespace');
+    await kubectl(page, 'wait --for=delete pod -l app=web');
+    await expect(lastAnswer(page)).not.toContainText('…');
+    await kubectl(page, 'get pods -l app=web');
+    await expect(lastAnswer(page)).toHaveText('No resources found in default namespace.');
   });
-  await page.setViewportSize(desktop);
-  await kubectl(page, 'sleep 2000h');
-  await expect(statusOf(page)).toContainText('Running… the cluster is at');
-  // The page answers meanwhile.
-  await page.getByRole('link', { name: 'Skip to the text' }).focus();
-  await stop.click();
-  await expect(lastAnswer(page)).toHaveText('^C');
-  await kubectl(page, 'get nodes');
-  await expect(lastAnswer(page)).toContainText('control-plane');
+
+  await test.step('YAML is typed behind <<EOF, or kept in a file', async () => {
+    await kubectl(page, 'kubectl apply -f - <<EOF');
+    await expect(statusOf(page)).toContainText('end the text with the word after <<');
+    const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\ndata:\n  a: b\nEOF';
+    await kubectl(page, `kubectl apply -f - <<EOF\n${manifest}`);
+    await expect(lastAnswer(page)).toHaveText('configmap/settings created');
+    await kubectl(page, 'apply -f pod.yaml');
+    await expect(lastAnswer(page)).toHaveText('pod/web created');
+    await kubectl(page, 'apply -f pod.yaml');
+    await expect(lastAnswer(page)).toHaveText('pod/web unchanged');
+    await kubectl(page, 'get cm settings -o yaml > settings.yaml');
+    await kubectl(page, 'cat settings.yaml');
+    await expect(lastAnswer(page)).toContainText('kind: ConfigMap');
+  });
+
+  await test.step('curl reaches nginx through port-forward', async () => {
+    await kubectl(page, '-n default port-forward nginx 8080:80');
+    await kubectl(page, 'curl localhost:8080');
+    await expect(lastAnswer(page)).toContainText('Welcome to nginx!');
+  });
+});
+
+test('a command that doesn’t end is stopped', async ({ page }) => {
+  await page.goto(handoff);
+
+  await test.step('-w streams, and Ctrl-C stops it', async () => {
+    await kubectl(page, 'run nginx --image nginx');
+    await kubectl(page, 'get pods -w');
+    await expect(lastAnswer(page)).toContainText('Running');
+    await expect(statusOf(page)).toContainText('Watching… the cluster is at');
+    const before = await statusOf(page).textContent();
+    await expect(statusOf(page)).not.toHaveText(before ?? '');
+    // What is typed meanwhile waits for its turn.
+    await kubectl(page, 'get nodes');
+    await lineOf(page).press('Control+c');
+    await expect(lastAnswer(page)).toContainText('control-plane');
+    await expect(page.locator('#terminal .answer').nth(1)).toContainText('^C');
+    await expect(statusOf(page)).toHaveText('');
+  });
+
+  await test.step('-w is stopped by the Stop button; a long command shows progress and is stopped by it, too', async () => {
+    const stop = terminalOf(page).getByRole('button', { name: 'Stop' });
+    await atBothWidths(page, async () => {
+      await kubectl(page, 'get pods -w');
+      await expect(lastAnswer(page)).toContainText('nginx');
+      await stop.click();
+      await expect(lastAnswer(page)).toHaveText(/\^C$/);
+    });
+    await page.setViewportSize(desktop);
+    await kubectl(page, 'sleep 2000h');
+    await expect(statusOf(page)).toContainText('Running… the cluster is at');
+    // The page answers meanwhile.
+    await page.getByRole('link', { name: 'Skip to the text' }).focus();
+    await stop.click();
+    await expect(lastAnswer(page)).toHaveText('^C');
+    await kubectl(page, 'get nodes');
+    await expect(lastAnswer(page)).toContainText('control-plane');
+  });
 });
 
 test('history is kept per browser, walked by the arrows and searched by Ctrl-R', async ({ page }) => {
@@ -155,6 +179,43 @@ test('Tab completes verbs, flags, kinds and the names in the live cluster, and l
   await expect(input).not.toBeFocused();
 });
 
+test('the terminal explains itself', async ({ page }) => {
+  await page.goto(handoff);
+
+  await test.step('help links to the official reference', async () => {
+    for (const line of ['run --help', 'kubectl help run', 'help run']) {
+      await kubectl(page, line);
+      await expect(lastAnswer(page)).toContainText(
+        'https://kubernetes.io/docs/reference/kubectl/generated/kubectl_run/',
+      );
+    }
+  });
+
+  await test.step('a program that the page lacks is named, and clear clears', async () => {
+    await kubectl(page, 'docker ps');
+    await expect(lastAnswer(page)).toContainText("docker isn't simulated on this page.");
+    await kubectl(page, 'plugin list');
+    await expect(lastAnswer(page)).toContainText('kubectl plugin looks for programs');
+    await kubectl(page, 'rum nginx');
+    await expect(lastAnswer(page)).toContainText('Did you mean this?');
+    await kubectl(page, 'ls');
+    await expect(lastAnswer(page)).toHaveText('pod.yaml');
+    await kubectl(page, 'clear');
+    await expect(page.locator('#terminal .answer')).toHaveCount(0);
+  });
+
+  await test.step('the prompt says which node the next line goes to', async () => {
+    await kubectl(page, 'ssh node-1\ncd /etc\nsystemctl is-active kubelet');
+    await expect(lastAnswer(page)).toHaveText('active');
+    await expect(page.locator('#terminal .sign')).toHaveText('root@node-1:/etc#');
+    await expect(lineOf(page)).toHaveAccessibleName('Command on node-1');
+    await lineOf(page).press('Control+d');
+    await expect(lastAnswer(page)).toContainText('Connection to node-1 closed.');
+    await expect(page.locator('#terminal .sign')).toHaveText('$');
+  });
+});
+
+// The note only appears once, so each line needs a new page.
 for (const line of ['top pods', 'kubectl top pods | head -2', 'kubectl top pods; kubectl get pods -w'])
   test(`${line}: the note about metrics-server is above the table`, async ({ page }) => {
     await page.goto(handoff);
@@ -162,30 +223,6 @@ for (const line of ['top pods', 'kubectl top pods | head -2', 'kubectl top pods;
     await expect(lastAnswer(page)).toHaveText(/^kubectl top needs metrics-server, [^\n]+\nNAME +CPU/);
     expect((await lastAnswer(page).textContent())?.match(/metrics-server/g)).toHaveLength(1);
   });
-
-test('help links to the official reference', async ({ page }) => {
-  await page.goto(handoff);
-  for (const line of ['run --help', 'kubectl help run', 'help run']) {
-    await kubectl(page, line);
-    await expect(lastAnswer(page)).toContainText(
-      'https://kubernetes.io/docs/reference/kubectl/generated/kubectl_run/',
-    );
-  }
-});
-
-test('a program that the page lacks is named, and clear clears', async ({ page }) => {
-  await page.goto(handoff);
-  await kubectl(page, 'docker ps');
-  await expect(lastAnswer(page)).toContainText("docker isn't simulated on this page.");
-  await kubectl(page, 'plugin list');
-  await expect(lastAnswer(page)).toContainText('kubectl plugin looks for programs');
-  await kubectl(page, 'rum nginx');
-  await expect(lastAnswer(page)).toContainText('Did you mean this?');
-  await kubectl(page, 'ls');
-  await expect(lastAnswer(page)).toHaveText('pod.yaml');
-  await kubectl(page, 'clear');
-  await expect(page.locator('#terminal .answer')).toHaveCount(0);
-});
 
 test('exec -it opens a shell in the container, where the next lines go', async ({ page }) => {
   await page.setViewportSize(phone);
@@ -245,17 +282,6 @@ test('the drawer opens over the text, is dragged to full height, and Escape lead
   await expect(lineOf(page)).toHaveValue('get po');
 });
 
-test('the prompt says which node the next line goes to', async ({ page }) => {
-  await page.goto(handoff);
-  await kubectl(page, 'ssh node-1\ncd /etc\nsystemctl is-active kubelet');
-  await expect(lastAnswer(page)).toHaveText('active');
-  await expect(page.locator('#terminal .sign')).toHaveText('root@node-1:/etc#');
-  await expect(lineOf(page)).toHaveAccessibleName('Command on node-1');
-  await lineOf(page).press('Control+d');
-  await expect(lastAnswer(page)).toContainText('Connection to node-1 closed.');
-  await expect(page.locator('#terminal .sign')).toHaveText('$');
-});
-
 test('watch redraws in place, and a blocked drain is folded', async ({ page }) => {
   await page.goto('playground/');
   await page.getByRole('button', { name: 'New cluster' }).click();
@@ -276,10 +302,28 @@ test('watch redraws in place, and a blocked drain is folded', async ({ page }) =
   await expect.poll(() => lines.count()).toBeGreaterThan(shown + 30);
 });
 
-test('several pasted lines run one after the other', async ({ page }) => {
+test('text is pasted', async ({ page }) => {
   await page.goto(handoff);
-  await kubectl(page, '$ kubectl run web \\\n    --image nginx\n$ kubectl get pods');
-  await expect(lastAnswer(page)).toContainText(/web +0\/1/);
+
+  await test.step('several pasted lines run one after the other', async () => {
+    await kubectl(page, '$ kubectl run web \\\n    --image nginx\n$ kubectl get pods');
+    await expect(lastAnswer(page)).toContainText(/web +0\/1/);
+  });
+
+  await test.step('a paste of 10 MB is refused at once, and says how much fits', async () => {
+    await atBothWidths(page, async () => {
+      await lineOf(page).evaluate((input) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData('text/plain', 'x'.repeat(10_000_000));
+        input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+      });
+      const words = "That's 10 MB. You can paste up to 2 MB here.";
+      await expect(statusOf(page)).toHaveText(words, { timeout: 2_000 });
+      await kubectl(page, 'get nodes');
+      await expect(lastAnswer(page)).toContainText('node-1');
+      await kubectl(page, 'clear');
+    });
+  });
 });
 
 test('at an earlier moment of the player reads answer from then, and a write forks the run there', async ({
@@ -330,29 +374,6 @@ test('at an earlier moment of the player reads answer from then, and a write for
   await expect(statusOf(page)).toContainText('You went back to a moment while a command was running');
 });
 
-test('YAML is typed behind <<EOF, or kept in a file', async ({ page }) => {
-  await page.goto(handoff);
-  await kubectl(page, 'kubectl apply -f - <<EOF');
-  await expect(statusOf(page)).toContainText('end the text with the word after <<');
-  const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\ndata:\n  a: b\nEOF';
-  await kubectl(page, `kubectl apply -f - <<EOF\n${manifest}`);
-  await expect(lastAnswer(page)).toHaveText('configmap/settings created');
-  await kubectl(page, 'apply -f pod.yaml');
-  await expect(lastAnswer(page)).toHaveText('pod/web created');
-  await kubectl(page, 'apply -f pod.yaml');
-  await expect(lastAnswer(page)).toHaveText('pod/web unchanged');
-  await kubectl(page, 'get cm settings -o yaml > settings.yaml');
-  await kubectl(page, 'cat settings.yaml');
-  await expect(lastAnswer(page)).toContainText('kind: ConfigMap');
-});
-
-test('curl reaches nginx through port-forward', async ({ page }) => {
-  await page.goto(handoff);
-  await kubectl(page, '-n default port-forward nginx 8080:80');
-  await kubectl(page, 'curl localhost:8080');
-  await expect(lastAnswer(page)).toContainText('Welcome to nginx!');
-});
-
 test('what was typed becomes a cell that does the same', async ({ page }) => {
   await page.goto(handoff);
   await kubectl(page, 'run web --image nginx');
@@ -374,22 +395,6 @@ test('what was typed becomes a cell that does the same', async ({ page }) => {
   await expect
     .poll(async () => words(await cell.locator('[data-part="output"]').textContent()))
     .toContain(words(printed));
-});
-
-test('a paste of 10 MB is refused at once, and says how much fits', async ({ page }) => {
-  await page.goto(handoff);
-  await atBothWidths(page, async () => {
-    await lineOf(page).evaluate((input) => {
-      const clipboardData = new DataTransfer();
-      clipboardData.setData('text/plain', 'x'.repeat(10_000_000));
-      input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
-    });
-    const words = "That's 10 MB. You can paste up to 2 MB here.";
-    await expect(statusOf(page)).toHaveText(words, { timeout: 2_000 });
-    await kubectl(page, 'get nodes');
-    await expect(lastAnswer(page)).toContainText('node-1');
-    await kubectl(page, 'clear');
-  });
 });
 
 test('everything works without a network, once the engine is there', async ({ page, context }) => {
