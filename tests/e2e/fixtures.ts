@@ -123,7 +123,7 @@ export async function violations(page: Page, { part, again }: { part?: string; a
  */
 export const removeAlike = (page: Page) =>
   page
-    .locator('pre .line:nth-child(n + 6), article:nth-of-type(n + 12)')
+    .locator('pre .line:nth-child(n + 6), article:nth-of-type(n + 12), li:nth-child(n + 3):has(> .evidence)')
     .evaluateAll((alike) => alike.map((element) => element.remove()));
 
 /** How far the page can be scrolled sideways, in pixels. */

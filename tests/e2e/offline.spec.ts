@@ -14,6 +14,7 @@ import {
 } from '../../src/cli/workshop/site-server.ts';
 import { writeReleasedWorker } from '../browser/widgets/offline/write-released-worker.ts';
 import { cell, codeOf, openEditor, outputOf, pageOf, run, statusOf, write } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
@@ -160,6 +161,7 @@ test('an update of the first release waits until the reader opens it, and leaves
 }) => {
   test.slow();
   await leaveOut('built-ins', 'pagefind');
+  await chooseEditor(page, 'codemirror');
   writeReleasedWorker(folder);
   await saveBook(page);
   const file = join(folder, post, 'index.html');

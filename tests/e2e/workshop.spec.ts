@@ -40,7 +40,10 @@ test.afterAll(async () => {
 
 /** A reader's page at an address of the room, which must not complain. */
 async function open(port: string): Promise<Page> {
-  const context = await browser.newContext({ baseURL: `http://${ROOM_HOST}:${port}/` });
+  const context = await browser.newContext({
+    baseURL: `http://${ROOM_HOST}:${port}/`,
+    reducedMotion: 'reduce',
+  });
   const page = await context.newPage();
   errors = errorsOf(page);
   return page;

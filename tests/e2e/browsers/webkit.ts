@@ -24,7 +24,13 @@ async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBro
   const display = await openDisplay(paths.xvfb);
   const port = await freePort('127.0.0.1');
   const process_ = spawn(paths.driver, [`--port=${port}`], {
-    env: { ...process.env, DISPLAY: display.name },
+    // Xvfb has no graphics card, and emulating one takes longer than drawing without it.
+    env: {
+      ...process.env,
+      DISPLAY: display.name,
+      WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+      WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
+    },
     stdio: 'ignore',
   });
   const root = `http://127.0.0.1:${port}`;
