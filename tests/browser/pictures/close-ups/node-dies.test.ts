@@ -61,7 +61,10 @@ test('both halves of the picture count the Pods that don’t fit', async () => {
 });
 
 test('no controller is left to notice that the control plane’s machine is off', async () => {
-  const { stops, caption } = await play(closeUp, (program) => program.replace("'node-1'", "'control-plane'"));
+  const { stops, caption, text } = await play(closeUp, (program) =>
+    program.replace("'node-1'", "'control-plane'"),
+  );
   expect(stops).toEqual(['Before', 'Failure']);
   expect(caption).toContain('The API server stops with its machine.');
+  expect(text).toContain('What kubectl last showed');
 });

@@ -187,6 +187,9 @@ function snapshotsOf(
 
 export const lastIn = ({ snapshots }: Facts): Snapshot => snapshots.at(-1) ?? snapshots[0];
 
+export const isControlPlaneOff = ({ nodes: [{ name, failure }] }: Snapshot): boolean =>
+  name === 'control-plane' && failure === 'power';
+
 /** `5:55` */
 export function clock(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { clock, type Facts, type Snapshot } from './facts.ts';
+import { clock, type Facts, isControlPlaneOff, type Snapshot } from './facts.ts';
 
 export const stops = (facts: Facts): Stop[] =>
   facts.snapshots.map((snapshot) => ({
@@ -23,7 +23,7 @@ function captionOf(
     case 'Before':
       return 'Each kubelet sends a heartbeat every 10\u00a0seconds.';
     case 'Failure':
-      if (name === 'control-plane' && failure === 'power')
+      if (isControlPlaneOff(snapshot))
         return 'The API server stops with its machine. Pods on other nodes keep running.';
       return isLast
         ? `The run ends before the control plane misses ${name}, so its last report stays.`
