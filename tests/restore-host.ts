@@ -1,14 +1,19 @@
 /**
- * Test files share a worker, and with it the engine's host and the globals. Starting a mystery forbids requests to
- * outside servers, and a cluster with a reader's hooks replaces `Date`.
+ * Runs before each Vitest file. Test files share a worker, and with it the engine's host and the globals. Which files
+ * share one differs from run to run, so this undoes what the file before has changed.
  */
-import { afterAll } from 'vitest';
+import { vi } from 'vitest';
 import { host } from '../src/engine/sim/host.ts';
 
-const dateBefore = Date;
+interface Untouched {
+  readonly host: typeof host;
+  /** A cluster with a reader's hooks replaces it. */
+  readonly Date: DateConstructor;
+}
 
-afterAll(() => {
-  host.send = undefined;
-  host.hasClusterDate = false;
-  globalThis.Date = dateBefore;
-});
+const UNTOUCHED = Symbol.for('one-pod.untouched-host');
+const untouched = ((globalThis as { [UNTOUCHED]?: Untouched })[UNTOUCHED] ??= { host: { ...host }, Date });
+
+vi.useRealTimers().unstubAllGlobals().unstubAllEnvs();
+Object.assign(host, untouched.host);
+globalThis.Date = untouched.Date;

@@ -1,0 +1,13 @@
+import { expect, test, vi } from 'vitest';
+import { Cluster, host } from '#engine';
+
+const SETUP = '../restore-host.ts';
+
+test('a test file doesn’t get the files, hooks, stubs and clock of the file before', async () => {
+  const before = { host: { ...host }, Date, fetch };
+  Object.assign(host, { files: { 'left.yaml': '' }, seed: 7, note: () => {}, send: null });
+  new Cluster();
+  vi.stubGlobal('fetch', undefined).useFakeTimers();
+  await import(`${SETUP}?again`);
+  expect({ host, Date, fetch }).toEqual(before);
+});
