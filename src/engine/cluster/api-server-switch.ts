@@ -22,7 +22,7 @@ export const apiServerSwitch = ({ sim, network, kubelets }: ClusterParts): Switc
     for (const close of openWatches(sim)) close();
   },
   start() {
-    // Both the program and its machine have to be back.
+    // Connections are refused until both kube-apiserver and its machine are back.
     if (!sim.outages.has('kube-apiserver')) network.refusal = undefined;
   },
 });
