@@ -68,3 +68,18 @@ test('no controller is left to notice that the control plane’s machine is off'
   expect(caption).toContain('The API server stops with its machine.');
   expect(text).toContain('What kubectl last showed');
 });
+
+test.each(['control-plane', 'kube-apiserver'])(
+  'kubectl shows nothing new about node-1 while %s is off',
+  async (component) => {
+    const { at } = await play(closeUp, (program) =>
+      program.replace(
+        "await cluster.sleep('6m');",
+        `await cluster.stop('${component}'); await cluster.sleep('30s'); await cluster.start('${component}'); $&`,
+      ),
+    );
+    expect(at('Failure').text).toContain('What kubectl last showed');
+    expect(at('Failure').caption).toBe('The API server is off, so its record of node-1 can’t change.');
+    for (const stop of ['Before', 'Taint']) expect(at(stop).text).toContain('What kubectl shows');
+  },
+);

@@ -7,7 +7,7 @@ import { type DrawingProps, HEIGHT } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, Tower } from '../../kit/things.tsx';
-import { type Facts, isControlPlaneOff, type Snapshot } from './facts.ts';
+import type { Facts, Snapshot } from './facts.ts';
 import { Machine, NodeRecord, RECORD_TOP } from './node.tsx';
 import { Stopwatch } from './stopwatch.tsx';
 
@@ -47,7 +47,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   return (
     <>
       <Half tone="server" width={width} from={0} to={BORDER}>
-        {isControlPlaneOff(to) ? 'What kubectl last showed' : 'What kubectl shows'}
+        {to.isApiServerOff ? 'What kubectl last showed' : 'What kubectl shows'}
       </Half>
       <Half tone="kubelet" width={width} from={HEIGHT} to={BORDER + 6}>
         What really runs

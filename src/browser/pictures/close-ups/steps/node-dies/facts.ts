@@ -33,6 +33,7 @@ export interface Snapshot {
   readonly nodes: readonly [NodeState, ...NodeState[]];
   /** The Pods that really run, on all nodes. */
   readonly running: number;
+  readonly isApiServerOff: boolean;
 }
 
 export interface Facts {
@@ -63,6 +64,11 @@ function failureOf({ data }: Fault, node: string): Failure | undefined {
   if (data.component === node) return 'power';
   return data.component === `kubelet/${node}` ? 'kubelet' : undefined;
 }
+
+const isOff = ({ events }: Run, component: string): boolean =>
+  ofKind(events, 'fault.began', 'fault.ended').findLast(
+    ({ data }) => 'component' in data && data.component === component,
+  )?.kind === 'fault.began';
 
 const nodeNames = (run: Run): string[] =>
   objectsOf<Node>(run, 'Node', 1).map(({ metadata }) => metadata.name ?? '');
@@ -181,14 +187,12 @@ function snapshotsOf(
       at,
       nodes: [stateOf(failed), ...(other ? [stateOf(other)] : [])],
       running: podsOf(running).length,
+      isApiServerOff: isOff(run, 'kube-apiserver') || isOff(run, 'control-plane'),
     };
   };
 }
 
 export const lastIn = ({ snapshots }: Facts): Snapshot => snapshots.at(-1) ?? snapshots[0];
-
-export const isControlPlaneOff = ({ nodes: [{ name, failure }] }: Snapshot): boolean =>
-  name === 'control-plane' && failure === 'power';
 
 /** `5:55` */
 export function clock(ms: number): string {

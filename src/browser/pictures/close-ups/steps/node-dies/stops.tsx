@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { clock, type Facts, isControlPlaneOff, type Snapshot } from './facts.ts';
+import { clock, type Facts, type Snapshot } from './facts.ts';
 
 export const stops = (facts: Facts): Stop[] =>
   facts.snapshots.map((snapshot) => ({
@@ -19,12 +19,14 @@ function captionOf(
   const { name, pods, running, failure } = snapshot.nodes[0];
   const known = snapshots[0].nodes.flatMap((node) => node.pods).map(({ number }) => number);
   const isLast = snapshot === snapshots.at(-1);
+  if (snapshot.isApiServerOff)
+    return name === 'control-plane' && failure === 'power'
+      ? 'The API server stops with its machine. Pods on other nodes keep running.'
+      : `The API server is off, so its record of ${name} can’t change.`;
   switch (snapshot.name) {
     case 'Before':
       return 'Each kubelet sends a heartbeat every 10\u00a0seconds.';
     case 'Failure':
-      if (isControlPlaneOff(snapshot))
-        return 'The API server stops with its machine. Pods on other nodes keep running.';
       return isLast
         ? `The run ends before the control plane misses ${name}, so its last report stays.`
         : `${name} goes silent, so its last report stays.`;
