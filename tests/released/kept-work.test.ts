@@ -50,6 +50,7 @@ describe.each(releases)('release $name', ({ workFile, links }) => {
   }
 });
 
+const CODE_TABS = /^\/\/# file=.*\.ts$/gm;
 const savedTexts = new Set(
   releases.flatMap(({ workFile }) => readWorkFile(workFile).revisions.map(({ text }) => text)),
 );
@@ -60,7 +61,7 @@ test.each(classCode)(
   async ({ cell, text, printed }) => {
     expect(homeOf(cell, text)).toBe(cell);
     const whole = withOwnFiles(text, readCardText(cell));
-    expect(whole).not.toMatch(/^\/\/# file=.*\.ts$/m);
+    expect(whole.match(CODE_TABS)).toEqual(text.match(CODE_TABS));
     // The tests above run those.
     if (savedTexts.has(whole)) return;
     const run = await runText(whole);
@@ -75,4 +76,13 @@ test.each([
   ['workbench/validate.ts', ['validate.ts', 'objects.yaml', 'policy.yaml']],
 ])('%s from 5c7b100b has the tabs that it had', (key, tabs) => {
   expect(shownTabs(readCard(key), recordedProgram(key, releases[3]))).toEqual(tabs);
+});
+
+test.each([
+  ['steps/score.ts', ['plugin.ts', 'score.ts']],
+  ['steps/mutating-admission.ts', ['webhook.ts', 'mutating-admission.ts']],
+  ['workbench/filter.ts', ['plugin.ts', 'figures.ts', 'cluster.yaml', 'scheduler.yaml', 'filter.ts']],
+  ['workbench/validate.ts', ['webhook.ts', 'objects.yaml', 'policy.yaml', 'validate.ts']],
+])('%s from f580c93a has the tabs that it had', (key, tabs) => {
+  expect(shownTabs(readCard(key), recordedProgram(key, releases[5]))).toEqual(tabs);
 });

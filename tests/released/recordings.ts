@@ -59,6 +59,8 @@ export const releases: readonly Release[] = [
   readRelease('5c7b100b', 3),
   // Only steps 7, 9, 13 and 14 and the workbenches. The other programs and embeds are those of 5c7b100b.
   readRelease('8f469b73', 3),
+  // The same cards, with each rule in a file of its own, and coming-back.ts. Only the embeds that changed.
+  readRelease('f580c93a', 3),
 ];
 
 /** A handout or a submission, as the class's server stores it. */
@@ -73,6 +75,7 @@ export const classCode = [
   // The last one was practiced on another of the contest's clusters, which a submission leaves behind.
   ...rowsOf<RecordedCode>('5c7b100b/class.jsonl').slice(0, -1),
   ...rowsOf<RecordedCode>('8f469b73/class.jsonl'),
+  ...rowsOf<RecordedCode>('f580c93a/class.jsonl'),
 ];
 
 /** The first saved text of a program, which has that release's default settings. */

@@ -5,7 +5,7 @@ import { check } from '../../content/cells/small/driver/check.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { runAsBuilt } from '../content/run-cell.ts';
 
-const cards = ['5c7b100b', '8f469b73']
+const cards = ['5c7b100b', '8f469b73', 'f580c93a']
   .flatMap((release) =>
     Object.entries<string>(JSON.parse(readFileSync(`tests/released/${release}/small.json`, 'utf8'))).map(
       ([key, text]) => ({ release, key, text, path: `content/cells/${key.replace('Passed: ', '')}` }),

@@ -10,7 +10,7 @@ test.each([
   ['as it is', readsPrices],
   ...classCode
     .filter(({ kind, cell }) => kind === 'submission' && cell === 'workbench/score.ts')
-    .map(({ text }): [string, string] => ['in one file', text]),
+    .map(({ text }): [string, string] => ['as a release sent it', text]),
   ['the answer to the goal', booksAnswer],
   ['without comments, on one line', readsPrices.replace(/\/\/.*/g, '').replace(/\s+/g, ' ')],
   ['with CRLF and other quotes', readsPrices.replaceAll('\n', '\r\n').replaceAll("'", '"')],

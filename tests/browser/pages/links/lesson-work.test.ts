@@ -129,15 +129,16 @@ describe.each(releases)('from release $name', ({ workFile }) => {
     const { text = '' } =
       readWorkFile(workFile).revisions.find(({ cell, text }) => cell === key && homeOf(cell, text) === key) ??
       {};
-    const edited = text.replace(/return 0;|return undefined;|team: 'web'|No privileged/, (found) =>
+    const edited = text.replace(/(?:return|100 :) 0;|return undefined;|team: 'web'|No privileged/, (found) =>
       found.replace(
-        /0|undefined|web|No/,
+        /\b0|undefined|web|No/,
         (old) => ({ 0: '7 - 0', undefined: 'void 7', web: '7', No: '7' })[old] ?? '',
       ),
     );
     const brought = bring(edited);
     expect(brought).toMatch(/7 - 0|void 7|team: '7'|7 privileged/);
-    if (workbench.name !== 'validate') expect(brought).not.toMatch(/file=(?:plugin|webhook)/);
+    const ruleFile = /file=(?:plugin|webhook)/;
+    if (workbench.name !== 'validate') expect(ruleFile.test(brought)).toBe(ruleFile.test(text));
     const { error, readerErrors, events } = await runOneDay(brought);
     expect([error, readerErrors]).toEqual([undefined, []]);
     expect(JSON.stringify(events)).toMatch(/comparison.ended|has-sidecar|"app":"ml"/);

@@ -1,0 +1,66 @@
+/**
+ * "Your cluster" as f580c93a saved it. Its reader has passed the three exercises, edited a tab and typed commands. Then
+ * they opened a link that solves the challenges, and edited it without running it.
+ */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { type Whose, whose } from '../../src/browser/pages/small/answers.ts';
+import { bookCluster } from '../../src/browser/pages/small/book-cluster.ts';
+import { ClusterWork } from '../../src/browser/pages/small/cluster-work.ts';
+import { outcomeOf } from '../../src/browser/pages/small/run-aside.ts';
+import { hasOutsideText, type Revision } from '../../src/browser/state/saved-work/revision.ts';
+import { programWith, shownTabs } from '../../src/browser/widgets/cell/source.ts';
+import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { stillCluster } from '../../src/build/book/still-cluster.ts';
+import { runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { YOUR_CLUSTER } from '../../src/explain/course.ts';
+
+interface RecordedRun {
+  readonly text: string;
+  readonly commands: readonly { readonly line: string; readonly printed: string }[];
+}
+
+interface RecordedCluster {
+  /** As the browser's database has them. A file of saved work leaves out `isFromOutside`. */
+  readonly revisions: readonly Revision[];
+  /** The note on each tab of the reader's own text. */
+  readonly owners: Readonly<Record<string, Whose>>;
+  readonly own: RecordedRun;
+  readonly link: RecordedRun & { readonly hash: string };
+}
+
+const { revisions, owners, own, link }: RecordedCluster = JSON.parse(
+  readFileSync(new URL('f580c93a/cluster.json', import.meta.url), 'utf8'),
+);
+const history = async (key: string): Promise<Revision[]> => revisions.filter(({ cell }) => cell === key);
+
+test('the notes give the reader’s own text, and the answers that its tabs got', async () => {
+  const work = new ClusterWork({ tab: 'today', history, keep: async () => {} }, bookCluster);
+  await work.read();
+  expect(work.ownText).toBe(own.text);
+  expect(work.notes.taken).toEqual(work.sources.passed);
+  // The book's tabs may have changed since.
+  for (const [tab, owner] of Object.entries(owners))
+    if (owner !== 'the book’s') expect(whose(own.text, tab, work.sources), tab).toBe(owner);
+});
+
+test('`isFromOutside` alone marks the edited link as someone else’s code', async () => {
+  const typed = (await history(YOUR_CLUSTER.key)).map((each): Revision => ({ ...each, reason: 'typed' }));
+  expect(typed.map((revision) => hasOutsideText([revision], bookCluster))).toEqual([false, true]);
+});
+
+test('the link opens whole', async () => {
+  expect(await decodeLink(link.hash)).toEqual({ cell: YOUR_CLUSTER.key, code: link.text });
+});
+
+test.each([
+  ['the reader’s cluster', own],
+  ['the link’s cluster', link],
+])('%s has its tabs, and prints what it printed', { tags: ['slow'] }, async (_, { text, commands }) => {
+  const { source } = await stillCluster();
+  expect(shownTabs(source, text)).toEqual(Object.keys(owners));
+  const program = programWith(source, text);
+  const { log, error } = outcomeOf((await runAtBuild(program.entry, { program })).outputs);
+  expect([error, log?.bug]).toEqual([undefined, undefined]);
+  expect(log?.commands).toMatchObject(commands);
+});
