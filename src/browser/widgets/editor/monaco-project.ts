@@ -5,10 +5,6 @@ import type { Files } from '../../../runtime/card-text.ts';
 import type { EditorOptions, FileProblem } from './editor.ts';
 import { programGlobals } from './program-globals.ts';
 
-/** Made by the site's build, and by the dev server: src/build/integrations/programs.ts. */
-const TYPES = import.meta.env.DEV ? '/editor/engine-types.json' : '../editor/engine-types.json';
-const engineTypes = (await (await fetch(new URL(TYPES, import.meta.url))).json()) as Record<string, string>;
-
 typescript.typescriptDefaults.setCompilerOptions({
   target: typescript.ScriptTarget.ESNext,
   module: typescript.ModuleKind.ESNext,
@@ -23,10 +19,12 @@ typescript.typescriptDefaults.setCompilerOptions({
   paths: { '#engine': ['engine/index.d.ts'] },
 });
 typescript.typescriptDefaults.setEagerModelSync(true);
-for (const [path, text] of Object.entries(engineTypes)) {
-  typescript.typescriptDefaults.addExtraLib(text, `file:///engine/${path}`);
-}
 typescript.typescriptDefaults.addExtraLib(programGlobals, 'file:///program-globals.d.ts');
+
+export function addEngineTypes(declarations: Files): void {
+  for (const [path, text] of Object.entries(declarations))
+    typescript.typescriptDefaults.addExtraLib(text, `file:///engine/${path}`);
+}
 
 /** A little longer than Monaco waits before it checks the open file. */
 const PAUSE_MS = 600;

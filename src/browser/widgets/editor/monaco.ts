@@ -12,6 +12,8 @@ import { defineThemes, followTheme } from './monaco-themes.ts';
 import { foldable } from './monaco-view.ts';
 import { smallestEdit } from './smallest-edit.ts';
 
+export { addEngineTypes } from './monaco-project.ts';
+
 defineThemes();
 
 export function createEditor(options: EditorOptions): Editor {
