@@ -46,8 +46,8 @@ export class Reader {
     await this.#page.keyboard.type('\n');
   }
 
-  /** Double-clicks the word that ends `anchor` in a step's program, before its editor has loaded. False if it came as two clicks. */
-  async doubleClick(anchor: string): Promise<boolean> {
+  /** Scrolls to the word that ends `anchor` in a step's printed code, and returns a point in it. */
+  async #pointAt(anchor: string): Promise<{ x: number; y: number } | null> {
     const endOfAnchor = (wanted: string): { x: number; y: number } | null => {
       const lines = document.querySelectorAll('one-pod-cell[data-file^="steps/"] .code:has(textarea) .line');
       const line = [...lines].find((each) => each.textContent.includes(wanted));
@@ -63,7 +63,18 @@ export class Reader {
       return { x: Math.floor(left), y: Math.floor(top + height / 2) };
     };
     await expect.poll(() => this.#page.evaluate(endOfAnchor, anchor), anchor).not.toBeNull();
-    const end = await this.#page.evaluate(endOfAnchor, anchor);
+    return this.#page.evaluate(endOfAnchor, anchor);
+  }
+
+  /** Moves to the word that ends `anchor` in a step's printed code, and clicks it without a pause. */
+  async click(anchor: string): Promise<void> {
+    const end = await this.#pointAt(anchor);
+    if (end) await this.#page.mouse.click(end.x, end.y);
+  }
+
+  /** Double-clicks the word that ends `anchor` in a step's program, before its editor has loaded. False if it came as two clicks. */
+  async doubleClick(anchor: string): Promise<boolean> {
+    const end = await this.#pointAt(anchor);
     const countClicks = (): void =>
       addEventListener('mousedown', ({ detail }) => (document.body.dataset['clicks'] = `${detail}`), true);
     await this.#page.evaluate(countClicks, undefined);

@@ -26,11 +26,13 @@ interface EditedCell {
   readonly settings: ReadonlySignal<readonly Span[]>;
   readonly errors: readonly Problem[];
   readonly scrollTops: ReadonlyMap<string, number>;
+  readonly pane: Signal<Pane | undefined>;
   readonly editor: Signal<Editor | undefined>;
   readonly typeProblem: Signal<FileProblem | undefined>;
   opening: Opening | undefined;
   type(content: string): void;
   run(): Promise<void>;
+  load(what: string, load: () => Promise<unknown>): Promise<unknown>;
 }
 
 /** One tab's editor. */
@@ -43,18 +45,36 @@ type CreateEditor = EditorModule['createEditor'];
 
 export function createPane(cell: EditedCell, createEditor: CreateEditor): Pane {
   let kept: FileEditor | undefined;
-  const show = (parent: HTMLElement): (() => void) => {
-    // An exercise in YAML gets another file if its text becomes a program.
-    if (kept?.file !== cell.file) {
-      kept?.editor.dispose();
-      kept = new FileEditor(cell, createEditor, parent);
+  const dispose = (): void => {
+    kept?.editor.dispose();
+    kept = undefined;
+  };
+  const show = (parent: HTMLElement): (() => void) | undefined => {
+    try {
+      // An exercise in YAML gets another file if its text becomes a program.
+      if (kept?.file !== cell.file) dispose();
+      kept ??= new FileEditor(cell, createEditor, parent);
+      kept.show(parent);
+      return kept.hide;
+    } catch (error) {
+      void keepPrintedCode(cell, parent.parentElement, error);
+      kept?.hide();
+      dispose();
+      return undefined;
     }
-    return kept.show(parent);
   };
-  return {
-    view: <PaneView key={cell.file} cell={cell} show={show} />,
-    dispose: () => kept?.editor.dispose(),
-  };
+  return { view: <PaneView key={cell.file} cell={cell} show={show} />, dispose };
+}
+
+/** For an editor that couldn't start. The printed code is back before the browser paints, and takes the next key. */
+async function keepPrintedCode(cell: EditedCell, holder: Element | null, error: unknown): Promise<void> {
+  const before = cell.opening?.field;
+  cell.pane.value = cell.editor.value = cell.opening = undefined;
+  await cell.load('the editor', () => Promise.reject(error));
+  holder?.querySelector('.veil')?.setAttribute('open', '');
+  const field = holder?.querySelector('textarea');
+  field?.focus({ preventScroll: true });
+  if (before) field?.setSelectionRange(before.selectionStart, before.selectionEnd, before.selectionDirection);
 }
 
 function PaneView({
@@ -62,7 +82,7 @@ function PaneView({
   show,
 }: {
   readonly cell: EditedCell;
-  show(parent: HTMLElement): () => void;
+  show(parent: HTMLElement): (() => void) | undefined;
 }): VNode {
   const parent = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => show(parent.current as HTMLElement), [show, cell.file]);
@@ -82,6 +102,7 @@ class FileEditor {
   readonly #cell: EditedCell;
   readonly #element = document.createElement('div');
   readonly #typeProblem = signal<FileProblem | undefined>(undefined);
+  readonly #stops: (() => void)[] = [];
   #isNew = true;
   #isBeingSet = false;
 
@@ -106,35 +127,37 @@ class FileEditor {
     scrollTo(scrollX, scrollY);
   }
 
-  /** Returns the function that hides it again. */
-  show(parent: HTMLElement): () => void {
+  show(parent: HTMLElement): void {
     const [cell, { editor }] = [this.#cell, this];
     if (!this.#isNew) parent.append(this.#element);
     cell.editor.value = editor;
-    const stops = [
+    this.#stops.push(
       cell.openText.subscribe((text) => {
         if (cell.file !== this.file || editor.value === text) return;
         this.#isBeingSet = true;
         editor.setValue(text);
         this.#isBeingSet = false;
       }),
-      this.#whileOpen(cell.text, (text) => editor.setOtherTabs?.(this.#otherTabs(text))),
-      // After the text, because these count its lines.
-      this.#whileOpen(cell.inView, editor.showOnly),
-      this.#whileOpen(cell.settings, editor.highlight),
+    );
+    this.#whileOpen(cell.text, (text) => editor.setOtherTabs?.(this.#otherTabs(text)));
+    // After the text, because these count its lines.
+    this.#whileOpen(cell.inView, editor.showOnly);
+    this.#whileOpen(cell.settings, editor.highlight);
+    this.#stops.push(
       effect(() => void (cell.file === this.file && editor.mark(cell.errors))),
       this.#typeProblem.subscribe((problem) => (cell.typeProblem.value = problem)),
-    ];
+    );
     const scroller = this.#element.querySelector('.cm-scroller');
     if (scroller) scroller.scrollTop = cell.scrollTops.get(this.file) ?? 0;
     if (this.#isNew) this.#takeOver();
     this.#isNew = false;
-    return () => {
-      for (const stop of stops) stop();
-      cell.typeProblem.value = undefined;
-      this.#element.remove();
-    };
   }
+
+  readonly hide = (): void => {
+    for (const stop of this.#stops.splice(0)) stop();
+    this.#cell.typeProblem.value = undefined;
+    this.#element.remove();
+  };
 
   #otherTabs(text: string): Files {
     const tabs = Object.entries(tabsOf(this.#cell.source, text));
@@ -142,8 +165,8 @@ class FileEditor {
   }
 
   /** The signals change to the next tab's values before this editor is hidden. */
-  #whileOpen<Value>(source: { readonly value: Value }, use: (value: Value) => void): () => void {
-    return effect(() => void (this.#cell.file === this.file && use(source.value)));
+  #whileOpen<Value>(source: { readonly value: Value }, use: (value: Value) => void): void {
+    this.#stops.push(effect(() => void (this.#cell.file === this.file && use(source.value))));
   }
 
   /** Takes the focus and the selection from the printed code at once, so that no key gets lost. */

@@ -1,0 +1,152 @@
+/** A card's printed code stays until an editor is really there, whichever part of that editor is late or fails. */
+import { globSync, readFileSync } from 'node:fs';
+import { type Locator, type Page, test as plainTest } from '@playwright/test';
+import { parse } from 'acorn';
+import { recursive } from 'acorn-walk';
+import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
+import { serve } from '../../src/cli/workshop/site-server.ts';
+import { Reader } from './browsers/reader.ts';
+import { useBrowser } from './browsers/use-browser.ts';
+import { codeOf, editorOf, openEditor } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { expect, holdBack, test } from './fixtures.ts';
+
+const folder = process.env['SITE_FOLDER'] ?? 'dist';
+const STEP = '3-handoff/score/';
+const CARD = 'one-pod-cell[data-file="steps/score.ts"]';
+const TYPES = /engine-types\.json/;
+const STYLES = /monaco-.*\.css/;
+
+function awaitsAtTopLevel(code: string): boolean {
+  let awaits = false;
+  recursive(parse(code, { ecmaVersion: 'latest', sourceType: 'module' }), undefined, {
+    Function() {},
+    AwaitExpression() {
+      awaits = true;
+    },
+  });
+  return awaits;
+}
+
+plainTest(
+  'no script of a page awaits at its top level, where WebKit lets a second import finish early',
+  () => {
+    const scripts = globSync(`${folder}/{_astro,editor}/*.js`).filter((file) => !file.includes('.worker-'));
+    expect(scripts).not.toEqual([]);
+    expect(scripts.filter((file) => awaitsAtTopLevel(readFileSync(file, 'utf8')))).toEqual([]);
+  },
+);
+
+plainTest.describe('WebKitGTK', () => {
+  const browser = useBrowser('WebKitGTK');
+
+  plainTest('a quick click opens Monaco if the engine’s types arrive after its scripts', async () => {
+    let releaseTypes = (): void => {};
+    const released = new Promise<void>((resolve) => (releaseTypes = resolve));
+    const answer = async (_request: unknown, _response: unknown, path: string): Promise<boolean> => {
+      if (TYPES.test(path)) await released;
+      return false;
+    };
+    const beside = { pageHeaders: {}, answer };
+    const address = { host: 'localhost', port: 0, strictPort: true, base: '/' };
+    const site = await serve({ ...address, folder, isolation: true, beside });
+    try {
+      const page = await browser().newPage();
+      const reader = new Reader(page);
+      await page.goto(site.url + STEP);
+      await reader.click('const favorite');
+      // This is the last script that the editor needs.
+      const hasScripts = (): boolean => document.querySelector('link[href*="tsMode"]') !== null;
+      await expect.poll(() => page.evaluate(hasScripts, undefined)).toBe(true);
+      // The pointer and the click have no fixed order with the download, but this call comes after it.
+      const askAgain = (card: string): Promise<unknown> =>
+        Promise.race([
+          (document.querySelector(card) as CellElement).cell.edit().then(() => {}),
+          new Promise((resolve) => setTimeout(resolve, 2_000)),
+        ]);
+      await page.evaluate(askAgain, CARD);
+      expect(await reader.textOf(`${CARD} .card .code`)).toContain('const favorite');
+      releaseTypes();
+      await reader.sees(`${CARD} .monaco-editor:focus-within .view-line`, 'favorite');
+    } finally {
+      await site.close();
+    }
+  });
+});
+
+const lineOf = (card: Locator): Locator =>
+  card.locator('.code:has(textarea) .line', { hasText: 'const favorite' });
+
+async function open(page: Page): Promise<Locator> {
+  await page.goto(STEP);
+  return page.locator(CARD);
+}
+
+/** The cursor has to be at the end of `lineOf`. */
+async function expectToTakeKeys(card: Locator): Promise<void> {
+  await card.page().keyboard.type(' // ok');
+  await expect(lineOf(card)).toContainText("'none'; // ok");
+  await expect(editorOf(card)).not.toBeAttached();
+}
+
+const expectNotice = (card: Locator): Promise<void> =>
+  expect(card.locator('[data-notice="load"]')).toContainText("Couldn't load the editor.");
+
+test('Monaco tries its types again, and waits for its style sheets', async ({ page, consoleErrors }) => {
+  await chooseEditor(page, 'monaco');
+  const release = await holdBack(page, STYLES);
+  await page.route(TYPES, (route) => route.abort());
+  const card = await open(page);
+  await lineOf(card).click();
+  await expectNotice(card);
+  await page.unroute(TYPES);
+  await Promise.all([page.waitForResponse(TYPES), lineOf(card).click()]);
+  consoleErrors.length = 0;
+  await expectToTakeKeys(card);
+  release();
+  await expect(editorOf(card)).toContainText('// ok');
+});
+
+test('Monaco doesn’t open without a style sheet that failed before the click', async ({
+  page,
+  consoleErrors,
+}) => {
+  await chooseEditor(page, 'monaco');
+  await page.route(STYLES, (route) => route.abort());
+  const card = await open(page);
+  const preload = await page.evaluateHandle(() => ({
+    failed: new Promise<void>((resolve) => addEventListener('vite:preloadError', () => resolve())),
+  }));
+  await lineOf(card).hover();
+  await preload.evaluate(({ failed }) => failed);
+  await lineOf(card).click();
+  await expectNotice(card);
+  await expectToTakeKeys(card);
+  consoleErrors.length = 0;
+});
+
+for (const [when, method, selector] of [
+  ['it’s created', 'appendChild', '.editor > div'],
+  ['it takes the focus', 'focus', '.cm-content'],
+] as const)
+  test(`the code stays if the editor throws when ${when}, and a click tries again`, async ({ page }) => {
+    await chooseEditor(page, 'codemirror');
+    const card = await open(page);
+    const repair = await page.evaluateHandle(
+      ([name, broken]) => {
+        const original = HTMLElement.prototype[name];
+        Reflect.set(HTMLElement.prototype, name, function (this: HTMLElement, ...given: unknown[]) {
+          if (this.matches(broken)) throw new Error('This editor is broken.');
+          return Reflect.apply(original, this, given);
+        });
+        return () => Reflect.set(HTMLElement.prototype, name, original);
+      },
+      [method, selector] as const,
+    );
+    await lineOf(card).click();
+    await expectNotice(card);
+    await expectToTakeKeys(card);
+    await repair.evaluate((call) => call());
+    await openEditor(card);
+    expect(await codeOf(card)).toContain("'none'; // ok");
+  });
