@@ -13,8 +13,25 @@ const commands = [
   'google-chrome-stable',
 ];
 
+/** Where Chrome's and Chromium's installers put them on macOS and Windows, which isn't on the path. */
+export function installedApps(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string[] {
+  const within = (folders: readonly (string | undefined)[], files: readonly string[]): string[] =>
+    files.flatMap((file) => folders.flatMap((folder) => (folder ? [join(folder, file)] : [])));
+  if (platform === 'darwin')
+    return within(
+      ['/', environment.HOME],
+      ['Google Chrome', 'Chromium'].map((name) => `Applications/${name}.app/Contents/MacOS/${name}`),
+    );
+  if (platform === 'win32')
+    return within(
+      [environment.LOCALAPPDATA, environment.PROGRAMFILES, environment['PROGRAMFILES(X86)']],
+      ['Google/Chrome', 'Chromium'].map((name) => `${name}/Application/chrome.exe`),
+    );
+  return [];
+}
+
 /**
- * The path of a Chromium: the one that the environment names (CHROMIUM), one on the path, or Playwright's own.
+ * The path of a Chromium: the one in CHROMIUM, one on the path, Playwright's own, or an installed app.
  * A CHROMIUM that names no program is an error, so that nobody tests another browser than they meant.
  */
 export function findChromium(environment: NodeJS.ProcessEnv = process.env): string | undefined {
@@ -25,7 +42,9 @@ export function findChromium(environment: NodeJS.ProcessEnv = process.env): stri
   }
   const folders = [...(environment.PATH ?? '').split(delimiter), '/usr/bin'];
   const candidates = folders.flatMap((folder) => commands.map((command) => join(folder, command)));
-  return [...candidates, chromium.executablePath()].find(isProgram);
+  return [...candidates, chromium.executablePath(), ...installedApps(environment, process.platform)].find(
+    isProgram,
+  );
 }
 
 /** Finds a Chromium or installs one: Playwright's download, else Debian's package where that is allowed. */

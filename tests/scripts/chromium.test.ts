@@ -1,0 +1,12 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { installedApps } from '../../scripts/chromium.ts';
+
+test.each([
+  ['darwin', {}, '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome'],
+  ['darwin', { HOME: '/Users/ada' }, '/Users/ada/Applications/Chromium.app/Contents/MacOS/Chromium'],
+  ['win32', { PROGRAMFILES: 'C:/Program Files' }, 'C:/Program Files/Google/Chrome/Application/chrome.exe'],
+  ['win32', { LOCALAPPDATA: 'D:/Local' }, 'D:/Local/Google/Chrome/Application/chrome.exe'],
+] as const)('on %s with %j, a browser is looked for at %s', (platform, environment, path) => {
+  expect(installedApps(environment, platform)).toContain(join(path));
+});
