@@ -1,0 +1,44 @@
+/** Vitest's own runner, which also tells the watchdog what it's running. */
+import { isMainThread } from 'node:worker_threads';
+import { type RunnerTask, type RunnerTestFile, TestRunner } from 'vitest';
+import { startWatchdog, type Watched } from './watchdog.ts';
+
+type Watch = (watched: Watched) => void;
+
+function startWatching(): Watch {
+  // Stryker runs the tests in a thread, and has its own time limit.
+  if (!isMainThread) return () => {};
+  let current: Watched = { name: '', limitMs: 0 };
+  const report = startWatchdog(() => current);
+  return (watched) => {
+    current = watched;
+    report();
+  };
+}
+
+/** A worker needs one watchdog, even if `vi.resetModules` has this file loaded again. */
+const WATCH = Symbol.for('one-pod.watch');
+const watch = ((globalThis as { [WATCH]?: Watch })[WATCH] ??= startWatching());
+
+export default class WatchedRunner extends TestRunner {
+  override onCollectStart(file: RunnerTestFile): void {
+    this.#watch(file);
+    super.onCollectStart(file);
+  }
+
+  override onBeforeRunTask(test: RunnerTask): Promise<void> {
+    if (test.mode !== 'skip') this.#watch(test);
+    return super.onBeforeRunTask(test);
+  }
+
+  override onAfterRunTask(test: RunnerTask): void {
+    this.#watch(test.file);
+    super.onAfterRunTask(test);
+  }
+
+  #watch(task: RunnerTask): void {
+    const { hookTimeout, testTimeout } = this.config;
+    const own = task.type === 'test' ? task.timeout : testTimeout;
+    watch({ name: task.fullName, limitMs: own && Math.max(own, hookTimeout) });
+  }
+}
