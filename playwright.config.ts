@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/chromium.ts';
 import { freePort } from './scripts/free-port.ts';
+import { watchWorker } from './scripts/testing/playwright-watchdog.ts';
 import { JOURNEYS } from './scripts/testing/suites.ts';
 import { countFileChange } from './src/build/prerender/file-changes.ts';
 import { isSoak } from './tests/soak.ts';
@@ -24,7 +25,13 @@ const root = import.meta.dirname;
 const folder = process.env.SITE_FOLDER ?? 'dist';
 const builtBook = existsSync(resolve(root, folder, 'index.html'));
 
-const journeys = `**/${JOURNEYS}*.spec.ts`;
+// Enough to start a control plane on a machine that's busy with something else. `npm run bench` measures speed.
+const TEST_MS = 180_000;
+const WAIT_MS = 45_000;
+watchWorker(TEST_MS);
+
+/** The Lab's journey boots a container, so it runs with the slow tests. */
+const journeys = `**/${JOURNEYS}!(lab).spec.ts`;
 /** Runs a thousand nodes within the 5 s that a cell has, which a busy machine does not have. */
 const needsTheMachine = /many-nodes\.spec\.ts$/;
 
@@ -38,12 +45,13 @@ export default defineConfig({
   retries: process.env.CI ? 1 : 0,
   failOnFlakyTests: true,
   forbidOnly: Boolean(process.env.CI),
-  // Enough to start a control plane on a machine that's busy with something else. `npm run bench` measures speed.
-  timeout: 180_000,
-  expect: { timeout: 45_000 },
+  maxFailures: Number(process.env.MAX_FAILURES ?? 0),
+  timeout: TEST_MS,
+  expect: { timeout: WAIT_MS, toPass: { timeout: WAIT_MS } },
   reporter: [['list'], ['json', { outputFile: join(root, '.cache/test/playwright.json') }]],
   use: {
     baseURL: `http://localhost:${process.env.SITE_PORT}/`,
+    actionTimeout: WAIT_MS,
     screenshot: 'only-on-failure',
     // Each test is a first visit; offline.spec.ts lets the book be saved.
     serviceWorkers: 'block',

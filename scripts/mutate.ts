@@ -4,20 +4,15 @@
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, globSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
-import { posix, relative, resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
+import { nearestTests } from './testing/mirror.ts';
+import { testFiles } from './testing/suites.ts';
 
 const VERSION = '10.1.1';
 const HOME = `.cache/stryker-${VERSION}`;
 const PACKAGES = resolve(HOME, 'node_modules/@stryker-mutator');
 
 const withSlashes = (path: string): string => relative('.', path).replaceAll('\\', '/');
-
-/** The tests that are named after the path, or else those of its folder. */
-function directTests(path: string): string[] {
-  const mirror = path.replace(/^(?:src\/)?/, 'tests/').replace(/\.tsx?$/, '');
-  const found = globSync([`${mirror}*.test.ts`, `${mirror}/**/*.test.ts`]).map(withSlashes);
-  return found.length > 0 || !path.includes('/') ? found : directTests(posix.dirname(path));
-}
 
 function node(args: readonly string[], variables: Readonly<Record<string, string>> = {}): void {
   const { status } = spawnSync(process.execPath, args, {
@@ -70,5 +65,5 @@ const options = {
 writeFileSync(`${name}.options.json`, JSON.stringify(options));
 node([resolve(PACKAGES, 'core/bin/stryker.js'), 'run', `${name}.options.json`], {
   MUTATED_SOURCES: JSON.stringify(sources),
-  DIRECT_TESTS: JSON.stringify([...directTests(path), ...moreTests]),
+  DIRECT_TESTS: JSON.stringify([...nearestTests(path, testFiles()), ...moreTests]),
 });

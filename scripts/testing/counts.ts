@@ -1,6 +1,7 @@
 /** How many tests of a stage passed and failed, as its tool's report says, and how to run those that failed. */
 import { existsSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
+import { endedTestsIn } from './watchdog.ts';
 
 export interface Counts {
   passed: number;
@@ -16,6 +17,10 @@ export interface Outcome extends Counts {
   again: readonly string[];
   /** What the summary should add. */
   notes: readonly string[];
+  /** The command that repeats a shuffled stage. */
+  inOrder?: string | undefined;
+  /** How long each test took. */
+  times?: readonly (readonly [file: string, ms: number])[];
 }
 
 export const root = resolve(import.meta.dirname, '../..');
@@ -33,11 +38,33 @@ export const inWords = ({ passed, failed, skipped, left }: Counts): string =>
     ...(left > 0 ? [`${left} left out`] : []),
   ].join(', ');
 
+export function sumOf(all: readonly Counts[]): Counts {
+  const sum = (key: keyof Counts): number => all.reduce((total, counts) => total + counts[key], 0);
+  return { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped'), left: 0 };
+}
+
+export function slowestFiles(outcomes: readonly Outcome[]): string[] {
+  const files = new Map<string, number>();
+  for (const [file, ms] of outcomes.flatMap(({ times = [] }) => times))
+    files.set(file, (files.get(file) ?? 0) + ms);
+  const lines = [...files]
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, 10)
+    .map(([file, ms]) => `${(ms / 1000).toFixed(0).padStart(6)} s  ${file}`);
+  return lines.length > 0 ? ['The slowest files:', ...lines] : [];
+}
+
 interface VitestTest {
   status: string;
-  fullName: string;
+  ancestorTitles: string[];
+  title: string;
+  duration?: number;
   tags?: string[];
 }
+
+/** The name that `-t` is matched against. The report's `fullName` lacks the separators. */
+export const nameOf = ({ ancestorTitles, title }: VitestTest): string =>
+  [...ancestorTitles, title].join(' > ');
 
 export type TestFilter = (test: VitestTest) => boolean;
 
@@ -52,19 +79,32 @@ interface VitestReport {
   }[];
 }
 
+/** @param output what Vitest printed. Its report doesn't name a test that never yielded. */
 export function vitestOutcome(
   succeeded: boolean,
   report: VitestReport | undefined,
   isAskedFor: TestFilter = () => true,
+  output = '',
 ): Outcome {
   if (!report) return oneCheck(false, 'npm run test:engine');
-  const again = report.testResults.flatMap(({ name, status, assertionResults }) => {
-    const alone = `npm test -- ${relative(root, name)}`;
-    const failures = assertionResults.filter((result) => result.status === 'failed');
-    // A file that failed by itself has no tests that could be counted.
-    if (status === 'failed' && failures.length === 0) return [alone];
-    return failures.map(({ fullName }) => `${alone} -t ${quoted(fullName)}`);
+  const files = report.testResults.map((file) => ({
+    ...file,
+    name: relative(root, file.name).replaceAll('\\', '/'),
+  }));
+  const ended = endedTestsIn(output);
+  const again = files.flatMap(({ name, assertionResults }) => {
+    const alone = `npm test -- ${name}`;
+    const failures = [
+      ...assertionResults.filter((result) => result.status === 'failed').map(nameOf),
+      ...ended.filter((test) => test.startsWith(`${name} > `)).map((test) => test.slice(`${name} > `.length)),
+    ];
+    // A file can fail by itself. Its status doesn't tell, because a file that the run didn't reach also has "failed".
+    if (failures.length === 0 && (ended.includes(name) || output.includes(`FAIL ${name}`))) return [alone];
+    return failures.map((test) => `${alone} -t ${quoted(test)}`);
   });
+  const unfinished = files.filter(
+    ({ name, status }) => status === 'failed' && !again.some((command) => command.includes(name)),
+  );
   const left = report.testResults
     .flatMap(({ assertionResults }) => assertionResults)
     .filter((test) => test.status === 'skipped' && (test.tags?.includes('soak') || !isAskedFor(test))).length;
@@ -72,14 +112,25 @@ export function vitestOutcome(
     passed: report.numPassedTests,
     skipped: report.numPendingTests + report.numTodoTests - left,
     left,
-    notes: [],
+    notes: [
+      ...ended.map((test) => `Never yielded, so its worker was ended: ${test}`),
+      ...(unfinished.length > 0 ? [`Files that didn't run to their end: ${unfinished.length}`] : []),
+    ],
+    times: files.flatMap(({ name, assertionResults }) =>
+      assertionResults.map(({ duration = 0 }) => [name, duration] as const),
+    ),
     ...failures(again, succeeded, 'npm run test:engine'),
   };
 }
 
 interface PlaywrightSuite {
   title: string;
-  specs: { file: string; line: number; title: string; tests: { status: string }[] }[];
+  specs: {
+    file: string;
+    line: number;
+    title: string;
+    tests: { status: string; results: { duration: number }[] }[];
+  }[];
   suites?: PlaywrightSuite[];
 }
 
@@ -100,6 +151,11 @@ export function playwrightOutcome(succeeded: boolean, report: PlaywrightReport |
     passed: withStatus('expected').length,
     skipped: withStatus('skipped').length,
     left: 0,
+    times: report.suites.flatMap((file) =>
+      specsOf(file, [])
+        .flatMap(({ tests }) => tests.flatMap(({ results }) => results))
+        .map(({ duration }) => [`tests/e2e/${file.title}`, duration] as const),
+    ),
     notes: withStatus('flaky').map(
       ({ file, line, title }) =>
         `Only passed on a retry, which counts as a failure: ${file}:${line} ${title}`,
@@ -125,10 +181,11 @@ function specsOf(
   ];
 }
 
+/** A regular expression that matches this text. */
+export const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+
 /** A test's name as the regular expression that -t and -g take, quoted for a shell. */
-function quoted(name: string): string {
-  return `'${name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replaceAll("'", '.')}'`;
-}
+const quoted = (name: string): string => `'${escaped(name).replaceAll("'", '.').replaceAll('\n', '\\n')}'`;
 
 export function readReport<Report>(file: string): Report | undefined {
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Report) : undefined;

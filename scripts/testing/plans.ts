@@ -1,7 +1,9 @@
 /** What each of the three test commands runs, and in which order. */
-import type { TestFilter } from './counts.ts';
+import { randomInt } from 'node:crypto';
+import { nameOf, type TestFilter } from './counts.ts';
 import type { Selection } from './selection.ts';
 import {
+  astroCheck,
   browserTests,
   checks,
   golden,
@@ -11,7 +13,7 @@ import {
   wholeBuild,
   withoutBrowser,
 } from './stages.ts';
-import { JOURNEYS, SMALL_BOOK, slowTestFiles } from './suites.ts';
+import { isAllSlow, JOURNEYS, SMALL_BOOK, slowTestFiles } from './suites.ts';
 
 export type Command = 'test' | 'test:slow' | 'soak';
 
@@ -23,6 +25,8 @@ export interface Plan {
   readonly parts: readonly (readonly Row[])[];
   /** What the command leaves for the other two. */
   readonly left: readonly string[];
+  /** Whether the summary lists the slowest files. */
+  readonly listsSlowest?: boolean;
 }
 
 const LEFT_FOR_SOAK = 'Left for npm run soak: more seeds, widths and browsers.';
@@ -30,28 +34,87 @@ const LEFT_FOR_SOAK = 'Left for npm run soak: more seeds, widths and browsers.';
 const isSlow: TestFilter = ({ tags = [] }) => tags.includes('slow');
 const isOfEngine = (file: string): boolean => file.startsWith('tests/engine/');
 
-export function planOf(command: Command, selection: Selection, hasBrowser: boolean): Plan {
-  const inBrowser = (...stages: Row): Row =>
-    hasBrowser ? stages : [withoutBrowser({ isFailure: command !== 'test' || selection.browser.length > 0 })];
-  const { node, browser, name, options, shard } = selection;
-  const part = shard ? [`--shard=${shard}`] : [];
-  const vitest = [...part, ...(shard ? ['--passWithNoTests'] : [])];
-  const playwright = [...part, ...(shard ? ['--pass-with-no-tests'] : [])];
-
-  if (node.length > 0 || browser.length > 0 || name !== undefined || options.length > 0) {
-    const words = (flag: string): string[] => [...(name === undefined ? [] : [flag, name]), ...options];
-    const isSmall = browser.every((filter) => filter.includes(JOURNEYS.slice(0, -1)));
-    const inNode = nodeTests('Node.js', [...node, ...vitest, ...words('-t')], ({ fullName }) =>
-      new RegExp(name ?? '').test(fullName),
-    );
-    const onBook = inBrowser(
-      isSmall ? smallBuild : wholeBuild,
-      browserTests('browser', [...browser, ...playwright, ...words('-g')], isSmall ? SMALL_BOOK : 'dist'),
-    );
-    const row = browser.length === 0 ? [inNode] : [...(node.length > 0 ? [inNode] : []), ...onBook];
-    return { parts: [[row]], left: [] };
+/** The arguments for each runner that shard the tests, and that shuffle them in a soak. */
+function runnerWords(
+  command: Command,
+  shard: string | undefined,
+): { vitest: string[]; playwright: string[] } {
+  const vitest = shard ? [`--shard=${shard}`, '--passWithNoTests'] : [];
+  const playwright = shard ? [`--shard=${shard}`, '--pass-with-no-tests'] : [];
+  if (command === 'soak') {
+    const seed = randomInt(1, 1_000_000);
+    // With two workers, timing would decide which files share one, and the seed couldn't repeat that.
+    vitest.push('--maxWorkers=1', '--sequence.shuffle.files', `--sequence.seed=${seed}`);
+    playwright.push(`--shuffle=${seed}`);
   }
+  return { vitest, playwright };
+}
 
+/** The two shards that make up a shard. */
+function halvesOf(shard = '1/1'): string[] {
+  const [part = 1, parts = 1] = shard.split('/').map(Number);
+  return [2 * part - 1, 2 * part].map((half) => `${half}/${2 * parts}`);
+}
+
+export function planOf(command: Command, selection: Selection, hasBrowser: boolean): Plan {
+  const { node, browser, sources, name, options, shard } = selection;
+  const hasPaths = node.length + browser.length + sources.length > 0;
+  if (hasPaths || name !== undefined) return selectedPlan(command, selection, hasBrowser);
+  if (options.length > 0) return selectedPlan(command, { ...selection, node: ['.test.ts'] }, hasBrowser);
+  return wholePlan(command, shard, hasBrowser);
+}
+
+function selectedPlan(command: Command, selection: Selection, hasBrowser: boolean): Plan {
+  const { node, sources, name, options, shard } = selection;
+  const { vitest, playwright } = runnerWords(command, shard);
+  const all = (key: 'own' | 'near' | 'sweeps' | 'cases' | 'step'): string[] => [
+    ...new Set(sources.flatMap((source) => source[key] ?? [])),
+  ];
+  const [row, left]: [Stage[], string[]] = [[], []];
+
+  const addNodeTests = (title: string, files: readonly string[], pattern = name, isQuick = false): void => {
+    const words = [...files, ...vitest, ...(pattern === undefined ? [] : ['-t', pattern]), ...options];
+    if (isQuick) words.push('--tagsFilter=!slow');
+    // If you name a test, you may be debugging it with console.log.
+    if (sources.length === 0 && !options.some((word) => word.startsWith('--silent')))
+      words.push('--silent=false');
+    const isAskedFor: TestFilter = (test) =>
+      new RegExp(pattern ?? '').test(nameOf(test)) && !(isQuick && isSlow(test));
+    if (files.length > 0) row.push(nodeTests(title, words, isAskedFor));
+  };
+  const near = all('near').filter((file) => !all('own').includes(file));
+  const isQuick = command === 'test' && name === undefined && !near.every(isAllSlow);
+  const cases = all('cases').join('|');
+  addNodeTests('Node.js', [...node, ...all('own')]);
+  addNodeTests('Node.js, nearby', near, name, isQuick);
+  addNodeTests(
+    'Node.js, sweeps',
+    all('sweeps'),
+    name === undefined ? cases : `^(?=.*(?:${cases})).*(?:${name})`,
+  );
+  if (isQuick) left.push('Left for npm run test:slow with the same path: the nearby tests tagged "slow".');
+  for (const step of all('step'))
+    left.push(`To build the book and try the step in a browser: npm test -- each-step -t '\\(${step}\\)'`);
+
+  const needsPage = sources.some((source) => source.needsPage);
+  const browser = [...selection.browser, ...(needsPage ? [JOURNEYS] : [])];
+  if (needsPage) row.push(astroCheck);
+  if (browser.length > 0) {
+    const isSmall = command !== 'soak' && browser.every((filter) => filter.includes(JOURNEYS.slice(0, -1)));
+    const words = [...browser, ...playwright, ...(name === undefined ? [] : ['-g', name]), ...options];
+    const stages = [
+      isSmall ? smallBuild : wholeBuild,
+      browserTests('browser', words, isSmall ? SMALL_BOOK : 'dist'),
+    ];
+    row.push(...(hasBrowser ? stages : [withoutBrowser({ isFailure: true })]));
+  }
+  return { parts: [[row]], left };
+}
+
+function wholePlan(command: Command, shard: string | undefined, hasBrowser: boolean): Plan {
+  const { vitest, playwright } = runnerWords(command, shard);
+  const inBrowser = (...stages: Row): Row =>
+    hasBrowser ? stages : [withoutBrowser({ isFailure: command !== 'test' })];
   const project = (title: string, id: string, folder?: string): Stage =>
     browserTests(title, [`--project=${id}`, ...playwright], folder);
   const otherBrowserTests = [project('browser', 'chromium'), project('browser, alone', 'alone')];
@@ -65,7 +128,7 @@ export function planOf(command: Command, selection: Selection, hasBrowser: boole
           [[nodeTests('Node.js', ['--tagsFilter=!slow', ...vitest], (test) => !isSlow(test))]],
         ],
         left: [
-          'Left for npm run test:slow: the whole build, the recordings, the other browser tests, and the Node.js tests tagged "slow".',
+          'Left for npm run test:slow: the whole build, Astro’s types, the recordings, the other browser tests, and the Node.js tests tagged "slow".',
           LEFT_FOR_SOAK,
         ],
       };
@@ -74,7 +137,7 @@ export function planOf(command: Command, selection: Selection, hasBrowser: boole
         parts: [
           // The build only uses one core, and the engine's tests don't need it.
           [
-            [wholeBuild],
+            [wholeBuild, astroCheck],
             [...golden, slowTests('engine, slow', ['--maxWorkers=1', ...slowTestFiles().filter(isOfEngine)])],
           ],
           // After the build, because some of these use the runs that it keeps.
@@ -89,15 +152,20 @@ export function planOf(command: Command, selection: Selection, hasBrowser: boole
           [inBrowser(...otherBrowserTests)],
         ],
         left: ['Left for npm test: lint, types, the other Node.js tests, and the journeys.', LEFT_FOR_SOAK],
+        listsSlowest: true,
       };
     case 'soak':
       return {
         parts: [
-          [[...checks, ...golden], [wholeBuild]],
-          [[nodeTests('Node.js', vitest)]],
+          [
+            [...checks, ...golden],
+            [wholeBuild, astroCheck],
+          ],
+          halvesOf(shard).map((half) => [nodeTests(`Node.js, ${half}`, runnerWords(command, half).vitest)]),
           [inBrowser(project('journeys', 'journeys'), ...otherBrowserTests)],
         ],
         left: [],
+        listsSlowest: true,
       };
   }
 }

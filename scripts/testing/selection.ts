@@ -1,11 +1,16 @@
 /** Reads the arguments of `npm test -- FILE -t NAME`, and says what each of the two test runners should run. */
+import { relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { type Belonging, belongingTo } from './belonging.ts';
+import { root } from './counts.ts';
 
 export interface Selection {
   /** The files for Vitest, or parts of their paths, as they were typed. */
   readonly node: readonly string[];
   /** The same for Playwright. */
   readonly browser: readonly string[];
+  /** The tests of each path that isn't a test itself. */
+  readonly sources: readonly Belonging[];
   /** A regular expression for the names of tests. */
   readonly name: string | undefined;
   /** Such as `2/4`, for the second of four parts. */
@@ -20,10 +25,11 @@ const options = {
   shard: { type: 'string' },
 } as const;
 
-/** `testFiles` are paths from the project's root. Throws if an argument matches none of them. */
+/** `testFiles` are paths from the project's root. Throws if an argument selects none of them. */
 export function selectionOf(words: readonly string[], testFiles: readonly string[]): Selection {
   const { values, tokens } = parseArgs({ args: [...words], options, strict: false, tokens: true });
   const selection = { node: [] as string[], browser: [] as string[], options: [] as string[] };
+  const sources: Belonging[] = [];
   for (const [index, token] of tokens.entries()) {
     if (token.kind === 'option' && !(token.name in options))
       selection.options.push(token.inlineValue ? `${token.rawName}=${token.value}` : token.rawName);
@@ -33,16 +39,20 @@ export function selectionOf(words: readonly string[], testFiles: readonly string
     if (files.some((file) => file.endsWith('.test.ts'))) selection.node.push(filter);
     if (files.some((file) => file.endsWith('.spec.ts'))) selection.browser.push(filter);
     if (files.length > 0) continue;
+    const source = belongingTo(relative(root, resolve(root, filter)).replaceAll('\\', '/'), testFiles);
     const before = tokens[index - 1];
     const isValue = before?.kind === 'option' && before.value === undefined;
-    if (!isValue) throw new Error(`No test file matches "${token.value}".`);
-    selection.options.push(token.value);
+    if (source) sources.push(source);
+    else if (isValue) selection.options.push(token.value);
+    else throw new Error(`No test file matches "${token.value}".`);
   }
   const [name, shard] = [values.testNamePattern ?? values.grep, values.shard];
   if (typeof name === 'boolean') throw new Error('-t needs the name of a test.');
+  // Throws a SyntaxError that quotes the name.
+  new RegExp(name ?? '');
   if (typeof shard === 'boolean' || !isShard(shard ?? '1/1'))
     throw new Error('--shard needs a part and the number of parts, such as 2/4.');
-  return { ...selection, name, shard };
+  return { ...selection, sources, name, shard };
 }
 
 /** A filter is a part of the file's path, or its absolute path. */

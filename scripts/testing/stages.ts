@@ -11,12 +11,14 @@ import {
   type TestFilter,
   vitestOutcome,
 } from './counts.ts';
+import type { Shell } from './shell.ts';
 import { SMALL_BOOK, smallBookPages } from './suites.ts';
-import type { Turn } from './turns.ts';
 
 export interface Stage {
   readonly name: string;
-  run(turn: Turn): Promise<Outcome>;
+  /** A stage that needs the book doesn't run if its build has failed. */
+  readonly book?: 'builds' | 'needs';
+  run(shell: Shell): Promise<Outcome>;
 }
 
 export const REPORTS = resolve(root, '.cache/test');
@@ -26,8 +28,8 @@ const RECORDINGS = 'tests/golden/recordings';
 function script(name: string, ...words: readonly string[]): Stage {
   return {
     name,
-    run: async (turn) =>
-      oneCheck(await turn.run(['npm', 'run', '--silent', ...words]), `npm run ${words.join(' ')}`),
+    run: async (shell) =>
+      oneCheck((await shell(['npm', 'run', '--silent', ...words])).succeeded, `npm run ${words.join(' ')}`),
   };
 }
 
@@ -37,19 +39,23 @@ export const checks: readonly Stage[] = [
   script('types, site', 'check:site'),
 ];
 
+export const astroCheck: Stage = script('types, Astro', 'check:astro');
+
 /** Compares the engine with the recordings of real components. */
 export const golden: readonly Stage[] = existsSync(resolve(root, RECORDINGS))
   ? [script('golden', 'golden', '--', RECORDINGS, '--check-stamp')]
   : [];
 
-export const wholeBuild: Stage = script('build', 'build');
+export const wholeBuild: Stage = { ...script('build', 'build'), book: 'builds' };
 
 export const smallBuild: Stage = {
   name: 'small build',
-  async run(turn) {
+  book: 'builds',
+  async run(shell) {
     const ONE_POD_PAGES = `^(${smallBookPages.join('|')})index.html`;
     const command = ['npm', 'run', '--silent', 'build', '--', '--outDir', SMALL_BOOK];
-    return oneCheck(await turn.run(command, { ONE_POD_PAGES }), 'npm run build');
+    const { succeeded } = await shell(command, { environment: { ONE_POD_PAGES } });
+    return oneCheck(succeeded, 'npm run build');
   },
 };
 
@@ -57,15 +63,26 @@ export const smallBuild: Stage = {
 const reportOf = (name: string): string =>
   resolve(REPORTS, `${name.toLowerCase().replace(/\W+/g, '-')}.json`);
 
+/** If the arguments shuffle the files, the command that repeats their order. */
+function inOrder(script: string, words: readonly string[]): string | undefined {
+  if (!words.some((word) => /^--(?:sequence\.)?shuffle/.test(word))) return undefined;
+  const typed = words.map((word) =>
+    /^[\w./:=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`,
+  );
+  return `npm run ${script} -- ${typed.join(' ')}`;
+}
+
 /** Runs Vitest with these arguments. `isAskedFor` says which tests they select. */
 export function nodeTests(name: string, words: readonly string[], isAskedFor?: TestFilter): Stage {
   return {
     name,
-    async run(turn) {
+    async run(shell) {
       const report = reportOf(name);
-      const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-      const succeeded = await turn.run(['vitest', 'run', ...reporters, ...words]);
-      return vitestOutcome(succeeded, readReport(report), isAskedFor);
+      const own = resolve(root, 'scripts/testing/vitest-reporter.ts');
+      const reporters = [`--reporter=${own}`, '--reporter=json', `--outputFile.json=${report}`];
+      const { succeeded, output } = await shell(['vitest', 'run', ...reporters, ...words], { isLive: true });
+      const outcome = vitestOutcome(succeeded, readReport(report), isAskedFor, output);
+      return { ...outcome, inOrder: inOrder('test:engine', words) };
     },
   };
 }
@@ -74,11 +91,14 @@ export function nodeTests(name: string, words: readonly string[], isAskedFor?: T
 export function browserTests(name: string, words: readonly string[], folder = 'dist'): Stage {
   return {
     name,
-    async run(turn) {
+    book: 'needs',
+    async run(shell) {
       const report = reportOf(name);
+      const reporters = ['failures', 'json', resolve(root, 'scripts/testing/playwright-reporter.ts')];
       const environment = { SITE_FOLDER: folder, PLAYWRIGHT_JSON_OUTPUT_FILE: report };
-      const succeeded = await turn.run(['playwright', 'test', ...words], environment);
-      return playwrightOutcome(succeeded, readReport(report));
+      const command = ['playwright', 'test', `--reporter=${reporters.join()}`, ...words];
+      const { succeeded } = await shell(command, { environment, isLive: true });
+      return { ...playwrightOutcome(succeeded, readReport(report)), inOrder: inOrder('test:site', words) };
     },
   };
 }

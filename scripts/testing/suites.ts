@@ -3,15 +3,22 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './counts.ts';
 
+/** The files of both runners, as paths from the project's root. */
+export const testFiles = (): string[] =>
+  globSync('tests/**/*.{test,spec}.ts', { cwd: root })
+    .map((file) => file.replaceAll('\\', '/'))
+    .sort();
+
+const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
+
 /** The ways to give a Node.js test the tag "slow". */
-export const SLOW_TAG = /'slow'|\bslowUnless\b|@module-tag slow/;
+export const SLOW_TAG = /'slow'|\b(?:slowUnless|fewThenSlow)\b|@module-tag slow/;
 
 /** The files that may have a test with that tag. Vitest would have to run every file to find them. */
 export const slowTestFiles = (): string[] =>
-  globSync('tests/**/*.test.ts', { cwd: root })
-    .map((file) => file.replaceAll('\\', '/'))
-    .filter((file) => SLOW_TAG.test(readFileSync(join(root, file), 'utf8')))
-    .sort();
+  testFiles().filter((file) => file.endsWith('.test.ts') && SLOW_TAG.test(textOf(file)));
+
+export const isAllSlow = (file: string): boolean => /^\/\/ @module-tag slow/m.test(textOf(file));
 
 /** One short journey through each kind of page. Every other file in tests/e2e is left for `npm run test:slow`. */
 export const JOURNEYS = 'tests/e2e/journeys/';

@@ -5,10 +5,11 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { root } from '../../scripts/testing/counts.ts';
+import { withNamedBrowserTests } from '../../scripts/testing/named-browser-tests.ts';
 import { type Command, planOf } from '../../scripts/testing/plans.ts';
 import { selectionOf } from '../../scripts/testing/selection.ts';
+import type { Shell } from '../../scripts/testing/shell.ts';
 import { SLOW_TAG, slowTestFiles } from '../../scripts/testing/suites.ts';
-import type { Turn } from '../../scripts/testing/turns.ts';
 
 const files = ['tests/map/map.test.ts', 'tests/e2e/map.spec.ts', 'tests/e2e/journeys/step.spec.ts'];
 const stagesOf = (command: Command, words: readonly string[], hasBrowser = true) =>
@@ -17,15 +18,11 @@ const stagesOf = (command: Command, words: readonly string[], hasBrowser = true)
 /** The lines that a command would run. */
 async function linesOf(command: Command, ...words: readonly string[]): Promise<string[]> {
   const lines: string[] = [];
-  const turn: Turn = {
-    print() {},
-    end() {},
-    async run(line) {
-      lines.push(line.filter((word) => !/^--(?:silent|reporter|outputFile)/.test(word)).join(' '));
-      return true;
-    },
+  const shell: Shell = async (line) => {
+    lines.push(line.filter((word) => !/^--(?:silent|reporter|outputFile)/.test(word)).join(' '));
+    return { succeeded: true, output: '' };
   };
-  for (const stage of stagesOf(command, words)) await stage.run(turn);
+  for (const stage of stagesOf(command, words)) await stage.run(shell);
   return lines;
 }
 
@@ -37,6 +34,7 @@ test('the slow tests are exactly those that npm test leaves out', async () => {
   const others = slowTestFiles().filter((file) => !ofEngine.includes(file));
   expect(await linesOf('test:slow')).toEqual([
     'npm run build',
+    'npm run check:astro',
     'npm run golden -- tests/golden/recordings --check-stamp',
     `vitest run --tagsFilter=slow --maxWorkers=1 ${ofEngine.join(' ')}`,
     `vitest run --tagsFilter=slow ${others.join(' ')}`,
@@ -57,22 +55,50 @@ test('a file has slow tests if it names the tag, which no helper does for it', (
   const helpers = globSync('tests/**/*.{ts,tsx}', { cwd: root }).filter((file) => !file.endsWith('.test.ts'));
   const tagging = helpers.filter((file) => {
     const lines = readFileSync(join(root, file), 'utf8').split('\n');
-    return lines.some((line) => /\btags:|slowUnless/.test(line) && SLOW_TAG.test(line));
+    return lines.some((line) => /\btags:|slowUnless|fewThenSlow/.test(line) && SLOW_TAG.test(line));
   });
   expect(tagging).toEqual([join('tests', 'soak.ts')]);
 });
 
 test('a shard runs its part of each kind of test', async () => {
-  const [_build, _golden, ...tests] = await linesOf('test:slow', '--shard', '2/3');
+  const [_build, _types, _golden, ...tests] = await linesOf('test:slow', '--shard', '2/3');
   expect(tests.map((line) => line.includes('--shard=2/3'))).toEqual([true, true, true, true]);
+});
+
+test('a soak shuffles each half of its files in one worker, and its browser tests', async () => {
+  const lines = await linesOf('soak', '--shard=2/3');
+  expect(lines.filter((line) => line.startsWith('vitest'))).toEqual(
+    ['3/6', '4/6'].map((half) =>
+      expect.stringMatching(`--shard=${half} .*--maxWorkers=1 --sequence.shuffle.files --sequence.seed=\\d`),
+    ),
+  );
+  expect(lines.filter((line) => /^playwright.* --shuffle=\d/.test(line))).toHaveLength(3);
+});
+
+test('a name without a file is looked for in both kinds of test', { tags: ['slow'] }, () => {
+  const found = (...words: string[]) => withNamedBrowserTests(selectionOf(words, files));
+  expect(found('-t', 'the Lab starts, and its terminal')).toMatchObject({
+    node: ['.test.ts'],
+    browser: ['tests/e2e/journeys/lab.spec.ts'],
+  });
+  expect(found('map', '-t', 'nosuchname')).toMatchObject({ node: ['map'], browser: [] });
 });
 
 test.each<[Command, string[], string[]]>([
   ['test', ['./tests/map/map.test.ts', '-u'], ['vitest run tests/map/map.test.ts -u']],
   ['test', ['tests\\map', '--bail', '1'], ['vitest run tests/map --bail 1']],
-  ['soak', ['map.test', '-t', 'map'], ['vitest run map.test -t map']],
-  ['soak', ['-t', 'a name'], ['vitest run -t a name']],
-  ['soak', ['map.spec.ts:12', '-t', 'zooms'], ['npm run build', 'playwright test map.spec.ts:12 -g zooms']],
+  ['test:slow', ['map.test', '-t', 'map'], ['vitest run map.test -t map']],
+  ['test', ['-u'], ['vitest run .test.ts -u']],
+  [
+    'test',
+    ['components/Cell.astro'],
+    [
+      'npm run check:astro',
+      'npm run build -- --outDir .cache/small-book',
+      'playwright test tests/e2e/journeys/',
+    ],
+  ],
+  ['test', ['map.spec.ts:12', '-t', 'zooms'], ['npm run build', 'playwright test map.spec.ts:12 -g zooms']],
   ['test', ['map'], ['vitest run map', 'npm run build', 'playwright test map']],
   [
     'test',
@@ -85,6 +111,8 @@ test.each<[Command, string[], string[]]>([
 
 test.each([
   [['mpa'], 'No test file matches "mpa".'],
+  [['LICENSE'], 'No test file matches "LICENSE".'],
+  [['map', '-t', '('], 'Invalid regular expression'],
   [['map', '-t'], '-t needs the name of a test.'],
   [['--shard=4/3'], '--shard needs a part and the number of parts'],
 ])('%j is an error', (words, message) => {
@@ -95,7 +123,7 @@ test('without a browser, npm test runs the rest and says how to get one, and the
   const outcomeOf = (command: Command) =>
     stagesOf(command, [], false)
       .find(({ name }) => name === 'browser')
-      ?.run({} as Turn);
+      ?.run({} as Shell);
   expect(stagesOf('test', [], false).map(({ name }) => name)).toEqual(
     stagesOf('test', []).map(({ name }) => (name === 'journeys' ? 'browser' : name)),
   );
@@ -120,16 +148,21 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
 
   test.each([
     ['echo 7 passed, 0 failed, 2 skipped', '12 passed, 0 failed', 0],
-    ['echo 7 passed, 2 failed; exit 1', '12 passed, 2 failed', 1],
-    ['echo Killed; exit 137', '5 passed, 1 failed', 1],
-  ])('adds the slow tests to a quick run that does this: %s', (quick, lastLine, expected) => {
+    ['echo 7 passed, 2 failed; exit 1', '7 passed, 2 failed', 1],
+    ['echo Killed; exit 137', '0 passed, 1 failed', 1],
+  ])('only adds the slow tests to a quick run that passes: %s', (quick, lastLine, expected) => {
     const { lines, status } = runWith(quick);
     expect([lines.at(-1), status]).toEqual([lastLine, expected]);
   });
 
-  test('names a quick test’s failure again after the slow tests', () => {
+  test('ends with a quick test’s failure', () => {
     const failure = '  failed; alone: npm run lint';
     const { lines } = runWith(`echo '${failure}'; echo 7 passed, 1 failed; exit 1`);
-    expect(lines.slice(-3)).toEqual(['npm run test failed.', failure, '12 passed, 1 failed']);
+    expect(lines.slice(-4)).toEqual([
+      failure,
+      '7 passed, 1 failed',
+      'Stopped, because npm run test failed.',
+      '7 passed, 1 failed',
+    ]);
   });
 });

@@ -10,7 +10,7 @@ const spec = (title: string, status: string) => ({
   file: 'offline.spec.ts',
   line: 7,
   title,
-  tests: [{ status }],
+  tests: [{ status, results: [] }],
 });
 const reportWith = (...specs: ReturnType<typeof spec>[]) => ({
   suites: [{ title: 'offline.spec.ts', specs }],
@@ -24,9 +24,9 @@ test('a browser test that only passes on a retry is named, and counts as a failu
 
 test('tests that belong to another command are counted apart from skipped ones', () => {
   const assertionResults = [
-    { status: 'skipped', fullName: 'with more seeds', tags: ['soak'] },
-    { status: 'skipped', fullName: 'installed', tags: ['slow'] },
-    { status: 'skipped', fullName: 'with the real kubectl', tags: [] },
+    { status: 'skipped', ancestorTitles: [], title: 'with more seeds', tags: ['soak'] },
+    { status: 'skipped', ancestorTitles: [], title: 'installed', tags: ['slow'] },
+    { status: 'skipped', ancestorTitles: [], title: 'with the real kubectl', tags: [] },
   ];
   const engine = vitestOutcome(
     true,

@@ -1,0 +1,102 @@
+/** Says which tests belong to a source file, a step or a program, for `npm test -- PATH`. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { escaped, root } from './counts.ts';
+import { namedAfter, nearestTests } from './mirror.ts';
+
+export interface Belonging {
+  /** Files of Node.js tests that are about the path. They run whole. */
+  readonly own?: readonly string[];
+  /** Files that are also about other things. Their slow tests are left out. */
+  readonly near?: readonly string[];
+  /** Files with a case for each step or program, and regular expressions for the names of the path's cases. */
+  readonly sweeps?: readonly string[];
+  readonly cases?: readonly string[];
+  /** Whether it takes a built page to try it. */
+  readonly needsPage?: boolean;
+  /** The step that it's a part of. */
+  readonly step?: string;
+}
+
+const CLOSE_UPS = 'tests/browser/pictures/close-ups';
+const inFolder = (folder: string, ...names: string[]): string[] =>
+  names.map((name) => `${folder}/${name}.test.ts`);
+
+const programSweeps = inFolder('tests/content', 'cells', 'exercises', 'errors', 'starters', 'yaml-exercises');
+const textSweeps = [...inFolder('tests/build/book', 'prose'), ...programSweeps];
+const closeUpSweeps = inFolder(CLOSE_UPS, 'every-close-up', 'findings', 'answer', 'edited-files');
+
+/** Content whose tests have other names than it has. Both are the starts of paths. */
+const testsOfContent: Readonly<Record<string, readonly string[]>> = {
+  'content/cells/admission-plugins': ['tests/content/built-ins'],
+  'content/cells/authorizers': ['tests/content/built-ins'],
+  'content/cells/playground': ['tests/browser/pages/playground'],
+  'content/cells/plugins': ['tests/content/plugin-cells'],
+  'content/cells/small': ['tests/content/small'],
+  'content/cells/workbench': ['tests/content/starters', `${CLOSE_UPS}/workbenches`],
+  'content/glossary': ['tests/build/book/glossary'],
+  'content/mysteries': ['tests/explain/mystery/'],
+  'content/questions': ['tests/content/questions'],
+  'content/recipes': ['tests/build/book/recipes'],
+  'content/story': ['tests/explain/story/', 'tests/build/book/prose'],
+};
+
+const stepPart =
+  /^(?:content\/(?:steps|ledger|cells\/steps)|src\/browser\/pictures\/close-ups\/(?:steps|version-1))\/([\w-]+)/;
+
+const exists = (path: string): boolean => existsSync(join(root, path));
+const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+/** Matches a name, but not a longer one that contains it. */
+const whole = (name: string): string => `(?<![\\w-])${escaped(name)}(?![\\w-])`;
+
+/** Both arguments have paths from the project's root. Undefined if no test belongs to the path. */
+export function belongingTo(path: string, testFiles: readonly string[]): Belonging | undefined {
+  if (!exists(path)) return undefined;
+  const step = stepPart.exec(path)?.[1];
+  if (step && exists(`content/steps/${step}.mdx`)) return ofStep(step, path, testFiles);
+  if (/^components\b|\.(?:astro|css)$/.test(path)) return { needsPage: true };
+  if (/^(?:content|docs)\b|\.md$/.test(path)) return ofContent(path, testFiles);
+  if (!/^(?:src|scripts|tests)\b(?!\/e2e)/.test(path)) return undefined;
+  const own = /\.\w+$/.test(path) ? namedAfter(path, testFiles) : [];
+  const near = testFiles.filter((file) => file.endsWith('.test.ts') && imports(file, path));
+  if (own.length === 0) near.push(...nearestTests(path, testFiles));
+  return { own, near };
+}
+
+function ofStep(step: string, path: string, testFiles: readonly string[]): Belonging {
+  const own = namedAfter(`${CLOSE_UPS}/${step}`, testFiles);
+  const cases = [`^(?:steps/)?${whole(step)}`];
+  if (path.startsWith('src/')) return { step, own, sweeps: closeUpSweeps, cases };
+  return {
+    step,
+    own: [...own, ...inFolder('tests/build/book', 'every-step', 'step-headings', 'step-parts')],
+    sweeps: [...closeUpSweeps, ...textSweeps],
+    cases: [...cases, ...casesOfText(`content/steps/${step}.mdx`)],
+  };
+}
+
+/** The text itself, and each program in it. */
+const casesOfText = (path: string): string[] =>
+  [path, ...[...read(path).matchAll(/\bfile="([^"]+)\.ts"/g)].map(([, program = '']) => program)].map(whole);
+
+function ofContent(path: string, testFiles: readonly string[]): Belonging {
+  const below = (...starts: readonly string[]): string[] =>
+    testFiles.filter((file) => starts.some((start) => file.startsWith(start)));
+  const mystery = /^content\/mysteries\/([\w-]+)/.exec(path)?.[1];
+  if (mystery) return { sweeps: below('tests/explain/mystery/'), cases: [`^${whole(mystery)}`] };
+  const named = Object.entries(testsOfContent).find(([start]) => path.startsWith(start))?.[1];
+  if (named) return { own: below(...named) };
+  const program = /^content\/cells\/([\w-]+(?:\/[\w-]+|$))/.exec(path)?.[1];
+  if (program) return { sweeps: programSweeps, cases: [whole(program)] };
+  const near = below('tests/build/book/');
+  if (path.endsWith('.mdx')) return { near, sweeps: textSweeps, cases: casesOfText(path) };
+  return {
+    near,
+    own: path.startsWith('content/ledger') ? below('tests/build/book/prose') : namedAfter(path, testFiles),
+  };
+}
+
+function imports(testFile: string, path: string): boolean {
+  const specifier = posix.relative(posix.dirname(testFile), path);
+  return read(testFile).includes(specifier.startsWith('.') ? `'${specifier}'` : `'./${specifier}'`);
+}

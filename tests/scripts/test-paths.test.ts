@@ -1,0 +1,35 @@
+/** Which tests `npm test -- PATH` finds for a path that isn't a test. */
+import { expect, test } from 'vitest';
+import { belongingTo } from '../../scripts/testing/belonging.ts';
+import { testFiles } from '../../scripts/testing/suites.ts';
+
+const files = testFiles();
+
+test.each([
+  ['src/engine/kubectl/run.ts', 'near', 'engine/kubectl/kubectl'],
+  ['src/engine/kubectl', 'near', 'engine/kubectl/kubectl'],
+  ['scripts/up-to-date.ts', 'own', 'scripts/up-to-date'],
+  ['tests/content/up-front.ts', 'near', 'content/cells'],
+  ['content/steps/score.mdx', 'own', 'browser/pictures/close-ups/score'],
+  ['content/ledger/score.yaml', 'sweeps', 'build/book/prose'],
+  ['src/browser/pictures/close-ups/steps/score.tsx', 'sweeps', 'browser/pictures/close-ups/every-close-up'],
+  ['content/cells/handoff/gather/check.ts', 'sweeps', 'content/exercises'],
+  ['content/cells/plugins/node-name.ts', 'own', 'content/plugin-cells'],
+  ['content/mysteries/refused.yaml', 'sweeps', 'explain/mystery/solve'],
+  ['README.md', 'near', 'build/book/readme'],
+] as const)('%s has, as %s, %s', (path, kind, name) => {
+  const found = belongingTo(path, files)?.[kind] ?? [];
+  expect(found).toContain(`tests/${name}.test.ts`);
+  expect(found.filter((file) => !files.includes(file))).toEqual([]);
+});
+
+test.each([
+  ['content/steps/score.mdx', 'score > has stops', 'score-workbench > has a score'],
+  ['content/steps/score.mdx', 'a program runs > steps/score.ts', 'a program runs > steps/bind.ts'],
+  ['content/steps/score.mdx', 'content/steps/score.mdx: claims', 'content/steps/bind.mdx: claims'],
+  ['content/cells/handoff/gather/hints.md', 'handoff/gather > solves', 'handoff/gather-more > solves'],
+  ['content/mysteries/refused.yaml', 'refused > starts unsolved', 'a long file is refused'],
+])('%s has the case "%s", but not "%s"', (path, own, other) => {
+  const cases = new RegExp(belongingTo(path, files)?.cases?.join('|') ?? '');
+  expect([cases.test(own), cases.test(other)]).toEqual([true, false]);
+});
