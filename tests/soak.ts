@@ -15,6 +15,24 @@ export const cases = (usual: number): number => usual * Math.max(1, scale);
 /** Vitest's options for a test that's left for `npm run test:slow`, unless the condition holds. */
 export const slowUnless = (isQuick: boolean): { tags: string[] } => ({ tags: isQuick ? [] : ['slow'] });
 
+/**
+ * Splits a sweep into the few cases that `npm test` runs and the slow rest, each with Vitest's options.
+ * @param few how many of the first cases are quick, or which ones
+ */
+export function fewThenSlow<Case>(
+  all: readonly Case[],
+  few: number | ((each: Case) => boolean),
+): [Case[], { tags: string[] }][] {
+  const isQuick = (each: Case, index: number): boolean => (typeof few === 'number' ? index < few : few(each));
+  return [true, false].map((wanted) => [
+    all.filter((each, index) => isQuick(each, index) === wanted),
+    slowUnless(wanted),
+  ]);
+}
+
+/** The steps that `npm test` keeps of a sweep. The sweeps agree on them, so that they can share their runs. */
+export const isQuickStep = (name: string): boolean => ['command-line', 'score', 'image-pull'].includes(name);
+
 interface Details {
   readonly tag?: '@soak';
 }

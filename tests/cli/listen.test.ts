@@ -79,7 +79,7 @@ test('a body over the limit gets 413, with or without a Content-Length', async (
   expect(await post(new Blob(['x'.repeat(11)]).stream())).toBe(413);
 });
 
-test('slow clients are disconnected at every stage', async () => {
+test('slow clients are disconnected at every stage', { tags: ['slow'] }, async () => {
   const [plain, secure] = [await start({ limits }), await start({ limits, tls })];
   const host = '127.0.0.1';
   const stalls = [

@@ -4,6 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { pluginOrder } from '#engine';
 import { builtIns, programOf } from '../../src/build/book/built-ins.ts';
+import { fewThenSlow } from '../soak.ts';
 import { runCell } from './run-cell.ts';
 
 // Inside the project, because a cell finds '#engine' through the package it lies in.
@@ -21,31 +22,36 @@ test('every admission plugin that is simulated has its program, and so has every
   expect(names('Authorizer').sort()).toEqual(['Node', 'RBAC', 'SystemMasters']);
 });
 
-test.each(inServer.map((each) => [each.name, each] as const))(
-  '%s runs from the file that is shown as it does built in',
-  async (name, builtIn) => {
-    const { files, entry } = programOf(builtIn);
-    const swaps = new RegExp(`admission: \\{ plugins: \\[${name}\\] \\}|authorizers: \\[${name}\\]`);
-    expect(files[entry]).toMatch(swaps);
-    const run = (variant: string, change: (text: string) => string) => {
-      for (const [path, text] of Object.entries(files)) {
-        const to = join(folder, name, variant, path);
-        mkdirSync(dirname(to), { recursive: true });
-        writeFileSync(to, path === entry ? change(text) : text);
-      }
-      return runCell(join(folder, name, variant, entry));
-    };
-    const swapped = await run('swapped', (text) => text);
-    const original = await run('original', (text) => text.replace(swaps, 'seed: 1'));
-    expect([swapped.error, original.error]).toEqual([undefined, undefined]);
-    expect(swapped.shown.join('\n').trim()).not.toBe('');
-    expect(swapped.shown).toEqual(original.shown);
-    // The order of fields may differ: for what a reader wrote an object is decoded as from outside.
-    // Of a plugin that loads on demand not even its answer is traced where it has nothing to do.
-    if (builtIn.file.includes('/on-demand/')) return;
-    expect(swapped.events).toEqual(original.events);
-  },
-);
+for (const [some, options] of fewThenSlow(
+  inServer.map((each) => [each.name, each] as const),
+  3,
+))
+  test.each(some)(
+    '%s runs from the file that is shown as it does built in',
+    options,
+    async (name, builtIn) => {
+      const { files, entry } = programOf(builtIn);
+      const swaps = new RegExp(`admission: \\{ plugins: \\[${name}\\] \\}|authorizers: \\[${name}\\]`);
+      expect(files[entry]).toMatch(swaps);
+      const run = (variant: string, change: (text: string) => string) => {
+        for (const [path, text] of Object.entries(files)) {
+          const to = join(folder, name, variant, path);
+          mkdirSync(dirname(to), { recursive: true });
+          writeFileSync(to, path === entry ? change(text) : text);
+        }
+        return runCell(join(folder, name, variant, entry));
+      };
+      const swapped = await run('swapped', (text) => text);
+      const original = await run('original', (text) => text.replace(swaps, 'seed: 1'));
+      expect([swapped.error, original.error]).toEqual([undefined, undefined]);
+      expect(swapped.shown.join('\n').trim()).not.toBe('');
+      expect(swapped.shown).toEqual(original.shown);
+      // The order of fields may differ: for what a reader wrote an object is decoded as from outside.
+      // Of a plugin that loads on demand not even its answer is traced where it has nothing to do.
+      if (builtIn.file.includes('/on-demand/')) return;
+      expect(swapped.events).toEqual(original.events);
+    },
+  );
 
 test.each(inServer.map((each) => [each.name, each] as const))(
   '%s, swapped in, is what decides',

@@ -6,6 +6,7 @@ import { isPrinted } from '../../src/browser/state/change/written-sentence.ts';
 import { withEdits } from '../../src/build/book/placed-cells.ts';
 import { placedThings } from '../../src/build/book/placed-things.ts';
 import { isSmallPart } from '../../src/build/book/small.ts';
+import { fewThenSlow } from '../soak.ts';
 import { programOf, runAsBuilt, runCell, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
 import { outlineOf, runUpFront } from './up-front.ts';
@@ -34,33 +35,34 @@ test('every program in a text that is not an exercise suggests a change, and say
 });
 
 describe('a program runs, and shows something else after the suggested change', () => {
-  test.each(placed)('$file', async ({ file, opens, edits, outcome, evidence }) => {
-    const original = await runCell(file);
-    expect(original.error).toBeUndefined();
-    expect(original.notes).toEqual([]);
-    expect(original.shown.join('\n').trim()).not.toBe('');
-    if (edits.length === 0) return;
-    const program = programOf(file);
-    const path = join(folder, basename(file));
-    if (opens) {
-      const plugin = `plugin-${basename(opens)}`;
-      const source = readFileSync(join(engine, opens), 'utf8');
-      writeFileSync(join(folder, plugin), withEdits(opens, source, edits));
-      writeFileSync(path, program.replace(`../../../src/engine/${opens}`, `./${plugin}`));
-    }
-    const part = `content/cells/${file}`;
-    const runEdited = (text: string) => (isSmallPart(part) ? runAsBuilt(part, text) : runText(text));
-    const rerun = await (opens ? runCell(path) : runEdited(withEdits(file, program, edits)));
-    expect(rerun.error).toBeUndefined();
-    expect(rerun.notes).toEqual([]);
-    const [before, after] = [original.shown.join('\n'), rerun.shown.join('\n')];
-    expect(after).not.toBe(before);
-    expectSentence(outcome);
-    const outputs = `Without the change:\n${before}\n\nWith it:\n${after}\n\n`;
-    expect(evidence.join('\n'), `${outputs}evidence of a difference`).toMatch(/^[+-] /m);
-    const found = evidence.map((each) => signOf(each, before, after) + each.slice(1));
-    expect(found, `${outputs}the evidence`).toEqual(evidence);
-  });
+  for (const [some, options] of fewThenSlow(placed, ({ file }) => file.startsWith('steps/')))
+    test.each(some)('$file', options, async ({ file, opens, edits, outcome, evidence }) => {
+      const original = await runCell(file);
+      expect(original.error).toBeUndefined();
+      expect(original.notes).toEqual([]);
+      expect(original.shown.join('\n').trim()).not.toBe('');
+      if (edits.length === 0) return;
+      const program = programOf(file);
+      const path = join(folder, basename(file));
+      if (opens) {
+        const plugin = `plugin-${basename(opens)}`;
+        const source = readFileSync(join(engine, opens), 'utf8');
+        writeFileSync(join(folder, plugin), withEdits(opens, source, edits));
+        writeFileSync(path, program.replace(`../../../src/engine/${opens}`, `./${plugin}`));
+      }
+      const part = `content/cells/${file}`;
+      const runEdited = (text: string) => (isSmallPart(part) ? runAsBuilt(part, text) : runText(text));
+      const rerun = await (opens ? runCell(path) : runEdited(withEdits(file, program, edits)));
+      expect(rerun.error).toBeUndefined();
+      expect(rerun.notes).toEqual([]);
+      const [before, after] = [original.shown.join('\n'), rerun.shown.join('\n')];
+      expect(after).not.toBe(before);
+      expectSentence(outcome);
+      const outputs = `Without the change:\n${before}\n\nWith it:\n${after}\n\n`;
+      expect(evidence.join('\n'), `${outputs}evidence of a difference`).toMatch(/^[+-] /m);
+      const found = evidence.map((each) => signOf(each, before, after) + each.slice(1));
+      expect(found, `${outputs}the evidence`).toEqual(evidence);
+    });
 });
 
 describe('a program does the same with everything loaded up front', { tags: ['slow'] }, () => {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { errorGroups } from '../../src/build/book/error-groups.ts';
+import { fewThenSlow } from '../soak.ts';
 import { runCell } from './run-cell.ts';
 
 const text = readFileSync(join(resolve(import.meta.dirname, '../..'), 'content/pages/errors.mdx'), 'utf8');
@@ -15,8 +16,9 @@ test('the index has every entry', () => {
 
 const withProgram = errors.flatMap(({ message, program }) => (program ? [{ message, program }] : []));
 
-test.each(withProgram)('$program shows $message', async ({ message, program }) => {
-  const { shown, error } = await runCell(program);
-  expect(error).toBeUndefined();
-  expect(shown.join('\n')).toContain(message);
-});
+for (const [some, options] of fewThenSlow(withProgram, 3))
+  test.each(some)('$program shows $message', options, async ({ message, program }) => {
+    const { shown, error } = await runCell(program);
+    expect(error).toBeUndefined();
+    expect(shown.join('\n')).toContain(message);
+  });

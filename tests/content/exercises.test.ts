@@ -28,8 +28,7 @@ const variations = [
   { seed: 20_261_123, rename: (name: string) => `ip-10-${name.split('').reverse().join('')}.example.com` },
 ];
 
-/** Their answers take seconds each: one retries a binding without a pause, and one sends requests during a rollout. */
-const longExercises = ['handoff/seats', 'life/no-lost-request'];
+const quickExercises = ['handoff/gather', 'node/soup'];
 
 afterEach(() => {
   host.seed = 1;
@@ -66,7 +65,7 @@ describe.each(exercises)('%s', (stem) => {
   for (const { seed, rename } of variations)
     test(
       `with seed ${seed}: the starter fails, both solutions pass, each near miss is told what it missed`,
-      slowUnless(seed === 1 && !longExercises.includes(stem)),
+      slowUnless(seed === 1 && quickExercises.includes(stem)),
       async () => {
         const { check } = (await import(join(cells, `${stem}/check.ts`))) as { check: Check };
         const failures = async (name: string): Promise<string[]> => {

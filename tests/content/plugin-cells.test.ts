@@ -5,6 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { formatEvent } from '#engine';
 import { defaultPlugins } from '../../src/engine/scheduler/plugins/registry.ts';
 import { pluginFile, pluginText } from '../engine/scheduler/plugin-text.ts';
+import { fewThenSlow } from '../soak.ts';
 import { cells, runCell } from './run-cell.ts';
 
 // Inside the project, because a cell finds '#engine' through the package it lies in.
@@ -19,23 +20,24 @@ test('every default plugin has its program, and every program its plugin', () =>
   expect(readdirSync(join(cells, 'plugins')).sort()).toEqual(names.map(pluginFile).sort());
 });
 
-test.each(names)('%s runs from the file that is shown as it does built in', async (name) => {
-  const file = pluginFile(name);
-  const swaps = new RegExp(`scheduler: \\{\\s+plugins: \\[\\{ plugin: ${name} \\}\\],?\\s+\\}`);
-  const imports = `import { ${name} } from '../../../src/engine/scheduler/plugins/${file}';`;
-  const program = readFileSync(join(cells, 'plugins', file), 'utf8');
-  expect(program).toMatch(swaps);
-  expect(program).toContain(imports);
-  const write = (as: string, text: string): string => {
-    writeFileSync(join(folder, as), text);
-    return join(folder, as);
-  };
-  write(`shown-${file}`, pluginText(name));
-  const fromShown = program.replace(imports, `import { ${name} } from './shown-${file}';`);
-  const swapped = await runCell(write(`swapped-${file}`, fromShown));
-  const builtIn = await runCell(write(`built-in-${file}`, fromShown.replace(swaps, 'scheduler: {}')));
-  expect([swapped.error, builtIn.error]).toEqual([undefined, undefined]);
-  expect(swapped.shown.join('\n').trim()).not.toBe('');
-  expect(swapped.events.length).toBeGreaterThan(0);
-  expect(swapped.events.map(formatEvent)).toEqual(builtIn.events.map(formatEvent));
-});
+for (const [some, options] of fewThenSlow(names, 3))
+  test.each(some)('%s runs from the file that is shown as it does built in', options, async (name) => {
+    const file = pluginFile(name);
+    const swaps = new RegExp(`scheduler: \\{\\s+plugins: \\[\\{ plugin: ${name} \\}\\],?\\s+\\}`);
+    const imports = `import { ${name} } from '../../../src/engine/scheduler/plugins/${file}';`;
+    const program = readFileSync(join(cells, 'plugins', file), 'utf8');
+    expect(program).toMatch(swaps);
+    expect(program).toContain(imports);
+    const write = (as: string, text: string): string => {
+      writeFileSync(join(folder, as), text);
+      return join(folder, as);
+    };
+    write(`shown-${file}`, pluginText(name));
+    const fromShown = program.replace(imports, `import { ${name} } from './shown-${file}';`);
+    const swapped = await runCell(write(`swapped-${file}`, fromShown));
+    const builtIn = await runCell(write(`built-in-${file}`, fromShown.replace(swaps, 'scheduler: {}')));
+    expect([swapped.error, builtIn.error]).toEqual([undefined, undefined]);
+    expect(swapped.shown.join('\n').trim()).not.toBe('');
+    expect(swapped.events.length).toBeGreaterThan(0);
+    expect(swapped.events.map(formatEvent)).toEqual(builtIn.events.map(formatEvent));
+  });

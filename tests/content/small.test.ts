@@ -67,7 +67,7 @@ async function printed(
 }
 
 describe('our kubectl', () => {
-  test('runs, gets, watches, describes and deletes nginx', async () => {
+  test('runs, gets, watches, describes and deletes nginx', { tags: ['slow'] }, async () => {
     const verbs = ['get po', 'get pods -w', 'describe pod nginx', 'delete pod nginx', 'get pods'];
     const output = await printed([...ALL, RUN, ...verbs.map((verb) => `kubectl ${verb}`), 'draw nginx']);
     expect(output).toContain('$ kubectl get po\nNAME STATUS NODE\nnginx Running node-1\n');

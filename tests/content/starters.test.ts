@@ -10,6 +10,7 @@ import { startersOf } from '../../src/build/book/starters.ts';
 import { workbenches, workbenchKey } from '../../src/explain/workbenches.ts';
 import { fileIn, splitFiles, withFile } from '../../src/runtime/card-text.ts';
 import { closeUpOf, recordedProgram, releases } from '../released/recordings.ts';
+import { fewThenSlow } from '../soak.ts';
 import { programOf, runText } from './run-cell.ts';
 
 /** Today's card with a recorded text's policy.yaml, whose comments differ. Old work keeps its YAML. */
@@ -32,15 +33,16 @@ async function open(key: string) {
 describe.each(workbenches.map(workbenchKey))('%s', async (key) => {
   const { original, starters, choose } = await open(key);
 
-  test.each(starters)('$title runs, and leaves nothing of the starter before it', async (starter) => {
-    const text = choose(original, starter);
-    expect(splitFiles(text).others).toMatchObject(starter.files);
-    for (const other of starters) expect(choose(choose(original, other), starter)).toBe(text);
-    for (const old of releases.slice(3).map((release) => recordedProgram(key, release)))
-      expect(choose(old, starter)).toBe('policy.yaml' in starter.files ? text : withPolicyOf(old, text));
-    const oneDay = text.replace('  figures,', '$& days: 1,');
-    expect(await runText(oneDay)).toMatchObject({ error: undefined, readerErrors: [], notes: [] });
-  });
+  for (const [some, options] of fewThenSlow(starters, 1))
+    test.each(some)('$title runs, and leaves nothing of the starter before it', options, async (starter) => {
+      const text = choose(original, starter);
+      expect(splitFiles(text).others).toMatchObject(starter.files);
+      for (const other of starters) expect(choose(choose(original, other), starter)).toBe(text);
+      for (const old of releases.slice(3).map((release) => recordedProgram(key, release)))
+        expect(choose(old, starter)).toBe('policy.yaml' in starter.files ? text : withPolicyOf(old, text));
+      const oneDay = text.replace('  figures,', '$& days: 1,');
+      expect(await runText(oneDay)).toMatchObject({ error: undefined, readerErrors: [], notes: [] });
+    });
 });
 
 describe('on the Score workbench', async () => {

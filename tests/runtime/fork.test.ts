@@ -6,6 +6,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import * as engine from '#engine';
 import { Cluster, type Fault, host, type MutatingHook, patched, type ScorePlugin } from '#engine';
 import { type ForkRequest, fork } from '../../src/runtime/replay/fork.ts';
+import { fewThenSlow } from '../soak.ts';
 import { typeAt } from './typed.ts';
 
 type Program = (Cluster_: typeof Cluster) => Promise<unknown>;
@@ -105,20 +106,21 @@ const cases: [name: string, original: Program, edited: Program][] = [
   ['a controller that writes something else', controlled('web'), controlled('data')],
 ];
 
-describe.each(cases)('run from here: %s', (_name, original, edited) => {
-  test('is byte-equal up to there, at whatever position, and goes on as edited', async () => {
-    const before = String((await unedited(original)).trace).split('\n');
-    const whole = String((await unedited(edited)).trace);
-    for (let quarter = 0; quarter <= 4; quarter++) {
-      const position = Math.max(1, Math.floor((before.length * quarter) / 4));
-      const { cluster } = await forked(original, edited, { position, commands: [] });
-      const after = String(cluster.trace).split('\n');
-      expect(after.slice(0, position)).toEqual(before.slice(0, position));
-      if (quarter === 0) expect(after.join('\n')).toBe(whole);
-      if (quarter === 4) expect(after).toEqual(before);
-    }
+for (const [some, options] of fewThenSlow(cases, 2))
+  describe.each(some)('run from here: %s', options, (_name, original, edited) => {
+    test('is byte-equal up to there, at whatever position, and goes on as edited', async () => {
+      const before = String((await unedited(original)).trace).split('\n');
+      const whole = String((await unedited(edited)).trace);
+      for (let quarter = 0; quarter <= 4; quarter++) {
+        const position = Math.max(1, Math.floor((before.length * quarter) / 4));
+        const { cluster } = await forked(original, edited, { position, commands: [] });
+        const after = String(cluster.trace).split('\n');
+        expect(after.slice(0, position)).toEqual(before.slice(0, position));
+        if (quarter === 0) expect(after.join('\n')).toBe(whole);
+        if (quarter === 4) expect(after).toEqual(before);
+      }
+    });
   });
-});
 
 describe('run from here', () => {
   test('swaps faults at the moment, and changes nothing before', async () => {

@@ -22,7 +22,7 @@ import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
 import { usualSetup } from '../../../src/explain/rehearsal/report.ts';
 import type { AskedFile, Way } from '../../../src/explain/sharing/question.ts';
 import { fileIn, splitFiles, withFile } from '../../../src/runtime/card-text.ts';
-import { cases } from '../../soak.ts';
+import { cases, fewThenSlow } from '../../soak.ts';
 
 const stored = new Map<string, string>();
 vi.stubGlobal('localStorage', {
@@ -116,13 +116,14 @@ const rehearsal = (manifest: string) => sendRehearsal({ manifest, setup: usualSe
 const mystery = readFileSync('content/pages/own-mystery.yaml', 'utf8');
 
 describe('a pasted object waits for the question', () => {
-  test.for(cards)('in each tab of $key', async (source) => {
-    for (const name of [undefined, ...Object.keys(splitFiles(source.original).others)]) {
-      const [before = '', { original }] = [fileIn(source.original, name), source];
-      await pasteInto(before, (text) => linkTo(source, withFile(original, name, text)));
-      await pasteInto(before, (text) => send('handout', source, withFile(original, name, text)));
-    }
-  });
+  for (const [some, options] of fewThenSlow(cards, 5))
+    test.for(some)('in each tab of $key', options, async (source) => {
+      for (const name of [undefined, ...Object.keys(splitFiles(source.original).others)]) {
+        const [before = '', { original }] = [fileIn(source.original, name), source];
+        await pasteInto(before, (text) => linkTo(source, withFile(original, name, text)));
+        await pasteInto(before, (text) => send('handout', source, withFile(original, name, text)));
+      }
+    });
 
   test('in an exercise in YAML', async () => {
     const original = readFileSync('content/cells/node/soup/web.yaml', 'utf8');
@@ -130,7 +131,7 @@ describe('a pasted object waits for the question', () => {
     await pasteInto(original, (text) => linkTo(source, text));
   });
 
-  test('in the story and the rehearsal, alone or after an example', async () => {
+  test('in the story and the rehearsal, alone or after an example', { tags: ['slow'] }, async () => {
     for (const { manifest = '' } of [...examples.map(({ input }) => input), ...rehearsalExamples])
       for (const leave of [story, rehearsal])
         await pasteInto('', (text) => leave(`${manifest}\n---\n${text}`), documents);

@@ -17,6 +17,7 @@ import { stopsOf } from '../../../src/browser/pictures/world/story/timeline.ts';
 import { framingOf, labelsIn, World } from '../../../src/browser/pictures/world/story/world.tsx';
 import type { Story } from '../../../src/explain/story/story.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
+import { fewThenSlow } from '../../soak.ts';
 
 const manifest = (...objects: object[]) => ({
   command: '',
@@ -86,63 +87,64 @@ const framesOf = (script: Script, scene: string): Frame[] =>
     frameOf(script, scene, step / 10),
   );
 
-describe.each(Object.keys(inputs) as Name[])('the story of %s', (name) => {
-  const script = scripts[name];
+for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
+  describe.each(some)('the story of %s', options, (name) => {
+    const script = scripts[name];
 
-  test('has no broken number or word in any scene', () => {
-    for (const scene of scenesOf(script))
-      for (const time of [0.7, undefined])
+    test('has no broken number or word in any scene', () => {
+      for (const scene of scenesOf(script))
+        for (const time of [0.7, undefined])
+          expect(
+            renderToString(h(World, { script, scene, width: 900, height: 700, ...(time && { time }) })),
+            scene,
+          ).not.toMatch(/NaN|undefined|Infinity/);
+    });
+
+    test('ends each scene with labels that fit, and with nothing halfway', () => {
+      for (const scene of scenesOf(script)) {
+        const frame = frameOf(script, scene);
+        expect(frame.labels.length, scene).toBeLessThanOrEqual(scene === 'poster' ? 15 : 12);
         expect(
-          renderToString(h(World, { script, scene, width: 900, height: 700, ...(time && { time }) })),
+          frame.state.movers.filter(({ key }) => /^(?:write|layer) /.test(key)),
           scene,
-        ).not.toMatch(/NaN|undefined|Infinity/);
-  });
-
-  test('ends each scene with labels that fit, and with nothing halfway', () => {
-    for (const scene of scenesOf(script)) {
-      const frame = frameOf(script, scene);
-      expect(frame.labels.length, scene).toBeLessThanOrEqual(scene === 'poster' ? 15 : 12);
-      expect(
-        frame.state.movers.filter(({ key }) => /^(?:write|layer) /.test(key)),
-        scene,
-      ).toEqual([]);
-      for (const [width, height] of [
-        [965, 800],
-        [820, 620],
-        [390, 340],
-      ] as const) {
-        const boxes = labelsIn(frame, framingOf(frame, { width, height })).map(({ box }) => box);
-        expect(
-          boxes.filter((box, index) => boxes.slice(index + 1).some((other) => overlap(box, other))),
-          `${scene} at ${width}`,
         ).toEqual([]);
+        for (const [width, height] of [
+          [965, 800],
+          [820, 620],
+          [390, 340],
+        ] as const) {
+          const boxes = labelsIn(frame, framingOf(frame, { width, height })).map(({ box }) => box);
+          expect(
+            boxes.filter((box, index) => boxes.slice(index + 1).some((other) => overlap(box, other))),
+            `${scene} at ${width}`,
+          ).toEqual([]);
+        }
       }
-    }
-  });
+    });
 
-  test('says why it stops, in the scene where it does', () => {
-    const { verdict, scenes } = script.story;
-    const stuck = scenes.find(({ state }) => state === 'stuck');
-    const alarms = frameOf(script, stuck?.id ?? 'title').labels.filter(
-      ({ tone, look }) => tone === 'bad' && look === 'loud',
-    );
-    expect(alarms.length > 0).toBe(verdict !== undefined);
-  });
+    test('says why it stops, in the scene where it does', () => {
+      const { verdict, scenes } = script.story;
+      const stuck = scenes.find(({ state }) => state === 'stuck');
+      const alarms = frameOf(script, stuck?.id ?? 'title').labels.filter(
+        ({ tone, look }) => tone === 'bad' && look === 'loud',
+      );
+      expect(alarms.length > 0).toBe(verdict !== undefined);
+    });
 
-  test('has a poster that stands alone, with a number for each scene that it reached', () => {
-    const svg = posterSvg(script.story);
-    expect(svg).toContain('Saiyam Pathak');
-    // An attribute without a value isn't XML.
-    expect(svg.replace(/="[^"]*"/g, '=').match(/<\w+(?: [\w-]+=)* [\w-]+[ >]/g)).toBeNull();
-    expect(svg).not.toMatch(/var\(|calc\(|light-dark|=""/);
-    const numbers = frameOf(script, 'poster').labels.filter(({ look }) => look === 'number');
-    expect(numbers.map(({ text }) => Number(text))).toEqual(
-      scenesOf(script)
-        .slice(2)
-        .map((_, index) => index + 1),
-    );
+    test('has a poster that stands alone, with a number for each scene that it reached', () => {
+      const svg = posterSvg(script.story);
+      expect(svg).toContain('Saiyam Pathak');
+      // An attribute without a value isn't XML.
+      expect(svg.replace(/="[^"]*"/g, '=').match(/<\w+(?: [\w-]+=)* [\w-]+[ >]/g)).toBeNull();
+      expect(svg).not.toMatch(/var\(|calc\(|light-dark|=""/);
+      const numbers = frameOf(script, 'poster').labels.filter(({ look }) => look === 'number');
+      expect(numbers.map(({ text }) => Number(text))).toEqual(
+        scenesOf(script)
+          .slice(2)
+          .map((_, index) => index + 1),
+      );
+    });
   });
-});
 
 test('the title starts empty, and names each thing when the Pod gets there', () => {
   const frames = framesOf(scripts.pod, 'title');

@@ -13,7 +13,7 @@ test('a byte order mark and Windows line endings are dropped', () => {
   expect(plainText('\uFEFFone\r\n\r\ntwo\r\n')).toBe('one\n\ntwo\n');
 });
 
-test('the steps and their programs are the same with Windows line endings', () => {
+test('the steps and their programs are the same with Windows line endings', { tags: ['slow'] }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-crlf-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const part of [

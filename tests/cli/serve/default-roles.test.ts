@@ -26,7 +26,7 @@ const withRules = (rules: ClusterRole['rules'], autoupdate: string) => (write: S
 };
 const own = { verbs: ['get'], apiGroups: [''], resources: ['secrets'] };
 
-test('deleted roles and bindings come back', async () => {
+test('deleted roles and bindings come back', { tags: ['slow'] }, async () => {
   const admin = await servedWith((write) => (/^.registry.(cluster)?role/.test(write.key) ? [] : write));
   await admin.send('POST', PODS, {
     metadata: { name: 'a' },

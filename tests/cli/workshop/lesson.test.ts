@@ -23,7 +23,7 @@ test('both guides have the same example, which starts unsolved and is solved by 
 });
 
 describe('the folder of mysteries', () => {
-  test('is followed while the class runs, and each change is reported once', async () => {
+  test('is followed while the class runs, and each change is reported once', { tags: ['slow'] }, async () => {
     const folder = newFolder();
     const { mysteries, get, ask } = await startClass(folder);
     const lines: string[] = [];

@@ -7,7 +7,7 @@ import type { Directory } from '../../../src/engine/linux/files.ts';
 import { find } from '../../../src/engine/linux/files.ts';
 import { diskOf } from '../../../src/engine/linux/machine.ts';
 import { RandomStream } from '../../../src/engine/sim/random.ts';
-import { cases } from '../../soak.ts';
+import { cases, fewThenSlow } from '../../soak.ts';
 import { privateField } from '../private-field.ts';
 import { createPod, output, runtimeOf } from './pods.ts';
 
@@ -72,65 +72,66 @@ const names = (disk: Directory, path: string): string[] => {
 const parts = ['kubelet/node-1', 'containerd/node-1', 'node-1'];
 const seeds = Array.from({ length: cases(6) }, (_, index) => index + 1);
 
-test.each(seeds)('sequence %i', async (seed) => {
-  const cluster = new Cluster({ nodes: 1, seed });
-  const runtime = runtimeOf(cluster);
-  const random = new RandomStream(seed, 'sequence');
-  const any = <T>(items: readonly T[]): T => items[random.below(items.length)] as T;
-  const podName = (): string => `pod-${random.below(6)}`;
-  const create = (name = podName()) => cluster.pod(name) ?? createPod(cluster, name, any(specs));
-  const crash = (ids: Iterable<string>) =>
-    runtime.sim.call('crash', () =>
-      runtime.sim.inStep(21, async () => killProcess(runtime, any([...ids, '']))),
+for (const [some, options] of fewThenSlow(seeds, 2))
+  test.each(some)('sequence %i', options, async (seed) => {
+    const cluster = new Cluster({ nodes: 1, seed });
+    const runtime = runtimeOf(cluster);
+    const random = new RandomStream(seed, 'sequence');
+    const any = <T>(items: readonly T[]): T => items[random.below(items.length)] as T;
+    const podName = (): string => `pod-${random.below(6)}`;
+    const create = (name = podName()) => cluster.pod(name) ?? createPod(cluster, name, any(specs));
+    const crash = (ids: Iterable<string>) =>
+      runtime.sim.call('crash', () =>
+        runtime.sim.inStep(21, async () => killProcess(runtime, any([...ids, '']))),
+      );
+    const actions = [
+      create,
+      create,
+      create,
+      () => cluster.kubectl(`delete pod ${podName()} --wait=false`),
+      () => cluster.kubectl(`delete pod ${podName()} --force`),
+      () => crash(runtime.tasks.keys()),
+      () => crash(runtime.sandboxes.keys()),
+      () => cluster.stop(any(parts)),
+      () => cluster.start(any(parts)),
+      () => cluster.setFaults(any([[], [], [], [{ node: 'node-1' }]])),
+      async () => {
+        const name = any([...parts, 'kube-apiserver', 'etcd-1']);
+        await cluster.stop(name);
+        await cluster.sleep(`${random.below(any([300, 15_000]))}ms`);
+        await cluster.start(name);
+        if (name === 'etcd-1') await cluster.sleep('5s');
+      },
+    ];
+    await createPod(cluster, 'steady', specs[0] as object);
+    for (let step = 0; step < 30; step++) {
+      await any(actions)();
+      await cluster.sleep(`${random.below(any([100, 1_000, 6_000]))}ms`);
+    }
+    await cluster.setFaults([]);
+    await cluster.sleep('2m');
+    await cluster.until({ pod: 'steady', condition: 'Ready' }, { deadline: '6m' });
+    const running = [...runtime.tasks.values()].filter(
+      ({ state, config }) =>
+        state === 'CONTAINER_RUNNING' && config.labels['io.kubernetes.pod.name'] === 'steady',
     );
-  const actions = [
-    create,
-    create,
-    create,
-    () => cluster.kubectl(`delete pod ${podName()} --wait=false`),
-    () => cluster.kubectl(`delete pod ${podName()} --force`),
-    () => crash(runtime.tasks.keys()),
-    () => crash(runtime.sandboxes.keys()),
-    () => cluster.stop(any(parts)),
-    () => cluster.start(any(parts)),
-    () => cluster.setFaults(any([[], [], [], [{ node: 'node-1' }]])),
-    async () => {
-      const name = any([...parts, 'kube-apiserver', 'etcd-1']);
-      await cluster.stop(name);
-      await cluster.sleep(`${random.below(any([300, 15_000]))}ms`);
-      await cluster.start(name);
-      if (name === 'etcd-1') await cluster.sleep('5s');
-    },
-  ];
-  await createPod(cluster, 'steady', specs[0] as object);
-  for (let step = 0; step < 30; step++) {
-    await any(actions)();
-    await cluster.sleep(`${random.below(any([100, 1_000, 6_000]))}ms`);
-  }
-  await cluster.setFaults([]);
-  await cluster.sleep('2m');
-  await cluster.until({ pod: 'steady', condition: 'Ready' }, { deadline: '6m' });
-  const running = [...runtime.tasks.values()].filter(
-    ({ state, config }) =>
-      state === 'CONTAINER_RUNNING' && config.labels['io.kubernetes.pod.name'] === 'steady',
-  );
-  expect(running).toHaveLength(1);
-  expect(await output(cluster, 'get pods')).not.toContain('Terminating');
+    expect(running).toHaveLength(1);
+    expect(await output(cluster, 'get pods')).not.toContain('Terminating');
 
-  await cluster.kubectl('delete pods --all --wait=false');
-  await cluster.sleep('3m');
-  expect(await output(cluster, 'get pods -o name')).toBe('');
-  expect(leftovers(runtime)).toEqual([]);
-  const disk = diskOf(runtime.sim, 'node-1');
-  expect([...names(disk, '/var/lib/kubelet/pods'), ...names(disk, '/var/log/pods')]).toEqual([]);
-  const { workers, statuses, volumes, pleg } = privateField<{ kubelets: Kubelet[] }>(cluster, '#components')
-    .kubelets[1] as Kubelet;
-  expect(
-    [workers, statuses.entries, volumes.mounted, volumes.tokens, pleg.cache].map(({ size }) => size),
-  ).toEqual([0, 0, 0, 0, 0]);
-  const settled = cluster.trace.length;
-  await cluster.sleep('1m');
-  expect(
-    cluster.trace.events.slice(settled).filter(({ kind }) => /^(cri|sync|pleg|status)/.test(kind)),
-  ).toEqual([]);
-});
+    await cluster.kubectl('delete pods --all --wait=false');
+    await cluster.sleep('3m');
+    expect(await output(cluster, 'get pods -o name')).toBe('');
+    expect(leftovers(runtime)).toEqual([]);
+    const disk = diskOf(runtime.sim, 'node-1');
+    expect([...names(disk, '/var/lib/kubelet/pods'), ...names(disk, '/var/log/pods')]).toEqual([]);
+    const { workers, statuses, volumes, pleg } = privateField<{ kubelets: Kubelet[] }>(cluster, '#components')
+      .kubelets[1] as Kubelet;
+    expect(
+      [workers, statuses.entries, volumes.mounted, volumes.tokens, pleg.cache].map(({ size }) => size),
+    ).toEqual([0, 0, 0, 0, 0]);
+    const settled = cluster.trace.length;
+    await cluster.sleep('1m');
+    expect(
+      cluster.trace.events.slice(settled).filter(({ kind }) => /^(cri|sync|pleg|status)/.test(kind)),
+    ).toEqual([]);
+  });

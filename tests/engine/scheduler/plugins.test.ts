@@ -15,7 +15,10 @@ test.each(files)('%s imports only #engine, so that it opens in a cell as it is',
   expect(new Set(imports)).toEqual(new Set(['#engine']));
 });
 
-test('every plugin can be the first file that a program imports', { timeout: 240_000 }, () => {
+test('every plugin can be the first file that a program imports', {
+  tags: ['slow'],
+  timeout: 240_000,
+}, () => {
   const program = `for (const file of ${JSON.stringify(files)}) await import('${folder}' + file + '?alone');`;
   execFileSync(process.execPath, ['--input-type=module', '--eval', program]);
   for (const file of files)

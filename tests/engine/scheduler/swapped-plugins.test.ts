@@ -9,6 +9,7 @@ import { CycleState, type PluginOrFactory } from '../../../src/engine/plugin-api
 import { defaultPlugins } from '../../../src/engine/scheduler/plugins/registry.ts';
 import { assume, schedulePod } from '../../../src/engine/scheduler/schedule-one.ts';
 import { schedulingBench } from '../../golden/adapters/scheduling-bench.ts';
+import { fewThenSlow } from '../../soak.ts';
 import { pluginChanges } from './plugin-changes.ts';
 import { pluginFromFile } from './plugin-file.ts';
 
@@ -17,25 +18,26 @@ test('every default plugin is in the list', () => {
   expect([...new Set(pluginChanges.map(({ plugin }) => plugin))].sort()).toEqual([...all].sort());
 });
 
-describe.each([10, 1_000])('%i nodes', (nodeCount) => {
-  const cluster = {
-    nodes: Array.from({ length: nodeCount }, (_, index) => node(index)),
-    pods: running(nodeCount),
-  };
-  const untouched = decisions(cluster);
+for (const [some, options] of fewThenSlow([10, 1_000], 1))
+  describe.each(some)('%i nodes', options, (nodeCount) => {
+    const cluster = {
+      nodes: Array.from({ length: nodeCount }, (_, index) => node(index)),
+      pods: running(nodeCount),
+    };
+    const untouched = decisions(cluster);
 
-  test.each(pluginChanges)('$plugin: $from → $to', async ({ plugin, ...change }) => {
-    const changed = await decisions(cluster, pluginFromFile(plugin, change));
-    expect(changed).not.toEqual(await untouched);
+    test.each(pluginChanges)('$plugin: $from → $to', async ({ plugin, ...change }) => {
+      const changed = await decisions(cluster, pluginFromFile(plugin, change));
+      expect(changed).not.toEqual(await untouched);
+    });
+
+    test.each(defaultPlugins().map(({ plugin }) => plugin.name))(
+      '%s as it is decides the same',
+      async (name) => {
+        expect(await decisions(cluster, pluginFromFile(name))).toEqual(await untouched);
+      },
+    );
   });
-
-  test.each(defaultPlugins().map(({ plugin }) => plugin.name))(
-    '%s as it is decides the same',
-    async (name) => {
-      expect(await decisions(cluster, pluginFromFile(name))).toEqual(await untouched);
-    },
-  );
-});
 
 interface Running {
   readonly nodes: readonly Node[];

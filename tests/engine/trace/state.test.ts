@@ -8,6 +8,7 @@ import { needsNode } from '../../../src/runtime/needs-node.ts';
 import { cells, runCell } from '../../content/run-cell.ts';
 import { play } from '../../golden/adapters/story/playback.ts';
 import { isRecording, withoutReadBackLimits } from '../../golden/adapters/story/recording.ts';
+import { fewThenSlow } from '../../soak.ts';
 import { sampleEtcd } from './sample-etcd.ts';
 
 const untold = host.clusterCreated;
@@ -54,9 +55,10 @@ describe('the history equals etcd at 200 random positions', () => {
       return isRecording(content) ? [{ name, content }] : [];
     });
 
-  test.each(files)('of the story $name', async ({ content }) => {
-    expect(await compared(() => play(withoutReadBackLimits(content)))).toBeGreaterThan(10);
-  });
+  for (const [some, options] of fewThenSlow(files, 2))
+    test.each(some)('of the story $name', options, async ({ content }) => {
+      expect(await compared(() => play(withoutReadBackLimits(content)))).toBeGreaterThan(10);
+    });
 
   const programs = readdirSync(cells, { recursive: true, encoding: 'utf8' }).filter(
     (name) =>
@@ -75,7 +77,7 @@ describe('the history equals etcd at 200 random positions', () => {
     programs.find((other) => dirname(other) === dirname(name)) === name;
 
   for (const name of programs.sort())
-    test(`of the cell ${name}`, { tags: isFirst(name) ? [] : ['soak'] }, async () => {
+    test(`of the cell ${name}`, { tags: isFirst(name) ? ['slow'] : ['soak'] }, async () => {
       const positions = await compared(() => runCell(name));
       if (!littleHappens.has(name)) expect(positions).toBeGreaterThan(10);
     });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer } from '#engine';
 import { RandomStream } from '../../../src/engine/sim/random.ts';
-import { cases } from '../../soak.ts';
+import { cases, fewThenSlow } from '../../soak.ts';
 import { createPod, output, reached, shell } from '../kubelet/pods.ts';
 
 /** A cluster with a Service `db` that drops every connection, and the configuration of a proxy in front of it. */
@@ -90,51 +90,57 @@ const clients = [
   'echo a | nc -w 1 api 80',
 ];
 
-test.each(Array.from({ length: cases(3) }, (_, index) => index + 1))(
-  'stopping and deleting things during requests and probes throws nothing, with seed %i',
-  async (seed) => {
-    const cluster = await withSilentBackend(seed);
-    const random = new RandomStream(seed, 'test');
-    const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T;
-    let said = '';
-    const type = async (line: string): Promise<void> => {
-      said += ((await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')) as PromptAnswer).stderr;
-    };
-    await type('create service clusterip api --tcp 80');
-    await type(`patch service api -p '{"spec":{"publishNotReadyAddresses":true}}'`);
-    for (const [index, client] of clients.entries())
-      await createPod(cluster, `client-${index}`, {
-        containers: [shell('a', `while true; do ${client}; sleep 1; done`)],
-        terminationGracePeriodSeconds: 1,
-      });
-    const names: string[] = [];
-    for (let turn = 0; turn < 25; turn++) {
-      if (turn % 4 === 0) {
-        names.push(`api-${turn}`);
-        await createPod(cluster, `api-${turn}`, pick(specs));
-        await type(`label pod api-${turn} app=api`);
+for (const [some, options] of fewThenSlow(
+  Array.from({ length: cases(3) }, (_, index) => index + 1),
+  1,
+))
+  test.each(some)(
+    'stopping and deleting things during requests and probes throws nothing, with seed %i',
+    options,
+    async (seed) => {
+      const cluster = await withSilentBackend(seed);
+      const random = new RandomStream(seed, 'test');
+      const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T;
+      let said = '';
+      const type = async (line: string): Promise<void> => {
+        said += ((await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')) as PromptAnswer)
+          .stderr;
+      };
+      await type('create service clusterip api --tcp 80');
+      await type(`patch service api -p '{"spec":{"publishNotReadyAddresses":true}}'`);
+      for (const [index, client] of clients.entries())
+        await createPod(cluster, `client-${index}`, {
+          containers: [shell('a', `while true; do ${client}; sleep 1; done`)],
+          terminationGracePeriodSeconds: 1,
+        });
+      const names: string[] = [];
+      for (let turn = 0; turn < 25; turn++) {
+        if (turn % 4 === 0) {
+          names.push(`api-${turn}`);
+          await createPod(cluster, `api-${turn}`, pick(specs));
+          await type(`label pod api-${turn} app=api`);
+        }
+        await cluster.sleep(`${random.below(4_000)}ms`);
+        const [pod, node] = [pick(names.slice(-2)), pick(['node-1', 'node-2'])];
+        const part = pick([node, `kubelet/${node}`, `containerd/${node}`]);
+        const line = pick([
+          `delete pod ${pod} --wait=false`,
+          `delete pod ${pod} --force`,
+          `exec ${pod} -- nginx -s ${pick(['stop', 'quit', 'reload'])}`,
+          `ssh ${node} pkill -9 ${pick(['nginx', 'wget', 'pause'])};`,
+          `get --raw /api/v1/namespaces/default/pods/${pod}/proxy/`,
+          undefined,
+        ]);
+        if (line) await type(line);
+        else {
+          await cluster.stop(part);
+          await cluster.sleep(`${random.below(5_000)}ms`);
+          await cluster.start(part);
+        }
       }
-      await cluster.sleep(`${random.below(4_000)}ms`);
-      const [pod, node] = [pick(names.slice(-2)), pick(['node-1', 'node-2'])];
-      const part = pick([node, `kubelet/${node}`, `containerd/${node}`]);
-      const line = pick([
-        `delete pod ${pod} --wait=false`,
-        `delete pod ${pod} --force`,
-        `exec ${pod} -- nginx -s ${pick(['stop', 'quit', 'reload'])}`,
-        `ssh ${node} pkill -9 ${pick(['nginx', 'wget', 'pause'])};`,
-        `get --raw /api/v1/namespaces/default/pods/${pod}/proxy/`,
-        undefined,
-      ]);
-      if (line) await type(line);
-      else {
-        await cluster.stop(part);
-        await cluster.sleep(`${random.below(5_000)}ms`);
-        await cluster.start(part);
-      }
-    }
-    await cluster.sleep('70s');
-    await type('get pods');
-    expect(said).not.toContain('It failed here');
-    expect(cluster.trace.ofKind('traffic.sent').length).toBeGreaterThan(20);
-  },
-);
+      await cluster.sleep('70s');
+      await type('get pods');
+      expect(said).not.toContain('It failed here');
+      expect(cluster.trace.ofKind('traffic.sent').length).toBeGreaterThan(20);
+    },
+  );

@@ -8,6 +8,7 @@ import { bookMystery, ids } from './book-mysteries.ts';
 import { pictureOf } from './picture.ts';
 
 const seeds = [1, 2, 3];
+const quickMysteries = ['forbidden', 'no-image', 'stuck-pending'];
 
 /** The causes that no close-up can draw, counted from 1. Their solution has no picture. */
 const withoutPicture: Readonly<Record<string, readonly number[]>> = {
@@ -56,7 +57,7 @@ describe.each(ids)('%s', (id) => {
   for (const seed of seeds)
     test(
       `starts unsolved, shows and draws its cause, and only accepts the right fix with seed ${seed}`,
-      slowUnless(seed === 1),
+      slowUnless(seed === 1 && quickMysteries.includes(id)),
       async () => {
         const mystery = bookMystery(id);
         const variant = variantOf(mystery, seed);

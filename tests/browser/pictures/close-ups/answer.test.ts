@@ -102,7 +102,7 @@ test.each<[string, Edit, string]>([
     ["['CREATE']", "['UPDATE']"],
     'ServiceAccount added the token’s volume. No webhook was called for this Pod.',
   ],
-])('%s: a changed caption is the whole answer (%#)', async (step, edit, answer) => {
+])('%s: a changed caption is the whole answer (%#)', { tags: ['slow'] }, async (step, edit, answer) => {
   expect(await answerTo(step, edit)).toBe(answer);
 });
 

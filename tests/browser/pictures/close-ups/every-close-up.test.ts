@@ -14,6 +14,7 @@ import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
 import { cells, runCell } from '../../../content/run-cell.ts';
+import { isQuickStep, slowUnless } from '../../../soak.ts';
 import { controlValues } from './control-values.ts';
 import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
 import released from './released-settings.json' with { type: 'json' };
@@ -44,7 +45,10 @@ const MOST_LINES = 14;
 
 const unfinished = /undefined|NaN|Infinity|\[object Object\]/;
 
-describe.each(Object.entries(solutions))('%s', async (step, solved) => {
+for (const [step, solved] of Object.entries(solutions))
+  describe(step, slowUnless(isQuickStep(step)), () => testCloseUp(step, solved));
+
+async function testCloseUp(step: string, solved: (typeof solutions)[string]): Promise<void> {
   const { closeUp } = (await import(`../../../../src/browser/pictures/close-ups/steps/${step}.tsx`)) as {
     closeUp: CloseUp;
   };
@@ -217,7 +221,7 @@ describe.each(Object.entries(solutions))('%s', async (step, solved) => {
       }
     }
   });
-});
+}
 
 function expectFewWords(drawn: Drawn<unknown>): void {
   expect(new Set(drawn.stops).size, 'each stop has its own name').toBe(drawn.stops.length);

@@ -8,6 +8,7 @@ import {
   solutions,
   workbenchSolutions,
 } from '../../../../src/build/book/goal-solutions.ts';
+import { isQuickStep, slowUnless } from '../../../soak.ts';
 import { play } from './play.ts';
 
 const kubectl = (line: string): string => `await cluster.kubectl('${line}');`;
@@ -185,9 +186,10 @@ test('every goal has a row', () => {
   expect(new Set(rows.map(([step, goal]) => `${step} ${goal}`))).toEqual(new Set(goals));
 });
 
-test.for(rows)('%s, goal %i (%#)', async ([step, goal, change, finding]) => {
-  const closeUp = (await loadCloseUpOf(`${step.includes('/') ? '' : 'steps/'}${step}.ts`)) as CloseUp;
-  const drawn = await play(closeUp, change, goal);
-  expect(drawn.facts, 'the run reaches the step').toBeDefined();
-  expect(drawn.finding).toEqual(finding && expect.stringContaining(finding));
-});
+for (const [index, [step, goal, change, finding]] of rows.entries())
+  test(`${step}, goal ${goal} (${index})`, slowUnless(isQuickStep(step)), async () => {
+    const closeUp = (await loadCloseUpOf(`${step.includes('/') ? '' : 'steps/'}${step}.ts`)) as CloseUp;
+    const drawn = await play(closeUp, change, goal);
+    expect(drawn.facts, 'the run reaches the step').toBeDefined();
+    expect(drawn.finding).toEqual(finding && expect.stringContaining(finding));
+  });

@@ -339,7 +339,7 @@ async function withoutCredentials(): Promise<void> {
   await cluster.kubectl('get pods');
 }
 
-test('every call that emits an event is found by the events that it emits', async () => {
+test('every call that emits an event is found by the events that it emits', { tags: ['slow'] }, async () => {
   for (const scenario of [
     admission,
     scheduling,
