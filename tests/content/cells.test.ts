@@ -7,7 +7,7 @@ import { withEdits } from '../../src/build/book/placed-cells.ts';
 import { placedThings } from '../../src/build/book/placed-things.ts';
 import { isSmallPart } from '../../src/build/book/small.ts';
 import { fewThenSlow } from '../soak.ts';
-import { programOf, runAsBuilt, runCell, runText } from './run-cell.ts';
+import { type CellRun, programOf, runAsBuilt, runCell, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
 import { outlineOf, runUpFront } from './up-front.ts';
 
@@ -19,6 +19,19 @@ const cache = resolve(import.meta.dirname, '../../.cache');
 mkdirSync(cache, { recursive: true });
 const folder = mkdtempSync(join(cache, 'changed-cells-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+/** What each unchanged program did, since both sweeps need that. Whole runs would take too much memory. */
+const originals = new Map<string, Original>();
+type Original = Pick<CellRun, 'error' | 'notes' | 'shown'> & { readonly outline: readonly string[] };
+
+async function originalOf(file: string): Promise<Original> {
+  const known = originals.get(file);
+  if (known) return known;
+  const { error, notes, shown, events } = await runCell(file);
+  const original = { error, notes, shown, outline: outlineOf(events) };
+  originals.set(file, original);
+  return original;
+}
 
 /** Which of the two outputs have the text. */
 function signOf(evidence: string, before: string, after: string): string {
@@ -37,7 +50,7 @@ test('every program in a text that is not an exercise suggests a change, and say
 describe('a program runs, and shows something else after the suggested change', () => {
   for (const [some, options] of fewThenSlow(placed, ({ file }) => file.startsWith('steps/')))
     test.each(some)('$file', options, async ({ file, opens, edits, outcome, evidence }) => {
-      const original = await runCell(file);
+      const original = await originalOf(file);
       expect(original.error).toBeUndefined();
       expect(original.notes).toEqual([]);
       expect(original.shown.join('\n').trim()).not.toBe('');
@@ -67,9 +80,9 @@ describe('a program runs, and shows something else after the suggested change', 
 
 describe('a program does the same with everything loaded up front', { tags: ['slow'] }, () => {
   test.each(placed)('$file', async ({ file }) => {
-    const original = await runCell(file);
+    const original = await originalOf(file);
     const upFront = await runUpFront(file);
     expect(upFront.shown).toEqual(original.shown);
-    expect(outlineOf(upFront.events)).toEqual(outlineOf(original.events));
+    expect(outlineOf(upFront.events)).toEqual(original.outline);
   });
 });
