@@ -3,6 +3,9 @@ import { defineConfig } from 'vitest/config';
 import { keptWorker } from './scripts/testing/kept-worker.ts';
 import usual from './vitest.config.ts';
 
+// Stryker has its own time limit for a mutant that never ends.
+const { runner: _watched, ...unwatched } = usual.test ?? {};
+
 export default defineConfig({
   plugins: [
     {
@@ -13,7 +16,7 @@ export default defineConfig({
     },
   ],
   test: {
-    ...usual.test,
+    ...unwatched,
     include: JSON.parse(process.env['DIRECT_TESTS'] ?? '[]'),
     tags: ['slow', 'soak'].map((name) => ({ name, skip: true })),
     setupFiles: [

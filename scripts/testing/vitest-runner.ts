@@ -6,7 +6,7 @@ import { startWatchdog, type Watched } from './watchdog.ts';
 type Watch = (watched: Watched) => void;
 
 function startWatching(): Watch {
-  // Stryker runs the tests in a thread, and has its own time limit.
+  // With --pool=threads, ending this process would end the whole run.
   if (!isMainThread) return () => {};
   let current: Watched = { name: '', limitMs: 0 };
   const report = startWatchdog(() => current);
