@@ -10,27 +10,14 @@ import { buildTargets } from './src/build/book/oldest-browsers.ts';
 import { isDraft, pages } from './src/build/book/pages.ts';
 import { stepEnding } from './src/build/book/step-ending.ts';
 import { thirdPartyNotices } from './src/build/book/third-party-notices.ts';
+import { scriptGroups } from './src/build/bundles/page-scripts.ts';
+import { noLazyStyles } from './src/build/bundles/page-styles.ts';
 import { drafts } from './src/build/integrations/drafts.ts';
 import { offline } from './src/build/integrations/offline.ts';
 import { playground } from './src/build/integrations/programs.ts';
 import { search } from './src/build/integrations/search.ts';
 import { workshopPack } from './src/build/integrations/workshop-pack.ts';
 import { surroundings } from './src/cli/surroundings.ts';
-
-/**
- * Each of these files becomes one script, together with everything that it imports and no earlier group has. Forty
- * small scripts would weigh 4 kB more, because each is compressed by itself.
- */
-const groups = Object.entries({
-  // Without time-words.ts here, the title page would download all of `store` for that one function.
-  base: /preload-helper|node_modules\/@?preact\/|runtime\/time-words\.ts$|browser\/(?:base\/dom\/(?:first-interaction|narrow)|state\/saved-work\/used-solutions)\.ts$/,
-  // A page without a card needs source.ts and workbenches.ts to read saved work.
-  store: /(?:browser\/state\/run\/store-of|widgets\/cell\/source|explain\/workbenches)\.ts$/,
-  card: /browser\/widgets\/cell\/cell-element\.tsx$/,
-  // Without this group, the Playground would download all of `result` for these small files.
-  helpers: /(?:output\/whole-words\.tsx|words\/count-words\.ts|questions\/run\.ts)$/,
-  result: /browser\/widgets\/cell\/(?:result\.tsx|explain\.ts)$/,
-}).map(([name, test], index, all) => ({ name, test, priority: all.length - index }));
 
 // A page's first script lists what each lazy part imports, to fetch it all at once. These parts can wait a moment longer.
 const unhurried =
@@ -85,7 +72,7 @@ export default defineConfig({
   build: { inlineStylesheets: 'never' },
   devToolbar: { enabled: false },
   vite: {
-    plugins: [shortPreloads],
+    plugins: [shortPreloads, noLazyStyles],
     define: {
       'import.meta.env.WEBCONTAINERS_UNTRIED': /^Never run\.\r?$/m.test(
         readFileSync('docs/runtimes.md', 'utf8'),
@@ -101,7 +88,9 @@ export default defineConfig({
       client: {
         build: {
           target: buildTargets,
-          rolldownOptions: { output: { codeSplitting: { groups }, entryFileNames, assetFileNames } },
+          rolldownOptions: {
+            output: { codeSplitting: { groups: scriptGroups }, entryFileNames, assetFileNames },
+          },
         },
       },
     },

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { READING_AFTER_MS } from '../../src/browser/base/dom/first-interaction.ts';
 import { soakUnless } from '../soak.ts';
 import { runCell, scriptBytes, sum } from './downloaded.ts';
-import { expect, onePageOfEachKind, pages, stepPages, test } from './fixtures.ts';
+import { expect, fetchingRests, holdBack, onePageOfEachKind, pages, stepPages, test } from './fixtures.ts';
 
 /** The title page plays its story before the first click, and the Playground opens with an editor and a terminal. */
 const bytesMax = (path: string): number => ({ '': 80_000, 'playground/': 175_000 })[path] ?? 44_000;
@@ -56,6 +56,36 @@ for (const [path, file] of [
     expect(sum(bytes), listed(bytes)).toBeLessThanOrEqual(FIRST_RUN_MAX);
   });
 }
+
+test('step 14 makes at most 70 requests, from opening it through a key press to its first result', async ({
+  page,
+}) => {
+  await page.goto('3-handoff/score/');
+  await page.keyboard.press('Shift');
+  // Everything that the key press fetches counts, however soon a reader presses Run.
+  await page.locator('one-pod-close-up[data-ready]').waitFor();
+  await fetchingRests(page, '/runtime/first-run.json');
+  const { outputAt } = await runCell(page, 'steps/score.ts');
+  const requests = await page.evaluate(
+    (end) =>
+      performance
+        .getEntries()
+        .filter(({ name, startTime }) => name.startsWith('http') && startTime < end)
+        .map(({ name }) => name),
+    outputAt,
+  );
+  expect(requests.filter((name) => name.endsWith('.css'))).toHaveLength(2);
+  expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(70);
+});
+
+test('a step asks for its styles and scripts without waiting for its fonts', async ({ page }) => {
+  const release = await holdBack(page, /_astro\/fonts\./);
+  const answers = ['styles', 'base', 'card'].map((name) => page.waitForResponse(`**/_astro/${name}.*`));
+  await page.goto('3-handoff/score/', { waitUntil: 'commit' });
+  for (const answer of answers) expect((await answer).ok()).toBe(true);
+  release();
+  await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+});
 
 const listed = (bytes: ReadonlyMap<string, number>) =>
   [...bytes].map(([name, size]) => `${name} ${size}`).join('\n');

@@ -176,12 +176,14 @@ export async function holdBack(page: Page, address: string | RegExp): Promise<()
   return release;
 }
 
-/** Resolves when the page has everything that it fetches after a first run: the rest of the engine, and its own parts. */
-export async function everythingFetched(page: Page): Promise<void> {
-  await page.waitForFunction(() => {
+/** Resolves when the page has fetched the file at `path`, and no other file has arrived for a moment. */
+export async function fetchingRests(page: Page, path: string): Promise<void> {
+  await page.waitForFunction((wanted) => {
     const fetched = performance.getEntriesByType('resource') as PerformanceResourceTiming[];
     const last = Math.max(...fetched.map(({ responseEnd }) => responseEnd));
-    const isThere = fetched.some(({ name }) => name.includes('/runtime/on-demand.js'));
-    return isThere && performance.now() - last > 700;
-  });
+    return fetched.some(({ name }) => name.includes(wanted)) && performance.now() - last > 700;
+  }, path);
 }
+
+/** Resolves when the page has everything that it fetches after a first run: the rest of the engine, and its own parts. */
+export const everythingFetched = (page: Page): Promise<void> => fetchingRests(page, '/runtime/on-demand.js');

@@ -11,6 +11,8 @@ import { surroundings } from '../../cli/surroundings.ts';
 import type { BuildMessage } from '../../cli/workshop/build-message.ts';
 import { FIRST_RUN } from '../../runtime/assets.ts';
 import { buildRuntimeAssets } from '../bundles/build-engine.ts';
+import { PageStyles } from '../bundles/page-styles.ts';
+import { Preloads } from '../bundles/preloads.ts';
 import { withWholeFlagsInCode } from './code-breaks.ts';
 import { withPolicy } from './content-security-policy.ts';
 import { plainText } from './read-text.ts';
@@ -64,6 +66,8 @@ export function pages(): AstroIntegration {
         if (!surroundings.site)
           logger.info('Links to this book get no preview picture. To publish it, set ONE_POD_SITE.');
         setPrerenderer((standard) => {
+          const styles = new PageStyles(folder, base);
+          const preloads = new Preloads(folder, base);
           let frame = '';
           let version = '';
           let rendered: string | undefined;
@@ -92,11 +96,13 @@ export function pages(): AstroIntegration {
               const file = fileOf(new URL(request.url).pathname.slice(base.length - 1), options.routeData);
               rendered = file;
               if (!response.headers.get('content-type')?.startsWith('text/html')) return result;
-              const html = finished(await response.text(), { file, base, frame, version });
+              const bundled = preloads.addTo(styles.joinIn(await response.text()));
+              const html = finished(bundled, { file, base, frame, version });
               return new Response(html, { status: response.status, headers: response.headers });
             },
             async teardown() {
               tellOfLast();
+              styles.deleteParts();
               await standard.teardown?.();
             },
           };

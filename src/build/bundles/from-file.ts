@@ -97,8 +97,8 @@ function bookScripts(dist: string, names: readonly string[]): Plugin {
         code
           .replaceAll('import.meta.url', `(BOOK+${JSON.stringify(path)})`)
           .replace(/\bimport\((?=[\w$]+\))/g, 'importFile(')
-          // Its style sheets may be loaded ahead, its modules are here.
-          .replace('i.map(i=>d[i])', 'i.map(i=>d[i]).filter(file=>file.endsWith(".css"))')
+          // There's nothing to preload, because this script has all modules.
+          .replace('i.map(i=>d[i])', '[]')
       );
     },
   };

@@ -42,8 +42,6 @@ async function open(): Promise<void> {
       true,
     );
   tellWhatIsMissing();
-  // Browsers refuse a style sheet from a file if its link has `crossorigin`.
-  Object.defineProperty(HTMLLinkElement.prototype, 'crossOrigin', { set: () => {} });
   const modules = [...document.querySelectorAll<HTMLScriptElement>('script[type="module"][src]')];
   if (!modules[0] || (await runsModules(modules[0].src))) return;
   for (const { src } of modules) void runScript(src);

@@ -1,0 +1,114 @@
+/**
+ * Says which of the pages' modules share a script. By itself, the bundler makes a script of almost every module that two
+ * others import. Each of those takes a request, and compresses badly.
+ */
+import type { CodeSplittingGroup } from 'rolldown';
+
+/**
+ * Each group becomes one script. It has these files, and everything that they import and no earlier group has.
+ *
+ * A page that needs one module of a group downloads and runs all of them. So what many pages share comes first, and a
+ * module that changes the page when it's imported belongs in no group. tests/e2e/bytes.spec.ts has the limits.
+ */
+export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
+  base: [
+    'browser/base/dom/close-when-left.ts',
+    'browser/base/dom/copy-text.ts',
+    'browser/base/dom/first-interaction.ts',
+    'browser/base/dom/narrow.ts',
+    'browser/base/dom/page-address.ts',
+    'browser/state/class/has-class.ts',
+    'browser/state/saved-work/other-port.ts',
+    'browser/state/saved-work/used-solutions.ts',
+    'engine/sim/memoized.ts',
+    'runtime/time-words.ts',
+  ],
+  store: [
+    'browser/state/run/store-of.ts',
+    'browser/widgets/cell/source.ts',
+    'browser/widgets/close-up/book-request.ts',
+    'browser/widgets/close-up/warm-program.ts',
+    'explain/workbenches.ts',
+  ],
+  card: ['browser/widgets/cell/cell-element.tsx'],
+  helpers: [
+    'browser/base/words/count-words.ts',
+    'browser/pictures/output/whole-words.tsx',
+    'explain/questions/run.ts',
+  ],
+  result: ['browser/widgets/cell/explain.ts', 'browser/widgets/cell/result.tsx'],
+  progress: [
+    'browser/state/saved-work/note-progress.ts',
+    'browser/state/saved-work/passed-texts.ts',
+    'browser/widgets/reading/steps-read.ts',
+  ],
+  questions: [
+    'explain/questions/pod-state.ts',
+    'explain/questions/requests.ts',
+    'explain/questions/versions.ts',
+  ],
+  shapes: [
+    'browser/base/dom/use-size.ts',
+    'browser/pictures/clock/clock-bar.tsx',
+    'browser/pictures/clock/clock.ts',
+    'browser/pictures/shapes/buildings.tsx',
+    'browser/pictures/shapes/document.tsx',
+    'browser/pictures/shapes/process.tsx',
+    'browser/pictures/shapes/watcher.tsx',
+    'explain/why/messages/refusals.ts',
+  ],
+  things: ['browser/pictures/close-ups/kit/components.tsx', 'browser/pictures/close-ups/kit/things.tsx'],
+  places: [
+    'browser/pictures/close-ups/load-close-up.ts',
+    'browser/pictures/close-ups/places/command.ts',
+    'browser/pictures/close-ups/places/lines.ts',
+    'browser/pictures/close-ups/places/literal.ts',
+    'browser/pictures/close-ups/settings.ts',
+    'browser/widgets/close-up/unlisted-functions.ts',
+  ],
+  kit: [
+    'browser/pictures/close-ups/close-up.ts',
+    'browser/pictures/close-ups/kit/controls.tsx',
+    'browser/pictures/close-ups/kit/openable.tsx',
+  ],
+  stage: [
+    'browser/pictures/close-ups/playback.ts',
+    'browser/pictures/close-ups/scene.ts',
+    'browser/pictures/close-ups/stage.tsx',
+  ],
+  'close-up': [
+    'browser/pictures/close-ups/close-up-state.ts',
+    'browser/pictures/close-ups/early-presses.ts',
+    'browser/pictures/close-ups/live-close-up.tsx',
+  ],
+  container: [
+    'runtime/webcontainer/install-packages.ts',
+    'runtime/webcontainer/page-container.ts',
+    'runtime/webcontainer/webcontainer.ts',
+  ],
+  scheduling: ['browser/pictures/close-ups/steps/scheduling/cpu.ts', 'explain/questions/scheduling.ts'],
+  comparison: ['engine/workbench/comparison/figures.ts', 'explain/questions/comparison.ts'],
+  changes: [
+    'browser/base/words/answer-words.ts',
+    'browser/base/words/refusal-words.ts',
+    'browser/state/change/generated-names.ts',
+    'browser/state/change/output-changes.ts',
+    'browser/state/change/output-lines.ts',
+    'browser/state/change/same-words.ts',
+    'browser/state/change/sentence.ts',
+  ],
+  prompt: [
+    'browser/state/terminal/container-input.ts',
+    'browser/state/terminal/page-files.ts',
+    'browser/state/terminal/watch-frames.ts',
+    'engine/kubectl/command-line/shell-words.ts',
+  ],
+};
+
+/** Every page needs these, so they're in the first group. */
+const LIBRARIES = /preload-helper|node_modules\/@?preact\//;
+
+export const scriptGroups: CodeSplittingGroup[] = Object.entries(filesByGroup).map(([name, files]) => ({
+  name,
+  test: (id) => LIBRARIES.test(id) || files.some((file) => id.endsWith(`/src/${file}`)),
+}));

@@ -1,0 +1,68 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { filesByGroup } from '../../../src/build/bundles/page-scripts.ts';
+import { PageStyles } from '../../../src/build/bundles/page-styles.ts';
+import { Preloads } from '../../../src/build/bundles/preloads.ts';
+
+/** Returns the folder of a book that has these files in `_astro`. */
+function bookWith(files: Record<string, string>): string {
+  const folder = mkdtempSync(join(tmpdir(), 'page-files-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  mkdirSync(join(folder, '_astro'));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, '_astro', name), text);
+  return folder;
+}
+
+const FONTS = '<link rel="stylesheet" href="/book/_astro/fonts.css" data-fonts>';
+const link = (name: string): string => `<link rel="stylesheet" href="/book/_astro/${name}.css">`;
+
+test('a page’s style sheets become one, in their order, and the fonts stay apart', () => {
+  const folder = bookWith({ 'fonts.css': 'fonts', 'a.css': 'a{}', 'b.css': 'b{}' });
+  const styles = new PageStyles(folder, '/book/');
+  const sheetsOf = (html: string): string[] =>
+    [...styles.joinIn(html).matchAll(/href="\/book\/(.*?)"/g)].map(([, path = '']) =>
+      readFileSync(join(folder, path), 'utf8'),
+    );
+  expect(sheetsOf(`${FONTS}${link('b')}\n${link('a')}`)).toEqual(['fonts', 'b{}a{}']);
+  expect(sheetsOf(link('a') + link('b'))).toEqual(['a{}b{}']);
+  expect(sheetsOf(`${link('a')}<style>c{}</style>${link('b')}`)).toEqual(['a{}', 'b{}']);
+  styles.deleteParts();
+  expect(readdirSync(join(folder, '_astro')).filter((name) => !name.startsWith('styles.'))).toEqual([
+    'fonts.css',
+  ]);
+});
+
+test('a page preloads its styles, its scripts and their imports, but nothing that loads on demand', () => {
+  const folder = bookWith({
+    'page.js': 'import{a}from"./card.js";import("./editor.js")',
+    'card.js': 'import"./base.js";export const a=1',
+    'base.js': 'import"./card.js"',
+  });
+  const rest = `<script></script>${link('a')}<script type="module" src="/book/_astro/page.js"></script>`;
+  expect(new Preloads(folder, '/book/').addTo(FONTS + rest)).toBe(
+    [
+      FONTS,
+      '<link rel="preload" as="style" href="/book/_astro/a.css">',
+      ...['page', 'card', 'base'].map((name) => `<link rel="modulepreload" href="/book/_astro/${name}.js">`),
+      rest,
+    ].join(''),
+  );
+});
+
+test('every file that a group of scripts names exists', () => {
+  expect(
+    Object.values(filesByGroup)
+      .flat()
+      .filter((file) => !existsSync(join('src', file))),
+  ).toEqual([]);
+});
