@@ -18,6 +18,8 @@ import {
 } from './fixtures.ts';
 import { kubectl, resultOf, score } from './run-column.ts';
 
+test.use({ editor: 'device' });
+
 const kinds = [
   ...onePageOfEachKind,
   ...lookups,

@@ -6,8 +6,6 @@ import { cell, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { openWorkbench } from './workbench.ts';
 
-test.use({ reducedMotion: 'reduce' });
-
 const POLICY = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: { name: no-node-ports }

@@ -1,7 +1,6 @@
 /** What readers do first, beside the text and on a phone: a suggested change, and the terminal's cluster. */
 import { oneThenSoak, soakUnless } from '../soak.ts';
 import { cell, rewrite, run, show } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { cutOff, desktop, expect, phone, test } from './fixtures.ts';
 import {
   answerOf,
@@ -35,7 +34,6 @@ for (const [name, options] of widths)
       'a result says that nothing changed, that there’s no output, or which line is wrong',
       soakUnless(name === 'desktop'),
       async ({ page }) => {
-        await chooseEditor(page, 'codemirror');
         await page.goto(score);
         const card = cell(page, quietNodes);
         await rewrite(card, (source) => `// A note.\n${source}`);

@@ -2,11 +2,7 @@
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { soakUnless } from '../soak.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
-
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 async function open(page: Page, name: string) {
   await page.getByRole('combobox', { name: 'Built-in' }).selectOption(name);

@@ -9,8 +9,6 @@ import { codeOf, rewrite, run, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { chooseStarter, openWorkbench } from './workbench.ts';
 
-test.use({ reducedMotion: 'reduce' });
-
 const drop = (card: Locator, yaml: string): Promise<void> =>
   card.getByRole('tablist').evaluate((element, text) => {
     const dataTransfer = new DataTransfer();

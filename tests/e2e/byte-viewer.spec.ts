@@ -1,11 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { Cluster } from '#engine';
-import { chooseEditor } from './choose-editor.ts';
 import { desktop, expect, phone, test, violations } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
-
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 const STEP = '1-client/tcp-and-tls/';
 

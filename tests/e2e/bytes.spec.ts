@@ -4,7 +4,18 @@ import type { Page } from '@playwright/test';
 import { READING_AFTER_MS } from '../../src/browser/base/dom/first-interaction.ts';
 import { soakUnless } from '../soak.ts';
 import { runCell, scriptBytes, sum } from './downloaded.ts';
-import { expect, fetchingRests, holdBack, onePageOfEachKind, pages, stepPages, test } from './fixtures.ts';
+import {
+  asReader,
+  expect,
+  fetchingRests,
+  holdBack,
+  onePageOfEachKind,
+  pages,
+  stepPages,
+  test,
+} from './fixtures.ts';
+
+test.use(asReader);
 
 /** The title page plays its story before the first click, and the Playground opens with an editor and a terminal. */
 const bytesMax = (path: string): number => ({ '': 80_000, 'playground/': 175_000 })[path] ?? 44_000;

@@ -4,9 +4,9 @@ import { cell, codeOf, outputOf, pageOf, retype, rewrite, run, use } from './cel
 import { closeUpOf, scrollToMiddle, setControl } from './close-up-controls.ts';
 import { expect, overflow, phone, test, violations } from './fixtures.ts';
 
-const [rollout, runc] = ['steps/rollout.ts', 'steps/runc.ts'];
+test.use({ editor: 'device' });
 
-test.use({ reducedMotion: 'reduce' });
+const [rollout, runc] = ['steps/rollout.ts', 'steps/runc.ts'];
 
 test('a control writes YAML, typing moves it, and a reload and a link keep the file', async ({
   page,

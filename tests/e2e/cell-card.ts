@@ -113,20 +113,17 @@ export async function runBy(card: Locator, act: () => Promise<void>): Promise<vo
 export const run = (card: Locator): Promise<void> =>
   runBy(card, () => card.getByRole('button', { name: 'Run', exact: true }).click());
 
-/**
- * Puts the solution of an exercise in the place of the reader's text, and runs it until the exercise is solved: on a busy
- * machine the first run may be stopped by its time limit.
- */
+/** Replaces the reader's text with the exercise's solution, runs it, and expects the exercise to be solved. */
 export async function solve(card: Locator): Promise<void> {
   await card.evaluate(async (element) => {
     await customElements.whenDefined('one-pod-cell');
     const { cell } = element as CellElement;
     return cell.write(cell.source.solution ?? '', 'solution');
   });
-  await expect(async () => {
-    await run(card);
-    await expect(card.getByText('✓ solved')).toBeVisible({ timeout: 2_000 });
-  }).toPass();
+  await run(card);
+  // A busy machine can use up the time limit. Any other reason to press Run twice is a bug.
+  if ((await statusOf(card).textContent()) === 'Took too long') await run(card);
+  await expect(card.getByText('✓ solved')).toBeVisible();
 }
 
 /** The text that the book gives, changed. */

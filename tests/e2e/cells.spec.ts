@@ -19,6 +19,8 @@ import { byKeyboard } from './hands.ts';
 import { openMap, resultOf } from './run-column.ts';
 import { lastAnswer, openKubectl } from './terminal.ts';
 
+test.use({ editor: 'device' });
+
 const handoff = pageOf('steps/score.ts');
 const gate = pageOf('gate/add-team.ts');
 

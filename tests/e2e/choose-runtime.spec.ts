@@ -5,12 +5,8 @@ import { freePort } from '../../scripts/free-port.ts';
 import { serve } from '../../src/cli/workshop/site-server.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, overflow, smallest, test, violations } from './fixtures.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
-
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 test.use({ bypassCSP: true });
 

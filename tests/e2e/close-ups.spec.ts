@@ -4,16 +4,11 @@ import { bookSteps } from '../../src/build/book/steps.ts';
 import { workbenchOf } from '../../src/explain/workbenches.ts';
 import { soakUnless } from '../soak.ts';
 import { cell, codeOf, rewrite, run } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { clockOf, closeUpOf, goalOf, liveCloseUp, scrollToMiddle, setControl } from './close-up-controls.ts';
 import { expect, overflow, test, violations } from './fixtures.ts';
 import { kubectl } from './terminal.ts';
 
 const score = '3-handoff/score/';
-
-// A picture then waits at its start, and cuts to the end of each new run.
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 /** Between them, these steps have every kind of control. Node.js tests reach the goal of every step. */
 const everyKindOfControl = ['command-line', 'filter', 'score'];

@@ -2,7 +2,6 @@
 
 import type { Page } from '@playwright/test';
 import { cell, outputOf, run } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
 import { expect, overflow, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
@@ -22,8 +21,7 @@ import { kubectl, lastAnswer, terminalOf } from './terminal.ts';
 const laptop = { width: 1280, height: 720 };
 const smallest = { width: 1024, height: 640 };
 
-test.use({ viewport: laptop, reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
+test.use({ viewport: laptop });
 
 test('the header says where you are, and leads back, on, and to the rest of the book', async ({ page }) => {
   await page.goto(score);

@@ -10,7 +10,7 @@ import { cell, outputOf, runBy } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf, enlarge, expectWhole, liveCloseUp, setControl } from './close-up-controls.ts';
 import { countRounds, runCell } from './downloaded.ts';
-import { expect, overflow, phone, test } from './fixtures.ts';
+import { asReader, expect, overflow, phone, test } from './fixtures.ts';
 import { readStep } from './read-step.ts';
 import { answerOf } from './run-column.ts';
 import { look } from './screen.ts';
@@ -21,7 +21,7 @@ import { expectTidyWrapping } from './wrapped-code.ts';
 const laptop = { width: 1280, height: 720 };
 
 // A picture then waits at its start, and cuts to the end of each new run.
-test.use({ viewport: laptop, reducedMotion: 'reduce' });
+test.use({ ...asReader, viewport: laptop, reducedMotion: 'reduce' });
 
 for (const step of bookSteps())
   test.describe(`step ${step.number} (${step.name})`, () => {

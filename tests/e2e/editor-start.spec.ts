@@ -9,7 +9,9 @@ import { Reader } from './browsers/reader.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { codeOf, editorOf, openEditor } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { expect, holdBack, test } from './fixtures.ts';
+import { asReader, expect, holdBack, test } from './fixtures.ts';
+
+test.use(asReader);
 
 const folder = process.env['SITE_FOLDER'] ?? 'dist';
 const STEP = '3-handoff/score/';

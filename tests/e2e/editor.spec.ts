@@ -17,8 +17,10 @@ import {
   write,
 } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { desktop, expect, phone, test } from './fixtures.ts';
+import { asReader, desktop, expect, phone, test } from './fixtures.ts';
 import { resultOf } from './run-column.ts';
+
+test.use(asReader);
 
 const handoff = pageOf('steps/score.ts');
 const file = 'handoff/prefer-quiet-nodes.ts';

@@ -1,7 +1,10 @@
 /** What every site test needs: pages of the book by name, and a guard that fails a test whose page complains. */
 import AxeBuilder from '@axe-core/playwright';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
+import type { EditorKind } from '../../src/browser/widgets/editor/load-editor.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { skipWarmUp } from './skip-warm-up.ts';
 
 export { expect };
 
@@ -67,6 +70,10 @@ export const phone = { width: 360, height: 780 };
 export const smallest = { width: 320, height: 640 };
 
 export interface SiteFixtures {
+  /** The editor that the reader has chosen. With `device`, they haven't, so a mouse gets Monaco. */
+  editor: EditorKind | 'device';
+  /** Whether the sandbox's spare workers warm up. */
+  warmsUp: boolean;
   /**
    * What the page logged as an error, or threw. Checked after each test; a test that provokes an error empties it
    * (`consoleErrors.length = 0`) once it has looked.
@@ -84,7 +91,21 @@ export function errorsOf(page: Page): string[] {
   return errors;
 }
 
+/**
+ * By default, a test's page has the light editor, no animations and no warm-up, which saves much of its time.
+ * `test.use(asReader)` gives it what a reader gets. Use that for a test of timing, races or a whole journey.
+ */
+export const asReader = { editor: 'device', warmsUp: true, reducedMotion: 'no-preference' } as const;
+
 export const test = base.extend<SiteFixtures>({
+  editor: ['codemirror', { option: true }],
+  warmsUp: [false, { option: true }],
+  reducedMotion: 'reduce',
+  context: async ({ context, editor, warmsUp }, use) => {
+    if (editor !== 'device') await chooseEditor(context, editor);
+    if (!warmsUp) await skipWarmUp(context);
+    await use(context);
+  },
   page: async ({ page }, use) => {
     // A chapter and all of the engine are more files than the 250 that a browser remembers by itself.
     await page.addInitScript(() => performance.setResourceTimingBufferSize(2_000));

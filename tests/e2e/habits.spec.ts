@@ -2,13 +2,13 @@
 import type { Locator, Page } from '@playwright/test';
 import { cell, codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
-import { expect, test } from './fixtures.ts';
+import { asReader, expect, test } from './fixtures.ts';
 
 const [pull, defaults, webhook] = ['image-pull', 'defaulting-and-validation', 'mutating-admission'].map(
   (step) => `steps/${step}.ts`,
 ) as [string, string, string];
 
-test.use({ reducedMotion: 'reduce' });
+test.use({ ...asReader, reducedMotion: 'reduce' });
 
 async function open(page: Page, file: string): Promise<Locator> {
   await page.goto(pageOf(file));

@@ -7,16 +7,13 @@ import { unpackParts } from '../../src/cli/workshop/unpack-parts.ts';
 import { startHeaders } from '../../src/runtime/site-marks.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, codeOf, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { everythingFetched, expect, readThrough, test } from './fixtures.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 import { kubectl } from './terminal.ts';
 import { unpackWorkshop } from './unpacked-workshop.ts';
 
-// A picture then stands at its last stop.
-test.use({ bypassCSP: true, reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
+test.use({ bypassCSP: true });
 
 const SCORE = 'steps/score.ts';
 const favorNode2 = (text: string): string => text.replace("'none'", "'node-2'");

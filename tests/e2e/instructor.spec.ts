@@ -68,7 +68,6 @@ for (const height of [720, 1080])
     context,
     baseURL,
   }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.setViewportSize({ width: (height * 16) / 9, height });
     await context.addCookies([{ name: 'one-pod-class', value: '1', url: baseURL ?? '' }]);
     await page.route('**/class/api/lesson', (route) =>

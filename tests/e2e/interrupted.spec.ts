@@ -1,8 +1,10 @@
 /** Programs that don't end, that print too much, or that lose the network. */
 import { oneThenSoak } from '../soak.ts';
 import { cell, outputOf, pageOf, retype, rewrite, run, statusOf } from './cell-card.ts';
-import { everythingFetched, expect, holdBack, test } from './fixtures.ts';
+import { asReader, everythingFetched, expect, holdBack, test } from './fixtures.ts';
 import { kubectl } from './terminal.ts';
+
+test.use(asReader);
 
 const handoff = pageOf('steps/score.ts');
 

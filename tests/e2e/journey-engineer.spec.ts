@@ -3,8 +3,10 @@ import type { Page } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
 import { cell, codeOf, run, runBy, use, write } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { desktop, expect, phone, test } from './fixtures.ts';
+import { asReader, desktop, expect, phone, test } from './fixtures.ts';
 import { resultOf } from './run-column.ts';
+
+test.use(asReader);
 
 const file = 'playground/own.ts';
 const YEAR_MS = 365 * 24 * 3_600_000;

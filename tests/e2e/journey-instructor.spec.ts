@@ -4,10 +4,12 @@ import type { Page } from '@playwright/test';
 import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, openEditor, pageOf, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
+import { asReader, desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
 import { byMouse, doExercise, savedFile } from './hands.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
+
+test.use(asReader);
 
 const PEOPLE = isSoak ? 6 : 3;
 const exercise = 'handoff/gather.ts';

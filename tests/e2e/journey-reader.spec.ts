@@ -4,8 +4,10 @@ import { bookSteps } from '../../src/build/book/steps.ts';
 import { soakUnless } from '../soak.ts';
 import { cell } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { desktop, expect, overflow, phone, readersWay, test } from './fixtures.ts';
+import { asReader, desktop, expect, overflow, phone, readersWay, test } from './fixtures.ts';
 import { byKeyboard, byMouse, doExercise } from './hands.ts';
+
+test.use(asReader);
 
 const steps = bookSteps();
 const all = exercisesOf({ steps });

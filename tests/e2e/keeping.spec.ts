@@ -1,14 +1,10 @@
 /** Ways to lose work that aren't the reader's fault: a closed page, another port, a browser that cleans up. */
 import { serve } from '../../src/cli/workshop/site-server.ts';
 import { cell, pageOf, programOf, solve, write } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
 import { savedFile } from './hands.ts';
 
 const file = 'steps/score.ts';
-
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 test('the last letters survive if the page is closed while the database is busy', async ({
   page,

@@ -34,9 +34,6 @@ const saved = (page: Page, texts: number): Promise<void> =>
     )
     .toBe(texts);
 
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
-
 test('a text is there again after a reload, without an editor, and runs', async ({ page }) => {
   await page.goto(handoff);
   const card = cell(page, file);

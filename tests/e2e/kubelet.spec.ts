@@ -4,12 +4,8 @@
  */
 import type { Page } from '@playwright/test';
 import { cell, run } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
 import { kubectl } from './run-column.ts';
-
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 /** Types the commands as one line, and waits for its end. Returns what it has printed. */
 async function type(page: Page, ...commands: string[]): Promise<string> {

@@ -8,6 +8,8 @@ import { desktop, errorsOf, expect, overflow, phone, test, violations } from './
 import { LabPage } from './lab-page.ts';
 import { containersAt } from './runtime-menu.ts';
 
+test.use({ editor: 'device' });
+
 let standIn: StandIn;
 test.beforeAll(async () => {
   standIn = await serveStandIn();

@@ -10,12 +10,8 @@ import { recorded } from '../cli/recorded.ts';
 import { objectsIn, startService } from '../cli/running-service.ts';
 import { releases } from '../released/recordings.ts';
 import { cell, codeOf, pageOf, rewrite, run, use } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
 import { download } from './workbench.ts';
-
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 const [LESSON, WORKBENCH] = ['steps/score.ts', 'workbench/score.ts'];
 const linkOf = (page: Page): Locator => page.getByRole('link', { name: 'Try your plugin on 30 busy days' });

@@ -4,11 +4,11 @@ import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { cell, codeOf, editorOf, openEditor, outputOf, rewrite, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { clockOf, closeUpOf, goalOf, scrollToMiddle, setControl } from './close-up-controls.ts';
-import { expect, holdBack, test } from './fixtures.ts';
+import { asReader, expect, holdBack, test } from './fixtures.ts';
 import { score } from './run-column.ts';
 
 // A picture then waits at its start, and cuts to the end of each new run.
-test.use({ reducedMotion: 'reduce' });
+test.use({ ...asReader, reducedMotion: 'reduce' });
 
 async function open(page: Page): Promise<{ card: Locator; closeUp: Locator; caption: Locator }> {
   await page.goto(score);

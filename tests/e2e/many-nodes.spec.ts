@@ -3,9 +3,11 @@ import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { outputOf, pageOf, rewrite, run as runCard } from './cell-card.ts';
 import { closeUpOf, useMenu } from './close-up-controls.ts';
-import { expect, test } from './fixtures.ts';
+import { asReader, expect, test } from './fixtures.ts';
 import { manyNodesProgram } from './many-nodes-program.ts';
 import { button, eventsOf, playerOf, resultOf } from './run-column.ts';
+
+test.use(asReader);
 
 test.describe.configure({ mode: 'default' });
 

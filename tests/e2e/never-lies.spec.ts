@@ -1,14 +1,9 @@
 /** What the page shows always belongs to one run. tests/browser/pictures/close-ups/never-lies.test.ts has the same rules without a browser. */
 import { cell, outputOf, rewrite, run } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { resultOf, score } from './run-column.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
-
-// A picture then cuts to the end of each new run.
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 test('while a control’s run is under way, the old verdict is gray, and the picture says that it’s running', async ({
   page,

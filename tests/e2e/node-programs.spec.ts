@@ -3,7 +3,6 @@ import { freePort } from '../../scripts/free-port.ts';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { serveStandIn, type TestServer } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
 import { answerOf } from './run-column.ts';
 
@@ -11,8 +10,7 @@ const webhook = 'gate/webhook-server.ts';
 const extender = 'handoff/extender.ts';
 
 // The book's policy only lets it frame StackBlitz.
-test.use({ bypassCSP: true, reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
+test.use({ bypassCSP: true });
 let standIn: TestServer;
 
 test.beforeAll(async () => {

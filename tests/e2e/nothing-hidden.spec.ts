@@ -5,7 +5,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { soakUnless } from '../soak.ts';
 import { cell, run } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, lookups, stepPages, test } from './fixtures.ts';
 import { kubectl, playerOf, resultOf, score } from './run-column.ts';
 import { look } from './screen.ts';
@@ -17,10 +16,6 @@ const windows = [
   laptop,
   { width: 1440, height: 900 },
 ];
-
-// A label that travels may pass over another one, so pictures are judged at rest.
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 async function atEachWidth(page: Page, check: () => Promise<unknown>): Promise<void> {
   for (const size of windows)

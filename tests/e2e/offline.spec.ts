@@ -15,14 +15,14 @@ import {
 import { writeReleasedWorker } from '../browser/widgets/offline/write-released-worker.ts';
 import { cell, codeOf, openEditor, outputOf, pageOf, run, statusOf, write } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { expect, test } from './fixtures.ts';
+import { asReader, expect, test } from './fixtures.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
 /** Large parts that no test here asks the server for. */
 const notCopied = ['source', 'from-file', 'embed'].map((part) => join(dist, part));
 const BYTES_MAX = 10_000_000;
 
-test.use({ serviceWorkers: 'allow' });
+test.use({ ...asReader, serviceWorkers: 'allow' });
 test.describe.configure({ mode: 'default' });
 
 let folder: string;

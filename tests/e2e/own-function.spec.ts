@@ -6,7 +6,7 @@ import { expect, test } from './fixtures.ts';
 import { score } from './run-column.ts';
 import { chooseStarter, download, openWorkbench } from './workbench.ts';
 
-test.use({ reducedMotion: 'reduce' });
+test.use({ editor: 'device' });
 
 test('the downloaded policy works on another cluster, and a webhook next to it comes too', async ({
   page,

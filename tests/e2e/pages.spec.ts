@@ -3,6 +3,7 @@
 import { site } from '../../src/explain/site.ts';
 import { soakUnless } from '../soak.ts';
 import {
+  asReader,
   cutOff,
   desktop,
   expect,
@@ -17,6 +18,8 @@ import {
 } from './fixtures.ts';
 import { openContents } from './header.ts';
 import { expectSteadyOnDesktop, expectSteadyOnPhone, requestsToOtherHosts } from './steady-page.ts';
+
+test.use(asReader);
 
 const title = 'nothing is cut off, nothing moves, and no other host is asked';
 

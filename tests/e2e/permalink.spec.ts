@@ -14,7 +14,6 @@ import {
   wantNode2,
   write,
 } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { answerOf, goToEvent, openMap, scrubberOf, wordsOf } from './run-column.ts';
 
@@ -32,8 +31,6 @@ async function linkOf(page: Page): Promise<string> {
   await use(card, 'Copy link');
   return card.getByRole('textbox', { name: 'Link to this program as it is now' }).inputValue();
 }
-
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 test('a link brings text, seed and moment to another browser, and runs only on a press', async ({
   page,

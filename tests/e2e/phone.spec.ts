@@ -7,7 +7,7 @@ import { score } from './run-column.ts';
 import { terminalOf } from './terminal.ts';
 import { openWorkbench } from './workbench.ts';
 
-test.use({ viewport: { width: 390, height: 660 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' });
+test.use({ editor: 'device', viewport: { width: 390, height: 660 }, hasTouch: true, isMobile: true });
 
 const ABOVE_KEYBOARD = 330;
 

@@ -2,7 +2,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { cell, codeOf, run, write } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { desktop, expect, phone, test, violations } from './fixtures.ts';
 import { kubectl, playerOf, podsOf, scrubberOf } from './run-column.ts';
 import { replaceText } from './terminal.ts';
@@ -11,8 +10,6 @@ const own = 'playground/own.ts';
 const editorOf = (page: Page): Locator => page.getByRole('textbox', { name: 'playground.yaml' });
 const pod =
   'apiVersion: v1\nkind: Pod\nmetadata: { name: mine }\nspec: { containers: [{ name: a, image: nginx }] }\n';
-
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 test('the YAML is saved as it’s typed, and the cluster is on the map after a reload', async ({ page }) => {
   await page.goto('playground/');

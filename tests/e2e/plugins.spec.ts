@@ -9,12 +9,8 @@ import { pluginChanges } from '../engine/scheduler/plugin-changes.ts';
 import { pluginFile, pluginText } from '../engine/scheduler/plugin-text.ts';
 import { oneThenSoak } from '../soak.ts';
 import { outputOf, run } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
 import { swappingProgram } from './swapping-program.ts';
-
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 /** Runs a program in the place of the page's own, with the plugin as it stands in the cell. Returns what it showed. */
 async function decisions(card: Locator, program: string): Promise<string> {

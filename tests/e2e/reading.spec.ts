@@ -1,13 +1,11 @@
 import { cell, codeOf, editorOf, pageOf } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { clockOf, closeUpOf, goalOf, liveCloseUp, scrollToMiddle, setControl } from './close-up-controls.ts';
 import { expect, holdBack, test, violations } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
 const FILTER = 'steps/filter.ts';
 
-test.use({ reducedMotion: 'reduce', viewport: { width: 1366, height: 768 } });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
+test.use({ viewport: { width: 1366, height: 768 } });
 
 test('a control in the text changes a copy, and “Edit the code” only brings along what the reader moved', async ({
   page,

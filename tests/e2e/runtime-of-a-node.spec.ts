@@ -4,12 +4,10 @@
  */
 import type { Locator, Page } from '@playwright/test';
 import { cell, outputOf, pageOf, rewrite, run } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { desktop, expect, test } from './fixtures.ts';
 import { kubectl } from './terminal.ts';
 
-test.use({ viewport: desktop, reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
+test.use({ viewport: desktop });
 
 /** Runs a program with one change, and returns its output. */
 async function changed(page: Page, file: string, before: string, after: string): Promise<Locator> {

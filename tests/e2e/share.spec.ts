@@ -48,7 +48,6 @@ test('an embedded close-up works in a page from another origin, and uses no stor
 });
 
 test('a version 1 embed has the program, the controls and the goal that it had', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('embed/score/#v=1&settings=%7B%22favoriteWeight%22%3A2%7D');
   const closeUp = page.locator('figure[data-ready]');
   await expect(closeUp.locator('[data-node="node-3"]')).toContainText('296');
@@ -58,7 +57,6 @@ test('a version 1 embed has the program, the controls and the goal that it had',
 });
 
 test('an image shows the stop that’s on the screen, with its caption and a credit line', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('3-handoff/score/');
   const closeUp = await closeUpOf(page);
   const written: string[] = [];

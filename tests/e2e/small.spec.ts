@@ -15,11 +15,8 @@ import { courseExercises, coursePages, YOUR_CLUSTER } from '../../src/explain/co
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { cell, codeOf, outputOf, programOf, rewrite, run, runBy, statusOf, use } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, phone, test, violations } from './fixtures.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
-
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 const [SCHEDULER, MACHINE] = ['8-small/scheduler/', '8-small/your-machine/'];
 const answer = (key: string, which = 'other-solution'): string => smallAnswer(`content/cells/${key}`, which);

@@ -1,12 +1,12 @@
 /** What makes a step quick, as counts that don't depend on the machine. `npm run bench -- close-up` has the times. */
 import type { Locator, Page } from '@playwright/test';
 import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
-import { everythingFetched, expect, test } from './fixtures.ts';
+import { asReader, everythingFetched, expect, test } from './fixtures.ts';
 import { openMap, playerOf, score } from './run-column.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
 // A picture then cuts to the end of each new run.
-test.use({ reducedMotion: 'reduce' });
+test.use({ ...asReader, reducedMotion: 'reduce' });
 
 declare global {
   interface Window {

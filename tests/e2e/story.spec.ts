@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { cell } from './cell-card.ts';
 import { expect, holdBack, overflow, phone, test, violations } from './fixtures.ts';
 
-test.use({ reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } });
+test.use({ viewport: { width: 1440, height: 900 } });
 
 const scene = (page: Page, id: string): Locator => page.locator(`#scene-${id}`);
 const button = (within: Page | Locator, name: string): Locator =>

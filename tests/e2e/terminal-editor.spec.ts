@@ -3,8 +3,6 @@ import type { Locator, Page } from '@playwright/test';
 import { expect, phone, test, violations } from './fixtures.ts';
 import { fileOf, kubectl, lastAnswer, lineOf, openKubectl, replaceText, terminalOf } from './terminal.ts';
 
-test.use({ reducedMotion: 'reduce' });
-
 const button = (page: Page, name: string): Locator =>
   terminalOf(page).getByRole('button', { name, exact: true });
 const saved = (page: Page, name: string) =>

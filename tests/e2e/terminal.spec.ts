@@ -1,12 +1,9 @@
 /** The terminal: commands against the cluster of the page's run, in the sandbox. Its editor is in terminal-editor.spec.ts. */
 import type { Page } from '@playwright/test';
 import { pageOf } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
 import { goToEvent, openMap, scrubberOf } from './run-column.ts';
 import { kubectl, lastAnswer, lineOf, logOf, openKubectl, statusOf, terminalOf } from './terminal.ts';
-
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 const handoff = pageOf('steps/score.ts');
 

@@ -1,12 +1,8 @@
 /** Pages under a translator that works as Chrome's does: it swaps each text node for `<font>` elements. */
 import type { Locator, Page } from '@playwright/test';
 import { cell, outputOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
 import { kubectl } from './terminal.ts';
-
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 /** It translates into capital letters, and goes on with whatever text appears. Returns "Show original". */
 async function translate(page: Page): Promise<() => Promise<void>> {

@@ -9,7 +9,7 @@ import { chooseStarter, openWorkbench } from './workbench.ts';
 
 const RETURN = 'return node.name === favorite ? 100 : 0;';
 
-test.use({ reducedMotion: 'reduce', viewport: { width: 1366, height: 768 } });
+test.use({ editor: 'device', viewport: { width: 1366, height: 768 } });
 
 test('each workbench has its code, its result and its goal on one screen', async ({ page }) => {
   for (const { name } of workbenches) {

@@ -5,7 +5,7 @@ import { chooseEditor } from './choose-editor.ts';
 import { expect, phone, test } from './fixtures.ts';
 import { brokenWords, expectTidyWrapping, linesThatLoseTheirIndent } from './wrapped-code.ts';
 
-test.use({ viewport: phone });
+test.use({ editor: 'device', viewport: phone });
 
 // each-step.spec.ts does the same for the steps.
 test('the Playground’s code wraps between its words', async ({ page }) => {

@@ -3,11 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { cell, codeOf, editorOf, pageOf, rewrite, run, statusOf, use, write } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
 import { expect, test } from './fixtures.ts';
-
-test.use({ reducedMotion: 'reduce' });
-test.beforeEach(({ context }) => chooseEditor(context, 'codemirror'));
 
 const file = 'node/soup.ts';
 const workFile = join(import.meta.dirname, '../content/typescript-answers.json');

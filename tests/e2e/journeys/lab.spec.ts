@@ -1,9 +1,9 @@
 import { serveStandIn } from '../../runtime/webcontainer/standin/servers.ts';
-import { expect, test } from '../fixtures.ts';
+import { asReader, expect, test } from '../fixtures.ts';
 import { LabPage } from '../lab-page.ts';
 
 // The pages' policy allows the real WebContainer's address, and not the stand-in's.
-test.use({ bypassCSP: true });
+test.use({ ...asReader, bypassCSP: true });
 
 test('the Lab starts, and its terminal has kubectl', async ({ page }) => {
   const standIn = await serveStandIn();

@@ -1,4 +1,6 @@
-import { expect, test } from '../fixtures.ts';
+import { asReader, expect, test } from '../fixtures.ts';
+
+test.use(asReader);
 
 test('the search leads to a word in the glossary, and the word to its step', async ({ page }) => {
   await page.goto('search/');

@@ -1,7 +1,9 @@
 import { bookMystery } from '../../../src/build/book/mysteries.ts';
 import { variantOf } from '../../../src/explain/mystery/variant.ts';
-import { expect, test } from '../fixtures.ts';
+import { asReader, expect, test } from '../fixtures.ts';
 import { kubectl } from '../terminal.ts';
+
+test.use(asReader);
 
 test('a mystery starts broken, and its fix solves it', async ({ page }) => {
   await page.goto('mysteries/');

@@ -1,7 +1,9 @@
 import { cell, run, write } from '../cell-card.ts';
 import { chooseEditor } from '../choose-editor.ts';
-import { expect, test } from '../fixtures.ts';
+import { asReader, expect, test } from '../fixtures.ts';
 import { kubectl, podsOf, scrubberOf } from '../run-column.ts';
+
+test.use(asReader);
 
 test('the Playground plays its YAML, and runs a reader’s program one tab away', async ({ page }) => {
   await chooseEditor(page, 'codemirror');

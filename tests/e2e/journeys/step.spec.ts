@@ -4,8 +4,10 @@ import { bookSteps } from '../../../src/build/book/steps.ts';
 import { cell } from '../cell-card.ts';
 import { chooseEditor } from '../choose-editor.ts';
 import { closeUpOf, goalOf, setControl } from '../close-up-controls.ts';
-import { expect, test } from '../fixtures.ts';
+import { asReader, expect, test } from '../fixtures.ts';
 import { byMouse, doExercise } from '../hands.ts';
+
+test.use(asReader);
 
 test('a reader reaches a step’s goal, solves its exercise, and finds it in their work', async ({ page }) => {
   await chooseEditor(page, 'codemirror');

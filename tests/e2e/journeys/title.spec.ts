@@ -1,4 +1,6 @@
-import { expect, test } from '../fixtures.ts';
+import { asReader, expect, test } from '../fixtures.ts';
+
+test.use(asReader);
 
 test('the title page tells the story of a typed command, and leads to a step', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
