@@ -4,18 +4,22 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:net';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { pathToFileURL } from 'node:url';
+import { transform } from 'sucrase';
 import { signalGroup } from '../../../process-group.ts';
 import { createTerminal, type Terminal } from './terminal.ts';
 
 /** Without `raw mode`, a process that asks for it gets no error. Without `node`, a program can't be spawned. */
 export type Lack = 'threads' | 'raw mode' | 'node' | 'npm' | 'the same trace';
+
+/** A directory, or a file with its contents, as the client sends them. `b` marks a binary file. */
+type Tree = { d: Record<string, Tree> } | { f: { c?: string; b?: boolean } };
 
 interface Session {
   base: string;
@@ -54,6 +58,12 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
   };
   const at = (id: string, file: string) => join(session(id).root, join('/', file));
 
+  async function writeTree(id: string, path: string, tree: Tree): Promise<void> {
+    if ('f' in tree) return writeFile(at(id, path), tree.f.c ?? '', tree.f.b ? 'latin1' : 'utf8');
+    await mkdir(at(id, path), { recursive: true });
+    await Promise.all(Object.entries(tree.d).map(([name, entry]) => writeTree(id, `${path}/${name}`, entry)));
+  }
+
   const methods: Record<string, (...args: never[]) => Promise<unknown>> = {
     async open(options: { workdirName?: string }) {
       const base = await mkdtemp(join(tmpdir(), 'stand-in-'));
@@ -67,6 +77,7 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
       await mkdir(dirname(at(id, file)), { recursive: true });
       await writeFile(at(id, file), Buffer.from(base64, 'base64'));
     },
+    mount: writeTree,
     async list(id: string, folder: string) {
       const entries = await readdir(at(id, folder), { withFileTypes: true });
       return entries.map((entry) => ({ name: entry.name, directory: entry.isDirectory() }));
@@ -138,7 +149,12 @@ interface ProcessSpec {
 /** The terminal breaks longer lines. */
 const COLUMNS = 500;
 const ROW = new RegExp(`[^\\r\\n]{1,${COLUMNS}}`, 'g');
-const RAW_MODE = pathToFileURL(join(import.meta.dirname, 'raw-mode.ts')).href;
+/** These are JavaScript, because a process or thread takes four times as long to start if it has to strip types. */
+const NODE_OPTIONS = ['raw-mode.ts', 'known-faults.ts']
+  .map((name) => readFileSync(join(import.meta.dirname, name), 'utf8'))
+  .map((text) => transform(text, { transforms: ['typescript'] }).code)
+  .map((code) => `--import=data:text/javascript;base64,${Buffer.from(code).toString('base64')}`)
+  .join(' ');
 
 /** Answers with lines of JSON: the process's number, its output as a terminal shows it, its exit code. */
 function runProcess(
@@ -164,7 +180,7 @@ function runProcess(
       HOME: root,
       PS1: reportsState ? `${osc('prompt')}❯ ` : '❯ ',
       KUBERNETES_MASTER: `http://127.0.0.1:${port}`,
-      NODE_OPTIONS: `--import=${RAW_MODE} --import=${new URL('known-faults.ts', RAW_MODE)}`,
+      NODE_OPTIONS,
       STAND_IN_TERMINAL: 'yes',
       STAND_IN_LACKS: lacks,
       ...spec.env,

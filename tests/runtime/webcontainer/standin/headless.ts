@@ -10,7 +10,6 @@ interface Entry {
   name: string;
   directory: boolean;
 }
-type Tree = { d: Record<string, Tree> } | { f: { c?: string; b?: boolean } };
 interface SpawnSpec {
   command: string;
   args: string[];
@@ -38,21 +37,6 @@ const toBase64 = (bytes: Uint8Array): string =>
 const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
-
-async function writeTree(session: string, tree: Tree, at: string): Promise<void> {
-  if (!('d' in tree)) return;
-  for (const [name, entry] of Object.entries(tree.d)) {
-    const path = `${at}/${name}`;
-    if ('d' in entry) {
-      await call('mkdir', session, path);
-      await writeTree(session, entry, path);
-    } else {
-      const text = entry.f.c ?? '';
-      const bytes = entry.f.b ? Uint8Array.from(text, (char) => char.charCodeAt(0)) : encoder.encode(text);
-      await call('write', session, path, toBase64(bytes));
-    }
-  }
-}
 
 /** The process as the client sees it; its output arrives as lines of JSON, for as long as it lives. */
 async function run(session: string, spec: SpawnSpec, output?: (bytes: Uint8Array | null) => void) {
@@ -151,7 +135,7 @@ function instance(session: string, cwd: string, path: string) {
     async loadFiles(payload: Uint8Array, options?: { mountPoints?: string }) {
       const at = options?.mountPoints ?? '/';
       if (at !== '/') await call('list', session, at); // Mounting where nothing is fails, as it does there.
-      await writeTree(session, JSON.parse(decoder.decode(payload)) as Tree, at);
+      await call('mount', session, at, JSON.parse(decoder.decode(payload)));
     },
     on(event: string, listener: (detail: { message: string }) => void) {
       const stopped = new AbortController();
