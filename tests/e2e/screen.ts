@@ -30,6 +30,9 @@ function lookInPage(part: Element): Sight {
     readonly element: Element;
     readonly boxes: readonly DOMRect[];
   }
+  /** Every pair of words is compared, and plain numbers are much quicker to read than a DOMRect's. */
+  type Ink = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
+  type InkedWord = Word & { readonly inks: readonly Ink[] };
 
   const isInWindow = ({ top, bottom }: DOMRect): boolean => bottom > 0 && top < innerHeight;
   const isShown = (element: Element): boolean =>
@@ -75,17 +78,17 @@ function lookInPage(part: Element): Sight {
   }
 
   /** Letters don't fill the height of their box, so this is its middle half. */
-  const inkOf = ({ x, y, width, height }: DOMRect): DOMRect =>
-    new DOMRect(x + 1, y + height / 4, Math.max(0, width - 2), height / 2);
+  const inkOf = ({ x, y, width, height }: DOMRect): Ink =>
+    new DOMRect(x + 1, y + height / 4, Math.max(0, width - 2), height / 2).toJSON();
 
   const isReadable = ({ element, boxes }: Word): boolean =>
     boxes
       .map(inkOf)
       .every((ink) => isDrawnAt(element, ink.left, ink.top) && isDrawnAt(element, ink.right, ink.bottom));
 
-  function overlap(one: Word, other: Word): boolean {
-    return one.boxes.map(inkOf).some((a) =>
-      other.boxes.map(inkOf).some((b) => {
+  function overlap(one: InkedWord, other: InkedWord): boolean {
+    return one.inks.some((a) =>
+      other.inks.some((b) => {
         const [left, right] = [Math.max(a.left, b.left), Math.min(a.right, b.right)];
         const [top, bottom] = [Math.max(a.top, b.top), Math.min(a.bottom, b.bottom)];
         if (right - left < 1 || bottom - top < 1) return false;
@@ -100,9 +103,9 @@ function lookInPage(part: Element): Sight {
   solid.replaceSync(':not(svg *), text, tspan { pointer-events: auto !important }');
   document.adoptedStyleSheets.push(solid);
 
-  const words = [...wordsIn(document.body, false), ...lineNumbers()].filter(({ boxes }) =>
-    boxes.some(isInWindow),
-  );
+  const words = [...wordsIn(document.body, false), ...lineNumbers()]
+    .filter(({ boxes }) => boxes.some(isInWindow))
+    .map((word) => ({ ...word, inks: word.boxes.map(inkOf) }));
   const overlaps = words.flatMap((word, at) =>
     words
       .slice(at + 1)
