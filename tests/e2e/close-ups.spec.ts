@@ -116,6 +116,21 @@ test.describe('with motion', () => {
   });
 });
 
+test('the text stays where it is when the focus moves through the picture', async ({ page }) => {
+  await page.goto(score);
+  await liveCloseUp(page);
+  const places = await page
+    .locator('.close-up-place :is(a, button, input, [role="slider"]):visible')
+    .evaluateAll((controls) =>
+      controls.map((control) => {
+        scrollTo(0, 200);
+        control.focus();
+        return scrollY;
+      }),
+    );
+  expect(new Set(places)).toEqual(new Set([200]));
+});
+
 test('another program only prints, and one that names a subject has its own drawing', async ({ page }) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
