@@ -260,6 +260,8 @@ async function network(): Promise<void> {
 
 /** A controller that fails once, succeeds, and then never returns. */
 async function ownController(): Promise<void> {
+  // Otherwise, the engine would print the error.
+  host.readerError = () => {};
   let calls = 0;
   const reconcile = async () => {
     if (++calls === 1) throw new Error('not yet');
