@@ -4,13 +4,13 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:net';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { pathToFileURL } from 'node:url';
 import { transform } from 'sucrase';
 import { signalGroup } from '../../../process-group.ts';
 import { createTerminal, type Terminal } from './terminal.ts';
@@ -24,6 +24,7 @@ type Tree = { d: Record<string, Tree> } | { f: { c?: string; b?: boolean } };
 interface Session {
   base: string;
   root: string;
+  nodeOptions: string;
   /** Where its servers listen: in the tab each would have the ports to itself, here all tests share them. */
   port: number;
   lacks: Lack | undefined;
@@ -69,7 +70,8 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
       const base = await mkdtemp(join(tmpdir(), 'stand-in-'));
       const root = join(base, options.workdirName ?? 'project');
       await mkdir(root);
-      sessions.set(base, { base, root, port: await freePort(), lacks, processes: new Map() });
+      const nodeOptions = await writePreloads(base);
+      sessions.set(base, { base, root, nodeOptions, port: await freePort(), lacks, processes: new Map() });
       return { session: base, cwd: root, path };
     },
     read: async (id: string, file: string) => (await readFile(at(id, file))).toString('base64'),
@@ -149,16 +151,24 @@ interface ProcessSpec {
 /** The terminal breaks longer lines. */
 const COLUMNS = 500;
 const ROW = new RegExp(`[^\\r\\n]{1,${COLUMNS}}`, 'g');
-/** These are JavaScript, because a process or thread takes four times as long to start if it has to strip types. */
-const NODE_OPTIONS = ['raw-mode.ts', 'known-faults.ts']
-  .map((name) => readFileSync(join(import.meta.dirname, name), 'utf8'))
-  .map((text) => transform(text, { transforms: ['typescript'] }).code)
-  .map((code) => `--import=data:text/javascript;base64,${Buffer.from(code).toString('base64')}`)
-  .join(' ');
+
+/**
+ * Writes what each process loads first, and returns the options that load it. The files are JavaScript, because a process
+ * takes four times as long to start if it has to strip types.
+ */
+async function writePreloads(folder: string): Promise<string> {
+  const options = ['raw-mode', 'known-faults'].map(async (name) => {
+    const source = await readFile(join(import.meta.dirname, `${name}.ts`), 'utf8');
+    const file = join(folder, `${name}.mjs`);
+    await writeFile(file, transform(source, { transforms: ['typescript'] }).code);
+    return `--import=${pathToFileURL(file)}`;
+  });
+  return (await Promise.all(options)).join(' ');
+}
 
 /** Answers with lines of JSON: the process's number, its output as a terminal shows it, its exit code. */
 function runProcess(
-  { root, port, lacks, processes }: Session,
+  { root, nodeOptions, port, lacks, processes }: Session,
   spec: ProcessSpec,
   path: string,
   response: ServerResponse,
@@ -180,7 +190,7 @@ function runProcess(
       HOME: root,
       PS1: reportsState ? `${osc('prompt')}❯ ` : '❯ ',
       KUBERNETES_MASTER: `http://127.0.0.1:${port}`,
-      NODE_OPTIONS,
+      NODE_OPTIONS: nodeOptions,
       STAND_IN_TERMINAL: 'yes',
       STAND_IN_LACKS: lacks,
       ...spec.env,
