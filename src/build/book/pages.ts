@@ -66,7 +66,7 @@ export function pages(): AstroIntegration {
         if (!surroundings.site)
           logger.info('Links to this book get no preview picture. To publish it, set ONE_POD_SITE.');
         setPrerenderer((standard) => {
-          const styles = new PageStyles(folder, base);
+          const styles = new PageStyles(folder, base, (file) => tell({ type: 'ready', file }));
           const preloads = new Preloads(folder, base);
           let frame = '';
           let version = '';

@@ -3,7 +3,7 @@
  * and a browser shows nothing until it has them all.
  */
 import { createHash } from 'node:crypto';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
@@ -14,14 +14,16 @@ const ADJACENT_LINKS = new RegExp(`(?:${STYLE_LINK.source}\\s*)+`, 'g');
 export class PageStyles {
   readonly #folder: string;
   readonly #base: string;
+  readonly #onWritten: (path: string) => void;
   /** The joined sheet's path, by the links that it replaces. Pages of one kind have the same links. */
   readonly #joined = new Map<string, string>();
   readonly #parts = new Set<string>();
 
   /** `folder` has the built book, and `base` is its path on the site. */
-  constructor(folder: string, base: string) {
+  constructor(folder: string, base: string, onWritten: (path: string) => void) {
     this.#folder = folder;
     this.#base = base;
+    this.#onWritten = onWritten;
   }
 
   /** Replaces the page's links with one, and writes that sheet. The rules keep their order. */
@@ -45,7 +47,9 @@ export class PageStyles {
     for (const file of files) this.#parts.add(file);
     const css = files.map((file) => readFileSync(file, 'utf8')).join('');
     const path = `_astro/styles.${createHash('sha256').update(css).digest('hex').slice(0, 8)}.css`;
-    writeFileSync(join(this.#folder, path), css);
+    // Other links can give the same rules, and `npm start` may already be serving that file.
+    if (!existsSync(join(this.#folder, path))) writeFileSync(join(this.#folder, path), css);
+    this.#onWritten(path);
     return path;
   }
 }

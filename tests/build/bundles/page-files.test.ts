@@ -28,7 +28,7 @@ const link = (name: string): string => `<link rel="stylesheet" href="/book/_astr
 
 test('a page’s style sheets become one, in their order, and the fonts stay apart', () => {
   const folder = bookWith({ 'fonts.css': 'fonts', 'a.css': 'a{}', 'b.css': 'b{}' });
-  const styles = new PageStyles(folder, '/book/');
+  const styles = new PageStyles(folder, '/book/', () => {});
   const sheetsOf = (html: string): string[] =>
     [...styles.joinIn(html).matchAll(/href="\/book\/(.*?)"/g)].map(([, path = '']) =>
       readFileSync(join(folder, path), 'utf8'),
@@ -40,6 +40,15 @@ test('a page’s style sheets become one, in their order, and the fonts stay apa
   expect(readdirSync(join(folder, '_astro')).filter((name) => !name.startsWith('styles.'))).toEqual([
     'fonts.css',
   ]);
+});
+
+test('a joined sheet is reported at once, so that npm start can serve it during the build', () => {
+  const folder = bookWith({ 'a.css': 'a{}' });
+  const reported: string[] = [];
+  new PageStyles(folder, '/book/', (path) => reported.push(readFileSync(join(folder, path), 'utf8'))).joinIn(
+    link('a'),
+  );
+  expect(reported).toEqual(['a{}']);
 });
 
 test('a page preloads its styles, its scripts and their imports, but nothing that loads on demand', () => {
