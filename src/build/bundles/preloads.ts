@@ -28,7 +28,8 @@ export class Preloads {
     for (const script of scripts) for (const imported of this.#importsOf(script)) scripts.add(imported);
     const links = [
       ...addressesIn(STYLE_LINK).map((address) => `<link rel="preload" as="style" href="${address}">`),
-      ...[...scripts].map((address) => `<link rel="modulepreload" href="${address}">`),
+      // On a slow connection, the scripts mustn't hold up the text.
+      ...[...scripts].map((address) => `<link rel="modulepreload" fetchpriority="low" href="${address}">`),
     ];
     return html.replace(FONTS_LINK, (fonts) => fonts + links.join(''));
   }

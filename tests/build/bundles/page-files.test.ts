@@ -62,7 +62,9 @@ test('a page preloads its styles, its scripts and their imports, but nothing tha
     [
       FONTS,
       '<link rel="preload" as="style" href="/book/_astro/a.css">',
-      ...['page', 'card', 'base'].map((name) => `<link rel="modulepreload" href="/book/_astro/${name}.js">`),
+      ...['page', 'card', 'base'].map(
+        (name) => `<link rel="modulepreload" fetchpriority="low" href="/book/_astro/${name}.js">`,
+      ),
       rest,
     ].join(''),
   );
