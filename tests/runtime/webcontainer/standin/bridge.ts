@@ -157,8 +157,8 @@ const ROW = new RegExp(`[^\\r\\n]{1,${COLUMNS}}`, 'g');
  * takes four times as long to start if it has to strip types.
  */
 async function writePreloads(folder: string): Promise<string> {
-  const options = ['raw-mode', 'known-faults'].map(async (name) => {
-    const source = await readFile(join(import.meta.dirname, `${name}.ts`), 'utf8');
+  const options = ['raw-mode.ts', 'known-faults.ts'].map(async (name) => {
+    const source = await readFile(join(import.meta.dirname, name), 'utf8');
     const file = join(folder, `${name}.mjs`);
     await writeFile(file, transform(source, { transforms: ['typescript'] }).code);
     return `--import=${pathToFileURL(file)}`;
