@@ -8,6 +8,7 @@ import { completeLock, type Lock } from '../scripts/complete-lock.ts';
 import { browserImportsRunDownward } from '../scripts/lint/browser-structure.ts';
 import { foldersImportWhatTheyMay, outOfOrder } from '../scripts/lint/engine-structure.ts';
 import {
+  contentDoesNotImportThePage,
   importsNameTheirFiles,
   noImportCycles,
   partsImportWhatTheyMay,
@@ -35,6 +36,7 @@ const rules = {
   programsFitThePage,
   foldersImportWhatTheyMay,
   partsImportWhatTheyMay,
+  contentDoesNotImportThePage,
   browserImportsRunDownward,
   noImportCycles,
   importsNameTheirFiles,
@@ -101,7 +103,7 @@ describe('the rules', () => {
   });
 
   test('only the code for old work and embeds knows the flag of the busy day', () => {
-    const paths = ['content/cells/steps/score.ts', 'src/browser/state/saved-work/home.ts'];
+    const paths = ['content/cells/steps/score.ts', 'src/browser/old-programs/home.ts'];
     expect(
       busyDayIsOnlyForOldWork(paths.map((path) => file(path, 'withBusyDay();\nawait busyDay();'))),
     ).toEqual([
@@ -170,6 +172,13 @@ describe('the rules', () => {
     expect(findings('src/build/a.astro', page)).toEqual([
       expect.stringContaining('a.astro:2: imports scripts/a.ts'),
       expect.stringContaining('a.astro:6: imports tests/b.ts'),
+    ]);
+  });
+
+  test('content imports nothing from the page, not even a type', () => {
+    const text = "import '../../src/explain/b.ts';\nimport type { C } from '../../src/browser/c.ts';";
+    expect(contentDoesNotImportThePage([file('content/cells/a.ts', text)])).toEqual([
+      'content/cells/a.ts:2: imports src/browser/c.ts, but src/browser imports content',
     ]);
   });
 

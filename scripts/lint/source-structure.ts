@@ -47,6 +47,19 @@ export const partsImportWhatTheyMay: Rule = (files) =>
       );
   });
 
+/** The page imports programs from `content`, so those can't import the page. */
+export const contentDoesNotImportThePage: Rule = (files) =>
+  files
+    .filter(({ path }) => isIn(path, 'content') && (isCode(path) || path.endsWith('.mdx')))
+    .flatMap((file) =>
+      importsOf(file)
+        .filter(({ imported }) => isIn(imported, 'src/browser'))
+        .map(
+          ({ imported, line }) =>
+            `${file.path}:${line}: imports ${imported}, but src/browser imports content`,
+        ),
+    );
+
 /** No file in src or components imports itself by way of others, even for a type or a part that loads on demand. */
 export const noImportCycles: Rule = (files) => {
   const imports = new Map(

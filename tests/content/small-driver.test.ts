@@ -1,9 +1,8 @@
 /** What the log says when the reader's parts run together, and when one of them has a bug. */
 import { expect, test } from 'vitest';
-import { check } from '../../content/cells/small/driver/check.ts';
+import { check, storeLogIn } from '../../content/cells/small/driver/check.ts';
 import { replicaSet } from '../../content/cells/small/driver/manifests.ts';
 import { startCluster } from '../../content/cells/small/driver/terminal.ts';
-import { storeLogIn } from '../../src/browser/pictures/output/store-log.tsx';
 import { readText } from '../../src/build/book/read-text.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 

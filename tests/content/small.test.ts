@@ -2,8 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { check } from '../../content/cells/small/driver/check.ts';
-import { storeLogIn } from '../../src/browser/pictures/output/store-log.tsx';
+import { check, storeLogIn } from '../../content/cells/small/driver/check.ts';
 import { readCardText } from '../../src/build/book/card-files.ts';
 import { withEdits } from '../../src/build/book/placed-cells.ts';
 import { readText } from '../../src/build/book/read-text.ts';

@@ -1,10 +1,10 @@
 /** A starter replaces the whole rule, and keeps what the reader tries it on. */
 import { describe, expect, test } from 'vitest';
+import { withStarter } from '../../src/browser/pages/workbench/files/with-rule.ts';
 import { withProfile } from '../../src/browser/pages/workbench/profiles.ts';
 import { withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as mutate } from '../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import type { Starter } from '../../src/browser/widgets/cell/source.ts';
-import { withStarter } from '../../src/browser/widgets/cell/with-rule.ts';
 import { withClusterInView } from '../../src/browser/widgets/class/contest.ts';
 import { startersOf } from '../../src/build/book/starters.ts';
 import { workbenches, workbenchKey } from '../../src/explain/workbenches.ts';

@@ -9,12 +9,12 @@ import { rehearsalExamples } from '../../../src/browser/pages/rehearsal/examples
 import { rehearsalIn, sendRehearsal } from '../../../src/browser/pages/rehearsal/link.ts';
 import { examples } from '../../../src/browser/pages/story/examples.ts';
 import { linkIn, sendStory } from '../../../src/browser/pages/story/link.ts';
+import { withStarter } from '../../../src/browser/pages/workbench/files/with-rule.ts';
 import { embedCode } from '../../../src/browser/pictures/close-ups/share/share-step.ts';
 import { deleteLooseFiles } from '../../../src/browser/state/saved-work/loose-files.ts';
 import { sendLink } from '../../../src/browser/widgets/cell/card-link.ts';
 import { sendCard } from '../../../src/browser/widgets/cell/send-card.ts';
 import { type CellSource, suggestedText } from '../../../src/browser/widgets/cell/source.ts';
-import { withStarter } from '../../../src/browser/widgets/cell/with-rule.ts';
 import { decodeLink } from '../../../src/browser/widgets/permalink/link.ts';
 import { readCard } from '../../../src/build/book/card-files.ts';
 import { startersOf } from '../../../src/build/book/starters.ts';

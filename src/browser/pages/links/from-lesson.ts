@@ -9,7 +9,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import type { Notice } from '../../widgets/cell/notices.tsx';
 import { FROM_LINK, OWN } from '../../widgets/cell/origin.ts';
-import { usedRuleOf } from '../../widgets/cell/with-rule.ts';
+import { usedRuleOf } from '../workbench/files/with-rule.ts';
 import { carriedBy } from './lesson-link.ts';
 import { type LessonWork, lessonWork } from './lesson-work.ts';
 

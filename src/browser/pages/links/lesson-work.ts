@@ -1,16 +1,16 @@
 /** What a lesson's link brings along to its workbench. */
 import { lessonKey, type Workbench, workbenchKey } from '../../../explain/workbenches.ts';
 import { fileIn, isRule, joinFiles, splitFiles } from '../../../runtime/card-text.ts';
-import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
-import { homeOf } from '../../state/saved-work/home.ts';
-import { asWorkbenchProgram } from '../../widgets/cell/one-file-program.ts';
+import { WORKBENCH_FILES } from '../../old-programs/former-files.ts';
+import { homeOf } from '../../old-programs/home.ts';
+import { asWorkbenchProgram } from '../../old-programs/one-file-program.ts';
 import {
   type BookCard,
   readersFiles,
   usedRuleOf,
   withInputsOf,
   withRule,
-} from '../../widgets/cell/with-rule.ts';
+} from '../workbench/files/with-rule.ts';
 
 /** The texts of the lesson's card and the workbench's, each with all of its files. */
 export interface Texts {

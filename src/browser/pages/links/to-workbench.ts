@@ -2,7 +2,7 @@
 import { computed, effect } from '@preact/signals';
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 import { leadToPage } from '../../base/dom/page-address.ts';
-import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
+import { WORKBENCH_FILES } from '../../old-programs/former-files.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
@@ -53,6 +53,10 @@ async function pointToMovedWork(cell: Cell, address: string): Promise<void> {
 /** A lesson only has a tab for such a file if older work has changed it. */
 function explainFiles(cell: Cell): void {
   computed(() => WORKBENCH_FILES.find((name) => name === cell.tab.value)).subscribe((name) => {
+    if (name)
+      void cell.load('the reader of exports', async () =>
+        (await import('../workbench/files/own-cluster.ts')).takeClusters(cell),
+      );
     const words = `Only the workbench reads ${name}. The link below this program brings your version along.`;
     cell.notices.show('file', name ? { tone: 'plain', words } : undefined);
   });

@@ -1,4 +1,6 @@
 /** Runs the reader's cluster on commands of ours, and leaves the page's own run alone. */
+
+import { storeLogIn } from '../../../../content/cells/small/driver/check.ts';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import {
   type CellError,
@@ -7,7 +9,6 @@ import {
   type Program,
   RUN_TIMEOUT_MS,
 } from '../../../runtime/protocol.ts';
-import { storeLogIn } from '../../pictures/output/store-log.tsx';
 
 export interface LogOrError {
   readonly log: StoreLog | undefined;

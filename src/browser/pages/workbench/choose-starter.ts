@@ -3,7 +3,7 @@ import { isYaml } from '../../../runtime/card-text.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Starter } from '../../widgets/cell/source.ts';
-import { usedRuleOf, withStarter } from '../../widgets/cell/with-rule.ts';
+import { usedRuleOf, withStarter } from './files/with-rule.ts';
 
 /** A program in one file has no place for a starter's file, so the card asks before it replaces that program. */
 export async function chooseStarter(cell: Cell, starter: Starter): Promise<void> {

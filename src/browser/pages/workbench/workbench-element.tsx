@@ -4,6 +4,8 @@ import { CardButtons, CardText } from '../../widgets/cell/card.tsx';
 import { CellElement } from '../../widgets/cell/cell-element.tsx';
 import type { Colors } from '../../widgets/cell/code-lines.tsx';
 import { connectDivider } from './divider.ts';
+import { takeClusters } from './files/own-cluster.ts';
+import { forLargeCluster } from './large-cluster.ts';
 import { connectSides } from './sides.ts';
 import { Starters } from './starters.tsx';
 import { connectTyping } from './typing.ts';
@@ -11,6 +13,8 @@ import { connectTyping } from './typing.ts';
 export class WorkbenchElement extends CellElement {
   override connectedCallback(): void {
     super.connectedCallback();
+    takeClusters(this.cell);
+    this.cell.amendRun = (request) => forLargeCluster(this.cell, request);
     connectDivider(this.querySelector('.divider') as HTMLElement);
     connectSides();
     connectTyping();

@@ -1,18 +1,13 @@
 /** A run of the small control plane: the store's log, with a column for each writer, and the nodes below. */
 import { createContext, type VNode } from 'preact';
 import { useContext, useState } from 'preact/hooks';
+import { storeLogIn } from '../../../../content/cells/small/driver/check.ts';
 import type { Column, Command, Row, StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import { toYaml } from '../../../explain/object-text.ts';
 import type { Output } from '../../../runtime/protocol.ts';
 import { counted } from '../../base/words/count-words.ts';
 import type { ErrorActions } from './program-error.tsx';
 import { Trays } from './trays.tsx';
-
-/** The engine doesn't know this kind of view, since the small control plane is only a program in the book. */
-export function storeLogIn(output: Output): StoreLog | undefined {
-  const view: { kind: string } | undefined = output.kind === 'view' ? output.view : undefined;
-  return view?.kind === 'store-log' ? (view as StoreLog) : undefined;
-}
 
 /** False on the page with the whole book, where nothing is folded, and each row's object would be too much. */
 export const RowsCanOpen = createContext(true);

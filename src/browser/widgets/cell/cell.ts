@@ -14,7 +14,7 @@ import type { Places } from '../../pictures/close-ups/settings.ts';
 import type { MarkedLine } from '../../state/change/output-changes.ts';
 import type { Part, SentencePair } from '../../state/change/sentence.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
-import type { Trigger } from '../../state/run/run.ts';
+import type { RunRequest, Trigger } from '../../state/run/run.ts';
 import type { Reason } from '../../state/saved-work/revision.ts';
 import type { Editor, FileProblem, LineRange, Problem, Span } from '../editor/editor.ts';
 import type { CardControls } from './card-controls.ts';
@@ -129,6 +129,11 @@ export class Cell {
   opening: Opening | undefined;
   /** Lets the page change another file along with what the reader types or pastes. */
   amendEdit = (text: string): string => text;
+  /** Lets the page add to what runs. */
+  amendRun?: (request: RunRequest) => Promise<RunRequest>;
+  /** These let the page take what's pasted or dropped, before the card does. They return whether it has. */
+  takeText?: (text: string) => boolean;
+  takeFiles?: (files: readonly File[]) => Promise<boolean>;
   /** Resolves when the mouse button is up. Until then, the printed code stays. */
   released: Promise<void> | undefined;
   /** How far each file is scrolled. */

@@ -1,7 +1,6 @@
-/** What a card does with a dropped file, a pasted export, and its files' scroll positions. */
+/** What a card does with a dropped file, pasted text, and its files' scroll positions. */
 import type { HTMLAttributes } from 'preact';
 import type { Cell } from './cell.ts';
-import { takeCluster } from './own-cluster.ts';
 import { fileNameOf } from './source.ts';
 
 export const fileHandlers = (cell: Cell): HTMLAttributes<HTMLDivElement> => ({
@@ -11,11 +10,17 @@ export const fileHandlers = (cell: Cell): HTMLAttributes<HTMLDivElement> => ({
   },
   // A file that was copied has no text.
   onPasteCapture: (event) =>
-    (event.clipboardData?.getData('text/plain') ? takeCluster : takeFiles)(cell, event, event.clipboardData),
+    (event.clipboardData?.getData('text/plain') ? takeText : takeFiles)(cell, event, event.clipboardData),
   onDragOver: (event) => event.dataTransfer?.types.includes('Files') && event.preventDefault(),
   onDropCapture: (event) =>
-    (event.dataTransfer?.files.length ? takeFiles : takeCluster)(cell, event, event.dataTransfer),
+    (event.dataTransfer?.files.length ? takeFiles : takeText)(cell, event, event.dataTransfer),
 });
+
+function takeText(cell: Cell, event: Event, data: DataTransfer | null): void {
+  if (!cell.takeText?.(data?.getData('text/plain') ?? '')) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
 
 function takeFiles(cell: Cell, event: Event, data: DataTransfer | null): void {
   const files = [...(data?.files ?? [])];

@@ -10,7 +10,6 @@ import { isWorthTrying } from '../../state/run/chosen-runtime.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell, RunOptions } from './cell.ts';
 import { choiceFor, isLessonCard, needsConsent } from './node/card-runtime.ts';
-import { CLUSTER_FILE } from './own-cluster.ts';
 import { fileNameOf, isStepProgram, programWith, suggestedText, yamlOf } from './source.ts';
 
 const explanations = () => import('./explain.ts');
@@ -77,11 +76,9 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   if (options.trigger === 'control' && inSandbox && hasOnlyOtherSettings(cell)) store.end();
   store.cardFiles.value = yamlFilesOf(request.program.files);
   void store.runtimes.warmParts(cell.source.key);
-  const days =
-    hasLargeCluster(cell.text.peek()) && (await cell.load('the busy day', () => import('./known-days.ts')));
+  const amended = cell.amendRun ? await cell.amendRun(request) : request;
   if (wanted.aborted) return undefined;
-  const program = days ? days.withKnownDays(request.program, store) : request.program;
-  const ended = store.start({ ...request, ...place, program, onProgress: showProgress(cell) });
+  const ended = store.start({ ...amended, ...place, onProgress: showProgress(cell) });
   const { id } = store.latest.peek() ?? {};
   wanted.addEventListener(
     'abort',
@@ -105,10 +102,12 @@ function showProgress(cell: Cell): (now: number) => void {
 }
 
 /** A participant's code gets a new worker in the sandbox, whatever it imports, and whichever runtime the instructor chose. */
-function startSubmission(cell: Cell, wanted: AbortSignal): Promise<PageRun> {
+async function startSubmission(cell: Cell, wanted: AbortSignal): Promise<PageRun> {
   const { store } = cell;
+  const request = requestOf(cell, {});
+  const { timeoutMs } = (await cell.amendRun?.(request)) ?? request;
   wanted.addEventListener('abort', () => store.isPending.peek() && store.stop());
-  return store.start({ ...requestOf(cell, {}), runtime: store.runtimes.sandbox });
+  return store.start({ ...request, timeoutMs, runtime: store.runtimes.sandbox });
 }
 
 function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunRequest {
@@ -136,13 +135,9 @@ function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunReq
       runFrom: canFork(cell) ? (position) => void runCell(cell, { from: position }) : undefined,
     },
     from,
-    timeoutMs: cell.grantedMs ?? (isBooks || hasLargeCluster(code) ? BOOK_RUN_TIMEOUT_MS : undefined),
+    timeoutMs: cell.grantedMs ?? (isBooks ? BOOK_RUN_TIMEOUT_MS : undefined),
   };
 }
-
-/** One day of a large cluster takes seconds, even with a quick plugin. */
-const hasLargeCluster = (code: string): boolean =>
-  (splitFiles(code).others[CLUSTER_FILE]?.length ?? 0) > 30_000;
 
 const hasOnlyOtherSettings = (cell: Cell): boolean =>
   isStepProgram(cell.source) && cell.hasOnlyOtherSettings();

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import { host } from '#engine';
 import { Ranking } from '../../../../src/browser/pages/class/ranking.ts';
-import { withStarter } from '../../../../src/browser/widgets/cell/with-rule.ts';
+import { withStarter } from '../../../../src/browser/pages/workbench/files/with-rule.ts';
 import { CONTEST_CELL } from '../../../../src/browser/widgets/class/contest.ts';
 import { otherClusters } from '../../../../src/build/book/contest-clusters.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';

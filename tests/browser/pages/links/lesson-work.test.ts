@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { homeOf } from '../../../../src/browser/old-programs/home.ts';
+import { withoutBusyDay } from '../../../../src/browser/old-programs/one-file-program.ts';
 import { lessonWork } from '../../../../src/browser/pages/links/lesson-work.ts';
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
-import { homeOf } from '../../../../src/browser/state/saved-work/home.ts';
 import { readWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
-import { withoutBusyDay } from '../../../../src/browser/widgets/cell/one-file-program.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { lessonKey, type Workbench, workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';

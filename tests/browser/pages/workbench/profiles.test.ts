@@ -1,8 +1,8 @@
 /** Trying a profile, and taking the configuration along. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { configurationOf } from '../../../../src/browser/pages/workbench/files/download-configuration.ts';
 import { withProfile } from '../../../../src/browser/pages/workbench/profiles.ts';
-import { configurationOf } from '../../../../src/browser/widgets/cell/download-configuration.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { schedulerConfiguration } from '../../../../src/cli/extender/configuration.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';

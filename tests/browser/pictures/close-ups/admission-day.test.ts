@@ -1,6 +1,7 @@
 /** Readers' own webhooks, policies and objects in the table of steps 7 and 9. */
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import { Cluster, type MutatingHook } from '#engine';
+import { withStarter } from '../../../../src/browser/pages/workbench/files/with-rule.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { digestOf } from '../../../../src/browser/pictures/close-ups/steps/admission/book-objects.ts';
@@ -10,7 +11,6 @@ import { day, twoPods } from '../../../../src/browser/pictures/close-ups/steps/v
 import { closeUp as step9 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
-import { withStarter } from '../../../../src/browser/widgets/cell/with-rule.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
 import { policyFileOf } from '../../../../src/explain/admission/policy-file.ts';
 import { admissionsOf } from '../../../../src/explain/questions/admission.ts';

@@ -1,6 +1,7 @@
 /** Steps 13 and 14 say what a reader's own rule did, for one Pod and on 30 busy days. */
 
 import { describe, expect, test } from 'vitest';
+import { withStarter } from '../../../../src/browser/pages/workbench/files/with-rule.ts';
 import { BUSY_DAY, type CloseUp, VIEW } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import {
   attemptsOf,
@@ -12,7 +13,6 @@ import { BOOK_DIGEST } from '../../../../src/browser/pictures/close-ups/steps/sc
 import { closeUp as lesson } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/workbench/filter.tsx';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
-import { withStarter } from '../../../../src/browser/widgets/cell/with-rule.ts';
 import { code, withPlugin } from '../../../../src/build/book/goal-solutions.ts';
 import { filterAnswers, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';

@@ -1,8 +1,8 @@
 /** The workbenches' programs: their goals, their plugin object, and what's left of them in a download. */
 import { describe, expect, test } from 'vitest';
+import { withoutBusyDay } from '../../../../src/browser/old-programs/one-file-program.ts';
 import { hasBooksInput } from '../../../../src/browser/pages/workbench/input-file.ts';
 import { settingsIn } from '../../../../src/browser/pictures/close-ups/settings.ts';
-import { withoutBusyDay } from '../../../../src/browser/widgets/cell/one-file-program.ts';
 import { withClusterInView } from '../../../../src/browser/widgets/class/contest.ts';
 import { unlistedIn, withListed } from '../../../../src/browser/widgets/close-up/unlisted-functions.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';

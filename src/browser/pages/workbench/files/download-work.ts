@@ -1,14 +1,14 @@
 /** Hands the reader what they wrote on a workbench, as files for a real cluster. */
 
-import { clusterUseWarning } from '../../../explain/admission/advice.ts';
-import { rulesThatRan } from '../../../explain/admission/policy-file.ts';
-import { comparisonOf } from '../../../explain/questions/comparison.ts';
-import { type Files, fileIn } from '../../../runtime/card-text.ts';
-import { downloadAs } from '../../base/dom/download.ts';
-import { hasEditedCode } from '../../pictures/close-ups/settings.ts';
-import { longerMsOf, type PageRun } from '../../state/run/run.ts';
-import type { Cell } from './cell.ts';
-import { withoutBusyDay } from './one-file-program.ts';
+import { clusterUseWarning } from '../../../../explain/admission/advice.ts';
+import { rulesThatRan } from '../../../../explain/admission/policy-file.ts';
+import { comparisonOf } from '../../../../explain/questions/comparison.ts';
+import { type Files, fileIn } from '../../../../runtime/card-text.ts';
+import { downloadAs } from '../../../base/dom/download.ts';
+import { withoutBusyDay } from '../../../old-programs/one-file-program.ts';
+import { hasEditedCode } from '../../../pictures/close-ups/settings.ts';
+import { longerMsOf, type PageRun } from '../../../state/run/run.ts';
+import type { Cell } from '../../../widgets/cell/cell.ts';
 import { PROFILE_LINE, usedRuleOf } from './with-rule.ts';
 
 const [WEBHOOK_FILE, POLICY_FILE] = ['webhook.ts', 'policy.yaml'];

@@ -1,9 +1,9 @@
 /** Older saved work and links have their settings in constants, where today's controls don't look. The card offers a way over. */
 import { computed } from '@preact/signals';
-import { isWorkbench } from '../../../explain/workbenches.ts';
-import { settingsIn } from '../../pictures/close-ups/settings.ts';
-import type { Cell } from '../cell/cell.ts';
-import type { Notice } from '../cell/notices.tsx';
+import { isWorkbench } from '../../explain/workbenches.ts';
+import { settingsIn } from '../pictures/close-ups/settings.ts';
+import type { Cell } from '../widgets/cell/cell.ts';
+import type { Notice } from '../widgets/cell/notices.tsx';
 
 export function offerNewerProgram(cell: Cell): void {
   const { key, original } = cell.source;

@@ -1,10 +1,10 @@
 /** The scheduler.yaml of steps 13 and 14, as a file for a real kube-scheduler. */
 
-import { toYaml } from '../../../engine/api/encoding/yaml.ts';
-import { readYaml } from '../../../engine/api/go-yaml/read-yaml.ts';
-import type { SchedulerConfiguration } from '../../../engine/scheduler/configuration/scheduler-configuration.ts';
-import { configurationIn, withoutPlugins } from '../../../engine/workbench/comparison/configuration.ts';
-import { fileIn } from '../../../runtime/card-text.ts';
+import { toYaml } from '../../../../engine/api/encoding/yaml.ts';
+import { readYaml } from '../../../../engine/api/go-yaml/read-yaml.ts';
+import type { SchedulerConfiguration } from '../../../../engine/scheduler/configuration/scheduler-configuration.ts';
+import { configurationIn, withoutPlugins } from '../../../../engine/workbench/comparison/configuration.ts';
+import { fileIn } from '../../../../runtime/card-text.ts';
 
 export const CONFIGURATION_FILE = 'scheduler-config.yaml';
 

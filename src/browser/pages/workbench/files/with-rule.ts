@@ -1,9 +1,16 @@
 /** Puts a starter or a lesson's rule on a workbench. Files move whole. */
-import { type Files, fileIn, isRule, joinFiles, splitFiles, usesFile } from '../../../runtime/card-text.ts';
-import { literal } from '../../pictures/close-ups/places/literal.ts';
-import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
-import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
-import { type CellSource, ruleFileOf, type Starter } from './source.ts';
+import {
+  type Files,
+  fileIn,
+  isRule,
+  joinFiles,
+  splitFiles,
+  usesFile,
+} from '../../../../runtime/card-text.ts';
+import { isFormerBookFile } from '../../../old-programs/former-files.ts';
+import { literal } from '../../../pictures/close-ups/places/literal.ts';
+import { type Places, settingsIn, withSettings } from '../../../pictures/close-ups/settings.ts';
+import { type CellSource, ruleFileOf, type Starter } from '../../../widgets/cell/source.ts';
 
 /** A workbench as the book has it. */
 export interface BookCard extends Pick<CellSource, 'original' | 'starters'> {

@@ -1,0 +1,71 @@
+/** Puts a whole export of the reader's cluster into a card's file, with only the fields that scheduling needs. */
+
+import { clusterYamlOf } from '../../../../engine/workbench/comparison/from-export.ts';
+import { REMOVED_FIELDS } from '../../../../engine/workbench/export/cluster-yaml.ts';
+import { InputError } from '../../../../engine/workbench/export/shape.ts';
+import { MANIFEST_CHARS_MAX } from '../../../../explain/manifest/bad-input.ts';
+import { textOfFiles } from '../../../../explain/manifest/file-text.ts';
+import { decodedChunks } from '../../../../runtime/bridge/decoded-text.ts';
+import { withFile } from '../../../../runtime/card-text.ts';
+import { counted } from '../../../base/words/count-words.ts';
+import type { Cell } from '../../../widgets/cell/cell.ts';
+import { showDropped } from '../../../widgets/cell/drop-file.ts';
+import { CLUSTER_FILE, isWholeExport, NODE } from './cluster-file.ts';
+
+const MEGABYTES_MAX = 100;
+/** The page can answer keys and clicks between two chunks. */
+const CHUNK_BYTES = 150_000;
+const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
+
+/** Nodes go to cluster.yaml from any tab. False if the files have none. */
+export async function dropCluster(cell: Cell, files: readonly File[]): Promise<boolean> {
+  // Only an export is this large, and it's read piece by piece.
+  if (files[0] && files[0].size > MANIFEST_CHARS_MAX) {
+    await readCluster(cell, files[0]);
+    return true;
+  }
+  const [content] = await Promise.all([textOfFiles(files), cell.keep()]);
+  if (!NODE.test(content)) return false;
+  // A script may have split an export's List into documents.
+  if (isWholeExport(content) || content.includes('resourceVersion'))
+    await readCluster(cell, new Blob([content]));
+  else await showDropped(cell, withFile(cell.text.peek(), CLUSTER_FILE, content.trimEnd()), CLUSTER_FILE);
+  return true;
+}
+
+/** An export replaces the file. */
+export async function readCluster(cell: Cell, file: Blob): Promise<void> {
+  const reading = new AbortController();
+  async function* chunks(): AsyncIterable<Uint8Array> {
+    for (let at = 0; at < file.size; at += CHUNK_BYTES) {
+      const words = `Reading your cluster… ${Math.round((100 * at) / file.size)}%`;
+      cell.notices.show('cluster', {
+        tone: 'plain',
+        words,
+        actions: [{ label: 'Stop', press: () => reading.abort() }],
+      });
+      yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
+      reading.signal.throwIfAborted();
+    }
+  }
+  try {
+    if (file.size > MEGABYTES_MAX * 1e6) throw new InputError(`It’s larger than ${MEGABYTES_MAX} MB.`);
+    const { yaml, nodes, pods } = await clusterYamlOf(decodedChunks(chunks()), pause);
+    await pause();
+    await cell.keep();
+    const text = withFile(cell.text.peek(), CLUSTER_FILE, yaml);
+    // The function is what the reader edits next, and thousands of lines would take a while to show.
+    cell.pickedTab.value = cell.source.tab;
+    await cell.write(text, 'solution');
+    cell.notices.show('cluster', {
+      tone: 'plain',
+      words: `${CLUSTER_FILE} now has your ${counted(nodes, 'node')} and ${counted(pods, 'Pod')}, with their names, labels, requests and scheduling rules, and where they run. We removed everything else, such as ${REMOVED_FIELDS}.`,
+    });
+  } catch (error) {
+    if (reading.signal.aborted) return;
+    cell.notices.show('cluster', {
+      tone: 'warning',
+      words: `Couldn’t read your cluster. ${(error as Error).message.replaceAll('`', '')}`,
+    });
+  }
+}

@@ -1,0 +1,14 @@
+/** One day of a large cluster takes seconds, even with a quick plugin. So its run gets more time, and the days that are known. */
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import type { RunRequest } from '../../state/run/run.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { CLUSTER_FILE } from './files/cluster-file.ts';
+
+const LARGE_CHARS = 30_000;
+
+export async function forLargeCluster(cell: Cell, request: RunRequest): Promise<RunRequest> {
+  const { program, timeoutMs = BOOK_RUN_TIMEOUT_MS } = request;
+  if ((program.files[CLUSTER_FILE]?.length ?? 0) <= LARGE_CHARS) return request;
+  const days = await cell.load('the busy day', () => import('./known-days.ts'));
+  return { ...request, timeoutMs, program: days?.withKnownDays(program, cell.store) ?? program };
+}
