@@ -7,7 +7,7 @@ import { readCardText } from '../../src/build/book/card-files.ts';
 import { withEdits } from '../../src/build/book/placed-cells.ts';
 import { readText } from '../../src/build/book/read-text.ts';
 import { sectionsOf } from '../../src/build/book/sections.ts';
-import { smallAnswer, smallFiles } from '../../src/build/book/small.ts';
+import { smallAnswer, smallFiles, smallQuote } from '../../src/build/book/small.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { COURSE, courseExercises } from '../../src/explain/course.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
@@ -44,6 +44,13 @@ test('the parts only import each other, and use no timers', () => {
   expect(code).not.toMatch(/setTimeout|setInterval|Date\b/);
   for (const name of ['scheduling.ts', 'kubelet.ts', 'docker-kubelet.ts', 'controller.ts'])
     expect(files[name]).not.toMatch(/from '\.\/(?:store|registry|api-server)/);
+});
+
+test('a step can quote a function or a method, but no answer', () => {
+  expect(smallQuote('admission.ts', 'mutate')).toMatch(/^export function mutate.*\n.*\n\}$/);
+  expect(smallQuote('store.ts', '#commit')).toMatch(/^#commit.*(\n {2}.*){5}\n\}$/);
+  expect(() => smallQuote('store.ts', 'compact')).toThrow('has no function');
+  expect(() => smallQuote('schedule.ts', 'schedule')).toThrow('answer');
 });
 
 const ALL = ['start scheduler', 'start kubelet node-1', 'start kubelet node-2'];

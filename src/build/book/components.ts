@@ -21,6 +21,7 @@ import CloseUp from '../../../components/StillPlace.astro';
 import SmallDownload from '../../../components/small/SmallDownload.astro';
 import SmallFile from '../../../components/small/SmallFile.astro';
 import SmallPages from '../../../components/small/SmallPages.astro';
+import SmallQuote from '../../../components/small/SmallQuote.astro';
 import SmallRun from '../../../components/small/SmallRun.astro';
 import ToWorkbench from '../../../components/ToWorkbench.astro';
 import TrueOrFalse from '../../../components/TrueOrFalse.astro';
@@ -50,6 +51,7 @@ export const components = {
   SmallDownload,
   SmallFile,
   SmallPages,
+  SmallQuote,
   SmallRun,
   Sources,
   ToWorkbench,

@@ -56,3 +56,14 @@ export function filesBeside(part: string, driver = driverOf(part)): Files {
   files.delete(part);
   return Object.fromEntries(files);
 }
+
+/** A function or a method. It's found by its name, because a region's marks would show up in the readers' editors. */
+export function smallQuote(file: string, name: string): string {
+  const path = `${FOLDER}/${file}`;
+  if (isSmallExercise(path))
+    throw new Error(`${path} is an exercise's answer, so link to the exercise instead.`);
+  const declaration = new RegExp(`^(?:export (?:async )?function |( {2}))${name}\\(.*?^\\1\\}$`, 'ms');
+  const [code, indent] = declaration.exec(readText(path)) ?? [];
+  if (!code) throw new Error(`${path} has no function or method ${name}.`);
+  return indent ? code.replace(/^ {2}/gm, '') : code;
+}
