@@ -39,3 +39,25 @@ test('a realm isn’t idle while its program’s simulation goes on', async () =
   await step;
   expect(await release()).toBe(true);
 });
+
+test('console.table, count and assert reach the page', () => {
+  const { posted } = newHost();
+  console.table([{ name: 'node-1', cpu: 0 }, { labels: { a: 1 } }]);
+  console.table({ web: { a: 1, b: 2 } }, ['b']);
+  console.table(new Map([['gpu', 2]]));
+  console.table(null);
+  for (const label of ['a', undefined, 'a']) console.count(label);
+  console.assert(true, 'fine');
+  console.assert(false, 'too many:', 3);
+  const texts = [
+    '(index)  name    cpu  labels\n0        node-1  0\n1                     { a: 1 }',
+    '(index)  b\nweb      2',
+    '(index)  Values\ngpu      2',
+    'null',
+    'a: 1',
+    'default: 1',
+    'a: 2',
+    'Assertion failed: too many: 3',
+  ];
+  expect(posted).toMatchObject(texts.map((text) => ({ output: { text } })));
+});

@@ -18,6 +18,13 @@ const cases: [value: unknown, text: string][] = [
   [[1, ['x']], "[ 1, [ 'x' ] ]"],
   [{ 'a-b': null, c: true }, "{ 'a-b': null, c: true }"],
   [new Pod(), "Pod { name: 'nginx' }"],
+  [
+    new (class e {
+      cpu = 1;
+    })(),
+    '{ cpu: 1 }',
+  ],
+  [function Xt() {}, '[Function]'],
   [Object.create(null), '{}'],
   [new Map([['a', 1]]), "Map(1) { 'a' => 1 }"],
   [new Set([1]), 'Set(1) { 1 }'],

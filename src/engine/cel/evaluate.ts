@@ -21,6 +21,7 @@ import {
   shown,
   TypeValue,
   typeOf,
+  Uint,
 } from './values.ts';
 
 /** The variables of an expression. Undefined for one that has no value. */
@@ -409,7 +410,7 @@ function unwrapped(value: CelValue, what: string): CelValue | undefined {
 }
 
 const isHashable = (value: CelValue): boolean =>
-  ['string', 'bigint', 'number', 'boolean'].includes(typeof value) || value?.constructor?.name === 'Uint';
+  ['string', 'bigint', 'number', 'boolean'].includes(typeof value) || value instanceof Uint;
 
 function logical(args: readonly Step[], decisive: boolean): Step {
   return {

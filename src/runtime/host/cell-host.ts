@@ -7,6 +7,7 @@ import type { Cluster, CommandProgress, Host, View } from '#engine';
 import { CellException, cellErrorFrom, type Locate, positionOf } from '../errors/errors.ts';
 import type { CommandRequest, LogLevel, Output, PaceAnswer, RunMessage } from '../protocol.ts';
 import type { Activity } from '../run/run-state.ts';
+import { addConsoleMethods } from './console-methods.ts';
 import { formatArguments } from './format-value.ts';
 import { useProgramDate } from './program-date.ts';
 import { EVENTS_UNASKED, TraceSender } from './trace-sender.ts';
@@ -83,6 +84,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
   const simulation = watchSimulation(host, options.now);
   host.clockMoved = progress.clockMoved;
   const logs = redirectConsole(output);
+  addConsoleMethods();
   useProgramDate(host);
 
   let hasEnded = false;

@@ -18,7 +18,7 @@ export function formatValue(value: unknown): string {
 function format(value: unknown, path: readonly object[], indent: string): string {
   if (typeof value === 'string') return quote(value);
   if (typeof value === 'bigint') return `${value}n`;
-  if (typeof value === 'function') return `[Function${value.name ? `: ${value.name}` : ''}]`;
+  if (typeof value === 'function') return `[Function${isRealName(value.name) ? `: ${value.name}` : ''}]`;
   if (typeof value !== 'object' || value === null) return String(value);
   if (path.includes(value)) return '[Circular]';
   if (value instanceof Error) return `${value.name}: ${value.message}`;
@@ -64,8 +64,11 @@ function formatObject(value: object, path: readonly object[], indent: string): s
   const items = Object.entries(value).map(
     ([key, item]) => `${propertyName(key)}: ${format(item, path, inner)}`,
   );
-  return wrap(name && name !== 'Object' ? `${name} {` : '{', items, '}', indent);
+  return wrap(isRealName(name) && name !== 'Object' ? `${name} {` : '{', items, '}', indent);
 }
+
+/** The minifier leaves the engine's classes and functions one or two letters. */
+const isRealName = (name = ''): boolean => name.length > 2;
 
 function wrap(open: string, items: string[], close: string, indent: string): string {
   if (items.length === 0) return `${open}${close}`;
