@@ -156,7 +156,7 @@ export interface RunOptions {
   rewound?: Rewound;
   /** Another version of the program is still running, so this one's servers need other ports. Only in a WebContainer. */
   isBeside?: boolean;
-  /** A WebContainer refuses timers and the network, as the sandbox does. */
+  /** A WebContainer refuses timers, the network and Node.js, as the sandbox does. */
   isLikeSandbox?: boolean;
   /** The program may run in a used worker, where the engine is already compiled. Only in the sandbox. */
   reusesWorker?: boolean;
@@ -174,6 +174,8 @@ export interface RunningProgram {
   readonly exit: Promise<number>;
   /** Where the answer came from, if the runtime has a choice. Known once the program has ended. */
   readonly ranIn?: CellRuntime['kind'];
+  /** Its hook or its simulation ran out of time, which would happen in any runtime. */
+  isOutOfTime?: boolean | undefined;
   /**
    * Runs a command against the program's last Cluster, once the program has ended. It never rejects: if the realm is
    * gone or has no Cluster, stderr says so.

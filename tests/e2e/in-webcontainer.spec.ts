@@ -92,7 +92,7 @@ async function secondRunIsTheSame(card: Locator): Promise<void> {
   await expect.poll(announced).toEqual([sentence, sentence]);
 }
 
-test('step 14: Run moves to the container, but typing and links don’t, and its death costs nothing', async ({
+test('step 14: Run moves to the container, but typing and links don’t, and its failure costs nothing', async ({
   page,
 }) => {
   const standIn = await serveStandIn();
@@ -116,6 +116,10 @@ test('step 14: Run moves to the container, but typing and links don’t, and its
   );
   await runsIn(card, 'WebContainer');
   await expect(outputOf(card)).toContainText(/programs have no network.*waits in real time/s);
+  await rewrite(card, () => 'console.log(typeof process, typeof globalThis.Buffer);');
+  await runsIn(card, 'Sandbox');
+  await expect(outputOf(card)).toHaveText('undefined undefined');
+  await menuSays(card, 'has passed the test');
 
   await page.goto(page.url() + (await encodeLink({ cell: SCORE, code: 'console.log(1);' })));
   await expect.poll(() => codeOf(card)).toContain('console.log(1);');
@@ -124,7 +128,8 @@ test('step 14: Run moves to the container, but typing and links don’t, and its
   await runsIn(card, 'Sandbox');
   await card.evaluate(({ cell }: CellElement) => cell.write(cell.source.original, 'reset'));
 
-  await rewrite(card, (text) => `globalThis.process?.kill(process.pid);\n${favorNode2(text)}`);
+  // Only the sandbox has this global.
+  await rewrite(card, (text) => `importScripts.name;\n${favorNode2(text)}`);
   await runsIn(card, 'Sandbox');
   await expect(outputOf(card)).toContainText('node-2');
   await menuSays(card, 'didn’t work in this browser');

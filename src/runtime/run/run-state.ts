@@ -115,6 +115,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     const doing = activityOf(activity);
     const tookMs = options.timeoutMs + (doing === 'simulating' ? Math.round(addedMs / 1000) * 1000 : 0);
     const longerMs = Math.max(options.timeoutMs * LONGER, tookMs * 2);
+    if (phase === 'timed out') state.run.isOutOfTime = doing !== 'looping' || entered !== undefined;
     fail({ ...timeoutError(tookMs, doing, entered, clusterTime), longerMs }, exitCodes.timedOut);
   };
 
@@ -169,7 +170,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     controls.command(id, { kind: 'pace', verdict });
   };
 
-  return {
+  const state: RunState = {
     run: {
       exit,
       kubectl: (line) => command({ kind: 'kubectl', line }),
@@ -238,6 +239,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     stopped: timeOut,
     failed: (error) => fail(error, exitCodes.failed),
   };
+  return state;
 }
 
 /** A slow loop looks like an endless one, so every run that times out is offered this many times as long. */

@@ -17,6 +17,9 @@ export interface BootFacts {
 const memory =
   'The browser ran out of memory. Close other tabs and reload this page, or open it on a computer with more memory.';
 
+export const fromFileWords =
+  'You opened the book from a file, and WebContainers need a web server and an internet connection.';
+
 export const offlineWords = 'You’re offline, and WebContainers need an internet connection.';
 
 /** The most likely reason why a boot takes long, or has failed without an error. */
@@ -50,6 +53,7 @@ export const missingHeaders =
 /** Why this page can't have a WebContainer at all; undefined if it can. */
 export async function whyImpossible(): Promise<string | undefined> {
   if (globalThis.crossOriginIsolated) return undefined;
+  if (globalThis.location?.protocol === 'file:') return fromFileWords;
   if (!globalThis.isSecureContext) return 'Browsers only allow WebContainers on HTTPS and on localhost.';
   return (await sendsHeaders())
     ? 'This browser doesn’t support WebContainers. Open this page in a current version of Chrome, Edge, Firefox, or Safari.'

@@ -17,6 +17,7 @@ import { withSyntaxErrorPlace } from '../link/syntax-error-in-node.ts';
 import { exitCodes, type RunMessage } from '../protocol.ts';
 import { type FromNode, folderOf, type ToNode } from './lines.ts';
 import { linkProgram, sourceOf } from './linked-program.ts';
+import { hideNodeGlobals, refuseNodeImports } from './without-node.ts';
 
 /** Put in by the build. */
 declare const ENGINE_NAMES: EngineNames;
@@ -38,10 +39,6 @@ function start(
   tell: Tell,
 ): CellHost {
   if (isBeside) useOwnPorts();
-  if (isLikeSandbox) {
-    forbidGlobals();
-    host.send = null;
-  }
   const folder = resolve(folderOf(run));
   let modules: LinkedModule[] = [];
   const tellRun = (message: RunMessage): void => tell({ type: 'message', run, message });
@@ -51,6 +48,11 @@ function start(
     post: (message) => tellRun(withSyntaxErrorPlace(withOriginalPosition(message, modules), modules)),
     now: () => performance.now(),
   });
+  if (isLikeSandbox) {
+    forbidGlobals();
+    hideNodeGlobals((url) => url.includes(`/${folderOf(run)}/`), cellHost.fail);
+    host.send = null;
+  }
   Error.stackTraceLimit = 50;
   // Node's warnings are about the engine's files, and would look like the program's own.
   process.removeAllListeners('warning');
@@ -62,6 +64,7 @@ function start(
   try {
     const linked = linkProgram(folder, { files: texts, entry }, ENGINE_NAMES);
     modules = linked.modules;
+    if (isLikeSandbox) refuseNodeImports(modules);
     void cellHost.run(() => import(linked.entryUrl));
   } catch (error) {
     if (!(error instanceof CellException)) throw error;

@@ -62,15 +62,28 @@ export function pageContainer(options: ContainerOptions = {}): Promise<WebContai
   return isThere || options.isPatient ? current.container : current.inTime;
 }
 
+export const isContainerRunning = (): boolean => state.kind === 'running';
+
 /** Ends everything that runs in the container, and boots another one. */
 export function restartContainer(options: ContainerOptions = {}): Promise<WebContainer> {
-  if (running) {
-    running.teardown();
-    running = undefined;
-    current = undefined;
-    tell({ kind: 'off' });
-  }
+  tearDown();
   return pageContainer(options);
+}
+
+/** Frees the container's memory and threads. One that's still booting is freed when it's there, if it's still unused. */
+export function freeContainer(isUnused: () => boolean): void {
+  current?.container.then(
+    (container) => container === running && isUnused() && tearDown(),
+    () => {},
+  );
+}
+
+function tearDown(): void {
+  if (!running) return;
+  running.teardown();
+  running = undefined;
+  current = undefined;
+  tell({ kind: 'off' });
 }
 
 /** Calls `show` with the state of the container, right away and whenever it changes. Never starts one. */

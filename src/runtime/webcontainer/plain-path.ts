@@ -15,7 +15,8 @@ interface Spawned {
   messages: number;
 }
 
-export function startPlainPath(container: WebContainer): NodePath {
+/** @param onStuck called if a process doesn't end */
+export function startPlainPath(container: WebContainer, onStuck?: () => void): NodePath {
   const followers = new Map<number, (message: AboutRun) => void>();
   const spawned = new Map<number, Spawned>();
   /** Resolves when the processes that were killed are gone, and with them the ports that they listened on. */
@@ -44,7 +45,10 @@ export function startPlainPath(container: WebContainer): NodePath {
     const running = spawned.get(run);
     (await running?.process.catch(() => undefined))?.kill();
     await Promise.race([running?.exit, new Promise((resolve) => setTimeout(resolve, END_MS))]);
-    isStuck ||= spawned.has(run);
+    if (spawned.has(run)) {
+      isStuck = true;
+      onStuck?.();
+    }
     exited(run, { exitCode: 1, printed: '' });
   };
 

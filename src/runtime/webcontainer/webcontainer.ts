@@ -37,6 +37,8 @@ let runs = 0;
 export interface WebContainerRuntime extends CellRuntime {
   /** Why programs take the plain path, if they do. Known after the boot. */
   readonly whyPlain: string | undefined;
+  /** Called if a program's endless loop can't be ended. */
+  onStuck?: () => void;
 }
 
 export function createWebContainer(options: ProjectOptions): WebContainerRuntime {
@@ -47,14 +49,17 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
   /** Resolves when Node.js has been told to kill the runs that were stopped. */
   let stopping: Promise<unknown> = Promise.resolve();
 
-  const workingPath = async (container: WebContainer, onStuck: () => void): Promise<NodePath> => {
+  const workingPath = async (container: WebContainer, forget: () => void): Promise<NodePath> => {
     if (whyPlain === undefined) {
-      const fast = startFastPath(container, onStuck);
+      const fast = startFastPath(container, () => {
+        forget();
+        runtime.onStuck?.();
+      });
       whyPlain = await selfTest(container, fast, { run: ++runs, timeoutMs: SELF_TEST_MS });
       if (whyPlain === undefined) return fast;
       fast.kill();
     }
-    const plain = startPlainPath(container);
+    const plain = startPlainPath(container, () => runtime.onStuck?.());
     const failure = await selfTest(container, plain, { run: ++runs, timeoutMs: START_MS });
     if (failure) throw new Error(`The WebContainer started, but it doesn’t run programs. ${failure}`);
     return plain;
@@ -160,7 +165,7 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
     if (state.kind === 'off') tell(restartedWords, true);
   });
 
-  return {
+  const runtime: WebContainerRuntime = {
     kind: 'webcontainer',
     can: { node: true, http: true, npm: true },
     get whyPlain() {
@@ -179,6 +184,7 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
       node = undefined;
     },
   };
+  return runtime;
 }
 
 /** Passes on what the process says about a run. */

@@ -10,6 +10,7 @@ import {
   type RunningProgram,
   type RunOptions,
 } from '../protocol.ts';
+import { watchTerminal } from './terminal-watch.ts';
 
 /** A simulation reports its progress several times a second. After this long without any, the sandbox starts too. */
 const SILENT_MS = 3_000;
@@ -21,13 +22,14 @@ interface Attempt {
   readonly held: RunMessage[];
 }
 
-/** @param health aborts when the container has failed. That ends every run in it. */
+/** @param health aborts when the page gives the container up. That ends every run in it. */
 export function withFallback(
   container: CellRuntime,
   sandbox: CellRuntime,
   health: AbortController,
 ): CellRuntime {
   const run = (program: Program, options: RunOptions): RunningProgram => {
+    if (health.signal.aborted) return Object.assign(sandbox.run(program, options), { ranIn: sandbox.kind });
     let answering: Attempt | undefined;
     let second: Attempt | undefined;
     let silence: ReturnType<typeof setTimeout> | undefined;
@@ -36,14 +38,17 @@ export function withFallback(
       exited = resolve;
     });
 
-    const watch = (): void => {
+    // The store then finds the realm gone, and repeats the run and its commands in the sandbox.
+    const terminal = watchTerminal(SILENT_MS, () => answering === first && health.abort());
+    const watch = (message?: RunMessage): void => {
+      terminal.heard(message);
       clearTimeout(silence);
       if (!answering) silence = setTimeout(repeat, SILENT_MS);
     };
     const start = (runtime: CellRuntime): Attempt => {
       const held: RunMessage[] = [];
       const onMessage = (message: RunMessage): void => {
-        watch();
+        watch(message);
         if (answering?.held === held) options.onMessage(message);
         else held.push(message);
       };
@@ -68,7 +73,8 @@ export function withFallback(
       const exitCode = await second.run.exit;
       if (answering) return;
       // A program that fails in both places says nothing about the container.
-      if (exitCode === exitCodes.ok || hasError(first, 'WebContainerError')) health.abort();
+      const onlyWorksHere = exitCode === exitCodes.ok && !hasError(first, 'UsesNode');
+      if (onlyWorksHere || hasError(first, 'WebContainerError')) health.abort();
       answerWith(second);
     };
 
@@ -85,10 +91,14 @@ export function withFallback(
       get ranIn() {
         return (answering ?? first).kind;
       },
-      kubectl: async (line) => (await realm).kubectl(line),
-      ask: async (question) => (await realm).ask(question),
-      command: async (request, pace) => (await realm).command(request, pace),
-      complete: async (line, files) => (await realm).complete(line, files),
+      get isOutOfTime() {
+        return answering?.run.isOutOfTime;
+      },
+      kubectl: async (line) => terminal.until((await realm).kubectl(line)),
+      ask: async (question) => terminal.until((await realm).ask(question)),
+      command: async (request, pace) =>
+        terminal.until((await realm).command(request, pace && terminal.paced(pace))),
+      complete: async (line, files) => terminal.until((await realm).complete(line, files)),
       kill() {
         health.signal.removeEventListener('abort', first.run.kill);
         answerWith(second ?? first);

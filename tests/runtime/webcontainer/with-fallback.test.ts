@@ -10,6 +10,7 @@ const behaviors = {
   works: (state) => state.message({ type: 'ended', exitCode: 0 }),
   throws: (state) => state.message({ type: 'ended', exitCode: 1 }),
   dies: (state) => state.failed({ name: 'WebContainerError', message: 'Gone.' }),
+  'uses Node.js': (state) => state.failed({ name: 'UsesNode', message: '' }),
   hangs: () => {},
   simulates(state) {
     setInterval(() => state.message({ type: 'clock', now: 1, events: 1 }), 200);
@@ -18,12 +19,15 @@ const behaviors = {
 } satisfies Record<string, (state: RunState) => void>;
 type Behavior = keyof typeof behaviors;
 
+let lastState: RunState;
+
 /** Each program prints where it runs. */
 const runtimeThat = (kind: CellRuntime['kind'], behavior: Behavior) =>
   ({
     kind,
     run(program, options) {
       const state = createRunState(program, options, { command() {}, stop() {}, end() {} });
+      lastState = state;
       setTimeout(() => {
         state.started();
         state.message({ type: 'output', output: { kind: 'log', level: 'log', text: kind } });
@@ -59,6 +63,7 @@ test.each<[Behavior, Behavior, string[], number, boolean]>([
   ['dies', 'throws', ['sandbox'], 1, true],
   ['hangs', 'works', ['sandbox'], 0, true],
   ['throws', 'works', ['sandbox'], 0, true],
+  ['uses Node.js', 'works', ['sandbox'], 0, false],
   ['throws', 'throws', ['sandbox'], 1, false],
   ['hangs', 'hangs', ['sandbox', 'TimedOut'], 124, false],
 ])(
@@ -92,4 +97,23 @@ test('an internal error moves the run to the sandbox at once', async () => {
   health.abort();
   await vi.advanceTimersByTimeAsync(10);
   expect([printed, await run.exit]).toEqual([['sandbox'], 0]);
+});
+
+test('a container that’s silent for 3 s during a command is given up, but an idle one isn’t', async () => {
+  const { run, health } = start('works', 'works');
+  await vi.advanceTimersByTimeAsync(20_000);
+  const result = run.kubectl('get pods');
+  await vi.advanceTimersByTimeAsync(2_999);
+  expect(health.signal.aborted).toBe(false);
+  await vi.advanceTimersByTimeAsync(1);
+  expect([health.signal.aborted, (await result).exitCode, run.isOutOfTime]).toEqual([true, 143, undefined]);
+});
+
+test('a command that’s stuck in the reader’s hook times out, and isn’t worth repeating', async () => {
+  const { run, health } = start('works', 'works');
+  const result = run.kubectl('run web --image nginx');
+  await vi.advanceTimersByTimeAsync(10);
+  lastState.message({ type: 'entering', name: 'MyHook' });
+  await vi.advanceTimersByTimeAsync(6_000);
+  expect([health.signal.aborted, (await result).exitCode, run.isOutOfTime]).toEqual([false, 124, true]);
 });

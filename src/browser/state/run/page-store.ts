@@ -202,7 +202,7 @@ export class PageStore {
     const { container, ranIn, status } = live?.state.peek() ?? {};
     if (!live || !container || ranIn === 'sandbox' || status !== 'done') return false;
     const isAlive = await live.realm.ask({ from: 0, to: 0 });
-    return !isAlive && !live.isKilled && this.fork({ position });
+    return !isAlive && !live.isKilled && !live.realm.isOutOfTime && this.fork({ position });
   }
 
   /** Undefined if the command belongs at the end of the run. */

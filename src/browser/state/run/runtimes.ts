@@ -3,6 +3,7 @@ import { type Signal, signal } from '@preact/signals';
 import { type LoadAsset, prefetchEngine, prefetchParts } from '../../../runtime/assets.ts';
 import type { CellRuntime } from '../../../runtime/protocol.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
+import type { WebContainerRuntime } from '../../../runtime/webcontainer/webcontainer.ts';
 import type { RuntimeChoice } from './chosen-runtime.ts';
 
 export class Runtimes {
@@ -15,7 +16,7 @@ export class Runtimes {
   /** How far "Automatic" has got on this page. Once a WebContainer has proven itself, this is the runtime for Run. */
   readonly automatic = signal<'untried' | 'unavailable' | 'trying' | 'failed' | CellRuntime>('untried');
   /** The WebContainer, once a program has asked for it. */
-  node: CellRuntime | undefined;
+  node: WebContainerRuntime | undefined;
   /** Run has asked for it as the place for all programs. */
   isNodeWanted = false;
   /** It has booted for all programs. */

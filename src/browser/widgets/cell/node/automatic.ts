@@ -5,9 +5,12 @@ import { prove } from '../../../../runtime/webcontainer/proof.ts';
 import { withFallback } from '../../../../runtime/webcontainer/with-fallback.ts';
 import type { Runtimes } from '../../../state/run/runtimes.ts';
 import { rememberFailure } from './choose-runtime.ts';
-import { containerOf } from './container.ts';
+import { containerOf, freeUnlessClaimed } from './container.ts';
 
-/** Tries once on each page. It never rejects, and only the menu says how it went. */
+/** Only a teardown ends the reader's endless loop. That isn't the container's fault, so the next Run starts another. */
+const READERS_LOOP = 'loop';
+
+/** Tries once on each page, and again after an endless loop. It never rejects, and only the menu says how it went. */
 export async function tryContainer(runtimes: Runtimes): Promise<void> {
   const { automatic, sandbox } = runtimes;
   if (automatic.peek() !== 'untried' || runtimes.kind.peek() !== 'automatic') return;
@@ -18,14 +21,17 @@ export async function tryContainer(runtimes: Runtimes): Promise<void> {
   }
   const health = new AbortController();
   health.signal.addEventListener('abort', () => {
-    automatic.value = 'failed';
-    rememberFailure();
+    const hasFailed = health.signal.reason !== READERS_LOOP;
+    automatic.value = hasFailed ? 'failed' : 'untried';
+    if (hasFailed) rememberFailure();
+    freeUnlessClaimed(runtimes);
   });
   followContainer(({ kind }) => kind === 'broken' && health.abort(), health.signal);
   try {
     const container = containerOf(runtimes);
     await container.boot(health.signal);
     await prove(container, sandbox);
+    container.onStuck = () => health.abort(READERS_LOOP);
     if (!health.signal.aborted) automatic.value = withFallback(container, sandbox, health);
   } catch (error) {
     console.info('Programs stay in the sandbox.', error);

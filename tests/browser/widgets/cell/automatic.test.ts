@@ -1,0 +1,50 @@
+/** What becomes of a WebContainer that Automatic gives up. */
+import { afterEach, expect, test, vi } from 'vitest';
+import { FakeClient, leavePage, pageWith } from '../../../runtime/webcontainer/fake-client.ts';
+
+const PROOF = '../../../../src/runtime/webcontainer/proof.ts';
+afterEach(() => {
+  vi.doUnmock(PROOF);
+  leavePage();
+});
+
+async function tryingPage() {
+  const [client, setItem] = [new FakeClient(), vi.fn()];
+  await pageWith(client);
+  vi.doMock(PROOF, () => ({ prove: async () => {} }));
+  vi.stubGlobal('localStorage', { setItem });
+  vi.stubGlobal('console', { ...console, info() {} });
+  Object.assign(document, { cookie: '' });
+  const { tryContainer } = await import('../../../../src/browser/widgets/cell/node/automatic.ts');
+  const { claimContainer } = await import('../../../../src/browser/widgets/cell/node/container.ts');
+  const { Runtimes } = await import('../../../../src/browser/state/run/runtimes.ts');
+  const runtimes = new Runtimes(async () => '{ "engine": [] }', 'automatic');
+  void tryContainer(runtimes);
+  const outcome = async () => {
+    await vi.advanceTimersByTimeAsync(0);
+    const isBlamed = setItem.mock.calls.length > 0;
+    return { state: runtimes.automatic.value, isTornDown: client.booted[0]?.isTornDown, isBlamed };
+  };
+  return { client, runtimes, outcome, tryContainer, claimContainer };
+}
+
+test.each([false, true])(
+  'a late container is freed, unless a program has asked for it: %s',
+  async (isClaimed) => {
+    const { client, runtimes, outcome, claimContainer } = await tryingPage();
+    await vi.advanceTimersByTimeAsync(61_000);
+    if (isClaimed) claimContainer(runtimes);
+    await client.answer();
+    expect(await outcome()).toEqual({ state: 'failed', isTornDown: !isClaimed, isBlamed: true });
+  },
+);
+
+test('after the reader’s endless loop, the container is replaced, and isn’t blamed', async () => {
+  const { client, runtimes, outcome, tryContainer } = await tryingPage();
+  await client.answer();
+  runtimes.node?.onStuck?.();
+  expect(await outcome()).toEqual({ state: 'untried', isTornDown: true, isBlamed: false });
+  void tryContainer(runtimes);
+  await client.answer();
+  expect(runtimes.automatic.value).toMatchObject({ kind: 'webcontainer' });
+});
