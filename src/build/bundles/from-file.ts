@@ -10,9 +10,9 @@ import { SEPARATE_PARTS } from '../../runtime/assets.ts';
 const root = resolve(import.meta.dirname, '../../..');
 const source = join(root, 'src/browser/base/from-file');
 
-/** Monaco needs workers, which a file can't start, and the Lab a server; the search is its own page, whose policy lets it read the index. */
+/** Monaco needs workers, which a file can't start, and a shell needs a WebContainer; the search is its own page, whose policy lets it read the index. */
 const notBundled =
-  /^(?:monaco|editor\.|editorWebWorker|ts\.worker|tsMode|typescript\.|shell\.|node-shell|webcontainer|search-dialog|Lab\.astro)/;
+  /^(?:monaco|editor\.|editorWebWorker|ts\.worker|tsMode|typescript\.|shell\.|node-shell|search-dialog)/;
 const isLeftOut = (path: string): boolean => notBundled.test(path.slice(path.lastIndexOf('/') + 1));
 /** What the book's scripts fetch. Of `runtime`, on-demand.js has the rest, and it's a script already. */
 const fetched =

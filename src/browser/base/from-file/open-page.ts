@@ -10,12 +10,15 @@ function tellWhatIsMissing(): void {
   const words = document.createElement('p');
   words.className = 'from-file';
   const command = Object.assign(document.createElement('code'), { textContent: 'node serve.mjs' });
+  const isLab = document.querySelector('one-pod-lab') !== null;
   words.append(
-    'You opened the book from a file. Reading, search and programs work. For the Lab, the class view and links that work for others, run ',
+    isLab
+      ? 'You opened the book from a file, but the Lab needs a web server and an internet connection. Without internet, use the Playground. If you’re online, run '
+      : 'You opened the book from a file. Reading, search and programs work. For the class view and links that work for others, run ',
     command,
     ' in the workshop pack.',
   );
-  document.querySelector(document.querySelector('one-pod-lab') ? 'main h1' : 'body > footer p')?.after(words);
+  document.querySelector(isLab ? 'main h1' : 'body > footer p')?.after(words);
 }
 
 /** Whether the browser is set to run modules from files. Loading a module again doesn't run it twice. */

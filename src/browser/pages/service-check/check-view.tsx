@@ -2,6 +2,7 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { fetchAssets } from '../../../runtime/assets.ts';
+import { fromFileWords } from '../../../runtime/webcontainer/boot-words.ts';
 import { webContainerKey } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
@@ -10,7 +11,10 @@ import { type CheckResult, reportOf, runChecks } from './results.ts';
 
 const marks = { waiting: '○', running: '…', works: '✓', fails: '✗', skipped: '–' } as const;
 
-export const showServiceCheck = (element: HTMLElement): void => render(<ServiceCheck />, element);
+export function showServiceCheck(element: HTMLElement): void {
+  const fromFile = <p>{fromFileWords} To run the checks, open this page on your published site.</p>;
+  render(location.protocol === 'file:' ? fromFile : <ServiceCheck />, element);
+}
 
 function ServiceCheck(): VNode {
   const [stop] = useState(() => new AbortController());
