@@ -42,9 +42,10 @@ async function openOnFreePort(page: Page, file: string): Promise<Locator> {
 /** Changes the text that's there. */
 const change = (card: Locator, text: string, replacement: string): Promise<void> =>
   card.evaluate(
-    (element, [from, to]) => {
+    async (element, [from, to]) => {
       const { cell } = element as CellElement;
-      return cell.write(cell.text.value.replace(from, to), 'typed');
+      await cell.write(cell.text.value.replace(from, to), 'typed');
+      cell.cancelRerun();
     },
     [text, replacement] as const,
   );
@@ -113,7 +114,7 @@ test('npm packages are installed first, the page says why if they can’t be, an
   await expect(outputOf(card)).toContainText('greeting');
   await change(card, "from 'greeting'", "from 'no-such-package'");
   await card.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(notice(card)).toContainText('npm couldn’t install no-such-package: 404 Not Found.');
+  await expect(card).toContainText('npm couldn’t install no-such-package: 404 Not Found.');
   await change(card, "from 'no-such-package'", "from 'endless-package'");
   await card.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(notice(card)).toContainText('Installing endless-package from npm.');
@@ -156,17 +157,13 @@ const missing: Record<string, [() => void, string]> = {
 };
 
 for (const [what, [take, words]] of Object.entries(missing)) {
-  test(`without ${what}, the output from the build stays, and the page says what's missing`, async ({
-    page,
-  }) => {
+  test(`without ${what}, the server is simulated, and the page says what's missing`, async ({ page }) => {
     await page.addInitScript(take);
     const card = await open(page, webhook);
-    const prerendered = await outputOf(card).innerHTML();
-    await card.getByRole('button', { name: 'Run', exact: true }).click();
-    await expect(notice(card)).toContainText(words);
-    await expect(notice(card)).toContainText('Below, you see what it printed when the book was built.');
-    await expect(statusOf(card)).toHaveText('Couldn’t run');
-    expect(await outputOf(card).innerHTML()).toBe(prerendered);
-    await expect(outputOf(card)).toBeVisible();
+    const prerendered = await outputOf(card).textContent();
+    await run(card);
+    await expect(card.locator('.runtime-notice')).toContainText(new RegExp(`server is simulated.*${words}`));
+    await expect(statusOf(card)).toHaveText('Ran');
+    expect(await outputOf(card).textContent()).toBe(prerendered);
   });
 }

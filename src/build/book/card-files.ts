@@ -4,6 +4,7 @@ import { basename, isAbsolute, join, relative, resolve } from 'node:path';
 import { type CellSource, programWith } from '../../browser/widgets/cell/source.ts';
 import { isRule, isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
 import { typesInText } from '../../runtime/link/types-in-text.ts';
+import { needsNode } from '../../runtime/needs-node.ts';
 import { readText } from './read-text.ts';
 import { driverOf, filesBeside, isSmallExercise, isSmallPart, smallStarter } from './small.ts';
 
@@ -67,7 +68,8 @@ export function readCard(key: string, opens?: string): CellSource {
 export const typesOf = (card: CellSource): CellSource['types'] =>
   Object.fromEntries(
     Object.entries(programWith(card, card.original).files).flatMap(([path, code]) =>
-      isYaml(path) ? [] : [[path, typesInText(code)]],
+      // Only the parser can link an import from Node.js.
+      isYaml(path) || needsNode({ [path]: code }) ? [] : [[path, typesInText(code)]],
     ),
   );
 

@@ -44,6 +44,7 @@ export const bundledModules = new Set<string>();
 const sandboxScripts = {
   'past.js': 'runtime/sandbox/past-run.ts',
   'parser.js': 'runtime/sandbox/parser.ts',
+  'simulated-node.js': 'runtime/sandbox/node/simulated-node.ts',
 };
 
 /** What runs in WebContainer's Node beside the engine. */
@@ -58,7 +59,7 @@ const nodeScripts = {
 /** The bundles that run in one thread. */
 const realms = [
   ['frame.js', 'parser.js'],
-  ['engine', 'worker', 'past.js'],
+  ['engine', 'worker', 'past.js', 'simulated-node.js'],
   ['engine', 'thread.js'],
   ['engine', 'one-pod.js'],
 ];

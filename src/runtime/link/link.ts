@@ -8,7 +8,7 @@ import { transform } from 'sucrase';
 import { nearest } from '../../engine/api/validation/spelling.ts';
 import { isYaml } from '../card-text.ts';
 import { CellException, syntaxSentence } from '../errors/errors.ts';
-import type { Program } from '../protocol.ts';
+import type { CellError, Program } from '../protocol.ts';
 import { type LinkedModule, originalPosition, resolve } from './linked-module.ts';
 import { type ImportStatement, readModule, undeclaredNames } from './module-syntax.ts';
 import { causeOfSyntaxError, pastedManifest, withoutParametersAt } from './syntax-causes.ts';
@@ -21,8 +21,10 @@ export interface EngineNames {
 
 export interface LinkOptions {
   engine: EngineNames;
-  /** Whether a program may import this package or Node.js module. The sandbox allows none. */
+  /** Whether a program may import this package or Node.js module. */
   allows?(specifier: string): boolean;
+  /** Explains why this runtime can't import these names from a Node.js module. Undefined if it has no objection. */
+  whyMissing?(specifier: string, names: readonly string[]): Pick<CellError, 'message' | 'hint'> | undefined;
 }
 
 const ENGINE = '#engine';
@@ -39,8 +41,8 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
     const module = readOnce(program.files[file] ?? '', file);
     for (const statement of module.imports) {
       if (statement.specifier === undefined) continue;
-      const fail = (name: string, message: string) =>
-        errorAt(name, message, module, statement.specifierStart);
+      const fail = (name: string, message: string, hint?: string) =>
+        errorAt(name, message, module, statement.specifierStart, hint);
       const target = resolve(statement.specifier, file);
       if (target === ENGINE) {
         checkNames(module, statement, ENGINE, options.engine);
@@ -50,6 +52,8 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
           `You can't import YAML. Use \`readFile('${statement.specifier}')\`, or kubectl's -f.`,
         );
       } else if (program.files[target] === undefined) {
+        const missing = options.whyMissing?.(target, [...importedNames(module, statement).keys()]);
+        if (missing) throw fail('ImportError', missing.message, missing.hint);
         if (!options.allows?.(target)) throw fail('ImportError', unknownImport(statement.specifier, program));
       } else if (visiting.includes(target)) {
         const circle = [...visiting.slice(visiting.indexOf(target)), target].join(' → ');
@@ -166,6 +170,15 @@ function unknownImport(specifier: string, program: Program): string {
   return `'${specifier}' isn't available here. You can import '#engine' and the files next to this one.`;
 }
 
+/** The names in a statement's braces, and where each one is. */
+function importedNames({ js }: LinkedModule, statement: ImportStatement): Map<string, number> {
+  const clause = /\{([^}]*)\}/.exec(js.slice(statement.start, statement.specifierStart));
+  if (statement.kind !== 'static' || !clause) return new Map();
+  const start = statement.start + clause.index;
+  const names = clause[0].matchAll(/([^\s,{}/]+)(?:\s+as\s+[^\s,}]+)?|\/\/.*|\/\*[\s\S]*?\*\//g);
+  return new Map([...names].flatMap(({ 1: name, index }) => (name ? [[name, start + index]] : [])));
+}
+
 /** Checks that each imported name is exported. */
 function checkNames(
   module: LinkedModule,
@@ -173,15 +186,8 @@ function checkNames(
   from: string,
   names: EngineNames,
 ): void {
-  if (statement.kind !== 'static') return;
-  const text = module.js.slice(statement.start, statement.specifierStart);
-  const clause = /\{([^}]*)\}/.exec(text);
-  if (!clause?.[1]) return;
-  for (const part of clause[1].split(',')) {
-    const name = part.trim().split(/\s+as\s+/)[0];
-    if (!name || names.values.includes(name)) continue;
-    const position =
-      statement.start + clause.index + clause[0].search(new RegExp(`(?<![\\w$])${escaped(name)}(?![\\w$])`));
+  for (const [name, position] of importedNames(module, statement)) {
+    if (names.values.includes(name)) continue;
     if (names.types.includes(name)) {
       throw errorAt(
         'ImportError',
@@ -233,8 +239,4 @@ function errorAt(
     column: (before.at(-1)?.length ?? 0) + 1,
   };
   return new CellException(originalPosition({ name, message, ...position, ...(hint && { hint }) }, [module]));
-}
-
-function escaped(text: string): string {
-  return text.replace(/[$\\^*+?.()|[\]{}]/g, '\\$&');
 }

@@ -3,7 +3,6 @@ import { computed, effect } from '@preact/signals';
 import type { VNode } from 'preact';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { lessonKey, type Workbench, workbenchOf } from '../../../explain/workbenches.ts';
-import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Output } from '../../../runtime/protocol.ts';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
@@ -191,9 +190,9 @@ export async function connectResults(element: CellElement): Promise<void> {
     await (store.hasLeftCluster ? store.open() : cell.run({ trigger: 'typing' }));
 }
 
-/** Code from a link, and code that needs Node.js, don't run by themselves. */
+/** Code from a link, and code whose run couldn't start, don't run by themselves. */
 function waitsForRun(cell: Cell): boolean {
   const hasRun = cell.text.value === (cell.result.value?.code ?? cell.source.original);
-  const waits = cell.origin.value.waitsForRun || needsNode(cell.program.files);
+  const waits = cell.origin.value.waitsForRun || cell.didNotStart.value;
   return waits && !hasRun;
 }

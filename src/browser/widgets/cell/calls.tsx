@@ -48,7 +48,8 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
     calls.some((call) => call[field] !== calls[0]?.[field]);
   const [namesCallee, namesObject] = [differ('callee'), differ('object')];
   const isOld = cell.callsOf.value !== cell.text.value;
-  const hasFailedSince = isOld && cell.result.value?.outputs.some(({ kind }) => kind === 'error');
+  const hasFailedSince =
+    isOld && (cell.didNotStart.value || cell.result.value?.outputs.some(({ kind }) => kind === 'error'));
   return (
     <section
       class={`calls ${isOld ? 'old' : ''}`}

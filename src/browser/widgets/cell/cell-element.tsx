@@ -61,7 +61,6 @@ export class CellElement extends HTMLElement {
     effect(() => {
       const bookOutput = this.querySelector('.book-output');
       if (cell.result.value) bookOutput?.remove();
-      bookOutput?.classList.toggle('shown', cell.showsBookOutput.value);
       bookOutput?.classList.toggle('outdated', cell.text.value !== source.original);
     });
     this.querySelector('.solution')?.addEventListener('toggle', () => noteUsedSolution(source.key));

@@ -8,7 +8,6 @@ import type { ComponentChildren } from 'preact';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { Call } from '../../../explain/questions/calls.ts';
 import { fileIn, isRule, isYaml, splitFiles, usesFile, withFile } from '../../../runtime/card-text.ts';
-import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
 import type { Places } from '../../pictures/close-ups/settings.ts';
 import type { MarkedLine } from '../../state/change/output-changes.ts';
@@ -101,8 +100,8 @@ export class Cell {
   readonly result = signal<Result | undefined>(undefined);
   /** Where the result came from. */
   readonly ranIn = signal<CellRuntime['kind'] | undefined>(undefined);
-  /** The program can't run here, so the card shows what it printed during the build. */
-  readonly showsBookOutput = signal(false);
+  /** The last run couldn't start, so the result is from an earlier one. */
+  readonly didNotStart = signal(false);
   /** The calls of the reader's functions in the last run that worked, and the text that made them. */
   readonly calls = signal<readonly Call[]>([]);
   readonly callsOf = signal('');
@@ -261,7 +260,7 @@ export class Cell {
   protected rerunAfterPause(): void {
     this.cancelRerun();
     if (this.text.peek() === this.source.original) this.allowRuns();
-    if (this.origin.peek().waitsForRun || needsNode(this.program.files)) return;
+    if (this.origin.peek().waitsForRun) return;
     this.#pause = setTimeout(() => void this.run({ trigger: 'typing' }), this.pauseMs);
   }
 

@@ -32,6 +32,10 @@ interface Explained {
 /** What V8, SpiderMonkey and JavaScriptCore say when a program changes a frozen object. */
 const FROZEN = /read.?only|not extensible|non-(?:writable|configurable)|(?:Cannot|Unable to) delete property/;
 
+const NODE_GLOBAL = /\b(?:Buffer|process)\b/;
+const NODE_GLOBAL_HINT =
+  'The sandbox doesn’t have `Buffer` or `process`, which belong to Node.js. For base64, use `btoa` and `atob`.';
+
 const NO_CLUSTER = /\bcluster is not defined|variable: cluster$/;
 const NO_CLUSTER_HINT =
   'This file also runs outside the book, so it has no `cluster`. A webhook gets its request, and a plugin has `state.handle`.';
@@ -54,6 +58,7 @@ export function explainMistakes(
   const explain = (error: CellError): CellError => ({
     ...(error.name === 'TypeError' && FROZEN.test(error.message) && { hint: frozenHint }),
     ...(isRule(fileNameOf(error.file ?? '')) && NO_CLUSTER.test(error.message) && { hint: NO_CLUSTER_HINT }),
+    ...(error.name === 'ReferenceError' && NODE_GLOBAL.test(error.message) && { hint: NODE_GLOBAL_HINT }),
     ...error,
     ...(ruleFileOf(code) ? placeInRule : placeInView)(source, code, error, settings),
   });

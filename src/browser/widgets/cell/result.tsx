@@ -1,7 +1,6 @@
 /** A program's result: the bold sentence, an exercise's checks and picture, and the output. */
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { needsNode } from '../../../runtime/needs-node.ts';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
@@ -42,9 +41,9 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       : (result.sentence ??
         answer?.sentence?.concat((answer.isOpen && result.comparison?.failedCommand) || []) ??
         result.comparison?.sentence)) ?? [];
-  const isOld = cell.text.value !== result.code;
+  const isOld = cell.text.value !== result.code || cell.didNotStart.value;
   const isLasting = useLasting(isOld || cell.running.value !== undefined);
-  const waits = cell.origin.value.waitsForRun || needsNode(cell.program.files);
+  const waits = cell.origin.value.waitsForRun || cell.didNotStart.value;
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.ending.value;
   // After a control's run, the picture's caption tells a screen reader what happened.
   const isFinal = !isOld && !cell.running.value && result.comparison?.sentence !== COMPARING;
@@ -112,7 +111,10 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       aria-label={`Output of ${fileNameOf(firstFileOf(cell.source, result.code))}`}
     >
       <p class="stale" role="status">
-        {isOld && waits && !cell.running.value && 'From before your last change. Run it again.'}
+        {isOld &&
+          waits &&
+          !cell.running.value &&
+          (cell.didNotStart.value ? 'From an earlier run.' : 'From before your last change. Run it again.')}
         {!isOld &&
           result.run === undefined &&
           !cell.running.value &&

@@ -26,6 +26,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
   const explain = await explaining;
   if (run) await explain?.prepareResult(cell, run);
   if (cell.running.peek() !== running) return;
+  cell.didNotStart.value = !run;
   const refusal = options.from && run?.outputs.find(({ kind }) => kind === 'error');
   if (refusal && refusal.kind === 'error' && refusal.error.name === 'ForkRefused') {
     await runCell(cell);
@@ -69,7 +70,7 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   const proven = isAutomatic && runtimes.automatic.peek();
   const place =
     node || isNode
-      ? await node?.prepareNode(cell, wanted, () => void cell.run())
+      ? await node?.prepareNode(cell, wanted, () => void cell.run(), isPressed)
       : { container: typeof proven === 'object' ? proven : undefined };
   if (!place) return undefined;
   // A control's run is sure to have a cluster, so it can take over the worker in which the engine is warmest.
@@ -85,7 +86,7 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
     () => store.isPending.peek() && store.latest.peek()?.id === id && store.stop(),
   );
   const run = await ended;
-  if (run.runtime) node?.offerShell(cell);
+  if (run.runtime && isPressed) node?.offerShell(cell);
   if (proven === 'untried' && isWorthTrying())
     import('./node/automatic.ts').then(({ tryContainer }) => tryContainer(runtimes)).catch(console.warn);
   return run;

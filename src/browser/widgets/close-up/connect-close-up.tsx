@@ -1,5 +1,4 @@
 /** Connects a close-up to its step's page: to the text that it follows and to its program's card. */
-import { needsNode } from '../../../runtime/needs-node.ts';
 import { offerNewerProgram } from '../../old-programs/offer-newer-program.ts';
 import { repeatEarlyPresses } from '../../pictures/close-ups/early-presses.ts';
 import { showLive } from '../../pictures/close-ups/live-close-up.tsx';
@@ -89,7 +88,7 @@ async function showSavedWork(cell: Cell): Promise<void> {
   if (!readMarker().texts.includes(cell.source.key)) return;
   await cell.keep();
   const { store, text, source } = cell;
-  const waits = cell.origin.peek().waitsForRun || needsNode(cell.program.files);
+  const waits = cell.origin.peek().waitsForRun;
   if (text.peek() === source.original || waits || store.latest.peek()) return;
   await (store.hasLeftCluster ? store.open() : cell.run({ trigger: 'typing' }));
 }

@@ -6,7 +6,9 @@ import { chunkUrl, codeFormat, loadParser } from './chunks.ts';
 
 /** The book's own programs say where their types are, so they don't need the parser. */
 export async function linkProgram(program: SentProgram): Promise<LinkedModule[]> {
-  return program.types ? linkWithoutTypes(program, program.types) : (await loadParser()).link(program);
+  return program.types
+    ? linkWithoutTypes(program, program.types)
+    : (await loadParser()).link(program, chunkUrl);
 }
 
 export async function programUrls(

@@ -9,7 +9,7 @@ let runs: number;
 let wanted: AbortController;
 let start: (imported: string) => Promise<boolean>;
 
-const notice = () => cell.notices.byName.value['node'];
+const notice = () => cell.notices.byName.value['node'] ?? cell.notices.byName.value['runtime'];
 const wordsOf = (): string | undefined => notice()?.words;
 
 beforeEach(async () => {
@@ -23,10 +23,10 @@ beforeEach(async () => {
   runs = 0;
   wanted = new AbortController();
   start = async (imported) => {
-    const store = new PageStore(new Runtimes(async () => '{ "engine": [] }'));
+    const store = new PageStore(new Runtimes(async () => '{ "engine": [] }', 'automatic'));
     cell = new Cell({ key: 'cell.ts', original: `import '${imported}';` }, store, async () => {});
     cell.running.value = wanted;
-    return (await prepareNode(cell, wanted.signal, () => runs++)) !== undefined;
+    return (await prepareNode(cell, wanted.signal, () => runs++))?.runtime !== undefined;
   };
 });
 afterEach(leavePage);
@@ -35,8 +35,7 @@ test('a container that starts too late is offered for another run', async () => 
   const started = start('node:http');
   await vi.advanceTimersByTimeAsync(60_000);
   expect(await started).toBe(false);
-  expect(cell.status.value?.words).toBe('Couldn’t run');
-  expect(wordsOf()).toMatch(/so it needs Node\.js\. The WebContainer didn’t start within 60 s\./);
+  expect(wordsOf()).toMatch(/server is simulated.* The WebContainer didn’t start within 60 s\./);
   await client.answer();
   expect(wordsOf()).toBe('The WebContainer has started after all.');
   notice()?.actions?.[0]?.press();
@@ -54,7 +53,7 @@ test('code from a link only gets Node.js after the reader has agreed', async () 
     cell.allowRuns();
     return prepareNode(cell, wanted.signal, () => runs++);
   };
-  expect(await runLink("import 'node:http';")).toBeUndefined();
+  expect(await runLink("import 'node:http';")).toEqual({ timeoutMs: 30_000 });
   expect(wordsOf()).toContain('lets it use the internet');
   notice()?.actions?.[0]?.press();
   expect(runs).toBe(1);
@@ -87,6 +86,29 @@ test('an internal error ends the installation of packages, and is named', async 
   await vi.advanceTimersByTimeAsync(1_000);
   client.booted[0]?.fail({ message: 'The kernel is gone' });
   expect(await started).toBe(false);
-  expect(cell.status.value?.words).toBe('Couldn’t run');
   expect(wordsOf()).toContain('StackBlitz says: “The kernel is gone.”');
+});
+
+test('a reader who doesn’t want to wait gets a simulated server', async () => {
+  const started = start('node:http');
+  await vi.advanceTimersByTimeAsync(1_000);
+  notice()?.actions?.[0]?.press();
+  expect(await started).toBe(false);
+  expect(wordsOf()).toContain('This server is simulated');
+});
+
+test('typing follows Run into the container, but installs nothing', async () => {
+  const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
+  const type = async (text: string) => {
+    cell.text.value = text;
+    return (await prepareNode(cell, wanted.signal, () => {}, false))?.runtime?.kind ?? 'sandbox';
+  };
+  const started = start('node:crypto');
+  expect(await type("import 'node:crypto';")).toBe('sandbox');
+  await client.answer();
+  await started;
+  expect([await type("import 'node:os';"), await type("import 'yam';")]).toEqual(['webcontainer', 'sandbox']);
+  expect(wordsOf()).toContain('Press Run');
+  cell.text.value = '';
+  expect(wordsOf()).toBeUndefined();
 });

@@ -1,14 +1,15 @@
 /**
  * Gets the WebContainer ready for a card's program, and tells the reader what's happening. A program runs there if it
- * imports something from Node.js, or if the reader has chosen that for all programs.
+ * imports something from Node.js, or if the reader has chosen that for all programs. Without one, it runs in the sandbox.
  */
 import { outsideImports } from '../../../../runtime/needs-node.ts';
 import { NODE_RUN_TIMEOUT_MS } from '../../../../runtime/protocol.ts';
 import { abortable } from '../../../../runtime/run/run-state.ts';
 import { missingHeaders, offlineWords, whyImpossible } from '../../../../runtime/webcontainer/boot-words.ts';
-import { installPackages } from '../../../../runtime/webcontainer/install-packages.ts';
+import { installPackages, packagesOf } from '../../../../runtime/webcontainer/install-packages.ts';
 import {
   followContainer,
+  isContainerRunning,
   pageContainer,
   unlessLost,
 } from '../../../../runtime/webcontainer/page-container.ts';
@@ -17,23 +18,26 @@ import type { RunRequest } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
 import { needsConsent } from './card-runtime.ts';
 import { chooseRuntime, rememberFailure } from './choose-runtime.ts';
-import { bootForAll, containerOf, restart } from './container.ts';
+import { bootForAll, claimContainer, restart } from './container.ts';
+import { canSimulate, needsNodeWords, tellOfSandbox } from './without-container.ts';
 
 type Place = Pick<RunRequest, 'runtime' | 'container' | 'timeoutMs'>;
 
 /**
  * Undefined if the program can't run, or isn't wanted anymore.
  * @param wanted aborts when the reader presses Stop, or runs the program again
+ * @param isPressed only Run starts a container, or installs a package
  */
 export async function prepareNode(
   cell: Cell,
   wanted: AbortSignal,
   runAgain: () => void,
+  isPressed = true,
 ): Promise<Place | undefined> {
-  cell.store.runtimes.shell?.abort();
+  if (isPressed) cell.store.runtimes.shell?.abort();
   const imports = outsideImports(cell.program.files);
   const place = await (imports.length > 0
-    ? waitForNode(cell, imports, wanted, runAgain)
+    ? placeForNode(cell, imports, wanted, runAgain, isPressed)
     : waitForChosen(cell, wanted));
   if (!wanted.aborted) {
     tellIfBroken(cell, wanted);
@@ -77,52 +81,88 @@ async function waitForChosen(cell: Cell, wanted: AbortSignal): Promise<Place> {
 const withWayOut = (failure: string): string =>
   failure === missingHeaders ? `${failure} You can add them in the “Runs in” menu.` : failure;
 
-async function waitForNode(
+/** The packages that each card's last Run in the container has imported. */
+const packagesByCard = new WeakMap<Cell, readonly string[]>();
+
+async function placeForNode(
   cell: Cell,
   imports: readonly string[],
   wanted: AbortSignal,
   runAgain: () => void,
+  isPressed: boolean,
 ): Promise<Place | undefined> {
-  const why = `This program imports ${imports.join(', ').replace(/, ([^,]+)$/, ' and $1')}, so it needs Node.js.`;
-  if (needsConsent(cell) && !allowedCards.has(cell)) return askFirst(cell, why, runAgain);
-  const actions = [{ label: 'Stop waiting', press: () => cell.running.peek()?.abort() }];
-  const say = (words: string): void =>
-    cell.notices.show('node', { words: `${why} ${words}`, tone: 'plain', actions });
-  const following = new AbortController();
-  cell.say('Waiting for Node.js…', 'running');
-  let isRunning = false;
-  followContainer((state) => {
-    isRunning = state.kind === 'running';
-    if (state.kind === 'starting' || state.kind === 'late') say(state.words);
-  }, following.signal);
+  const { runtimes } = cell.store;
+  const inSandbox = (words: string): Place => {
+    if (isPressed) cell.notices.show('node', undefined);
+    if (!wanted.aborted) tellOfSandbox(cell, imports, wanted, words);
+    return { timeoutMs: cell.grantedMs ?? NODE_RUN_TIMEOUT_MS };
+  };
+  const missing = isContainerRunning() ? undefined : await whatIsMissing();
+  if (missing) return inSandbox(missing);
+  if (canSimulate(imports) && runtimes.kind.peek() === 'sandbox')
+    return inSandbox('For real Node.js, choose WebContainer under “Runs in”.');
+  const mustAsk = needsConsent(cell) && !allowedCards.has(cell);
+  if (!isPressed && (mustAsk || !isReadyFor(cell, imports)))
+    return inSandbox('Press Run to use a WebContainer.');
+  if (mustAsk) {
+    const place = canSimulate(imports) ? inSandbox('') : undefined;
+    askFirst(cell, needsNodeWords(imports), runAgain);
+    if (!place) cell.say('Didn’t run', 'failed');
+    return place;
+  }
+  cell.notices.show('runtime', undefined);
   try {
-    const missing = isRunning ? undefined : await whatIsMissing();
-    if (missing) throw new Error(missing);
-    const runtime = containerOf(cell.store.runtimes);
-    await runtime.boot(wanted);
-    await abortable(unlessLost(installPackages(await pageContainer(), imports, say, wanted)), wanted);
-    cell.notices.show('node', undefined);
-    return { runtime, timeoutMs: NODE_RUN_TIMEOUT_MS };
+    if (isPressed) await waitForNode(cell, imports, wanted);
+    return { runtime: runtimes.node, timeoutMs: cell.grantedMs ?? NODE_RUN_TIMEOUT_MS };
   } catch (error) {
-    cell.notices.show('node', undefined);
-    if (wanted.aborted) return undefined;
-    const words = error instanceof Error ? error.message : String(error);
-    const whose = cell.text.peek() === cell.source.original ? 'it' : 'the original program';
-    const below = `Below, you see what ${whose} printed when the book was built.`;
-    cell.notices.show('node', { words: `${why} ${words} ${below}`, tone: 'warning' });
-    cell.showsBookOutput.value = true;
-    cell.say('Couldn’t run', 'failed');
     tellIfLate(cell, wanted, runAgain);
-    return undefined;
+    return inSandbox(error instanceof Error ? error.message : String(error));
+  }
+}
+
+/** A half-typed name mustn't be installed, and an open shell has the program's ports. */
+function isReadyFor(cell: Cell, imports: readonly string[]): boolean {
+  const installed = packagesByCard.get(cell);
+  const hasShell = cell.store.runtimes.shell?.signal.aborted === false;
+  return (
+    isContainerRunning() &&
+    !hasShell &&
+    !!installed &&
+    packagesOf(imports).every((name) => installed.includes(name))
+  );
+}
+
+/** Rejects with an Error for the reader. */
+async function waitForNode(cell: Cell, imports: readonly string[], wanted: AbortSignal): Promise<void> {
+  const waiting = new AbortController();
+  const action = canSimulate(imports)
+    ? { label: 'Use the sandbox', press: () => waiting.abort('The WebContainer hadn’t started yet.') }
+    : { label: 'Stop waiting', press: () => cell.running.peek()?.abort() };
+  const say = (words: string): void =>
+    cell.notices.show('node', {
+      words: `${needsNodeWords(imports)} ${words}`,
+      tone: 'plain',
+      actions: [action],
+    });
+  cell.say('Waiting for Node.js…', 'running');
+  followContainer(
+    (state) => (state.kind === 'starting' || state.kind === 'late') && say(state.words),
+    waiting.signal,
+  );
+  try {
+    await abortable(claimContainer(cell.store.runtimes).boot(wanted), waiting.signal);
+    await abortable(unlessLost(installPackages(await pageContainer(), imports, say, wanted)), wanted);
+    packagesByCard.set(cell, packagesOf(imports));
+    cell.notices.show('node', undefined);
   } finally {
-    following.abort();
+    waiting.abort();
   }
 }
 
 /** The cards whose code from outside may use Node.js, until a reload or the next link. */
 const allowedCards = new WeakSet<Cell>();
 
-function askFirst(cell: Cell, why: string, runAgain: () => void): undefined {
+function askFirst(cell: Cell, why: string, runAgain: () => void): void {
   const press = (): void => {
     allowedCards.add(cell);
     cell.origin.subscribe(({ waitsForRun }) => waitsForRun && allowedCards.delete(cell));
@@ -133,14 +173,16 @@ function askFirst(cell: Cell, why: string, runAgain: () => void): undefined {
     tone: 'warning',
     actions: [{ label: 'Run it in a WebContainer', press }],
   });
-  cell.say('Didn’t run', 'failed');
 }
+
+/** Finding out may take a request, which typing shouldn't repeat. */
+let impossible: Promise<string | undefined> | undefined;
 
 /** What the page can know without starting a container. */
 async function whatIsMissing(): Promise<string | undefined> {
   if (webContainerKey === '') return 'This copy of the book was built without WebContainers.';
   if (!navigator.onLine) return offlineWords;
-  const why = await whyImpossible();
+  const why = await (impossible ??= whyImpossible());
   return why && withWayOut(why);
 }
 

@@ -1,7 +1,8 @@
 /** The open menu of a card: the sandbox or a WebContainer, and what to do if this page can't have a WebContainer. */
 import type { RefObject, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { outsideImports } from '../../../../runtime/needs-node.ts';
+import { needsNode, outsideImports } from '../../../../runtime/needs-node.ts';
+import { simulatedModule } from '../../../../runtime/sandbox/node/module-names.ts';
 import { untriedNote } from '../../../../runtime/webcontainer/untried-note.ts';
 import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
 import { hasFailedLately, isWorthTrying, type RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
@@ -34,7 +35,7 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
     event.preventDefault();
     leave();
   };
-  const [imported] = outsideImports(cell.program.files);
+  const imported = outsideImports(cell.program.files).find((name) => !simulatedModule(name));
   const current = imported ? 'webcontainer' : choiceFor(cell);
   const choose = (kind: RuntimeChoice): void => {
     leave();
@@ -92,6 +93,10 @@ function situationOf(cell: Cell): string {
   if (kind !== 'sandbox' && needsConsent(cell))
     return 'This card has had code from a link, a handout or a file, so it stays in the sandbox until you reset it.';
   if (kind === 'webcontainer') return '';
+  if (needsNode(cell.program.files))
+    return kind === 'sandbox'
+      ? 'The sandbox simulates what this program imports from Node.js.'
+      : 'This program imports from Node.js, so Run uses a WebContainer if one can start.';
   if (automatic === 'failed' || (typeof automatic === 'string' && hasFailedLately()))
     return 'A WebContainer didn’t work in this browser, so programs stay in the sandbox for up to a day.';
   if (kind === 'sandbox') return '';

@@ -1,10 +1,8 @@
 /** "Runs in" on a program's card. It says where the last run happened, and opens the choices, which load on demand. */
 import type { FunctionComponent, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { needsNode } from '../../../../runtime/needs-node.ts';
 import type { Cell } from '../cell.ts';
 import { NoticeView } from '../notices.tsx';
-import { programWith } from '../source.ts';
 import { choiceFor } from './card-runtime.ts';
 import type { ChoicesProps } from './runtime-choices.tsx';
 import './runtime-menu.css';
@@ -14,9 +12,8 @@ const NAMES = { automatic: 'Automatic', sandbox: 'Sandbox', webcontainer: 'WebCo
 export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
   const button = useRef<HTMLButtonElement>(null);
   const [open, setOpen] = useState<{ RuntimeChoices: FunctionComponent<ChoicesProps> }>();
-  const isNode = needsNode(programWith(cell.source, cell.text.value).files);
-  const choice = isNode ? 'webcontainer' : choiceFor(cell);
-  const place = (!isNode && cell.ranIn.value) || choice;
+  const choice = choiceFor(cell);
+  const place = cell.ranIn.value ?? choice;
   const toggle = async (): Promise<void> =>
     setOpen(open ? undefined : await cell.load('the menu', () => import('./runtime-choices.tsx')));
   return (

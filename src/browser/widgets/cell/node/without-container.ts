@@ -1,0 +1,33 @@
+/** Says on the card that a program that imports from Node.js runs in the sandbox. */
+import { needsNode } from '../../../../runtime/needs-node.ts';
+import { simulatedModule } from '../../../../runtime/sandbox/node/module-names.ts';
+import type { Cell } from '../cell.ts';
+
+export const canSimulate = (imports: readonly string[]): boolean => imports.every(simulatedModule);
+
+export const needsNodeWords = (imports: readonly string[]): string =>
+  `This program imports ${imports.join(', ').replace(/, ([^,]+)$/, ' and $1')}, so it needs Node.js.`;
+
+/**
+ * The notice stays until the imports are gone, or another run replaces it.
+ * @param why says why there's no WebContainer
+ */
+export function tellOfSandbox(
+  cell: Cell,
+  imports: readonly string[],
+  wanted: AbortSignal,
+  why: string,
+): void {
+  const missing = imports.filter((name) => !simulatedModule(name));
+  const simulated = imports.some((name) => simulatedModule(name) === 'http')
+    ? 'This server is simulated, so only the program’s cluster can reach it.'
+    : 'The sandbox simulates what this program imports from Node.js.';
+  cell.notices.show('runtime', {
+    words: `${missing.length > 0 ? needsNodeWords(missing) : simulated} ${why}`.trim(),
+    tone: missing.length > 0 ? 'warning' : 'plain',
+  });
+  const unsubscribe = cell.text.subscribe(() => {
+    if (!needsNode(cell.program.files)) cell.notices.show('runtime', undefined);
+  });
+  wanted.addEventListener('abort', unsubscribe);
+}

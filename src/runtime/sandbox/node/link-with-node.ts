@@ -1,0 +1,52 @@
+/** Links a program for the sandbox, and adds a module for each part of Node.js that it imports. */
+import { type EngineNames, link, readSource } from '../../link/link.ts';
+import type { LinkedModule } from '../../link/linked-module.ts';
+import type { Program } from '../../protocol.ts';
+import { missingWords } from './missing.ts';
+import { simulatedExports, simulatedModule } from './module-names.ts';
+
+/** Each run evaluates this module again, so it starts with free ports, even in a used worker. */
+const SETUP = 'node:setup';
+
+/** @param loadNode gets the URL of simulated-node.ts */
+export async function linkWithNode(
+  program: Program,
+  engine: EngineNames,
+  loadNode: () => Promise<string>,
+): Promise<LinkedModule[]> {
+  const modules = link(program, {
+    engine,
+    allows: (name) => simulatedModule(name) !== undefined,
+    whyMissing,
+  });
+  const specifiers = new Set(
+    modules.flatMap(({ imports }) => imports.flatMap((each) => each.specifier ?? [])),
+  );
+  const added = [...specifiers].flatMap(moduleFor);
+  if (added.length === 0) return modules;
+  const setup = `import { host } from '#engine';
+import { simulateNode } from ${JSON.stringify(await loadNode())};
+export const modules = simulateNode(host);`;
+  return [readSource(setup, SETUP), ...added, ...modules];
+}
+
+function moduleFor(specifier: string): LinkedModule | [] {
+  const name = simulatedModule(specifier);
+  if (!name) return [];
+  const lines = [
+    `import { modules } from '${SETUP}';`,
+    `export default modules['${name}'];`,
+    ...simulatedExports[name].map((each) => `export const ${each} = modules['${name}'].${each};`),
+  ];
+  return readSource(lines.join('\n'), specifier);
+}
+
+function whyMissing(
+  specifier: string,
+  names: readonly string[],
+): ReturnType<typeof missingWords> | undefined {
+  const module = simulatedModule(specifier);
+  if (!module) return specifier.startsWith('node:') ? missingWords(`'${specifier}'`) : undefined;
+  const missing = names.find((name) => !['default', ...simulatedExports[module]].includes(name));
+  return missing ? missingWords(`\`${missing}\` from '${specifier}'`) : undefined;
+}
