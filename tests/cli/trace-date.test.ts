@@ -1,4 +1,4 @@
-/** A program that reads the time can be repeated with `one-pod trace`. */
+/** A program that reads the time or draws random numbers can be repeated with `one-pod trace`. */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,12 +7,13 @@ import { runToEnd } from '../interop/real-programs.ts';
 import { ROOT, removeFolder } from './running-service.ts';
 
 const program = `import { Cluster } from '#engine';
+const before = Math.random();
 const cluster = new Cluster({ nodes: 1 });
 await cluster.sleep('2s');
-await cluster.kubectl('run at-' + Date.now() + ' --image nginx');
+await cluster.kubectl('run at-' + Date.now() + before + Math.random() + ' --image nginx');
 `;
 
-test("Date reads the cluster's clock", async () => {
+test("Date reads the cluster's clock, and Math.random follows the seed", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-date-'));
   onTestFinished(() => removeFolder(folder));
   writeFileSync(join(folder, 'a.ts'), program);

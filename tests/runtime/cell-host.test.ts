@@ -4,7 +4,9 @@ import { startCellHost } from '../../src/runtime/host/cell-host.ts';
 import type { RunMessage } from '../../src/runtime/protocol.ts';
 
 function newHost() {
-  // The host takes over the console and the date.
+  // The host takes over the console, the date and random numbers.
+  const { random } = Math;
+  onTestFinished(() => void Object.assign(Math, { random }));
   vi.stubGlobal('Date', Date);
   vi.stubGlobal('console', {});
   onTestFinished(() => void vi.unstubAllGlobals());

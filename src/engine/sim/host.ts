@@ -7,6 +7,7 @@
  * with its own JavaScript globals, so each gets its own `host`.
  */
 import type { HttpAnswer, HttpRequest } from './http.ts';
+import { RandomStream } from './random.ts';
 
 /** The engine is compiled without the types of Node.js or the DOM, so it declares these globals itself. */
 declare const MessageChannel: new () => {
@@ -46,8 +47,13 @@ export const host = {
   readerError: ignoreReaderError,
   clockMoved: (_now: number): void => {},
   /** The simulation that was created or ran last. `Date` reads its clock. */
-  simulation: undefined as { readonly now: number; readonly running: string | undefined } | undefined,
+  simulation: undefined as
+    | { readonly now: number; readonly running: string | undefined; random(name: string): RandomStream }
+    | undefined,
   hasClusterDate: false,
+  hasSeededRandom: false,
+  /** The sandbox's worker gets its generator from here, so that a browser only downloads it once. */
+  randomStream: (seed: number): RandomStream => new RandomStream(seed, 'program'),
   /** Sends a real HTTP request. Leave it undefined to use node-http.ts. Set it to null to turn sending off. */
   send: undefined as ((request: HttpRequest) => Promise<HttpAnswer>) | null | undefined,
 };

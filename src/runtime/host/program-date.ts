@@ -1,8 +1,15 @@
 import type { Host } from '#engine';
+import type { host as engineHost } from '../../engine/sim/host.ts';
+import type { RandomStream } from '../../engine/sim/random.ts';
 import { simulateDate } from '../../engine/sim/simulated-date.ts';
+import { simulateRandom } from '../../engine/sim/simulated-random.ts';
 
-/** Makes `Date` read the cluster's clock everywhere in a program, so that a run can be repeated. */
+/** Everywhere in a program, `Date` reads the cluster's clock and `Math.random` follows the seed, so a run can be repeated. */
 export function useProgramDate(host: Host): void {
   host.simulation = undefined;
   simulateDate(() => host.simulation?.now ?? 0);
+  const whole = host as typeof engineHost;
+  // A program's first line may still set the seed.
+  let stream: RandomStream | undefined;
+  simulateRandom(whole, () => (stream ??= whole.randomStream(host.seed)));
 }

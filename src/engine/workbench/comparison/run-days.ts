@@ -13,6 +13,7 @@ import {
 import type { Displayable } from '../../display/display.ts';
 import { podInfoOf } from '../../plugin-api/scheduling/node-info.ts';
 import { host } from '../../sim/host.ts';
+import { simulateRandom } from '../../sim/simulated-random.ts';
 import { Simulation } from '../../sim/simulation.ts';
 import { parseDuration } from '../../sim/time.ts';
 import type { TraceEvent } from '../../trace/events.ts';
@@ -57,6 +58,7 @@ export async function runDays(
   given: ComparisonOptions,
 ): Promise<Comparison & Displayable & { readonly findings: Displayable }> {
   checkComparison(given, 'options');
+  simulateRandom(host);
   const { scheduler = {}, figures = {}, days: plannedDays = 30, seed = host.seed } = given;
   const interval = parseDuration(given.interval ?? '10ms');
   const read = fromFile(given.cluster, () => readWorkload(given.cluster));
@@ -132,7 +134,7 @@ export async function runDays(
   };
   if (end.repeats === false)
     host.note(
-      'Day 1 ended differently when it ran again, so your plugin uses random numbers, or remembers earlier days. Keep its state inside `create`, which is called again for each day.',
+      'Day 1 ended differently when it ran again, so your plugin probably remembers earlier days. Keep its state inside `create`, which is called again for each day.',
     );
   emit('comparison.ended', 14, end);
   const comparison: Comparison = { ...start, days, ...end };
