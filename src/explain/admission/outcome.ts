@@ -28,8 +28,10 @@ export interface Group {
 }
 
 export interface Tally {
-  /** Each request is in one group, and no group is empty. */
+  /** Each request is in the group of its result. If a rule changed it, and it got through, it's also in `changed`. */
   readonly groups: readonly Group[];
+  /** All requests, each once, in the order of the groups. */
+  readonly titles: readonly string[];
   /** The reader has one rule, and nothing else objected to a request or changed it. */
   readonly isOneRule: boolean;
   readonly canMutate: boolean;
@@ -42,10 +44,21 @@ function unlessOf({ result, verdicts }: Admission): string[] {
 }
 
 /** What got the result, such as `the Pods of Deployment shop`. */
-function subjectOf(title: string, admission: Admission): string {
-  const { kind } = deciding(admission);
+function subjectOf(title: string, admission: Admission, { kind }: Admission): string {
   if (kind === admission.kind) return title;
   return `the ${kind.endsWith('s') ? kind : `${kind}s`} of ${title}`;
+}
+
+/** The request as it counts. A warning outranks a change, but mustn't hide it, so such a request counts twice. */
+function resultsOf(admission: Admission): Admission[] {
+  const decided = deciding(admission);
+  const changed =
+    isObjection(decided) &&
+    decided.isAccepted &&
+    [admission, ...admission.dependents].find(({ verdicts }) =>
+      verdicts.some(({ result }) => result === 'changed'),
+    );
+  return changed ? [decided, { ...changed, result: 'changed' }] : [decided];
 }
 
 /** @param requests by their titles */
@@ -53,12 +66,14 @@ export function outcomeOf(
   requests: ReadonlyMap<string, Admission>,
   rules: EventData['trial.started']['rules'],
 ): Tally {
-  const rows = [...requests].map(([title, admission]) => ({
-    title,
-    subject: subjectOf(title, admission),
-    decided: deciding(admission),
-    isInDefault: [admission, ...admission.dependents].some(passedIn),
-  }));
+  const rows = [...requests].flatMap(([title, admission]) =>
+    resultsOf(admission).map((decided) => ({
+      title,
+      subject: subjectOf(title, admission, decided),
+      decided,
+      isInDefault: [decided, admission, ...admission.dependents].some(passedIn),
+    })),
+  );
   const groups = ORDER.flatMap((result): Group[] => {
     const own = rows.filter(({ decided }) => decided.result === result);
     const cases = new Map<string, { unless: string[]; titles: string[] }>();
@@ -81,6 +96,7 @@ export function outcomeOf(
   );
   return {
     groups,
+    titles: [...new Set(groups.flatMap(({ titles }) => titles))],
     isOneRule: rules.length === 1 && actors.every(({ by }) => by === rules[0]?.name),
     canMutate: rules.some(({ isValidating }) => !isValidating),
   };

@@ -154,3 +154,22 @@ test('Result names a workload’s Pods if only they were denied', async () => {
   const { outcome } = await table(policy('false', rule('pods', 'CREATE')), [workload('Deployment', 'a')]);
   expect(resultLines(outcome)[0]).toBe('Denied: the Pods of Deployment a.');
 });
+
+test('a warning doesn’t hide a change, and a rejected request isn’t changed', async () => {
+  const hook: MutatingHook = {
+    name: 'own.example.com',
+    rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+    review: ({ name }) => ({
+      allowed: true,
+      warnings: name === 'quiet' ? [] : ['careful'],
+      patch:
+        name === 'same' ? [] : [{ op: 'add', path: '/spec/hostname', value: name === 'bad' ? '!' : 'a' }],
+    }),
+  };
+  const objects = ['quiet', 'both', 'same', 'bad'].map((name) => pod(name, {}, { namespace: 'default' }));
+  const { rows, outcome } = await table([], objects, { cluster: { admission: { mutating: [hook] } } });
+  expect(headlineFor(outcome)).toMatch(/denies 1 of 4 requests, warns about 2,? and changes 2\.$/);
+  expect(resultLines(outcome)).toContain('Changed: Pod quiet and Pod both.');
+  expect(countsOf(outcome).map(({ words }) => words)).toEqual(['1 denied', '2 warned', '2 changed']);
+  expect(rows).toHaveLength(4);
+});

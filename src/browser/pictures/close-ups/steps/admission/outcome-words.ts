@@ -46,8 +46,8 @@ export const countsOf = ({ groups }: Tally): { result: Result; words: string }[]
     words: `${group.titles.length} ${wordsOf(group.result)}${whereOf(group)}`,
   }));
 
-export function headlineFor({ groups, isOneRule, canMutate }: Tally): string {
-  const total = groups.reduce((sum, { titles }) => sum + titles.length, 0);
+export function headlineFor({ groups, titles, isOneRule, canMutate }: Tally): string {
+  const total = titles.length;
   if (total === 0) return 'There are no requests to try your rule on.';
   const requests = count(total, 'request');
   const countOf = (wanted: Result): number =>

@@ -118,9 +118,7 @@ export function tableOf(
   const wasOvertaken = verdicts.some(({ by, result }) => result === 'denied' && !isRules({ by }));
   const outcome = outcomeOf(requests, started?.rules ?? []);
   return {
-    rows: outcome.groups.flatMap(({ titles }) =>
-      titles.map((title) => rowOf(title, requests.get(title) as Admission)),
-    ),
+    rows: outcome.titles.map((title) => rowOf(title, requests.get(title) as Admission)),
     outcome,
     notes: [
       kept ? 'This run is too long for the table, so the last requests may be missing.' : [],

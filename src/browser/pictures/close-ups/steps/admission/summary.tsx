@@ -1,5 +1,6 @@
 /** The table in short: its captions, and a drawing for the card's small picture and for Save as image. */
 import type { ComponentChildren } from 'preact';
+import { isObjection } from '../../../../../explain/questions/rule-verdicts.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import { HEIGHT, type Stop } from '../../close-up.ts';
 import { At } from '../../kit/place.tsx';
@@ -63,7 +64,7 @@ export function Summary({
             {row.title}
           </Text>
           <Text x={width / 2 - 12} anchor="end" tone={toneOfResult[row.result]} isBold>
-            {inDefault.includes(row.title) ? `${row.result} in default` : row.result}
+            {inDefault.includes(row.title) && !isObjection(row) ? `${row.result} in default` : row.result}
           </Text>
         </At>
       ))}

@@ -27,6 +27,8 @@ export const toneOfResult: Readonly<Record<Result, Tone>> = {
 };
 
 const NOTES_IN_VIEW = 3;
+/** A closed row only has the start of a longer message, such as one with a diff. */
+const MESSAGE_CHARS_MAX = 300;
 
 interface Props {
   readonly table: Table;
@@ -40,7 +42,8 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
   const [wanted, setWanted] = useState<Result | undefined>(undefined);
   const { rows, outcome, coverage, notes, asides, filled, waiting, failure, rules, open, details } = table;
   const counts = countsOf(outcome);
-  const filter = counts.find(({ result }) => result === wanted)?.result;
+  const group = outcome.groups.find(({ result }) => result === wanted);
+  const filter = group?.result;
   return (
     <div class="close-up-panel requests">
       {failure && <Note text={failure.words} tone="bad" />}
@@ -79,7 +82,7 @@ export function TablePanel({ table, time: played }: Props): ComponentChildren {
         </p>
       )}
       <Rows
-        rows={rows.filter(({ result }) => result === (filter ?? result))}
+        rows={rows.filter(({ title }) => group?.titles.includes(title) ?? true)}
         time={time}
         open={open}
         details={details}
@@ -196,7 +199,11 @@ function sourceOf({ result, by, about }: RowAnswer): string {
 }
 
 const AnswerWords = (answer: RowAnswer): ComponentChildren => (
-  <span class="request-answer" data-result={answer.result}>
+  <span
+    class="request-answer"
+    data-result={answer.result}
+    data-long={answer.words.length > MESSAGE_CHARS_MAX || undefined}
+  >
     <b data-tone={toneOfResult[answer.result]}>
       {wordsOf(answer.result)}
       {answer.namespace && ` in ${answer.namespace}`}
