@@ -182,6 +182,11 @@ export class Scheduler {
     });
   }
 
+  /** The plugins of the profile with this name. */
+  frameworkOf(schedulerName: string): Framework {
+    return this.#contextOf(schedulerName).framework;
+  }
+
   /** Replaces the custom plugins. The built-in plugins keep their state. */
   use(readers: ReaderPlugins = {}): void {
     this.#options = { ...this.#options, plugins: [], score: [], ...readers };

@@ -35,10 +35,13 @@ import { connectSampleWebhook } from './sample-webhook.ts';
 import { showSide } from './sides.ts';
 import { startWith } from './starters.tsx';
 import { settledTrouble } from './trouble.ts';
-import { busyDayIn, headlineOf } from './words.ts';
+import { busyDayIn } from './words.ts';
 
 /** A large cluster's days take so long that the headline follows them. */
 const SLOW_DAYS_MS = 2_000;
+
+const findingText = (): string =>
+  Array.from(document.querySelectorAll('.finding :is(h2, .harm)'), (each) => each.textContent).join(' ');
 
 export async function connectResults(element: CellElement): Promise<void> {
   const { cell } = element;
@@ -105,10 +108,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   function LiveFindings(): VNode {
     const [scene, isFillingIn] = [playback.scene.value, state.isFillingIn.value];
     const { scene: toldScene, isOld } = useToldScene();
-    useAnnouncement(
-      finalRun.value !== undefined && !isOld && (() => document.querySelector('.finding h2')?.textContent),
-      finalRun.value,
-    );
+    useAnnouncement(finalRun.value !== undefined && !isOld && findingText, finalRun.value);
     return (
       <Findings
         workbench={workbench}
@@ -119,8 +119,7 @@ export async function connectResults(element: CellElement): Promise<void> {
         original={source.original}
         program={state.program.value}
         label={state.label.value}
-        headline={headlineOf(workbench, toldScene)}
-        isUnrepeated={busyDayIn(toldScene).day?.repeats === false}
+        told={toldScene}
         isOld={isOld}
         waitsForRun={waitsForRun(cell)}
         trouble={trouble.value}

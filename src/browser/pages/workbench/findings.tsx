@@ -7,6 +7,7 @@ import { BUSY_DAY } from '../../pictures/close-ups/close-up.ts';
 import { Controls, WithSettings } from '../../pictures/close-ups/frame.tsx';
 import type { FrameProps } from '../../pictures/close-ups/frame-props.ts';
 import { ToolButton } from '../../pictures/close-ups/menu.tsx';
+import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { Caption, Stage, type StageProps } from '../../pictures/close-ups/stage.tsx';
 import type { Starter } from '../../widgets/cell/source.ts';
 import { Goals } from './goals.tsx';
@@ -21,10 +22,8 @@ interface Props extends FrameProps {
   readonly reference: string;
   /** Takes the finding's place, once the reader has stopped typing. */
   readonly trouble?: Trouble | undefined;
-  /** The finding of the last whole run, while the next one's days fill in. */
-  readonly headline?: string | undefined;
-  /** The headline says that day 1 didn't repeat. */
-  readonly isUnrepeated?: boolean;
+  /** What the headline is about: the last whole run, while the next one's days fill in. */
+  readonly told?: Scene;
   /** The headline is about an earlier text than the editor's. */
   readonly isOld?: boolean;
   /** The scene is from a run that has ended without errors. */
@@ -46,21 +45,24 @@ export function Findings(props: Props): VNode {
   const isWaiting = useLasting(isPending === true && !stop);
   const canStop = useLasting(stop !== undefined);
   const { table } = busyDayIn(scene);
+  const { told = scene } = props;
+  const { day } = trouble || props.waitsForRun ? {} : busyDayIn(told);
   const headline = props.waitsForRun
     ? 'This code hasn’t run yet. Read it, and press Run.'
-    : (trouble?.headline ?? props.headline ?? headlineOf(workbench, scene));
+    : (trouble?.headline ?? headlineOf(workbench, told));
   return (
     <>
       <div class="finding" data-failed={trouble ? '' : undefined} data-old={props.isOld || undefined}>
         <h2>
           {headline}
-          {props.isUnrepeated && !trouble && !props.waitsForRun && (
+          {day?.repeats === false && (
             <>
               {' '}
               <a href={props.reference.replace(/#.*|$/, '#keep-state')}>See how to keep state.</a>
             </>
           )}
         </h2>
+        {day?.warning && <p class="harm">{day.warning}</p>}
         {trouble && <p translate={false}>{trouble.message}</p>}
       </div>
       {program === original && props.starters && (
@@ -113,11 +115,12 @@ function PictureCaption(props: StageProps): ComponentChildren {
   const { scene, clock } = props;
   const { day } = busyDayIn(scene);
   if (scene.subject !== BUSY_DAY || clock.time.value <= clock.end.value - 1) return <Caption {...props} />;
+  const hasAmber = day?.series.some(({ verdict }) => verdict === 'rises' || verdict === 'falls');
   return (
     day &&
     !day.error &&
     !day.open &&
     !day.unfolded &&
-    'Each dot is a day. Select a Pod to see why it went there.'
+    `Each dot is a day.${hasAmber ? ' Amber could be good or bad.' : ''} Select a Pod to see why it went there.`
   );
 }

@@ -29,10 +29,8 @@ export function Report(props: Props): VNode {
   const { day } = noResult ? {} : busyDayIn(scene);
   const lines = noResult ? [] : outcomesOf(scene);
   const isMeasured = day?.repeats !== false && (day?.outcome === 'changed' || day?.outcome === 'chance');
-  const caveat = isMeasured && 'On a real cluster, your rule would only affect new Pods.';
-  const hasOffer = isMeasured && lines.length < 2 && onAddFigure;
-  const hasAmber = hasOffer && day?.series.some(({ verdict }) => verdict === 'rises' || verdict === 'falls');
-  const last = noResult ?? (caveat || (lines.length === 0 && 'None'));
+  const hasOffer = isMeasured && onAddFigure;
+  const last = noResult ?? (lines.length === 0 && 'None');
   return (
     <>
       <Part name="Problems">
@@ -50,7 +48,7 @@ export function Report(props: Props): VNode {
           <p key={line}>{withCode(line)}</p>
         ))}
         {hasOffer && (
-          <p class="offer">
+          <p class="offer none">
             Want the table to measure more?{' '}
             <button type="button" onClick={onAddFigure}>
               Add your own row
@@ -58,7 +56,6 @@ export function Report(props: Props): VNode {
           </p>
         )}
         {last && <p class="none">{last}</p>}
-        {hasAmber && <p class="none">Amber marks a change that could be good or bad.</p>}
       </Part>
       <Part name="Console">
         <Console outputs={outputs} />

@@ -12,14 +12,17 @@ import { fileTriedOn, hasBooksInput } from './input-file.ts';
 /** A program that the reader has rewritten may have neither. */
 export const busyDayIn = ({ facts }: Scene): { readonly day?: Day; readonly table?: Table } => facts ?? {};
 
-export function headlineOf({ name }: Workbench, scene: Scene): string {
+export function headlineOf({ name, title }: Workbench, scene: Scene): string {
   const { day, table } = busyDayIn(scene);
   if (day) return resultOf(day, name === 'filter' ? 'filter' : 'score');
-  if (!table) return 'This program runs no busy day.';
+  if (!table)
+    return title === 'Scheduler plugin'
+      ? 'This program compares no schedulers.'
+      : 'This program sends no objects to your rule.';
   return table.failure ? `Couldn’t use ${table.failure.file}.` : headlineFor(table.outcome);
 }
 
-/** The outcome in words, without the numbers that the picture has. */
+/** The outcome in words, for Result. */
 export function outcomesOf(scene: Scene): readonly string[] {
   const { day, table } = busyDayIn(scene);
   if (table) return resultLines(table.outcome);

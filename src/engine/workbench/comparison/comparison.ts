@@ -54,6 +54,15 @@ export interface DayOutcome {
   readonly unplaced?: readonly { readonly reason: string; readonly pods: readonly number[] }[];
   /** An index into the comparison's `pods` for each preemption, even if the Pod came back. */
   readonly preempted?: readonly number[];
+  /** Pods kept preempting each other. To end the day, the victims weren't replaced anymore. */
+  readonly keepsPreempting?: boolean;
+  /** The custom plugins, as the first profile that has any ran them. */
+  readonly plugins?: readonly {
+    readonly name: string;
+    /** Its extension points, such as `Filter` and `PostBind`. */
+    readonly points: readonly string[];
+    readonly weight: number;
+  }[];
   readonly figures: DayFigures;
   /** Whether a custom plugin did more than let every node through, with equal scores. */
   readonly hasPluginActed: boolean;

@@ -65,7 +65,7 @@ function changesOf(comparison: Comparison, { rows, leading, shift }: ComparisonR
   const lost = allCosts.slice(0, Math.min(2, room - gains.length)).join(', and ');
   const gained = [
     own.map((row) => movementOf(row)).join(', and '),
-    capitalized(listed(gains.map((each) => gainOf(each, comparison)))),
+    capitalized(bothGains(gains.map((each) => gainOf(each, comparison)))),
   ].filter(Boolean);
   // We can't tell whether a change in the reader's own figure is a gain.
   const link = gains.length > 0 ? 'but' : 'and';
@@ -73,6 +73,10 @@ function changesOf(comparison: Comparison, { rows, leading, shift }: ComparisonR
   if (!leading || (lost && isSearched(leading))) return `With your rule, ${lost}.`;
   return `${movementOf(leading, shift)}${lost && `, and ${lost}`}.`;
 }
+
+/** At the end, the second gain's days would seem to apply to the first gain too. */
+const bothGains = (gains: readonly string[]): string =>
+  listed(gains).replace(/ and (frees a node) (on \d+ of \d+ days)$/, ', and $2 also $1');
 
 /** Such as "Nodes with Job Pods fall from 7.1 to 3 on average". */
 export function movementOf(row: Omit<Row, 'verdict'>, shift?: Pick<Shift, 'words'>): string {

@@ -11,6 +11,7 @@ import type { TraceEvent } from '../../trace/events.ts';
 import { Trace } from '../../trace/trace.ts';
 import { appOf, isFixed } from '../export/owners.ts';
 import type { DayOutcome } from './comparison.ts';
+import { pluginUsesIn } from './plugin-uses.ts';
 import { PodStore } from './pod-store.ts';
 import type { Rule } from './rule.ts';
 import type { Workload } from './workload.ts';
@@ -64,12 +65,6 @@ export async function scheduleDay(
   trace.omits = (_actor, kind) => kind.startsWith('queue.');
   const store = new PodStore(sim, [...plan.nodes, ...workload.others]);
   for (const pod of workload.pods) if (pod.spec.nodeName) store.put(pod);
-  const scheduler = new Scheduler({
-    ...rule.options,
-    sim,
-    trace,
-    client: new ApiClient(store, 'kube-scheduler'),
-  });
   const errorOf = (): string | undefined =>
     trace.ofKind('cycle.failed').find(({ data }) => data.reason === 'SchedulerError')?.data.message;
   const settle = async (): Promise<number> => {
@@ -79,7 +74,10 @@ export async function scheduleDay(
     }
     return [...store.pods.values()].filter(({ spec }) => !spec.nodeName).length;
   };
-  await sim.call('compareSchedulers(…)', async () => {
+  const plugins = await sim.call('compareSchedulers(…)', async () => {
+    // In here, a plugin's factory gets the day's random numbers.
+    const client = new ApiClient(store, 'kube-scheduler');
+    const scheduler = new Scheduler({ ...rule.options, sim, trace, client });
     await scheduler.start();
     for (const index of plan.order) {
       const pod = workload.pods[index] as Pod;
@@ -92,6 +90,10 @@ export async function scheduleDay(
       await sim.sleep(RETRY);
       [before, left] = [left, await settle()];
     }
+    const profiles = rule.schedulerNames.filter((name) =>
+      workload.pods.some((pod) => rule.profileOf(pod) === name),
+    );
+    return profiles.map((name) => pluginUsesIn(scheduler.frameworkOf(name))).find(({ length }) => length > 0);
   });
   const error = errorOf();
   const indexes = new Map(
@@ -101,6 +103,8 @@ export async function scheduleDay(
   return {
     ...placesOf(workload, store, trace),
     ...(preempted.length > 0 && { preempted }),
+    ...(store.looping.size > 0 && { keepsPreempting: true }),
+    ...(plugins && { plugins }),
     events: trace.events,
     hasPluginActed: rule.hasActed(trace),
     ...(error && { error }),
@@ -125,7 +129,8 @@ function placesOf(
     const pod = store.pods.get(key);
     const node = indexes.get(pod?.spec.nodeName);
     if (node !== undefined) return node;
-    const reason = pod ? (messages.get(key) ?? HELD_BACK) : PREEMPTED;
+    const gone = store.looping.has(key) ? LOOPING : PREEMPTED;
+    const reason = pod ? (messages.get(key) ?? HELD_BACK) : gone;
     unplaced.set(reason, [...(unplaced.get(reason) ?? []), index]);
     return !pod || unfit.has(key) ? 'pending' : 'waiting';
   });
@@ -134,3 +139,4 @@ function placesOf(
 
 const HELD_BACK = 'A scheduling gate or a plugin holds it back.';
 const PREEMPTED = "It was preempted, and didn't come back.";
+const LOOPING = 'It kept being preempted, so we stopped replacing it.';

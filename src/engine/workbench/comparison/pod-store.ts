@@ -14,12 +14,20 @@ const statusOf = ({ status: { qosClass } = {} }: Pod): Pod['status'] => ({
   ...(qosClass && { qosClass }),
 });
 
+/** A Pod that's preempted this often, while no Pod gets its first node, is in a loop. */
+const PREEMPTIONS_MAX = 10;
+
 export class PodStore implements Transport {
   readonly pods: Map<string, Pod> = new Map();
   /** Counts the writes. */
   revision = 0;
   /** The key of each Pod that was deleted, once for each time. */
   readonly deleted: string[] = [];
+  /** The keys of the Pods that weren't replaced, because the day would never have ended. */
+  readonly looping: Set<string> = new Set();
+  readonly #everBound = new Set<string>();
+  /** How often each Pod was deleted since a Pod last got its first node. */
+  readonly #streaks = new Map<string, number>();
   readonly #sim: Simulation;
   readonly #objects: readonly KubeObject[];
   readonly #watches: Channel<WatchEvent>[] = [];
@@ -46,12 +54,16 @@ export class PodStore implements Transport {
     if (listed && method === 'GET')
       return ok({ metadata: { resourceVersion: `${this.revision}` }, items: this.#list(listed) });
     const [, , , , namespace, resource = '', name = '', subresource] = path.split('/');
-    const pod = resource === 'pods' && this.pods.get(`${namespace}/${name}`);
+    const key = `${namespace}/${name}`;
+    const pod = resource === 'pods' && this.pods.get(key);
+    if (subresource === 'binding' && this.#isLate(key, body as Partial<KubeObject>)) return ok(body);
     if (!pod) throw notFound({ group: '', resource }, name);
     if (method === 'DELETE') this.#replace(pod);
     else if (subresource === 'binding') {
       const nodeName = (body as { target: { name: string } }).target.name;
       this.put({ ...pod, spec: { ...pod.spec, nodeName }, status: statusOf(pod) });
+      if (!this.#everBound.has(key)) this.#streaks.clear();
+      this.#everBound.add(key);
     } else if (subresource === 'status') {
       // The nominated node is the only part of a status that decides where a Pod goes.
       const { nominatedNodeName } = (body as Partial<Pod> | undefined)?.status ?? {};
@@ -73,13 +85,23 @@ export class PodStore implements Transport {
     return this.#objects.filter(({ kind }) => `${kind.toLowerCase()}s` === resource);
   }
 
+  /** Whether a Pod was preempted on its way to a node. Its replacement has the same name, and mustn't get its Binding. */
+  #isLate(key: string, { metadata }: Partial<KubeObject>): boolean {
+    const pod = this.pods.get(key);
+    return pod ? Boolean(metadata?.uid) && metadata?.uid !== pod.metadata.uid : this.deleted.includes(key);
+  }
+
   /** A preempted Pod is gone at once, and its owner creates another. A DaemonSet's could only go to the same, full node. */
   #replace(pod: Pod): void {
-    this.pods.delete(objectKey(pod));
-    this.deleted.push(objectKey(pod));
+    const key = objectKey(pod);
+    this.pods.delete(key);
+    this.deleted.push(key);
     for (const watch of this.#watches) watch.send({ type: 'DELETED', object: pod });
     if (!ownerOf(pod) || isFixed(pod)) return;
+    const streak = (this.#streaks.get(key) ?? 0) + 1;
+    this.#streaks.set(key, streak);
     const { nodeName: _, ...spec } = pod.spec;
-    this.put({ ...pod, metadata: { ...pod.metadata, uid: `${objectKey(pod)} ${this.revision}` }, spec });
+    if (streak >= PREEMPTIONS_MAX) this.looping.add(key);
+    else this.put({ ...pod, metadata: { ...pod.metadata, uid: `${key} ${this.revision}` }, spec });
   }
 }

@@ -1,6 +1,7 @@
 /** What a comparison found. The headline, the sentences below it and the table all come from this, so they agree. */
 import type { Comparison, UntestedField } from './comparison.ts';
 import { placesFewer, type Series, type Side, seriesOf, verdictOf } from './figures.ts';
+import { type Harm, harmsOf } from './harms.ts';
 import { type Member, membersOf } from './members.ts';
 import { type MoreFigure, moreFiguresOf, relativeChangeOf } from './more-figures.ts';
 import { changeOf, type Shift, shiftOf } from './shift.ts';
@@ -9,6 +10,8 @@ export interface Row extends Pick<Series, 'name' | Side> {
   readonly figure: Series['figure'] | MoreFigure['figure'] | 'shift' | 'preempted';
   /** If we can't tell whether more is better, a figure only rises or falls. */
   readonly verdict: Series['verdict'] | 'rises' | 'falls' | 'not tested';
+  /** It counts one of the result's `harms`, whatever its verdict. */
+  readonly hasHarm?: boolean;
 }
 
 export interface ComparisonResult {
@@ -22,6 +25,7 @@ export interface ComparisonResult {
   readonly untested: readonly UntestedField[];
   /** Of the apps that lack a node with the rule, the one that the rule hurts most. */
   readonly unfit: Member | undefined;
+  readonly harms: readonly Harm[];
 }
 
 export const isChange = ({ verdict }: Row): boolean =>
@@ -47,10 +51,21 @@ export function resultOf(comparison: Comparison): ComparisonResult {
   if (isUntested || hasFailed) {
     const rows = series.map((row): Row => ({ ...row, verdict: 'not tested' }));
     const outcome = isUntested ? 'untested' : 'failed';
-    return { outcome, hasMovedPods, rows, untested, leading: undefined, shift: undefined, unfit: undefined };
+    return {
+      outcome,
+      hasMovedPods,
+      rows,
+      untested,
+      leading: undefined,
+      shift: undefined,
+      unfit: undefined,
+      harms: [],
+    };
   }
   const isBlind = (name: string): boolean => untested.some(({ figure }) => figure === name);
+  const harms = hasMovedPods ? harmsOf(comparison) : [];
   const table = series.map((row): Row => {
+    if (harms.some(({ figures }) => figures.includes(row.figure))) return { ...row, hasHarm: true };
     if (row.figure !== 'own') return row;
     return neutral({ ...row, verdict: isBlind(row.name) ? 'not tested' : verdictOf(row.without, row.with) });
   });
@@ -85,6 +100,7 @@ export function resultOf(comparison: Comparison): ComparisonResult {
     shift,
     untested,
     unfit,
+    harms,
   };
 }
 

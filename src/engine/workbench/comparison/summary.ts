@@ -5,6 +5,7 @@ import { meanOf, type Side, seriesOf, shortNumber } from './figures.ts';
 import { findingOf, inDays, movementOf } from './finding.ts';
 import { type ComparisonResult, type Row, resultOf } from './result.ts';
 import { adviceFor } from './untested-words.ts';
+import { warningOf } from './warning.ts';
 
 /** What makes the two sides differ. A plugin that treats all nodes alike gets no credit. */
 export function ruleNameOf({ isConfigured, days }: Comparison): string {
@@ -16,6 +17,8 @@ export function ruleNameOf({ isConfigured, days }: Comparison): string {
 export function remarksOf(comparison: Comparison, result: ComparisonResult): string[] {
   const { untested, unfit, hasMovedPods } = result;
   if (comparison.repeats === false) return [UNREPEATED];
+  if (comparison.days.some((day) => day.with.keepsPreempting || day.without.keepsPreempting))
+    return [...adviceFor(untested), LOOPING];
   if (!unfit) return adviceFor(untested);
   const lack = `${unfit.name} lacks a node on ${unfit.with} of ${inDays(comparison.days.length)}`;
   const sides = hasMovedPods
@@ -26,7 +29,19 @@ export function remarksOf(comparison: Comparison, result: ComparisonResult): str
 }
 
 const UNREPEATED =
-  'We ran day 1 twice, and its Pods went to different nodes. A variable at the top of your file keeps its value from day to day. Random numbers have the same effect.';
+  'We ran day 1 twice, and its Pods went to different nodes. A variable at the top of your file keeps its value from day to day.';
+
+const LOOPING =
+  'A preempted Pod kept coming back, only to be preempted again. To end the day, we stopped replacing it, so it counts as a Pod that doesn’t fit.';
+
+/** On how many days each side found a node for every Pod. */
+export function fitOf(comparison: Comparison): string {
+  const { days } = comparison;
+  const on = (side: Side): number =>
+    days.filter(({ [side]: { figures } }) => figures.pending + figures.waiting === 0).length;
+  const also = on('with') === on('without') ? 'also ' : '';
+  return `All Pods get a node on ${on('with')} of ${inDays(days.length)} with ${ruleNameOf(comparison)}, and ${also}on ${on('without')} without.`;
+}
 
 /** What `display(comparison.findings)` shows. Saved programs print its rows, so other figures go in the caption. */
 export function findingsOf(comparison: Comparison): View {
@@ -45,7 +60,9 @@ export function findingsOf(comparison: Comparison): View {
       series.map((each, at) => (result.rows[at]?.verdict === 'not tested' ? result.rows[at] : each)),
     ),
     title,
-    caption: [caveat, ...others, ...remarksOf(comparison, result)].join(' '),
+    caption: [warningOf(comparison, result.harms), caveat, ...others, ...remarksOf(comparison, result)]
+      .join(' ')
+      .trim(),
   };
 }
 

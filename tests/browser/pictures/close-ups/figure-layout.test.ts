@@ -48,3 +48,8 @@ test('the reader’s figures never push out a row that got worse', () => {
   const series = [row('cost', 'worse'), ...[...'abcdefgh'].map((name) => row(name, 'falls', 'own'))];
   expect(layoutOf({ series, leading: 1 }, WIDE).rows.at(-1)?.row.name).toBe('cost');
 });
+
+test('a row with a rare harm is never folded', () => {
+  const series = [...[...'abcdefgh'].map((name) => row(name, 'worse')), { ...row('zones'), hasHarm: true }];
+  expect(layoutOf({ series, leading: -1 }, NARROW).rows.at(-1)?.row.name).toBe('zones');
+});

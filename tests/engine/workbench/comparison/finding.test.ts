@@ -3,14 +3,16 @@ import { expect, test } from 'vitest';
 import type { Comparison, DayOutcome } from '#engine';
 import { figuresOf } from '../../../../src/engine/workbench/comparison/figures.ts';
 import { findingOf } from '../../../../src/engine/workbench/comparison/finding.ts';
+import { resultOf } from '../../../../src/engine/workbench/comparison/result.ts';
+import { warningOf } from '../../../../src/engine/workbench/comparison/warning.ts';
 
 /** A character for each Pod: its node, `p` for pending, or `w` for waiting. The days repeat until there are 30. */
-function findingFor(
+function comparisonFor(
   before: string,
   after: string,
   apps = 'shop/auth shop/auth cart cart',
   price?: string,
-): string {
+): Comparison {
   const nodes = [...'aabb'].map((zone) => ({
     metadata: { labels: { 'topology.kubernetes.io/zone': zone, price } },
   }));
@@ -27,8 +29,10 @@ function findingFor(
     without: outcome(before, day),
     with: outcome(after, day),
   }));
-  return findingOf({ ...cluster, days });
+  return { ...cluster, days };
 }
+
+const findingFor = (...args: Parameters<typeof comparisonFor>): string => findingOf(comparisonFor(...args));
 
 test.for([
   ['0213', '0213', 'After 30 days, every figure is the same on both sides.'],
@@ -38,6 +42,7 @@ test.for([
   ['0213', '0213 0213 0013', 'Frees a node on 10 of 30 days, but auth often ends up in one zone.'],
   ['0000', '0213', 'Spreads auth and cart over zones, but it takes 3 more nodes.'],
   ['020p', '0202', 'Makes room for cart.'],
+  ['021p', '0212 0212 0202', 'Makes room for cart, and on 10 of 30 days also frees a node.'],
   ['020w', '0202', 'Holds back fewer Pods.'],
   ['0213', '020p', 'With your rule, cart lacks a node.'],
   ['020p', '02pp', 'With your rule, more cart Pods lack a node.'],
@@ -51,5 +56,36 @@ test.for([
 test('a price is named, and so is a namespace that tells two apps apart', () => {
   expect(findingFor('0213', '0002', 'a/db a/db b/db b/db', '5')).toBe(
     'Frees 2 of 4 nodes and lowers the cost from 20 to 10, but a/db ends up in one zone.',
+  );
+});
+
+const thenFine = (days: string): string => days + ' 0213'.repeat(29);
+const NEVER = 'That never happens without your rule.';
+
+test.for<[string, string, string, string[]]>([
+  ['0213', thenFine('02pp'), `cart lacks a node on 1 of 30 days. ${NEVER}`, ['pending']],
+  [
+    '0213',
+    thenFine('p21p 021w'),
+    `cart lacks a node on 2 of 30 days, and auth on 1. ${NEVER}`,
+    ['pending', 'waiting'],
+  ],
+  ['p213', thenFine('021p'), `cart lacks a node on 1 of 30 days. ${NEVER}`, ['pending']],
+  ['0213', '021p', `cart lacks a node on 30 of 30 days. ${NEVER}`, ['pending']],
+  [thenFine('021w'), thenFine('0213 021p 021p'), '', []],
+  ['0213', thenFine('0113 0113'), `auth ends up in one zone on 2 of 30 days. ${NEVER}`, ['zones']],
+  ['0213', thenFine('0113 0223'), '', []],
+  [thenFine('0113'), thenFine('0113 0113'), '', []],
+])('harm that only happens with the rule is named, however rare (%#)', ([before, after, words, figures]) => {
+  const comparison = comparisonFor(before, after);
+  const { harms, rows } = resultOf(comparison);
+  expect(warningOf(comparison, harms)).toBe(words);
+  expect(rows.filter(({ hasHarm }) => hasHarm).map(({ figure }) => figure)).toEqual(figures);
+});
+
+test('the warning counts the apps that it has no room for', () => {
+  const comparison = comparisonFor('00000', 'ppppp ppp00 p0000', 'a b c d e');
+  expect(warningOf(comparison, resultOf(comparison).harms)).toBe(
+    `a lacks a node on 30 of 30 days, b on 20, c on 20, and 2 more apps on up to 10. ${NEVER}`,
   );
 });

@@ -4,13 +4,15 @@ import type { Pod } from '#engine';
 import type { ApiRequest } from '../../../../src/engine/api/client/client.ts';
 import { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import { PodStore } from '../../../../src/engine/workbench/comparison/pod-store.ts';
-import { pod } from './objects.ts';
+import { ownedBy, pod } from './objects.ts';
 
 const WEB = '/api/v1/namespaces/default/pods/web';
 
 function storeWithWeb() {
   const store = new PodStore(new Simulation(), []);
-  store.put(pod('web', {}, { namespace: 'default' }) as unknown as Pod);
+  store.put(
+    pod('web', {}, { namespace: 'default', uid: 'first', ...ownedBy('ReplicaSet', 'web') }) as unknown as Pod,
+  );
   const send = async (method: ApiRequest['method'], path: string, body?: object) =>
     (await store.roundTrip({ method, path, body })).body;
   return { store, send, web: () => store.pods.get('default/web') };
@@ -41,4 +43,21 @@ test('a plugin can read Pods and write events, and is told if it tries more', as
   await expect(send('PUT', WEB, {})).rejects.toThrow('can only read, bind and delete Pods');
   await expect(send('POST', '/api/v1/nodes', {})).rejects.toThrow('not found');
   await expect(send('GET', WEB.replace('pods', 'secrets'))).rejects.toThrow('secrets "web" not found');
+});
+
+test('the Binding of a preempted Pod doesn’t bind its replacement', async () => {
+  const { send, web } = storeWithWeb();
+  await send('DELETE', WEB);
+  await send('POST', `${WEB}/binding`, { metadata: { uid: 'first' }, target: { name: 'a1' } });
+  expect(web()?.spec).not.toHaveProperty('nodeName');
+});
+
+test('a Pod that makes room for one new Pod after another isn’t in a loop', async () => {
+  const { store, send, web } = storeWithWeb();
+  for (let number = 0; number < 20; number++) {
+    await send('DELETE', WEB);
+    store.put(pod(`web${number}`, {}, { namespace: 'default' }) as unknown as Pod);
+    await send('POST', `${WEB}${number}/binding`, { target: { name: 'a1' } });
+  }
+  expect(web()).toBeDefined();
 });

@@ -10,7 +10,11 @@ export const closeUp: typeof lesson = {
   Controls: () => null,
   goals: [
     {
-      ...dayGoal('keep room for ml, so that every Pod fits and each app runs in two zones', isSafeDay),
+      ...dayGoal(
+        'keep room for ml, so that every Pod fits and each app runs in two zones',
+        'every Pod fits and each app has two zones',
+        isSafeDay,
+      ),
       number: 2,
     },
   ],

@@ -40,7 +40,7 @@ export const closeUp: typeof lesson = {
   ),
   goals: [
     {
-      text: `On the busy day, give each container a memory limit of ${LIMIT}, unless it has one.`,
+      text: `Give each container a memory limit of ${LIMIT}, unless it has one.`,
       number: 2,
       isMet: ({ judgments }) => judgments['limits']?.isMet === true,
       finding: 'The init container got a limit too, and the Pod named digest kept its own.',

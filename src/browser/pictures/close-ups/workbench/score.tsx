@@ -5,7 +5,11 @@ import { dayGoal } from '../steps/scheduling/day/goal.ts';
 import { pluginSettings } from '../steps/score/settings.ts';
 import { closeUp as lesson, weights } from '../steps/score.tsx';
 
-const roomForMl = dayGoal('fit every Pod', ({ pending, waiting }) => pending + waiting === 0);
+const roomForMl = dayGoal(
+  'fit every Pod',
+  'every Pod fits',
+  ({ pending, waiting }) => pending + waiting === 0,
+);
 
 export const closeUp: typeof lesson = {
   ...lesson,
@@ -18,6 +22,13 @@ export const closeUp: typeof lesson = {
       number: 3,
       text: 'Make room for ml, so that every Pod fits on 27 of 30 days. What if the small nodes filled up first?',
     },
-    { ...dayGoal('fit every Pod on four nodes, with each app in two zones', isLeanDay), number: 2 },
+    {
+      ...dayGoal(
+        'fit every Pod on four nodes, with each app in two zones',
+        'four nodes are enough and each app has two zones',
+        isLeanDay,
+      ),
+      number: 2,
+    },
   ],
 };

@@ -43,7 +43,7 @@ export const closeUp: typeof lesson = {
   ),
   goals: [
     {
-      text: 'On the busy day, reject all privileged Pods, except in kube-system.',
+      text: 'Reject all privileged Pods, except in kube-system.',
       number: 2,
       isMet: ({ judgments }) => judgments['day']?.isMet === true,
       finding: 'Of the book’s privileged Pods, only the network plugin got in.',

@@ -99,7 +99,6 @@ export function ClusterSide(props: Props): ComponentChildren {
 
 function Nodes({
   day: { columns },
-  side,
   bottom,
   pitch,
   floor,
@@ -128,7 +127,6 @@ function Nodes({
             />
           </At>
           {hasNotes &&
-            side === 'with' &&
             notes.map((note, line) => (
               <Text key={line} y={-scale * capacity - 10 - 13 * line}>
                 {note}

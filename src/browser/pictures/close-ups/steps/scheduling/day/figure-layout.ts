@@ -32,6 +32,7 @@ export interface FigureLayout {
 
 /** We can't tell which way is worse for the reader's own figures. */
 const mayBeWorse = (row: Row): boolean =>
+  row.hasHarm ||
   row.verdict === 'worse' ||
   (row.figure === 'preempted' ? row.verdict === 'rises' : row.figure === 'own' && isChange(row));
 
@@ -48,6 +49,7 @@ export function layoutOf({ series, leading }: Pick<Day, 'series' | 'leading'>, w
   // The rows that rank last are folded first.
   const rankOf = ({ row, index }: Pick<PlacedRow, 'row' | 'index'>): number =>
     [
+      row.hasHarm,
       row.verdict === 'worse',
       mayBeWorse(row),
       row.figure === 'own',

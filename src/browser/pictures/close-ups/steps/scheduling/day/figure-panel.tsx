@@ -7,7 +7,7 @@ import { VIEW } from '../../../close-up.ts';
 import { PickContext } from '../../../kit/openable.tsx';
 import { type Day, type OpenFigure, viewOf } from './facts.ts';
 import { ownFirst } from './figure-layout.ts';
-import { verdicts } from './figure-rows.tsx';
+import { judgmentOf } from './figure-rows.tsx';
 
 const meanings: Partial<Record<OpenFigure['figure'], readonly [rows: string, none: string]>> = {
   pending: ['Days on which a Pod of each app had no node', 'Every Pod had a node on every day.'],
@@ -59,13 +59,14 @@ interface Props {
 function Figure({ day, open }: Props): ComponentChildren {
   const row = day.series[open.index];
   if (!row) return null;
-  const [tone, words] = verdicts[row.verdict];
+  const [tone, words] = judgmentOf(row);
   return (
     <details class="figure-row">
       <summary>
         <b>{row.name}</b>{' '}
         <span class="request-end" data-tone={tone} title={words}>
-          {shownNumber(row, meanOf(row.without))} → {shownNumber(row, meanOf(row.with))}, {row.verdict}
+          {shownNumber(row, meanOf(row.without))} → {shownNumber(row, meanOf(row.with))},{' '}
+          {row.hasHarm && row.verdict !== 'worse' ? 'worse for an app' : row.verdict}
         </span>
       </summary>
       <Members day={day} open={open} />

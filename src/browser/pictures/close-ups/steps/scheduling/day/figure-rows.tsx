@@ -20,7 +20,7 @@ const MORE_WIDTH = 72;
 const SWING = 11;
 const SIDES = ['without', 'with'] as const;
 
-export const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
+const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
   better: ['good', 'Better, by more than chance explains'],
   worse: ['bad', 'Worse, by more than chance explains'],
   rises: ['reader', 'Rises, by more than chance explains'],
@@ -30,6 +30,14 @@ export const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>>
   'fewer Pods': ['quiet', 'Lower, but fewer Pods got a node'],
   'not tested': ['quiet', 'This says nothing about your rule'],
 };
+
+/** A row's color, and what that means. */
+export function judgmentOf({ verdict, hasHarm }: Row): readonly [Tone, string] {
+  if (!hasHarm || verdict === 'worse') return verdicts[verdict];
+  return verdict === 'better'
+    ? ['reader', 'Better in total, but worse for an app']
+    : ['bad', 'For an app, this only happens with your rule'];
+}
 
 export function FigureRows({ day, width }: { readonly day: Day; readonly width: number }): ComponentChildren {
   const pick = useContext(PickContext);
@@ -42,8 +50,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
     const [least, most] = [Math.min(...row.with, ...row.without), Math.max(...row.with, ...row.without)];
     const yOf = (value: number): number =>
       most > least ? SWING * (0.5 - (value - least) / (most - least)) : 0;
-    const [tone, words] =
-      side === 'with' ? verdicts[row.verdict] : (['quiet', 'The average of all days'] as const);
+    const [tone, words] = side === 'with' ? judgmentOf(row) : (['quiet', 'The average of all days'] as const);
     const dots = row[side].map((value, index) => `M${rounded(xOf(side, index))} ${rounded(yOf(value))}h0`);
     return (
       <g key={side} data-tone={tone} data-days={dots.length}>

@@ -11,8 +11,10 @@ const NEEDED = 27;
 
 const isBooks = (day: Day): boolean => day.digest === BOOK_DIGEST && day.plannedDays === DAYS;
 
+/** @param success what's true of a good day, such as `every Pod fits` */
 export function dayGoal(
   task: string,
+  success: string,
   isGood: (figures: DayFigures) => boolean,
 ): Goal<{ readonly day?: Day }> {
   const goodDays = (figures: readonly DayFigures[] = []): number => figures.filter(isGood).length;
@@ -24,11 +26,11 @@ export function dayGoal(
       isBooks(day) &&
       goodDays(day.figures.with) >= NEEDED,
     finding: ({ day }) =>
-      `Your rule does it on ${goodDays(day?.figures.with)} of ${DAYS} days, and the default scheduler on ${goodDays(day?.figures.without)}.`,
+      `On ${goodDays(day?.figures.with)} of ${DAYS} days, ${success}. The default scheduler manages ${counted(goodDays(day?.figures.without), 'day')}.`,
     hint({ day }) {
       if (day?.repeats === undefined || day.outcome === 'untested') return undefined;
       if (!isBooks(day)) return 'This goal only counts with the book’s cluster.yaml and its 30 days.';
-      if (!day.repeats) return 'Random numbers don’t count, and state belongs inside create().';
+      if (!day.repeats) return 'Day 1 has to repeat, so keep your plugin’s state inside create().';
       if (!day.hasMovedPods) return undefined;
       const missed = day.figures.with.findIndex((figures) => !isGood(figures));
       const figures = day.figures.with[missed];
