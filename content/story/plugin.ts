@@ -5,3 +5,5 @@ export const plugin: AnyPlugin = {
   name: 'Favorite',
   score: (pod, node) => (node.name === 'node-3' ? 100 : 0),
 };
+
+export const weight = 5;

@@ -71,16 +71,25 @@ const downloads: Readonly<Record<StepName, string>> = {
 
 export const usesExtender = (step: StepName): boolean => step === 'score' || step === 'filter';
 
-export async function followStep(step: StepName, folder: string, cluster: ReadersCluster): Promise<void> {
-  // The workbench “Filter” refers to the commands of “Score”.
+/** @param own the reader's file, and the flags that the page adds to its command for that file */
+export async function followStep(
+  step: StepName,
+  folder: string,
+  cluster: ReadersCluster,
+  own = { file: downloads[step], flags: '' },
+): Promise<void> {
+  // The workbench “Filter” has the commands of “Score”.
   const { name } = workbenches.find((each) => each.step === (usesExtender(step) ? 'score' : step)) ?? {};
   const section = readFileSync(join(ROOT, `content/workbenches/${name}-workbench.mdx`), 'utf8');
   // The page's line downloads the package from the site, which tests/e2e/site-package.spec.ts tries.
-  const serve = `npx one-pod ${/<OnePodCommand args="(.*?)"/.exec(section)?.[1]}`;
+  const serve = `npx one-pod ${/<OnePodCommand args="(.*?)"/.exec(section)?.[1]}`.replace(
+    'plugin.ts',
+    `$& ${own.flags}`,
+  );
   const lines = [...section.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) =>
     block.replaceAll('\\\n', '').split('\n'),
   );
-  writeFileSync(join(folder, usesExtender(step) ? 'plugin.ts' : 'webhook.ts'), downloads[step]);
+  writeFileSync(join(folder, usesExtender(step) ? 'plugin.ts' : 'webhook.ts'), own.file);
   // Offline, npx can only run the package that's installed.
   const env = {
     ...process.env,

@@ -62,6 +62,13 @@ test('without a weight, a factory has weight 1, and a weight that kube-scheduler
   );
 });
 
+test('--weight overrides the file’s weight, also in the scheduler’s Pod', async () => {
+  const run = (weight: string) =>
+    onePod(`extender plugin.ts --weight ${weight} --image mine`, { 'plugin.ts': PLUGIN });
+  expect((await run('3')).stdout).toMatch(/prioritizeVerb: prioritize\s+weight: 3\n.*--weight=3/s);
+  expect((await run('0')).stderr).toContain('--weight must be a whole number from 1');
+});
+
 test('the webhook serves the export `webhook` instead of its draft, and says that it serves others too', async () => {
   const webhook = await startService('webhook webhook.ts --validating', {
     'webhook.ts': fromWindows(`

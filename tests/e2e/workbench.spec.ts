@@ -53,6 +53,9 @@ test('at 1024 px, Result offers a figure, the table unfolds, and state gets a wa
   await run(card);
   await expect(headline).toContainText('Day 1 didn’t repeat');
   await expect(headline.getByRole('link')).toHaveAttribute('href', /reference\/#keep-state$/);
+  // That plugin has no weight.
+  await page.locator('#use-it-on-your-cluster summary').click();
+  await expect(page.locator('#use-it-on-your-cluster')).toContainText('extender plugin.ts --weight 3 --name');
 });
 
 test('a wrong field leads to milliCpu and moves nothing, and console.log shows its first lines', async ({

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { authorityIn, LOOPBACK_NAMES, serverCertificate } from '../../src/cli/server/certificates.ts';
 import { listen } from '../../src/cli/server/listen.ts';
+import { adviceFor } from '../browser/pages/workbench/run-plugin.ts';
 import {
   followStep,
   installPackage,
@@ -27,6 +28,7 @@ import {
 } from '../cli/running-service.ts';
 import { kubeconfigFor } from './real-api-server.ts';
 import { type RealCluster, realCluster } from './real-cluster.ts';
+import { start } from './real-programs.ts';
 
 /** The API server learns of a webhook's configuration through a watch. A reader takes longer to type the next line. */
 const TYPING_MS = 1_000;
@@ -49,10 +51,18 @@ async function startRecorded(line: string, files: Files) {
   return { exchanges, printed: service.printed.replaceAll(service.url, proxy.url) };
 }
 
-function startScheduler(cluster: RealCluster, config: string): void {
+type Scheduler = ReturnType<typeof start>;
+
+function startScheduler(cluster: RealCluster, config: string): Scheduler {
   const file = join(cluster.folder, 'scheduler.yaml');
   writeFileSync(file, config);
-  cluster.start('kube-scheduler', `--config=${file}`);
+  const scheduler = start('kube-scheduler', [
+    '--secure-port=0',
+    `--config=${file}`,
+    '--vmodule=schedule_one=10',
+  ]);
+  onTestFinished(async () => void (await scheduler.stop()));
+  return scheduler;
 }
 
 test("the real API server → a reader's webhook", async (context) => {
@@ -110,10 +120,40 @@ test.for(Object.keys(promised) as StepName[])(
   'the commands in %s.mdx work on a real cluster',
   async (step, context) => {
     const cluster = await realCluster(context, nodes);
-    const folder = await installPackage();
-    onTestFinished(() => removeFolder(folder));
-    for (const line of otherPods) await cluster.shell(`kubectl ${line}`);
-    await followStep(step, folder, {
+    await followOn(cluster, step);
+  },
+);
+
+test("with the page's commands, a plugin without a weight gets the page's weight", async (context) => {
+  const cluster = await realCluster(context, nodes);
+  const file =
+    "export const plugin = { name: 'Yours', score: (_, node) => (node.name === 'node-3' ? 100 : 0) };";
+  const { flags = '' } = await adviceFor('score', file);
+  const log = await followOn(cluster, 'score', { file, flags });
+  // With `--vmodule`, kube-scheduler logs each plugin's weighted points, and each node's total.
+  const pointsIn = (message: string): number[] =>
+    log
+      .split('\n')
+      .filter((line) => line.includes(message) && line.includes('node="node-3"'))
+      .map((line) => Number(/ score=(\d+)/.exec(line)?.[1]));
+  const builtIn = pointsIn('Plugin scored node for pod').reduce((sum, points) => sum + points, 0);
+  expect(pointsIn('final score for pod')).toEqual([builtIn + 3 * 100]);
+});
+
+/** Types a workbench's commands. Resolves to the log of the scheduler that they start, if any. */
+async function followOn(
+  cluster: RealCluster,
+  step: StepName,
+  own?: Parameters<typeof followStep>[3],
+): Promise<string> {
+  let scheduler: Scheduler | undefined;
+  const folder = await installPackage();
+  onTestFinished(() => removeFolder(folder));
+  for (const line of otherPods) await cluster.shell(`kubectl ${line}`);
+  await followStep(
+    step,
+    folder,
+    {
       kubeconfig: cluster.kubeconfig,
       async kubectl(line) {
         const running = cluster.shell(line, folder);
@@ -124,19 +164,21 @@ test.for(Object.keys(promised) as StepName[])(
         }
         const outcome = await running;
         if (usesExtender(step) && line.includes('apply'))
-          await runAsPod(cluster, readFileSync(join(folder, 'scheduler.yaml'), 'utf8'));
+          scheduler = await runAsPod(cluster, readFileSync(join(folder, 'scheduler.yaml'), 'utf8'));
         return sleep(TYPING_MS, outcome);
       },
-    });
-  },
-);
+    },
+    own,
+  );
+  return scheduler?.output() ?? '';
+}
 
 /** Runs kube-scheduler with the manifests' configuration and service account, and the controller that deletes namespaces. */
-async function runAsPod(cluster: RealCluster, manifests: string): Promise<void> {
+async function runAsPod(cluster: RealCluster, manifests: string): Promise<Scheduler> {
   const find = (wanted: string) => objectsIn(manifests).find(({ kind }) => kind === wanted);
   const { namespace, name } = find('ServiceAccount').metadata;
   const kubeconfig = await kubeconfigFor(cluster, `system:serviceaccount:${namespace}:${name}`);
-  startScheduler(
+  const scheduler = startScheduler(
     cluster,
     `${find('ConfigMap').data['config.yaml']}clientConnection: ${JSON.stringify({ kubeconfig })}`,
   );
@@ -146,6 +188,7 @@ async function runAsPod(cluster: RealCluster, manifests: string): Promise<void> 
     '--controllers=namespace',
     '--leader-elect=false',
   );
+  return scheduler;
 }
 
 test('the real API server accepts the manifests for --image at the restricted security level', async (context) => {

@@ -32,13 +32,15 @@ export const storySection = (): Section => ({
   file: STORY_FILE,
 });
 
-/** Each workbench's "Use it on your cluster". */
+/** Each workbench's "Use it on your cluster". Filter shows that of Score. */
 export const workbenchSections = (): Section[] =>
-  workbenches.map((workbench) => {
-    const file = `content/workbenches/${workbench.name}-workbench.mdx`;
-    const title = `${workbench.title}: ${workbench.label}`;
-    return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file), file };
-  });
+  workbenches
+    .filter(({ name }) => name !== 'filter')
+    .map((workbench) => {
+      const file = `content/workbenches/${workbench.name}-workbench.mdx`;
+      const title = `${workbench.title}: ${workbench.label}`;
+      return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file), file };
+    });
 
 /** The chapter's own text, and after it that of each of its later pages and steps. */
 export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title' | 'steps'>): Section[] {

@@ -1,5 +1,5 @@
 /** Runs the title page's examples during the build, so that they play before the engine has loaded. */
-import { plugin } from '../../../content/story/plugin.ts';
+import { plugin, weight } from '../../../content/story/plugin.ts';
 import { webhook } from '../../../content/story/webhook.ts';
 import { builtName, examples, type SwitchName } from '../../browser/pages/story/examples.ts';
 import type { Story } from '../../explain/story/story.ts';
@@ -21,7 +21,7 @@ export const exampleStory = untilFilesChange((name: string): Promise<Story> => {
   if (!run) throw new Error(`There's no example ${name}. There are: ${exampleNames.join(', ')}`);
   return tellStory(run.example.input, {
     webhook: run.on.includes('webhook') ? webhook : undefined,
-    plugin: run.on.includes('plugin') ? plugin : undefined,
+    ...(run.on.includes('plugin') && { plugin, weight }),
   });
 });
 

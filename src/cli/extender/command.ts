@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { oneFile } from '../arguments.ts';
+import { oneFile, wholeNumber } from '../arguments.ts';
 import { addressFlags, addressHelp, addressOf } from '../service/address.ts';
 import { log } from '../service/log.ts';
 import { installationOf, installFlags, installHelp, toYaml } from '../service/manifests.ts';
@@ -24,6 +24,8 @@ standard error.
 Options:
   --kubeconfig FILE   the cluster to watch (default: the one that kubectl uses)
   --config FILE       a KubeSchedulerConfiguration whose first profile to keep
+  --weight NUMBER     how often a plugin's points count (default: the weight in
+                      the file, or else 1)
   --manifests         print manifests that run that kube-scheduler in the cluster
   --scheduler-image IMAGE
                       its image (default: ${SCHEDULER_IMAGE})
@@ -35,6 +37,8 @@ ${installHelp}
 const BODY_BYTES_MAX = 64 * 1024 * 1024;
 /** A little less than the scheduler waits, so that it gets our answer. */
 const TIMEOUT_MS = TIMEOUT_SECONDS * 1_000 - 200;
+/** In kube-scheduler's configuration, a plugin's weight is an int32. */
+const WEIGHT_MAX = 2 ** 31 - 1;
 
 type Thread = ProgramThread<PluginCall, RouteResponse>;
 
@@ -46,6 +50,7 @@ export async function run(args: string[]): Promise<void> {
       ...addressFlags,
       ...installFlags,
       config: { type: 'string' },
+      weight: { type: 'string' },
       kubeconfig: { type: 'string' },
       manifests: { type: 'boolean' },
       'scheduler-image': { type: 'string', default: SCHEDULER_IMAGE },
@@ -56,7 +61,9 @@ export async function run(args: string[]): Promise<void> {
   const file = oneFile(positionals);
   const installation = installationOf(file, values);
   const credentials = image ? undefined : findCredentials(values.kubeconfig);
-  const options: PluginOptions = { file, config: values.config, credentials, timeoutMs: TIMEOUT_MS };
+  const weight =
+    values.weight === undefined ? undefined : wholeNumber('--weight', values.weight, 1, WEIGHT_MAX);
+  const options: PluginOptions = { file, config: values.config, weight, credentials, timeoutMs: TIMEOUT_MS };
   const thread: Thread = new ProgramThread(new URL('./thread.ts', import.meta.url), options);
   const plugins = await thread.start<PluginProgram>();
   const watches = Boolean(image || credentials);
@@ -64,7 +71,7 @@ export async function run(args: string[]): Promise<void> {
   const comments = [`This scheduler only places Pods with schedulerName: ${installation.name}.`, ...lost];
   if (image) {
     process.stdout.write(
-      toYaml(comments, schedulerManifests(plugins, installation, schedulerImage, { image })),
+      toYaml(comments, schedulerManifests(plugins, installation, schedulerImage, { image, weight })),
     );
     return;
   }

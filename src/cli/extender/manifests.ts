@@ -21,15 +21,21 @@ const SIDECAR: Endpoint = { url: `http://127.0.0.1:${PORT}`, watches: true };
 /** There's no memory limit, because both programs need more in a larger cluster. */
 const resources = { requests: { cpu: '100m', memory: '128Mi' } };
 
+interface Sidecar {
+  readonly image: string;
+  /** The value of `--weight`. */
+  readonly weight?: number | undefined;
+}
+
 /** @param extender where it runs outside the cluster, or the image that runs it in the scheduler's Pod */
 export function schedulerManifests(
   plugins: PluginProgram,
   installation: Installation,
   schedulerImage: string,
-  extender: Endpoint | { readonly image: string },
+  extender: Endpoint | Sidecar,
 ): object[] {
   const { name } = installation;
-  const sidecar = 'image' in extender ? sidecarOf(plugins, installation, extender.image) : undefined;
+  const sidecar = 'image' in extender ? sidecarOf(plugins, installation, extender) : undefined;
   const configuration = schedulerConfiguration(plugins, name, 'image' in extender ? SIDECAR : extender);
   const configMaps = [
     {
@@ -71,7 +77,7 @@ export function schedulerManifests(
 }
 
 /** The scheduler only starts once this sidecar is ready. Otherwise, it would place Pods without the extender's scores. */
-function sidecarOf({ files }: PluginProgram, installation: Installation, image: string) {
+function sidecarOf({ files }: PluginProgram, installation: Installation, { image, weight }: Sidecar) {
   const { configMap, volume, mount, entry } = mountedProgram(installation, files);
   // The kubelet can't reach the Pod's loopback address with httpGet.
   const probe = (path: string) => ({
@@ -83,7 +89,7 @@ function sidecarOf({ files }: PluginProgram, installation: Installation, image: 
   const container = {
     name: 'extender',
     image,
-    args: ['extender', entry, '--quiet'],
+    args: ['extender', entry, '--quiet', ...(weight ? [`--weight=${weight}`] : [])],
     restartPolicy: 'Always',
     startupProbe: { ...probe('/readyz'), periodSeconds: 5, failureThreshold: 120 },
     livenessProbe: { ...probe('/healthz'), periodSeconds: 30 },

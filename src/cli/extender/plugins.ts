@@ -11,10 +11,12 @@ import { makeProfiles } from '../../engine/scheduler/configuration/configured-pr
 import { defaultReferences } from '../../engine/scheduler/configuration/plugin-sets.ts';
 import type { SchedulerConfiguration } from '../../engine/scheduler/configuration/scheduler-configuration.ts';
 import { countAnew } from '../../engine/scheduler/fast-path/tallies.ts';
-import { type ExtensionPoint, points } from '../../engine/scheduler/framework/extension-points.ts';
+import { points } from '../../engine/scheduler/framework/extension-points.ts';
 import { Framework } from '../../engine/scheduler/framework/framework-runtime.ts';
 import { Simulation } from '../../engine/sim/simulation.ts';
 import { configurationIn, withoutPlugins } from '../../engine/workbench/comparison/configuration.ts';
+import { pluginUsesIn } from '../../engine/workbench/comparison/plugin-uses.ts';
+import { extenderRefusal, isWeight, wrongWeight } from '../../explain/extender-refusal.ts';
 import type { ProgramRun } from '../program.ts';
 import { RequestError } from '../server/body.ts';
 import { exported } from '../service/exported.ts';
@@ -37,16 +39,25 @@ export interface PluginSettings {
   readonly kept?: SchedulerConfiguration | undefined;
 }
 
-const servedPoints: readonly ExtensionPoint[] = ['preFilter', 'filter', 'preScore', 'score'];
+/** What the command line says about the plugins. */
+export interface PluginFlags {
+  readonly file: string;
+  /** The path of a configuration that replaces the program's. */
+  readonly config?: string | undefined;
+  /** Replaces the weight that the file gives each plugin. */
+  readonly weight?: number | undefined;
+}
 
 /** Throws a UserError if the program has no plugins, or they use other extension points. */
 export function pluginsIn(
   program: ProgramRun,
-  file: string,
+  { file, config: configFile, weight }: PluginFlags,
   view: ClusterView,
-  configFile?: string,
 ): { framework: Framework; handle: Handle; settings: PluginSettings } {
-  const options = schedulerOptionsIn(program, file);
+  const found = schedulerOptionsIn(program, file);
+  const options = weight
+    ? { ...found, score: [], plugins: ownPlugins(found).map((plugin) => ({ plugin, weight })) }
+    : found;
   const given = configFile === undefined ? undefined : readConfiguration(configFile);
   const config = given ?? options.config;
   const configuration =
@@ -57,7 +68,8 @@ export function pluginsIn(
     plugins.some(({ builtIn }) => !builtIn),
   );
   framework.use(profile?.plugins.filter(({ builtIn }) => !builtIn) ?? [], profile?.order);
-  rejectOtherPoints(framework);
+  const refusal = extenderRefusal(pluginUsesIn(framework), file);
+  if (refusal) throw new UserError(refusal);
   const names = framework.plugins.map(({ plugin }) => plugin.name);
   const settings = {
     filters: framework.has('preFilter') || framework.has('filter'),
@@ -66,10 +78,6 @@ export function pluginsIn(
     configured: !given && config !== undefined,
     kept: given && withoutPlugins(given, names),
   };
-  if (!settings.filters && settings.weight === 0)
-    throw new UserError(
-      `${file} has no plugin that filters or scores. Export one: export const plugin = { name: 'Yours', score(pod, node) { … } }.`,
-    );
   return { framework, handle, settings };
 }
 
@@ -94,10 +102,7 @@ function schedulerOptionsIn(program: ProgramRun, file: string): SchedulerOptions
   const plugins = exported(program, 'plugin', isPlugin);
   const { weight } = program.exports;
   if (weight === undefined) return { plugins: plugins.map((plugin) => ({ plugin })) };
-  if (typeof weight !== 'number' || !Number.isSafeInteger(weight) || weight < 0)
-    throw new UserError(
-      `The weight in ${file} is ${inspect(weight)}. It has to be a positive whole number: export const weight = 3.`,
-    );
+  if (!isWeight(weight)) throw new UserError(wrongWeight(file, inspect(weight)));
   return { plugins: plugins.map((plugin) => ({ plugin, weight })) };
 }
 
@@ -105,21 +110,6 @@ const isPlugin = (value: unknown): value is PluginOrFactory =>
   isObject(value) &&
   'name' in value &&
   ['create', ...points.map(([, , method]) => method)].some((method) => typeof value[method] === 'function');
-
-function rejectOtherPoints(framework: Framework): void {
-  const mistakes = framework.plugins.flatMap(({ plugin: { name } }) => {
-    const used = points
-      .filter(
-        ([point, , method]) => !servedPoints.includes(point) && framework.pluginsAt(method).includes(name),
-      )
-      .map(([, type]) => type.replace(/Plugin$/, ''));
-    return used.length > 0 ? [`${name} uses ${new Intl.ListFormat('en').format(used)}.`] : [];
-  });
-  if (mistakes.length > 0)
-    throw new UserError(
-      `${mistakes.join(' ')} This extender can only serve PreFilter, Filter, PreScore, Score and NormalizeScore. Remove the other methods, or build your plugin into kube-scheduler.`,
-    );
-}
 
 function unavailable(what: string): never {
   throw new Error(`${what} isn't available in an extender.`);

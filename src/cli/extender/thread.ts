@@ -9,13 +9,10 @@ import type { RouteResponse } from '../service/service.ts';
 import { ClusterView } from './cluster-view.ts';
 import type { Credentials } from './connection.ts';
 import { readArgs } from './extender-args.ts';
-import { type PluginSettings, pluginsIn } from './plugins.ts';
+import { type PluginFlags, type PluginSettings, pluginsIn } from './plugins.ts';
 import { Verbs } from './verbs.ts';
 
-export interface PluginOptions {
-  readonly file: string;
-  /** The path of a configuration that replaces the program's. */
-  readonly config?: string | undefined;
+export interface PluginOptions extends PluginFlags {
   /** Without them, no cluster is watched. */
   readonly credentials: Credentials | undefined;
   readonly timeoutMs: number;
@@ -34,9 +31,9 @@ export interface VerbCall {
 /** `ready` asks whether the view of the cluster is up to date. The answer's result is then `ok`. */
 export type PluginCall = VerbCall | 'ready';
 
-await answerCalls<PluginOptions, PluginCall>(async (program, { file, config, credentials, timeoutMs }) => {
+await answerCalls<PluginOptions, PluginCall>(async (program, { credentials, timeoutMs, ...flags }) => {
   const view = new ClusterView();
-  const { framework, handle, settings } = pluginsIn(program, file, view, config);
+  const { framework, handle, settings } = pluginsIn(program, flags, view);
   if (credentials) {
     const connection = (await import('./connection.ts')).connect(credentials);
     await view.watch(connection);

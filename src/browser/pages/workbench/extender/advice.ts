@@ -1,0 +1,57 @@
+/** What `one-pod extender` needs to give the same answer as a workbench's run. */
+import { extenderRefusal } from '../../../../explain/extender-refusal.ts';
+import { comparisonOf } from '../../../../explain/questions/comparison.ts';
+import type { Run } from '../../../../explain/questions/run.ts';
+import { fileIn } from '../../../../runtime/card-text.ts';
+import { codeOf } from '../../../pictures/close-ups/places/code.ts';
+
+export const PLUGIN_FILE = 'plugin.ts';
+
+export interface ExtenderAdvice {
+  /** What the reader should know before the download. */
+  readonly words?: string;
+  readonly isRefused?: boolean;
+  /** They follow the file's name in the command. */
+  readonly flags?: string;
+}
+
+/** @param run the run of this text, if it has one */
+export function extenderAdvice(text: string, run: Pick<Run, 'events'> | undefined): ExtenderAdvice {
+  const day = run && comparisonOf(run)?.days[0];
+  if (!day)
+    return {
+      words:
+        'This code has no result yet. Run it first, so that we can check your plugin, and put its weight in the command.',
+    };
+  const { plugins } = day.with;
+  // A configuration by itself needs no extender.
+  if (!plugins) return {};
+  const refusal = extenderRefusal(plugins, PLUGIN_FILE);
+  if (refusal) return { words: `The extender will refuse this file. ${refusal}`, isRefused: true };
+  const [weight, other] = new Set(
+    plugins.flatMap((each) => (each.points.includes('Score') ? each.weight : [])),
+  );
+  const file = fileIn(text, PLUGIN_FILE);
+  // A program in one file is downloaded whole, with its weights.
+  if (weight === undefined || file === undefined) return {};
+  if (other !== undefined)
+    return {
+      words: `Your plugins ran with different weights, but the extender gives all those in ${PLUGIN_FILE} the same one.`,
+    };
+  if (exportsWeight(file, weight)) return {};
+  return {
+    words: `Your plugin ran with a weight of ${weight} here, so the command below sets that weight.`,
+    flags: `--weight ${weight}`,
+  };
+}
+
+/** If in doubt, it's false: a flag that repeats the file's weight does no harm. */
+function exportsWeight(file: string, weight: number): boolean {
+  const match = codeOf(file)
+    .matches('export const weight')
+    .find(({ isCode }) => isCode);
+  if (!match) return false;
+  // The program or its configuration may have used another number.
+  const written = /^[^=]*=\s*(\d+)\s*(?:;|$)/.exec(file.slice(match.range[1]))?.[1];
+  return Number(written ?? weight) === weight;
+}

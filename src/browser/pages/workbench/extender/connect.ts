@@ -1,0 +1,27 @@
+/** Makes "Use it on your cluster" follow the run of the reader's plugin, while it's open. */
+import { effect, signal } from '@preact/signals';
+import type { CellElement } from '../../../widgets/cell/cell-element.tsx';
+import { type ExtenderAdvice, extenderAdvice, PLUGIN_FILE } from './advice.ts';
+
+export async function connectExtender(details: HTMLDetailsElement, note: HTMLElement): Promise<void> {
+  await customElements.whenDefined('one-pod-cell');
+  const { cell } = document.querySelector('one-pod-cell') as CellElement;
+  const fileWord = [...details.querySelectorAll('pre span')].find((word) => word.textContent === PLUGIN_FILE);
+  const isOpen = signal(details.open);
+  details.addEventListener('toggle', () => (isOpen.value = details.open));
+  effect(() => {
+    if (!isOpen.value) return;
+    const text = cell.text.value;
+    const run = [cell.store.run.value, cell.store.latest.value].find((each) => each?.cell?.code === text);
+    const advice: ExtenderAdvice = text === cell.source.original ? {} : extenderAdvice(text, run);
+    const { words = '', flags = '', isRefused = false } = advice;
+    note.toggleAttribute('data-refused', isRefused);
+    setText(note, words);
+    setText(fileWord, `${PLUGIN_FILE} ${flags}`.trim());
+  });
+}
+
+/** Each new day updates the run. That mustn't end a selection, or make a screen reader repeat itself. */
+function setText(element: Element | undefined, text: string): void {
+  if (element && element.textContent !== text) element.textContent = text;
+}
