@@ -49,6 +49,7 @@ const order = Object.entries(layers).flatMap(([layer, folders]) =>
 const oldPrograms: Readonly<Record<string, string>> = {
   'old-programs/former-files.ts': 'state/saved-work',
   'old-programs/home.ts': 'state/saved-work',
+  'old-programs/outside-text.ts': 'widgets/cell',
   'old-programs/offer-newer-program.ts': 'widgets/close-up',
   'old-programs/one-file-program.ts': 'pages/workbench',
 };

@@ -16,10 +16,18 @@ const MARKER = /\n\/\/# file=([\w-][\w.-]*\.(?:yaml|ts))(?:\n|$)/;
 const escaped = (text: string): string => text.replace(/^\/{2,}# file=/gm, '/$&');
 const unescaped = (text = ''): string => text.replace(/^\/(\/{2,}# file=)/gm, '$1');
 
+/** After each key, many parts of the page ask about the same few texts. */
+let recent: (readonly [text: string, files: CardFiles])[] = [];
+
+/** Only the files. To know what they're for, use `parseCard`. */
 export function splitFiles(text: string): CardFiles {
+  const known = recent.find(([each]) => each === text);
+  if (known) return known[1];
   const [first, ...parts] = text.split(MARKER);
   const others = parts.flatMap((name, at) => (at % 2 ? [] : [[name, unescaped(parts[at + 1])]]));
-  return { first: unescaped(first), others: Object.fromEntries(others) };
+  const files = { first: unescaped(first), others: Object.fromEntries(others) };
+  recent = [[text, files], ...recent.slice(0, 7)];
+  return files;
 }
 
 export const joinFiles = ({ first, others }: CardFiles): string =>
@@ -46,12 +54,6 @@ export const isYaml = (file: string): boolean => file.endsWith('.yaml');
 
 /** Whether this file holds the reader's scheduler plugin or admission hook. */
 export const isRule = (file: string): boolean => file === 'plugin.ts' || file === 'webhook.ts';
-
-/** Whether the card has this file, and its program names it. */
-export function usesFile(text: string, name = ''): boolean {
-  const { first, others } = splitFiles(text);
-  return name in others && first.includes(name);
-}
 
 /** All of a card's TypeScript, without its YAML. */
 export function codeIn(text: string): string {

@@ -108,6 +108,7 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
     await press(page, button);
     await expect(cardOf(page)).toContainText('These are your instructor’s files');
     expect(await codeOf(cardOf(page))).toBe(starter);
+    await run(cardOf(page));
     await expect(billsOf(page)).toHaveText(startersBills);
   }
   await press(ada, 'Show my own program');

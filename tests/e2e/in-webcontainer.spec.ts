@@ -137,7 +137,7 @@ test('step 14: Run moves to the container, but typing and links don’t, and its
   // An editor can undo the reset.
   await rewrite(card, () => 'console.log(2);');
   await page.reload();
-  await menuSays(card, 'has had code from a link');
+  await menuSays(card, 'has code from a link');
   await closeAfterPage(page, standIn);
 });
 

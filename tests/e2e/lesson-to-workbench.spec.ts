@@ -80,7 +80,7 @@ test('plugin.ts goes from step 14 through the workbench to one-pod extender, and
   await expect(linkOf(page)).toHaveAttribute('href', /#from-lesson$/);
   await expect(lesson.locator('.result')).toContainText('Mine');
   await linkOf(page).click();
-  await expect(noticeOf(page, 'lesson')).toContainText('Your code from step 14 came along.');
+  await expect(noticeOf(page, 'lesson')).toContainText('Your plugin.ts from step 14 came along.');
   const filled = withFile(readCardText(WORKBENCH), 'plugin.ts', PLUGIN);
   expect(await codeOf(workbench)).toBe(filled);
   await expect(page.locator('.report')).toContainText('node-2 → 100');
@@ -116,6 +116,7 @@ test('plugin.ts goes from step 14 through the workbench to one-pod extender, and
   await expect.poll(() => codeOf(workbench)).toBe(filled.replace('cpu: 8', 'cpu: 16'));
   await workbench.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect.poll(() => codeOf(workbench)).toBe(before);
+  await expect(noticeOf(page, 'lesson')).toHaveCount(0);
 
   await page.goto('workbench/filter/');
   await noticeOf(page, 'other cluster').getByRole('button', { name: 'Use it here' }).click();

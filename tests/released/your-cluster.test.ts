@@ -8,7 +8,8 @@ import { type Whose, whose } from '../../src/browser/pages/small/answers.ts';
 import { bookCluster } from '../../src/browser/pages/small/book-cluster.ts';
 import { ClusterWork } from '../../src/browser/pages/small/cluster-work.ts';
 import { outcomeOf } from '../../src/browser/pages/small/run-aside.ts';
-import { hasOutsideText, type Revision } from '../../src/browser/state/saved-work/revision.ts';
+import type { Revision } from '../../src/browser/state/saved-work/revision.ts';
+import { savedOrigins } from '../../src/browser/widgets/cell/file-origins.ts';
 import { programWith, shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { stillCluster } from '../../src/build/book/still-cluster.ts';
@@ -46,7 +47,7 @@ test('the notes give the reader’s own text, and the answers that its tabs got'
 
 test('`isFromOutside` alone marks the edited link as someone else’s code', async () => {
   const typed = (await history(YOUR_CLUSTER.key)).map((each): Revision => ({ ...each, reason: 'typed' }));
-  expect(typed.map((revision) => hasOutsideText([revision], bookCluster))).toEqual([false, true]);
+  expect(typed.map((revision) => savedOrigins([revision], bookCluster)[0]?.kind)).toEqual(['own', 'outside']);
 });
 
 test('the link opens whole', async () => {

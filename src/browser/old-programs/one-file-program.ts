@@ -54,8 +54,10 @@ export function withoutBusyDay(program: string): string {
       .matches(`${name}(`)
       .some(({ isCode }) => isCode);
   const day = dependingOn(
-    ({ text, isImport }) =>
-      isImport ? text.includes(DAY_IMPORTS.figures) : READING_FILES.some((name) => calls(text, name)),
+    ({ text, isImport, names }) =>
+      isImport
+        ? text.includes(DAY_IMPORTS.figures) && names.join() === 'figures'
+        : READING_FILES.some((name) => calls(text, name)),
     statements,
   );
   return textOf(statements.filter((each) => !day.includes(each)));

@@ -2,14 +2,18 @@
  * Brings a lesson's rule to its workbench. The lesson's link asks for that with `#from-lesson`. It fills a workbench that
  * the reader hasn't touched, and otherwise only offers the rule.
  */
+
 import { effect } from '@preact/signals';
 import { isWorkbench, lessonKey, workbenchOf } from '../../../explain/workbenches.ts';
+import { fileIn } from '../../../runtime/card-text.ts';
+import { parseCard } from '../../../runtime/parse-card.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
+import { savedOrigins } from '../../widgets/cell/file-origins.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
-import { FROM_LINK, OWN } from '../../widgets/cell/origin.ts';
-import { usedRuleOf } from '../workbench/files/with-rule.ts';
+import { FROM_LINK } from '../../widgets/cell/origin.ts';
+import { fileNameOf } from '../../widgets/cell/source.ts';
 import { carriedBy } from './lesson-link.ts';
 import { type LessonWork, lessonWork } from './lesson-work.ts';
 
@@ -20,9 +24,11 @@ export async function bringLessonAlong(hash: string): Promise<void> {
   if (!cell || !workbench || !isWorkbench(cell.source.key)) return;
   const { key, original } = cell.source;
   const [saved, closeUp] = await Promise.all([cell.keep(), loadCloseUpOf(key)]);
-  const stored = (await saved?.work.history(lessonKey(workbench)))?.at(-1)?.text;
+  const revisions = (await saved?.work.history(lessonKey(workbench))) ?? [];
+  const stored = revisions.at(-1)?.text;
   const lesson = carriedBy(hash) ?? stored;
   const say = (notice: Notice): void => cell.notices.show('lesson', notice);
+  const program = fileNameOf(lessonKey(workbench));
   const step = `step ${cell.step}`;
   if (lesson === undefined)
     return say({ tone: 'warning', words: `Couldn’t read your work on ${step}. Copy your code from there.` });
@@ -32,15 +38,30 @@ export async function bringLessonAlong(hash: string): Promise<void> {
     const found = work();
     if (typeof found === 'string') return;
     cell.pickedTab.value = found.tab;
-    if (lesson === stored) await cell.write(found.text, 'restored');
+    const before = cell.text.peek();
+    if (lesson === stored) await cell.write(found.text, 'restored', savedOrigins(revisions).at(-1));
     else showUntilRun(cell, found.text);
-    say({
-      tone: 'plain',
-      words: `Your code from ${step} came along.${lesson === stored ? '' : ' Press Run to try it.'}`,
+    const rest = found.tab ? ` Any changes to ${program} stay on ${step}.` : '';
+    const waits = cell.origin.peek().kind === 'link' ? ' Press Run to try it.' : '';
+    say({ tone: 'plain', words: `Your ${found.tab ?? program} from ${step} came along.${rest}${waits}` });
+    // Closing it while the reader types would move their code.
+    cell.notices.closeWhen('lesson', () => {
+      const [text, reason] = [cell.text.value, saved?.history.value.at(-1)?.reason];
+      const isReplaced =
+        reason !== 'typed' && reason !== 'link' && fileIn(text, found.tab) !== fileIn(found.text, found.tab);
+      return text === before || text === original || isReplaced;
     });
   };
   const found = work();
-  if (found === 'nothing new') return;
+  if (found === 'nothing new') {
+    const { kind, ruleFile } = parseCard(lesson);
+    if (kind === 'mixed')
+      say({
+        tone: 'plain',
+        words: `Your code in ${program} stays on ${step}. To try it here, move it to ${ruleFile}.`,
+      });
+    return;
+  }
   if (found === 'unreadable')
     return say({
       tone: 'warning',
@@ -49,10 +70,10 @@ export async function bringLessonAlong(hash: string): Promise<void> {
   const isUntouched = cell.text.peek() === original;
   // A program in one file may still have the book's rule, and would take the workbench's own tab away.
   if (isUntouched && (found.tab || found.text === lesson)) return take();
-  let words = `This is your work from the workbench. Your code on ${step} is different.`;
+  let words = `This is your work from the workbench. Your ${found.tab ?? program} on ${step} is different.`;
   if (isUntouched)
     words = `Your code on ${step} is a program in one file. It can run here in place of this one.`;
-  else if (!found.tab || !usedRuleOf(cell.text.peek()))
+  else if (!found.tab || parseCard(cell.text.peek()).kind !== 'rule')
     words += ' It replaces this whole program, and you can undo that.';
   say({
     tone: 'plain',
@@ -63,15 +84,11 @@ export async function bringLessonAlong(hash: string): Promise<void> {
 
 /** Anyone can write a link, so code that only the link has isn't run or saved until the reader presses Run. */
 function showUntilRun(cell: Cell, text: string): void {
-  cell.cancelRerun();
-  cell.origin.value = FROM_LINK;
-  cell.text.value = text;
+  cell.show(text, FROM_LINK);
   const stop = effect(() => {
-    const origin = cell.origin.value;
-    if (origin === FROM_LINK) return;
+    const { kind, waitsForRun } = cell.origin.value;
+    if (kind === 'link' && waitsForRun) return;
     stop();
-    if (origin.kind !== 'link') return;
-    cell.origin.value = OWN;
-    cell.saved.peek()?.write(cell.text.peek(), 'restored');
+    if (kind === 'link' && cell.text.peek() === text) cell.saved.peek()?.write(text, 'restored');
   });
 }

@@ -1,16 +1,13 @@
 /** What a lesson's link brings along to its workbench. */
+
 import { lessonKey, type Workbench, workbenchKey } from '../../../explain/workbenches.ts';
-import { fileIn, isRule, joinFiles, splitFiles } from '../../../runtime/card-text.ts';
+import { fileIn, isRule, joinFiles, withFile } from '../../../runtime/card-text.ts';
+import { importedTabs, parseCard } from '../../../runtime/parse-card.ts';
+import { scanCode } from '../../../runtime/scan-code.ts';
 import { WORKBENCH_FILES } from '../../old-programs/former-files.ts';
 import { homeOf } from '../../old-programs/home.ts';
 import { asWorkbenchProgram } from '../../old-programs/one-file-program.ts';
-import {
-  type BookCard,
-  readersFiles,
-  usedRuleOf,
-  withInputsOf,
-  withRule,
-} from '../workbench/files/with-rule.ts';
+import { type BookCard, readersFiles, withInputsOf, withRule } from '../workbench/files/with-rule.ts';
 
 /** The texts of the lesson's card and the workbench's, each with all of its files. */
 export interface Texts {
@@ -24,23 +21,30 @@ export type LessonWork = { readonly text: string; readonly tab?: string } | 'not
 export function lessonWork(workbench: Workbench, book: BookCard, { lesson, current }: Texts): LessonWork {
   // A lesson's text with its busy day on is a whole workbench.
   if (homeOf(lessonKey(workbench), lesson) === workbenchKey(workbench)) return { text: lesson };
-  const tab = workbench.name === 'validate' ? policyFileOf(lesson) : usedRuleOf(lesson);
+  const { others, kind, ruleFile } = parseCard(lesson);
+  const tab = workbench.name === 'validate' ? policyFileOf(lesson) : kind !== 'program' && ruleFile;
   if (!tab) return oneFileWork(workbench, book, { lesson, current });
   // Older work may have changed the workbench's files in the lesson.
   const inputs = Object.entries(readersFiles(lesson, book)).filter(([name]) =>
     WORKBENCH_FILES.includes(name),
   );
   const rule = fileIn(lesson, tab) ?? '';
-  const isKnown = [book.original, current].some((text) => fileIn(text, tab) === rule);
+  const moving = Object.entries({ [tab]: rule, ...importedTabs(rule, others, { withTypes: true }) });
+  const isKnown = [book.original, current].some((text) =>
+    moving.every(([name, code]) => fileIn(text, name) === code),
+  );
   if (isKnown && inputs.length === 0) return 'nothing new';
-  const text = withRule(current, book, { tab, files: { ...Object.fromEntries(inputs), [tab]: rule } });
+  const text = moving.reduce(
+    (all, [name, code]) => withFile(all, name, code),
+    withRule(current, book, { tab, files: { ...Object.fromEntries(inputs), [tab]: rule } }),
+  );
   return text === current ? 'nothing new' : { text, tab };
 }
 
 /** Undefined if step 9's program has the policy or a hook in it. */
 function policyFileOf(lesson: string): string | undefined {
-  const { first, others } = splitFiles(lesson);
-  return 'policy.yaml' in others && !/\b(?:validating|mutating)\s*[:,}]/.test(first)
+  const { first, others } = parseCard(lesson);
+  return 'policy.yaml' in others && !/\b(?:validating|mutating)\s*[:,}]/.test(scanCode(first).bare)
     ? 'policy.yaml'
     : undefined;
 }
@@ -51,12 +55,16 @@ function oneFileWork(workbench: Workbench, book: BookCard, { lesson, current }: 
   if (first === undefined) return 'unreadable';
   const own = readersFiles(current, book);
   const policy = fileIn(lesson, 'policy.yaml');
-  const files = Object.entries({
-    ...splitFiles(book.original).others,
+  const others = {
+    ...parseCard(book.original).others,
     ...readersFiles(lesson, book),
     ...own,
     ...(policy !== undefined && { 'policy.yaml': policy }),
-  }).filter(([name]) => !isRule(name) && (name in own || first.includes(name)));
+  };
+  const { used } = parseCard(joinFiles({ first, others }));
+  const files = Object.entries(others).filter(
+    ([name]) => used.includes(name) || (name in own && !isRule(name)),
+  );
   const text = withInputsOf(current, joinFiles({ first, others: Object.fromEntries(files) }), book.places);
   return text === current ? 'nothing new' : { text };
 }

@@ -16,7 +16,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
-import { FROM_LINK, isForeign, OWN } from '../../widgets/cell/origin.ts';
+import { FROM_LINK, isForeign } from '../../widgets/cell/origin.ts';
 import { fileNameOf, tabsOf } from '../../widgets/cell/source.ts';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import { decodeLink, type Link, LinkError, leftOutWords, type Place } from '../../widgets/permalink/link.ts';
@@ -45,34 +45,43 @@ async function show(cell: Cell, link: Link): Promise<void> {
   if (link.seed !== undefined) cell.seed.value = link.seed;
   const code = link.code ?? (link.leftOut ? cell.source.original : await formerOpening(cell, link));
   if (code !== undefined && code !== cell.text.value) {
-    cell.cancelRerun();
-    cell.origin.value = FROM_LINK;
-    cell.text.value = code;
+    cell.show(code, FROM_LINK);
     // The card opens on the first file that differs from the book's, so the reader sees what Run would run.
     const [linked, book] = [tabsOf(cell.source, code), tabsOf(cell.source, cell.source.original)];
     cell.pickedTab.value = Object.keys(linked).find((name) => linked[name] !== book[name]);
   }
-  const giveBack = (): void => {
-    cell.origin.value = OWN;
-    cell.text.value = own ?? cell.source.original;
-  };
   cell.notices.show('link', {
     tone: 'warning',
     words: wordsOf(link, own !== undefined),
     actions: [
       ...(isForeign(cell.origin.value)
-        ? [{ label: own === undefined ? 'Show the book’s program' : 'Show my own program', press: giveBack }]
+        ? [
+            {
+              label: own === undefined ? 'Show the book’s program' : 'Show my own program',
+              press: () => cell.showSaved(),
+            },
+          ]
         : []),
       ...(link.runtime === 'webcontainer' && offersWebContainer
         ? [
             {
               label: 'Use a WebContainer',
               stays: true,
-              press: () => chooseRuntime(cell.store, 'webcontainer'),
+              press() {
+                // A link without code says nothing about the text that's saved here.
+                if (link.code !== undefined) cell.allowNetwork();
+                chooseRuntime(cell.store, 'webcontainer');
+              },
             },
           ]
         : []),
     ],
+  });
+  // The notice is about this code, and its button mustn't allow anything for the next.
+  const before = cell.saved.peek()?.history.peek().at(-1);
+  cell.notices.closeWhen('link', () => {
+    const newest = cell.saved.value?.history.value.at(-1);
+    return newest?.began !== before?.began && newest?.reason !== 'link' && newest?.reason !== 'typed';
   });
   // Once the reader has changed the text or turned it down, a reload doesn't bring the link back.
   const [shown, { hash }] = [cell.text.value, location];
@@ -102,7 +111,9 @@ function wordsOf({ code, leftOut, seed, runtime, place }: Link, hasOwn: boolean)
   const list = what.length === 1 ? what[0] : `${what.slice(0, -1).join(', ')} and ${what.at(-1)}`;
   const saved = code !== undefined && hasOwn ? ' Your own program is saved.' : '';
   const missing = leftOut ? ` ${leftOutWords(leftOut, 'the sender’s')}` : '';
-  return `This link contains ${list}.${missing} It doesn’t run until you press Run.${saved}`;
+  const network =
+    code !== undefined && runtime === 'webcontainer' ? ' A WebContainer lets it use the internet.' : '';
+  return `This link contains ${list}.${missing} It doesn’t run until you press Run.${network}${saved}`;
 }
 
 function goToAfterRun(cell: Cell, place: Place): void {

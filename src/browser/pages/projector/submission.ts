@@ -8,7 +8,7 @@ import { getJson } from '../../state/class/ask-server.ts';
 import { savedKey } from '../../state/class/instructor-key.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
-import { type Origin, OWN, SUBMITTED } from '../../widgets/cell/origin.ts';
+import { SUBMITTED } from '../../widgets/cell/origin.ts';
 import { isStepProgram, tabsOf } from '../../widgets/cell/source.ts';
 import { CONTEST_CELL, contestCluster, contestEntry } from '../../widgets/class/contest.ts';
 import { withOwnFiles } from '../../widgets/class/sent-files.ts';
@@ -31,7 +31,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   const { key, original, tab } = cell.source;
   const whole = withOwnFiles(submission.text, saved?.text ?? original);
   const text = key === CONTEST_CELL ? contestEntry(whole, contestCluster(saved?.text, original)) : whole;
-  showText(cell, text, SUBMITTED);
+  swapText(cell, () => cell.show(text, SUBMITTED));
   const [sent, book] = [tabsOf(cell.source, submission.text), tabsOf(cell.source, original)];
   cell.pickedTab.value =
     [tab, ...Object.keys(sent)].find((name) => name && name in sent && sent[name] !== book[name]) ?? tab;
@@ -48,22 +48,21 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
     onLeave() {
       unsubscribe();
       picture?.removeAttribute('inert');
-      showText(cell, saved?.text ?? original, OWN);
+      swapText(cell, () => cell.showSaved());
       if (isStepProgram(cell.source) && !location.hash.startsWith('#submission/'))
         void cell.run({ trigger: 'typing' });
     },
   });
 }
 
-function showText(cell: Cell, text: string, origin: Origin): void {
+function swapText(cell: Cell, show: () => void): void {
   cell.cancelRerun();
   cell.lastRun?.abort();
   cell.store.end();
-  cell.origin.value = origin;
-  cell.text.value = text;
+  cell.notices.byName.value = {};
+  show();
   cell.running.value = cell.result.value = cell.status.value = undefined;
   // With the same editor, Undo would bring the other text back.
   cell.closeEditors();
   cell.calls.value = cell.checks.value = [];
-  cell.notices.byName.value = {};
 }

@@ -2,7 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import type { TaskVerdict } from '../../../cli/workshop/class/shared-code.ts';
 import { Cell, type RunOptions } from '../../widgets/cell/cell.ts';
-import { afterEdit, FROM_LINK, isForeign } from '../../widgets/cell/origin.ts';
+import { FROM_OUTSIDE, isForeign } from '../../widgets/cell/origin.ts';
 import type { SavedText } from '../../widgets/cell/saved-text.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import { answersToTake, offeredAnswers, type Sources, whose } from './answers.ts';
@@ -27,7 +27,7 @@ export class ClusterCell extends Cell {
   /** What's in the tabs, unless that's someone else's code that hasn't run. */
   get trustedText(): string {
     if (!this.origin.value.waitsForRun) return this.text.value;
-    return this.#work.value?.notes.beforeLink ?? this.saved.value?.text ?? this.source.original;
+    return this.#work.value?.trustedTextIn(this.saved.value?.history.value ?? []) ?? this.source.original;
   }
 
   override noteOn(tab: string): string {
@@ -52,7 +52,7 @@ export class ClusterCell extends Cell {
     const turn = ++this.#runsAskedFor;
     if (options.trigger === 'typing') {
       await Promise.race([this.#underWay, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))]);
-      if (turn !== this.#runsAskedFor || this.origin.peek().waitsForRun) return;
+      if (turn !== this.#runsAskedFor) return;
     }
     this.#underWay = super.run(options);
     await this.#underWay;
@@ -99,8 +99,17 @@ export class ClusterCell extends Cell {
     const read = async (): Promise<void> => {
       await work.read();
       this.#work.value = work;
-      if (work.notes.beforeLink !== undefined && this.origin.peek().kind === 'own' && this.#isStale)
-        this.origin.value = afterEdit(FROM_LINK);
+      for (const [tab, answer] of Object.entries(work.sources.passed))
+        saved.origins.remember(answer, work.originOfAnswer(tab));
+      // For a text from an earlier release, the notes say whether it waits for Run.
+      if (
+        saved.text &&
+        saved.history.peek().at(-1)?.waitsForRun === undefined &&
+        !isForeign(this.origin.peek())
+      ) {
+        if (work.notes.beforeLink === undefined) this.allowRuns();
+        else this.origin.value = FROM_OUTSIDE;
+      }
       this.#takeAnswers();
       if (this.#isStale) this.rerunAfterPause();
     };
@@ -112,17 +121,15 @@ export class ClusterCell extends Cell {
         words:
           'Opened from a file, Firefox doesn’t let this page read your answers. Paste them into their tabs.',
       });
-    this.origin.subscribe(({ kind }) => {
-      if (kind === 'edited link' && work.notes.beforeLink === undefined)
-        work.note({ beforeLink: saved.text ?? this.source.original });
-      // After a link or a submission, the reader's own text comes back right after its origin.
+    this.origin.subscribe(() => {
+      // After a link or a submission, the reader's own text runs again.
       queueMicrotask(() => this.#isStale && !this.running.peek() && this.rerunAfterPause());
     });
-    this.result.subscribe((result) => {
-      const hasRun = result?.run !== undefined && result.code === saved.text;
-      if (hasRun && work.notes.beforeLink !== undefined) work.note({ beforeLink: undefined });
-    });
     computed(() => this.offered.join()).subscribe(() => this.#offerAnswers());
+  }
+
+  get #takesAnswers(): boolean {
+    return !isForeign(this.origin.value) && !this.origin.value.waitsForRun;
   }
 
   get #isStale(): boolean {
@@ -131,12 +138,12 @@ export class ClusterCell extends Cell {
 
   /** The tabs for which the reader has another answer. */
   get offered(): string[] {
-    return this.origin.value.kind === 'own' ? offeredAnswers(this.text.value, this.sources) : [];
+    return this.#takesAnswers ? offeredAnswers(this.text.value, this.sources) : [];
   }
 
   #takeAnswers(): void {
     const answers = answersToTake(this.text.peek(), this.sources);
-    if (this.origin.peek().kind !== 'own' || Object.keys(answers).length === 0) return;
+    if (!this.#takesAnswers || Object.keys(answers).length === 0) return;
     const text = withTabs(this.text.peek(), answers);
     if (text !== this.text.peek()) void this.write(text, 'typed');
     this.#work.peek()?.noteTaken(answers);

@@ -6,8 +6,10 @@ import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { CLUSTER_NOTES, type ClusterNotes, readNotes } from '../../state/saved-work/cluster-notes.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
-import { passedText } from '../../state/saved-work/passed-texts.ts';
-import { type Revision, revise } from '../../state/saved-work/revision.ts';
+import { passedRevision } from '../../state/saved-work/passed-texts.ts';
+import { type Marks, mergeHistories, type Revision, revise } from '../../state/saved-work/revision.ts';
+import { marksOf, savedOrigins, strictest } from '../../widgets/cell/file-origins.ts';
+import { afterRun, type Origin, OWN } from '../../widgets/cell/origin.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import { answersToTake, type Sources, withAnswers } from './answers.ts';
 import { tabsIn, withTabs } from './cluster-text.ts';
@@ -17,9 +19,11 @@ export class ClusterWork {
   readonly #original: string;
   readonly #saved = signal<{
     readonly passed: Files;
-    readonly cluster?: Revision | undefined;
-    readonly notes?: Revision | undefined;
-  }>({ passed: {} });
+    /** The origin of each tab's answer. */
+    readonly origins: Readonly<Record<string, Origin>>;
+    readonly cluster: readonly Revision[];
+    readonly notes: readonly Revision[];
+  }>({ passed: {}, origins: {}, cluster: [], notes: [] });
 
   /** @param original the book's text of the card */
   constructor(work: Pick<PageWork, 'history' | 'keep' | 'tab'>, original: string) {
@@ -28,27 +32,48 @@ export class ClusterWork {
   }
 
   get notes(): ClusterNotes {
-    return readNotes(this.#saved.value.notes?.text);
+    return readNotes(this.#saved.value.notes.at(-1)?.text);
   }
 
   get sources(): Sources {
     return { book: tabsIn(this.#original), passed: this.#saved.value.passed, taken: this.notes.taken };
   }
 
-  /** What "Your cluster" opens on, unless that's a link's code that hasn't run. */
+  originOfAnswer(tab: string): Origin {
+    return this.#saved.value.origins[tab] ?? OWN;
+  }
+
+  /** The newest text in the card's history that doesn't wait for Run. */
+  trustedTextIn(history: readonly Revision[]): string {
+    const trusted = history.findLast(({ waitsForRun }) => !waitsForRun);
+    if (!trusted) return this.#original;
+    return trusted.waitsForRun === undefined ? (this.notes.beforeLink ?? trusted.text) : trusted.text;
+  }
+
+  /** What "Your cluster" opens on, without any code that waits for Run. */
   get ownText(): string {
-    const saved = this.notes.beforeLink ?? this.#saved.value.cluster?.text;
-    return withAnswers(saved ?? this.#original, this.sources);
+    const { cluster, passed } = this.#saved.value;
+    const ran = Object.entries(passed).filter(([tab]) => !this.originOfAnswer(tab).waitsForRun);
+    return withAnswers(this.trustedTextIn(cluster), { ...this.sources, passed: Object.fromEntries(ran) });
+  }
+
+  get hasWaitingCode(): boolean {
+    return (
+      this.ownText !== withAnswers(this.#saved.value.cluster.at(-1)?.text ?? this.#original, this.sources)
+    );
   }
 
   async read(): Promise<void> {
     const passed: Record<string, string> = {};
+    const origins: Record<string, Origin> = {};
     for (const exercise of courseExercises) {
-      const text = await passedText(this.#work, exercise);
-      if (text !== undefined) passed[fileNameOf(exercise)] = splitFiles(text).first;
+      const answer = await passedRevision(this.#work, exercise);
+      if (!answer) continue;
+      passed[fileNameOf(exercise)] = splitFiles(answer.text).first;
+      origins[fileNameOf(exercise)] = strictest(...savedOrigins([{ waitsForRun: false, ...answer }]));
     }
-    const cluster = (await this.#work.history(YOUR_CLUSTER.key)).at(-1);
-    this.#saved.value = { passed, cluster, notes: (await this.#work.history(CLUSTER_NOTES)).at(-1) };
+    const cluster = await this.#work.history(YOUR_CLUSTER.key);
+    this.#saved.value = { passed, origins, cluster, notes: await this.#work.history(CLUSTER_NOTES) };
   }
 
   note(change: Partial<ClusterNotes>): void {
@@ -64,17 +89,25 @@ export class ClusterWork {
   takeAnswer(tab: string): void {
     const answer = { [tab]: this.sources.passed[tab] ?? '' };
     const text = withTabs(this.ownText, answer);
-    if (this.notes.beforeLink !== undefined) this.note({ beforeLink: text });
-    else {
-      this.#keep('cluster', { cell: YOUR_CLUSTER.key, reason: 'restored', text });
-      this.noteTaken(answersToTake(text, this.sources));
-    }
+    const ran = this.#saved.peek().cluster.filter(({ waitsForRun }) => !waitsForRun);
+    const taken = { ...answersToTake(text, this.sources), ...answer };
+    const origin = strictest(
+      afterRun(savedOrigins(ran, this.#original).at(-1) ?? OWN),
+      ...Object.keys(taken).map((each) => this.originOfAnswer(each)),
+    );
+    this.#keep('cluster', {
+      cell: YOUR_CLUSTER.key,
+      reason: 'restored',
+      text: withTabs(text, taken),
+      ...marksOf(origin),
+    });
+    this.noteTaken(taken);
   }
 
-  #keep(which: 'cluster' | 'notes', change: Pick<Revision, 'cell' | 'reason' | 'text'>): void {
+  #keep(which: 'cluster' | 'notes', change: Pick<Revision, 'cell' | 'reason' | 'text'> & Marks): void {
     const saved = this.#saved.peek();
-    const revision = revise(saved[which], { ...change, tab: this.#work.tab }, Date.now());
-    this.#saved.value = { ...saved, [which]: revision };
+    const revision = revise(saved[which].at(-1), { ...change, tab: this.#work.tab }, Date.now());
+    this.#saved.value = { ...saved, [which]: mergeHistories(saved[which], [revision]) };
     void this.#work.keep(revision);
   }
 }

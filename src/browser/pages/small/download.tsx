@@ -51,7 +51,9 @@ export function Download({ text, sources, isForeign, lacksLink, trouble, offered
             cluster”.
           </p>
         )}
-        {lacksLink && <p>The code from the link is left out, because you haven’t run it.</p>}
+        {lacksLink && (
+          <p>Code from a link, a handout or a file is left out until you run it in “Your cluster”.</p>
+        )}
       </div>
       <ul role="list">
         {Object.keys(tabs).map((tab) => {
@@ -109,7 +111,7 @@ export async function offerDownload(box: HTMLElement): Promise<void> {
     <Download
       text={work.ownText}
       sources={work.sources}
-      lacksLink={work.notes.beforeLink !== undefined}
+      lacksLink={work.hasWaitingCode}
       trouble={saved.trouble ? 'This page can’t read your saved work' : perPage}
       offered={offeredAnswers(work.ownText, work.sources)}
       onTake={(tab) => work.takeAnswer(tab)}

@@ -14,8 +14,13 @@ export function AsCode({ page }: PageProps): ComponentChildren {
   const text = telling.shown.peek().program ?? '';
   useEffect(() => {
     const program = { files: { 'story.ts': text, ...Object.fromEntries(own) }, entry: 'story.ts' };
+    // An edited program may have come with a link.
+    const isFromOutside = switchNames.some(
+      (name) => ![undefined, telling.originals[name]].includes(programs[name]),
+    );
     import('../../widgets/cell/own-card.tsx').then(
-      ({ openCard }) => openCard({ program, note: 'This is the run that you just saw. You can change it.' }),
+      ({ openCard }) =>
+        openCard({ program, isFromOutside, note: 'This is the run that you just saw. You can change it.' }),
       () => setMissing(true),
     );
   }, []);

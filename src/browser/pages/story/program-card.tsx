@@ -7,7 +7,7 @@ import { instantOf } from '../../pictures/world/story/timeline.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { Card } from '../../widgets/cell/card.tsx';
 import { Cell } from '../../widgets/cell/cell.ts';
-import { afterEdit, FROM_LINK } from '../../widgets/cell/origin.ts';
+import { FROM_LINK } from '../../widgets/cell/origin.ts';
 import { colorsOf } from '../../widgets/cell/own-card.tsx';
 import type { SwitchName } from './examples.ts';
 import type { PageProps, StoryPage } from './page.ts';
@@ -29,7 +29,7 @@ class SwitchCell extends Cell {
   override async write(...[text, reason]: Parameters<Cell['write']>): Promise<void> {
     const draft = this.#page.drafts[this.#name];
     draft.set(`${text}\n`);
-    this.origin.value = afterEdit(this.origin.peek());
+    if (this.origin.peek().kind === 'link') this.origin.value = { ...this.origin.peek(), kind: 'outside' };
     const words = 'Couldn’t save your changes in this browser.';
     this.notices.show('storage', draft.isSaved.peek() ? undefined : { tone: 'warning', words });
     await super.write(text, reason);

@@ -191,7 +191,7 @@ export async function connectResults(element: CellElement): Promise<void> {
 
 /** Code from a link, and code whose run couldn't start, don't run by themselves. */
 function waitsForRun(cell: Cell): boolean {
-  const hasRun = cell.text.value === (cell.result.value?.code ?? cell.source.original);
-  const waits = cell.origin.value.waitsForRun || cell.didNotStart.value;
-  return waits && !hasRun;
+  const { text, result, origin, source } = cell;
+  const hasRun = text.value === (result.value?.code ?? source.original);
+  return origin.value.waitsForRun ? text.value !== source.original : !hasRun && cell.didNotStart.value;
 }

@@ -107,7 +107,11 @@ async function addFile(file: File): Promise<string> {
   const contents = await openWorkFile(file);
   await work.merge({
     ...contents,
-    revisions: contents.revisions.map((revision) => ({ ...revision, isFromOutside: true })),
+    revisions: contents.revisions.map((revision) => ({
+      ...revision,
+      isFromOutside: true,
+      waitsForRun: true,
+    })),
   });
   return work.trouble ?? `Added ${sizeOf(contents)}. Your work in this browser is still here, too.`;
 }

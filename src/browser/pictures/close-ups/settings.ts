@@ -1,5 +1,7 @@
 /** A setting is a value in a card's files that a control shows and changes. Its `Place` knows where that value is. */
-import { codeIn, fileIn, usesFile, withFile } from '../../../runtime/card-text.ts';
+
+import { codeIn, fileIn, withFile } from '../../../runtime/card-text.ts';
+import { parseCard } from '../../../runtime/parse-card.ts';
 import { type Span, spansOf } from '../../base/code/spans.ts';
 import { constantsIn } from './places/constants.ts';
 import {
@@ -18,7 +20,7 @@ export type { Places, Setting, Settings };
 const placesFor = (text: string, places: Places): [string, Place][] =>
   Object.entries(places).map(([name, place]) => [
     name,
-    place.older && !usesFile(text, place.file) ? place.older : place,
+    place.older && !parseCard(text).used.includes(place.file ?? '') ? place.older : place,
   ]);
 
 const lookUp = (text: string, place: Place): Found | Unsure | undefined =>

@@ -11,7 +11,7 @@ export class Runtimes {
   readonly load: LoadAsset;
   /** What the reader has chosen, or else the site's default. */
   readonly kind: Signal<RuntimeChoice>;
-  /** The reader has chosen WebContainers themselves, so someone else's code may run there too. */
+  /** The reader has chosen WebContainers themselves, so their links ask for one. */
   readonly hasChosenNode = signal(false);
   /** How far "Automatic" has got on this page. Once a WebContainer has proven itself, this is the runtime for Run. */
   readonly automatic = signal<'untried' | 'unavailable' | 'trying' | 'failed' | CellRuntime>('untried');

@@ -8,7 +8,7 @@ export const CLUSTER_NOTES = `Notes: ${YOUR_CLUSTER.key}`;
 export interface ClusterNotes {
   /** The answer that each tab got last. If the tab's text differs, the reader has edited it. */
   readonly taken: Files;
-  /** The reader's own text, while the saved one is a link's that they've edited and haven't run. */
+  /** Only earlier releases write this: the reader's own text, while the saved one is a link's that they've edited and haven't run. */
   readonly beforeLink?: string | undefined;
 }
 

@@ -3,10 +3,18 @@
  * in one revision; everything else begins a new one, so that a text which was replaced stands in the history.
  */
 
-/** Where the text came from. `solution` is an exercise's solution or a starter. */
+/** Why the text changed. `solution` is an exercise's solution or a starter. */
 export type Reason = 'typed' | 'reset' | 'solution' | 'undone' | 'restored' | 'link';
 
-export interface Revision {
+/** What's saved of a text's origin (widgets/cell/origin.ts). */
+export interface Marks {
+  /** The text came from a link, a handout or a file, or is an edit of such a text. */
+  readonly isFromOutside?: true;
+  /** The reader hasn't run it yet. Texts from earlier releases don't say. */
+  readonly waitsForRun?: boolean;
+}
+
+export interface Revision extends Marks {
   /** The cell's file, below content/cells. */
   readonly cell: string;
   /** Milliseconds since 1970: when this revision began, and when its text was changed last. */
@@ -16,8 +24,6 @@ export interface Revision {
   readonly tab: string;
   readonly reason: Reason;
   readonly text: string;
-  /** The text came from a link, a handout or a file, or is an edit of such a text. */
-  readonly isFromOutside?: true;
 }
 
 /** A revision that has been typed at for this long, or rested for this long, is finished. */
@@ -38,12 +44,14 @@ export const keyOf = ({ cell, began, tab }: Revision): string => `${cell}\n${beg
 /** The revision that `text` makes: the newest one with its text changed, or one that follows it. */
 export function revise(
   newest: Revision | undefined,
-  change: Pick<Revision, 'cell' | 'tab' | 'reason' | 'text'>,
+  change: Pick<Revision, 'cell' | 'tab' | 'reason' | 'text'> & Marks,
   now: number,
 ): Revision {
   const grows =
     newest !== undefined &&
     newest.tab === change.tab &&
+    newest.isFromOutside === change.isFromOutside &&
+    newest.waitsForRun === change.waitsForRun &&
     growing.includes(newest.reason) &&
     change.reason === 'typed' &&
     now - newest.began < SPAN_MS &&
@@ -62,19 +70,4 @@ export function mergeHistories(a: readonly Revision[], b: readonly Revision[]): 
     if (!known || compareRevisions(known, revision) < 0) merged.set(keyOf(revision), revision);
   }
   return [...merged.values()].sort(compareRevisions);
-}
-
-/**
- * Whether a card has held text from outside since its last reset. A text that comes back, as after an undo, counts
- * again. Handouts and dropped files are `restored` texts that the history didn't have.
- */
-export function hasOutsideText(history: readonly Revision[], original: string): boolean {
-  const wasOutside = new Map([[original, false]]);
-  let isOutside = false;
-  for (const { text, reason, isFromOutside } of history) {
-    isOutside ||= isFromOutside || reason === 'link' || (wasOutside.get(text) ?? reason === 'restored');
-    if (text !== original) wasOutside.set(text, isOutside);
-    if (reason === 'reset') isOutside = false;
-  }
-  return isOutside;
 }

@@ -12,7 +12,7 @@ const VERSION = 2;
 
 export function writeWorkFile({ revisions: all, solved, read }: Contents): string {
   // Opening the file marks every text in it.
-  const revisions = all.map(({ isFromOutside, ...revision }) => revision);
+  const revisions = all.map(({ isFromOutside, waitsForRun, ...revision }) => revision);
   return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read }, null, 1)}\n`;
 }
 

@@ -3,11 +3,12 @@
  * when the reader stops typing. Saving and the editor load when they're first needed.
  */
 
-import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { Call } from '../../../explain/questions/calls.ts';
-import { fileIn, isRule, isYaml, splitFiles, usesFile, withFile } from '../../../runtime/card-text.ts';
+import { fileIn, isRule, isYaml, splitFiles, withFile } from '../../../runtime/card-text.ts';
+import { parseCard } from '../../../runtime/parse-card.ts';
 import type { CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
 import type { Places } from '../../pictures/close-ups/settings.ts';
 import type { MarkedLine } from '../../state/change/output-changes.ts';
@@ -176,6 +177,9 @@ export class Cell {
     this.step = step;
     this.text.value = source.original;
     this.pickedTab.value = source.tab;
+    if (source.isFromOutside) this.origin.value = { kind: 'outside', waitsForRun: false };
+    // That notice's buttons would start the new text in a WebContainer.
+    this.origin.subscribe(({ mayUseNetwork }) => mayUseNetwork || this.notices.show('node', undefined));
     computed(() => this.#skipsRule(this.text.value)).subscribe((skips) => {
       if (skips) this.pickedTab.value = undefined;
     });
@@ -191,7 +195,7 @@ export class Cell {
   /** A program that does without the rule's file, as older work does, opens in that file's place. */
   #skipsRule(text: string): boolean {
     const { tab = '' } = this.source;
-    return isRule(tab) && !usesFile(text, tab);
+    return isRule(tab) && !parseCard(text).used.includes(tab);
   }
 
   /** The file that the reader sees and edits. */
@@ -235,7 +239,9 @@ export class Cell {
   async run(options: RunOptions = {}): Promise<void> {
     this.cancelRerun();
     const { trigger = 'button', timeoutMs = this.grantedMs } = options;
-    if (trigger === 'button') this.allowRuns();
+    // The button for more time belongs to the last run, whose text may be gone.
+    if (trigger === 'button' && !options.timeoutMs) this.allowRuns();
+    if (this.origin.peek().waitsForRun) return;
     this.grantedMs = timeoutMs;
     const startedAt = performance.now();
     await this.#runner(this, options);
@@ -247,6 +253,28 @@ export class Cell {
   /** From now on, the text may run by itself, even if it began as someone else's. */
   allowRuns(): void {
     this.origin.value = afterRun(this.origin.peek());
+  }
+
+  /** The reader has agreed that the code that's now on the card may run in a WebContainer. */
+  allowNetwork(): void {
+    this.origin.value = { ...this.origin.peek(), mayUseNetwork: true };
+  }
+
+  /** Shows a text without saving or running it. */
+  show(text: string, origin: Origin): void {
+    this.cancelRerun();
+    this.saved.peek()?.origins.remember(this.text.peek(), this.origin.peek());
+    batch(() => {
+      this.origin.value = origin;
+      this.text.value = text;
+    });
+  }
+
+  /** Goes back from a link or a submission to the reader's saved text. */
+  showSaved(): void {
+    const saved = this.saved.peek();
+    if (saved) saved.showSaved();
+    else this.show(this.source.original, OWN);
   }
 
   cancelRerun(): void {
@@ -302,23 +330,23 @@ export class Cell {
     void this.write(text, 'typed');
   }
 
-  /** Replaces the text, saves it, and runs it after a pause. */
-  async write(text: string, reason: Reason): Promise<void> {
+  /** Replaces the text, saves it, and runs it after a pause. `from` is where its new parts came from. */
+  async write(text: string, reason: Reason, from?: Origin): Promise<void> {
     const saved = this.saved.peek() ?? (await this.keep());
     if (reason !== 'typed' && this.#skipsRule(this.text.peek()) && !this.#skipsRule(text))
       this.pickedTab.value = this.source.tab;
-    if (saved && this.origin.peek().kind !== 'submission') saved.write(text, reason);
-    else this.text.value = text;
+    if (saved && this.origin.peek().kind !== 'submission') saved.write(text, reason, from);
+    else this.show(text, from && this.origin.peek().kind === 'own' ? from : this.origin.peek());
     this.rerunAfterPause();
   }
 
   /** Like `write`, for a change that the reader didn't type. If it leaves the open file alone, a changed file opens. */
-  async change(text: string, reason: Reason): Promise<void> {
+  async change(text: string, reason: Reason, from?: Origin): Promise<void> {
     const tabs = [this.tab.peek(), ...Object.keys(splitFiles(text).others), undefined];
     const before = this.controls.peek()?.withQuietSettings(this.text.peek(), text) ?? this.text.peek();
     const changed = tabs.filter((tab) => fileIn(text, tab) !== fileIn(before, tab));
     if (changed.length > 0) this.pickedTab.value = changed[0];
-    await this.write(text, reason);
+    await this.write(text, reason, from);
   }
 
   /** What `reset` would do. Undefined if there's nothing to go back to. */

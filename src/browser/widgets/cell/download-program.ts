@@ -1,13 +1,15 @@
 /** Saves a card's files as a zip. The program imports the installed package, so plain Node.js can run it. */
+
 import { strToU8, zipSync } from 'fflate';
 import { isYaml } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
+import { withImportPaths } from '../../../runtime/scan-code.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 
 const forNode = (code: string): string =>
-  code
-    .replace(/(\b(?:from|import)\s*\(?)(['"])#engine\2/g, "$1'one-pod'")
-    .replace(/(\b(?:from|import)\s*\(?['"]\.\/[\w.-]+)\.ts(?=['"])/g, '$1.mts');
+  withImportPaths(code, (path) =>
+    path === '#engine' ? 'one-pod' : path.replace(/^(\.\/[\w.-]+)\.ts$/, '$1.mts'),
+  );
 
 export const zipOf = ({ files }: Program): Uint8Array<ArrayBuffer> =>
   zipSync(

@@ -4,12 +4,14 @@ import { textOfFiles } from '../../../explain/manifest/file-text.ts';
 import { fileIn, isYaml, withFile } from '../../../runtime/card-text.ts';
 import type { Cell } from './cell.ts';
 import { withDroppedCode } from './dropped-code.ts';
+import { afterRun, FROM_OUTSIDE } from './origin.ts';
 import { fileNameOf } from './source.ts';
 
 export async function showDropped(cell: Cell, text: string, tab: string): Promise<void> {
   cell.notices.show('drop', undefined);
   cell.pickedTab.value = fileNameOf(tab);
-  await cell.write(text, 'restored');
+  // Like pasted code, it runs at once. It doesn't get a network, because the reader may not have seen it.
+  await cell.write(text, 'restored', afterRun(FROM_OUTSIDE));
   await cell.edit();
 }
 

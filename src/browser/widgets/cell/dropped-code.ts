@@ -1,48 +1,65 @@
 /** Puts dropped TypeScript files into a card's tabs. */
-import { type Files, fileIn, isYaml, joinFiles, splitFiles, withFile } from '../../../runtime/card-text.ts';
-import { type CellSource, fileNameOf, firstFileOf, ruleFileOf, tabsOf } from './source.ts';
+import { type Files, isRule, isYaml, joinFiles, withFile } from '../../../runtime/card-text.ts';
+import { importedTabs, parseCard } from '../../../runtime/parse-card.ts';
+import { scanCode, withImportPaths } from '../../../runtime/scan-code.ts';
+import { type CellSource, fileNameOf, firstFileOf } from './source.ts';
+
+const tabNameOf = (file: string): string => file.replace(/\.m?[jt]s$/, '.ts');
 
 /** Undoes what download-program.ts did. */
 const forCard = (code: string): string =>
-  code
-    .replace(/(\b(?:from|import)\s*\(?['"])one-pod(?=['"])/g, '$1#engine')
-    .replace(/(\b(?:from|import)\s*\(?['"]\.\/[\w.-]+)\.mts(?=['"])/g, '$1.ts')
-    .trimEnd();
+  withImportPaths(code, (path) =>
+    path === 'one-pod' ? '#engine' : path.startsWith('./') ? tabNameOf(path) : path,
+  ).trimEnd();
+
+function isWholeProgram(code: string): boolean {
+  const { bare } = scanCode(code);
+  return /\bnew\s+Cluster\s*\(/.test(bare) && !/^export /m.test(bare);
+}
 
 /**
- * Each file replaces the tab that has its name. A single file may have any name. Returns the card's text and the tab to
- * open, or undefined if one of several files has no tab.
+ * Each file replaces the tab that has its name, or gets a new tab if another file imports it. A single file may have any
+ * name. Returns the card's text and the tab to open, or undefined if one of several files has no place.
  * @param target the tab that the files were dropped on
  */
 export function withDroppedCode(
   source: CellSource,
   text: string,
   target: string,
-  files: Files,
+  dropped: Files,
 ): { text: string; tab: string } | undefined {
-  const [program, rule] = [fileNameOf(firstFileOf(source, text)), ruleFileOf(text)];
-  const tabs = Object.keys(tabsOf(source, text));
-  const tabFor = (file: string, code: string): string | undefined => {
-    const named = tabs.find((tab) => tab === file.replace(/\.m?[jt]s$/, '.ts'));
-    if (Object.keys(files).length > 1) return named;
-    // An older download is a whole program, even if it's called webhook.ts.
-    if (rule && code.includes('new Cluster(') && !/^export /m.test(code)) return program;
-    return named ?? (isYaml(target) ? (rule ?? program) : target);
+  const program = fileNameOf(firstFileOf(source, text));
+  const { first, others, ruleFile } = parseCard(text);
+  const files = Object.fromEntries(
+    Object.entries(dropped).map(([name, code]) => [tabNameOf(name), forCard(code)]),
+  );
+  const isSingle = Object.keys(files).length === 1;
+  const all = { ...others, ...files };
+  const isImported = (name: string): boolean =>
+    /^[\w-][\w.-]*$/.test(name) &&
+    [first, ...Object.values(files)].some((code) => name in importedTabs(code, all, { withTypes: true }));
+  const tabFor = (name: string, code: string): string | undefined => {
+    // A download can be a whole program, even if it's called webhook.ts.
+    if (ruleFile && (isSingle || isRule(name)) && isWholeProgram(code)) return program;
+    if (name === program || name in others || isImported(name)) return name;
+    if (!isSingle) return undefined;
+    return isYaml(target) ? (ruleFile ?? program) : target;
   };
-  let dropped = { text, tab: target };
-  for (const [file, code] of Object.entries(files)) {
-    const tab = tabFor(file, code);
+  let result = { text, tab: target };
+  for (const [name, code] of Object.entries(files)) {
+    const tab = tabFor(name, code);
     if (!tab) return undefined;
-    dropped = { tab, text: withFile(dropped.text, tab === program ? undefined : tab, forCard(code)) };
+    result = { tab, text: withFile(result.text, tab === program ? undefined : tab, code) };
   }
-  const isWhole =
-    rule && dropped.tab === program && !/['"]\.\/[\w.-]+\.ts['"]/.test(fileIn(dropped.text) ?? '');
-  return isWhole ? { tab: program, text: withoutOtherCode(dropped.text) } : dropped;
+  return ruleFile && isSingle && result.tab === program
+    ? { tab: program, text: withoutIgnoredCode(result.text) }
+    : result;
 }
 
-/** A program in one file would ignore the other TypeScript files. */
-function withoutOtherCode(text: string): string {
-  const { first, others } = splitFiles(text);
+/** A program in one file would ignore the other TypeScript files. The YAML stays. */
+function withoutIgnoredCode(text: string): string {
+  const { first, others } = parseCard(text);
+  if (Object.keys(importedTabs(first, others, { withTypes: true })).length > 0) return text;
   return joinFiles({
     first,
     others: Object.fromEntries(Object.entries(others).filter(([name]) => isYaml(name))),

@@ -165,7 +165,13 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   if (!isSolved || isForeign(cell.origin.peek())) return;
   cell.isSolved.value = true;
   const saved = await cell.keep();
-  if (saved && cell.source.driver) await keepPassedText(saved.work, cell.source.key, run.cell?.code ?? '');
+  if (saved && cell.source.driver)
+    await keepPassedText(
+      saved.work,
+      cell.source.key,
+      run.cell?.code ?? '',
+      cell.origin.peek().kind !== 'own',
+    );
   await saved?.markSolved(cell.step);
 }
 

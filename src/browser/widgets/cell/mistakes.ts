@@ -2,15 +2,8 @@
 
 import type { TraceEvent } from '#engine';
 import { nameOf, ofKind } from '../../../explain/questions/run.ts';
-import {
-  codeIn,
-  fileIn,
-  isRule,
-  isYaml,
-  programOfText,
-  splitFiles,
-  usesFile,
-} from '../../../runtime/card-text.ts';
+import { codeIn, fileIn, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
+import { parseCard } from '../../../runtime/parse-card.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
 import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
 import {
@@ -144,7 +137,7 @@ function placeInRule(
 
 function unusedRuleHint({ key }: CellSource, text: string): string | undefined {
   const rule = ruleFileOf(text);
-  if (!rule || usesFile(text, rule)) return undefined;
+  if (!rule || parseCard(text).kind !== 'program') return undefined;
   return `\`${fileNameOf(key)}\` doesn’t import \`${rule}\`, so that file has no effect.`;
 }
 

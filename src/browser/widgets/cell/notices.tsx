@@ -1,5 +1,5 @@
 /** Messages at the top of a program's card, such as where its text came from. Each stays until it's closed. */
-import { signal } from '@preact/signals';
+import { effect, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 
 export interface Notice {
@@ -16,6 +16,17 @@ export class Notices {
   show(name: string, notice: Notice | undefined): void {
     const before = this.byName.peek();
     if (notice || before[name]) this.byName.value = { ...before, [name]: notice };
+  }
+
+  /** Closes the notice that has this name now, as soon as it's no longer true. */
+  closeWhen(name: string, isOutdated: () => boolean): void {
+    const { byName } = this;
+    const notice = byName.peek()[name];
+    const close = (): void => this.show(name, undefined);
+    effect(function () {
+      if (byName.value[name] !== notice) this.dispose();
+      else if (isOutdated()) close();
+    });
   }
 }
 

@@ -7,8 +7,9 @@ import type { Program } from '../../../runtime/protocol.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
 import { tokensOf } from '../editor/highlight.ts';
-import { CellElement } from './cell-element.tsx';
+import { CellElement, cellsIn } from './cell-element.tsx';
 import type { Colors } from './code-lines.tsx';
+import { FROM_OUTSIDE } from './origin.ts';
 import '../../pictures/output/output.css';
 import './beside.css';
 import './cell.css';
@@ -23,10 +24,22 @@ export interface OwnCard {
   readonly note: string;
   /** A file of the program, below src/engine, that the reader edits instead of its entry. */
   readonly opens?: string;
+  /** It may have someone else's code. */
+  readonly isFromOutside?: boolean;
+}
+
+/** Whether the code of a card's run may be someone else's. */
+export function ranFromOutside({ key, code }: { readonly key: string; readonly code: string }): boolean {
+  const cell = cellsIn(document).find((each) => each.cell?.source.key === key)?.cell;
+  if (!cell) return key.startsWith('own/');
+  if (code === cell.source.original) return cell.source.isFromOutside === true;
+  const origin =
+    code === cell.text.peek() ? cell.origin.peek() : cell.saved.peek()?.origins.of(code, FROM_OUTSIDE);
+  return origin?.kind !== 'own';
 }
 
 /** Shows the card, and moves there. */
-export function openCard({ program: { files, entry }, types, note, opens }: OwnCard): void {
+export function openCard({ program: { files, entry }, types, note, opens, isFromOutside }: OwnCard): void {
   const { [opens === undefined ? entry : `src/engine/${opens}`]: text = '', ...rest } = files;
   // A card that has no folders shows all of its files.
   const isTab = (name: string): boolean => isYaml(name) || !entry.includes('/');
@@ -57,7 +70,14 @@ export function openCard({ program: { files, entry }, types, note, opens }: OwnC
     </>,
     section,
   );
-  const source = { key, opens, original, types, beside: Object.keys(beside).length > 0 ? beside : undefined };
+  const source = {
+    key,
+    opens,
+    original,
+    types,
+    isFromOutside,
+    beside: Object.keys(beside).length > 0 ? beside : undefined,
+  };
   section.querySelector<CellElement>('one-pod-cell')?.start(source, colorsOf(original));
   section.scrollIntoView({ block: 'start' });
   section.querySelector<HTMLElement>('button.run')?.focus({ preventScroll: true });

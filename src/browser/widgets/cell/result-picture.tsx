@@ -21,7 +21,12 @@ export async function loadResultPicture(): Promise<{
 function Picture({ cell, closeUp }: { readonly cell: Cell; readonly closeUp: CloseUp }): VNode | undefined {
   const { state, playback } = useMemo(() => {
     const { key, original, subject = closeUp.subject } = cell.source;
-    const program = { key, original, change: async () => {}, run: () => cell.run() };
+    const program = {
+      key,
+      original,
+      change: async () => {},
+      run: async () => (cell.origin.peek().waitsForRun ? undefined : cell.run()),
+    };
     const state = new CloseUpState({ ...closeUp, subject }, { subjects: [] }, cell.store, program);
     const playback = createPlayback(closeUp, state.scene);
     // The verdict is about how the run ended.

@@ -17,6 +17,7 @@ const nodeRuntime = () => import('./node/node-runtime.tsx');
 
 /** Resolves when the card shows the result. */
 export async function runCell(cell: Cell, options: RunOptions = {}): Promise<void> {
+  if (cell.origin.peek().waitsForRun) return;
   cell.lastRun?.abort();
   const running = (cell.lastRun = cell.running.value = new AbortController());
   cell.say('Running…', 'running');
@@ -64,13 +65,13 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   // Only Run starts a WebContainer. Typing then follows a chosen one, because it has timers and a network.
   runtimes.isNodeWanted ||= choice === 'webcontainer' && isPressed;
   const inSandbox = !isNode && !(choice === 'webcontainer' && runtimes.isNodeWanted);
-  const isAutomatic =
-    inSandbox && choice === 'automatic' && isPressed && isLessonCard(cell) && !needsConsent(cell);
+  const mustAsk = needsConsent(cell);
+  const isAutomatic = inSandbox && choice === 'automatic' && isPressed && isLessonCard(cell) && !mustAsk;
   const node = inSandbox ? undefined : await cell.load('Node.js', nodeRuntime);
   const proven = isAutomatic && runtimes.automatic.peek();
   const place =
     node || isNode
-      ? await node?.prepareNode(cell, wanted, () => void cell.run(), isPressed)
+      ? await node?.prepareNode(cell, wanted, () => void cell.run(), isPressed, mustAsk)
       : { container: typeof proven === 'object' ? proven : undefined };
   if (!place) return undefined;
   // A control's run is sure to have a cluster, so it can take over the worker in which the engine is warmest.

@@ -1,18 +1,18 @@
 /** Saves a program's text as it's typed, and brings it back on the next visit. If two tabs edit it, the later edit shows. */
-import { computed, type Signal, signal } from '@preact/signals';
+import { batch, computed, type Signal, signal } from '@preact/signals';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { type PageWork, pageWork } from '../../state/saved-work/page-work.ts';
 import { askToKeep } from '../../state/saved-work/persistence.ts';
 import {
   compareRevisions,
-  hasOutsideText,
   mergeHistories,
   type Reason,
   type Revision,
   revise,
 } from '../../state/saved-work/revision.ts';
+import { FileOrigins, marksOf, savedOrigins, strictest } from './file-origins.ts';
 import type { Notice, Notices } from './notices.tsx';
-import { afterEdit, isForeign, type Origin } from './origin.ts';
+import { afterRun, FROM_OUTSIDE, isForeign, type Origin, OWN } from './origin.ts';
 import { type CellSource, yamlOf } from './source.ts';
 
 /** The part of a `Cell` that saving needs. */
@@ -26,6 +26,11 @@ interface Saveable {
 /** These put one text in the place of another, and one press takes them back. */
 const replacing: readonly Reason[] = ['reset', 'solution', 'restored', 'link'];
 
+const WAITS: Notice = {
+  tone: 'warning',
+  words: 'This card has code from a link, a handout or a file. It doesn’t run until you press Run.',
+};
+
 /** We suggest a backup after the third solved exercise, the thirteenth, and so on. */
 const BACKUP = { after: 3, every: 10 } as const;
 
@@ -33,21 +38,26 @@ export class SavedText {
   /** The program's texts, oldest first. */
   readonly history = signal<readonly Revision[]>([]);
   readonly work: PageWork;
+  readonly origins: FileOrigins;
   readonly #cell: Saveable;
   #toldTrouble: string | undefined;
-  /** A link's text isn't in the history until it's edited, but the editor can undo back to it. */
-  #hasShownLink = false;
 
   static async open(cell: Saveable): Promise<SavedText> {
     const saved = new SavedText(cell, await pageWork());
     await saved.#read();
+    // Earlier releases saved a card's last run, but not whether its text was waiting for one.
+    if (cell.origin.peek().waitsForRun && saved.history.peek().at(-1)?.waitsForRun === undefined) {
+      const last = await saved.work.lastRun(cell.source.key);
+      if (last?.code === cell.text.peek()) cell.origin.value = afterRun(cell.origin.peek());
+    }
     return saved;
   }
 
   private constructor(cell: Saveable, work: PageWork) {
     this.#cell = cell;
     this.work = work;
-    cell.origin.subscribe(({ kind }) => (this.#hasShownLink ||= kind === 'link'));
+    this.origins = new FileOrigins(cell.source);
+    cell.origin.subscribe((origin) => this.#followOrigin(origin));
     work.listen((told) => {
       if (told.type === 'replaced') {
         this.history.value = [];
@@ -66,11 +76,6 @@ export class SavedText {
     return newest && newest.reason !== 'reset' ? newest.text : undefined;
   }
 
-  /** Whether the card has held text from a link, a handout or a file since its last reset. */
-  get hasOutsideText(): boolean {
-    return hasOutsideText(this.history.value, this.#cell.source.original) || this.#hasShownLink;
-  }
-
   /** The reason of the last change, if one press can take it back. */
   get undoable(): Reason | undefined {
     return replacing.find((reason) => reason === this.history.value.at(-1)?.reason);
@@ -82,18 +87,48 @@ export class SavedText {
     return earlier.findLast(({ reason }) => reason !== 'solution' || this.undoable !== 'solution')?.text;
   }
 
-  /** Shows a text and saves it. The old one stays in the history. */
-  write(text: string, reason: Reason): void {
+  /**
+   * Shows a text and saves it. The old one stays in the history.
+   * @param from where its new parts came from
+   */
+  write(text: string, reason: Reason, from: Origin = OWN): void {
     const { source, origin } = this.#cell;
-    // The first edit makes a text from a link the reader's own, next to what they had.
-    const why = origin.value.kind === 'link' && reason === 'typed' ? 'link' : reason;
-    origin.value = afterEdit(origin.value);
-    this.#cell.text.value = text;
-    const change = { cell: source.key, text, reason: why, tab: this.work.tab };
-    if (reason === 'reset') this.#hasShownLink = false;
-    let revision = revise(this.history.value.at(-1), change, Date.now());
-    if (this.#hasShownLink || hasOutsideText([...this.history.value, revision], source.original))
-      revision = { ...revision, isFromOutside: true };
+    // The first edit saves a link's text, next to what the reader had.
+    const why = origin.peek().kind === 'link' && reason === 'typed' ? 'link' : reason;
+    batch(() => {
+      this.#show(text, strictest(origin.peek(), from));
+      const change = { cell: source.key, text, reason: why, tab: this.work.tab, ...marksOf(origin.peek()) };
+      this.#keep(revise(this.history.peek().at(-1), change, Date.now()));
+    });
+  }
+
+  /** Shows the saved text, or else the book's. */
+  showSaved(): void {
+    this.#show(this.text ?? this.#cell.source.original, FROM_OUTSIDE);
+  }
+
+  #show(next: string, ofNewFiles: Origin): void {
+    const { text, origin } = this.#cell;
+    this.origins.remember(text.peek(), origin.peek());
+    const found = this.origins.of(next, ofNewFiles);
+    batch(() => {
+      if (JSON.stringify(found) !== JSON.stringify(origin.peek())) origin.value = found;
+      text.value = next;
+    });
+  }
+
+  /** Says why a saved text doesn't run, and saves that the reader has pressed Run. */
+  #followOrigin(origin: Origin): void {
+    const { notices, text } = this.#cell;
+    const isSaid = notices.byName.peek()['link'] && this.history.peek().at(-1)?.reason === 'link';
+    const isOutside = origin.kind === 'outside';
+    notices.show('waits', isOutside && origin.waitsForRun && !isSaid ? WAITS : undefined);
+    const newest = this.history.peek().at(-1);
+    if (isOutside && !origin.waitsForRun && newest?.text === text.peek() && newest.waitsForRun !== false)
+      this.#keep({ ...newest, ...marksOf(origin), at: newest.at + 1 });
+  }
+
+  #keep(revision: Revision): void {
     this.history.value = mergeHistories(this.history.value, [revision]);
     void this.work.keep(revision).then(() => this.#tellTrouble());
   }
@@ -138,11 +173,14 @@ export class SavedText {
   #merge(revisions: readonly Revision[]): void {
     const before = this.history.value.at(-1);
     this.history.value = mergeHistories(this.history.value, revisions);
+    const origins = savedOrigins(this.history.value, this.#cell.source.original);
+    for (const [index, revision] of this.history.value.entries())
+      if (revisions.includes(revision)) this.origins.remember(revision.text, origins[index] ?? FROM_OUTSIDE);
     const newest = this.history.value.at(-1);
     if (!newest || (before && compareRevisions(newest, before) <= 0) || isForeign(this.#cell.origin.value))
       return;
-    this.#cell.text.value = this.text ?? this.#cell.source.original;
-    if (before?.tab !== this.work.tab) return;
+    this.showSaved();
+    if (before?.tab !== this.work.tab || before.text === newest.text) return;
     this.#cell.notices.show('tab', {
       tone: 'warning',
       words: `You changed this program in another tab at ${timeOf(newest.at)}, so this tab shows that version. The one from here (${timeOf(before.at)}) is in the history.`,

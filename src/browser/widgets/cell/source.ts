@@ -2,6 +2,7 @@
 
 import { isWorkbench, workbenchOf } from '../../../explain/workbenches.ts';
 import { type Files, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
+import { parseCard } from '../../../runtime/parse-card.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import { isFormerBookFile } from '../../old-programs/former-files.ts';
 import type { OutputLine } from '../../state/change/output-lines.ts';
@@ -43,6 +44,8 @@ export interface CellSource {
   /** An exercise's check, below content/cells, and the text of its solution. */
   readonly check?: string | undefined;
   readonly solution?: string | undefined;
+  /** `original` was made from a run that may have had someone else's code. */
+  readonly isFromOutside?: boolean | undefined;
   /** The code is folded away, because it gives away a mystery. */
   readonly isVeiled?: boolean | undefined;
 }
@@ -87,8 +90,7 @@ export const firstFileOf = (source: CellSource, text: string): string =>
   yamlOf(source, text)?.name ?? source.opens ?? source.firstFile ?? source.key;
 
 /** The name of the file with the reader's plugin or hook. Older work has none. */
-export const ruleFileOf = (text: string): string | undefined =>
-  Object.keys(splitFiles(text).others).find(isRule);
+export const ruleFileOf = (text: string): string | undefined => parseCard(text).ruleFile;
 
 /** The card's tabs: each file's text by its name. A program that only tries out the reader's rule comes last. */
 export function tabsOf(source: CellSource, text: string): Files {
@@ -103,7 +105,7 @@ export function shownTabs(source: CellSource, text: string, open?: string): stri
   const isUnread = (name: string): boolean =>
     name in originals
       ? // In a class, a workbench's program may read another cluster.
-        isWorkbench(source.key) && files[name] === originals[name] && !splitFiles(text).first.includes(name)
+        isWorkbench(source.key) && files[name] === originals[name] && !parseCard(text).used.includes(name)
       : workbenchOf(source.key) !== undefined && isFormerBookFile(files[name]);
   const names = Object.keys(files)
     .filter((name) => name !== source.hiddenFile)

@@ -10,6 +10,7 @@ import { bookAddress, getJson } from '../../state/class/ask-server.ts';
 import { pageLesson } from '../../state/class/lesson.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
+import { FROM_OUTSIDE } from '../cell/origin.ts';
 import { leadToCell } from '../permalink/lead-to-cell.ts';
 
 /** The time of the newest handout that the participant has opened or turned down. */
@@ -100,11 +101,12 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
   if (home !== cell.source.key) return void (await leadToCell(home, `#handout/${id}/${home}`));
   if (!saved || handout.text === cell.text.peek()) return;
   const own = saved.text;
-  cell.allowRuns();
-  await cell.change(handout.text, 'restored');
+  await cell.change(handout.text, 'restored', FROM_OUTSIDE);
+  const waits = cell.origin.peek().waitsForRun ? ' Press Run to try them.' : '';
+  cell.notices.show('waits', undefined);
   cell.notices.show('handout', {
     tone: 'plain',
-    words: `These are your instructor’s files.${own ? ' Your own version is in Tools, under History.' : ''}`,
+    words: `These are your instructor’s files.${waits}${own ? ' Your own version is in Tools, under History.' : ''}`,
     actions: own ? [{ label: 'Show my own program', press: () => void cell.write(own, 'restored') }] : [],
   });
 }

@@ -13,8 +13,8 @@ export function programOf(cell: Cell, warm: Promise<void>): StepProgram {
       const isUnseen =
         cell.origin.peek().waitsForRun && !differsOnlyInSettings(cell.text.peek(), shown, cell.places.peek());
       const text = change(isUnseen ? shown : cell.text.peek());
-      cell.allowRuns();
       if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, reason);
+      if (text === cell.text.peek()) cell.allowRuns();
       cell.cancelRerun();
     },
     run: (timeoutMs) => warm.then(() => cell.run({ trigger: 'control', timeoutMs })),

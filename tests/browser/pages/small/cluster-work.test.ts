@@ -9,16 +9,16 @@ import {
   withTabs,
 } from '../../../../src/browser/pages/small/cluster-text.ts';
 import { ClusterWork } from '../../../../src/browser/pages/small/cluster-work.ts';
-import type { Revision } from '../../../../src/browser/state/saved-work/revision.ts';
+import type { Marks, Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 
 const TAB = 'schedule.ts';
 const BOOK = tabsIn(bookCluster)[TAB] ?? '';
 const clusterWith = (text: string): string => withTabs(bookCluster, { [TAB]: text });
 
 /** Saved work with these texts, by their keys. */
-async function workWith(texts: Record<string, string | undefined>) {
+async function workWith(texts: Record<string, string | undefined>, marks: Marks = {}) {
   const revisions = Object.entries(texts).flatMap(([cell, text]): Revision[] =>
-    text === undefined ? [] : [{ cell, text, began: 0, at: 0, tab: 'earlier', reason: 'typed' }],
+    text === undefined ? [] : [{ cell, text, began: 0, at: 0, tab: 'earlier', reason: 'typed', ...marks }],
   );
   const history = async (key: string) => revisions.filter(({ cell }) => cell === key);
   const work = new ClusterWork(
@@ -69,6 +69,20 @@ test('a saved link that hasn’t run isn’t the reader’s own text', async () 
   await work.read();
   expect(work.ownText).toBe(clusterWith('edit'));
 });
+
+test.each(['small/cluster.ts', 'Passed: small/schedule.ts'])(
+  'nor is %s from a file, until it has run',
+  async (key) => {
+    const texts = { [key]: key.startsWith('Passed') ? 'theirs' : clusterWith('theirs') };
+    for (const waitsForRun of [true, false]) {
+      const { work } = await workWith(texts, { isFromOutside: true, waitsForRun });
+      expect([tabsIn(work.ownText)[TAB], work.hasWaitingCode]).toEqual([
+        waitsForRun ? BOOK : 'theirs',
+        waitsForRun,
+      ]);
+    }
+  },
+);
 
 test('pasted lines become commands, which are saved as they are', () => {
   const lines = commandLines(

@@ -7,7 +7,7 @@ import { zipOf } from '../../../../src/browser/widgets/cell/download-program.ts'
 import { withDroppedCode } from '../../../../src/browser/widgets/cell/dropped-code.ts';
 import { programWith, shownTabs } from '../../../../src/browser/widgets/cell/source.ts';
 import { readCard } from '../../../../src/build/book/card-files.ts';
-import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
+import { fileIn, splitFiles, withFile } from '../../../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../../../released/recordings.ts';
 
 const [score, filter] = [readCard('steps/score.ts'), readCard('steps/filter.ts')];
@@ -66,6 +66,19 @@ test('a dropped program in one file replaces the rule too, and its controls work
   const older = fileIn(recordedProgram('steps/score.ts', releases[4])) ?? '';
   expect(withDroppedCode(score, score.original, 'plugin.ts', { 'old.ts': older })?.text).toBe(older);
   expect(withSettings(older, { yourWeight: 7 }, settings)).toContain('plugin.name, weight: 7');
+});
+
+test('a dropped program in one file leaves the YAML tabs as they are', () => {
+  const first = "// import './plugin.ts';\nconst cluster = new Cluster();";
+  const text = withFile(filter.original, 'pod.yaml', '# Mine.');
+  const dropped = withDroppedCode(filter, text, 'plugin.ts', { 'old.ts': first });
+  expect(splitFiles(dropped?.text ?? '')).toEqual({ first, others: { 'pod.yaml': '# Mine.' } });
+});
+
+test('a dropped file that the plugin imports gets a tab', () => {
+  const files = { 'plugin.ts': "import './prices.ts'; // new Cluster()", 'prices.ts': 'export {};' };
+  const dropped = withDroppedCode(score, score.original, 'plugin.ts', files);
+  expect(splitFiles(dropped?.text ?? '')).toEqual({ first: fileIn(score.original), others: files });
 });
 
 test('several files need the names of their tabs', () => {

@@ -3,27 +3,29 @@
 import { clusterUseWarning } from '../../../../explain/admission/advice.ts';
 import { rulesThatRan } from '../../../../explain/admission/policy-file.ts';
 import { comparisonOf } from '../../../../explain/questions/comparison.ts';
-import { type Files, fileIn } from '../../../../runtime/card-text.ts';
+import type { Files } from '../../../../runtime/card-text.ts';
+import { parseCard } from '../../../../runtime/parse-card.ts';
 import { downloadAs } from '../../../base/dom/download.ts';
-import { withoutBusyDay } from '../../../old-programs/one-file-program.ts';
 import { hasEditedCode } from '../../../pictures/close-ups/settings.ts';
 import { longerMsOf, type PageRun } from '../../../state/run/run.ts';
 import type { Cell } from '../../../widgets/cell/cell.ts';
-import { PROFILE_LINE, usedRuleOf } from './with-rule.ts';
+import { ruleFiles } from './rule-files.ts';
+import { PROFILE_LINE } from './with-rule.ts';
 
 const [WEBHOOK_FILE, POLICY_FILE] = ['webhook.ts', 'policy.yaml'];
 
 /** Returns what to tell the reader. `fileName` is the one that the button names, and other files may come with it. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
   await cell.keep();
-  if (cell.origin.peek().waitsForRun) return 'This program came from a link. Read it, and press Run first.';
+  if (cell.origin.peek().waitsForRun)
+    return 'This program came from a link, a handout or a file. Read it, and press Run first.';
   const text = cell.text.peek();
-  const file = usedRuleOf(text);
-  const code = file ? (fileIn(text, file) ?? '') : `${withoutBusyDay(fileIn(text) ?? '')}\n`;
-  if (fileIn(text, 'scheduler.yaml') === undefined) return downloadAdmission(cell, code, fileName);
+  const card = parseCard(text);
+  if (!('scheduler.yaml' in card.others))
+    return downloadAdmission(cell, ruleFiles(card, WEBHOOK_FILE), fileName);
   // Trying a profile adds a line to the program, which isn't the reader's code.
   const isEdited = hasEditedCode(text.replace(PROFILE_LINE, ''), cell.source.original, cell.places.peek());
-  return downloadRule(cell, code, fileName, isEdited);
+  return downloadRule(cell, ruleFiles(card, fileName), isEdited);
 }
 
 function save(files: Files): void {
@@ -31,8 +33,14 @@ function save(files: Files): void {
     downloadAs(new Blob([text], { type: 'application/octet-stream' }), name);
 }
 
+function wordsOnImports(code: Files): string {
+  const [rule, ...imported] = Object.keys(code);
+  if (imported.length === 0) return '';
+  return `You also got ${new Intl.ListFormat('en').format(imported)}, which ${rule} needs. Keep the files in one folder.`;
+}
+
 /** A scheduling rule is a plugin, a configuration, or both. The book's plugin stays behind if it did nothing. */
-async function downloadRule(cell: Cell, code: string, fileName: string, isEdited: boolean): Promise<string> {
+async function downloadRule(cell: Cell, code: Files, isEdited: boolean): Promise<string> {
   const { CONFIGURATION_FILE, configurationOf } = await import('./download-configuration.ts');
   const [text, run] = [cell.text.peek(), cell.store.run.peek()];
   const comparison = run?.cell?.code === text ? comparisonOf(run) : undefined;
@@ -44,34 +52,34 @@ async function downloadRule(cell: Cell, code: string, fileName: string, isEdited
     return 'Your scheduler.yaml has an error. Fix that first.';
   }
   const files = {
-    ...((hasPlugin || !configuration) && { [fileName]: code }),
+    ...((hasPlugin || !configuration) && code),
     ...(configuration && { [CONFIGURATION_FILE]: configuration }),
   };
   save(files);
-  if (!configuration) return '';
+  if (!configuration) return wordsOnImports(code);
   return hasPlugin
-    ? `You also got your configuration. Add --config ${CONFIGURATION_FILE} to the extender’s command.`
+    ? `You also got your configuration. Add --config ${CONFIGURATION_FILE} to the extender’s command. ${wordsOnImports(code)}`.trim()
     : `Your plugin made no difference, so you got your configuration instead. It needs no extender: start kube-scheduler with --config ${CONFIGURATION_FILE}.`;
 }
 
 /** An admission rule is a webhook, a policy, or both. A run says which, and adds a policy's binding. */
-async function downloadAdmission(cell: Cell, code: string, fileName: string): Promise<string> {
+async function downloadAdmission(cell: Cell, code: Files, fileName: string): Promise<string> {
   const run = await freshRun(cell);
   if (longerMsOf(run)) return 'Your program took too long. Give it more time, and try again.';
   const { policy, hasWebhook } = run ? rulesThatRan(run) : {};
   if (!policy && !hasWebhook) return 'Your program has an error, or has no rule. Fix that first.';
   const files = {
     ...(policy && { [POLICY_FILE]: policy.text }),
-    ...(hasWebhook && { [WEBHOOK_FILE]: code }),
+    ...(hasWebhook && code),
   };
   save(files);
-  const other = Object.keys(files).find((name) => name !== fileName);
+  const other = [POLICY_FILE, WEBHOOK_FILE].find((name) => name in files && name !== fileName);
   const got =
     fileName in files
       ? `You also got your ${other}.`
       : `Only a ${policy ? 'policy' : 'webhook'} ran, so you got your ${other} instead.`;
   const warnings = [policy?.warning, clusterUseWarning(run?.events ?? [])?.replaceAll('`', '')];
-  return [other && got, ...warnings].filter(Boolean).join(' ');
+  return [other && got, hasWebhook && wordsOnImports(code), ...warnings].filter(Boolean).join(' ');
 }
 
 async function freshRun(cell: Cell): Promise<PageRun | undefined> {

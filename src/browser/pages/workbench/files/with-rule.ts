@@ -1,16 +1,11 @@
 /** Puts a starter or a lesson's rule on a workbench. Files move whole. */
-import {
-  type Files,
-  fileIn,
-  isRule,
-  joinFiles,
-  splitFiles,
-  usesFile,
-} from '../../../../runtime/card-text.ts';
+
+import { type Files, fileIn, isRule, joinFiles } from '../../../../runtime/card-text.ts';
+import { parseCard } from '../../../../runtime/parse-card.ts';
 import { isFormerBookFile } from '../../../old-programs/former-files.ts';
 import { literal } from '../../../pictures/close-ups/places/literal.ts';
 import { type Places, settingsIn, withSettings } from '../../../pictures/close-ups/settings.ts';
-import { type CellSource, ruleFileOf, type Starter } from '../../../widgets/cell/source.ts';
+import type { CellSource, Starter } from '../../../widgets/cell/source.ts';
 
 /** A workbench as the book has it. */
 export interface BookCard extends Pick<CellSource, 'original' | 'starters'> {
@@ -25,31 +20,26 @@ const INPUT_SETTINGS = ['request', 'user', 'groups', 'extra', 'level', 'disabled
 /** The line that tries one of scheduler.yaml's profiles on all Pods. */
 export const PROFILE_LINE = /\n *profile: .*,$/m;
 
-/** plugin.ts or webhook.ts. Undefined for a program that doesn't import one, such as older work in one file. */
-export function usedRuleOf(text: string): string | undefined {
-  const name = ruleFileOf(text);
-  return usesFile(text, name) ? name : undefined;
-}
-
 /** The files next to the program that the reader has changed or added. */
 export function readersFiles(text: string, { original, starters = [] }: BookCard): Files {
-  const books = [splitFiles(original).others, ...starters.map(({ files }) => files)];
+  const books = [parseCard(original).others, ...starters.map(({ files }) => files)];
   return Object.fromEntries(
-    Object.entries(splitFiles(text).others).filter(
+    Object.entries(parseCard(text).others).filter(
       ([name, content]) => !books.some((files) => files[name] === content) && !isFormerBookFile(content),
     ),
   );
 }
 
-/** The card with the rule's file. The reader's other files stay. A program in one file gives way to the book's. */
+/** The card with the rule's file. The reader's other files stay. A program with a rule of its own gives way to the book's. */
 export function withRule(current: string, book: BookCard, { tab, files }: Omit<Starter, 'title'>): string {
   const others: Files = {
-    ...splitFiles(book.original).others,
+    ...parseCard(book.original).others,
     ...files,
     ...readersFiles(current, book),
     [tab]: files[tab] ?? '',
   };
-  const program = usedRuleOf(current) ? current : withInputsOf(current, book.original, book.places);
+  const program =
+    parseCard(current).kind === 'rule' ? current : withInputsOf(current, book.original, book.places);
   const text = joinFiles({ first: fileIn(program) ?? '', others });
   // The book's webhook doesn't run next to a policy. The reader's keeps its switch.
   const keepsSwitch = tab !== WEBHOOK && others[WEBHOOK] !== fileIn(book.original, WEBHOOK);
@@ -58,9 +48,9 @@ export function withRule(current: string, book: BookCard, { tab, files }: Omit<S
 
 /** A starter replaces the whole rule, so that the result is its own. Work in one file keeps its YAML. */
 export function withStarter(current: string, book: BookCard, starter: Starter): string {
-  if (!usedRuleOf(current)) return withRule(current, book, starter);
-  const { first, others } = splitFiles(current);
-  const booksRule = Object.entries(splitFiles(book.original).others).filter(
+  const { first, others, kind } = parseCard(current);
+  if (kind !== 'rule') return withRule(current, book, starter);
+  const booksRule = Object.entries(parseCard(book.original).others).filter(
     ([name]) => isRule(name) || RULE_YAML.includes(name),
   );
   const cleared = joinFiles({

@@ -2,11 +2,9 @@
 import type { RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
 import type { Cell } from '../cell.ts';
 
-/** A WebContainer has a network, so code from a link, a handout or a file needs the reader's own choice. */
-export const needsConsent = ({ store, source, text, origin, saved }: Cell): boolean =>
-  !store.runtimes.hasChosenNode.value &&
-  text.value !== source.original &&
-  (origin.value.kind !== 'own' || saved.value?.hasOutsideText === true);
+/** A WebContainer has a network, so code from a link, a handout or a file needs the reader's consent, whichever runtime they chose before. */
+export const needsConsent = ({ source, text, origin }: Cell): boolean =>
+  !origin.value.mayUseNetwork && (source.isFromOutside === true || text.value !== source.original);
 
 /** A program on a step's page, unless it's an exercise. */
 export const isLessonCard = ({ step, source }: Cell): boolean =>

@@ -27,17 +27,19 @@ type Place = Pick<RunRequest, 'runtime' | 'container' | 'timeoutMs'>;
  * Undefined if the program can't run, or isn't wanted anymore.
  * @param wanted aborts when the reader presses Stop, or runs the program again
  * @param isPressed only Run starts a container, or installs a package
+ * @param mustAsk is about the code that will run, because the card may get another text in the meantime
  */
 export async function prepareNode(
   cell: Cell,
   wanted: AbortSignal,
   runAgain: () => void,
   isPressed = true,
+  mustAsk = needsConsent(cell),
 ): Promise<Place | undefined> {
   if (isPressed) cell.store.runtimes.shell?.abort();
   const imports = outsideImports(cell.program.files);
   const place = await (imports.length > 0
-    ? placeForNode(cell, imports, wanted, runAgain, isPressed)
+    ? placeForNode(cell, imports, wanted, runAgain, isPressed, mustAsk)
     : waitForChosen(cell, wanted));
   if (!wanted.aborted) {
     tellIfBroken(cell, wanted);
@@ -90,6 +92,7 @@ async function placeForNode(
   wanted: AbortSignal,
   runAgain: () => void,
   isPressed: boolean,
+  mustAsk: boolean,
 ): Promise<Place | undefined> {
   const { runtimes } = cell.store;
   const inSandbox = (words: string): Place => {
@@ -101,7 +104,6 @@ async function placeForNode(
   if (missing) return inSandbox(missing);
   if (canSimulate(imports) && runtimes.kind.peek() === 'sandbox')
     return inSandbox('For real Node.js, choose WebContainer under “Runs in”.');
-  const mustAsk = needsConsent(cell) && !allowedCards.has(cell);
   if (!isPressed && (mustAsk || !isReadyFor(cell, imports)))
     return inSandbox('Press Run to use a WebContainer.');
   if (mustAsk) {
@@ -159,13 +161,9 @@ async function waitForNode(cell: Cell, imports: readonly string[], wanted: Abort
   }
 }
 
-/** The cards whose code from outside may use Node.js, until a reload or the next link. */
-const allowedCards = new WeakSet<Cell>();
-
 function askFirst(cell: Cell, why: string, runAgain: () => void): void {
   const press = (): void => {
-    allowedCards.add(cell);
-    cell.origin.subscribe(({ waitsForRun }) => waitsForRun && allowedCards.delete(cell));
+    cell.allowNetwork();
     runAgain();
   };
   cell.notices.show('node', {
@@ -213,7 +211,7 @@ function tellIfBroken(cell: Cell, wanted: AbortSignal): void {
 export function offerShell(cell: Cell): void {
   const open = async (): Promise<void> => {
     const module = await cell.load('the terminal', () => import('./node-shell.tsx'));
-    if (!module) return;
+    if (!module || needsConsent(cell) || cell.origin.peek().waitsForRun) return;
     const { runtimes } = cell.store;
     runtimes.shell?.abort();
     const { signal } = (runtimes.shell = new AbortController());

@@ -8,7 +8,6 @@ import { offersWebContainer } from '../../../../runtime/webcontainer/webcontaine
 import { hasFailedLately, isWorthTrying, type RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
 import { type Isolation, isolateByWorker, isolation, stopIsolating } from '../../offline/isolation.ts';
 import type { Cell } from '../cell.ts';
-import { isForeign } from '../origin.ts';
 import { choiceFor, isLessonCard, needsConsent } from './card-runtime.ts';
 import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';
 
@@ -42,9 +41,10 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
     if (imported) return;
     if (kind === current) return rememberRuntime(kind);
     cell.ranIn.value = undefined;
+    if (kind === 'webcontainer') cell.allowNetwork();
     chooseRuntime(cell.store, kind);
     // Someone else's code waits for Run.
-    if (!isForeign(cell.origin.peek())) void cell.run();
+    if (!cell.origin.peek().waitsForRun) void cell.run();
   };
   const choice = (kind: RuntimeChoice, name: string, words: string, isPossible: boolean): VNode => (
     <button
@@ -90,8 +90,8 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
 function situationOf(cell: Cell): string {
   const kind = cell.store.runtimes.kind.value;
   const automatic = cell.store.runtimes.automatic.value;
-  if (kind !== 'sandbox' && needsConsent(cell))
-    return 'This card has had code from a link, a handout or a file, so it stays in the sandbox until you reset it.';
+  if (needsConsent(cell))
+    return 'This card has code from a link, a handout or a file, so it stays in the sandbox. If you choose WebContainer now, that code can use the internet.';
   if (kind === 'webcontainer') return '';
   if (needsNode(cell.program.files))
     return kind === 'sandbox'

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { hasOutsideText, type Reason } from '../../../../src/browser/state/saved-work/revision.ts';
+import { outsideTexts } from '../../../src/browser/old-programs/outside-text.ts';
+import type { Reason } from '../../../src/browser/state/saved-work/revision.ts';
 
 test.each([
   ['typed a, solution b, undone a', false],
@@ -19,5 +20,5 @@ test.each([
     const revision = { cell: 'a.ts', tab: '', began: at, at, reason: reason as Reason, text };
     return imported ? { ...revision, isFromOutside: true as const } : revision;
   });
-  expect(hasOutsideText(history, 'book')).toBe(expected);
+  expect(outsideTexts(history, 'book').at(-1)).toBe(expected);
 });

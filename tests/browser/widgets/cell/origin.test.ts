@@ -1,0 +1,129 @@
+/** Someone else's code doesn't run before Run, and gets no network without consent, however it comes back to a card. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { chooseStarter } from '../../../../src/browser/pages/workbench/choose-starter.ts';
+import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
+import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
+import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
+import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
+import { choiceFor } from '../../../../src/browser/widgets/cell/node/card-runtime.ts';
+import { afterRun, FROM_LINK, FROM_OUTSIDE, SUBMITTED } from '../../../../src/browser/widgets/cell/origin.ts';
+import type { CellSource } from '../../../../src/browser/widgets/cell/source.ts';
+import { readCard } from '../../../../src/build/book/card-files.ts';
+import { joinFiles, withFile } from '../../../../src/runtime/card-text.ts';
+
+const textBy = (who: string): string => joinFiles({ first: `${who}();`, others: { 'more.ts': `// ${who}` } });
+
+let cell: Cell;
+let stored: Revision[];
+let lastRun: { code: string } | undefined;
+let runs = 0;
+
+/** The reader has chosen WebContainers for all programs. */
+async function openPage(source: CellSource = { key: 'a.ts', original: textBy('book') }): Promise<void> {
+  cell?.cancelRerun();
+  const work = {
+    tab: `tab ${stored.length}`,
+    history: async () => stored,
+    keep: async (revision: Revision) => (stored = mergeHistories(stored, [revision])),
+    lastRun: async () => lastRun,
+    listen() {},
+  };
+  vi.stubGlobal('document', { work, addEventListener() {} });
+  const runtimes = new Runtimes(async () => '');
+  runtimes.choose('webcontainer');
+  cell = new Cell(source, new PageStore(runtimes), async () => void runs++);
+  await cell.keep();
+}
+
+beforeEach(() => {
+  [stored, lastRun] = [[], undefined];
+});
+afterEach(() => {
+  cell.cancelRerun();
+  vi.unstubAllGlobals();
+});
+
+const store = (who: string, marks: Partial<Revision>): void => {
+  stored = [{ cell: 'a.ts', began: 0, at: 0, tab: '', reason: 'typed', text: textBy(who), ...marks }];
+};
+
+const actions: Record<string, (who: string) => unknown> = {
+  link: (who) => cell.show(textBy(who), FROM_LINK),
+  submission: (who) => cell.show(textBy(who), SUBMITTED),
+  handout: (who) => cell.write(textBy(who), 'restored', FROM_OUTSIDE),
+  drop: (who) => cell.write(textBy(who), 'restored', afterRun(FROM_OUTSIDE)),
+  // Ctrl+Z does the same: it brings back one file.
+  type: (who) => cell.type(`${who}();`),
+  space: () => cell.type(`${cell.openText.value} `),
+  reset: () => cell.write(cell.source.original, 'reset'),
+  undo: () => cell.reset(),
+  back: () => cell.showSaved(),
+  run: () => cell.run(),
+  longer: () => cell.run({ timeoutMs: 30_000 }),
+  agree: () => cell.allowNetwork(),
+  reload: () => openPage(),
+  'old-own': (who) => store(who, {}),
+  'old-link': (who) => store(who, { reason: 'link' }),
+  'old-mark': (who) => store(who, { isFromOutside: true }),
+  'old-run': (who) => (lastRun = { code: textBy(who) }),
+};
+
+test.each([
+  ['type me, reload', 'webcontainer'],
+  ['link a, longer', 'nowhere'],
+  ['link a, space, reload, space', 'nowhere'],
+  ['link a, space, run, reload', 'sandbox'],
+  ['link a, space, reload, run, reload', 'sandbox'],
+  ['link a, run, space, reload', 'sandbox'],
+  ['link a, type book', 'nowhere'],
+  ['link a, reset, type a', 'nowhere'],
+  ['link a, back, type a, reload', 'nowhere'],
+  ['link a, run, reset, type a, space, reload', 'sandbox'],
+  ['link a, space, reset, reload, undo', 'nowhere'],
+  ['link a, space, reset, type me, reload', 'webcontainer'],
+  ['link a, type harmless, run, type a', 'nowhere'],
+  ['link a, agree', 'nowhere'],
+  ['link a, agree, run, space', 'webcontainer'],
+  ['link a, agree, run, space, reload', 'sandbox'],
+  ['link a, agree, run, link b, run', 'sandbox'],
+  ['link a, agree, run, drop b', 'sandbox'],
+  ['link a, run, link b, agree, run, type a', 'sandbox'],
+  ['link a, space, link b, run, back', 'nowhere'],
+  ['link a, space, submission b, run, back', 'nowhere'],
+  ['type me, link a, back, space', 'webcontainer'],
+  ['type me, handout a, reload', 'nowhere'],
+  ['type me, handout a, reload, undo', 'webcontainer'],
+  ['old-own me, reload', 'webcontainer'],
+  ['old-link a, reload', 'nowhere'],
+  ['old-mark a, reload', 'nowhere'],
+  ['old-link a, reload, run, reload', 'sandbox'],
+  ['old-mark a, old-run a, reload', 'sandbox'],
+])('after %s, typing runs the card: %s', async (steps, expected) => {
+  await openPage();
+  for (const [name = '', who = ''] of steps.split(', ').map((step) => step.split(' ')))
+    await (actions[name] ?? expect.unreachable)(who);
+  runs = 0;
+  await cell.run({ trigger: 'typing' });
+  expect(runs ? choiceFor(cell) : 'nowhere').toBe(expected);
+});
+
+test('a card that was made from someone else’s run stays in the sandbox, even after Reset', async () => {
+  await openPage({ key: 'own/a.ts', original: textBy('a'), isFromOutside: true });
+  cell.type('me();');
+  await cell.reset();
+  expect(choiceFor(cell)).toBe('sandbox');
+});
+
+test('a starter names the edited tab that it resets, and Undo brings that back with its origin', async () => {
+  const starter = { title: 'Other', tab: 'webhook.ts', files: { 'webhook.ts': '// Other.' } };
+  await openPage({ ...readCard('workbench/mutate.ts'), starters: [starter] });
+  const notice = () => cell.notices.byName.value['reset tabs'];
+  await chooseStarter(cell, starter);
+  expect(notice()).toBeUndefined();
+  const linked = withFile(cell.source.original, 'policy.yaml', 'kind: MutatingAdmissionPolicy');
+  cell.show(linked, FROM_LINK);
+  await chooseStarter(cell, starter);
+  expect(notice()?.words).toBe('“Other” also reset policy.yaml, which you had edited.');
+  notice()?.actions?.[0]?.press();
+  expect([cell.text.value, cell.origin.value.waitsForRun, notice()]).toEqual([linked, true, undefined]);
+});

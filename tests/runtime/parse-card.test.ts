@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { readCardText } from '../../src/build/book/card-files.ts';
+import { joinFiles } from '../../src/runtime/card-text.ts';
+import { parseCard } from '../../src/runtime/parse-card.ts';
+import { withImportPaths } from '../../src/runtime/scan-code.ts';
+
+const IMPORT = "import { plugin } from './plugin.ts';";
+const others = {
+  'plugin.ts': "import './between.ts';",
+  'between.ts': "export * from './plugin.ts';",
+  'mine.ts': 'export const plugin = {};',
+  'a.yaml': '',
+  'b.yaml': '',
+};
+
+test.each([
+  [`\uFEFFimport {\r\n  plugin, // it's ours\r\n} from /* here */ "./plugin.ts"`, 'rule'],
+  ['const { plugin } = await import(`./plugin.ts`);', 'rule'],
+  ["import { plugin } from './between.ts';", 'rule'],
+  [`const url = 'http://a/*'; ${IMPORT} /* */`, 'rule'],
+  [`const marks = /[\`'/*]/;\n${IMPORT}\n\`a\` /* */`, 'rule'],
+  [`${IMPORT}\nconst half = 'typed`, 'rule'],
+  [`// ${IMPORT}`, 'program'],
+  [`/*\n${IMPORT}\n*/`, 'program'],
+  [`display(\`\n${IMPORT}\`, "${IMPORT}");`, 'program'],
+  ["import type { Points } from './plugin.ts';", 'program'],
+  ["import './my-plugin.ts'; Array.from('./plugin.ts');", 'program'],
+  ["import * as yours from './plugin.ts';\nconst plugin = mine();", 'mixed'],
+  ["import * as yours from './plugin.ts';\nimport { plugin } from './mine.ts';", 'mixed'],
+  [`${IMPORT}\nconst mine = { name: 'Mine', score: () => 1 };`, 'mixed'],
+])('%j is of the kind %s', (first, kind) => {
+  expect(parseCard(joinFiles({ first, others }))).toMatchObject({ kind, ruleFile: 'plugin.ts' });
+});
+
+test('the book’s programs only try out their rule', () => {
+  for (const name of ['score', 'filter', 'mutate', 'validate'])
+    expect(parseCard(readCardText(`workbench/${name}.ts`)).kind, name).toBe('rule');
+  for (const name of ['score', 'filter', 'mutating-admission'])
+    expect(parseCard(readCardText(`steps/${name}.ts`)).kind, name).toBe('rule');
+});
+
+test('a comment doesn’t use a YAML file', () => {
+  const first = "kubectl('apply -f a.yaml'); // or 'b.yaml'";
+  expect(parseCard(joinFiles({ first, others })).used).toEqual(['a.yaml']);
+});
+
+test('only real imports get another path', () => {
+  expect(withImportPaths(`import 'a'; log("from 'a'"); import('b');`, (path) => path + path)).toBe(
+    `import 'aa'; log("from 'a'"); import('bb');`,
+  );
+});
