@@ -63,7 +63,7 @@ test('the terminal’s prompt stays above the keyboard', async ({ page }) => {
   await expect.poll(() => isUncovered(prompt, ABOVE_KEYBOARD)).toBe(true);
 });
 
-test('the line being edited stays above the keyboard', async ({ page }) => {
+test('the line being edited, Run and an error stay above the keyboard', async ({ page }) => {
   await page.goto(score);
   const card = cell(page, 'steps/score.ts');
   await openEditor(card, 'tap');
@@ -73,6 +73,9 @@ test('the line being edited stays above the keyboard', async ({ page }) => {
   await expect
     .poll(() => isUncovered(card.locator('.cm-line', { hasText: 'Further down' }), ABOVE_KEYBOARD))
     .toBe(true);
+  await page.keyboard.insertText('\nnope();\n');
+  for (const part of ['.result .error', '.run', '.cm-line.wrong'])
+    await expect.poll(() => isUncovered(card.locator(part), ABOVE_KEYBOARD), part).toBe(true);
 });
 
 for (const how of ['covers', 'shrinks'])

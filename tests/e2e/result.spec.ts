@@ -1,11 +1,19 @@
 /** The result of the last program: what the reader's change did, whose result it is, and that it's in view. */
 
+import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { oneThenSoak } from '../soak.ts';
 import { cell, rewrite, run, solve, statusOf } from './cell-card.ts';
 import { liveCloseUp, setControl } from './close-up-controls.ts';
 import { desktop, expect, phone, stepPages, test } from './fixtures.ts';
 import { answerOf, quietNodes, resultOf, runWithNode3, score, wantNode3 } from './run-column.ts';
+
+const isWhole = (part: Locator): Promise<boolean> =>
+  part.evaluate(async (element) => {
+    for (const _ of ['scroll', 'dock']) await new Promise(requestAnimationFrame);
+    const { x, width, top, bottom } = element.getBoundingClientRect();
+    return [top + 1, bottom - 1].every((y) => element.contains(document.elementFromPoint(x + width / 2, y)));
+  });
 
 const sizes = [
   ['desktop', desktop],
@@ -153,6 +161,14 @@ test('on a step, the answer and the changed lines are in view while typing, and 
   await expect(card.locator('del')).toHaveText('That took 31 s.');
   await expect(card.locator('del')).toBeInViewport({ ratio: 1 });
   expect(await code.boundingBox()).toEqual(place);
+  // With less and less room below the cursor, the output goes, and Run stays whole.
+  for (const room of [150, 90, 30]) {
+    await card.locator('.cm-line', { hasText: 'Seconds: 3' }).evaluate((line, below) => {
+      const edge = document.getElementById('terminal')?.getBoundingClientRect().top ?? 0;
+      scrollBy({ top: line.getBoundingClientRect().bottom + below - edge, behavior: 'instant' });
+    }, room);
+    await expect.poll(() => isWhole(card.locator('.run'))).toBe(true);
+  }
   await page.keyboard.insertText('0\n  hostname: mine');
   await expect(answerOf(page)).toHaveText(
     'The output is the same. With your change, the hostname of app is mine.',

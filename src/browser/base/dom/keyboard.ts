@@ -21,8 +21,10 @@ export function followKeyboard(): void {
 function measureKeyboard(): number | undefined {
   const root = document.documentElement;
   const { height = root.clientHeight, offsetTop = 0, scale = 1 } = visualViewport ?? {};
-  if (!root.toggleAttribute('data-keyboard', root.clientHeight - height * scale > KEYBOARD_MIN))
+  if (!root.toggleAttribute('data-keyboard', root.clientHeight - height * scale > KEYBOARD_MIN)) {
+    root.style.removeProperty('--visible-top');
     return undefined;
+  }
   root.style.setProperty('--keyboard-block', `${Math.max(0, root.clientHeight - height - offsetTop)}px`);
   root.style.setProperty('--visible-block', `${height}px`);
   root.style.setProperty('--visible-top', `${offsetTop}px`);

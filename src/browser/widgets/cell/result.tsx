@@ -68,13 +68,12 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const lines = !isWithout && result.lines?.some(({ change }) => change) ? result.lines : undefined;
   // A rule's file is never folded, so its output is, and both fit on one screen.
   const isBrief = !result.wasAskedFor || ruleFileOf(result.code) !== undefined;
-  const isDocked =
-    cell.source.bookLines !== undefined && !result.wasAskedFor && cell.editor.value !== undefined;
+  const isTyping = !result.wasAskedFor && cell.editor.value !== undefined;
 
-  useEffect(
-    () => (isDocked && element.current ? edited?.dockResult(element.current) : undefined),
-    [isDocked, edited],
-  );
+  useEffect(() => {
+    const canDock = cell.source.bookLines || element.current?.closest('.beside');
+    return isTyping && canDock && element.current ? edited?.dockResult(element.current) : undefined;
+  }, [isTyping, edited]);
   useEffect(() => {
     if (result.wasAskedFor && element.current) bringIntoView(element.current, cell);
   }, [result.run]);
