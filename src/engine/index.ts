@@ -2,13 +2,17 @@
 
 export type { ApiRequest, ApiResponse, ClientCertificate, PatchType, Watch } from './api/client/client.ts';
 export { ApiClient } from './api/client/client.ts';
+export type { CronJob, Job } from './api/generated/batch-v1.ts';
+export type { Ingress, NetworkPolicy } from './api/generated/networking-v1.ts';
 export type { PatchOperation } from './api/patch/json-patch.ts';
 export type * from './api/types/apps-v1.ts';
 export type { AuditEvent, AuditLevel, AuditPolicy, AuditRule, AuditStage } from './api/types/audit-v1.ts';
+export type { DaemonSet } from './api/types/daemonsets-v1.ts';
 export type * from './api/types/policy-v1.ts';
 export type {
   AdmissionRequest,
   HookRule,
+  HookSettings,
   MutatingHook,
   MutatingWebhook,
   ReviewResponse,

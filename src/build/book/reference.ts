@@ -78,6 +78,7 @@ const groups: readonly Group[] = [
     first: [
       'MutatingHook',
       'ValidatingHook',
+      'HookSettings',
       'HookRule',
       'AdmissionRequest',
       'ReviewResponse',

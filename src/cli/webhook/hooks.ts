@@ -20,6 +20,7 @@ export interface HookSettings extends Pick<Hook, 'name' | 'rules'> {
   readonly sideEffects: 'None' | 'NoneOnDryRun';
   readonly namespaceSelector: Hook['namespaceSelector'];
   readonly objectSelector: Hook['objectSelector'];
+  readonly matchConditions: Hook['matchConditions'];
   readonly reinvocationPolicy: Hook['reinvocationPolicy'];
 }
 
@@ -87,6 +88,7 @@ function settingsOf(hook: Hook, mutates: boolean): HookSettings {
     sideEffects: sideEffects === 'None' ? 'None' : 'NoneOnDryRun',
     namespaceSelector: hook.namespaceSelector,
     objectSelector: hook.objectSelector,
+    matchConditions: hook.matchConditions,
     reinvocationPolicy: mutates ? hook.reinvocationPolicy : undefined,
   };
 }

@@ -66,11 +66,17 @@ const hooks = listOf(
       'timeoutSeconds',
       'namespaceSelector',
       'objectSelector',
+      'matchConditions',
       'sideEffects',
       'reinvocationPolicy',
       'clientConfig',
     ]),
-    objectWith({ rules: optional(listOf(hookRule)), namespaceSelector: selector, objectSelector: selector }),
+    objectWith({
+      rules: optional(listOf(hookRule)),
+      namespaceSelector: selector,
+      objectSelector: selector,
+      matchConditions: optional(listOf(objectWith({ name: string, expression: string }))),
+    }),
   ),
 );
 

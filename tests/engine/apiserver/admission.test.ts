@@ -425,6 +425,8 @@ describe('hooks', () => {
   });
 
   test.each([
+    ['a true condition', { matchConditions: [{ name: 'a', expression: 'has(object.spec)' }] }, true],
+    ['a false condition', { matchConditions: [{ name: 'a', expression: 'request.dryRun' }] }, false],
     ['objectSelector', { objectSelector: { matchLabels: { run: 'nginx' } } }, true],
     ['objectSelector of another label', { objectSelector: { matchLabels: { run: 'x' } } }, false],
     ['namespaceSelector', { namespaceSelector: { matchLabels: { env: 'test' } } }, true],

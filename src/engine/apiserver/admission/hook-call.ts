@@ -33,6 +33,7 @@ export function webhookOf(hook: AnyHook, mutates: boolean): Webhook {
     failurePolicy,
     namespaceSelector,
     objectSelector,
+    matchConditions: hook.matchConditions ?? [],
     sideEffects,
     reinvocationPolicy,
     async call(review, context) {

@@ -72,7 +72,8 @@ export interface ReviewResponse {
   readonly auditAnnotations?: Readonly<Record<string, string>> | undefined;
 }
 
-interface HookSettings {
+/** The fields that every hook has. They say when it's called, and what happens if it fails. */
+export interface HookSettings {
   /** A domain name with at least three parts, such as `add-team.example.com`. */
   readonly name: string;
   readonly rules: readonly HookRule[];
@@ -86,6 +87,8 @@ interface HookSettings {
   readonly namespaceSelector?: LabelSelector;
   /** Calls the hook only for objects with these labels. */
   readonly objectSelector?: LabelSelector;
+  /** Calls the hook only if all of these CEL expressions are true. They can read `object`, `oldObject` and `request`. */
+  readonly matchConditions?: readonly { readonly name: string; readonly expression: string }[];
   /** With `Some`, a dry run fails instead of calling the hook. The default is `None`. */
   readonly sideEffects?: 'None' | 'NoneOnDryRun' | 'Some' | 'Unknown';
 }

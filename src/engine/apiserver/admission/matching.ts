@@ -57,6 +57,9 @@ export function ruleMatches(
   );
 }
 
+export const isFromPerson = ({ user }: AdmissionAttributes, context: AdmissionContext): boolean =>
+  !user.name.startsWith('system:') || 'impersonator' in context;
+
 /** Says in the trace why a webhook or a policy isn't asked about a person's request. */
 export function traceSkip(
   name: string,
@@ -65,8 +68,8 @@ export function traceSkip(
   context: AdmissionContext,
   whose = 'Its',
 ): void {
-  const { user, operation, resource, subresource, namespace } = attributes;
-  if (user.name.startsWith('system:') && !('impersonator' in context)) return;
+  const { operation, resource, subresource, namespace } = attributes;
+  if (!isFromPerson(attributes, context)) return;
   let reason = `rules don't cover this ${operation} of ${resource.resource}${subresource && `/${subresource}`}`;
   if (!isSelected({ objectSelector }, attributes, context))
     reason = "objectSelector doesn't match this object's labels";

@@ -21,7 +21,7 @@ import { namespaceMismatch } from '../endpoints/draft.ts';
 import { asRequested, matchedAs } from './equivalent-resources.ts';
 import type { AdmissionRequest, ReviewResponse } from './hooks.ts';
 import { POLICY_GROUP } from './links.ts';
-import { isSelected, ruleMatches, traceSkip } from './matching.ts';
+import { isFromPerson, isSelected, ruleMatches, traceSkip } from './matching.ts';
 import { MUTATING_WEBHOOKS, VALIDATING_WEBHOOKS } from './order.ts';
 import { patchError } from './patch-error.ts';
 import { patchBetween } from './patched.ts';
@@ -147,9 +147,11 @@ async function matchedBy(
     () => import('./policies/match-conditions.ts'),
   );
   const { matches, error } = conditionsHold(compiledWebhookConditions(matchConditions), matched, context);
-  if (error === undefined) return matches ? matched : undefined;
-  if (failurePolicy === 'Ignore') return undefined;
-  throw refused(attributes, error);
+  if (matches) return matched;
+  if (error !== undefined && failurePolicy !== 'Ignore') throw refused(attributes, error);
+  if (isFromPerson(attributes, context))
+    context.emit('admission.skipped', { name: webhook.name, reason: "Its matchConditions aren't all true." });
+  return undefined;
 }
 
 /** Calls a webhook. Returns undefined if a failed call is ignored, and throws a StatusError for a denial. */

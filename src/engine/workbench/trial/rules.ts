@@ -55,7 +55,7 @@ export const rulesOf = ({ server, options }: TrialParts): Rule[] =>
       isHook: true,
       match: { ...hook, resourceRules: hook.rules },
       bindings: [],
-      conditions: [],
+      conditions: (hook.matchConditions ?? []).map(({ expression }) => expression),
       source: '',
     }));
     return [...policies, ...hooks];
@@ -79,7 +79,7 @@ export function summaryOf(rule: Rule): TrialRule {
     isHook,
     waitsFor: limits.filter(Boolean).join(', '),
     ...matchedRequests(match, bindings),
-    readsUser: /userInfo|authorizer/.test(source),
+    readsUser: /userInfo|authorizer/.test(source + conditions.join()),
   };
 }
 

@@ -16,3 +16,13 @@ test('a lookup table is told which type to have', () => {
     "Element implicitly has an 'any' type because expression of type 'string' can't be used to index type '{ ssd: number; hdd: number; }'.";
   expect(withTypeAdvice({ ...problem, message }, '')?.message).toContain('Record<string, number>');
 });
+
+test.for([
+  ['jobs', 'template', 'Job'],
+  ['cronjobs', 'schedule', 'CronJob'],
+  ['ingresses', 'tls', 'Ingress'],
+] as const)('a hook for %s is told that kind’s type', ([resource, field, kind]) => {
+  const program = `const webhook: ValidatingHook = { rules: [{ resources: ['${resource}'] }] };`;
+  const message = problem.message.replace('template', field);
+  expect(withTypeAdvice({ ...problem, message }, program)?.message).toContain(`ValidatingHook<${kind}>`);
+});
