@@ -171,6 +171,17 @@ test('so do a handout and a submission', async ({ page, context, baseURL }) => {
     await expect(page.getByText(words)).toBeVisible();
     expect(await codeOf(cell(page, WORKBENCH))).toBe(onBusyDay);
   }
+  await test.step('an exercise’s handout opens at its task', async () => {
+    const json = { id: 2, cell: 'handoff/gather.ts', text: '// Start here.' };
+    await page.route('**/class/api/handouts/2', (route) => route.fulfill({ json }));
+    await page.goto(`${pageOf(json.cell)}#handout/2/${json.cell}`);
+    await expect(page.getByRole('heading', { name: 'Keep them together' })).toBeInViewport();
+  });
+  await page.goto('your-work/');
+  await expect(page.getByRole('link', { name: 'download the book' })).toHaveAttribute(
+    'download',
+    'one-pod.zip',
+  );
 });
 
 test('on a laptop, each lesson has its task, code and result on one screen', async ({ page }) => {

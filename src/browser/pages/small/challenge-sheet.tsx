@@ -1,5 +1,5 @@
 /** A challenge's check or its solution. It lies over the reader's commands, which stay as they are. */
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Challenge } from '../../../../content/cells/small/challenges/texts.ts';
 import { Words } from '../../base/code/words.tsx';
@@ -21,10 +21,12 @@ interface Props {
   /** The card's text. */
   readonly text: string;
   readonly onLine: ClusterActions['goToLine'];
+  /** On a phone, the card and its buttons are on another tab. */
+  readonly classButtons: ComponentChildren;
   onClose(): void;
 }
 
-export function ChallengeSheet({ sheet, text, onLine, onClose }: Props): VNode {
+export function ChallengeSheet({ sheet, text, onLine, classButtons, onClose }: Props): VNode {
   const { challenge } = sheet;
   const outcome = sheet.kind === 'check' ? sheet.outcome : undefined;
   const verdict = outcome && challengeVerdict(outcome);
@@ -54,6 +56,7 @@ export function ChallengeSheet({ sheet, text, onLine, onClose }: Props): VNode {
           )}
         </div>
       </header>
+      {verdict && classButtons && <div class="class-buttons">{classButtons}</div>}
       <div class="store-log" data-old={isOld || undefined}>
         {sheet.kind === 'solution' && (
           <Solution key={challenge.id} id={challenge.id} bookText={sheet.bookText} />

@@ -15,6 +15,8 @@ const PATIENCE_MS = 600;
 export class ClusterCell extends Cell {
   /** The last check of a challenge, and the text that it checked. */
   readonly checked = signal<(TaskVerdict & { readonly text: string }) | undefined>(undefined);
+  /** Resolves when the check that's under way has set `checked`. */
+  checking: Promise<void> | undefined;
   readonly #work = signal<ClusterWork | undefined>(undefined);
   #opening: Promise<void> | undefined;
   #underWay: Promise<void> | undefined;
@@ -36,7 +38,8 @@ export class ClusterCell extends Cell {
     return this.origin.value.kind === 'link' ? 'from the link' : 'sent in';
   }
 
-  override lastVerdict(): TaskVerdict | undefined {
+  override async lastVerdict(): Promise<TaskVerdict | undefined> {
+    await this.checking;
     const checked = this.checked.value;
     const isCurrent = checked && withCommands(checked.text, []) === withCommands(this.text.value, []);
     return isCurrent ? { task: checked.task, verdict: checked.verdict } : undefined;

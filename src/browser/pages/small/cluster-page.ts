@@ -108,7 +108,11 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     showSide('result');
   }
 
-  async check(challenge: Challenge): Promise<void> {
+  check(challenge: Challenge): void {
+    this.#cell.checking = this.#check(challenge);
+  }
+
+  async #check(challenge: Challenge): Promise<void> {
     const cell = this.#cell;
     const [programs] = await Promise.all([
       cell.load('the check', () => import('./programs.ts')),

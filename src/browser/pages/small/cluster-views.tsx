@@ -43,6 +43,7 @@ export function connectViews(cell: ClusterCell, built: StoreLog): void {
           sheet={page.sheet.value}
           text={cell.text.value}
           onLine={page.goToLine}
+          classButtons={cell.classButtons.value}
           onClose={close}
         />
       ),

@@ -81,7 +81,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
       {hasClass() && (
         <p>
           This address stops working after the class. To keep going at home, save your work, and{' '}
-          <a href="../one-pod.zip" download>
+          <a href="../one-pod.zip" download="one-pod.zip">
             download the book
           </a>
           . Unzip it, run <code>node serve.mjs</code>, and open your file under “Your work”.

@@ -168,7 +168,7 @@ export class Cell {
   /** A few words below a tab's name. */
   noteOn?(tab: string): string;
   /** For a card with several tasks: how its text did on the one that was checked last. */
-  lastVerdict?(): { readonly task: string; readonly verdict: string } | undefined;
+  lastVerdict?(): Promise<{ readonly task: string; readonly verdict: string } | undefined>;
 
   constructor(source: CellSource, store: PageStore, runner: Runner, step = 0) {
     this.#runner = runner;

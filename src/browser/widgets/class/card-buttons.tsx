@@ -9,10 +9,11 @@ import { pageLesson } from '../../state/class/lesson.ts';
 import type { Membership } from '../../state/class/membership.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
+import { sendCard } from '../cell/send-card.ts';
 import { openHandout } from './handouts.tsx';
 import type { Practice } from './practice.ts';
 import { filesToSend } from './sent-files.ts';
-import { verdictOf } from './verdict.ts';
+import { sendWithVerdict, verdictOf } from './verdict.ts';
 
 interface ParticipantProps {
   readonly cell: Cell;
@@ -25,15 +26,17 @@ interface ParticipantProps {
 /** Resolves to what to tell the reader, or to undefined if they canceled. */
 type Send = (
   text: string,
-  wayOut: typeof import('../cell/send-card.ts'),
   onSending: (leftOut: readonly string[]) => void,
   asksAgain: boolean,
 ) => Promise<string | undefined>;
 
+/** A late verdict mustn't replace a newer submission. */
+const lastJudging = new WeakMap<Cell, Promise<unknown>>();
+
 export function ParticipantButtons({ cell, ownRun, practice, membership }: ParticipantProps): VNode {
   const { key } = cell.source;
   const handout = pageLesson().value?.handouts.find((each) => each.cell === key);
-  const send: Send = async (whole, { sendCard }, onSending) => {
+  const send: Send = async (whole, onSending) => {
     if (!membership.member.peek()) {
       membership.hasDeclined.value = false;
       return 'Join the class first, and then press this again.';
@@ -44,15 +47,15 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
       whyTooLong('submissions', text) ??
       sendCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
         onSending([]);
-        // The code is worth sending even if it can't be judged.
-        const verdict = await verdictOf(cell, whole, ownRun, practice).catch(() => ({
-          task: '',
-          verdict: '',
-        }));
-        return outcomeOf(
-          await membership.submit(key, cleared, verdict),
-          `Sent. Your instructor has this version.${except}`,
+        const judging = verdictOf(cell, whole, ownRun, practice);
+        lastJudging.set(cell, judging);
+        const response = await sendWithVerdict(
+          judging,
+          (verdict) => membership.submit(key, cleared, verdict),
+          // A contest's entry is only sent once, because the instructor may be ranking it by then.
+          (first) => first?.ok === true && !practice && lastJudging.get(cell) === judging,
         );
+        return outcomeOf(response, `Sent. Your instructor has this version.${except}`);
       })
     );
   };
@@ -70,7 +73,7 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
 
 export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
   const { key } = cell.source;
-  const send: Send = async (text, { sendCard }, onSending, asksAgain) => {
+  const send: Send = async (text, onSending, asksAgain) => {
     if (cell.origin.peek().waitsForRun)
       return 'Someone else wrote this program. Read it, and press Run first.';
     return sendCard({ way: 'handout', source: cell.source, text, asksAgain }, async (cleared, leftOut) => {
@@ -108,18 +111,14 @@ interface Press {
 function SendButton({ cell, label, send }: SendProps): VNode {
   const [last, setLast] = useState<Press>({ text: '', words: '' });
   const press = async (asksAgain: boolean): Promise<void> => {
-    const [wayOut] = await Promise.all([
-      cell.load('a check of your files', () => import('../cell/send-card.ts')),
-      cell.keep(),
-    ]);
-    if (!wayOut) return;
+    await cell.keep();
     const text = cell.text.peek();
     let hasLeftOut = false;
     const onSending = (leftOut: readonly string[]): void => {
       hasLeftOut = leftOut.length > 0;
       setLast({ text, words: 'Sending…' });
     };
-    const words = (await send(text, wayOut, onSending, asksAgain)) ?? 'Nothing was sent.';
+    const words = (await send(text, onSending, asksAgain)) ?? 'Nothing was sent.';
     setLast({ text, words, hasLeftOut });
   };
   const isCurrent = last.text === cell.text.value;

@@ -91,7 +91,15 @@ export async function openLinkedHandout(cards: readonly CellElement[]): Promise<
   history.replaceState(history.state, '', location.pathname + location.search);
   await openHandout(Number(id), card.cell);
   reveal(card);
-  card.scrollIntoView({ block: 'start' });
+  startOfTask(card).scrollIntoView({ block: 'start' });
+}
+
+/** An exercise's task is the text between its heading and its card. Other cards have their task inside. */
+function startOfTask(card: Element): Element {
+  const exercise = card.closest('.exercise');
+  let part = exercise;
+  while (part && !part.matches('h2, h3')) part = part.previousElementSibling;
+  return part ?? exercise?.closest('details, section') ?? card;
 }
 
 export async function openHandout(id: number, cell: Cell): Promise<void> {

@@ -1,5 +1,5 @@
 /** How a card's program did on its goal or exercise. A submission carries this, so the instructor sees who's stuck on what. */
-import type { ReadonlySignal } from '@preact/signals';
+import { effect, type ReadonlySignal } from '@preact/signals';
 import type { TaskVerdict } from '../../../cli/workshop/class/shared-code.ts';
 import { goalKey } from '../../../explain/progress-keys.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
@@ -17,6 +17,34 @@ const WAIT_MS_MAX = 10_000;
 const inTime = <T>(work: Promise<T>): Promise<T | undefined> =>
   Promise.race([work, new Promise<undefined>((done) => setTimeout(done, WAIT_MS_MAX))]);
 
+/**
+ * Calls `send` with the verdict. If that takes long, the code goes out first, and `send` is called again when the verdict
+ * arrives, provided that `isWanted`.
+ */
+export async function sendWithVerdict<Sent>(
+  judging: Promise<TaskVerdict>,
+  send: (verdict: TaskVerdict) => Promise<Sent>,
+  isWanted: (sent: Sent) => boolean,
+): Promise<Sent> {
+  // The code is worth sending even if it can't be judged.
+  const judged = judging.catch(() => ({ task: '', verdict: '' }));
+  const verdict = await inTime(judged);
+  const sent = await send(
+    verdict ?? { task: '', verdict: 'The program was still running when it was sent.' },
+  );
+  if (!verdict) void judged.then((late) => (isWanted(sent) ? send(late) : undefined));
+  return sent;
+}
+
+/** A card counts as running until its exercise has been checked, and while a newer run replaces an older one. */
+async function runEnded({ running }: Cell): Promise<void> {
+  let stop: (() => void) | undefined;
+  await new Promise<void>((resolve) => {
+    stop = effect(() => void (running.value || resolve()));
+  });
+  stop?.();
+}
+
 /** It runs the card's `text` first, if that hasn't happened yet. The server adds the card's task where this names none. */
 export async function verdictOf(
   cell: Cell,
@@ -24,18 +52,20 @@ export async function verdictOf(
   ownRun: ReadonlySignal<PageRun | undefined>,
   practice?: Practice,
 ): Promise<TaskVerdict> {
-  const checked = cell.lastVerdict?.();
+  const checked = await cell.lastVerdict?.();
   if (checked) return checked;
   const ofThisText = (): PageRun | undefined =>
     ownRun.peek()?.cell?.code === text ? ownRun.peek() : undefined;
+  await runEnded(cell);
   if (!ofThisText() && !cell.origin.peek().waitsForRun && !needsNode(cell.program.files))
-    await inTime(cell.run({ trigger: 'typing' }));
+    await cell.run({ trigger: 'typing' });
+  await runEnded(cell);
   const run = ofThisText();
   if (!run) return { task: '', verdict: 'The program hasn’t run to its end.' };
   if (practice)
     return {
       task: '',
-      verdict: errorIn(run) ?? (await inTime(practice.verdictOn(text))) ?? 'It has no bill yet.',
+      verdict: errorIn(run) ?? (await practice.verdictOn(text)) ?? 'It has no bill yet.',
     };
   if (isStepProgram(cell.source)) {
     const step = document.getElementById('picture')?.dataset['closeUp'] ?? '';

@@ -1,10 +1,12 @@
-/** The verdict that a submission carries, for the busy days of steps 7 and 14. */
-import { expect, test } from 'vitest';
+/** The verdict that a submission carries. */
+import { signal } from '@preact/signals';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
 import type { PageRun } from '../../../../src/browser/state/run/run.ts';
-import { goalVerdict } from '../../../../src/browser/widgets/class/verdict.ts';
+import type { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
+import { goalVerdict, sendWithVerdict, verdictOf } from '../../../../src/browser/widgets/class/verdict.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { workbenchSolutions } from '../../../../src/build/book/goal-solutions.ts';
 import { runText } from '../../../content/run-cell.ts';
@@ -47,3 +49,29 @@ test('plugins with the same problem get the same verdict', { tags: ['slow'] }, a
   const same = { task: 'goals/score/2', verdict: 'On a busy day, there’s no node for 1 Pod.' };
   expect(verdicts).toEqual([same, same]);
 });
+
+test.for([
+  [2, true, ['Solved.']],
+  [15, true, ['The program was still running when it was sent.', 'Solved.']],
+  [15, false, ['The program was still running when it was sent.']],
+] as const)(
+  'an answer is sent %i s before its run ends (newest: %s)',
+  async ([seconds, isNewest, wanted]) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const [running, checks, ownRun] = [signal(true), signal([{ passed: false }]), signal<PageRun>()];
+    const cell = { source: { key: 'small/update.ts' }, running, checks } as unknown as Cell;
+    const sent: string[] = [];
+    void sendWithVerdict(
+      verdictOf(cell, 'code', ownRun),
+      async ({ verdict }) => sent.push(verdict),
+      () => isNewest,
+    );
+    await vi.advanceTimersByTimeAsync(seconds * 1000);
+    ownRun.value = { status: 'done', cell: { code: 'code' } } as PageRun;
+    await vi.advanceTimersByTimeAsync(1);
+    [checks.value, running.value] = [[{ passed: true }], false];
+    await vi.advanceTimersByTimeAsync(1);
+    expect(sent).toEqual(wanted);
+  },
+);
