@@ -50,7 +50,7 @@ async function menuSays(card: Locator, words: string): Promise<void> {
 
 async function runsIn(card: Locator, place: 'Sandbox' | 'WebContainer'): Promise<void> {
   await run(card);
-  await expect(menuOf(card)).toHaveText(`Ran in: ${place}`);
+  await expect(menuOf(card)).toHaveText(new RegExp(`^Ran in (the|a) ${place}$`, 'i'));
   await expect(statusOf(card)).toHaveText(/^Ran(?: with your change)?$/);
   await expect(card.locator('.notice:not([data-notice="link"]), .error')).toHaveCount(0);
 }
@@ -108,7 +108,7 @@ test('step 14: Run moves to the container, but typing and links don’t, and its
   });
   expect(inThePast.stdout).toBe('node/node-1 cordoned\n');
   await card.evaluate(({ cell }: CellElement) => cell.run({ trigger: 'typing' }));
-  await expect(menuOf(card)).toHaveText('Ran in: Sandbox');
+  await expect(menuOf(card)).toHaveText('Ran in the sandbox');
 
   await rewrite(
     card,

@@ -57,9 +57,11 @@ export function nodeOptions(
   const twice = names.find((name, index) => names.indexOf(name) !== index);
   if (twice !== undefined)
     throw new Error(`There are two nodes called ${twice}. Give each node its own name.`);
-  for (const [what, byNode] of Object.entries({ images, labels }))
+  for (const [what, byNode] of Object.entries({ images, nodeLabels: labels }))
     for (const name of Object.keys(byNode).filter((each) => !names.includes(each)))
-      throw new Error(`You set ${what} for ${name}, but the nodes are ${names.join(', ')}.`);
+      throw new Error(
+        `The option ${what} names ${name}, but the nodes are ${names.join(', ')}. Remove ${name} from ${what}.`,
+      );
   return all
     .map((node) => (labels[node.name] ? { ...node, labels: { ...node.labels, ...labels[node.name] } } : node))
     .map((node) => ({ ...node, images: [...(node.images ?? []), ...(images[node.name] ?? [])] }));

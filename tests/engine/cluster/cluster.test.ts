@@ -223,9 +223,13 @@ describe('options', () => {
     [
       'images of nobody',
       { nodes: 1, images: { 'node-9': ['nginx'] } },
-      'You set images for node-9, but the nodes are',
+      'The option images names node-9, but the nodes are',
     ],
-    ['labels of nobody', { nodeLabels: { 'node-9': { disk: 'ssd' } } }, 'You set labels for node-9, but'],
+    [
+      'labels of nobody',
+      { nodeLabels: { 'node-9': { disk: 'ssd' } } },
+      'The option nodeLabels names node-9, but',
+    ],
   ])('%s: says what to write', (_name, options, message) => {
     expect(() => new Cluster(options)).toThrow(message);
   });

@@ -66,14 +66,23 @@ export function sameOutputWords(before: readonly OutputLine[], after: readonly O
     : 'The output is the same, apart from times or generated names.';
 }
 
-/** The sentence above marked lines, which also explains their signs. */
+/** The sentence above marked lines. */
 export function markedWords(lines: readonly MarkedLine[]): readonly Part[] {
   const [added = 0, gone = 0] = ['added', 'gone'].map(
     (kind) => lines.filter(({ change }) => change === kind).length,
   );
-  const gains = added ? ['gains ', { mark: `${countOf(added, 'line')} (+)` }] : [];
-  const loses = gone ? ['loses ', { mark: `${countOf(gone, 'line')} (−)` }] : [];
-  return ['With your change, the output ', ...gains, added && gone ? ' and ' : '', ...loses, '.'];
+  const lead = 'With your change, ';
+  const count = (number: number): Part => ({ mark: countOf(number, 'line') });
+  const verb = (added || gone) === 1 ? 'is' : 'are';
+  if (!added) return [lead, count(gone), ` of the output ${verb} gone.`];
+  if (!gone) return [lead, count(added), ` of the output ${verb} new.`];
+  if (added === gone) return [lead, count(added), ` of the output ${verb} different.`];
+  return [
+    lead,
+    'the program prints ',
+    count(added),
+    ` in place of the crossed-out ${gone === 1 ? 'one' : 'ones'}.`,
+  ];
 }
 
 export const quoted = (line: string): string =>

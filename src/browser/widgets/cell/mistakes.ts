@@ -42,7 +42,11 @@ export function explainMistakes(
   if (!outputs.some(({ kind }) => kind === 'error'))
     return {
       outputs,
-      advice: unusedRuleHint(source, code) ?? quantityHint(code) ?? weightHint(code, settings),
+      advice:
+        unusedRuleHint(source, code) ??
+        quantityHint(code) ??
+        nodeFieldHint(code)?.hint ??
+        weightHint(code, settings),
     };
   const frozenHint =
     ofKind(events, 'admission.failed').length > 0
@@ -52,6 +56,7 @@ export function explainMistakes(
     ...(error.name === 'TypeError' && FROZEN.test(error.message) && { hint: frozenHint }),
     ...(isRule(fileNameOf(error.file ?? '')) && NO_CLUSTER.test(error.message) && { hint: NO_CLUSTER_HINT }),
     ...(error.name === 'ReferenceError' && NODE_GLOBAL.test(error.message) && { hint: NODE_GLOBAL_HINT }),
+    ...(error.name === 'TypeError' && nodeFieldHint(code, error)),
     ...error,
     ...(ruleFileOf(code) ? placeInRule : placeInView)(source, code, error, settings),
   });
@@ -151,6 +156,33 @@ const policyHint = (code: string): string | undefined =>
     ? 'This tab takes TypeScript. To try a policy, paste it into `policy.yaml` on the workbench “Mutate” or “Validate”.'
     : undefined;
 
+/** What a plugin's NodeInfo calls these fields of a Node. */
+const NODE_FIELDS: Readonly<Record<string, string>> = {
+  'metadata.name': 'name',
+  'metadata.labels': 'labels',
+  'spec.taints': 'taints',
+  'status.allocatable': 'allocatable',
+};
+
+/** With `?.`, this mistake causes no error. If there is one, only its line counts. */
+function nodeFieldHint(text: string, error?: CellError): { readonly hint: string } | undefined {
+  const code = codeIn(text).replace(/\/\/.*/g, '');
+  const parameters =
+    /(?<![.\w])(?:filter|score)\s*[:=]?\s*(?:async\s*)?\([^,()]+,\s*(\w+)|(\w+): NodeInfo\b/g;
+  const names = [...code.matchAll(parameters)].map(([, second, typed]) => second ?? typed);
+  const file = fileIn(text, fileNameOf(error?.file ?? '')) ?? splitFiles(text).first;
+  const suspect = error ? (file.split('\n')[(error.line ?? 0) - 1] ?? '') : code;
+  const reads = suspect.matchAll(/(?<![.\w])(\w+)\??\.(metadata|spec|status)\b(\?)?(\.\w+)?/g);
+  const [, node, part, , field = ''] =
+    [...reads].find(([, name, , optional]) => names.includes(name) && (error || optional)) ?? [];
+  if (!node) return undefined;
+  const right = NODE_FIELDS[part + field] ?? `node.${part}${field}`;
+  return { hint: `In a plugin, \`${node}\` has no \`${part}\`. Use \`${node}.${right}\`.` };
+}
+
+/** A label can be called `cpu`, too, and the scheduler's own sums are numbers already. */
+const NO_QUANTITY = /label|annotation|nodeSelector|requested|allocatable|podRequests/i;
+
 /** In a filter, the NaN causes no error, so this looks at the code instead of the run. */
 function quantityHint(text: string): string | undefined {
   const code = codeIn(text);
@@ -161,9 +193,10 @@ function quantityHint(text: string): string | undefined {
   )?.[1];
   if (resource)
     return `\`${resource}\` has no field \`cpu\`. Use \`${resource}.milliCpu\`, which counts thousandths of a CPU.`;
-  const parsesQuantity = /\b(?:Number|parseFloat|parseInt)\([^;()]*\b(?:cpu|memory)\b/;
+  const parsesQuantity = /\b(?:Number|parseFloat|parseInt)\([^;()]*\b(?:cpu|memory)\b/g;
   const requests = hasPluginFile ? 'state.podRequests' : 'podRequests(pod)';
-  return parsesQuantity.test(code.replace(/\/\/.*/g, ''))
+  const parsed = code.replace(/\/\/.*/g, '').match(parsesQuantity) ?? [];
+  return parsed.some((value) => value.includes('status') || !NO_QUANTITY.test(value))
     ? `A request is a text such as \`500m\` or \`2Gi\`, which JavaScript can't read as a number. Use \`${requests}.milliCpu\`, which counts thousandths of a CPU, or \`.memory\` for bytes.`
     : undefined;
 }

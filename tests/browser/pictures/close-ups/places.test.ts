@@ -89,8 +89,8 @@ describe('a field', () => {
   test('is found behind a sidecar, but not through an alias or in one of two Pods', () => {
     const sidecar = `metadata: {name: web}\n${pod().replace('- name', '- image: envoy\n  - name')}`;
     expect(image.find(sidecar)?.value).toBe('nginx');
-    expect(() => image.find(`${pod()}\n---\n${pod()}`)).toThrow('could be line 1 or 8');
-    expect(() => preStop.find(`x: &x {}\n${pod('\n    lifecycle: *x')}`)).toThrow('is shared in line 6');
+    expect(() => image.find(`${pod()}\n---\n${pod()}`)).toThrow('edit line 1 or 8');
+    expect(() => preStop.find(`x: &x {}\n${pod('\n    lifecycle: *x')}`)).toThrow('anchor, so edit line 6');
   });
 
   test('the order in which controls added their fields isn’t an edit', () => {
@@ -129,7 +129,9 @@ describe('in the program', () => {
   test('a value that the reader has a second of is gray, and says why', () => {
     const places = { favorite: literal('node.name === ') };
     const text = "if (node.name === 'node-1') return 0;\nif (node.name === 'none') return 100;";
-    expect(doubtsIn(text, places)).toEqual({ favorite: 'could be line 1 or 2' });
+    expect(doubtsIn(text, places)).toEqual({
+      favorite: 'can’t tell which value to change, so edit line 1 or 2 yourself',
+    });
     expect(withSettings(text, { favorite: 'node-2' }, places)).toBe(text);
     expect(doubtsIn('return 0;', places)).toEqual({ favorite: 'isn’t in your code' });
   });

@@ -185,7 +185,7 @@ test('a stored field ranks below the output', async () => {
   const [book, own] = [await ran({ prints: 'a' }), await ran({ options: labels('data'), prints: 'b' })];
   expect(wordsOf(compareRuns(book, own).sentence)).toContain('prints “[b]” instead of “a”');
   expect(wordsOf(compareRuns(book, own, true).sentence)).toBe(
-    'With your change, the output gains [one line (+)] and loses [one line (−)].',
+    'With your change, [one line] of the output is different.',
   );
   expect(wordsOf(compareRuns(book, { ...own, outputs: book.outputs }, true).sentence)).toBe(
     'The output is the same. With your change, nginx has the label [team=data].',

@@ -40,7 +40,8 @@ export const spliced = (text: string, [from, to]: Range, insert: string): string
 export class Unsure extends Error {
   static among(text: string, ...offsets: readonly number[]): Unsure {
     const [first, second] = new Set(offsets.map((offset) => lineAt(text, offset)).sort((a, b) => a - b));
-    return new Unsure(second ? `could be line ${first} or ${second}` : `is in line ${first} twice`);
+    const lines = second ? `${first} or ${second}` : first;
+    return new Unsure(`can’t tell which value to change, so edit line ${lines} yourself`);
   }
 
   static edited(text: string, offset: number): Unsure {

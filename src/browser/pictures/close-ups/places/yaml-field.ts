@@ -57,7 +57,9 @@ export class YamlField {
     const deepest = field && field.#missing.length > 0 && field.#deepest;
     // The field is somewhere else, where it also belongs to something else.
     if (isAlias(deepest) || (isMap(deepest) && deepest.items.some(({ key }) => isMerge(key))))
-      throw new Unsure(`is shared in line ${text.slice(0, deepest.range?.[0]).split('\n').length}`);
+      throw new Unsure(
+        `uses a YAML anchor, so edit line ${text.slice(0, deepest.range?.[0]).split('\n').length} yourself`,
+      );
     return field && (field.#missing.length === 0 || isCollection(field.#deepest) || isEmpty(field.#deepest))
       ? field
       : undefined;

@@ -19,7 +19,17 @@ export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
   return (
     <>
       <button ref={button} type="button" class="runs-in" aria-expanded={!!open} onClick={toggle}>
-        {`${place === choice ? 'Runs' : 'Ran'} in: ${NAMES[place]}`}
+        {place === choice ? (
+          `Runs in: ${NAMES[place]}`
+        ) : (
+          <>
+            {/* After a status such as "Ran with your change", this finishes the sentence. */}
+            <span class={cell.status.value?.words.startsWith('Ran') ? 'visually-hidden' : undefined}>
+              Ran{' '}
+            </span>
+            in {place === 'sandbox' ? 'the sandbox' : 'a WebContainer'}
+          </>
+        )}
       </button>
       {open && <open.RuntimeChoices cell={cell} button={button} close={() => setOpen(undefined)} />}
       <div class="runtime-notice" role="status">
