@@ -58,11 +58,13 @@ class Dock {
   /** From the card's top. It's kept while the focus is on the buttons or the result, so that they hold still. */
   #cursorOffset = Number.POSITIVE_INFINITY;
   #isCramped = false;
+  #lastOpened: Element | null;
 
   constructor(result: HTMLElement) {
     this.#result = result;
     this.card = result.closest('one-pod-cell') as HTMLElement;
     this.#buttons = this.card.querySelector('.go') as HTMLElement;
+    this.#lastOpened = this.#opened;
   }
 
   /** Scrolls the page if the dock would cover the cursor. */
@@ -81,10 +83,11 @@ class Dock {
 
   place(): void {
     const buttons = this.#buttons;
+    const isNewlyOpened = this.#opened !== this.#lastOpened;
+    this.#lastOpened = this.#opened;
     if (!this.#isWanted) {
-      const wasRaised = buttons.hasAttribute('data-raised');
       this.release();
-      if (wasRaised) this.#opened?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+      if (isNewlyOpened) this.#opened?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
       return;
     }
     const [{ top }, edge, ownTop] = [this.card.getBoundingClientRect(), bottomEdge(), this.#ownTop];
