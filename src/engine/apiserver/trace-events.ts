@@ -120,7 +120,10 @@ export interface ApiServerEvents {
     readonly request: RequestId;
     readonly plugin: string;
     readonly hook?: string;
-    /** If `hook` is a policy, the binding that applied it. */
+    /**
+     * If `hook` is a policy, the binding that applied it. Older releases put both names in `hook`, as
+     * "policy (binding)". To get that text, use `binding ? hook + ' (' + binding + ')' : hook`.
+     */
     readonly binding?: string;
     readonly before: unknown;
     readonly object: unknown;
@@ -158,7 +161,10 @@ export interface ApiServerEvents {
     readonly request: RequestId;
     readonly plugin: string;
     readonly hook?: string;
-    /** If `hook` is a policy, the binding that applied it. */
+    /**
+     * If `hook` is a policy, the binding that applied it. Older releases put both names in `hook`, as
+     * "policy (binding)". To get that text, use `binding ? hook + ' (' + binding + ')' : hook`.
+     */
     readonly binding?: string;
     readonly allowed: boolean;
     readonly message?: string;
