@@ -232,6 +232,9 @@ async function route(
   if (!resource || resource.version !== info.version) throw noSuchPath();
   if (info.namespace && !resource.namespaced && info.resource !== 'namespaces') throw noSuchPath();
   const everyNamespace = resource.namespaced && !info.namespace && !info.path.includes('/namespaces/');
+  // A kind that can only be created, such as Binding, has no path for one object or for all namespaces.
+  if (resource.verbs?.join() === 'create' && (everyNamespace || (info.name && !info.fieldSelector)))
+    throw noSuchPath();
   if (everyNamespace && info.verb !== 'list' && info.verb !== 'watch')
     throw info.name ? noSuchPath() : methodNotAllowed();
   const named = resource.subresources?.[info.subresource];

@@ -147,6 +147,9 @@ async function applyOne(session: Session, manifest: Manifest, dryRun: DryRun): P
   if (!current) {
     const body = withoutNulls(withLastApplied(object));
     const created = dryRun === 'client' ? body : await createdBy(session, manifest, body, dryRun);
+    // The answer to a Binding is a Status. The Pod is bound, but the real kubectl fails to read that answer.
+    if (created.kind === 'Status' && created.apiVersion === 'v1')
+      throw new CommandError('object does not implement the Object interfaces');
     return { object: created, outcome: 'created' };
   }
   if (!lastApplied(current)) {

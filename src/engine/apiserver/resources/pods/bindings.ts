@@ -2,7 +2,7 @@ import { writeOptions } from '../../decoding/options.ts';
 import { create } from '../../defaulting-and-validation.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
-import { type HandlerResponse, methodNotAllowed } from '../../responses.ts';
+import type { HandlerResponse } from '../../responses.ts';
 import { served } from '../served-names.ts';
 import { podSubresources } from './pod-subresources.ts';
 import { pods } from './pods.ts';
@@ -15,7 +15,6 @@ export const bindings: Resource = { ...served('v1', 'bindings'), verbs: ['create
 
 async function bind(context: RequestContext, resource: Resource): HandlerResponse {
   const { codec, info, request } = context;
-  if (info.verb !== 'create') throw methodNotAllowed();
   const { draft } = codec.decode(request, resource, () => writeOptions(request, 'CreateOptions'), []);
   const named = { ...info, resource: 'pods', subresource: 'binding', name: draft.metadata.name ?? '' };
   return create({ ...context, info: named }, pods as Resource, podSubresources.binding);
