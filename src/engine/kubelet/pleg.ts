@@ -5,6 +5,7 @@
  */
 
 import { CriError, type CriRequest } from '../api/types/cri-v1.ts';
+import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { millis, seconds } from '../sim/time.ts';
 import type { CriClient } from './cri-client.ts';
 import type { KubeletCore } from './kubelet-core.ts';
@@ -19,7 +20,10 @@ const UID = 'io.kubernetes.pod.uid';
 
 const nothing: RuntimeStatus = { sandboxes: [], containers: [] };
 
-type PlegContext = KubeletCore & { readonly cri: CriClient; readonly workers: ReadonlyMap<string, unknown> };
+type PlegContext = KubeletCore & {
+  readonly cri: CriClient;
+  readonly workers: ReadonlyMap<string, { readonly pod: ReadonlyPod }>;
+};
 type Labels = Readonly<Record<string, string>>;
 type Listed = { readonly id: string; readonly state: string };
 type PlegState = 'running' | 'exited' | 'unknown';
@@ -152,7 +156,7 @@ export class Pleg {
 
   /** Asks for the status of each sandbox and container of a Pod. */
   async #inspect(sandboxIds: readonly string[], containerIds: readonly string[]): Promise<RuntimeStatus> {
-    const { sim, cri, disk } = this.#context;
+    const { sim, cri, disk, workers } = this.#context;
     const sandboxes: RuntimeStatus['sandboxes'][number][] = [];
     const containers: RuntimeStatus['containers'][number][] = [];
     for (const podSandboxId of sandboxIds)
@@ -163,7 +167,7 @@ export class Pleg {
         const { withTerminationMessage } = await sim.load(
           () => import('./containers/termination-message.ts'),
         );
-        containers.push(withTerminationMessage(disk, status));
+        containers.push(withTerminationMessage(disk, status, workers.get(status.labels[UID] ?? '')?.pod));
       } else containers.push(status);
     }
     return { sandboxes: sandboxes.sort(byCreation), containers: containers.sort(byCreation) };

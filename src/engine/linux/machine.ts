@@ -11,3 +11,7 @@ export function diskOf(sim: Simulation, nodeName: string): Directory {
 }
 
 const disks: PerSimulation<Map<string, Directory>> = perSimulation(() => new Map());
+
+/** A node's /etc/hosts before anyone edits it. */
+export const initialHosts = (nodeName: string, address: string): string =>
+  `127.0.0.1\tlocalhost\n${address}\t${nodeName}\n`;

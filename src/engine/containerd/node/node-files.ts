@@ -1,6 +1,7 @@
 /** A node's own files: the CNI plugins, containerd's snapshots and bundles, and the cgroups. */
 import { installCni } from '../../cni/installation.ts';
 import { type Directory, directory, file, link, liveDirectory, place } from '../../linux/files.ts';
+import { initialHosts } from '../../linux/machine.ts';
 import { systemDisk } from '../../linux/node-system.ts';
 import { layersOf, writtenBy } from '../images/image-layers.ts';
 import { bundleOf } from '../spec/oci-spec.ts';
@@ -19,7 +20,7 @@ export function nodeFiles(node: Node): Directory {
   const disk = systemDisk(node.sim, name);
   if (installed.has(node)) return disk;
   installed.add(node);
-  place(disk, '/etc/hosts', file(`127.0.0.1\tlocalhost\n${node.cni.nodeAddress}\t${name}\n`));
+  place(disk, '/etc/hosts', file(initialHosts(name, node.cni.nodeAddress)));
   const generate = (path: string, list: Parameters<typeof liveDirectory>[0]) =>
     place(disk, path, liveDirectory(list));
   generate('/sys/fs/cgroup', () => cgroupTree(node).entries);

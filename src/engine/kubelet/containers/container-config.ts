@@ -45,6 +45,7 @@ export async function containerConfig(
   const variables = new Map(envs.map(({ key, value }) => [key, value]));
   const { targetContainerName } = container as DeepReadonly<EphemeralContainer>;
   const { terminationMessagePath = '/dev/termination-log' } = container;
+  const hasOwnHosts = container.volumeMounts?.some(({ mountPath }) => mountPath === '/etc/hosts');
   const target = targetContainerName && containersNamed(pleg.status(uid), targetContainerName).at(-1);
 
   return {
@@ -59,7 +60,7 @@ export async function containerConfig(
     envs,
     mounts: [
       ...(await volumeMountsOf(context, pod, container, variables)),
-      { containerPath: '/etc/hosts', hostPath: `${podDirectory(pod)}/etc-hosts` },
+      ...(hasOwnHosts ? [] : [{ containerPath: '/etc/hosts', hostPath: `${podDirectory(pod)}/etc-hosts` }]),
       {
         containerPath: terminationMessagePath,
         hostPath: `${podDirectory(pod)}/containers/${container.name}/${logSuffix}`,

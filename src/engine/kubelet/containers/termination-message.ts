@@ -1,22 +1,28 @@
 /**
- * Adds the termination message to an exited container's status. The message is the text in /dev/termination-log. With
+ * Adds the termination message to an exited container's status. The message is the end of /dev/termination-log. With
  * the policy FallbackToLogsOnError, a failed container gets the end of its log instead.
- * Source: pkg/kubelet/kuberuntime/kuberuntime_container.go (`getTerminationMessage`), 1.36.4.
+ * Source: pkg/kubelet/kuberuntime/kuberuntime_container.go (`getTerminationMessage`) and
+ * pkg/kubelet/status/status_manager.go (`normalizeStatus`), 1.36.4.
  */
 
+import { fromUtf8 } from '../../api/encoding/base64-text.ts';
+import { utf8 } from '../../api/encoding/utf8.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { ContainerStatus } from '../../api/types/cri-v1.ts';
 import { type Directory, nodeAt } from '../../linux/files.ts';
+import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 
-const LENGTH_MAX = 4_096;
-const LOG_LENGTH_MAX = 2_048;
+const FILE_BYTES_MAX = 4_096;
+/** Each of a Pod's containers gets an equal share of this. */
+const POD_BYTES_MAX = 12_288;
+const LOG_BYTES_MAX = 2_048;
 const LOG_LINES_MAX = 80;
 
 export function withTerminationMessage(
   disk: Directory,
   status: DeepReadonly<ContainerStatus>,
+  pod: ReadonlyPod | undefined,
 ): DeepReadonly<ContainerStatus> {
-  if (status.message) return status;
   const { annotations, mounts, logPath, exitCode } = status;
   const field = (name: string): string | undefined =>
     annotations[`io.kubernetes.container.terminationMessage${name}`];
@@ -25,14 +31,39 @@ export function withTerminationMessage(
     return node?.kind === 'file' ? node.text : '';
   };
   const mount = mounts.find(({ containerPath }) => containerPath === field('Path'));
-  const written = read(mount?.hostPath).slice(0, LENGTH_MAX);
+  const written = read(mount?.hostPath);
   const fromLog = !written && exitCode !== 0 && field('Policy') === 'FallbackToLogsOnError';
-  const message = fromLog
-    ? (read(logPath).match(/.*\n/g) ?? [])
-        .slice(-LOG_LINES_MAX)
-        .map((line) => line.replace(/^\S+ \S+ F /, ''))
-        .join('')
-        .slice(-LOG_LENGTH_MAX)
-    : written;
-  return message ? { ...status, message } : status;
+  const own = fromLog
+    ? lastBytes(lastLines(read(logPath)), LOG_BYTES_MAX)
+    : lastBytes(written, FILE_BYTES_MAX);
+  const ofRuntime = bytesOf(status.message ?? '');
+  const bytes = [ofRuntime, own].filter(Boolean).join(': ');
+  // Unlike the other limits, the Pod's limit keeps the start of the message.
+  return bytes ? { ...status, message: textOf(bytes.slice(0, shareOf(pod))) } : status;
 }
+
+function shareOf(pod: ReadonlyPod | undefined): number {
+  if (!pod) return POD_BYTES_MAX;
+  const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
+  return Math.floor(POD_BYTES_MAX / (containers.length + initContainers.length + ephemeralContainers.length));
+}
+
+const lastLines = (log: string): string =>
+  (log.match(/[^\n]*\n/g) ?? [])
+    .slice(-LOG_LINES_MAX)
+    .map((line) => line.replace(/^\S+ \S+ F /, ''))
+    .join('');
+
+/** Returns one character for each byte of the text's UTF-8. */
+const bytesOf = (text: string): string =>
+  utf8(text)
+    .map((byte) => String.fromCharCode(byte))
+    .join('');
+
+const lastBytes = (text: string, count: number): string => bytesOf(text.slice(-count - 1)).slice(-count);
+
+/** A limit can cut a character in two. As in Go's JSON, each byte that's left of it becomes U+FFFD. */
+const textOf = (bytes: string): string =>
+  bytes.replace(/[\xc0-\xdf].|[\xe0-\xef].{2}|[\xf0-\xf4].{3}|[\x80-\xff]/g, (found) =>
+    found.length > 1 ? fromUtf8(found) : '\ufffd',
+  );

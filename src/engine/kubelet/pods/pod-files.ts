@@ -1,12 +1,13 @@
 /**
  * The files that every Pod gets: its credentials for the API server, and /etc/hosts.
- * Source: pkg/kubelet/kubelet_pods.go (`managedHostsFileContent`), 1.36.4.
+ * Source: pkg/kubelet/kubelet_pods.go (`ensureHostsFile`), 1.36.4.
  */
 
 import { rootCaConfigMap } from '../../api/root-ca.ts';
 import { StatusError } from '../../api/status.ts';
 import { isTokenVolume, tokenIn } from '../../api/token-volume.ts';
 import { file, makeDirectories, nodeAt } from '../../linux/files.ts';
+import { initialHosts } from '../../linux/machine.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { seconds } from '../../sim/time.ts';
 import { writeAtomically } from '../volumes/atomic-writer.ts';
@@ -19,17 +20,30 @@ import { shortHostname } from './sandbox-config.ts';
 export function writePodFiles(context: WorkerContext, pod: ReadonlyPod, podIP: string): void {
   writeApiAccess(context, pod);
   const folder = makeDirectories(context.disk, podDirectory(pod));
-  const { subdomain, hostnameOverride, hostAliases = [] } = pod.spec;
+  const { hostNetwork, hostAliases = [] } = pod.spec;
+  const entries = hostNetwork ? nodeHosts(context) : podHosts(pod, podIP);
+  const aliases = hostAliases.map(({ ip, hostnames = [] }) => `${ip}\t${hostnames.join('\t')}\n`).join('');
+  const text = entries + (aliases && `\n# Entries added by HostAliases.\n${aliases}`);
+  const before = folder.entries.get('etc-hosts');
+  if (before?.kind === 'file') before.text = text;
+  else folder.entries.set('etc-hosts', file(text));
+}
+
+/** A copy of the node's file. The simulator only puts that file on the disk once something could change it. */
+function nodeHosts({ disk, nodeName, hostIP }: WorkerContext): string {
+  const hosts = nodeAt(disk, '/etc/hosts');
+  const text = hosts?.kind === 'file' ? hosts.text : initialHosts(nodeName, hostIP);
+  return `# Kubernetes-managed hosts file (host network).\n${text}`;
+}
+
+function podHosts(pod: ReadonlyPod, podIP: string): string {
+  const { subdomain, hostnameOverride } = pod.spec;
   const hostname = shortHostname(pod);
   const full =
     subdomain && !hostnameOverride
       ? `${hostname}.${subdomain}.${pod.metadata.namespace}.svc.cluster.local\t`
       : '';
-  const aliases = hostAliases.map(({ ip, hostnames = [] }) => `${[ip, ...hostnames].join('\t')}\n`).join('');
-  const text = `${LOCAL_HOSTS}${podIP}\t${full}${hostname}\n${aliases && `\n# Entries added by HostAliases.\n${aliases}`}`;
-  const before = folder.entries.get('etc-hosts');
-  if (before?.kind === 'file') before.text = text;
-  else folder.entries.set('etc-hosts', file(text));
+  return `${LOCAL_HOSTS}${podIP}\t${full}${hostname}\n`;
 }
 
 const LOCAL_HOSTS = `# Kubernetes-managed hosts file.

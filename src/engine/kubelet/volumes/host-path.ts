@@ -3,6 +3,7 @@
 import type { HostPathVolumeSource } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { directory, type FileNode, file, nodeAt, place } from '../../linux/files.ts';
+import { initialHosts } from '../../linux/machine.ts';
 import { systemDisk } from '../../linux/node-system.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { MountError } from './mount-error.ts';
@@ -23,10 +24,12 @@ function kindOf(node: FileNode): string {
 
 /** With a type, what's at the path has to be that. Without one, anything is fine. */
 export function setUpHostPath(
-  { sim, nodeName }: WorkerContext,
+  { sim, nodeName, hostIP }: WorkerContext,
   { path, type = '' }: DeepReadonly<HostPathVolumeSource>,
 ): void {
   const disk = systemDisk(sim, nodeName);
+  // containerd/node/node-files.ts only adds this file when the node's first program runs.
+  if (path === '/etc/hosts' && !nodeAt(disk, path)) place(disk, path, file(initialHosts(nodeName, hostIP)));
   const found = nodeAt(disk, path);
   const kind = wanted[type.replace('OrCreate', '')];
   if (!found && type.endsWith('OrCreate')) place(disk, path, kind === 'file' ? file('') : directory());
