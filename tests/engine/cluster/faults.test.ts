@@ -120,7 +120,8 @@ test.each<[Fault, RegExp]>([
 test('the control plane stops with its machine, and the other nodes keep their Pods', async () => {
   const cluster = new Cluster({ nodes: 2 });
   const pods = async (): Promise<string> => {
-    const { stdout, stderr } = await cluster.kubectl('get pods');
+    // If a stopped server accepted the connection, a request without a limit would wait forever.
+    const { stdout, stderr } = await cluster.kubectl('get pods --request-timeout 5s');
     return stdout + stderr;
   };
   await cluster.kubectl('create deployment web --image nginx');

@@ -110,7 +110,7 @@ describe('the control plane', slow, () => {
     const { kubectl, change, logOf, notes } = newCluster();
     const file = `${MANIFESTS}/kube-apiserver.yaml`;
     await change('control-plane', `cp ${file} /root/good && sed -i ${script} ${file}`, '30s');
-    expect(await kubectl('get pods')).toContain('was refused');
+    expect(await kubectl('get pods --request-timeout 5s')).toContain('was refused');
     expect(await logOf('kube-apiserver')).toContain(logged);
     // A kubelet that starts without an API server still runs its static Pods.
     await change('control-plane', `systemctl restart kubelet && cp /root/good ${file}`, '2m');
@@ -123,7 +123,7 @@ describe('the control plane', slow, () => {
     await kubectl('create deployment web --image nginx');
     await cluster.stop('control-plane');
     await cluster.sleep('20s');
-    expect(await kubectl('get pods')).toContain('was refused');
+    expect(await kubectl('get pods --request-timeout 5s')).toContain('was refused');
     await cluster.start('control-plane');
     await cluster.sleep('3m');
     await kubectl('scale deployment web --replicas 2');
