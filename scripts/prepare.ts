@@ -2,6 +2,9 @@
  * npm runs this before it packs the project or installs it from Git, and also after `npm ci` in a checkout. A checkout
  * runs from its source files, so it doesn't wait for the package to be built.
  *
+ * npm also runs `prepare` when it packs an installed copy. That copy is already built and doesn't have this file, so the
+ * command in package.json looks for the file first.
+ *
  * `ONE_POD_BOOK=none` leaves the book out, and `ONE_POD_BOOK=FILE.zip` takes it from that workshop pack.
  */
 import { existsSync, realpathSync, writeFileSync } from 'node:fs';

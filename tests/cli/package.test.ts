@@ -44,6 +44,13 @@ test('without the book, it packs to less than 2.5 MB, and brings no other packag
   ]);
 });
 
+test('npm can pack the installed copy again, to pass it on', async () => {
+  const pack = 'npm pack --dry-run --json ./node_modules/one-pod';
+  const { exitCode, stdout, stderr } = await runToEnd('sh', ['-c', pack], { cwd: folder });
+  expect(exitCode, stderr).toBe(0);
+  expect(stdout).toContain('"lib/one-pod.js"');
+});
+
 test('the links in its README and docs work', () => {
   const installed = join(folder, 'node_modules/one-pod');
   const withoutExamples = (page: string): string =>
