@@ -25,31 +25,38 @@ jobs:
           - npm run test:slow -- --shard=2/3
           - npm run test:slow -- --shard=3/3
     runs-on: ${{ matrix.os }}
-    # Only Linux decides whether the book is published.
+    # Only Linux decides whether the book is published. The time limits are on the steps, because a job's limit
+    # cancels the job, and continue-on-error only covers a failure.
     continue-on-error: ${{ !startsWith(matrix.os, 'ubuntu') }}
-    timeout-minutes: 40
     defaults:
       run:
         # PowerShell would drop the `--` before the shard.
         shell: bash
     steps:
       - uses: actions/checkout@v5
+        timeout-minutes: 5
       - uses: actions/setup-node@v5
+        timeout-minutes: 5
         with:
           node-version: 24
           cache: npm
       - run: npm ci
+        timeout-minutes: 15
       - run: npx playwright install --with-deps chromium
+        timeout-minutes: 15
       # The runner's image has Firefox. WebKitGTK only exists for Linux.
       - name: Install WebKit, and require all three browsers
         if: runner.os == 'Linux'
+        timeout-minutes: 15
         run: |
           sudo apt-get update
           sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
           echo REQUIRE_BROWSERS=1 >> "$GITHUB_ENV"
       - run: ${{ matrix.command }}
+        timeout-minutes: 40
       - if: failure()
         uses: actions/upload-artifact@v7
+        timeout-minutes: 10
         with:
           name: test-results-${{ matrix.os }}-${{ strategy.job-index }}
           path: |
