@@ -130,3 +130,10 @@ test.for([
   const { status, stderr } = rehearse([path], input);
   expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
 });
+
+test('kubectl’s error names the file with the mistake', () => {
+  const file = saved(app({ name: 'api', container: { imag: 'nginx' } }));
+  const { status, stderr } = rehearse(['-', file], app());
+  expect(status).toBe(2);
+  expect(stderr).toContain(`error when creating "${file}"`);
+});

@@ -1,5 +1,6 @@
 /** `one-pod rehearse`: rehearses a manifest, and prints the findings. */
 import { parseArgs } from 'node:util';
+import { APPLIED_FILE } from '../../explain/manifest/apply.ts';
 import { BadInput } from '../../explain/manifest/bad-input.ts';
 import { DifferentCopies } from '../../explain/rehearsal/copies.ts';
 import { rehearse } from '../../explain/rehearsal/rehearse.ts';
@@ -100,7 +101,7 @@ export async function run(args: string[]): Promise<number> {
     else console.log(inertText(reportText(report, { site: surroundings.site, nameLine })));
     return report.workloads.some(({ findings }) => findings.some(fails)) ? 1 : 0;
   } catch (thrown) {
-    const error = withFirstCopy(asBadInput(thrown), sources);
+    const error = withFileNames(asBadInput(thrown), sources);
     const place = sources && error.line ? `${lineNamer(sources)(error.line)}: ` : '';
     if (annotate) console.log(inert(annotate([annotationOfError(error, sources)], [])));
     // GitHub also reads commands from stderr, and the quote may have the manifest's own lines.
@@ -120,11 +121,16 @@ function asBadInput(error: unknown): BadInput {
   return new BadInput(code === 'ENOENT' ? `There's no file or folder ${path}.` : message);
 }
 
-/** Names the file with the other copy, which only the command knows. */
-const withFirstCopy = (error: BadInput, sources: Sources | undefined): BadInput =>
-  error instanceof DifferentCopies && sources
-    ? new BadInput(error.message, `The other copy is at ${lineNamer(sources)(error.firstLine)}.`, error.line)
-    : error;
+/** The rehearsal gets all files as one text, so only the command knows their names. */
+function withFileNames(error: BadInput, sources: Sources | undefined): BadInput {
+  const { message, quote, line } = error;
+  if (!sources) return error;
+  if (error instanceof DifferentCopies)
+    return new BadInput(message, `The other copy is at ${lineNamer(sources)(error.firstLine)}.`, line);
+  if (!line || !quote) return error;
+  const { file } = sources.locate(line);
+  return new BadInput(message, quote.split(APPLIED_FILE).join(file), line);
+}
 
 const lineNamer =
   ({ locate }: Sources) =>

@@ -13,7 +13,8 @@ import { clueOfUnknownKind, isCustom } from './kinds.ts';
 import { lineOf, pathOf } from './lines.ts';
 import { guessesIn } from './placeholders.ts';
 
-const FILE = 'your.yaml';
+/** The manifest's name in kubectl's errors. */
+export const APPLIED_FILE = 'your.yaml';
 
 function isAboutCustomKind(error: string): boolean {
   const type = unknownKindIn(error);
@@ -36,8 +37,8 @@ export async function applyValid(
   namespace?: string,
 ): Promise<Applied> {
   const apply = async (text: string, flags = ''): Promise<string[]> => {
-    const command = `apply -f ${FILE}${flags}${namespace ? ` --namespace ${namespace}` : ''}`;
-    const { stderr, exitCode } = await cluster.kubectl(command, { files: { [FILE]: text } });
+    const command = `apply -f ${APPLIED_FILE}${flags}${namespace ? ` --namespace ${namespace}` : ''}`;
+    const { stderr, exitCode } = await cluster.kubectl(command, { files: { [APPLIED_FILE]: text } });
     return exitCode === 0 ? [] : errorsIn(stderr);
   };
   const errors = await apply(manifest.applied);

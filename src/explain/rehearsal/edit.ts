@@ -97,9 +97,11 @@ function written(text: string, map: YAMLMap, pair: Pair | undefined, key: string
   return text.slice(0, at) + indent + field + text.slice(at);
 }
 
+const linesOf = (text: string): string[] => text.replace(/\n$/, '').split('\n');
+
 /** One edit changes one stretch of lines. */
 function diffOf(before: string, after: string): string[] {
-  const [old, fresh] = [before.split('\n'), after.split('\n')];
+  const [old, fresh] = [linesOf(before), linesOf(after)];
   while (old.length > 0 && old[0] === fresh[0]) for (const lines of [old, fresh]) lines.shift();
   while (old.length > 0 && old.at(-1) === fresh.at(-1)) for (const lines of [old, fresh]) lines.pop();
   return [...old.map((line) => `-${line}`), ...fresh.map((line) => `+${line}`)];

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { rehearsalFragment, rehearsalIn } from '../../../src/browser/pages/rehearsal/link.ts';
+import { pack } from '../../../src/browser/widgets/permalink/packing.ts';
 import { pathOf } from '../../../src/explain/manifest/lines.ts';
 import { edited } from '../../../src/explain/rehearsal/edit.ts';
 import { usualSetup } from '../../../src/explain/rehearsal/report.ts';
@@ -24,6 +25,10 @@ test('an edit has a diff, and stops at an alias', () => {
   expect(edit('a: &x { c: 1 }\nb: *x\n', 'b.c', 2)).toBeUndefined();
 });
 
+test.for(['\n', ''])('removing the last line adds none, if the file ends with %j', (end) => {
+  expect(edit(`a: 1\nb: 1${end}`, 'b')?.diff).toEqual(['-b: 1']);
+});
+
 test('a link has the setup, and no values of Secrets', async () => {
   const manifest = 'kind: Secret\nmetadata: { name: a }\nstringData: { password: hunter2 } # hunter2\n';
   const setup = { ...usualSetup, nodes: 4 };
@@ -33,4 +38,12 @@ test('a link has the setup, and no values of Secrets', async () => {
   expect(opened.manifest).toContain('password');
   expect(opened.manifest).not.toContain('hunter2');
   await expect(rehearsalIn(fragment.replace('rehearsal1', 'rehearsal2'))).rejects.toThrow('newer version');
+});
+
+test('a link of version 1 opens', async () => {
+  const json = '{"manifest":"kind: Pod","nodes":4,"startSeconds":15,"sigterm":"lingers"}';
+  expect(await rehearsalIn(`#rehearsal1.${await pack(json)}`)).toEqual({
+    manifest: 'kind: Pod',
+    setup: { nodes: 4, startSeconds: 15, sigterm: 'lingers' },
+  });
 });
