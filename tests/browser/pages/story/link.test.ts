@@ -41,6 +41,11 @@ test('a link of version 1 opens', async () => {
   await expect(linkIn(fragment.slice(0, -9), originals)).rejects.toThrow('missing');
 });
 
+test('a link of version 2 opens', async () => {
+  const json = '{"command":"run a --image b","scene":"watch","interventions":["cordon node-1"]}';
+  expect((await linkIn(`#story2.${await pack(json)}`, originals)).interventions).toEqual(['cordon node-1']);
+});
+
 test('a link has the keys of Secrets, but not their values', async () => {
   const manifest = `# password: hunter0
 apiVersion: v1

@@ -29,3 +29,10 @@ test('a solved question joins the goals, and each is stored once', async () => {
   expect(readMarker().solved).toEqual({ [goal]: 14, [question]: 0 });
   expect(store).toHaveBeenCalledTimes(2);
 });
+
+test('a released marker keeps its progress and its warm-ups', () => {
+  const saved = { texts: ['a.ts'], solved: { 'a.ts': 3 }, read: [1, 2], latest: 3, warmUps: [2] };
+  const items = new Map([['one-pod.kept', JSON.stringify(saved)]]);
+  vi.stubGlobal('localStorage', { getItem: items.get.bind(items) });
+  expect(readMarker()).toEqual(saved);
+});
