@@ -83,6 +83,7 @@ export {
   matchesNodeSelector,
   matchesNodeSelectorTerm,
   matchesRequiredNodeAffinity,
+  preferredNodeAffinityError,
 } from './plugin-api/scheduling/node-affinity.ts';
 export type { HostPort, ImageState, PodInfo } from './plugin-api/scheduling/node-info.ts';
 export { HostPorts, hostPortsOf, NodeInfo, podInfoOf } from './plugin-api/scheduling/node-info.ts';

@@ -125,16 +125,20 @@ export const badRequest = (why: string): StatusError => new StatusError(400, 'Ba
 export const internalError = (why: string): StatusError =>
   new StatusError(500, 'InternalError', `Internal error occurred: ${why}`, { causes: [{ message: why }] });
 
+/** Joins the errors of several fields into one message. */
+export function causesText(causes: readonly ReasonCause[]): string {
+  const lines = [...new Set(causes.map((cause) => `${cause.field}: ${cause.message}`))];
+  return lines.length === 1 ? lines.join() : `[${lines.join(', ')}]`;
+}
+
 /** 422 `Invalid`: the object has mistakes. The message lists them. */
 export function invalid(
   kind: { group: string; kind: string },
   name: string,
   causes: readonly ReasonCause[],
 ): StatusError {
-  const lines = [...new Set(causes.map((cause) => `${cause.field}: ${cause.message}`))];
-  const list = lines.length === 1 ? lines[0] : `[${lines.join(', ')}]`;
   const what = kind.group ? `${kind.kind}.${kind.group}` : kind.kind;
-  return new StatusError(422, 'Invalid', `${what} ${goQuote(name)} is invalid: ${list}`, {
+  return new StatusError(422, 'Invalid', `${what} ${goQuote(name)} is invalid: ${causesText(causes)}`, {
     ...(name && { name }),
     ...(kind.group && { group: kind.group }),
     ...(kind.kind && { kind: kind.kind }),

@@ -76,6 +76,7 @@ export const rules = {
   other: ['other', NO_NODE],
   gated: ['gated', NO_NODE],
   'other scheduler': ['other-scheduler', NO_NODE],
+  'invalid preference': ['invalid-preference', NO_NODE],
   'no fit': ['no-fit', NO_NODE],
   refused: ['refused', NO_NODE],
   fits: ['fits', NO_NODE],

@@ -2,6 +2,7 @@
 import { ApiClient } from '../../engine/api/client/client.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../engine/api/object.ts';
 import { CycleState, type Handle, NodeToStatus } from '../../engine/plugin-api/scheduling/framework.ts';
+import { preferredNodeAffinityError } from '../../engine/plugin-api/scheduling/node-affinity.ts';
 import { type NodeInfo, type PodInfo, podInfoOf } from '../../engine/plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../../engine/plugin-api/scheduling/status.ts';
@@ -13,6 +14,7 @@ import { findNodesThatFitPod } from '../../engine/scheduler/filter.ts';
 import { fitErrorMessage } from '../../engine/scheduler/framework/fit-error.ts';
 import { Framework } from '../../engine/scheduler/framework/framework-runtime.ts';
 import type { Profile } from '../../engine/scheduler/framework/profile.ts';
+import { prioritizeNodes } from '../../engine/scheduler/score.ts';
 import { ClaimBinder } from '../../engine/scheduler/volumes/volume-binder.ts';
 import { Simulation } from '../../engine/sim/simulation.ts';
 import { Trace } from '../../engine/trace/trace.ts';
@@ -31,6 +33,8 @@ export interface Attempt {
   readonly message: string;
   /** Whether the Pod was turned down before any node was checked. */
   readonly isRejected: boolean;
+  /** The scheduler's error if it can't score the feasible nodes, because the Pod's preferred affinity is invalid. */
+  readonly scoringError?: string;
 }
 
 export interface Eviction {
@@ -100,7 +104,11 @@ export class DryRun {
       const statuses = Object.assign(new NodeToStatus(), { absent: found.error });
       return { feasible: [], statuses, message: found.error.message, isRejected: true };
     }
+    // A single node isn't scored, and the Pod's profile may not score by node affinity.
+    const mayFail = found.feasible.length > 1 && preferredNodeAffinityError(pod);
+    const scores = mayFail && (await prioritizeNodes(context, state, pod, found.feasible));
     return {
+      ...(scores instanceof Status && { scoringError: scores.message }),
       feasible: found.feasible.map(({ name }) => name),
       statuses: found.diagnosis.nodeToStatus,
       message: fitErrorMessage(nodes.length, found.diagnosis),

@@ -5,6 +5,7 @@ export const stepPaths = {
   9: '2-gate/validating-admission/',
   12: '3-handoff/watch-fan-out/',
   13: '3-handoff/filter/',
+  14: '3-handoff/score/',
   15: '3-handoff/bind/',
   16: '4-node/sync-pod/',
   17: '4-node/run-pod-sandbox/',
@@ -28,6 +29,7 @@ export type AnswerStep = keyof typeof stepTopics;
 export const stepTopics = {
   12: 'how the scheduler learns about a Pod',
   13: 'how the scheduler rules out nodes',
+  14: 'how the scheduler scores the nodes that fit',
   15: 'how a Pod is bound to its node',
   16: 'what the kubelet does before it starts a Pod',
   17: "what a Pod's sandbox is",

@@ -17,6 +17,7 @@ import { type Refusal, refusalOf } from './messages/refusals.ts';
 import {
   agree,
   hasTriedPreemption,
+  isAboutPreference,
   isFromKarpenter,
   parseMessage,
   reportedMessage,
@@ -62,9 +63,11 @@ export async function withoutNode(run: DryRun, exported: ReadonlyPod): Promise<A
   });
   const [headline, title] = waitWords(wait, pod, run.cluster.sources.get(objectKey(pod)) === 'message');
   const kind = 'reasons' in wait ? refusalOf(wait.reasons[0]) : wait.kind;
-  const ofClaims = remarks.filter((each) => each.kind === 'claim' || each.kind === 'provisioning');
+  const explaining = remarks.filter((each) =>
+    ['claim', 'provisioning', 'invalid preference'].includes(each.kind),
+  );
   const text =
-    ofClaims.map((each) => noteOf(each, pod).text).join(' ') || rest.rows?.map(rowSentence).join(' ');
+    explaining.map((each) => noteOf(each, pod).text).join(' ') || rest.rows?.map(rowSentence).join(' ');
   return cause({
     ...rest,
     kind,
@@ -72,7 +75,7 @@ export async function withoutNode(run: DryRun, exported: ReadonlyPod): Promise<A
     title,
     text: text || headline,
     // Other nodes or volumes would solve all but these.
-    blame: ['conflict', 'claimInUse', 'disk'].includes(kind) ? 'mistake' : 'missing',
+    blame: ['conflict', 'claimInUse', 'disk', 'invalid preference'].includes(kind) ? 'mistake' : 'missing',
     fixes: rest.suggestions?.map((each) => `${each.text}.`) ?? [],
     fields: fields[kind] ?? [],
     clues: remarks.flatMap((remark) => remark.clue ?? []),
@@ -87,6 +90,7 @@ const fields: Partial<Record<Cause['kind'], readonly string[]>> = {
   gated: ['spec.schedulingGates'],
   'other scheduler': ['spec.schedulerName'],
   labels: ['spec.nodeSelector', `spec.affinity.nodeAffinity.${REQUIRED}`],
+  'invalid preference': ['spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution'],
   ports: ['ports', 'spec.hostNetwork'],
   resources: ['resources'],
   disk: ['spec.volumes'],
@@ -115,6 +119,7 @@ async function diagnose(run: DryRun, pod: ReadonlyPod, hasGaps: boolean): Promis
   const { cluster } = run;
   const reported = reportedMessage(pod, cluster);
   if (pod.spec.schedulingGates?.length) return gated(run, pod);
+  if (reported && isAboutPreference(reported)) return invalidPreference(reported);
   if (!reported && hasUnknownScheduler(run, pod)) return otherScheduler(run, pod);
   if (cluster.sources.get(objectKey(pod)) === 'message')
     return reported ? fromMessage(reported) : withoutDetails;
@@ -144,6 +149,7 @@ async function diagnose(run: DryRun, pod: ReadonlyPod, hasGaps: boolean): Promis
     };
   const binding = waitingForVolume(cluster, pod);
   if (binding) return binding;
+  if (attempt.scoringError) return invalidPreference(attempt.scoringError);
   if (!reported || !hasGaps) return fits(attempt, reported);
   return { ...fromMessage(reported), doubts: [{ kind: 'would fit', nodes: attempt.feasible }] };
 }
@@ -257,6 +263,13 @@ function fromMessage(message: string): Found {
     remarks: [...claim, { kind: 'from message', surplus, quote: message }],
   };
 }
+
+const invalidPreference = (quote: string): Found => ({
+  wait: { kind: 'invalid preference' },
+  step: 14,
+  remarks: [{ kind: 'invalid preference', quote }],
+  needsPodEdit: true,
+});
 
 const fits = ({ feasible: nodes }: Attempt, reported: string | undefined): Found =>
   reported

@@ -11,6 +11,7 @@ import {
   type WorkloadReport,
 } from '../../../src/explain/rehearsal/report.ts';
 import { ruleOf } from '../../../src/explain/rehearsal/rules.ts';
+import { preferring } from '../../engine/scheduler/preferring.ts';
 import { app, autoscaler, budget, labels, object } from './manifests.ts';
 
 async function first(text: string, setup: Partial<Setup> = {}, isQuick = true): Promise<WorkloadReport> {
@@ -270,4 +271,9 @@ describe('a fix', () => {
       11,
     ]);
   });
+});
+
+test('a preferred node affinity that the scheduler can’t parse stops the first start', async () => {
+  const report = await first(app({ pod: preferring('Gt', '16Gi') }));
+  expect([report.results[0]?.ending, loud(report)]).toEqual(['stuck', ['fatal invalid-preference']]);
 });

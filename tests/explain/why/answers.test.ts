@@ -5,6 +5,7 @@ import { Session } from '../../../src/browser/pages/why/session.ts';
 import { drawn } from '../../../src/build/book/drawn.ts';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
 import { answerText, plain } from '../../../src/explain/why/answer-text.ts';
+import { preferring } from '../../engine/scheduler/preferring.ts';
 import { explain, node, pod, read, reported, yamlOf } from './objects.ts';
 import { configurationOf } from './recorded-cases.ts';
 
@@ -185,4 +186,26 @@ test('text from the file stays text', async () => {
   expect(drawn(AnswerView, { answer, book: '/' })).not.toContain('<img');
   expect(answerText(answer, '/')).not.toContain('\u001b');
   expect(answer.doubts?.[0]?.command).toBe('kubectl describe pod NAME -n default');
+});
+
+describe('a preferred node affinity that the scheduler can’t parse', () => {
+  const web = pod('web', preferring('Gt', '16Gi'));
+  const quote = `running PreScore plugin "NodeAffinity": [0].matchExpressions[0].values[0]: Invalid value: "16Gi": for 'Gt', 'Lt' operators, the value must be an integer`;
+
+  test.for([
+    ['an export', yamlOf([node('a'), node('b'), reported(web, quote)])],
+    ['a manifest', yamlOf([node('a'), node('b'), web])],
+    ['the message alone', quote],
+  ] as const)('is found in %s', async ([, text]) => {
+    expect(await explain(text)).toMatchObject({ kind: 'invalid preference', step: 14, notes: [{ quote }] });
+  });
+
+  test('does no harm if only one node fits', async () => {
+    expect((await explain([node('a'), web])).kind).toBe('fits');
+  });
+
+  test('is mentioned next to the fix of another problem', async () => {
+    const { suggestions } = await explain([tainted('a', 'gpu'), tainted('b', 'gpu'), web]);
+    expect(suggestions?.[0]?.caveat).toContain('preferred node affinity');
+  });
 });

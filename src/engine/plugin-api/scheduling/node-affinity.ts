@@ -1,8 +1,11 @@
-/** Node selectors and required node affinity. Source: k8s.io/component-helpers/scheduling/corev1/nodeaffinity. */
+/** Node selectors and node affinity. Source: k8s.io/component-helpers/scheduling/corev1/nodeaffinity. */
 
 import type { NodeSelector, NodeSelectorRequirement, NodeSelectorTerm } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { requirementMatches } from '../../api/selectors.ts';
+import { causesText } from '../../api/status.ts';
+import { ErrorList } from '../../api/validation/field-errors.ts';
+import { labelValueErrors } from '../../api/validation/names.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { ReadonlyPod } from './readonly-pod.ts';
 
@@ -29,6 +32,34 @@ export function matchesNodeSelectorTerm(term: DeepReadonly<NodeSelectorTerm>, no
     matchExpressions.every((requirement) => meets(node.labels[requirement.key], requirement)) &&
     matchFields.every((field) => meets(field.key === 'metadata.name' ? node.name : undefined, field))
   );
+}
+
+/**
+ * Says why the scheduler can't parse the Pod's preferred node affinity, or returns undefined if it can. The API server
+ * accepts any values there, such as `16Gi` where `Gt` needs an integer.
+ */
+export function preferredNodeAffinityError(pod: ReadonlyPod): string | undefined {
+  const errors = new ErrorList();
+  const terms = pod.spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
+  for (const [term, { preference }] of terms.entries())
+    for (const [index, expression] of preference?.matchExpressions?.entries() ?? [])
+      validateValues(expression, `[${term}].matchExpressions[${index}].values`, errors);
+  return errors.causes.length > 0 ? causesText(errors.causes) : undefined;
+}
+
+/** Checks each value of an expression. Source: k8s.io/apimachinery/pkg/labels, `NewRequirement`. */
+export function validateValues(
+  { key = '', operator, values = [] }: DeepReadonly<{ key?: string; operator?: string; values?: string[] }>,
+  path: string,
+  errors: ErrorList,
+): void {
+  for (const [index, value] of values.entries()) {
+    const field = `${path}[${index}]`;
+    if ((operator === 'Gt' || operator === 'Lt') && parseInt64(value) === undefined)
+      errors.invalid(field, value, "for 'Gt', 'Lt' operators, the value must be an integer");
+    const reasons = labelValueErrors(value).join('; ');
+    if (reasons) errors.invalid(`${field}[${key}]`, value, reasons);
+  }
 }
 
 const labelOperators = ['In', 'NotIn', 'Exists', 'DoesNotExist'];

@@ -3,7 +3,8 @@
  * Source: k8s.io/component-helpers/scheduling/corev1/nodeaffinity, 1.36.4.
  */
 import type { ErrorList } from '../../api/validation/field-errors.ts';
-import { labelValueErrors, qualifiedNameErrors } from '../../api/validation/names.ts';
+import { qualifiedNameErrors } from '../../api/validation/names.ts';
+import { validateValues } from '../../plugin-api/scheduling/node-affinity.ts';
 
 interface Requirement {
   readonly key?: string;
@@ -64,8 +65,6 @@ function validateExpression(expression: Requirement, path: string, errors: Error
     if (count > 0) errors.invalid(field, values, 'values set must be empty for exists and does not exist');
   } else if (count !== 1) {
     errors.invalid(field, values, "for 'Gt', 'Lt' operators, exactly one value is required");
-  } else if (!/^[+-]?\d+$/.test(values?.[0] ?? ''))
-    errors.invalid(`${field}[0]`, values?.[0], "for 'Gt', 'Lt' operators, the value must be an integer");
-  for (const [index, value] of (values ?? []).entries())
-    errors.allInvalid(`${path}.values[${index}][${key}]`, value, labelValueErrors(value));
+  }
+  validateValues(expression, field, errors);
 }

@@ -17,6 +17,8 @@ import {
   nodeAffinityFragments,
   type PluginFactory,
   type PreFilterResult,
+  preferredNodeAffinityError,
+  type ReadonlyPod,
   Status,
 } from '#engine';
 
@@ -48,7 +50,7 @@ export const NodeAffinity = {
       },
       preScore: (pod) =>
         pod.spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution || addedPreferred
-          ? undefined
+          ? checkPreferred(pod)
           : Status.skip(),
       score(pod, node) {
         let sum = 0;
@@ -57,7 +59,8 @@ export const NodeAffinity = {
         for (const { preference, weight } of [...(addedPreferred ?? []), ...preferred]) {
           if (matchesNodeSelectorTerm(preference, node)) sum += weight;
         }
-        return sum;
+        // A profile may have switched off PreScore.
+        return checkPreferred(pod) ?? sum;
       },
       normalizeScore: (scores) => defaultNormalizeScore(scores),
       signPod: nodeAffinityFragments,
@@ -77,6 +80,12 @@ export const NodeAffinity = {
     };
   },
 } satisfies PluginFactory<NodeAffinityArgs, AnyPlugin>;
+
+/** A preferred term that can't be parsed fails the whole cycle, so the Pod stays Pending. */
+function checkPreferred(pod: ReadonlyPod): Status | undefined {
+  const error = preferredNodeAffinityError(pod);
+  return error ? Status.error(error) : undefined;
+}
 
 /**
  * If every nodeSelectorTerm names its nodes, as in a DaemonSet's Pods, returns those names.

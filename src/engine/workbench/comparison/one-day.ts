@@ -2,6 +2,7 @@
 import { ApiClient } from '../../api/client/client.ts';
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import { objectKey } from '../../api/object.ts';
+import { preferredNodeAffinityError } from '../../plugin-api/scheduling/node-affinity.ts';
 import { UNSCHEDULABLE_FLUSH_MICROS, UNSCHEDULABLE_MICROS_MAX } from '../../scheduler/queue/queue.ts';
 import { Scheduler } from '../../scheduler/scheduler.ts';
 import { RandomStream } from '../../sim/random.ts';
@@ -65,8 +66,12 @@ export async function scheduleDay(
   trace.omits = (_actor, kind) => kind.startsWith('queue.');
   const store = new PodStore(sim, [...plan.nodes, ...workload.others]);
   for (const pod of workload.pods) if (pod.spec.nodeName) store.put(pod);
+  // The scheduler fails on these Pods with or without the rule, so they only count as Pending.
+  const invalid = new Set(workload.pods.filter(preferredNodeAffinityError).map(objectKey));
   const errorOf = (): string | undefined =>
-    trace.ofKind('cycle.failed').find(({ data }) => data.reason === 'SchedulerError')?.data.message;
+    trace
+      .ofKind('cycle.failed')
+      .find(({ data }) => data.reason === 'SchedulerError' && !invalid.has(data.pod))?.data.message;
   const settle = async (): Promise<number> => {
     for (let round = 0, seen = -1; seen !== store.revision && round < ROUNDS_MAX; round++) {
       seen = store.revision;

@@ -1,7 +1,7 @@
 /** Reads a comparison's cluster file, and checks the fields that scheduling needs. An export keeps only those. */
 
 import { isJsonObject, type KubeObject, objectKey } from '../../api/object.ts';
-import { type Kinds, labelSelector, readKinds, requirements, texts } from './fields.ts';
+import { type Kinds, labelSelector, nodeAffinity, readKinds, texts } from './fields.ts';
 import { allFields } from './kubectl-yaml.ts';
 import { PasteError, parseYamlOrJson, readPasted } from './pasted-yaml.ts';
 import { FieldError, type Fields, InputError, pick, type Shape } from './shape.ts';
@@ -13,7 +13,6 @@ export const PODS_MAX = 5_000;
 
 const labels: Shape = { '*': 'text' };
 const quantities: Shape = { '*': 'quantity' };
-const nodeTerm: Shape = { matchExpressions: requirements, matchFields: requirements };
 const podTerm: Shape = {
   labelSelector,
   namespaceSelector: labelSelector,
@@ -41,10 +40,7 @@ const podSpec: Fields = {
   containers: [container],
   initContainers: [container],
   affinity: {
-    nodeAffinity: {
-      requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [nodeTerm] },
-      preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 'number', preference: nodeTerm }],
-    },
+    nodeAffinity,
     podAffinity,
     podAntiAffinity: podAffinity,
   },

@@ -10,10 +10,13 @@ export const texts = (...names: string[]): Fields => Object.fromEntries(names.ma
 
 const labels: Shape = { '*': 'text' };
 const quantities: Shape = { '*': 'quantity' };
-export const requirements: Shape = [{ ...texts('key', 'operator'), values: ['text'] }];
+const requirements: Shape = [{ ...texts('key', 'operator'), values: ['text'] }];
 export const labelSelector: Shape = { matchLabels: labels, matchExpressions: requirements };
-const nodeSelector: Shape = {
-  nodeSelectorTerms: [{ matchExpressions: requirements, matchFields: requirements }],
+const nodeTerm: Shape = { matchExpressions: requirements, matchFields: requirements };
+const nodeSelector: Shape = { nodeSelectorTerms: [nodeTerm] };
+export const nodeAffinity: Shape = {
+  requiredDuringSchedulingIgnoredDuringExecution: nodeSelector,
+  preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 'number', preference: nodeTerm }],
 };
 const resources: Shape = { requests: quantities, limits: quantities };
 
@@ -80,7 +83,7 @@ const pod: Fields = {
     overhead: quantities,
     nodeSelector: labels,
     affinity: {
-      nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: nodeSelector },
+      nodeAffinity,
       podAffinity,
       podAntiAffinity: podAffinity,
     },

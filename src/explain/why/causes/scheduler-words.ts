@@ -23,6 +23,11 @@ export function waitWords(
         `${name} is waiting for a scheduler called ${code(schedulerNameOf(pod))}.`,
         'Waiting for another scheduler',
       ];
+    case 'invalid preference':
+      return [
+        `The scheduler can't place ${name}, because its preferred node affinity has an invalid value.`,
+        'Invalid value in a preferred node affinity',
+      ];
     case 'unseen':
       return [`No scheduler seems to have looked at ${name}.`, unseen];
     case 'no nodes exported':
@@ -78,6 +83,10 @@ function remarkWords(
     case 'unknown scheduler':
       return [
         "There's no sign that this scheduler has seen the Pod. Check that it's running, and that `schedulerName` is spelled correctly.",
+      ];
+    case 'invalid preference':
+      return [
+        'The API server accepts this value, but the scheduler fails on it whenever more than one node fits the Pod. Use a valid label value. `Gt` and `Lt` need a whole number without a sign or a unit.',
       ];
     case 'no condition':
       return [

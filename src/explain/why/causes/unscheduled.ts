@@ -9,7 +9,7 @@ import type { Clue } from './clue.ts';
 /** What the Pod is waiting for. `reasons` are the scheduler's, for the nodes that came closest. */
 export type Wait =
   | { kind: 'unseen' | 'no nodes exported' | 'no message' | 'unexplained' | 'new volume' }
-  | { kind: 'gated' | 'other scheduler' }
+  | { kind: 'gated' | 'other scheduler' | 'invalid preference' }
   | { kind: 'no fit'; nodeCount: number | undefined; reasons: readonly string[] }
   | { kind: 'no nodes' }
   | { kind: 'refused'; reasons: readonly string[] }
@@ -21,7 +21,7 @@ export type Scaling = 'scaling up' | 'node picked' | 'no scale-up' | 'scale-up f
 export type Remark = { quote?: string | undefined; clue?: Clue } & (
   | { kind: Scaling }
   | { kind: 'no condition' | 'scheduler name' | 'scheduler down' | 'unknown scheduler' | 'gates' }
-  | { kind: 'tied to a node' | 'needs its volume' | 'no usual fix' | 'disagreement' }
+  | { kind: 'tied to a node' | 'needs its volume' | 'no usual fix' | 'disagreement' | 'invalid preference' }
   // `surplus` is how many more nodes the message gives a reason for than there are.
   | { kind: 'from message'; surplus: number }
   | { kind: 'would fit'; nodes: readonly string[] }

@@ -152,10 +152,11 @@ async function test(
   run: DryRun,
   { fixes, change }: Pick<Plan, 'fixes' | 'change'>,
 ): Promise<Tested | undefined> {
-  const { feasible: nodes } = await run.with(change, () => run.attempt(change.pod));
+  const { feasible: nodes, scoringError } = await run.with(change, () => run.attempt(change.pod));
   if (nodes[0] === undefined) return undefined;
   const stranded = await strandedPods(run, change, nodes[0]);
   const caveats = new Set(fixes.flatMap(({ caveat }) => caveat ?? []));
+  if (scoringError) caveats.add('You also have to correct an invalid value in its preferred node affinity.');
   if (stranded.length > 0) caveats.add(`That would leave ${podNames(stranded, change.pod)} without a node.`);
   return {
     fixes,

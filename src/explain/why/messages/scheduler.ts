@@ -24,10 +24,14 @@ export const reportedMessage = (pod: ReadonlyPod, cluster: ClusterExport): strin
 
 /** How the messages of the scheduler and Karpenter begin. */
 export const messageStart =
-  /(?<!preemption: ?|\d)0\/\d+ nodes (?:are )?available|no nodes available to schedule pods|No nodes are available that match|pod has unbound (?:immediate )?PersistentVolumeClaims|persistentvolumeclaim "[^"]*" not found|Failed to schedule pod, |Successfully assigned \S+ to /;
+  /(?<!preemption: ?|\d)0\/\d+ nodes (?:are )?available|no nodes available to schedule pods|No nodes are available that match|pod has unbound (?:immediate )?PersistentVolumeClaims|persistentvolumeclaim "[^"]*" not found|running PreScore plugin "NodeAffinity"|Failed to schedule pod, |Successfully assigned \S+ to /;
 
 export const withoutPreemption = (message = ''): string =>
   message.replace(/ (?:no new claims|preemption:).*/, '');
+
+/** Whether the scheduler couldn't parse the Pod's preferred node affinity. */
+export const isAboutPreference = (message: string): boolean =>
+  /^running (?:PreScore|Score plugins:) plugin "NodeAffinity\b/.test(message);
 
 export const hasTriedPreemption = (message = ''): boolean =>
   /preemption: (?:0\/|not eligible due to preemptionPolicy)/.test(message);

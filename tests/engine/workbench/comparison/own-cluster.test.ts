@@ -10,6 +10,7 @@ import { planDay } from '../../../../src/engine/workbench/comparison/one-day.ts'
 import { workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
 import { runText } from '../../../content/run-cell.ts';
+import { preferring } from '../../scheduler/preferring.ts';
 import { containers, fileOf, node, ownedBy, pod, ZONE } from './objects.ts';
 
 const exported = async (items: readonly object[]): Promise<string> =>
@@ -49,6 +50,12 @@ test('each day has its own order of nodes, so ties fall differently', async () =
   for (const order of orders) expect(order.toSorted()).toEqual(['a1', 'a2', 'a3']);
   expect(new Set(orders.map(String)).size).toBeGreaterThan(2);
   expect((await compare(objects, { days: 8 })).placesOf('web')).toEqual(['a1', 'a2', 'a3']);
+});
+
+test('a Pod with an invalid preferred affinity stays Pending, and the rule isn’t blamed', async () => {
+  const { days, placesOf } = await compare([node('a1'), node('a2'), pod('web', preferring('Gt', '16Gi'))]);
+  expect(days.map((day) => day.with.error)).toEqual(Array(4).fill(undefined));
+  expect(placesOf('web').join()).not.toMatch(/a1|a2/);
 });
 
 test('Pods that have ended or are being deleted aren’t scheduled', async () => {
