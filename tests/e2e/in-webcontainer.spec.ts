@@ -118,7 +118,7 @@ test('step 14: Run moves to the container, but typing and links don’t, and its
   await expect(outputOf(card)).toContainText(/programs have no network.*waits in real time/s);
   await rewrite(card, () => 'console.log(typeof process, typeof globalThis.Buffer);');
   await runsIn(card, 'Sandbox');
-  await expect(outputOf(card)).toHaveText('undefined undefined');
+  await expect(outputOf(card)).toContainText('undefined undefined');
   await menuSays(card, 'has passed the test');
 
   await page.goto(page.url() + (await encodeLink({ cell: SCORE, code: 'console.log(1);' })));

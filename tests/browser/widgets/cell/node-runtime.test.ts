@@ -111,4 +111,8 @@ test('typing follows Run into the container, but installs nothing', async () => 
   expect(wordsOf()).toContain('Press Run');
   cell.text.value = '';
   expect(wordsOf()).toBeUndefined();
+  await type("import 'yam';");
+  cell.notices.show('runtime', undefined);
+  await type("import 'yam'; // A closed notice stays closed.");
+  expect(wordsOf()).toBeUndefined();
 });

@@ -19,7 +19,7 @@ import type { Cell } from '../cell.ts';
 import { needsConsent } from './card-runtime.ts';
 import { chooseRuntime, rememberFailure } from './choose-runtime.ts';
 import { bootForAll, claimContainer, restart } from './container.ts';
-import { canSimulate, needsNodeWords, tellOfSandbox } from './without-container.ts';
+import { canSimulate, closeSandboxNotice, needsNodeWords, tellOfSandbox } from './without-container.ts';
 
 type Place = Pick<RunRequest, 'runtime' | 'container' | 'timeoutMs'>;
 
@@ -96,7 +96,10 @@ async function placeForNode(
 ): Promise<Place | undefined> {
   const { runtimes } = cell.store;
   const inSandbox = (words: string): Place => {
-    if (isPressed) cell.notices.show('node', undefined);
+    if (isPressed) {
+      cell.notices.show('node', undefined);
+      closeSandboxNotice(cell);
+    }
     if (!wanted.aborted) tellOfSandbox(cell, imports, wanted, words);
     return { timeoutMs: cell.grantedMs ?? NODE_RUN_TIMEOUT_MS };
   };
@@ -107,12 +110,13 @@ async function placeForNode(
   if (!isPressed && (mustAsk || !isReadyFor(cell, imports)))
     return inSandbox('Press Run to use a WebContainer.');
   if (mustAsk) {
+    closeSandboxNotice(cell);
     const place = canSimulate(imports) ? inSandbox('') : undefined;
-    askFirst(cell, needsNodeWords(imports), runAgain);
+    askFirst(cell, place ? 'This program stays in the sandbox.' : needsNodeWords(imports), runAgain);
     if (!place) cell.say('Didn’t run', 'failed');
     return place;
   }
-  cell.notices.show('runtime', undefined);
+  closeSandboxNotice(cell);
   try {
     if (isPressed) await waitForNode(cell, imports, wanted);
     return { runtime: runtimes.node, timeoutMs: cell.grantedMs ?? NODE_RUN_TIMEOUT_MS };
