@@ -77,6 +77,16 @@ test('what is wrong with an import is said at its place', () => {
       },
     ],
     [
+      { 'cell.ts': "import { b } from './b';", 'b.ts': '' },
+      {
+        name: 'ImportError',
+        message: "Add .ts, as in './b.ts'. An import needs the file's whole name.",
+        file: 'cell.ts',
+        line: 1,
+        column: 20,
+      },
+    ],
+    [
       { 'cell.ts': "import { b } from './c.ts';", 'b.ts': '' },
       {
         name: 'ImportError',

@@ -28,6 +28,7 @@ export interface LinkOptions {
 }
 
 const ENGINE = '#engine';
+const NAMES_LISTED = 6;
 
 /** The program's modules, dependencies first and the entry last. Throws a CellException at the first thing wrong. */
 export function link(program: Program, options: LinkOptions): LinkedModule[] {
@@ -54,7 +55,8 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
       } else if (program.files[target] === undefined) {
         const missing = options.whyMissing?.(target, [...importedNames(module, statement).keys()]);
         if (missing) throw fail('ImportError', missing.message, missing.hint);
-        if (!options.allows?.(target)) throw fail('ImportError', unknownImport(statement.specifier, program));
+        if (!options.allows?.(target))
+          throw fail('ImportError', unknownImport(statement.specifier, file, program));
       } else if (visiting.includes(target)) {
         const circle = [...visiting.slice(visiting.indexOf(target)), target].join(' → ');
         throw fail('ImportError', `These files import each other: ${circle}.`);
@@ -161,10 +163,19 @@ function importsOf(module: LinkedModule): readonly ImportStatement[] {
   }
 }
 
-function unknownImport(specifier: string, program: Program): string {
+function unknownImport(specifier: string, importer: string, program: Program): string {
   if (specifier.startsWith('.')) {
-    const others = Object.keys(program.files).filter((file) => file !== program.entry && !isYaml(file));
-    const known = others.length ? ` This program has ${others.map((file) => `'./${file}'`).join(', ')}.` : '';
+    const meant = specifier.replace(/(?:\.js)?$/, '.ts');
+    if (resolve(meant, importer) in program.files)
+      return `${specifier.endsWith('.js') ? 'Change .js to' : 'Add'} .ts, as in '${meant}'. An import needs the file's whole name.`;
+    const others = Object.keys(program.files)
+      .filter((file) => file !== program.entry && file !== importer && !isYaml(file))
+      .map((file) => file.replace(/.*\//, ''))
+      .filter((name) => resolve(`./${name}`, importer) in program.files);
+    const known =
+      others.length > 0 && others.length <= NAMES_LISTED
+        ? ` This program has ${others.map((file) => `'./${file}'`).join(', ')}.`
+        : '';
     return `'${specifier}' doesn't exist. You can import '#engine' and the files next to this one.${known}`;
   }
   return `'${specifier}' isn't available here. You can import '#engine' and the files next to this one.`;
