@@ -76,6 +76,15 @@ test.each([
   expect(check([], outputs).find(({ passed }) => !passed)?.words).toContain(words);
 });
 
+test('an update may skip a copy that changes nothing', { tags: ['slow'] }, async () => {
+  const { outputs } = await edited(
+    'update',
+    'store.put',
+    'if (JSON.stringify(stored) !== JSON.stringify(sent)) $&',
+  );
+  expect(check([], outputs).filter(({ passed }) => !passed)).toEqual([]);
+});
+
 test('console.log is a row between the writes', { tags: ['slow'] }, async () => {
   const { outputs, line } = await edited(
     'schedule',

@@ -1,17 +1,31 @@
 import type { Scenario } from '../driver/play.ts';
 import type { Seen } from '../driver/seen.ts';
 import type { KubeObject } from '../objects.ts';
+import { misplaced, needsGpu } from './basics.ts';
 import { BEFORE_THE_CHALLENGE, isRunning, nameOf, nodeOf, removedIn } from './pods.ts';
+
+const NODES = ['node-1', 'node-2'];
 
 const run = (number: number): string => `kubectl run nginx-${number} --image nginx`;
 
 const boundIn = ({ writes }: Seen): KubeObject[] =>
   writes.flatMap(({ before, after }) => (after && nodeOf(after) && !nodeOf(before) ? [after] : []));
 
+function brokenCordon(seen: Seen, cordoned: string[]): string | undefined {
+  const [removed] = removedIn(seen);
+  if (removed) return `Your cluster removed ${nameOf(removed)}. A cordon only keeps new Pods off a node.`;
+  const stray = boundIn(seen).find((pod) => cordoned.includes(nodeOf(pod)));
+  return (
+    stray &&
+    `${nameOf(stray)} landed on ${nodeOf(stray)}, which is cordoned. If no other node has room, a Pod should wait.`
+  );
+}
+
 export function cordon(): Scenario {
   let cordoned = '';
   return {
-    nodes: ['node-1', 'node-2'],
+    nodes: NODES,
+    files: { 'needs-gpu.yaml': [needsGpu] },
     outcome: '**a cordoned node keeps its Pods, and gets no new ones**.',
     stages: [
       {
@@ -27,16 +41,8 @@ export function cordon(): Scenario {
         // That's one Pod more than the other node has room for, so no score can avoid the cordoned one.
         commands: () => [`kubectl cordon ${cordoned}`, ...[2, 3, 4, 5].map(run)],
         judge(seen) {
-          const [removed] = removedIn(seen);
-          if (removed)
-            return `Your cluster removed ${nameOf(removed)}. A cordon only keeps new Pods off a node.`;
-          const bound = boundIn(seen);
-          const stray = bound.find((pod) => nodeOf(pod) === cordoned);
-          if (stray)
-            return `${nameOf(stray)} landed on ${cordoned}, which is cordoned. If no other node has room, a Pod should wait.`;
-          return bound.length > 0
-            ? undefined
-            : 'No new Pod got a node. The node that isn’t cordoned has room.';
+          const idle = 'No new Pod got a node. The node that isn’t cordoned has room.';
+          return brokenCordon(seen, [cordoned]) ?? (boundIn(seen).length > 0 ? undefined : idle);
         },
       },
       {
@@ -51,6 +57,16 @@ export function cordon(): Scenario {
             ? undefined
             : `A Pod still waits, although ${cordoned} is uncordoned and has room.`;
         },
+      },
+      {
+        goal: 'still follows a nodeSelector',
+        commands: () => ['kubectl delete pod nginx-1 nginx-2', 'kubectl apply -f needs-gpu.yaml'],
+        judge: misplaced,
+      },
+      {
+        goal: 'lets a Pod wait if all nodes are cordoned',
+        commands: () => [...NODES.map((node) => `kubectl cordon ${node}`), run(6)],
+        judge: (seen) => brokenCordon(seen, NODES),
       },
     ],
   };

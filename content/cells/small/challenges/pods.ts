@@ -10,17 +10,17 @@ export const isWeb = (pod: KubeObject): boolean => pod.kind === 'Pod' && hasLabe
 export const hasEnded = (pod: KubeObject): boolean =>
   ['Failed', 'Succeeded'].includes(pod.status?.phase ?? '');
 
-/** The Pods that were deleted or ended, as they were before that write. */
+/** The Pods that the cluster deleted or ended, as they were before that write. */
 export const removedIn = ({ writes }: Seen): KubeObject[] =>
-  writes.flatMap(({ before, after }) =>
-    before?.kind === 'Pod' && (!after || hasEnded(after)) ? [before] : [],
+  writes.flatMap(({ sender, before, after }) =>
+    sender !== 'kubectl' && before?.kind === 'Pod' && (!after || hasEnded(after)) ? [before] : [],
   );
 
-/** Says so unless the ReplicaSet web has three Running Pods. */
-export function wrongCount({ pods }: Seen, advice: string): string | undefined {
+/** Says so unless the ReplicaSet web has that many Running Pods. */
+export function wrongCount({ pods }: Seen, advice: string, wanted = 3): string | undefined {
   const { length } = pods.filter(isWeb).filter(isRunning);
-  if (length === 3) return undefined;
-  return `web asks for 3 Pods, and has ${length || 'none'} Running. ${advice}`;
+  if (length === wanted) return undefined;
+  return `web asks for ${wanted} Pods, and has ${length || 'none'} Running. ${advice}`;
 }
 
 export const BEFORE_THE_CHALLENGE = 'The check needs that to work before it can try the challenge.';
