@@ -113,13 +113,21 @@ test('its test and its types pass, and both notice a mistake', async () => {
   const outcomes = (cwd: string) =>
     Promise.all([['--test'], tsc].map((args) => runToEnd(process.execPath, args, { cwd })));
   expect(await outcomes(unzipDownload())).toMatchObject([
-    { exitCode: 0, stdout: expect.stringContaining('pass 1') },
+    { exitCode: 0, stdout: expect.stringContaining('pass 2') },
     { exitCode: 0, stdout: '' },
   ]);
   expect(await outcomes(unzipDownload(edited('schedule.ts', 'best.node', 'best')))).toMatchObject([
     { exitCode: 1 },
     { stdout: expect.stringMatching(/^schedule.ts.*Candidate/) },
   ]);
+});
+
+test('its test fails on a Node.js that can’t run TypeScript', async () => {
+  const args = ['--no-experimental-strip-types', '--test'];
+  expect(await runToEnd(process.execPath, args, { cwd: unzipDownload() })).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringContaining('Install Node.js 22.18'),
+  });
 });
 
 test('its README names each file, and no command can reach another cluster', () => {

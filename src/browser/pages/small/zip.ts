@@ -18,6 +18,7 @@ current-context: small`;
 const PACKAGE = {
   private: true,
   type: 'module',
+  engines: { node: '^22.18 || >=23.6' },
   scripts: { start: 'node serve.ts', test: 'node --test', check: 'tsc' },
   devDependencies: { '@types/node': '^24', typescript: '^6' },
 };

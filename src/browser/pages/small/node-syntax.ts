@@ -1,0 +1,26 @@
+/** Finds TypeScript that runs in the page, and not in the download. Node.js only removes types. */
+import type { Files } from '../../../runtime/card-text.ts';
+
+const COMMENT_OR_STRING = /\/\/.*|\/\*[\s\S]*?\*\/|(['"])(?:\\.|(?!\1)[^\\\n])*\1|`(?:\\.|[^\\`])*`/g;
+
+const refused = [
+  [/\benum(?<!declare (?:const )?enum)\s+[\w$]+\s*\{/, 'an enum. Use strings or a plain object'],
+  [
+    /\bconstructor\s*\((?:[^{]*?,)?\s*(?:public|private|protected|readonly)\s+\w/,
+    'a constructor that declares fields in its parameters. Declare them in the class',
+  ],
+  [/(?:[=(,]|\breturn)\s*<[\w.[\]]+>\s*[\w{[]/, 'a cast in angle brackets. Write “value as Type”'],
+] as const;
+
+export function syntaxWarning(tabs: Files): string | undefined {
+  for (const [name, text] of Object.entries(tabs).filter(([name]) => name.endsWith('.ts'))) {
+    const code = text.replace(COMMENT_OR_STRING, (found) => found.replace(/./g, ' '));
+    for (const [pattern, what] of refused) {
+      const at = code.search(pattern);
+      if (at < 0) continue;
+      const line = code.slice(0, at).split('\n').length;
+      return `This download wouldn’t start. ${name}, line ${line}: Node.js can’t run ${what}.`;
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,19 @@
+import { stripTypeScriptTypes } from 'node:module';
+import { expect, test } from 'vitest';
+import { syntaxWarning } from '../../../../src/browser/pages/small/node-syntax.ts';
+import { smallFiles } from '../../../../src/build/book/small.ts';
+
+test.each([
+  "enum Phase { Running = 'Running' }",
+  'export const enum Phase { Running }',
+  'class Queue { constructor(size: number, private api: Client) {} }',
+  'const set = <ReplicaSet>object;',
+])('Node.js refuses %s, and the download says so', (code) => {
+  expect(() => stripTypeScriptTypes(code)).toThrow();
+  expect(syntaxWarning({ 'custom.ts': `/* One\r\ntwo */\r\n${code}` })).toContain('custom.ts, line 3:');
+});
+
+test('comments, strings, generics and the book’s files get no warning', () => {
+  const code = "// enum A {\nconst a = 'enum B {';\ndeclare enum C {}\nconst same = <T>(value: T) => value;";
+  expect(syntaxWarning({ ...smallFiles(), 'custom.ts': code, 'web.yaml': '# enum D {' })).toBeUndefined();
+});
