@@ -11,7 +11,7 @@ import { smallAnswer, smallFiles } from '../../src/build/book/small.ts';
 import { ClassRequests } from '../../src/cli/workshop/class/class-requests.ts';
 import { ClassStore } from '../../src/cli/workshop/class/class-store.ts';
 import { serve } from '../../src/cli/workshop/site-server.ts';
-import { courseExercises, coursePages, YOUR_CLUSTER } from '../../src/explain/course.ts';
+import { challengeKey, courseExercises, coursePages, YOUR_CLUSTER } from '../../src/explain/course.ts';
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { cell, codeOf, outputOf, programOf, rewrite, run, runBy, statusOf, use } from './cell-card.ts';
@@ -182,6 +182,21 @@ test('answers run together and reach the download, without experiments or a link
   test.slow();
   for (const step of [solveTheExercises, runThemTogether, openALinkOnAPhone, takeANewerAnswer])
     await test.step(step.name, () => step(page));
+});
+
+test('the third solved challenge gets an ending, and a failed check keeps its tick', async ({ page }) => {
+  const solved = { [challengeKey('lost-node')]: 0, [challengeKey('new-image')]: 0 };
+  await page.addInitScript(
+    (kept) => window === top && localStorage.setItem('one-pod.kept', kept),
+    JSON.stringify({ solved }),
+  );
+  await page.goto(YOUR_CLUSTER.path);
+  await edit(page, 'schedule.ts', challengeSolution('cordon'));
+  await press(page, 'Check my cluster');
+  await expect(page.getByRole('region', { name: 'What you’ve built' })).toBeVisible();
+  await press(page, '2: Lose a node, solved');
+  await press(page, 'Check my cluster');
+  await expect(page.locator('.challenges .task p')).toHaveText(/^The deleted node.*You passed earlier/);
 });
 
 test('a class hands out a cluster, checks a challenge, and projects what’s sent in', async ({

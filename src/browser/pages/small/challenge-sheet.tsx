@@ -1,40 +1,50 @@
-/** A challenge's check or its solution. It lies over the reader's commands, which stay as they are. */
-import type { ComponentChildren, VNode } from 'preact';
+/** A challenge's check or its solution, or the ending. It lies over the reader's commands, which stay as they are. */
+import type { ComponentChildren, ComponentProps, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Challenge } from '../../../../content/cells/small/challenges/texts.ts';
 import { Words } from '../../base/code/words.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';
 import { Trays } from '../../pictures/output/trays.tsx';
 import { changedLines } from '../../widgets/cell/source.ts';
+import type { Ending } from './ending.tsx';
 import type { LogOrError } from './run-aside.ts';
 import type { ClusterActions } from './running-cluster.tsx';
 import { challengeVerdict } from './words.ts';
 
-export type Sheet = { readonly challenge: Challenge } & (
+export type Sheet = {
+  readonly challenge: Challenge;
+  /** It takes the place of the log. */
+  readonly Ending?: typeof Ending | undefined;
+} & (
+  | { readonly kind: 'ending' }
   | { readonly kind: 'solution'; readonly bookText: string }
   /** It has no outcome while it runs. */
   | { readonly kind: 'check'; readonly text: string; readonly outcome?: LogOrError }
 );
 
-interface Props {
+interface Props extends ComponentProps<typeof Ending> {
   readonly sheet: Sheet;
-  /** The card's text. */
-  readonly text: string;
   readonly onLine: ClusterActions['goToLine'];
   /** On a phone, the card and its buttons are on another tab. */
   readonly classButtons: ComponentChildren;
   onClose(): void;
 }
 
-export function ChallengeSheet({ sheet, text, onLine, classButtons, onClose }: Props): VNode {
+export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onDownload }: Props): VNode {
   const { challenge } = sheet;
   const outcome = sheet.kind === 'check' ? sheet.outcome : undefined;
   const verdict = outcome && challengeVerdict(outcome);
-  const isOld = sheet.kind === 'check' && sheet.text !== text;
+  const isOld = sheet.kind === 'check' && sheet.text !== cell.text.value;
   const scroller = useRef<HTMLElement>(null);
   // A check goes wrong at its last command.
   useLayoutEffect(() => void scroller.current?.scrollTo(0, scroller.current.scrollHeight), [outcome]);
   let headline = sheet.kind === 'check' ? 'Checking…' : `Our solution changes ${challenge.solutionFile}.`;
+  if (sheet.kind === 'ending') headline = 'You’ve solved all three challenges.';
+  let footer =
+    sheet.kind === 'check'
+      ? 'The check types its own commands, on a new cluster.'
+      : 'Your code stays as it is.';
+  if (isOld) footer = 'This is from before your last edit. Check again.';
   if (verdict) headline = verdict.isSolved ? verdict.words : 'Not solved yet.';
   return (
     <>
@@ -57,11 +67,12 @@ export function ChallengeSheet({ sheet, text, onLine, classButtons, onClose }: P
         </div>
       </header>
       {verdict && classButtons && <div class="class-buttons">{classButtons}</div>}
-      <div class="store-log" data-old={isOld || undefined}>
+      <div class="store-log" data-old={(isOld && !sheet.Ending) || undefined}>
+        {sheet.Ending && <sheet.Ending cell={cell} onDownload={onDownload} />}
         {sheet.kind === 'solution' && (
           <Solution key={challenge.id} id={challenge.id} bookText={sheet.bookText} />
         )}
-        {outcome?.log && (
+        {outcome?.log && !sheet.Ending && (
           <>
             <Trays log={outcome.log} isBrief />
             <section ref={scroller} class="scroller" tabIndex={0} aria-label="The check’s log">
@@ -74,11 +85,7 @@ export function ChallengeSheet({ sheet, text, onLine, classButtons, onClose }: P
         <button type="button" class="main-button" onClick={onClose}>
           Back to your commands
         </button>
-        {sheet.kind === 'solution'
-          ? 'Your code stays as it is.'
-          : isOld
-            ? 'This is from before your last edit. Check again.'
-            : 'The check types its own commands, on a new cluster.'}
+        {!sheet.Ending && footer}
       </footer>
     </>
   );

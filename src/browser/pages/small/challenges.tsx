@@ -8,11 +8,14 @@ export interface ChallengeActions {
   startOver(lines: readonly string[]): void;
   check(challenge: Challenge): void;
   showSolution(challenge: Challenge): void;
+  showEnding(challenge: Challenge): void;
   backToCommands(): void;
 }
 
 interface Props {
   readonly solved?: readonly Challenge[];
+  /** Those whose last check failed. */
+  readonly failing?: readonly Challenge[];
   /** The build has none. */
   readonly actions?: ChallengeActions;
   readonly canRun?: boolean;
@@ -20,7 +23,7 @@ interface Props {
   readonly hasCommands?: boolean;
 }
 
-export function Challenges({ solved = [], actions, canRun, hasCommands }: Props): VNode {
+export function Challenges({ solved = [], failing = [], actions, canRun, hasCommands }: Props): VNode {
   const [open, setOpen] = useState(
     (challenges.find((each) => !solved.includes(each)) ?? challenges[0]) as Challenge,
   );
@@ -70,7 +73,7 @@ export function Challenges({ solved = [], actions, canRun, hasCommands }: Props)
           </button>
         </div>
         <p>
-          {solved.includes(open) ? (
+          {solved.includes(open) && !failing.includes(open) ? (
             <>
               <b>Solved.</b> <s>{symptom}</s>
             </>
@@ -78,6 +81,9 @@ export function Challenges({ solved = [], actions, canRun, hasCommands }: Props)
             <b>{symptom}</b>
           )}{' '}
           <Words of={task} />
+          {solved.includes(open) &&
+            failing.includes(open) &&
+            ' You passed earlier, so your check mark stays.'}
         </p>
         <ol ref={list} aria-label="Hints" aria-live="polite">
           {hints.slice(0, hintCount).map((hint) => (
@@ -97,6 +103,11 @@ export function Challenges({ solved = [], actions, canRun, hasCommands }: Props)
         {solved.includes(open) && hintCount < hints.length && (
           <button type="button" onClick={() => actions?.showSolution(open)}>
             Read our solution
+          </button>
+        )}
+        {solved.length === challenges.length && (
+          <button type="button" onClick={() => actions?.showEnding(open)}>
+            What’s next?
           </button>
         )}
       </footer>

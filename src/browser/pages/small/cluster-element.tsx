@@ -58,7 +58,7 @@ export class ClusterElement extends CellElement {
     await Promise.race([whileReading(), presses.isWanted, hasWork]);
     const views = await cell.load('the cluster', () => import('./cluster-views.tsx'));
     if (!views) return;
-    views.connectViews(cell, JSON.parse(this.dataset['built'] ?? ''));
+    views.connectViews(cell, JSON.parse(this.dataset['built'] ?? ''), () => void openDownload(cell));
     presses.release();
   }
 

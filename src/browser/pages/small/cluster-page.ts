@@ -1,9 +1,10 @@
 /** What the reader can do on "Your cluster", apart from editing. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import type { Challenge } from '../../../../content/cells/small/challenges/texts.ts';
+import { type Challenge, challenges } from '../../../../content/cells/small/challenges/texts.ts';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import { challengeKey } from '../../../explain/course.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
+import { pageProgress } from '../../state/saved-work/progress.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import { isForeign } from '../../widgets/cell/origin.ts';
 import { showSide } from '../workbench/sides.ts';
@@ -19,6 +20,11 @@ import { challengeVerdict } from './words.ts';
 export class ClusterPage implements ClusterActions, ChallengeActions {
   readonly shown: ReadonlySignal<Shown>;
   readonly sheet = signal<Sheet | undefined>(undefined);
+  readonly solved = computed(() =>
+    challenges.filter(({ id }) => challengeKey(id) in pageProgress().marker.value.solved),
+  );
+  /** The challenges whose last check failed. Their ticks stay. */
+  readonly failing = signal<readonly Challenge[]>([]);
   readonly #cell: ClusterCell;
 
   /** @param built the log of the book's text */
@@ -108,6 +114,21 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     showSide('result');
   }
 
+  async showEnding(challenge: Challenge): Promise<void> {
+    const Ending = await this.#loadEnding();
+    if (!Ending) return;
+    this.sheet.value = { kind: 'ending', challenge, Ending };
+    showSide('result');
+  }
+
+  async #loadEnding(): Promise<Sheet['Ending']> {
+    return (await this.#cell.load('the ending', () => import('./ending.tsx')))?.Ending;
+  }
+
+  get #isAllSolved(): boolean {
+    return this.solved.value.length === challenges.length;
+  }
+
   check(challenge: Challenge): void {
     this.#cell.checking = this.#check(challenge);
   }
@@ -129,8 +150,13 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     );
     const { isSolved, words } = challengeVerdict({ log, error });
     cell.checked.value = { text, task, verdict: words };
+    this.failing.value = challenges.filter((each) =>
+      each === challenge ? !isSolved : this.failing.peek().includes(each),
+    );
+    const wasAllSolved = this.#isAllSolved;
     if (isSolved && !isForeign(origin)) noteSolved(task, 0);
+    const Ending = this.#isAllSolved && !wasAllSolved ? await this.#loadEnding() : undefined;
     if (this.sheet.peek() === pending)
-      this.sheet.value = { ...pending, outcome: { log: log && this.#withOwners(log), error } };
+      this.sheet.value = { ...pending, Ending, outcome: { log: log && this.#withOwners(log), error } };
   }
 }

@@ -1,10 +1,7 @@
 /** Makes the log and the challenges of "Your cluster" live. */
 import { computed, effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
-import { challenges } from '../../../../content/cells/small/challenges/texts.ts';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
-import { challengeKey } from '../../../explain/course.ts';
-import { pageProgress } from '../../state/saved-work/progress.ts';
 import { ChallengeSheet } from './challenge-sheet.tsx';
 import { Challenges } from './challenges.tsx';
 import type { ClusterCell } from './cluster-cell.ts';
@@ -18,7 +15,7 @@ const part = (selector: string): HTMLElement => document.querySelector(selector)
 const takeOver = (still: HTMLElement, View: () => VNode | undefined): void => render(<View />, still);
 
 /** @param built the log of the book's text */
-export function connectViews(cell: ClusterCell, built: StoreLog): void {
+export function connectViews(cell: ClusterCell, built: StoreLog, openDownload: () => void): void {
   const page = new ClusterPage(cell, built);
   const [own, sheet] = [part('.own-run'), part('.challenge-sheet')];
   const canUndo = computed(() => page.canUndo);
@@ -41,7 +38,8 @@ export function connectViews(cell: ClusterCell, built: StoreLog): void {
       page.sheet.value && (
         <ChallengeSheet
           sheet={page.sheet.value}
-          text={cell.text.value}
+          cell={cell}
+          onDownload={openDownload}
           onLine={page.goToLine}
           classButtons={cell.classButtons.value}
           onClose={close}
@@ -50,7 +48,8 @@ export function connectViews(cell: ClusterCell, built: StoreLog): void {
   );
   takeOver(part('.challenges'), () => (
     <Challenges
-      solved={challenges.filter(({ id }) => challengeKey(id) in pageProgress().marker.value.solved)}
+      solved={page.solved.value}
+      failing={page.failing.value}
       hasCommands={hasCommands.value}
       canRun={!cell.origin.value.waitsForRun}
       actions={page}
