@@ -18,6 +18,7 @@ waived:
     - Your API server stores Pods
   direction:
     - Then it calls schedule
+    - The function that it starts with
     - In its commands
     - It's only an experiment
     - Add - kubectl delete pod nginx

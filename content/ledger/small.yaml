@@ -22,7 +22,7 @@ waived:
   comparison:
     - If you've used ETag
   direction:
-    - It's about 1,700 short lines
+    - It's about 1,800 short lines
     - You write three functions
     - Then they run together
     - Each of the five pages

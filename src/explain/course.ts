@@ -42,6 +42,9 @@ export const coursePages: readonly CoursePage[] = [
 
 export const courseExercises: readonly string[] = coursePages.flatMap(({ exercise }) => exercise ?? []);
 
+/** It's optional: it doesn't count as progress, and its answer stays out of "Your cluster" and the download. */
+export const LOOP_EXERCISE = 'small/loop.ts';
+
 /** The texts of a chapter that follow its own page, and aren't steps. */
 export const laterPagesOf = (chapter: string): readonly (CoursePage & { readonly name: string })[] =>
   chapter === COURSE ? coursePages.flatMap(({ name, ...page }) => (name ? { name, ...page } : [])) : [];

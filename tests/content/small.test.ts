@@ -9,7 +9,7 @@ import { readText } from '../../src/build/book/read-text.ts';
 import { sectionsOf } from '../../src/build/book/sections.ts';
 import { smallAnswer, smallFiles, smallQuote } from '../../src/build/book/small.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
-import { COURSE, courseExercises } from '../../src/explain/course.ts';
+import { COURSE, courseExercises, LOOP_EXERCISE } from '../../src/explain/course.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { expectSentence } from './sentences.ts';
 
@@ -127,7 +127,7 @@ describe('a mistake names its line', { tags: ['slow'] }, () => {
   });
 });
 
-describe.each(courseExercises)('the exercise %s', (key) => {
+describe.each([...courseExercises, LOOP_EXERCISE])('the exercise %s', (key) => {
   const part = `content/cells/${key}`;
   const outputsOf = async (text: string) => (await runAtBuild(part, { text })).outputs;
   const resultsOf = async (text: string) => check([], await outputsOf(text));

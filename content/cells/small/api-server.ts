@@ -17,6 +17,8 @@ const PREFIX =
   /^\/(api|apis\/apps)\/v1\/(namespaces\/default\/)?/;
 const JSON_TYPES =
   /^application\/((strategic-)?merge-patch\+)?json(;|$)/;
+const THREE_KINDS =
+  'It only has Pods, Nodes and ReplicaSets, and one namespace';
 
 export function apiServer(
   store: Store,
@@ -29,7 +31,7 @@ export function apiServer(
 
   // This never awaits, so no other request can write between
   // its read of an object and its write.
-  function route(request: Request, body: Body): Response {
+  function route(request: Request, text: string): Response {
     const { method, headers, url } = request;
     const { pathname, searchParams: params } = new URL(url);
     // An empty schema tells kubectl to check nothing.
@@ -40,7 +42,8 @@ export function apiServer(
     const [plural, name, part] = path.split('/');
     const resource =
       resources.find((each) => each.name === plural) ??
-      unsupported(pathname);
+      unsupported(`${pathname}. ${THREE_KINDS}`);
+    const body = bodyOf(request, text);
     const key = `${plural}/${name}`;
     const show = (found: KubeObject | List): object =>
       headers.get('Accept')?.includes('as=Table')
@@ -93,7 +96,7 @@ export function apiServer(
 
   return async (request) => {
     try {
-      return route(request, await bodyOf(request));
+      return route(request, await request.text());
     } catch (error) {
       if (error instanceof Status) return error.toResponse();
       throw error;
@@ -120,8 +123,7 @@ function scaleOf(set: KubeObject): object {
   };
 }
 
-async function bodyOf(request: Request): Promise<Body> {
-  const text = await request.text();
+function bodyOf(request: Request, text: string): Body {
   const type = request.headers.get('Content-Type') ?? '';
   if (type.includes('apply-patch'))
     unsupported('server-side apply. Add --server-side=false');

@@ -4,7 +4,7 @@ import type { KubeObject } from './objects.ts';
 type Reaction = (
   object: KubeObject,
   event: 'ADDED' | 'MODIFIED' | 'DELETED',
-) => Promise<void>;
+) => unknown;
 
 /** The API server said no to a write. */
 export class Refused extends Error {}
@@ -31,6 +31,13 @@ export class Client {
 
   async create(pod: KubeObject): Promise<void> {
     await this.send('POST', '/namespaces/default/pods', pod);
+  }
+
+  /** Sends back a changed Pod, Node or ReplicaSet. */
+  async update(object: KubeObject): Promise<void> {
+    const { kind, metadata } = object;
+    const path = `/${kind.toLowerCase()}s/${metadata.name}`;
+    await this.send('PUT', path, object);
   }
 
   async delete(pod: KubeObject): Promise<void> {
@@ -60,7 +67,11 @@ export class Client {
     if (!body) return;
     for await (const line of linesOf(body)) {
       const { object, type } = JSON.parse(line);
-      await react(object, type).catch(this.onError);
+      try {
+        await react(object, type);
+      } catch (error) {
+        this.onError(error);
+      }
     }
   }
 

@@ -1,11 +1,13 @@
 export type Labels = Record<string, string>;
 
 export interface KubeObject {
+  apiVersion?: string;
   kind: string;
   metadata: {
     name: string;
     namespace?: string;
     labels?: Labels;
+    annotations?: Labels;
     /** The store's revision at this object's last write. */
     resourceVersion?: string;
   };
@@ -18,6 +20,9 @@ export interface KubeObject {
     restartPolicy?: string;
     /** `kubectl cordon` sets this on a Node. */
     unschedulable?: boolean;
+    /** `kubectl taint` sets these on a Node. */
+    taints?: Taint[];
+    tolerations?: Partial<Taint & { operator: string }>[];
   };
   /** What has become of that. */
   status?: {
@@ -33,6 +38,8 @@ export interface Container {
   image: string;
   ports?: { containerPort: number }[];
 }
+
+type Taint = { key: string; value?: string; effect: string };
 
 /** Whether the object has every one of these labels. */
 export function hasLabels(

@@ -9,7 +9,7 @@ const mergeKeys = new Map([
   ['ports', 'containerPort'],
 ]);
 /** A strategic patch has the whole of these lists. */
-const wholeLists = ['command', 'args', 'tolerations'];
+const wholeLists = ['command', 'args', 'taints', 'tolerations'];
 
 /**
  * Returns a copy with the patch's fields. For example,

@@ -4,20 +4,20 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
-import { courseExercises } from '../../explain/course.ts';
+import { courseExercises, LOOP_EXERCISE } from '../../explain/course.ts';
 import type { Files } from '../../runtime/card-text.ts';
 import { readText } from './read-text.ts';
 
 const FOLDER = 'content/cells/small';
 
-/** The check of all three exercises, below content/cells. */
+/** The check of all its exercises, below content/cells. */
 export const SMALL_CHECK = 'small/driver/check.ts';
 
 /** All paths here start at the root of the repository. */
 export const isSmallPart = (path: string): boolean => path.startsWith(`${FOLDER}/`);
 
 export const isSmallExercise = (path: string): boolean =>
-  courseExercises.some((key) => path === `content/cells/${key}`);
+  [...courseExercises, LOOP_EXERCISE].some((key) => path === `content/cells/${key}`);
 
 /** The file that starts a card's program: an exercise's fixed scenario, or what runs `commands.yaml`. */
 export const driverOf = (part: string): string =>

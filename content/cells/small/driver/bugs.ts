@@ -4,9 +4,13 @@ import type { Thrown } from './entries.ts';
 import type { Bug, Place } from './store-log.ts';
 
 const NAMES = 'admission|update|schedule|reconcile|custom';
-const OWN_FILE = new RegExp(
-  String.raw`\b((?:${NAMES})\.ts)[^:/]*:(\d+):\d+\)?$`,
-);
+/** loop.ts is only the reader's in its own exercise. */
+function ownFiles(own?: string): RegExp {
+  const names = own === 'loop' ? own : NAMES;
+  return new RegExp(
+    String.raw`\b((?:${names})\.ts)[^:/]*:(\d+):\d+\)?$`,
+  );
+}
 /** Safari's frames name the function, but not its file. */
 const OWN_FUNCTION =
   /^(mutate|validate|update|schedule|reconcile)@/;
@@ -21,21 +25,30 @@ export class Mistake extends Error {
   }
 }
 
-function ownFrameOf(error: unknown): string | undefined {
+function ownFrameOf(
+  error: unknown,
+  own?: string,
+): string | undefined {
   const frames = `${Object(error).stack}`.split('\n');
   return (
-    frames.find((frame) => OWN_FILE.test(frame)) ??
+    frames.find((frame) => ownFiles(own).test(frame)) ??
     frames.find((frame) => OWN_FUNCTION.test(frame))
   );
 }
 
-export function placeOf(error: unknown): Place {
+export function placeOf(error: unknown, own?: string): Place {
   const [, file, line] =
-    OWN_FILE.exec(ownFrameOf(error) ?? '') ?? [];
+    ownFiles(own).exec(ownFrameOf(error, own) ?? '') ?? [];
   return file ? { file, line: Number(line) } : {};
 }
 
-export function bugOf(error: unknown): Bug {
+/** The sandbox's own advice is for the engine's cluster. */
+const NO_TIMERS = {
+  message: "You can't use a timer here.",
+  hint: 'Wait for a change instead, which a watch reports.',
+};
+
+export function bugOf(error: unknown, own?: string): Bug {
   const {
     name = 'Error',
     message = error,
@@ -45,7 +58,8 @@ export function bugOf(error: unknown): Bug {
     name: String(name),
     message: String(message),
     ...(hint && { hint: String(hint) }),
-    ...placeOf(error),
+    ...(/waits in real time/.test(message) && NO_TIMERS),
+    ...placeOf(error, own),
   };
 }
 
@@ -63,7 +77,7 @@ export function bugWords({
 
 /** Has the page show the error, and mark its line. */
 export function report({ sender, bug, error }: Thrown): void {
-  const stack = ownFrameOf(error) ?? Object(error).stack;
   const part = bug.file?.replace('.ts', '') ?? sender;
+  const stack = ownFrameOf(error, part) ?? Object(error).stack;
   host.readerError(part, { ...bug, stack });
 }

@@ -8,6 +8,9 @@ import { type Network, URL_OF_SERVER } from './network.ts';
 
 /** A part's requests for one object, and writes per command. */
 const LIMITS = { requests: 2_000, writes: 100 };
+const LOOP_MUST_REST =
+  'After a round, wait until a watch reports a change, even ' +
+  'if work failed. Start each watch only once.';
 
 export class CheckedClient extends Client {
   #name: string;
@@ -34,6 +37,22 @@ export class CheckedClient extends Client {
     this.#sent = { requests: 0, writes: 0 };
   }
 
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  override watch(
+    ...[path, react]: Parameters<Client['watch']>
+  ): Promise<void> {
+    if (!/[?&]watch\b/.test(path))
+      throw new Mistake(
+        `api.watch got ${path}, which asks for a list.`,
+        'Add ?watch=true to the path.',
+      );
+    expectFunction('watch', react);
+    return super.watch(path, react);
+  }
+
   override list(path: string): Promise<KubeObject[]> {
     if (!/^\/./.test(path))
       throw new Mistake(
@@ -56,6 +75,15 @@ export class CheckedClient extends Client {
     return this.#follow('create', super.create(pod));
   }
 
+  override update(object: KubeObject): Promise<void> {
+    if (!object?.kind || !object.metadata)
+      throw new Mistake(
+        'api.update needs a Pod, a Node or a ReplicaSet.',
+        'Change the copy that you read, and pass all of it.',
+      );
+    return this.#follow('update', super.update(object));
+  }
+
   override delete(pod: KubeObject): Promise<void> {
     expectKind('delete', 'Pod', pod);
     return this.#follow('delete', super.delete(pod));
@@ -73,6 +101,10 @@ export class CheckedClient extends Client {
   override async attempt(
     work: () => Promise<void>,
   ): Promise<void> {
+    expectFunction('attempt', work);
+    // A reader's loop may have other calls under way.
+    if (this.#network.own === 'loop')
+      return super.attempt(work);
     this.#sent.requests = 0;
     const errors: unknown[] = [];
     try {
@@ -122,11 +154,12 @@ export class CheckedClient extends Client {
     const message =
       `Stopped after ${LIMITS[what]} ${what} for one ` +
       "command, because this part doesn't come to rest.";
-    const hint =
+    let hint =
       what === 'writes'
         ? whyRestless(this.#network.store, this.#writesInARow)
         : "Don't wait in a loop. Return, and the next " +
           'change wakes it again.';
+    if (this.#network.own === 'loop') hint = LOOP_MUST_REST;
     this.onError(new Mistake(message, hint));
   }
 
@@ -149,6 +182,14 @@ export class CheckedClient extends Client {
     call.then(forget, forget);
     return call;
   }
+}
+
+function expectFunction(method: string, value: unknown): void {
+  if (typeof value !== 'function')
+    throw new Mistake(
+      `api.${method} needs a function to call.`,
+      'Write () => in front of what it should do.',
+    );
 }
 
 function expectKind(

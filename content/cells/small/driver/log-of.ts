@@ -69,7 +69,7 @@ function fitted(commands: Command[]): Command[] {
 }
 
 function commandOf(
-  { line, by, printed, failed, entries }: Typed,
+  { line, by, printed, failed, note, entries }: Typed,
   columns: Column[],
   { own, rowsShown = 12 }: Options,
 ): Command {
@@ -98,6 +98,7 @@ function commandOf(
     by,
     printed: printed.join('\n'),
     failed,
+    note,
     rows,
     more,
   };

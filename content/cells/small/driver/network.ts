@@ -30,6 +30,8 @@ class NotingRegistry extends Registry {
 
 export class Network {
   readonly store: Store;
+  /** The part that the reader has written. */
+  readonly own: string | undefined;
   /** Whose request came last. */
   sender = 'you';
   /** The first error. */
@@ -40,7 +42,8 @@ export class Network {
   /** One request at a time, so each run has the same order. */
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(store: Store) {
+  constructor(store: Store, own?: string) {
+    this.own = own;
     this.store = store;
     this.#registry = new NotingRegistry(store);
     this.#server = apiServer(store, {
@@ -63,7 +66,7 @@ export class Network {
   }
 
   fail(sender: string, error: unknown): void {
-    const bug = bugOf(error);
+    const bug = bugOf(error, this.own);
     const entry: Thrown = { kind: 'error', sender, bug, error };
     this.thrown ??= entry;
     this.add(entry);

@@ -11,7 +11,10 @@ import type { Check } from './store-log.ts';
 import { type Options, Terminal } from './terminal.ts';
 
 export interface Stage {
-  /** The check's words if it passes. They follow "It". */
+  /**
+   * The check's words if it passes. They follow "It". Stages
+   * in a row can share them.
+   */
   goal: string;
   commands(pods: KubeObject[]): string[];
   judge: Judge;
@@ -23,6 +26,8 @@ export interface Scenario extends Options {
   /** Starts all the parts, with these nodes. */
   nodes?: string[];
   setup?: string[];
+  /** By default, the stage before stays in view, too. */
+  showsOneStage?: boolean;
   stages: Stage[];
   /** These follow the stages, on new clusters. */
   random?: RandomRuns;
@@ -44,9 +49,9 @@ export async function play(scenario: Scenario): Promise<void> {
   let folded = 0;
   let start = setup.length;
   for (const [at, stage] of stages.entries()) {
-    // The stage before this one stays in view, too.
     folded = start;
     start = terminal.typed.length;
+    if (scenario.showsOneStage) folded = start;
     const { commands, judge, judgesEach } = stage;
     const lines = commands(terminal.objects('Pod'));
     const batches = judgesEach
@@ -88,9 +93,10 @@ function verdict(
     goals.push(
       `stays correct for ${RANDOM_COMMANDS} random commands`,
     );
-  const checks = goals.map((goal, at): Check => {
-    if (at === failedAt)
+  const checks = [...new Set(goals)].map((goal): Check => {
+    if (goal === goals[failedAt])
       return { passed: false, words: problem };
+    const at = goals.lastIndexOf(goal);
     if (at > failedAt)
       return {
         passed: false,

@@ -38,12 +38,20 @@ export interface Row extends Place {
   admission?: string | undefined;
 }
 
+/** What the book says about a command. Backticks mark code. */
+export interface Note {
+  words: string;
+  /** The page adds a link to the Playground. */
+  needsPlayground?: boolean;
+}
+
 export interface Command {
   line: string;
   /** Who typed it, if the run has several people. */
   by?: string | undefined;
   printed: string;
   failed?: boolean;
+  note?: Note | undefined;
   rows: Row[];
   /** How many writes were left out after these. */
   more: number;

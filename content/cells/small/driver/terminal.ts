@@ -17,6 +17,7 @@ import { logOf, PARTS } from './log-of.ts';
 import { Network, URL_OF_SERVER } from './network.ts';
 import {
   type Bug,
+  type Note,
   type StoreLog,
   textOf,
 } from './store-log.ts';
@@ -31,7 +32,8 @@ export interface Options {
   files?: Record<string, object[]> | undefined;
   /** How many writes the log shows for one command. */
   rowsShown?: number;
-  onlyKubectl?: boolean;
+  /** Runs each command, in place of `Terminal.run`. */
+  shell?(typed: Typed, terminal: Terminal): Promise<void>;
 }
 
 export interface Typed {
@@ -39,6 +41,7 @@ export interface Typed {
   by: string | undefined;
   printed: string[];
   failed: boolean;
+  note?: Note | undefined;
   entries: Entry[];
 }
 
@@ -60,12 +63,13 @@ export class Terminal {
   readonly writers = new Set<string>();
   #network: Network;
   #clients: CheckedClient[] = [];
+  #kubelets = new Map<string, CheckedClient>();
   #kubectl: ReturnType<typeof kubectlAt>;
 
   constructor(options: Options = {}) {
     this.options = options;
     this.store = options.store ?? new Store();
-    this.#network = new Network(this.store);
+    this.#network = new Network(this.store, options.own);
     if (options.files)
       host.files = Object.fromEntries(
         Object.entries(options.files).map(([name, objects]) => [
@@ -93,13 +97,12 @@ export class Terminal {
   async startAll(nodes: string[]): Promise<void> {
     this.writers.add('kubectl');
     await this.#settle(async () => {
-      for (const node of nodes)
-        this.#start('kubelets', (api) => kubelet(api, node));
+      for (const node of nodes) this.#startKubelet(node);
       await this.#network.rest();
       this.#network.take();
-      this.#start('scheduler', scheduler);
-      this.#start('controller', controller);
-      this.#start('custom', custom);
+      this.start('scheduler', scheduler);
+      this.start('controller', controller);
+      this.start('custom', custom);
     });
     this.writers.delete('custom');
   }
@@ -115,14 +118,17 @@ export class Terminal {
     };
     this.typed.push(typed);
     for (const client of this.#clients) client.resetLimits();
-    await this.#settle(() => this.#run(typed));
+    await this.#settle(
+      () =>
+        this.options.shell?.(typed, this) ?? this.run(typed),
+    );
     typed.entries = this.#network.take();
     return typed;
   }
 
   async #settle(act: () => Promise<void>): Promise<void> {
     const release = captureConsole((text) => {
-      const place = placeOf(new Error());
+      const place = placeOf(new Error(), this.options.own);
       const part = PARTS.find(
         ({ file }) => file && file === place.file,
       );
@@ -142,9 +148,14 @@ export class Terminal {
     }
   }
 
-  async #run(typed: Typed): Promise<void> {
+  /** Adds a row that isn't a write. */
+  log(sender: string, text: string): void {
+    this.#network.add({ kind: 'log', sender, text });
+  }
+
+  async run(typed: Typed, line = typed.line): Promise<void> {
     const { store } = this;
-    const { line, printed } = typed;
+    const { printed } = typed;
     const [verb, first = '', second] = line.split(/\s+/);
     if (verb === 'kubectl') {
       const { stdout, stderr, exitCode } = await this.#kubectl(
@@ -152,17 +163,12 @@ export class Terminal {
       );
       printed.push((stdout + stderr).trimEnd());
       typed.failed = exitCode !== 0 && stderr !== '';
-    } else if (this.options.onlyKubectl) {
-      printed.push(
-        'Only kubectl works here. Try kubectl get pods.',
-      );
-      typed.failed = true;
     } else if (verb === 'start' && first === 'scheduler')
-      this.#start(first, scheduler);
+      this.start(first, scheduler);
     else if (verb === 'start' && first === 'controller')
-      this.#start(first, controller);
+      this.start(first, controller);
     else if (verb === 'start' && first === 'kubelet' && second)
-      this.#start('kubelets', (api) => kubelet(api, second));
+      this.#startKubelet(second);
     else if (verb === 'put' && second) {
       const metadata = { name: first.replace(/.*\//, '') };
       const status = { phase: second };
@@ -177,11 +183,21 @@ export class Terminal {
     else throw new UnknownCommand();
   }
 
-  #start(name: string, part: typeof scheduler): void {
+  /** If the node has a kubelet, this restarts it. */
+  #startKubelet(node: string): void {
+    this.#kubelets.get(node)?.stop();
+    this.#kubelets.set(
+      node,
+      this.start('kubelets', (api) => kubelet(api, node)),
+    );
+  }
+
+  start(name: string, part: typeof scheduler): CheckedClient {
     const api = new CheckedClient(name, this.#network);
     this.#clients.push(api);
     this.writers.add(name);
     Promise.resolve(api).then(part).catch(api.onError);
+    return api;
   }
 
   objects(kind: string): KubeObject[] {

@@ -60,7 +60,7 @@ export function Prompt({ log, onType }: Props): VNode {
         <input
           ref={field}
           aria-label="kubectl command"
-          placeholder="Type a kubectl command"
+          placeholder="Type a kubectl command, or help"
           disabled={!onType}
           autocomplete="off"
           autocapitalize="off"

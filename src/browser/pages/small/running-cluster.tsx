@@ -1,6 +1,7 @@
 /** The right side of "Your cluster". The nodes and the prompt stay in view, and the log scrolls between them. */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { Note } from '../../../../content/cells/small/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { Words } from '../../base/code/words.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';
@@ -26,7 +27,16 @@ interface Props extends Shown {
   readonly actions?: ClusterActions;
 }
 
-export function RunningCluster({ log, before, error, isOld, waitsForRun, canUndo, actions }: Props): VNode {
+export function RunningCluster({
+  log,
+  before,
+  error,
+  isOld,
+  isStarting,
+  waitsForRun,
+  canUndo,
+  actions,
+}: Props): VNode {
   const allowed = waitsForRun ? undefined : actions;
   const scroller = useRef<HTMLElement>(null);
   const count = log.commands.length;
@@ -45,6 +55,7 @@ export function RunningCluster({ log, before, error, isOld, waitsForRun, canUndo
   let headline = before ? editWords(before, log) : 'Type a command, or change the code.';
   if (isOld)
     headline = waitsForRun ? 'Read this code, and then run it.' : 'This log is from before your changes.';
+  if (isStarting) headline = 'Starting your cluster…';
   return (
     <>
       <header>
@@ -61,7 +72,13 @@ export function RunningCluster({ log, before, error, isOld, waitsForRun, canUndo
       <div class="store-log" data-old={isOld || undefined}>
         <Trays log={log} before={before} isBrief />
         <section ref={scroller} class="scroller" tabIndex={0} aria-label="The store’s log">
-          <LogSheet log={log} before={before} onRemove={allowed && remove} onLine={actions?.goToLine} />
+          <LogSheet
+            log={log}
+            before={before}
+            onRemove={allowed && remove}
+            onLine={actions?.goToLine}
+            drawNote={drawNote}
+          />
           {count <= 1 && (
             <p class="welcome">
               This is a small Kubernetes, and the code in the tabs makes its decisions. Each numbered row is
@@ -90,6 +107,17 @@ export function RunningCluster({ log, before, error, isOld, waitsForRun, canUndo
     </>
   );
 }
+
+const drawNote = ({ words, needsPlayground }: Note): VNode => (
+  <p class="aside">
+    <Words of={words} />{' '}
+    {needsPlayground && (
+      <>
+        For the others, use <a href="../../playground/">the Playground</a>.
+      </>
+    )}
+  </p>
+);
 
 interface ErrorProps {
   readonly error: CellError;

@@ -14,6 +14,8 @@ export interface Shown {
   readonly error?: CellError | undefined;
   /** The log isn't from the code in the tabs. */
   readonly isOld?: boolean;
+  /** The page's first run hasn't ended. */
+  readonly isStarting?: boolean;
 }
 
 /** The commands that the log doesn't have yet are listed without a result. */
@@ -21,7 +23,7 @@ function listing(log: StoreLog, lines: readonly string[]): StoreLog {
   const differs = lines.findIndex((line, at) => line !== log.commands[at]?.line);
   const kept = log.commands.slice(0, differs < 0 ? lines.length : differs);
   const rest = lines.slice(kept.length).map((line) => ({ line, printed: '', rows: [], more: 0 }));
-  return { ...log, commands: [...kept, ...rest] };
+  return { ...log, commands: [...kept, ...rest], folded: Math.min(log.folded, kept.length) };
 }
 
 /** @param built the log of the book's text */
@@ -59,6 +61,8 @@ export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
     return () => clearTimeout(timer);
   }
 
+  const hasFailedToStart = (): boolean => !cell.running.value && cell.lastRun !== undefined;
+
   effect(() => {
     const [result, text] = [cell.result.value, cell.text.value];
     if (cell.origin.value.waitsForRun) {
@@ -68,7 +72,7 @@ export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
     } else if (!cell.store.latest.peek()) {
       if (text === cell.source.original) shown.value = { log: built };
       else if (result?.run === undefined && !cell.editor.peek())
-        shown.value = { ...shown.peek(), isOld: true };
+        shown.value = { ...shown.peek(), isOld: true, isStarting: !hasFailedToStart() };
     } else if (result?.code === text && result.run === cell.store.latest.peek()?.id)
       return untracked(() => show(result));
     return undefined;

@@ -2,7 +2,13 @@
 import { createContext, type VNode } from 'preact';
 import { useContext, useState } from 'preact/hooks';
 import { storeLogIn } from '../../../../content/cells/small/driver/check.ts';
-import type { Column, Command, Row, StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import type {
+  Column,
+  Command,
+  Note,
+  Row,
+  StoreLog,
+} from '../../../../content/cells/small/driver/store-log.ts';
 import { toYaml } from '../../../explain/object-text.ts';
 import type { Output } from '../../../runtime/protocol.ts';
 import { counted } from '../../base/words/count-words.ts';
@@ -35,6 +41,7 @@ interface SheetProps extends Pick<ErrorActions, 'onLine'> {
   /** The same commands before an edit. The rows that it doesn't have are marked. */
   readonly before?: StoreLog | undefined;
   readonly onRemove?: ((index: number) => void) | undefined;
+  readonly drawNote?: (note: Note) => VNode;
 }
 
 /** Put it in an element with the class `store-log`. */
@@ -74,8 +81,8 @@ interface CommandProps extends SheetProps {
   readonly at: number;
 }
 
-function CommandRows({ log, before, command, at, onRemove, onLine }: CommandProps): VNode {
-  const { line, by, printed, failed, rows, more } = command;
+function CommandRows({ log, before, command, at, onRemove, onLine, drawNote }: CommandProps): VNode {
+  const { line, by, printed, failed, note, rows, more } = command;
   const isNew = ({ words, admission }: Row): boolean =>
     before?.commands[at]?.rows.every((old) => old.words !== words || old.admission !== admission) ?? false;
   // kubectl has printed the reason for its own refused request.
@@ -109,6 +116,7 @@ function CommandRows({ log, before, command, at, onRemove, onLine }: CommandProp
         />
       ))}
       {more > 0 && <p class="aside">… and {counted(more, 'more write')}</p>}
+      {note && drawNote?.(note)}
     </div>
   );
 }

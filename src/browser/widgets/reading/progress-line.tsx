@@ -11,12 +11,14 @@ export interface BookSize {
   /** In order, from step 1. */
   readonly steps: readonly { readonly title: string; readonly href: string }[];
   readonly exercises: number;
+  /** The key of an exercise that isn't counted. */
+  readonly optional: string;
 }
 
-function ProgressLine({ steps, exercises }: BookSize): VNode | null {
+function ProgressLine({ steps, exercises, optional }: BookSize): VNode | null {
   const marker = pageProgress().marker.value;
   const read = stepsRead(marker);
-  const solved = Object.keys(marker.solved);
+  const solved = Object.keys(marker.solved).filter((key) => key !== optional);
   if (read.length + solved.length === 0) return null;
   const mysteries = countOfKind(solved, 'mystery');
   const others = solvedWords(solved.filter((key) => kindOfKey(key) !== 'exercise'));

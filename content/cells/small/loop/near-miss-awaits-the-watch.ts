@@ -1,0 +1,19 @@
+import type { Client } from '../client.ts';
+import type { KubeObject } from '../objects.ts';
+
+/**
+ * Whenever something changes in `own` or in `other`, this
+ * calls `work` for each object in `own`, one after the other.
+ */
+export async function loop(
+  api: Client,
+  { own, other }: { own: string; other: string },
+  work: (object: KubeObject) => Promise<void>,
+): Promise<void> {
+  async function round(): Promise<void> {
+    for (const object of await api.list(own)) await api.attempt(() => work(object));
+  }
+
+  await api.watch(`${own}?watch=true`, round);
+  await api.watch(`${other}?watch=true`, round);
+}

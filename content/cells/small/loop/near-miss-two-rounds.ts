@@ -1,0 +1,18 @@
+import type { Client } from '../client.ts';
+import type { KubeObject } from '../objects.ts';
+
+/**
+ * Whenever something changes in `own` or in `other`, this
+ * calls `work` for each object in `own`, one after the other.
+ */
+export async function loop(
+  api: Client,
+  { own, other }: { own: string; other: string },
+  work: (object: KubeObject) => Promise<void>,
+): Promise<void> {
+  async function round(): Promise<void> {
+    for (const object of await api.list(own)) await api.attempt(() => work(object));
+  }
+
+  await Promise.all([api.watch(`${own}?watch=true`, round), api.watch(`${other}?watch=true`, round)]);
+}

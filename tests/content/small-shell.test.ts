@@ -1,0 +1,51 @@
+/** The prompt of "Your cluster" takes what readers type, and explains where this cluster differs. */
+import { expect, test } from 'vitest';
+import { replicaSet } from '../../content/cells/small/driver/manifests.ts';
+import { shell } from '../../content/cells/small/driver/shell.ts';
+import { startCluster, type Terminal } from '../../content/cells/small/driver/terminal.ts';
+
+async function after(lines: string[]): Promise<Terminal> {
+  const cluster = await startCluster({ shell, files: { 'web.yaml': [replicaSet('web', 2)] } });
+  for (const line of ['kubectl apply -f web.yaml', ...lines]) await cluster.type(line);
+  return cluster;
+}
+
+test.each([
+  ['get pods', false, /web-2 +Running/],
+  ['k get pods', false, /web-2 +Running/],
+  ['help', false, /start kubelet/],
+  ['clear', false, /^$/],
+  ['ls', true, /Type help/],
+  ['start scheduler', true, /already running/],
+  ['kubectl edit rs web', true, /^There's no editor/],
+  ['create deployment shop --image nginx', true, /only has Pods.*three kinds/],
+  ['create ns shop', true, /only has Pods.*three kinds/],
+  ['create configmap shop', true, /only has Pods.*three kinds/],
+  ['drain node-1', true, /name an owner/],
+  ['delete rs web', false, /Pods stay/],
+  ['scale rs web --replicas 0; delete rs web', false, /deleted from default namespace$/],
+  ['apply -f web.yaml', false, /unchanged.*set image/],
+  ['taint node node-1 a=b:NoSchedule; taint node node-1 c=d:NoSchedule', false, /tainted/],
+])('%s', async (lines, hasFailed, words) => {
+  const { printed = [], note, failed } = (await after(lines.split('; '))).typed.at(-1) ?? {};
+  expect([...printed, note?.words].join('')).toMatch(words);
+  expect(failed).toBe(hasFailed);
+});
+
+test('a kubelet adds a node, or brings a deleted one back', async () => {
+  const cluster = await after(['delete node node-1', 'start kubelet node-1', 'start kubelet node-3']);
+  const { entries } = await cluster.type('scale rs web --replicas 9');
+  expect(entries.filter(({ kind }) => kind !== 'write')).toEqual([]);
+  expect(cluster.objects('Pod').filter(({ status }) => status?.phase === 'Running')).toHaveLength(9);
+});
+
+test('a part can update each kind, and a stale copy changes nothing', async () => {
+  const cluster = await after([]);
+  const api = cluster.start('custom', async () => {});
+  for (const object of cluster.store.list())
+    for (const by of ['Ana', 'Ben'])
+      await api.update({ ...object, metadata: { ...object.metadata, annotations: { by } } });
+  expect(cluster.store.list().map(({ metadata }) => metadata.annotations?.['by'])).toEqual(
+    Array(5).fill('Ana'),
+  );
+});
