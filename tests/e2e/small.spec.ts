@@ -230,6 +230,8 @@ test('a class hands out a cluster, checks a challenge, and projects what’s sen
     await ana.locator('.exercise').getByRole('button', { name: 'Show the instructor' }).click();
     await expect(ana.getByText('Sent. Your instructor')).toBeVisible();
     await ana.getByRole('button', { name: 'Open', exact: true }).click();
+    await expect(ana.getByText('These are your instructor’s files')).toBeVisible();
+    await run(cell(ana, CLUSTER));
     await expect(ana.locator('.own-run .tray').first()).toContainText('cordoned');
     await press(ana, 'Check my cluster');
     await expect(ana.locator('.challenge-sheet header')).toContainText(/Not solved yet.*cordoned/);

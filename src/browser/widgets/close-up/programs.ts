@@ -13,7 +13,10 @@ export function programOf(cell: Cell, warm: Promise<void>): StepProgram {
       const isUnseen =
         cell.origin.peek().waitsForRun && !differsOnlyInSettings(cell.text.peek(), shown, cell.places.peek());
       const text = change(isUnseen ? shown : cell.text.peek());
-      if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, reason);
+      // That replaces a saved text, so the card offers Undo.
+      const why =
+        isUnseen && reason !== 'reset' && cell.origin.peek().kind === 'outside' ? 'restored' : reason;
+      if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, why);
       if (text === cell.text.peek()) cell.allowRuns();
       cell.cancelRerun();
     },
