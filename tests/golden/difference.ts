@@ -27,7 +27,7 @@ function isContainer(value: unknown): value is Record<string, unknown> {
 
 const SHOWN = 600;
 
-export function printDifference({ path, expected, actual }: Difference): string {
+export function printDifference({ path, expected, actual }: Difference, source = 'engine'): string {
   const [recorded = '', own = ''] = [expected, actual].map((value) => JSON.stringify(value) ?? '(absent)');
   let same = 0;
   while (same < recorded.length && recorded[same] === own[same]) same++;
@@ -35,5 +35,5 @@ export function printDifference({ path, expected, actual }: Difference): string 
   const from = same < SHOWN / 2 ? 0 : same - SHOWN / 6;
   const shorten = (text: string): string =>
     (from > 0 ? '…' : '') + text.slice(from, from + SHOWN) + (text.length > from + SHOWN ? '…' : '');
-  return `    at ${path || '(the whole)'}\n      recorded: ${shorten(recorded)}\n      engine:   ${shorten(own)}`;
+  return `    at ${path || '(the whole)'}\n      recorded: ${shorten(recorded)}\n      ${`${source}:`.padEnd(10)}${shorten(own)}`;
 }

@@ -1,14 +1,13 @@
-/** Runs kubectl's own command tests (test/cmd) from Kubernetes' source, in Go's module cache or $KUBERNETES_SOURCE. */
+/** Runs kubectl's own command tests (test/cmd) from Kubernetes' source, in our cache or $KUBERNETES_SOURCE. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { cacheFolder } from './programs/cache.ts';
 import type { RunningApiServer } from './real-api-server.ts';
 import { pathOf } from './real-programs.ts';
 
-export const source =
-  process.env['KUBERNETES_SOURCE'] ?? join(homedir(), 'go/pkg/mod/k8s.io/kubernetes@v1.36.4');
+export const source = process.env['KUBERNETES_SOURCE'] ?? cacheFolder('source');
 
 /** As in Kubernetes' own test run. Both API servers take these flags. */
 export const serverFlags = [
@@ -79,7 +78,7 @@ export async function runSuite(name: string, server: RunningApiServer): Promise<
   return { passed: code === 0, checks: output.split('Successful').length - 1, output };
 }
 
-/** The suites write into their current folder, and the module cache is read-only. */
+/** The suites write into their current folder, so each gets one of its own. */
 function workspaceIn(parent: string): string {
   const folder = join(parent, 'kubernetes');
   mkdirSync(join(folder, '_output/bin'), { recursive: true });

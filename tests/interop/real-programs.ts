@@ -1,25 +1,35 @@
-/** Finds and runs the real programs of Kubernetes: in the oracle's folder ($ORACLE_DIR), or else on the PATH. */
+/** Finds and runs the real programs of Kubernetes. programs/build.ts builds them. */
 import { execFile, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
+import { cacheFolder } from './programs/cache.ts';
 
-export const oracleFolder = process.env['ORACLE_DIR'] ?? join(homedir(), '.cache/one-pod-oracle');
+const programFolders = (root: string | undefined): string[] =>
+  root ? [join(root, 'kube/bin'), join(root, 'sid/usr/bin')] : [];
 
-const folders = [
-  join(oracleFolder, 'kube/bin'),
-  join(oracleFolder, 'sid/usr/bin'),
-  ...(process.env['PATH'] ?? '').split(delimiter),
-];
+const findIn = (folders: readonly string[], name: string): string | undefined =>
+  folders.map((folder) => join(folder, name)).find((path) => existsSync(path));
+
+/** A program in $ORACLE_DIR, or else one that we've built. */
+export const preferredPathOf = (name: string): string | undefined =>
+  findIn([...programFolders(process.env['ORACLE_DIR']), cacheFolder('bin')], name);
 
 export const pathOf = (name: string): string | undefined =>
-  folders.map((folder) => join(folder, name)).find((path) => existsSync(path));
+  preferredPathOf(name) ??
+  findIn(
+    [
+      ...programFolders(join(homedir(), '.cache/one-pod-oracle')),
+      ...(process.env['PATH'] ?? '').split(delimiter),
+    ],
+    name,
+  );
 
 /** Why these programs can't be used, or undefined if they can. */
 export function whyUnavailable(...names: readonly string[]): string | undefined {
   const missing = names.filter((name) => !pathOf(name));
   if (missing.length === 0) return undefined;
-  return `Couldn't find ${missing.join(', ')} in ${oracleFolder} or on the PATH.`;
+  return `Couldn't find ${missing.join(', ')} in ${cacheFolder('bin')} or on the PATH.`;
 }
 
 /** Skips a test, with the reason, unless all of these programs are installed. */
@@ -121,3 +131,7 @@ export async function kubectl(
     throw new Error(`kubectl ${words.join(' ')} ended with ${exitCode}:\n${stdout}${stderr}`);
   return stdout;
 }
+
+/** The version that the real kubectl reports, such as `v1.36.4`. */
+export const kubectlVersion = async (kubeconfig: string): Promise<string> =>
+  JSON.parse(await kubectl(kubeconfig, 'version --client -o json')).clientVersion.gitVersion;

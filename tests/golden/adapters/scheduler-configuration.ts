@@ -25,6 +25,7 @@ export const defaultConfiguration: Adapter = {
 
 interface Recorded {
   readonly config: string;
+  readonly kubernetes?: string;
   readonly refused?: string;
   /** Names and weights of the plugins, by profile and extension point. */
   readonly profiles?: Readonly<Record<string, Readonly<Record<string, readonly unknown[]>>>>;
@@ -36,7 +37,7 @@ export const configurations: Adapter = {
     (content as { configurations?: Partial<Recorded>[] }).configurations?.[0]?.config !== undefined,
   *cases(content): Iterable<GoldenCase> {
     for (const [index, recorded] of (content as { configurations: Recorded[] }).configurations.entries()) {
-      const { config, ...expected } = recorded;
+      const { config, kubernetes: _, ...expected } = recorded;
       yield {
         topic: 'configurations',
         name: `${index}: ${config.split('\n').slice(2).join(' ').slice(0, 60)}`,

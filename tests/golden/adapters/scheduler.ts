@@ -3,8 +3,6 @@
  * together as the recorder put together the real ones, with one worker. See golden/scheduler/README.md.
  */
 
-import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
-import type { KubeObject } from '../../../src/engine/api/object.ts';
 import { deepFreeze } from '../../../src/engine/api/object.ts';
 import {
   type AnyPlugin,
@@ -14,7 +12,6 @@ import {
 import type { NodeInfo } from '../../../src/engine/plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../../src/engine/plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../../../src/engine/plugin-api/scheduling/status.ts';
-import type { SchedulerConfiguration } from '../../../src/engine/scheduler/configuration/scheduler-configuration.ts';
 import { numFeasibleNodesToFind } from '../../../src/engine/scheduler/filter.ts';
 import type { ProfilePlugin } from '../../../src/engine/scheduler/framework/extension-points.ts';
 import { fitErrorMessage } from '../../../src/engine/scheduler/framework/fit-error.ts';
@@ -25,20 +22,10 @@ import type { EventKind } from '../../../src/engine/trace/events.ts';
 import type { Adapter, Comparison, GoldenCase } from '../adapter.ts';
 import { listedObjects } from './listed-objects.ts';
 import { describePreemption } from './preemption.ts';
+import { completeInput, type RecordedInput } from './scheduler-input.ts';
 import { type SchedulingBench, schedulingBench } from './scheduling-bench.ts';
 
 type Json = Record<string, unknown>;
-
-interface RecordedInput {
-  readonly config?: SchedulerConfiguration & {
-    readonly pluginConfig?: NonNullable<SchedulerConfiguration['profiles']>[number]['pluginConfig'];
-  };
-  readonly startNodeIndex?: number;
-  readonly nodes?: readonly KubeObject[];
-  readonly pods?: readonly ReadonlyPod[];
-  readonly nominatedPods?: readonly ReadonlyPod[];
-  readonly pod: Pod;
-}
 
 interface RecordedCase {
   readonly name: string;
@@ -62,7 +49,7 @@ export const scheduler: Adapter = {
 };
 
 async function compare({ input, expect }: RecordedCase): Promise<Comparison> {
-  const actual = await run(deepFreeze(input), expect);
+  const actual = await run(deepFreeze(completeInput(input)), expect);
   return { expected: expect, actual, confirms: confirmed(expect) };
 }
 
@@ -112,7 +99,7 @@ async function run(input: RecordedInput & Json, expect: Json): Promise<Json> {
   };
   const plugins = context.framework.plugins;
   if (nodes.length > 0) out.preFilter = await preFilterAlone(plugins, pod, nodes);
-  if (result.outcome === 'error') return { ...out, error: result.status.message };
+  if (result.outcome === 'error') return { ...out, feasible: undefined, error: result.status.message };
   if (result.outcome === 'no-nodes') {
     return {
       ...out,
@@ -145,7 +132,7 @@ async function run(input: RecordedInput & Json, expect: Json): Promise<Json> {
   if (feasible.length === 1) out.scoringBypassed = true;
   const scores =
     result.scores ?? (await bench.run(() => prioritizeNodes(context, state, pod, result.feasible)));
-  if (scores instanceof Status) return { ...out, error: scores.message };
+  if (scores instanceof Status) return { ...out, chosenWithOneWorker: feasible[0], error: scores.message };
   Object.assign(out, scoreFields(scores));
   out.scoreSkipped = [...state.skippedScorePlugins].sort();
   if (!narrowed || (out.top as string[]).length === 1)

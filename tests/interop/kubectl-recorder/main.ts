@@ -5,31 +5,27 @@
  *
  * The format has fixed ports, so this runs in a network namespace of its own, which only has loopback.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { providePrograms } from '../programs/build.ts';
+import { isolate } from '../programs/isolate.ts';
 import { API_SERVER_PROGRAMS } from '../real-api-server.ts';
-import { whyUnavailable } from '../real-programs.ts';
+import { kubectlVersion } from '../real-programs.ts';
 import { type Case, readCases } from './cases.ts';
 import { Home } from './home.ts';
 import { createKeys } from './keys.ts';
 import { RecordingProxy } from './proxy.ts';
 import { World } from './world.ts';
 
-const ISOLATED = '--isolated';
-const [file, folder, isolated] = process.argv.slice(2);
-const missing = whyUnavailable(...API_SERVER_PROGRAMS, 'unshare', 'ip');
-if (!file || !folder || missing) {
-  console.error(missing ?? 'Usage: npm run record:kubectl -- CASES.yaml FOLDER');
+const [file, folder] = process.argv.slice(2);
+if (!file || !folder) {
+  console.error('Usage: npm run record:kubectl -- CASES.yaml FOLDER');
   process.exit(2);
 }
-if (isolated !== ISOLATED) {
-  const again = ['--net', '--map-root-user', process.execPath, import.meta.filename, file, folder, ISOLATED];
-  process.exit(spawnSync('unshare', again, { stdio: 'inherit' }).status ?? 1);
-}
+await isolate(() => providePrograms(API_SERVER_PROGRAMS));
 
 const cases = readCases(file);
-execFileSync('ip', ['link', 'set', 'lo', 'up']);
 // node-1 has no kubelet, so connections to it are refused.
 execFileSync('ip', ['address', 'add', '172.18.0.2/32', 'dev', 'lo']);
 const world = await World.start();
@@ -38,13 +34,14 @@ try {
   const proxy = new RecordingProxy(world, keys);
   await proxy.listen();
   const home = await Home.create(world.server.folder, keys);
+  const kubectl = await kubectlVersion(world.server.kubeconfig);
   mkdirSync(folder, { recursive: true });
   for (const group of new Set(cases.map((each) => each.group))) {
     const recorded = [];
     for (const each of cases) if (each.group === group) recorded.push(await record(each, proxy, home));
     writeFileSync(
       join(folder, `${group}.json`),
-      JSON.stringify({ group, kubectl: 'v1.36.4', cases: recorded }, null, 1),
+      JSON.stringify({ group, kubectl, cases: recorded }, null, 1),
     );
     console.log(`${group}: ${recorded.length} cases`);
   }

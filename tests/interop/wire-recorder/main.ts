@@ -5,7 +5,7 @@
  *
  * The format has fixed addresses, so this runs in a network namespace of its own, which only has loopback.
  */
-import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,8 +14,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'yaml';
 import { shellWords } from '../../../src/engine/kubectl/command-line/shell-words.ts';
 import { World } from '../kubectl-recorder/world.ts';
+import { goProgram, providePrograms } from '../programs/build.ts';
+import { isolate } from '../programs/isolate.ts';
 import { API_SERVER_PROGRAMS } from '../real-api-server.ts';
-import { kubectl, type Outcome, oracleFolder, pathOf, whyUnavailable } from '../real-programs.ts';
+import { kubectl, kubectlVersion, type Outcome, pathOf, whyUnavailable } from '../real-programs.ts';
 import { connectionsIn, type RelayEvent } from './connections.ts';
 import { createKeys } from './keys.ts';
 
@@ -38,23 +40,21 @@ interface Case {
   readonly interruptAfter?: number;
 }
 
-const ISOLATED = '--isolated';
 const SERVER = 'https://172.18.0.2:7443';
-const [file, folder, isolated] = process.argv.slice(2);
-const missing = whyUnavailable(...API_SERVER_PROGRAMS, 'unshare', 'ip', 'go', 'openssl');
+const [file, folder] = process.argv.slice(2);
+const missing = whyUnavailable('openssl');
 if (!file || !folder || missing) {
   console.error(missing ?? 'Usage: npm run record:wire -- CASES.yaml FOLDER');
   process.exit(2);
 }
-if (isolated !== ISOLATED) {
-  const again = ['--net', '--map-root-user', process.execPath, import.meta.filename, file, folder, ISOLATED];
-  process.exit(spawnSync('unshare', again, { stdio: 'inherit' }).status ?? 1);
-}
+await isolate(async () => {
+  await providePrograms(API_SERVER_PROGRAMS);
+  await goProgram(import.meta.dirname);
+});
 
 const { cases } = parse(readFileSync(file, 'utf8'), { merge: true, maxAliasCount: -1 }) as {
   cases: (string | Case)[];
 };
-execFileSync('ip', ['link', 'set', 'lo', 'up']);
 execFileSync('ip', ['address', 'add', '172.18.0.2/32', 'dev', 'lo']);
 const world = await World.start();
 const events: RelayEvent[] = [];
@@ -64,11 +64,12 @@ try {
   stopRelay = await startRelay(pki);
   const features = '{"status":{"declaredFeatures":["ExtendWebSocketsToKubelet"]}}';
   await kubectl(world.server.kubeconfig, `patch node node-1 --subresource=status -p ${features}`);
+  const version = await kubectlVersion(world.server.kubeconfig);
   mkdirSync(folder, { recursive: true });
   for (const [index, each] of cases.entries()) {
     const settings = typeof each === 'string' ? { run: each } : each;
     const { name = `${index + 1}-${settings.run.slice(0, 40).replace(/\W+/g, '-')}` } = settings as Case;
-    const recording = { name, ...(await record(settings, pki)) };
+    const recording = { name, kubectl: version, ...(await record(settings, pki)) };
     writeFileSync(join(folder, `${name}.json`), `${JSON.stringify(recording, null, 1)}\n`);
     console.log(name);
   }
@@ -79,13 +80,9 @@ try {
 process.exit(0);
 
 async function startRelay(pki: string): Promise<() => unknown> {
-  const sources = ['relay.go', 'kubelet.go'].map((name) => join(import.meta.dirname, name));
-  // The oracle's module already has the packages of Kubernetes, in the right version.
-  execFileSync('go', ['build', '-o', join(pki, 'relay'), ...sources], {
-    cwd: join(oracleFolder, 'kube'),
-    env: { ...process.env, CGO_ENABLED: '0', GOPROXY: 'off' },
+  const relay = spawn(await goProgram(import.meta.dirname), [pki, new URL(world.server.url).host], {
+    stdio: 'pipe',
   });
-  const relay = spawn(join(pki, 'relay'), [pki, new URL(world.server.url).host], { stdio: 'pipe' });
   relay.stderr.resume();
   const lines = createInterface(relay.stdout);
   await once(lines, 'line');

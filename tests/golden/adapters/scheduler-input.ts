@@ -1,0 +1,36 @@
+/** The input of a scheduler's case, for both the engine's adapter and the recorder. */
+import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
+import type { KubeObject } from '../../../src/engine/api/object.ts';
+import type { SchedulerConfiguration } from '../../../src/engine/scheduler/configuration/scheduler-configuration.ts';
+
+export interface RecordedInput {
+  readonly config?: SchedulerConfiguration & {
+    readonly pluginConfig?: NonNullable<SchedulerConfiguration['profiles']>[number]['pluginConfig'];
+  };
+  readonly startNodeIndex?: number;
+  readonly nodes?: readonly KubeObject[];
+  readonly pods?: readonly Pod[];
+  readonly nominatedPods?: readonly Pod[];
+  readonly pod: Pod;
+}
+
+/** No API server sees these objects, so this adds the fields that a scheduler can't do without. */
+export function completeInput<Input extends RecordedInput>(input: Input): Input {
+  const { pod, pods = [], nominatedPods = [] } = input;
+  return {
+    ...input,
+    pod: completePod(pod),
+    pods: pods.map(completePod),
+    nominatedPods: nominatedPods.map(completePod),
+  };
+}
+
+function completePod(pod: Pod | undefined): Pod {
+  if (!pod?.metadata?.name) throw new Error('The input needs a "pod", and each Pod needs a metadata.name.');
+  const { name, namespace = 'default', uid = `${namespace}-${name}` } = pod.metadata;
+  return {
+    ...pod,
+    metadata: { ...pod.metadata, namespace, uid },
+    spec: { schedulerName: 'default-scheduler', ...pod.spec },
+  };
+}

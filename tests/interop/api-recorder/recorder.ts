@@ -1,0 +1,45 @@
+/** Replays a file of tests/golden/recordings/api on a server of its own. */
+import { callsOf, type RecordedCase, type RecordedFile } from '../../golden/adapters/api-recording.ts';
+import type { RecordedCall } from '../../golden/adapters/api-webhooks.ts';
+import { providePrograms } from '../programs/build.ts';
+import { type Recorder, withVersion } from '../record/recorder.ts';
+import { type PlayedCase, play } from './play.ts';
+import { refuseOldEtcd, type Server } from './server.ts';
+
+/**
+ * On a busy machine, the server's caches can lag behind a case's `wait`. So a case that isn't equal is played again on
+ * a new server, with its waits multiplied by the second number, and that result counts.
+ */
+const PATIENCE = [1, 3];
+
+export const apiRecorder = (startServer: (calls: readonly RecordedCall[]) => Promise<Server>): Recorder => ({
+  reads: ({ volatile, cases }: Partial<RecordedFile>) =>
+    Array.isArray(volatile) && Array.isArray(cases?.[0]?.steps),
+  async prepare() {
+    await providePrograms(['kube-apiserver', 'etcd']);
+    await refuseOldEtcd();
+  },
+  async replay(file: RecordedFile, only) {
+    const played = new Map<RecordedCase, PlayedCase>();
+    let due = file.cases.filter(({ name }) => only === undefined || name === only);
+    let kubernetes = '';
+    for (const patience of PATIENCE) {
+      if (due.length === 0) break;
+      const server = await startServer(callsOf(file));
+      try {
+        const { body } = await server.send({ method: 'GET', path: '/version', user: 'admin' });
+        kubernetes = (body as { gitVersion: string }).gitVersion;
+        for (const recorded of due) played.set(recorded, await play(server, file, recorded, patience));
+      } finally {
+        await server.stop();
+      }
+      due = due.filter((recorded) => !recorded.history && played.get(recorded)?.outcome.is !== 'equal');
+    }
+    const cases = file.cases.map((recorded) => {
+      const { renewed = recorded, outcome } = played.get(recorded) ?? {};
+      return withVersion(renewed, outcome, { before: file.kubernetes, now: kubernetes });
+    });
+    const results = [...played].map(([{ name }, { outcome }]) => ({ name, ...outcome }));
+    return { kubernetes, results, renewed: { ...file, kubernetes, cases } };
+  },
+});

@@ -1,0 +1,74 @@
+/** Puts a real server's answers into a recorded exchange. What compares as equal stays, such as UIDs and times. */
+import { cut, type ExchangeComparison } from '../../golden/adapters/api-exchange.ts';
+import { type Exchange, type RecordedFile, withObject } from '../../golden/adapters/api-recording.ts';
+import { isObject, parseExactly } from '../record/json-text.ts';
+
+type Path = readonly (string | number)[];
+
+interface Renewal {
+  readonly comparison: ExchangeComparison;
+  /** The exchange's place among its case's steps. */
+  readonly index: number;
+  /** Is applied to each value that comes from the real server. */
+  readonly clean: <T>(value: T) => T;
+}
+
+export function renewedExchange(
+  recorded: Exchange,
+  real: Exchange,
+  { comparison, index, clean }: Renewal,
+): Exchange {
+  const { unordered } = recorded.response;
+  const same = (old: unknown, now: unknown, path: Path): boolean =>
+    comparison.same(old, now, ['steps', index, ...path], unordered);
+
+  function merge(old: unknown, now: unknown, path: Path): unknown {
+    if (same(old, now, path)) return old;
+    if (Array.isArray(old) && Array.isArray(now)) {
+      const items = unordered ? inOrderOf(old, now, (a, b) => same(a, b, [...path, 0])) : now;
+      return items.map((item, at) => merge(old[at], item, [...path, at]));
+    }
+    if (!isObject(old) || !isObject(now)) return clean(now);
+    return Object.fromEntries(
+      Object.keys(clean(now)).map((key) => [key, merge(old[key], now[key], [...path, key])]),
+    );
+  }
+
+  // A recording may trim a body, but never an error.
+  const answer = real.response.status >= 400 ? real.response : cut(recorded.response, real.response);
+  const { request: _, ...seen } = { ...real, response: { ...answer, ...(unordered && { unordered }) } };
+  // The bytes in etcd are volatile, so they're only renewed if the object in them has changed.
+  const etcd = real.etcd?.map((now, at) => {
+    const old = recorded.etcd?.[at] ?? now;
+    return same(withObject(old).object, withObject(now).object, ['etcd', at, 'object'])
+      ? merge(old, now, ['etcd', at])
+      : now;
+  });
+  return { ...recorded, ...(merge(recorded, seen, []) as object), ...(etcd && { etcd }) } as Exchange;
+}
+
+/** Moves each item to the place that it has in the old list. The other items fill the gaps. */
+function inOrderOf(
+  old: readonly unknown[],
+  now: readonly unknown[],
+  same: (a: unknown, b: unknown) => boolean,
+): unknown[] {
+  const rest = [...now];
+  const found = old.map((wanted) => {
+    const at = rest.findIndex((item) => same(wanted, item));
+    return at < 0 ? undefined : rest.splice(at, 1);
+  });
+  return [...found.flatMap((match) => match ?? rest.splice(0, 1)), ...rest];
+}
+
+/** A shorter value, like a time, could equal a saved one by chance. */
+const isUnique = (value: string): boolean => value.length >= 16 && !/^\d{4}-\d\d-\d\dT/.test(value);
+
+/** Drops managedFields unless the file records them, and puts `{{name}}` in place of saved values. */
+export function forRecording<T>(value: T, file: RecordedFile, saved: ReadonlyMap<string, string>): T {
+  let text = JSON.stringify(value, (key, item) =>
+    key === 'managedFields' && file.managedFields !== 'recorded' ? undefined : item,
+  );
+  for (const [name, each] of saved) if (isUnique(each)) text = text.replaceAll(each, `{{${name}}}`);
+  return parseExactly(text) as T;
+}

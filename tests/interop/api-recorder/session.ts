@@ -1,0 +1,99 @@
+/** Sends the requests of one case, keeps the values that they save, and removes what they leave behind. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Answer, Json } from '../../golden/adapters/api-exchange.ts';
+import {
+  type Exchange,
+  inNamespace,
+  type RecordedCase,
+  type RecordedFile,
+  type RecordedRequest,
+  saveValues,
+  withTemplates,
+} from '../../golden/adapters/api-recording.ts';
+import type { Server } from './server.ts';
+
+/** How long the server's caches get to notice that an object is gone. */
+const SETTLE_SECONDS = 0.3;
+
+export class Session {
+  readonly saved: Map<string, string>;
+  readonly #server: Server;
+  readonly #file: RecordedFile;
+  readonly #case: RecordedCase;
+  readonly #patience: number;
+  readonly #revisions = new Map<string, number>();
+  readonly #leftovers: string[] = [];
+
+  constructor(server: Server, file: RecordedFile, recorded: RecordedCase, patience: number) {
+    this.saved = new Map([['caBundle', server.caBundle]]);
+    this.#server = server;
+    this.#file = file;
+    this.#case = recorded;
+    this.#patience = patience;
+  }
+
+  async prepare(): Promise<void> {
+    for (const { request } of this.#case.prepare ?? this.#file.prepare ?? []) {
+      const { status, body } = await this.#send(inNamespace(request, this.#case));
+      // Cases that share a namespace each try to create it.
+      if (status >= 400 && status !== 409)
+        throw new Error(`A request in "prepare" got ${status}: ${(body as Json | undefined)?.message}`);
+    }
+  }
+
+  /** Sends the step's request, and looks at everything that the step has a record of. */
+  async exchange({ request, webhookCalls, auditAnnotations, etcd }: Exchange): Promise<Exchange> {
+    const server = this.#server;
+    server.webhooks.begin(webhookCalls ?? []);
+    const response = await this.#send(request);
+    saveValues(request, response, this.saved);
+    this.#noteLeftover(request, response);
+    return {
+      request,
+      response,
+      ...(webhookCalls && { webhookCalls: server.webhooks.calls as typeof webhookCalls }),
+      ...(auditAnnotations && { auditAnnotations: await server.auditAnnotations() }),
+      ...(etcd && {
+        etcd: await Promise.all(etcd.map(({ key }) => server.storedUnder(key, this.#revisions))),
+      }),
+    };
+  }
+
+  async cleanUp(): Promise<void> {
+    for (const each of this.#case.cleanup ?? this.#leftovers.toReversed().flatMap(removal))
+      await this.#send(inNamespace('request' in each ? each.request : each, this.#case));
+  }
+
+  async #send(request: RecordedRequest): Promise<Answer> {
+    const answer = await this.#server.send(withTemplates(request, this.saved));
+    if (request.wait) await sleep(request.wait * this.#patience * 1_000);
+    return answer;
+  }
+
+  /** A later case would run into a cluster-wide object, such as a webhook, or into one in a shared namespace. */
+  #noteLeftover(request: RecordedRequest, { status, body }: Answer): void {
+    const [path = '', query = ''] = request.path.split('?');
+    if (status !== 201 || query.includes('dryRun')) return;
+    const { name, namespace } = ((body as Json | undefined)?.metadata ?? {}) as Json;
+    const isShared = this.#file.cases.some((other) => other !== this.#case && other.ns === this.#case.ns);
+    if (path.includes('/namespaces') ? isShared && namespace : name)
+      this.#leftovers.push(request.method === 'POST' ? `${path}/${encodeURIComponent(String(name))}` : path);
+  }
+}
+
+/** No controller runs, so finalizers have to go first. */
+const removal = (path: string): RecordedRequest[] => [
+  {
+    method: 'PATCH',
+    path,
+    user: 'admin',
+    headers: { 'Content-Type': 'application/merge-patch+json' },
+    body: { metadata: { finalizers: null } },
+  },
+  {
+    method: 'DELETE',
+    path: `${path}?gracePeriodSeconds=0&propagationPolicy=Background`,
+    user: 'admin',
+    wait: SETTLE_SECONDS,
+  },
+];

@@ -1,0 +1,12 @@
+// Runs the version of etcd that Kubernetes' Go module requires.
+package main
+
+import (
+	"os"
+
+	"go.etcd.io/etcd/server/v3/etcdmain"
+)
+
+func main() {
+	etcdmain.Main(os.Args)
+}

@@ -1,0 +1,38 @@
+/** What `npm run record` needs to know about one kind of recording. */
+import type { Difference } from '../../golden/difference.ts';
+
+export type Outcome =
+  | { readonly is: 'equal' | 'new' }
+  /** `history` is a difference in a case that depends on earlier cases or on a race. */
+  | { readonly is: 'different' | 'history'; readonly difference: Difference }
+  | { readonly is: 'unplayed'; readonly why: string };
+
+export type CaseResult = Outcome & { readonly name: string };
+
+export interface Replay {
+  /** The version that the real program reported, such as `v1.36.4`. */
+  readonly kubernetes: string;
+  readonly results: readonly CaseResult[];
+  /** The file's content with the real program's answers, or its whole text if it's YAML. */
+  readonly renewed: object | string;
+}
+
+export interface Recorder {
+  /** Whether a file is of this kind. Its cases may still lack their answers. */
+  reads(content: object): boolean;
+  /** Gets the real programs. It's the only method that has a network. */
+  prepare(): Promise<unknown>;
+  /** Plays every case, or only the one with this name. */
+  replay(content: object, only?: string): Promise<Replay>;
+}
+
+/** A case whose answers aren't from its file's version names the version that they are from. */
+export function withVersion<Case extends { readonly kubernetes?: string | undefined }>(
+  recorded: Case,
+  outcome: Outcome | undefined,
+  file: { readonly before: string | undefined; readonly now: string },
+): Case {
+  const isKept = !outcome || outcome.is === 'history' || outcome.is === 'unplayed';
+  const version = isKept ? (recorded.kubernetes ?? file.before) : file.now;
+  return { ...recorded, kubernetes: version === file.now ? undefined : version };
+}
