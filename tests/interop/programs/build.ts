@@ -60,7 +60,7 @@ async function build(name: string, sources: readonly string[], path: string): Pr
     else errors += `\n${line}`;
   });
   const progress = setInterval(
-    () => console.error(packages > 0 ? `  ${packages} packages compiled` : `  ${modules} modules downloaded`),
+    () => console.error(`  ${modules} modules downloaded, ${packages} packages compiled`),
     PROGRESS_MS,
   );
   const [code] = await once(go, 'close').finally(() => clearInterval(progress));

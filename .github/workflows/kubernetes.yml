@@ -1,0 +1,32 @@
+# The tests compare the engine with recordings. This checks the recordings, and the engine, against the real programs.
+name: Compare with a real Kubernetes
+
+on:
+  schedule:
+    - cron: "43 4 1 * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  compare:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          cache: npm
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          # GitHub drops a cache that's unused for a week.
+          cache: false
+      - name: Allow the recorder to create its namespaces
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: npm ci
+      - run: npm run record -- tests/golden/recordings/api tests/golden/recordings/scheduler
+      - if: ${{ !cancelled() }}
+        run: npm run interop
