@@ -14,6 +14,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { cacheFolder, wantedVersion } from './cache.ts';
@@ -32,13 +33,21 @@ export function kubernetesSource(): string {
   console.error(`Downloading Kubernetes ${version} into ${dirname(folder)}`);
   const [kubernetes] = download([`k8s.io/kubernetes@v${version}`]) as [GoModule];
   const names = readFileSync(join(kubernetes.Dir, 'go.mod'), 'utf8').match(/\S+(?= => \.\/staging\/)/g) ?? [];
-  const staging = download(names.map((name) => `${name}@v0${version.slice(1)}`));
+  // No program imports the samples, so an empty module takes the place of each.
+  const samples = names.filter((name) => name.startsWith('k8s.io/sample-'));
+  const staging = download(
+    names.filter((name) => !samples.includes(name)).map((name) => `${name}@v0${version.slice(1)}`),
+  );
   const partial = `${folder}.partial`;
   rmSync(partial, { recursive: true, force: true });
   copyWritable(kubernetes.Dir, partial);
   // The module's vendor folder has no packages.
   rmSync(join(partial, 'vendor'), { recursive: true, force: true });
   for (const { Path, Dir } of staging) copyWritable(Dir, join(partial, 'staging/src', Path));
+  for (const name of samples) {
+    mkdirSync(join(partial, 'staging/src', name));
+    writeFileSync(join(partial, 'staging/src', name, 'go.mod'), `module ${name}\n\ngo 1.21\n`);
+  }
   renameSync(partial, folder);
   return folder;
 }
