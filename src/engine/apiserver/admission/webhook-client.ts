@@ -88,7 +88,7 @@ function readAnswer(answer: WebhookAnswer, asked: ReviewVersion): Record<string,
   const [, version] = /^admission\.k8s\.io\/(v1|v1beta1)$/.exec(String(apiVersion)) ?? [];
   if (kind !== 'AdmissionReview' || !version)
     fail(
-      `no kind ${goQuote(String(kind))} is registered for version ${goQuote(String(apiVersion))} in scheme "pkg/runtime/scheme.go:111"`,
+      `no kind ${goQuote(String(kind))} is registered for version ${goQuote(String(apiVersion))} in scheme "pkg/util/webhook/client.go:71"`,
     );
   const { patch } = (review['response'] ?? {}) as { patch?: unknown };
   const wrong = typeof patch === 'string' ? readBase64(patch).error : undefined;

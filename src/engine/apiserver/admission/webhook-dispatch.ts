@@ -308,7 +308,7 @@ function checkKind(result: KubeObject, before: DeepReadonly<KubeObject>, expecte
   const declared = { kind: String(result.kind ?? ''), apiVersion: String(result.apiVersion ?? '') };
   const actual = kindOf(declared, expected);
   const type = registeredType(actual, expected);
-  if (!type) throw internalError(unregistered(actual));
+  if (!type) throw internalError(unregistered(actual, expected));
   if (actual.kind !== expected.kind) throw new StatusError(500, '', unconvertible(type, expected));
 }
 

@@ -36,7 +36,7 @@ export function deleteOptionsOf(
     const actual = kindOf(value ?? {}, expected);
     if (actual.kind === expected.kind) return options;
     const isKnown = actual.kind === 'Status' || /^(Create|Get|List|Patch|Update)Options$/.test(actual.kind);
-    if (!isKnown) throw badRequest(unregistered(actual));
+    if (!isKnown) throw badRequest(unregistered(actual, expected));
     throw badRequest(`converting (v1.${actual.kind}) to (v1.DeleteOptions): unknown conversion`);
   } catch (error) {
     if (error instanceof ParseError)

@@ -125,6 +125,6 @@ function decodedPatch(
 function otherKindError(patched: unknown, expected: ExpectedKind): string | undefined {
   const actual = kindOf(patched as Partial<KubeObject>, expected);
   const type = registeredType(actual, expected);
-  if (!type) return unregistered(actual);
+  if (!type) return unregistered(actual, expected);
   return actual.kind === expected.kind ? undefined : unconvertible(type, expected);
 }

@@ -44,11 +44,18 @@ function isRegistered(actual: ExpectedKind, { group }: ExpectedKind): boolean {
 export function refuseUnregistered(actual: ExpectedKind, expected: ExpectedKind, fail: Fail): never {
   if (actual.kind === expected.kind && isRegistered(actual, expected))
     throw otherVersion(groupVersion(actual), expected);
-  return fail(unregistered(actual));
+  return fail(unregistered(actual, expected));
 }
 
-export const unregistered = (actual: ExpectedKind): string =>
-  `no kind "${actual.kind}" is registered for version "${groupVersion(actual)}" in scheme "pkg/runtime/scheme.go:111"`;
+/** A scheme is a registry of kinds. Errors name it by the line that creates it, and these groups have their own. */
+const schemes: Readonly<Record<string, string>> = {
+  'apiextensions.k8s.io': 'pkg/apiserver/apiserver.go:55',
+  'apiregistration.k8s.io': 'pkg/apiserver/scheme/scheme.go:28',
+  'meta.k8s.io': 'pkg/apis/meta/internalversion/scheme/register.go:27',
+};
+
+export const unregistered = (actual: ExpectedKind, { group }: ExpectedKind): string =>
+  `no kind "${actual.kind}" is registered for version "${groupVersion(actual)}" in scheme "${schemes[group] ?? 'pkg/api/legacyscheme/scheme.go:30'}"`;
 
 export function unconvertible({ name }: GoType, { group, version, kind }: ExpectedKind): string {
   return `converting (${name}) to (${packageOf(group, version) ?? group}.${kind}): unknown conversion`;

@@ -18,7 +18,7 @@ import { validateConfiguration, validatePluginCreation } from './validation.ts';
 export const API_VERSION = 'kubescheduler.config.k8s.io/v1';
 const KIND = 'KubeSchedulerConfiguration';
 /** The real scheduler's error messages name this place in its source. */
-const SCHEME = 'pkg/runtime/scheme.go:111';
+const SCHEME = 'pkg/scheduler/apis/config/scheme/scheme.go:29';
 
 /** Loads an object, whose `kind` and `apiVersion` are optional. Throws the real scheduler's errors. */
 export const loadConfiguration = (source: SchedulerConfiguration = {}): CompleteConfiguration =>
