@@ -25,6 +25,9 @@ claims:
     - { source: pkg/scheduler/eventhandlers.go, function: responsibleForPod }
   no-filter-asked:
     - { source: pkg/kubelet/lifecycle/predicate.go, function: predicateAdmitHandler.Admit }
+  no-such-node:
+    - { source: pkg/registry/core/pod/storage/storage.go, function: BindingREST.Create }
+    - { source: pkg/controller/podgc/gc_controller.go, function: PodGCController.gcOrphaned }
   never-calls:
     - { ledger: c22 }
   out-of-cpu:

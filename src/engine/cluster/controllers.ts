@@ -2,9 +2,10 @@
  * Starts each controller when it first has something to do. The code of kube-controller-manager isn't loaded
  * until the first controller starts.
  */
+import type { Pod } from '../api/generated/core-v1.ts';
 import type { KubeObject } from '../api/object.ts';
 import type { ControllerManager, ControllerManagerOptions } from '../controllers/controller-manager.ts';
-import { controllers } from '../controllers/registry.ts';
+import { controllers, ORPHANS } from '../controllers/registry.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { NodeOptions } from './node-options.ts';
 
@@ -34,6 +35,7 @@ export function startControllers(
   };
   // Controllers load when the trace shows a relevant etcd write. Report the initial Nodes, which aren't traced.
   if (nodes.some(needsControllers)) written(NODES);
+  const names = new Set(nodes.map(({ name }) => name));
   trace.subscribe(({ kind, data }) => {
     // Controllers only load after an etcd write. They must react to this fault, so fake a Node write.
     if (
@@ -44,7 +46,10 @@ export function startControllers(
     if ((kind !== 'etcd.put' && kind !== 'etcd.deleted') || !data.key.startsWith('/registry/')) return;
     const [, , folder = '', ...rest] = data.key.split('/');
     if (folder === 'services' && rest.shift() === 'specs') serviceWritten(rest.join('/'));
-    written(folder, 'value' in data ? (data.value as KubeObject) : undefined);
+    const object = 'value' in data ? (data.value as KubeObject) : undefined;
+    written(folder, object);
+    const node = folder === 'pods' && (object as Pod | undefined)?.spec?.nodeName;
+    if (node && !names.has(node)) written(ORPHANS);
   });
   return written;
 }

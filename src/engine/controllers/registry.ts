@@ -27,6 +27,9 @@ export interface Controller {
   load(): Promise<{ startController(context: ControllerContext): void | Promise<void> }>;
 }
 
+/** Takes a folder's place for a Pod whose node may not exist. */
+export const ORPHANS = 'orphans';
+
 /** `actsOn('pods')` matches every write to an etcd key that starts with `/registry/pods/`. */
 const actsOn =
   (...folders: readonly string[]): Controller['actsOn'] =>
@@ -205,7 +208,7 @@ export const controllers: readonly Controller[] = [
   {
     name: 'pod-garbage-collector-controller',
     account: 'pod-garbage-collector',
-    actsOn: actsOn('minions'),
+    actsOn: actsOn('minions', ORPHANS),
     load: () => import('./garbage-collection/pod-garbage-collector-controller.ts'),
   },
   {

@@ -3,9 +3,10 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './bind/drawing.tsx';
-import { type Attempt, type Facts, read, rivalOf, subjects } from './bind/facts.ts';
+import { type Attempt, type Facts, milestonesOf, read, rivalOf, subjects } from './bind/facts.ts';
 import { settings } from './bind/settings.ts';
 import { stops } from './bind/stops.tsx';
+import { FATE } from './scheduling/missing-node.ts';
 import { skipped } from './scheduling/skipped.ts';
 
 const requests: readonly Option[] = [
@@ -19,6 +20,9 @@ const delays: readonly Option[] = [
   ...[4, 8, 12].map((millis): Option => [`${millis}ms`, `+${millis} ms`]),
 ];
 
+const namesMissingNode = ({ attempts }: Facts): boolean =>
+  attempts.some(({ isNodeMissing }) => isNodeMissing);
+
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/bind.ts',
   settings,
@@ -26,7 +30,8 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  tells: (_, { kind }) => kind === 'no node',
+  tells: (facts, { kind }) => kind === 'no node' || (kind === 'ignored' && namesMissingNode(facts)),
+  reason: (facts) => (milestonesOf(facts).at(-1)?.attempt.isNodeMissing ? [FATE] : undefined),
   skipped,
   ground: 'scheduler',
   description:

@@ -5,6 +5,7 @@ import { type Cycle, cyclesOf } from '../../../../../explain/questions/schedulin
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
 import { allocatableOf, podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
+import { lacksNode } from '../scheduling/missing-node.ts';
 
 /** One attempt to place a Pod. Times are milliseconds since the first attempt started. */
 export interface Attempt {
@@ -23,6 +24,7 @@ export interface Attempt {
   readonly stored?: number | undefined;
   /** The node in the stored Pod. A reader's own binder can write any node. */
   readonly storedNode?: string | undefined;
+  readonly isNodeMissing?: boolean;
   /** When the scheduler gave the space back, because something failed. */
   readonly forgotten?: number | undefined;
 }
@@ -125,6 +127,7 @@ function readAttempt(
     sent: timeOf(sent),
     stored: timeOf(stored),
     storedNode: nodeIn(stored),
+    ...(stored && lacksNode(run, nodeIn(stored) ?? '', stored.id) && { isNodeMissing: true }),
     forgotten: timeOf(failed),
   };
 }

@@ -43,6 +43,13 @@ function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChi
         The binding fails, so {pod} comes off the {list}.
       </>
     );
+  if (kind === 'Store' && attempt.isNodeMissing)
+    return (
+      <>
+        {etcd} has {pod} on {storedNode}, but <Name tone="bad">there’s no such node</Name>, so no kubelet
+        starts it.
+      </>
+    );
   if (kind === 'Store' && storedNode !== attempt.node)
     return (
       <>

@@ -30,6 +30,7 @@ export function StoredPods(layout: Layout): ComponentChildren {
     const home: Spot = [left + widthOf(FIELD, { isCode: true }) + 11 + blank / 2, yOf(lines.length - 1)];
     const bound = facts.attempts.find((attempt) => attempt.pod === pod && attempt.storedNode);
     const written = bound ? eased(shareOf(layout, bound, 'Store'), 0.5, 1) : 0;
+    const tone = bound?.isNodeMissing ? 'bad' : 'scheduler';
     const exists = [0, ...moments.map(({ at }) => at)].map((at) => Number(created <= at));
     return (
       <At key={pod} opacity={track(time, exists, 0, 0.1)}>
@@ -54,8 +55,8 @@ export function StoredPods(layout: Layout): ComponentChildren {
         </At>
         <At spot={thrown(roof, home, written)} scale={pop(Math.min(1, 3 * written))}>
           <g data-tone="server" data-pod={pod}>
-            <Box tone="scheduler" width={blank} height={22} radius={5} stroke="var(--solid)" />
-            <Text tone="scheduler" width={blank} isCode isBold>
+            <Box tone={tone} width={blank} height={22} radius={5} stroke="var(--solid)" />
+            <Text tone={tone} width={blank} isCode isBold>
               {bound?.storedNode ?? ''}
             </Text>
           </g>
