@@ -4,6 +4,9 @@ claims:
   the-run:
     - { cell: steps/rollout.ts, holds: 'Lost requests: 4' }
     - { recording: life/rollout-plain.json, at: runs.0.requests, holds: ["sent: 536", "lost: 10"] }
+  the-way:
+    - { source: pkg/proxy/topology.go, function: CategorizeEndpoints }
+    - { source: pkg/proxy/iptables/proxier.go, function: Proxier.writeServiceToEndpointRules }
   surge:
     - { source: pkg/controller/deployment/rolling.go, function: DeploymentController.rolloutRolling }
     - { source: pkg/controller/deployment/rolling.go, function: DeploymentController.reconcileOldReplicaSets }

@@ -257,6 +257,7 @@ test('the first screen leads to code, the story ends with three offers, and a li
   const toCode = page.getByRole('link', { name: 'a scheduler plugin', exact: true });
   await expect(page.getByRole('link', { name: 'build your own Kubernetes' }).first()).toBeInViewport();
   await expect(toCode).toBeInViewport();
+  await expect(scene(page, 'title').getByRole('link', { name: /^why / })).toHaveCount(3);
   await expect(scene(page, 'onward').getByRole('link')).toHaveText([
     /Read the/,
     /^Take the short path/,
