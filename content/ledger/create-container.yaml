@@ -39,6 +39,7 @@ claims:
   env:
     - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.makeEnvironmentVariables }
     - { cell: node/config-json.ts, holds: COLOR=blue }
+    - { cell: steps/create-container.ts, holds: HOSTNAME=nginx }
 waived:
   said again:
     - By default, containerd puts

@@ -46,6 +46,7 @@ waived:
     - The API server only fills in fields
     - If you switch a running Pod
   direction:
+    - This step goes back
     - Here's your Pod's spec
     - Many other fields stay empty
     - With --dry-run=server

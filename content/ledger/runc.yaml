@@ -28,6 +28,9 @@ claims:
     - { source: libcontainer/standard_init_linux.go, function: linuxStandardInit.Init, project: runc }
   only-create:
     - { cell: steps/runc.ts, holds: [nginx is PID 1, PID 625] }
+  cpu-max:
+    - { cell: steps/runc.ts, holds: 'cpu.max: max 100000' }
+    - { source: pkg/kubelet/cm/helpers_linux.go, function: MilliCPUToQuota }
   look-path:
     - { source: libcontainer/standard_init_linux.go, function: linuxStandardInit.Init, project: runc }
   four-processes:

@@ -8,13 +8,17 @@ display(await cluster.kubectl('get pods'));
 
 // One process has two IDs. pgrep -o finds the oldest nginx.
 const name = await readInside('/proc/1/comm');
-const pid = await cluster.ssh('node-1', 'pgrep -o nginx');
+const found = await cluster.ssh('node-1', 'pgrep -o nginx');
+const pid = found.stdout.trim();
 if (name) display(`In the container, ${name} is PID 1`);
-if (pid.stdout) display(`On the node, it's PID ${pid.stdout}`);
+if (pid) display(`On the node, nginx is PID ${pid}`);
 
-// Its cgroup has the memory limit, or "max" for none.
-const limit = await readInside('/sys/fs/cgroup/memory.max');
-if (limit) display(`memory.max: ${limit}`);
+// Its cgroup has the limits, or "max" for none.
+if (name) {
+  display(`memory.max: ${await readCgroup('memory.max')}`);
+  display(`cpu.max: ${await readCgroup('cpu.max')}`);
+  display(`Capabilities: ${await countCapabilities()}`);
+}
 
 // If the container has ended, its log usually says why.
 if (!name) display(await cluster.kubectl('logs nginx'));
@@ -22,4 +26,19 @@ if (!name) display(await cluster.kubectl('logs nginx'));
 async function readInside(file: string): Promise<string> {
   const command = `exec nginx -- cat ${file}`;
   return (await cluster.kubectl(command)).stdout.trim();
+}
+
+// A privileged container sees all of the node's cgroups.
+async function readCgroup(file: string): Promise<string> {
+  const own = await readInside('/proc/self/cgroup');
+  const folder = own.replace('0::', '/sys/fs/cgroup');
+  return readInside(`${folder}/${file}`);
+}
+
+// CapEff has one bit for each capability.
+async function countCapabilities(): Promise<number> {
+  const status = await readInside('/proc/self/status');
+  const mask = /CapEff:\s(\w+)/.exec(status)?.[1] ?? '0';
+  const bits = Number.parseInt(mask, 16).toString(2);
+  return bits.replaceAll('0', '').length;
 }

@@ -4,7 +4,7 @@ import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { Drawing } from './create-container/drawing.tsx';
 import { type Facts, read } from './create-container/facts.ts';
 import { settings } from './create-container/settings.ts';
-import { stops } from './create-container/stops.tsx';
+import { reason, stops } from './create-container/stops.tsx';
 
 const images: readonly Option[] = [
   ['nginx', 'nginx'],
@@ -25,6 +25,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  reason,
   ground: 'runtime',
   description:
     'Each word of the command line is a chip. The image’s chips drop into two slots, the Pod’s chips knock them out, and containerd prints what’s left into config.json.',

@@ -3,6 +3,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option } from '../kit/controls.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
+import { differencesOf } from './runc/differences.ts';
 import { Drawing } from './runc/drawing.tsx';
 import { type Facts, read } from './runc/facts.ts';
 import { settings } from './runc/settings.ts';
@@ -34,12 +35,15 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   tells: ({ failure, exitCode }, failed) =>
     failure !== undefined || (exitCode !== undefined && isPlainExit(failed)),
-  reason: ({ exitCode, lastLogLine }) =>
-    exitCode && lastLogLine
-      ? [
-          `Its log ends with: ${lastLogLine.slice(0, LOG_LINE_MAX)}${lastLogLine.length > LOG_LINE_MAX ? '…' : ''}`,
-        ]
-      : undefined,
+  reason(facts) {
+    const { exitCode, lastLogLine, failure } = facts;
+    if (exitCode && lastLogLine)
+      return [
+        `Its log ends with: ${lastLogLine.slice(0, LOG_LINE_MAX)}${lastLogLine.length > LOG_LINE_MAX ? '…' : ''}`,
+      ];
+    const others = differencesOf(facts).slice(1).join(' ');
+    return others && !failure && exitCode === undefined ? [others] : undefined;
+  },
   ground: 'runtime',
   description:
     'A process is put into a glass, its cgroup. The glass stands on the image, in two trays: its own Linux namespaces, and the Pod’s. A list ticks off its limits, view, files and privileges, and then the process becomes nginx.',

@@ -63,7 +63,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   if (facts.configError)
     return (
       <>
-        <Hopper slots={columns} width={width} result={facts.result} printed={eased(written, 0, 1)} />
+        <Hopper slots={columns} width={width} facts={facts} printed={eased(written, 0, 1)} />
         <Refusal message={facts.configError} width={width} shown={progress('Error')} />
       </>
     );
@@ -71,7 +71,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const imageY = mix(24, IMAGE_Y, arrived);
   return (
     <>
-      <Hopper slots={columns} width={width} result={facts.result} printed={eased(written, 0, 1)} />
+      <Hopper slots={columns} width={width} facts={facts} printed={eased(written, 0, 1)} />
       <At spot={[0, mix(-SOURCE_HEIGHT, POD_Y, arrived)]} opacity={arrived}>
         <At spot={[MARGIN, 0]}>
           <Sheet width={inner} height={SOURCE_HEIGHT} isCopy />

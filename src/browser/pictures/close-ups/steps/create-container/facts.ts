@@ -13,6 +13,8 @@ export interface Facts {
   /** From the Pod. */
   readonly command: Words;
   readonly args: Words;
+  /** The names of its own environment variables. */
+  readonly variables: Words;
   /** The command line in config.json. */
   readonly result: Words;
   /** Why the kubelet couldn't describe the container. Then containerd isn't asked, and the lists are empty. */
@@ -22,7 +24,7 @@ export interface Facts {
 export function read(run: Run, pod: string): Facts | undefined {
   const configError = waitingMessage(run, pod, 'CreateContainerConfigError');
   if (configError) {
-    return { entrypoint: [], cmd: [], command: [], args: [], result: [], configError };
+    return { entrypoint: [], cmd: [], command: [], args: [], variables: [], result: [], configError };
   }
   const created = containersOf(run, pod).at(-1);
   if (!created?.data.image) return undefined;
@@ -34,8 +36,17 @@ export function read(run: Run, pod: string): Facts | undefined {
     cmd: created.data.image.cmd,
     command: config.command ?? [],
     args: config.args ?? [],
+    variables: withoutServiceLinks(config.envs?.map(({ key }) => key) ?? []),
     result: created.data.args ?? [],
   };
+}
+
+/** The kubelet adds several variables for each Service, such as `WEB_SERVICE_HOST` and `WEB_PORT_80_TCP`. */
+function withoutServiceLinks(names: Words): Words {
+  const starts = names
+    .flatMap((name) => /^(.+)_PORT_\d+_[A-Z]+_ADDR$/.exec(name)?.[1] ?? [])
+    .flatMap((service) => [`${service}_SERVICE_`, `${service}_PORT`]);
+  return names.filter((name) => !starts.some((start) => name.startsWith(start)));
 }
 
 export interface Half {

@@ -4,7 +4,7 @@ import { mix } from '../../../clock/motion.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Sheet } from '../../kit/things.tsx';
-import type { Words } from './facts.ts';
+import type { Facts } from './facts.ts';
 
 const TOP = 186;
 const SLOT_DEPTH = 64;
@@ -17,12 +17,17 @@ const INSET = 40;
 interface HopperProps {
   readonly slots: readonly { readonly x: number; readonly room: number }[];
   readonly width: number;
-  readonly result: Words;
+  readonly facts: Facts;
   /** How far the sheet has come out, from 0 to 1. */
   readonly printed: number;
 }
 
-export function Hopper({ slots, width, result, printed }: HopperProps): ComponentChildren {
+export function Hopper({
+  slots,
+  width,
+  facts: { result, variables },
+  printed,
+}: HopperProps): ComponentChildren {
   const sheetWidth = Math.min(400, width - 2 * INSET - 16);
   const shoulder = TOP + SLOT_DEPTH - 2;
   return (
@@ -38,8 +43,14 @@ export function Hopper({ slots, width, result, printed }: HopperProps): Componen
         <Text x={10} y={37} anchor="start" color="var(--ink)" width={sheetWidth - 24} lines={2} isCode>
           {result.join(' ')}
         </Text>
-        <Text x={sheetWidth - 16} y={13} anchor="end">
-          + mounts, namespaces, …
+        <Text
+          x={sheetWidth - 16}
+          y={13}
+          anchor="end"
+          tone={variables.length > 0 ? 'reader' : undefined}
+          width={variables.length > 0 ? sheetWidth - 104 : undefined}
+        >
+          {variables.length > 0 ? `+ env: ${variables.join(', ')}` : '+ mounts, namespaces, …'}
         </Text>
       </At>
       <path

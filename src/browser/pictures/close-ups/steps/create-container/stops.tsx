@@ -17,7 +17,7 @@ export function stops(facts: Facts): Stop[] {
     },
     { name: 'Defaults', caption: 'By default, containerd uses the image’s command.', seconds: 1.6 },
     { name: 'Pod', caption: podCaption(facts), shows: [command, args], seconds: 2.8 },
-    { name: 'Written', caption: resultCaption(facts), shows: result },
+    { name: 'Written', caption: resultCaption(facts), shows: [result, facts.variables] },
   ];
 }
 
@@ -28,10 +28,24 @@ function podCaption({ command, args }: Facts): string {
       : 'command replaces ENTRYPOINT, and drops CMD, too.';
   return args.length > 0
     ? 'Your args take the place of CMD.'
-    : 'Your Pod sets neither command nor args, so nothing changes.';
+    : 'Your Pod sets neither command nor args, so the command line stays.';
 }
 
-function resultCaption({ entrypoint, command, args }: Facts): string {
+const variablesIn = ({ variables }: Facts): string =>
+  variables.length === 1 ? `your variable ${variables[0]}` : `your ${variables.length} variables`;
+
+const setsCommandLine = ({ command, args }: Facts): boolean => command.length + args.length > 0;
+
+/** If the last caption is about the Pod's command line, it has no room for the environment. */
+export const reason = (facts: Facts): string[] | undefined =>
+  facts.variables.length > 0 && setsCommandLine(facts)
+    ? [`The environment has ${variablesIn(facts)}.`]
+    : undefined;
+
+function resultCaption(facts: Facts): string {
+  const { entrypoint, command, args, variables } = facts;
+  if (variables.length > 0 && !setsCommandLine(facts))
+    return `containerd will run the image’s command, with ${variablesIn(facts)} in its environment.`;
   if (command.length > 0)
     return `containerd will run your command${args.length > 0 ? ', with your args' : ' alone'}.`;
   if (entrypoint.length === 0)

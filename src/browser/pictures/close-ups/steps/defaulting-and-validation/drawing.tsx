@@ -89,7 +89,7 @@ function Reserved(props: { facts: Facts; landed: number; isWide: boolean }): Com
           landed={landed}
         />
       </At>
-      <At spot={isWide ? [0, 100] : [156, -8]}>
+      <At spot={isWide ? [0, 100] : [156, requests.memory ? -20 : -8]}>
         <Text color="var(--ink)" width={180}>
           {node.name}
         </Text>
@@ -98,7 +98,17 @@ function Reserved(props: { facts: Facts; landed: number; isWide: boolean }): Com
           tone={toneOf(requests.cpu)}
           isBold
         >{`${requests.cpu?.value ?? 0} of ${node.cpu} CPUs reserved`}</Text>
-        {requests.memory && <Text y={38}>{`QoS class: ${qosClass}`}</Text>}
+        {requests.memory && (
+          <>
+            <Text
+              y={38}
+              tone={toneOf(requests.memory)}
+              width={180}
+              isBold
+            >{`and ${requests.memory.text} of memory`}</Text>
+            <Text y={57}>{`QoS class: ${qosClass}`}</Text>
+          </>
+        )}
       </At>
     </>
   );

@@ -4,8 +4,9 @@ import { between } from '../../../clock/motion.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, PassOrFail } from '../../kit/things.tsx';
+import { ALL_CAPABILITIES, keepsAllPrivileges, limitsOf } from './differences.ts';
 import type { Facts, Stage } from './facts.ts';
-import { ALL_CAPABILITIES, shortName } from './stops.tsx';
+import { shortName } from './stops.tsx';
 
 const PITCH = 43;
 
@@ -17,11 +18,12 @@ interface ChangesProps {
 
 /** The middle of its top edge is the origin. */
 export function Changes({ facts, width, built }: ChangesProps): ComponentChildren {
-  const { memoryLimitBytes, created, joined, image, capabilities, uid } = facts;
-  const limit = memoryLimitBytes
-    ? `${Math.round(memoryLimitBytes / 2 ** 20)} MiB of memory`
-    : 'no memory limit';
-  const processes = created.includes('pid') ? 'its own' : joined.includes('pid') ? 'the Pod’s' : 'the node’s';
+  const { processes, image, capabilities, uid } = facts;
+  const limit = limitsOf(facts).join(', ') || 'no limits set';
+  const isUnchanged: Partial<Record<Stage, boolean>> = {
+    namespaces: processes === 'the node’s',
+    privileges: keepsAllPrivileges(facts),
+  };
   const rows: [stage: Stage, title: string, before: string, after: string][] = [
     ['cgroup', 'Limits', 'none of its own', limit],
     ['namespaces', 'View', 'the whole node', `${processes} processes`],
@@ -35,7 +37,7 @@ export function Changes({ facts, width, built }: ChangesProps): ComponentChildre
   ];
   return rows.map(([stage, title, before, after], row) => {
     const isDone = built(stage) > 0.7;
-    const tone = isDone ? 'runtime' : 'quiet';
+    const tone = !isDone ? 'quiet' : isUnchanged[stage] ? 'reader' : 'runtime';
     return (
       <At key={stage} spot={[0, (row + 0.5) * PITCH]}>
         <Box
@@ -53,7 +55,7 @@ export function Changes({ facts, width, built }: ChangesProps): ComponentChildre
         <Text x={8 - width / 2} y={9} anchor="start" width={width - 10}>
           {isDone ? after : before}
         </Text>
-        <At spot={[width / 2 - 14, -7]} scale={0.75}>
+        <At spot={[width / 2 - 14, -7]} scale={isUnchanged[stage] ? 0 : 0.75}>
           <PassOrFail isGood shown={between(built(stage), 0.7, 1)} />
         </At>
       </At>

@@ -12,9 +12,10 @@ import { Text } from '../../kit/text.tsx';
 import { PassOrFail, Reason, Station, Tag } from '../../kit/things.tsx';
 import { FLOOR, Floor } from '../node/scenery.tsx';
 import { Changes } from './changes.tsx';
+import { ALL_CAPABILITIES, limitsOf } from './differences.ts';
 import type { Facts, Stage } from './facts.ts';
 import { SEARCH_WIDTH, Search } from './search.tsx';
-import { ALL_CAPABILITIES, programNameOf, shortName, stopNames } from './stops.tsx';
+import { programNameOf, shortName, stopNames } from './stops.tsx';
 
 const IMAGE_HEIGHT = 34;
 const GLASS_HEIGHT = 164;
@@ -81,7 +82,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Glass
           width={130}
           height={eased(built('cgroup'), 0, 1) * GLASS_HEIGHT}
-          hasLid={Boolean(facts.memoryLimitBytes)}
+          hasLid={limitsOf(facts).length > 0}
         />
         <At opacity={eased(built('cgroup'), 0.8, 1)}>
           <Text y={14 - GLASS_HEIGHT} tone="runtime" isBold>

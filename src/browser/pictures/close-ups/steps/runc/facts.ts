@@ -1,5 +1,6 @@
 /** What the trace says about runc's work on a Pod's newest container: what it set up, and how far it got. */
 
+import type { Pod } from '#engine';
 import {
   containerStateOf,
   containersOf,
@@ -7,6 +8,7 @@ import {
   specOf,
 } from '../../../../../explain/questions/containers.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { untilDeleted } from '../node/deletion.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
@@ -36,7 +38,14 @@ export interface Facts {
   readonly foundIn?: string | undefined;
   readonly joined: readonly NamespaceType[];
   readonly created: readonly NamespaceType[];
+  /** Whose processes it sees. */
+  readonly processes: 'its own' | 'the Pod’s' | 'the node’s';
+  readonly hasHostNetwork: boolean;
   readonly memoryLimitBytes?: number | undefined;
+  /** In CPUs. */
+  readonly cpuLimit?: number | undefined;
+  readonly isReadOnly: boolean;
+  readonly hasSeccomp: boolean;
   readonly capabilities: number;
   readonly uid: number;
   readonly done: readonly Stage[];
@@ -61,6 +70,9 @@ export function read(whole: Run, pod: string): Facts | undefined {
   const done = stages.filter((stage) => calls.some(({ data }) => proofs[stage].test(data.call)));
   const stage = answer.data.exitCode === 0 ? undefined : stages.find((each) => !done.includes(each));
   const { process, linux, annotations } = spec;
+  const { quota = 0, period } = linux.resources.cpu;
+  const { hostPID, hostNetwork, shareProcessNamespace } =
+    (writesOf(run, pod).at(-1)?.data.value as Pod | undefined)?.spec ?? {};
   const [program = ''] = process.args;
   const path = process.env.findLast((line) => line.startsWith('PATH='))?.slice('PATH='.length);
   const folders = path && !program.includes('/') ? path.split(':') : [];
@@ -76,7 +88,12 @@ export function read(whole: Run, pod: string): Facts | undefined {
     ),
     joined: linux.namespaces.filter(({ path }) => path).map(({ type }) => type),
     created: linux.namespaces.filter(({ path }) => !path).map(({ type }) => type),
+    processes: hostPID ? 'the node’s' : shareProcessNamespace ? 'the Pod’s' : 'its own',
+    hasHostNetwork: hostNetwork === true,
     memoryLimitBytes: linux.resources.memory?.limit,
+    cpuLimit: quota > 0 && period ? quota / period : undefined,
+    isReadOnly: spec.root.readonly === true,
+    hasSeccomp: linux.seccomp !== undefined,
     capabilities: process.capabilities.bounding?.length ?? 0,
     uid: process.user.uid,
     done,

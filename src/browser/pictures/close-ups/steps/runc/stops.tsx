@@ -2,9 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
+import { ALL_CAPABILITIES, differencesOf, limitsOf } from './differences.ts';
 import { type Facts, type Stage, stages } from './facts.ts';
-
-export const ALL_CAPABILITIES = 41;
 
 export const stopNames: Readonly<Record<Stage, string>> = {
   cgroup: 'cgroup',
@@ -24,12 +23,16 @@ export const programNameOf = ({ program, image }: Facts): string =>
   shortName(program.includes('entrypoint') ? image.replace(/[:@][^/]*$/, '') : program);
 
 export function stops(facts: Facts): Stop[] {
-  const { done, failure, program, exitCode, joined, created, image, memoryLimitBytes, capabilities } = facts;
+  const { done, failure, program, exitCode, joined, created, image, capabilities } = facts;
+  const limits = limitsOf(facts).join(' and ');
+  const [difference = 'The four changes stay.'] = differencesOf(facts);
   const name = <code>{shortName(program)}</code>;
   const told: Record<Stage, [caption: ComponentChildren, shows: unknown]> = {
     cgroup: [
-      `A cgroup ${memoryLimitBytes ? 'limits' : 'can limit'} the process’s memory and CPU.`,
-      memoryLimitBytes,
+      limits
+        ? `A cgroup limits the process to ${limits}.`
+        : 'A cgroup can limit the process’s memory and CPU.',
+      limits,
     ],
     namespaces: [
       `It shares ${joined.length} of pause’s namespaces, and gets ${created.length} new ones.`,
@@ -41,7 +44,7 @@ export function stops(facts: Facts): Stop[] {
     wait: ['runc create exits, and the process waits.', undefined],
     execve: [
       exitCode === undefined ? (
-        `runc start lets the same process become ${programNameOf(facts)}. The four changes stay.`
+        `runc start lets the same process become ${programNameOf(facts)}. ${difference}`
       ) : (
         <>
           runc create found {name}
@@ -75,7 +78,7 @@ export function stops(facts: Facts): Stop[] {
 
 function privilegesCaption(kept: number): string {
   if (kept >= ALL_CAPABILITIES) return 'It keeps all of root’s privileges.';
-  return `It gives up ${kept === 0 ? 'all' : 'most'} of root’s privileges.`;
+  return `It gives up ${kept === 0 ? 'all' : kept < ALL_CAPABILITIES / 2 ? 'most' : 'some'} of root’s privileges.`;
 }
 
 function errorCaption({ failure, folders, program }: Facts): ComponentChildren {

@@ -1,0 +1,38 @@
+/** How a container differs from one whose Pod sets nothing but an image. */
+import { counted } from '../../../../base/words/count-words.ts';
+import type { Facts } from './facts.ts';
+
+export const ALL_CAPABILITIES = 41;
+const USUAL_CAPABILITIES = 14;
+
+/** Such as `0.5 CPUs` and `64 MiB`. */
+export const limitsOf = ({ cpuLimit, memoryLimitBytes }: Facts): string[] => [
+  ...(cpuLimit ? [counted(cpuLimit, 'CPU')] : []),
+  ...(memoryLimitBytes ? [`${Math.round(memoryLimitBytes / 2 ** 20)} MiB`] : []),
+];
+
+export const keepsAllPrivileges = ({ uid, capabilities }: Facts): boolean =>
+  uid === 0 && capabilities >= ALL_CAPABILITIES;
+
+function privilegesOf(facts: Facts): string | false {
+  const { uid, capabilities } = facts;
+  if (uid !== 0) return `It runs as user ${uid}.`;
+  if (keepsAllPrivileges(facts)) return 'It keeps all of root’s privileges.';
+  return (
+    capabilities !== USUAL_CAPABILITIES &&
+    `It keeps ${capabilities} of root’s ${ALL_CAPABILITIES} privileges.`
+  );
+}
+
+/** A sentence for each difference. Those that undo one of runc's four changes come first. */
+export function differencesOf(facts: Facts): string[] {
+  const limits = limitsOf(facts);
+  return [
+    privilegesOf(facts),
+    facts.processes !== 'its own' && `It sees ${facts.processes} processes.`,
+    facts.hasHostNetwork && 'It uses the node’s network.',
+    limits.length > 0 && `Its cgroup allows ${limits.join(' and ')}.`,
+    facts.isReadOnly && 'The image’s files are read-only.',
+    facts.hasSeccomp && 'A seccomp filter checks its system calls.',
+  ].filter((sentence) => sentence !== false);
+}
