@@ -65,6 +65,7 @@ waived:
     - This is what containerd
     - The plugin turns on IP forwarding
     - The last two lines undo that
-    - To find out, go back
+    - This step goes back
+    - Then pause starts
   comparison:
     - Other Pods can call

@@ -46,6 +46,8 @@ export interface ContainerdEvents {
     readonly port?: number;
     /** The interface that the node's routes chose, and whether both of its ends were up. */
     readonly link?: { readonly name: string; readonly isUp: boolean };
+    /** If the packet was lost: the names of all the node's interfaces. */
+    readonly interfaces?: readonly string[];
     readonly outcome: 'answered' | 'refused' | 'lost';
   };
   /** DNS has answered a container. The same answer to the same question doesn't get another event. */

@@ -71,6 +71,8 @@ interface CniResult {
 
 export interface Cable {
   readonly podEnd: string;
+  /** The node's interfaces that lead to it: its other end, and a bridge if there is one. */
+  readonly nodeEnds: readonly string[];
   readonly address: string;
 }
 
@@ -78,10 +80,10 @@ export interface Cable {
 export function cableOf({ events }: CriCall): Cable | undefined {
   for (const { data } of ofKind(events, 'cni.answered')) {
     const { interfaces = [], ips = [] } = (data.stdout ?? {}) as CniResult;
-    const hasNodeEnd = interfaces.some(({ sandbox }) => !sandbox);
+    const nodeEnds = interfaces.filter(({ sandbox }) => !sandbox).map(({ name }) => name);
     const podEnd = interfaces.find(({ sandbox }) => sandbox)?.name;
     const address = ips[0]?.address.split('/')[0];
-    if (hasNodeEnd && podEnd && address) return { podEnd, address };
+    if (nodeEnds.length > 0 && podEnd && address) return { podEnd, nodeEnds, address };
   }
   return undefined;
 }

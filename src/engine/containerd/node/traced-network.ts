@@ -9,7 +9,8 @@ export function tracedNetwork(node: Node, network: NetworkNamespace): NetworkNam
   const record = (packet: Omit<ContainerdEvents['packet.sent'], 'link'>): void => {
     const link = stackOf(node).routeTo(packet.to)?.link;
     const way = link && { link: { name: link.name, isUp: hasCarrier(link) } };
-    node.emit('packet.sent', 18, { ...packet, ...way }, { aside: true });
+    const lost = packet.outcome === 'lost' && { interfaces: [...stackOf(node).links.keys()] };
+    node.emit('packet.sent', 18, { ...packet, ...way, ...lost }, { aside: true });
   };
   return {
     ...network,

@@ -34,6 +34,10 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const [laying, addressing, sending] = [progress('Cable'), progress('Address'), progress('Send')];
   const laid = eased(laying, 0.2, 1) * (failure ? 0.5 : 1);
   const unplugged = packet?.isPluggedIn === false ? dropped(between(sending, 0, 0.4)) : 0;
+  const changed = eased(sending, 0, 0.3);
+  const cableLeft = packet?.missing === 'cable' ? 1 - changed : 1;
+  // Linux drops a route when its link goes down.
+  const routeLeft = packet?.missing || packet?.isPluggedIn === false ? 1 - changed : 1;
   const way = cableBetween([nodeX, SOCKET_Y], [podX, SOCKET_Y], unplugged);
   const deck: Spot = [nodeX, DECK_Y];
   const route: Spot = [nodeX, TRAYS_Y - 106];
@@ -60,14 +64,14 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <At spot={label} opacity={1 - eased(addressing, 0.4, 0.6)}>
         <Tag tone="quiet">no address</Tag>
       </At>
-      <Cable way={way} laid={laid} />
+      <At opacity={cableLeft}>
+        <Cable way={way} laid={laid} />
+      </At>
+      <At spot={route} opacity={packet?.missing ? changed : 0}>
+        <Tag tone="bad">no route</Tag>
+      </At>
       {cable && (
-        // Linux drops a route when its link goes down.
-        <At
-          opacity={
-            eased(addressing, 0.75, 0.9) * (packet?.outcome === 'lost' ? 1 - eased(sending, 0, 0.3) : 1)
-          }
-        >
+        <At opacity={eased(addressing, 0.75, 0.9) * routeLeft}>
           <Wire way={[route, [nodeX, INSIDE_Y - 4]]} tone="runtime" isDashed hasArrow />
           <At spot={route}>
             <Tag tone="runtime">{`route: ${cable.address}`}</Tag>
@@ -90,18 +94,18 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Socket />
         <Tray name="Pod’s network" width={podWidth} height={122} isPale />
         <Residents facts={facts} started={progress('Start')} />
-        <At spot={[22, 20]} opacity={eased(addressing, 0.1, 0.3)}>
+        <At spot={[22, 20]} opacity={eased(addressing, 0.1, 0.3) * cableLeft}>
           <Text anchor="start" tone="runtime" isCode>
             {cable?.podEnd ?? ''}
           </Text>
         </At>
       </At>
-      <At opacity={eased(addressing, 0.7, 0.85)}>
+      <At opacity={eased(addressing, 0.7, 0.85) * cableLeft}>
         <Wire way={[label, [podX + podWidth / 2 - 3, label[1]]]} tone="runtime" />
         <Wire way={[label, [podX - podWidth / 2 + 3, label[1]]]} tone="runtime" />
       </At>
       {cable && (
-        <At spot={address} scale={mix(1, 1.25, brought)} opacity={eased(addressing, 0, 0.2)}>
+        <At spot={address} scale={mix(1, 1.25, brought)} opacity={eased(addressing, 0, 0.2) * cableLeft}>
           <Tag tone="runtime" isCode>
             {cable.address}
           </Tag>
@@ -184,7 +188,8 @@ interface TripProps {
 
 /** A packet only goes past the tray's floor if a program listens there. Otherwise, Linux answers it. */
 function Trip({ packet, way, ends: [nodeX, podX], sent, answered }: TripProps): ComponentChildren {
-  const { port, outcome, isPluggedIn } = packet;
+  const { port, outcome, isPluggedIn, missing } = packet;
+  const entersCable = isPluggedIn && !missing;
   const sender: Spot = [nodeX, INSIDE_Y - 66];
   const reachesProgram = outcome === 'answered' && port !== undefined;
   const last: Spot[] = reachesProgram
@@ -193,15 +198,19 @@ function Trip({ packet, way, ends: [nodeX, podX], sent, answered }: TripProps): 
         [podX + CONTAINER_X, INSIDE_Y - 14],
       ]
     : [];
-  const trip: Spot[] = isPluggedIn
-    ? [sender, ...way, ...last]
-    : [sender, [nodeX, SOCKET_Y], [nodeX - 14, 318]];
+  const astray: Spot[] = missing
+    ? [[nodeX - 44, INSIDE_Y - 52]]
+    : [
+        [nodeX, SOCKET_Y],
+        [nodeX - 14, 318],
+      ];
+  const trip: Spot[] = [sender, ...(entersCable ? [...way, ...last] : astray)];
   const back = eased(answered, 0.1, 0.85);
   const isGood = outcome === 'answered';
-  const out = eased(sent, isPluggedIn ? 0.15 : 0.4, 0.95);
+  const out = eased(sent, entersCable ? 0.15 : 0.4, 0.95);
   return (
     <>
-      <At spot={along(trip, out - back)} turn={isPluggedIn ? 0 : -25 * out} opacity={between(sent, 0.1, 0.2)}>
+      <At spot={along(trip, out - back)} turn={entersCable ? 0 : -25 * out} opacity={between(sent, 0.1, 0.2)}>
         <At spot={[0, 12]}>
           <Envelope tone={answered < 0.05 ? 'kubectl' : isGood ? 'good' : 'bad'} />
         </At>

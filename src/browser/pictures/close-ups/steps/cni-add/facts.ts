@@ -1,6 +1,6 @@
 /** What the trace says about a Pod's network: its cable, and a packet that was sent through it. */
 
-import type { Pod } from '#engine';
+import type { Pod, TraceEvent } from '#engine';
 import {
   type Cable,
   cableOf,
@@ -19,6 +19,8 @@ export interface Packet {
   readonly port?: number | undefined;
   readonly outcome: 'answered' | 'refused' | 'lost';
   readonly isPluggedIn: boolean;
+  /** What the node no longer had, so that the packet never entered the cable. */
+  readonly missing?: 'route' | 'cable' | undefined;
 }
 
 export interface Facts {
@@ -35,6 +37,15 @@ export interface Facts {
   readonly container?: string | undefined;
   /** What kubectl shows at the end, such as `1/1 Running`. */
   readonly status: string;
+}
+
+function missingFor(
+  { data: { link, interfaces } }: TraceEvent<'packet.sent'>,
+  { nodeEnds }: Cable,
+): Packet['missing'] {
+  if (!interfaces) return undefined;
+  if (nodeEnds.some((name) => !interfaces.includes(name))) return 'cable';
+  return link && nodeEnds.includes(link.name) ? undefined : 'route';
 }
 
 export function read(whole: Run, pod: string): Facts | undefined {
@@ -64,6 +75,7 @@ export function read(whole: Run, pod: string): Facts | undefined {
       port: sent.data.port,
       outcome: sent.data.outcome,
       isPluggedIn: sent.data.link?.isUp !== false,
+      missing: cable && missingFor(sent, cable),
     },
     hasPause: ofKind(call.events, 'container.state').some(({ data }) => isRunning(data.id)),
     container: containersOf(run, pod).find(({ data }) => isRunning(data.id))?.data.container,

@@ -42,11 +42,14 @@ export function stops({ cable, failure, packet, hasPause, container, isDeleted }
   ];
 }
 
-function packetStops({ port, outcome, isPluggedIn }: Packet, container: string | undefined): Stop[] {
+function packetStops({ port, outcome, isPluggedIn, missing }: Packet, container: string | undefined): Stop[] {
   const what = port === undefined ? 'ping' : 'request';
-  const lost = isPluggedIn
-    ? `The ${what} gets no answer.`
-    : `The Pod keeps its address, but with its link down, the ${what} is lost.`;
+  const lost = {
+    route: `The node has no route into the Pod’s cable, so the ${what} never reaches the Pod.`,
+    cable: `The veth pair is gone, and its route with it, so the ${what} never reaches the Pod.`,
+    link: `The Pod keeps its address, but with its link down, the ${what} is lost.`,
+    answer: `The ${what} gets no answer.`,
+  }[missing ?? (isPluggedIn ? 'answer' : 'link')];
   const answered =
     port === undefined
       ? 'Linux answers the ping. The address belongs to the Pod’s network, not to a container.'
@@ -55,7 +58,7 @@ function packetStops({ port, outcome, isPluggedIn }: Packet, container: string |
     {
       name: 'Send',
       caption: outcome === 'lost' ? lost : `A ${what} goes through the veth pair.`,
-      shows: [port, isPluggedIn],
+      shows: [port, isPluggedIn, missing],
       seconds: 1.8,
     },
     {
