@@ -3,23 +3,32 @@ import { expect, test } from 'vitest';
 import { answerOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
+import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { code } from '../../../../src/build/book/goal-solutions.ts';
-import { draw, play, programOf, runText } from './play.ts';
+import { runText as runProgram } from '../../../content/run-cell.ts';
+import { type Drawn, draw, play, programOf, runText } from './play.ts';
 
 type Edit = readonly [from: string | RegExp, to: string];
 
-async function answerTo(step: string, edit: Edit): Promise<string | undefined> {
+async function outcomeOf(
+  step: string,
+  edit: Edit,
+): Promise<{ answer: string | undefined; drawn: Drawn<unknown> }> {
   const { closeUp }: { closeUp: CloseUp } = await import(
     `../../../../src/browser/pictures/close-ups/steps/${step}.tsx`
   );
   const program = code({}, edit)(programOf(closeUp), closeUp.settings);
   const run = await runText(program);
-  const answer = answerOf(closeUp, (await play(closeUp)).scene, draw(closeUp, run, { program }).scene, run);
-  return answer?.sentence
-    .map((part) => (typeof part === 'string' ? part : part.mark))
+  const drawn = draw(closeUp, run, { program });
+  const answer = answerOf(closeUp, (await play(closeUp)).scene, drawn.scene, run)
+    ?.sentence.map((part) => (typeof part === 'string' ? part : part.mark))
     .join('')
     .replaceAll('\u00a0', ' ');
+  return { answer, drawn };
 }
+
+const answerTo = async (step: string, edit: Edit): Promise<string | undefined> =>
+  (await outcomeOf(step, edit)).answer;
 
 const webhook = (line: string): Edit => [/metadata.labels = .*/, line];
 const container = (line: string): Edit => [/^( +)image: nginx$/m, `      image: nginx\n      ${line}`];
@@ -149,6 +158,71 @@ test.each<[string, Edit]>([
   ['node-dies', ['--replicas 2', '--replicas 4']],
 ])('%s: the picture leaves this edit to the comparison', async (step, edit) => {
   expect(await answerTo(step, edit)).toBeUndefined();
+});
+
+const server = (address: string): Edit => ['--image nginx', `--image nginx --server ${address}`];
+const onNode = (command: string): Edit => ['ip link set $cable up', command];
+const privileged = container('securityContext: { privileged: true }');
+const halfCpu = container('resources: { limits: { cpu: 500m } }');
+const variable = container('env: [{ name: MODE, value: dev }]');
+
+test.each<[step: string, edit: Edit, said: string, drawn: string]>([
+  ['tcp-and-tls', server('http://172.18.0.2:6443'), 'only accepts TLS', 'plain HTTP'],
+  ['tcp-and-tls', server('https://172.18.0.2:443'), 'Nothing listens', 'refused'],
+  ['tcp-and-tls', server('https://nope:6443'), 'no address for that name', 'no such host'],
+  [
+    'created',
+    ['image: nginx', 'image: busybox'],
+    'exited with code 0. The record says Running',
+    'etcd exited',
+  ],
+  ['score', ['node.name === favorite ? 100', "node.name === 'node-2' ? 1"], 'a tie', '+94 Yours 3 × 1 397'],
+  ['bind', ['name: node }', "name: 'node-9' }"], 'Pending until a controller deletes it', 'no such node'],
+  [
+    'bind',
+    [/^spec:$/m, 'spec:\n  nodeName: node-9'],
+    'Pending until a controller deletes it',
+    'doesn’t exist',
+  ],
+  ['cni-add', onNode('ip route del 10.244.1.2'), 'no route into the Pod’s cable', 'no route kubectl'],
+  ['cni-add', onNode('ip link del $cable'), 'The veth pair is gone', 'no route kubectl'],
+  ['image-pull', ['--image nginx', '--image ghcr.io/acme/api:1.0'], 'We made up', '9.4 MB (made up)'],
+  ['create-container', variable, 'your variable MODE', 'env: MODE'],
+  ['runc', privileged, 'keeps all of root’s privileges', '41 of root’s 41'],
+  ['runc', halfCpu, 'allows 0.5 CPUs', 'Limits 0.5 CPUs'],
+  ['runc', [/^spec:$/m, 'spec:\n  hostPID: true'], 'the node’s processes', 'View the node’s'],
+  ['deleting', ['delete -f', 'delete --wait=false -f'], '30 s of its grace period left', 'Terminating'],
+  ['coming-back', [/`delete .*`/, "'delete pods --all'"], 'replaced both', 'n87hz created'],
+  ['rollout', ['replicas: 1', 'replicas: 1\n  minReadySeconds: 3'], 'for 25 ms', 'old stopped'],
+  ['node-dies', ["'node-1' }", "'node-1' }, { component: 'node-2' }"], 'stays Pending', '+1 Pending'],
+])(
+  '%s: the sentence and the picture show the edit (%#)',
+  { tags: ['slow'] },
+  async (step, edit, said, seen) => {
+    const { answer, drawn } = await outcomeOf(step, edit);
+    expect(answer).toContain(said);
+    expect(drawn.text).toContain(seen);
+  },
+);
+
+test.each<[string, Edit, RegExp]>([
+  [
+    'defaulting-and-validation',
+    ['image: nginx', 'image: nginx\n    resources: { limits: { memory: 128Mi } }'],
+    /<none> +128Mi +128Mi/,
+  ],
+  // Nothing else starts the controller that deletes a Pod whose node doesn't exist.
+  [
+    'bind',
+    [/name: node \}(.*)const columns/s, "name: 'node-9' }$1await cluster.sleep('70s');const columns"],
+    /^POD +NODE\s*$/,
+  ],
+  ['create-container', variable, /MODE=dev/],
+  ['runc', halfCpu, /cpu.max: 50000 100000\nCapabilities: 14/],
+  ['runc', privileged, /memory.max: max\n.*\nCapabilities: 41/],
+])('%s: the output shows the edit (%#)', { tags: ['slow'] }, async (step, edit, printed) => {
+  const { shown } = await runProgram(readCardText(`steps/${step}.ts`).replace(...edit));
+  expect(shown.join('\n')).toMatch(printed);
 });
 
 test('step 7 has no tick for a Pod that fails later', async () => {

@@ -6,6 +6,7 @@ import { Drawing } from './created/drawing.tsx';
 import { type Facts, read } from './created/facts.ts';
 import { settings } from './created/settings.ts';
 import { stops } from './created/stops.tsx';
+import { isPlainExit } from './node/plain-exit.ts';
 
 const images = ['nginx', 'ngnix'].map((image): Option => [image, image]);
 const nodes: readonly Option[] = [
@@ -19,7 +20,10 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
-  tells: (facts, { kind }) => kind === 'ignored' && (facts.isNodeUnknown || facts.isKubeletStopped),
+  tells: ({ isNodeUnknown, isKubeletStopped, exitCode }, failure) =>
+    failure.kind === 'ignored'
+      ? isNodeUnknown || isKubeletStopped
+      : exitCode !== undefined && isPlainExit(failure),
   ground: 'quiet',
   description:
     'The API server stands between a laptop, etcd, the scheduler and a kubelet. Pipes carry copies of the Pod out, and roads carry writes back.',

@@ -25,6 +25,8 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   tells: (_, { kind }) => kind === 'no image',
+  reason: ({ isMadeUp }) =>
+    isMadeUp ? ['Our simulated registry accepts most names, so a real pull might fail.'] : undefined,
   ground: 'runtime',
   description:
     'The image’s name grows to its full length. A question goes from the node to the registry, and the image’s layers come back one by one.',

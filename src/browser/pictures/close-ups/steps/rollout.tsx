@@ -34,6 +34,10 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  reason: (facts) =>
+    lostIn(facts) === 0 && hasDeletion(facts) && facts.gapMs > 0
+      ? ['With more traffic, a request could fall into that gap.']
+      : undefined,
   ground: 'kubelet',
   description:
     'Requests ride along a belt, and fall through funnels, the rules, onto Pods. Below, bars show when each Pod listened and had a rule.',

@@ -17,6 +17,7 @@ const FLOOR = 218;
 interface Place {
   readonly isFilled: boolean;
   readonly name?: string;
+  readonly pod?: string | undefined;
   /** It has a Pod that isn't wanted. */
   readonly isExtra?: boolean;
 }
@@ -27,6 +28,7 @@ function placesOf({ count, reads = [] }: Omit<Finding, 'changes'>): Place[] {
     return reads.slice(0, READS_MAX).map(({ kind, found }) => ({ isFilled: found > 0, name: kind }));
   return Array.from({ length: Math.max(count.wanted, count.found.length) }, (_, index) => ({
     isFilled: index < count.found.length,
+    pod: count.found[index],
     isExtra: index >= count.wanted,
   })).slice(-PLACES_MAX);
 }
@@ -54,8 +56,9 @@ export function Desk({ facts, progress, roof, bars, newBars }: Props): Component
     );
   return (
     <At opacity={eased(read, 0.2, 0.4)}>
-      {places.map(({ isFilled, isExtra, name }, index) => {
+      {places.map(({ isFilled, isExtra, name, pod }, index) => {
         const spot: Spot = [roof[0] + (index - (places.length - 1) / 2) * (count ? 54 : 90), FLOOR];
+        const isOld = isFilled && !facts.items.some((item) => item.name === pod && item.isReplacement);
         const isFilledLater = later[index]?.isFilled ?? false;
         const arrived = isFilled ? eased(read, 0.4, 0.8) : isFilledLater ? again : 0;
         const isWrong = (isExtra || !isFilled) && read > 0.8 && (again < 0.9 || isFilled === isFilledLater);
@@ -87,7 +90,7 @@ export function Desk({ facts, progress, roof, bars, newBars }: Props): Component
               scale={0.6 + 0.4 * arrived}
               opacity={Math.min(4 * arrived, isFilledLater ? 1 : 1 - again)}
             >
-              <Document bars={isFilled ? bars : newBars} isCopy />
+              <Document bars={isOld ? bars : newBars} isCopy />
             </At>
           </g>
         );

@@ -86,7 +86,13 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
             title={
               index === 0 ? item.kind : items.length < ITEMS_MAX ? titleOf(item, room) : shortName(item.name)
             }
-            bars={index === 0 ? ['kubectl', 'kubectl', 'server'] : item.write === 'created' ? bars : oldBars}
+            bars={
+              index === 0
+                ? ['kubectl', 'kubectl', 'server']
+                : item.write === 'created' || item.isReplacement
+                  ? bars
+                  : oldBars
+            }
             label={facts.label}
             room={index === 0 ? room + 16 : room}
             changed={changed}
@@ -210,13 +216,8 @@ function Stored({ item, title, bars, label, room, written, ...props }: StoredPro
   const removed = isDeleted(item) ? eased(changed, 0.2, 0.9) : write === 'deleted' ? written : 0;
   const moved = change === 'relabeled' ? eased(changed, 0.2, 0.9) : 0;
   const isWritten = write !== undefined && written > 0 && change !== 'relabeled';
-  const note = isWritten
-    ? write
-    : changed > 0.6 && change !== 'new'
-      ? isDeleted(item)
-        ? 'deleted'
-        : change
-      : undefined;
+  const woke = changed > 0.6 && change !== 'new' && (isDeleted(item) ? 'deleted' : change);
+  const note = isWritten ? write : woke || (item.isReplacement && 'created');
   return (
     <At opacity={appeared}>
       <At
@@ -238,7 +239,7 @@ function Stored({ item, title, bars, label, room, written, ...props }: StoredPro
         {title}
       </Text>
       {note && (
-        <Text y={56} width={room} tone={removed > 0 ? 'bad' : isWritten ? 'good' : 'reader'}>
+        <Text y={56} width={room} tone={removed > 0 ? 'bad' : isWritten || !woke ? 'good' : 'reader'}>
           {note}
         </Text>
       )}

@@ -15,6 +15,8 @@ export interface Item {
   readonly change?: Change['what'] | undefined;
   /** It was deleted or relabeled before this turn. */
   readonly earlier?: Change['what'] | undefined;
+  /** The controller created it in an earlier turn, after a Pod was lost. */
+  readonly isReplacement?: boolean;
   readonly label?: Change['label'];
   /** What the controller did to it. */
   readonly write?: 'created' | 'changed' | 'deleted' | undefined;
@@ -35,16 +37,16 @@ export interface Facts extends Omit<Finding, 'changes'> {
 
 const SUBJECTS_MAX = 8;
 
-/** The latest turn for each object that a controller looks after. */
-function turnsOf(run: Run): Map<string, Turn> {
-  const turns = [...replicaSetTurns(run), ...ownTurns(run)].sort((a, b) => a.start.id - b.start.id);
-  return new Map(turns.map((turn) => [turn.title, turn]));
-}
+const turnsOf = (run: Run): Turn[] =>
+  [...replicaSetTurns(run), ...ownTurns(run)].sort((a, b) => a.start.id - b.start.id);
 
-export const subjects = (run: Run): string[] => [...turnsOf(run).keys()].slice(-SUBJECTS_MAX);
+export const subjects = (run: Run): string[] =>
+  [...new Set(turnsOf(run).map(({ title }) => title))].slice(-SUBJECTS_MAX);
 
+/** Reads the latest turn for an object. */
 export function read(run: Run, title: string): Facts | undefined {
-  const turn = turnsOf(run).get(title);
+  const turns = turnsOf(run).filter((each) => each.title === title);
+  const turn = turns.pop();
   const object = turn?.subject();
   if (!turn || !object) return undefined;
   const { changes, ...finding } = turn.finding();
@@ -62,6 +64,11 @@ export function read(run: Run, title: string): Facts | undefined {
     if (isKnown || isLoss(what)) note({ ...pod, earlier: isKnown ? undefined : what });
   }
   for (const item of known.toSorted((a, b) => a.name.localeCompare(b.name))) note(item);
+  if (pods.some(({ what }) => isLoss(what))) {
+    const own = turns.filter(({ controller }) => controller === turn.controller);
+    for (const { kind, name } of replacementsIn(run, object as ReplicaSet, own))
+      note({ kind, name, isReplacement: true });
+  }
   // A new object can take the name of one that's gone.
   for (const item of writtenIn(run, turn))
     note(item, item.write === 'created' ? `new ${keyOf(item)}` : undefined);
@@ -80,6 +87,16 @@ export function read(run: Run, title: string): Facts | undefined {
 }
 
 const keyOf = ({ kind, name }: Item): string => `${kind} ${name}`;
+
+/** The Pods that these turns created once the ReplicaSet had lost one. */
+function replacementsIn(run: Run, set: ReplicaSet, turns: readonly Turn[]): Item[] {
+  const first = turns.find(({ start }) => podsEverOf(run, set, start.id).some(({ what }) => isLoss(what)));
+  if (!first) return [];
+  const writes = turns.slice(turns.indexOf(first)).flatMap((turn) => turn.writes);
+  return writtenIn(run, { ...first, writes }).filter(
+    ({ kind, write }) => kind === 'Pod' && write === 'created',
+  );
+}
 
 /** The objects that the turn's requests changed in etcd. */
 function writtenIn(run: Run, { start, writes }: Turn): Item[] {

@@ -5,6 +5,7 @@ import { counted } from '../../../../base/words/count-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { changedIn, type Facts, type Item, shortName, withWrite } from './facts.ts';
+import { isLoss } from './turn.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { subject, count, failure, next, wasStopped } = facts;
@@ -61,10 +62,15 @@ export function stops(facts: Facts): Stop[] {
   return all.filter((stop) => stop !== false);
 }
 
+const replacedIn = (items: readonly Item[]): number =>
+  items.filter(({ isReplacement }) => isReplacement).length;
+
 function startOf({ subject, count, label, items }: Facts): string {
   if (!count) return `Your controller looks after a ${subject.kind}.`;
   const pods = counted(count.wanted, 'Pod');
   const lost = items.filter(({ earlier }) => earlier).length;
+  if (lost > 0 && replacedIn(items) === lost)
+    return `The ReplicaSet asks for ${pods}. The controller has already replaced ${lost}.`;
   if (lost > 0)
     return `The ReplicaSet has lost ${counted(lost, 'Pod')} before. It still asks for ${count.wanted}.`;
   return `The ReplicaSet asks for ${pods}${label ? ` labeled ${label}` : ''}.`;
@@ -83,6 +89,15 @@ function summaryOf(facts: Facts, now: number): ComponentChildren {
       <>
         <Name tone="reader">Your controller</Name> {did}, which makes {counted(now, 'Pod')}. The ReplicaSet
         asks for {count.wanted}.
+      </>
+    );
+  const lost = facts.items.filter(({ change, earlier }) => isLoss(change ?? earlier)).length;
+  if (created > 0 && lost > created && replacedIn(facts.items) + created === lost)
+    return (
+      <>
+        The ReplicaSet lost {lost} Pods, and{' '}
+        <Name tone={isOwn ? 'reader' : 'scheduler'}>{isOwn ? 'your' : 'its'} controller</Name> replaced{' '}
+        {lost === 2 ? 'both, one after the other' : 'them all, in several rounds'}.
       </>
     );
   return isOwn ? (
@@ -114,7 +129,7 @@ function changeOf([first, ...others]: readonly Item[], { label }: Facts): string
   return `A ${first.kind} is ${verbs[first.change]}`;
 }
 
-function findingOf({ count, reads = [], failure, isOwn }: Facts): ComponentChildren {
+function findingOf({ count, reads = [], failure, isOwn, items }: Facts): ComponentChildren {
   if (failure)
     return failure.retryAfter === undefined ? (
       <>
@@ -125,6 +140,8 @@ function findingOf({ count, reads = [], failure, isOwn }: Facts): ComponentChild
         Your controller <Name tone="bad">fails with an error</Name>.
       </>
     );
+  if (count && isOwn && replacedIn(items) > 0)
+    return `Your reconcile runs again. With what it created earlier, it has ${count.found.length} of ${counted(count.wanted, 'Pod')}.`;
   if (count && isOwn) return `Your reconcile runs, with ${leftOf(count)}.`;
   if (count) return `The controller wants ${counted(count.wanted, 'Pod')}, and finds ${count.found.length}.`;
   const missing = reads.find(({ found }) => found === 0);

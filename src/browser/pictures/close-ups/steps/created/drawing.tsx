@@ -45,6 +45,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const [disk, grown] = [onScreen(etcd, 0, -32), kept * eased(sent, 0.86, 1)];
   const record: Spot = [isWide ? disk[0] - RECORD.width - 44 : width - RECORD.width - 5, 7];
   const ball = shifted(kubelet.at, 72, 6);
+  const hasExited = facts.exitCode !== undefined && report > 0.3;
+  const ballTone: Tone = !hasExited ? 'good' : facts.exitCode ? 'bad' : 'quiet';
 
   /** A write goes down its road, through the API server, and on to etcd. */
   const writeAt = (road: Arm['road'], share: number): Point =>
@@ -94,7 +96,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <ApiServer />
         <Pipe way={kubelet.pipe} tone="kubelet" lit={between(toKubelet, 0, 0.7)} />
         <g transform={facing(ball, pop(started))}>
-          <Process tone="good" radius={22} />
+          <Process tone={ballTone} isPale={hasExited} radius={22} />
         </g>
         <g transform={facing(kubelet.at)}>
           <Tower tone="kubelet" awake={eased(toKubelet, 0.8, 1)} isStopped={isKubeletStopped} />
@@ -120,8 +122,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         etcd
       </Label>
       <At opacity={started}>
-        <Label spot={onScreen(ball, 14, -46)} tone="good">
-          {pod}
+        <Label spot={onScreen(ball, 14, -46)} tone={ballTone}>
+          {hasExited ? 'exited' : pod}
         </Label>
       </At>
       <At

@@ -10,6 +10,7 @@ import {
   type Run,
 } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
+import { untilDeleted } from '../node/deletion.ts';
 import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
 /** A version of the Pod in etcd. Times are microseconds since the command began. */
@@ -36,6 +37,8 @@ export interface Facts {
   readonly reported?: Version;
   /** When its first container started. */
   readonly startedAt?: number;
+  /** Of the container that ended last, if none of them runs anymore. Deleting the Pod doesn't count. */
+  readonly exitCode?: number | undefined;
   readonly foundNoNode: boolean;
   /** The run ends before a scheduler could have picked a node. */
   readonly endsEarly: boolean;
@@ -85,7 +88,10 @@ export function read(run: Run, pod: string): Facts | undefined {
     ...(stored && { stored }),
     ...(bound && { bound }),
     ...(report && { reported: versionOf(report, start) }),
-    ...(started && { startedAt: started.at - start }),
+    ...(started && {
+      startedAt: started.at - start,
+      exitCode: exitCodeOf(untilDeleted(run, pod), pod, started.id),
+    }),
     isNodeUnknown:
       !!stored?.node &&
       !report &&
@@ -102,12 +108,22 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
+function exitCodeOf(run: Run, pod: string, since: number): number | undefined {
+  const states = ofKind(aboutPod(run, pod), 'container.state')
+    .filter(({ id, data }) => id >= since && data.container !== 'pause' && data.state !== 'created')
+    .map(({ data }) => data);
+  const latest = new Map(states.map(({ container, state }) => [container, state]));
+  return [...latest.values()].includes('running') ? undefined : states.at(-1)?.exitCode;
+}
+
 const isContainerOf = (write: TraceEvent<'etcd.put'> | undefined, container: unknown): boolean =>
   (write?.data.value as Pod | undefined)?.spec.containers.some(({ name }) => name === container) ?? false;
 
 function versionOf({ at, data }: TraceEvent<'etcd.put'>, start: number): Version {
   const { spec, status } = data.value as Pod;
-  const reason = status?.containerStatuses?.find(({ state }) => state?.waiting)?.state?.waiting?.reason;
+  const states = status?.containerStatuses?.map(({ state }) => state) ?? [];
+  const ended = states.every((state) => state?.terminated) ? states[0]?.terminated : undefined;
+  const reason = (states.find((state) => state?.waiting)?.waiting ?? ended)?.reason;
   return {
     at: at - start,
     image: spec.containers[0]?.image ?? '',

@@ -48,12 +48,8 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'Status',
-      caption: (
-        <>
-          {who} only created a record. Now the {kubelet} writes {reported?.reason ?? reported?.phase} into it.
-        </>
-      ),
-      shows: reported?.reason,
+      caption: statusCaption(facts),
+      shows: [reported?.reason, facts.exitCode],
       isMissed: !reported,
       seconds: 1.6,
     },
@@ -62,6 +58,25 @@ export function stops(facts: Facts): Stop[] {
       : []),
   ];
   return facts.isDeleted ? all.filter(({ isMissed }) => !isMissed) : all;
+}
+
+function statusCaption({ pod, client, reported, exitCode }: Facts): ComponentChildren {
+  const status = reported?.reason ?? reported?.phase;
+  if (exitCode === undefined)
+    return (
+      <>
+        <Name tone="kubectl">{client}</Name> only created a record. Now the {kubelet} writes {status} into it.
+      </>
+    );
+  return status === 'Running' ? (
+    <>
+      {pod} has exited with code {exitCode}. The record says Running until the {kubelet}’s next report.
+    </>
+  ) : (
+    <>
+      {pod} has exited with code {exitCode}. The {kubelet} writes {status} into the record.
+    </>
+  );
 }
 
 function schedulerCaption({ stored, bound, foundNoNode, isSchedulerStopped }: Facts): ComponentChildren {

@@ -21,7 +21,6 @@ export function stops(facts: Facts): Stop[] {
   ];
   const removal: Stop = { name: 'Remove', caption: removalOf(facts), shows: goneAt, seconds: 1.4 };
   if (!stop) return [...start, { name: 'Wait', caption: 'No container gets a signal in this run.' }, removal];
-  const left = (killedAt ?? exit?.at ?? facts.endAt) - stop.at;
   const all: Stop[] = [
     ...start,
     {
@@ -33,19 +32,7 @@ export function stops(facts: Facts): Stop[] {
       seconds: hasPreStop ? 1.8 : 1.4,
     },
     { name: 'Signal', caption: signalOf(stop), shows: stop.effect, seconds: 2 },
-    ...(left < 1000
-      ? []
-      : [
-          {
-            name: 'Wait',
-            caption:
-              stop.effect === 'dropped'
-                ? `For ${secondsOf(left)}, nothing happens.`
-                : `${facts.trap === 'waiting' ? 'The handler waits' : 'The process keeps running'} for ${secondsOf(left)}.`,
-            shows: secondsOf(left),
-            seconds: 1.8,
-          },
-        ]),
+    ...waitAfter(stop, facts),
     {
       name: killedAt === undefined ? 'Exit' : 'Kill',
       caption:
@@ -65,6 +52,19 @@ export function stops(facts: Facts): Stop[] {
   return goneAt === undefined ? all : all.filter(({ isMissed }) => !isMissed);
 }
 
+function waitAfter({ at, effect }: Signal, facts: Facts): Stop[] {
+  const { killedAt, exit, endAt, trap } = facts;
+  const waited = (killedAt ?? exit?.at ?? endAt) - at;
+  const time = secondsOf(waited);
+  const wait = { name: 'Wait', shows: time, seconds: 1.8 };
+  if (!exit && endsTooSoon(facts)) return [{ ...wait, caption: removalOf(facts) }];
+  if (waited < 1000) return [];
+  const goesOn = trap === 'waiting' ? 'The handler waits' : 'The process keeps running';
+  return [
+    { ...wait, caption: effect === 'dropped' ? `For ${time}, nothing happens.` : `${goesOn} for ${time}.` },
+  ];
+}
+
 function signalOf({ signal, effect }: Signal): ComponentChildren {
   const name = <Name tone="runtime">{signal}</Name>;
   if (effect === 'dropped') return <>containerd sends {name}. Without a handler, Linux drops it.</>;
@@ -77,16 +77,14 @@ const endings: Readonly<Record<Signal['effect'], string>> = {
   fatal: 'The signal ended it',
 };
 
-function removalOf({
-  goneAt,
-  isConfirmed,
-  finalizers,
-  hasPreStop,
-  killedAt,
-  trap,
-  stop,
-  exit,
-}: Facts): string {
+/** The run ends within the grace period, as it does after `--wait=false`. */
+const endsTooSoon = ({ goneAt, isConfirmed, endAt, graceSeconds }: Facts): boolean =>
+  goneAt === undefined && !isConfirmed && endAt < 1000 * (graceSeconds - 1);
+
+function removalOf(facts: Facts): string {
+  const { goneAt, isConfirmed, finalizers, hasPreStop, killedAt, trap, stop, exit } = facts;
+  if (endsTooSoon(facts))
+    return `The run ends while the Pod is still Terminating, with ${secondsOf(1000 * facts.graceSeconds - facts.endAt)} of its grace period left.`;
   if (goneAt === undefined)
     return finalizers.length > 0
       ? 'The Pod stays, held by a finalizer.'

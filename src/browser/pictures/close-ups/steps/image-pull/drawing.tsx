@@ -103,6 +103,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Text tone="runtime" size={16} isBold>
           {sizeOf(downloads)}
         </Text>
+        {facts.isMadeUp && <Text y={18}>(made up)</Text>}
       </At>
       <At spot={[nodeX + 48, GROUND + 22]}>
         <PassOrFail isGood={!error} shown={ended} />

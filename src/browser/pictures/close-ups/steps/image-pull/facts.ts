@@ -29,6 +29,8 @@ export interface Facts {
   readonly digest?: string | undefined;
   /** The base first. */
   readonly layers: readonly Layer[];
+  /** The simulated registry doesn't know this image, and serves a placeholder under its name. */
+  readonly isMadeUp: boolean;
   /** The end of containerd's message, or the kubelet's if it may not pull. */
   readonly error?: string | undefined;
   /** If no pull worked: the seconds between each two tries. */
@@ -59,6 +61,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     requests: requests.length,
     digest: /sha256:\w{6}/.exec(requests.find(({ data }) => data.method === 'GET')?.data.uri ?? '')?.[0],
     layers: layersOf(pull, pull?.answer?.error ? undefined : created?.data.image?.layerBytes),
+    isMadeUp: created?.data.image?.entrypoint[0] === '/stand-in',
     waits: pull?.answer?.error ? waitsOf(pulls.slice(0, MAX_TRIES)) : [],
     error:
       refusal ??

@@ -39,6 +39,9 @@ export function stops(facts: Facts): Stop[] {
     seconds: 2.2,
   };
   if (isLastStop) return [typed, named, decided, asked];
+  const unpacked = facts.isMadeUp
+    ? `The image is from ${source}. We made up its contents.`
+    : `containerd unpacks the image. It’s from ${source}.`;
   const downloaded = `containerd downloads ${counted(downloads.length, 'layer')} from ${server}.`;
   return [
     typed,
@@ -48,7 +51,7 @@ export function stops(facts: Facts): Stop[] {
     { name: 'Download', caption: downloaded, shows: layers, seconds: 2.4 },
     {
       name: 'Unpack',
-      caption: error ? failed : `containerd unpacks the image. It’s from ${source}.`,
+      caption: error ? failed : unpacked,
       seconds: 1.6,
     },
   ];

@@ -6,7 +6,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import { type DrawingProps, HEIGHT } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Tower } from '../../kit/things.tsx';
+import { Box, Tag, Tower } from '../../kit/things.tsx';
 import type { Facts, Snapshot } from './facts.ts';
 import { Machine, NodeRecord, RECORD_TOP } from './node.tsx';
 import { Stopwatch } from './stopwatch.tsx';
@@ -42,6 +42,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   const target: Spot = [xOf(to.name === 'Replace' ? 1 : 0), to.name === 'Taint' ? RECORD_TOP + 26 : 100];
   const written = parts.write && (to.name !== 'Replace' || isReplaced) ? between(move, ...parts.write) : 0;
   const now = mix(from.at, to.at, between(move, ...parts.time));
+  const { pending } = eased(move, ...parts.record) < 0.5 ? from : to;
   const { taintedAt = 0, tolerationSeconds = Number.POSITIVE_INFINITY } = facts;
   const tolerance = clamp(1 - (now - taintedAt) / Math.max(1, 1000 * tolerationSeconds));
   return (
@@ -58,6 +59,11 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
       <Text x={roof[0]} y={130} tone="scheduler">
         controllers
       </Text>
+      {pending.length > 0 && (
+        <At spot={[width / 2, RECORD_TOP + 10]}>
+          <Tag tone="bad">{`+${pending.length} Pending`}</Tag>
+        </At>
+      )}
       <At spot={[width / 2, 202]}>
         <Stopwatch facts={facts} now={now} />
       </At>

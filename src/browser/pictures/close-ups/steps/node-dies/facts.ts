@@ -31,6 +31,8 @@ export interface Snapshot {
   readonly at: number;
   /** The node that failed, and one other. */
   readonly nodes: readonly [NodeState, ...NodeState[]];
+  /** The numbers of the Pods that were created since the failure, and have no node. */
+  readonly pending: readonly number[];
   /** The Pods that really run, on all nodes. */
   readonly running: number;
   readonly isApiServerOff: boolean;
@@ -146,6 +148,7 @@ function snapshotsOf(
   fault: Fault,
 ): (name: Snapshot['name'], at: number) => Snapshot {
   const [before, after] = [objectsOf<Pod>(whole, 'Pod', fault.id), objectsOf<Pod>(whole, 'Pod')];
+  const oldUids = new Set(before.map(({ metadata }) => metadata.uid));
   const isOnFailed = ({ spec }: Pod): number => Number(spec.nodeName === failed);
   const keys = [
     ...new Set([...before.toSorted((a, b) => isOnFailed(b) - isOnFailed(a)), ...after].map(keyOf)),
@@ -186,6 +189,9 @@ function snapshotsOf(
       name,
       at,
       nodes: [stateOf(failed), ...(other ? [stateOf(other)] : [])],
+      pending: pods
+        .filter(({ metadata, spec }) => !spec.nodeName && !oldUids.has(metadata.uid))
+        .map((pod) => numberOf(keyOf(pod))),
       running: podsOf(running).length,
       isApiServerOff: isOff(run, 'kube-apiserver') || isOff(run, 'control-plane'),
     };

@@ -12,6 +12,11 @@ export const stops = (facts: Facts): Stop[] =>
     seconds: snapshot.name === 'Replace' ? 1.6 : 2,
   }));
 
+const pendingCaption = (count: number, at: number): string =>
+  count === 1
+    ? `A replacement is created after ${clock(at)}, but it stays Pending.`
+    : `${count} replacements are created after ${clock(at)}, but they stay Pending.`;
+
 function captionOf(
   { tolerationSeconds, taintedAt, evictedAt, snapshots }: Facts,
   snapshot: Snapshot,
@@ -46,6 +51,7 @@ function captionOf(
     case 'Evict':
       return 'Time’s up, so a controller deletes the Pod.';
     case 'Replace':
+      if (snapshot.pending.length > 0) return pendingCaption(snapshot.pending.length, evictedAt ?? 0);
       if (snapshot.nodes.every((node) => node.pods.every(({ number }) => known.includes(number))))
         return 'No new Pod takes the old one’s place.';
       if (!failure) return `A replacement starts after ${clock(evictedAt ?? 0)}.`;

@@ -36,6 +36,8 @@ export interface Facts {
   readonly syncs: readonly Sync[];
   /** Every old Pod was deleted before the first new one was created, as with the strategy Recreate. */
   readonly deletesFirst: boolean;
+  /** For how long rules led to Pods that didn't listen, since the first request. It counts all Pods, drawn or not. */
+  readonly gapMs: number;
   readonly total: number;
   readonly lost: Readonly<Record<LossReason, number>>;
 }
@@ -96,6 +98,9 @@ export function read(run: Run, subject: string): Facts | undefined {
       .filter(({ from, to }) => to >= axis.from && from <= axis.to)
       .slice(0, MAX_SYNCS),
     deletesFirst: old.length > 0 && old.every(({ deletedAt = Infinity }) => deletedAt < firstNew),
+    gapMs: histories
+      .flatMap(gapsOf)
+      .reduce((sum, { from, to }) => sum + Math.max(0, to - Math.max(from, busy.from)), 0),
     total: traffic.length,
     lost,
   };
@@ -230,7 +235,7 @@ export const isDuring = (periods: readonly Period[], at: number): boolean =>
   periods.some(({ from, to }) => from <= at && at < to);
 
 /** When the rules lead to a Pod that doesn't listen. */
-export function gapsOf({ routed, listening }: Backend): Period[] {
+export function gapsOf({ routed, listening }: Pick<Backend, 'routed' | 'listening'>): Period[] {
   const edges = [...routed, ...listening].flatMap(({ from, to }) => [from, to]).sort((a, b) => a - b);
   return edges.flatMap((from, index) => {
     const to = edges[index + 1] ?? from;

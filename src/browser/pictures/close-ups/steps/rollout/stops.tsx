@@ -2,10 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { clamp } from '../../../clock/motion.ts';
 import type { Stop } from '../../close-up.ts';
-import { Name } from '../../kit/text.tsx';
+import { Name, unbrokenTime } from '../../kit/text.tsx';
 import {
   type Facts,
-  gapsOf,
   hasDeletion,
   inSeconds,
   isDuring,
@@ -80,7 +79,8 @@ function changesOf({ backends }: Facts): Instant[] {
     at: old.deletedAt + SETTLE_MS,
     caption: hasStopped ? (
       <>
-        The old Pod stops, but <Name tone="bad">its rule stays</Name>.
+        The old Pod stops, but <Name tone="bad">its rule stays</Name>
+        {unroutedAt - old.deletedAt <= SETTLE_MS && ' for a moment'}.
       </>
     ) : (
       'The old Pod is deleted, but keeps listening.'
@@ -119,8 +119,8 @@ function summaryOf(facts: Facts): ComponentChildren {
   const lost = lostIn(facts);
   if (lost === 0 && !hasDeletion(facts)) return 'No Pod is replaced in this run, and no request is lost.';
   if (lost === 0)
-    return facts.backends.some((backend) => gapsOf(backend).length > 0) ? (
-      'No request is lost, but that’s luck.'
+    return facts.gapMs > 0 ? (
+      `No request is lost, but for ${unbrokenTime(1000 * facts.gapMs)}, a rule led to a Pod that wasn’t listening.`
     ) : (
       <>
         <Name tone="good">No request is lost:</Name> each Pod listened while it had a rule.

@@ -1,12 +1,13 @@
 /** Step 14's drawing: the scheduler with its plugins and the Pod, and a stack of bricks on each node. */
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
-import { arrival, between, eased, mix } from '../../../clock/motion.ts';
+import { eased, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot, slot, thrown } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf } from '../../kit/text.tsx';
 import { Box, CallPill, PassOrFail, Reason, Station, Tower } from '../../kit/things.tsx';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
+import { bricksOf, sumOf } from './bricks.ts';
 import type { Facts, Plugin, ScoredNode } from './facts.ts';
 import { stopNameOf, toneOf } from './stops.tsx';
 
@@ -18,43 +19,6 @@ const FIRST_PLUGIN = 164;
 const ROOM = 225;
 const TOWER_SCALE = 0.75;
 const POINTS_THAT_FIT = 500;
-/** More bricks of one plugin than this are drawn as one. */
-const MOST_BRICKS = 4;
-
-interface Brick {
-  readonly plugin: number;
-  readonly label: string;
-  /** In points. */
-  readonly bottom: number;
-  readonly size: number;
-  /** How far it has flown from its plugin to its stack. */
-  readonly flown: number;
-}
-
-/** A plugin's weight says how many bricks it throws at each node. */
-function bricksOf({ points }: ScoredNode, place: number, { plugins, nodes }: Facts, time: number): Brick[] {
-  let top = 0;
-  return plugins.flatMap(({ weight, isReaders }, plugin) => {
-    // The reader's plugin is called for one node after the other.
-    const turn = arrival(time, plugin + 1);
-    const share = isReaders ? between(turn * nodes.length, place, place + 1) : turn;
-    const each = points[plugin] ?? 0;
-    const count = each === 0 ? 0 : weight > MOST_BRICKS ? 1 : weight;
-    return Array.from({ length: count }, (_, index) => {
-      const size = (each * weight) / count;
-      const start = (0.5 * index) / count;
-      top += size;
-      const flown = eased(share, start, start + 0.5 + 0.4 / count);
-      return {
-        plugin,
-        label: count === weight ? `+${each}` : `${weight} × ${each}`,
-        bottom: top - size,
-        size,
-        flown,
-      };
-    });
-  });
-}
 
 const fillOf = (plugin: number): string => (plugin % 2 ? 'var(--body-top)' : 'var(--body-front)');
 
@@ -88,7 +52,11 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   const brickWidth = Math.min(122, (right - left) / nodes.length - 12);
   const won = progress('Winner');
   const best = nodes.findIndex(({ name }) => name === winner);
-  const peak: Spot = [nodeX(Math.max(0, best)), FLOOR - scale * (nodes[best]?.total ?? 0)];
+  const stacks = nodes.map((node) => bricksOf(node, facts, scale, time));
+  const peak: Spot = [
+    nodeX(Math.max(0, best)),
+    FLOOR - sumOf(stacks[best]?.map(({ height }) => height) ?? []),
+  ];
   const tower: Spot = [left / 2, FLOOR + 4];
   const roof: Spot = [tower[0], tower[1] - 66 * TOWER_SCALE];
 
@@ -119,8 +87,8 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         </At>
       ))}
       {nodes.map((node, index) => {
-        const bricks = bricksOf(node, index, facts, time);
-        const landed = bricks.reduce((sum, { size, flown }) => sum + (flown === 1 ? size : 0), 0);
+        const bricks = stacks[index] ?? [];
+        const landed = bricks.filter(({ flown }) => flown === 1);
         const makesWay = index === best ? eased(won, 0.5, 0.9) : 0;
         return (
           <g key={node.name} data-node={node.name}>
@@ -133,33 +101,32 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 {traitOf(node, progress('Room') > 0, brickWidth)}
               </Machine>
             </At>
-            {bricks.map(({ plugin, label, bottom, size, flown }) => (
+            {bricks.map(({ plugin, label, bottom, height, flown }) => (
               <At
                 key={bottom}
-                spot={thrown(pluginAt(plugin), [nodeX(index), FLOOR - scale * (bottom + size / 2)], flown)}
+                spot={thrown(pluginAt(plugin), [nodeX(index), FLOOR - bottom - height / 2], flown)}
                 scale={flown > 0 ? mix(0.3, 1, flown) : 0}
               >
                 <g
                   data-tone={plugins[plugin]?.isReaders ? 'reader' : 'scheduler'}
                   data-plugin={plugins[plugin]?.name}
                 >
-                  <Box width={brickWidth} height={scale * size - 1.5} radius={4} fill={fillOf(plugin)} />
-                  {scale * size > 15 && (
-                    <Text color="var(--deep)" width={brickWidth} lines={2}>
-                      {named(label, reasonOf(plugins[plugin], node), brickWidth, scale * size)}
-                    </Text>
-                  )}
+                  <Box width={brickWidth} height={height - 1.5} radius={4} fill={fillOf(plugin)} />
+
+                  <Text color="var(--deep)" width={brickWidth} lines={height > 2 * LINE_HEIGHT ? 2 : 1}>
+                    {named(label, reasonOf(plugins[plugin], node), brickWidth, height)}
+                  </Text>
                 </g>
               </At>
             ))}
             <Text
               x={nodeX(index) - 20 * makesWay}
-              y={FLOOR - scale * landed - 14}
+              y={FLOOR - sumOf(landed.map(({ height }) => height)) - 14}
               color="var(--ink)"
               size={20}
               isBold
             >
-              {`${Math.round(landed)}`}
+              {`${sumOf(landed.map(({ points }) => points))}`}
             </Text>
           </g>
         );

@@ -18,12 +18,15 @@ const ROAD = 88;
 const CARDS = 210;
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
-  const { peer, failed, error, status, hasPod } = facts;
+  const { peer, failed, deadEnd, error, status, hasPod } = facts;
   const margin = width > 400 ? 36 : 6;
   const [laptop, server] = [margin + 50, width - margin - 46];
   const other = peer === 'server' ? server : width / 2 + 14;
-  const hungUp = failed ? eased(progress(stopNames[failed]), 0.7, 1) : 0;
-  const [sent, relayed] = [eased(progress('Send'), 0, 0.85), eased(progress('Relay'), 0, 0.7)];
+  const isPlain = deadEnd === 'plain HTTP';
+  const hungUp = eased(progress(failed ? stopNames[failed] : 'Error'), 0.7, 1);
+  const roadEnd = isPlain ? server : mix(deadEnd ? width / 2 : other, laptop + 60, hungUp);
+  const sent = eased(progress(isPlain ? 'Error' : 'Send'), 0, 0.85);
+  const relayed = eased(progress('Relay'), 0, 0.7);
   const unlocked = peer === 'server' ? 0 : eased(progress('Send'), 0.8, 1);
   const door = server - 50;
   const cargoX = mix(mix(laptop + 58, peer === 'server' ? door : other - 46, sent), door, relayed);
@@ -36,7 +39,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
   return (
     <>
-      <Road y={ROAD} from={laptop} to={mix(other, laptop + 60, hungUp)} />
+      <Road y={ROAD} from={laptop} to={roadEnd} />
       {relayed > 0 && <Road y={ROAD} from={other} to={mix(other, server, Math.min(1, 2 * relayed))} />}
       <At spot={[laptop, FLOOR]}>
         <Laptop />
@@ -73,6 +76,13 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <At spot={[server, 34]}>
           <Stamp tone={status < 400 ? 'good' : 'bad'} shown={eased(progress('Relay'), 0.7, 1)}>
             {status === 201 ? 'created' : status < 400 ? 'accepted' : 'refused'}
+          </Stamp>
+        </At>
+      )}
+      {deadEnd && (
+        <At spot={[width / 2, 40]}>
+          <Stamp tone="bad" shown={hungUp}>
+            {deadEnd}
           </Stamp>
         </At>
       )}

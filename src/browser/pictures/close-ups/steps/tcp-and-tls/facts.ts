@@ -8,6 +8,7 @@ import {
 } from '../../../../../engine/wire/certificates/certificate-terms.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { builtPod, type Command, commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
+import { type DeadEnd, deadEndOf } from './dead-end.ts';
 
 /** In the order in which kubectl checks them. It stops at the first one that fails. */
 export const checks = ['dates', 'address', 'signature'] as const;
@@ -24,7 +25,8 @@ export interface Facts {
   readonly peer: 'server' | 'forger' | 'thief';
   readonly isUnchecked: boolean;
   readonly failed: Check | undefined;
-  /** kubectl's message, if a check failed. */
+  readonly deadEnd: DeadEnd | undefined;
+  /** kubectl's message, if a check failed or there was no handshake. */
   readonly error: string | undefined;
   readonly hasPod: boolean;
   /** The API server's answer to the last request. */
@@ -36,16 +38,23 @@ export const listed: readonly string[] = [...serverNames, ...serverAddresses];
 
 const dayOf = (time: string): string => time.slice(0, time.indexOf('T'));
 
-const commandsOf = (run: Run): Command[] => commandsWith(run, 'connection.opened', 'handshake.failed');
+const HANDSHAKE = ['connection.opened', 'handshake.failed'] as const;
+
+const commandsOf = (run: Run): Command[] =>
+  commandsWith(run, ...HANDSHAKE, 'command.finished').filter(
+    ({ events }) => ofKind(events, ...HANDSHAKE).length > 0 || deadEndOf(events),
+  );
 
 export const subjects = (run: Run): string[] => subjectsOf(commandsOf(run));
 
 export function read(run: Run, subject: string): Facts | undefined {
   const { line = '', events = [] } = commandsOf(run).find((each) => each.subject === subject) ?? {};
-  const [handshake] = ofKind(events, 'connection.opened', 'handshake.failed');
-  if (!handshake) return undefined;
-  const { data } = handshake;
-  const reason = 'reason' in data ? data.reason : undefined;
+  const [handshake] = ofKind(events, ...HANDSHAKE);
+  const first = handshake ?? events[0];
+  if (!first) return undefined;
+  const deadEnd = deadEndOf(events);
+  const data: { proxy?: string; reason?: string } = handshake?.data ?? {};
+  const { reason } = data;
   const host =
     /, not (\S+)$/.exec(reason ?? '')?.[1] ??
     /--tls-server-name[ =](\S+)/.exec(line)?.[1] ??
@@ -53,12 +62,13 @@ export function read(run: Run, subject: string): Facts | undefined {
   return {
     host,
     isListed: listed.includes(host.toLowerCase()),
-    today: dayOf(rfc3339(handshake.at)),
+    today: dayOf(rfc3339(first.at)),
     until: dayOf((data.proxy === 'expired.crt' ? pastValidity : validity).notAfter),
     peer: data.proxy === undefined ? 'server' : data.proxy === 'impostor.crt' ? 'forger' : 'thief',
     isUnchecked: 'insecure' in data,
     failed: reason === undefined ? undefined : checkBehind(reason),
-    error: reason,
+    deadEnd: deadEnd?.kind,
+    error: reason ?? deadEnd?.error,
     hasPod: builtPod(events) !== undefined,
     status: ofKind(events, 'response.received').at(-1)?.data.status,
   };

@@ -1,5 +1,6 @@
 /** Step 3's stops: the certificate, one stop for each check, and the request. */
 import type { Stop } from '../../close-up.ts';
+import type { DeadEnd } from './dead-end.ts';
 import { type Check, checks, type Facts } from './facts.ts';
 
 export const stopNames: Readonly<Record<Check, string>> = {
@@ -20,7 +21,19 @@ const flaws: Readonly<Record<Check, string>> = {
   signature: 'Your CA didn’t sign the certificate',
 };
 
-export function stops({ peer, failed, isUnchecked, hasPod, status }: Facts): Stop[] {
+const deadEnds: Readonly<Record<DeadEnd, string>> = {
+  'plain HTTP': 'Without https://, kubectl skips the handshake. The API server only accepts TLS.',
+  refused: 'Nothing listens on that port, so there’s no connection, and no certificate to check.',
+  'unknown name': 'kubectl finds no address for that name, so it can’t connect.',
+  'no answer': 'No machine answers at that address, so there’s no certificate to check.',
+};
+
+export function stops({ peer, failed, deadEnd, isUnchecked, hasPod, status }: Facts): Stop[] {
+  if (deadEnd)
+    return [
+      { name: 'Call', caption: 'kubectl tries to connect to the server.', shows: deadEnd },
+      { name: 'Error', caption: deadEnds[deadEnd], seconds: 1.8 },
+    ];
   const cargo = hasPod ? 'Pod' : 'request';
   const answer = isUnchecked
     ? 'It’s the real API server, but kubectl didn’t make sure.'
