@@ -38,6 +38,8 @@ export class Stage {
   readonly #lastJson = new Map<Subject, string>();
   /** A Pod that crashes goes through the same states again and again, which isn't news. */
   readonly #seen = new Set<string>();
+  /** A workload's first Pod, if its `nodeName` names no node. Kubernetes deletes it, and each replacement, too. */
+  readonly #orphans = new Map<Subject, Pod>();
   #newsAt = 0;
   #began = 0;
 
@@ -110,9 +112,12 @@ export class Stage {
   /** What keeps the workload's next Pod from getting ready, going by the cluster's present state. */
   async causeOf(subject: Subject): Promise<Cause | undefined> {
     const { rejection } = this.fleetOf(subject);
-    const pod = this.podsOf(subject).find((each) => !['ready', 'stopping'].includes(stateOf(each)));
+    const orphan = this.#orphans.get(subject);
+    const pod = orphan ?? this.podsOf(subject).find((each) => !['ready', 'stopping'].includes(stateOf(each)));
     const stored = [...readKinds.keys()].flatMap((kind) => this.watch.list(kind));
-    const found = pod ? await causeOfPod(exportOf(stored), pod) : rejection && causeOfRejection(rejection);
+    const found = pod
+      ? await causeOfPod(exportOf(orphan ? [...stored, orphan] : stored), pod)
+      : rejection && causeOfRejection(rejection);
     const { manifest, mismatches } = this.plan;
     return found ? inManifest(found, manifest.objects, subject.document, mismatches) : undefined;
   }
@@ -178,6 +183,13 @@ export class Stage {
     await cluster.sleep(`${2 + plan.setup.startSeconds}s`);
   }
 
+  #noteOrphan(subject: Subject): void {
+    const { nodeName } = subject.spec;
+    if (!nodeName || this.watch.list('Node').some(({ metadata }) => metadata.name === nodeName)) return;
+    const pod = this.podsOf(subject).find(({ spec }) => spec.nodeName === nodeName);
+    if (pod) this.#orphans.set(subject, pod);
+  }
+
   #record(): void {
     const { now } = this.cluster;
     for (const subject of this.plan.subjects) {
@@ -188,6 +200,8 @@ export class Stage {
       const takes = this.#takes.get(subject) ?? [];
       takes.push({ micros: now - this.#began, fleet });
       this.#takes.set(subject, takes);
+      if (this.#orphans.has(subject)) continue;
+      this.#noteOrphan(subject);
       const before = this.#seen.size;
       for (const { uid, state } of fleet.pods) this.#seen.add(`${uid} ${state}`);
       if (this.#seen.size === before) continue;

@@ -48,6 +48,7 @@ const hasWorkload = (text: string, scene: string): boolean =>
 
 const manifests: (readonly [name: string, text: string])[] = [
   ...Object.entries(byKind),
+  ['a Deployment on an unknown node', app({ pod: { nodeName: 'worker-9' } })],
   ...rehearsalExamples.map(({ manifest }, index) => [`example ${index + 1}`, manifest] as const),
   ...Object.entries(cases).flatMap(([name, [{ manifest = '' }, scene]]) =>
     hasWorkload(manifest, scene) ? [[name, manifest] as const] : [],
