@@ -29,3 +29,6 @@ export interface Adapter {
   reads(content: unknown): boolean;
   cases(content: unknown, file: string): Iterable<GoldenCase>;
 }
+
+/** An adapter throws this for a case that only has its input. */
+export class NotRecorded extends Error {}

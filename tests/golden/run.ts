@@ -14,7 +14,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseAllDocuments } from 'yaml';
-import type { Adapter, Comparison, GoldenCase } from './adapter.ts';
+import { type Adapter, type Comparison, type GoldenCase, NotRecorded } from './adapter.ts';
 import { adapters } from './adapters/index.ts';
 import { firstDifference, printDifference } from './difference.ts';
 import { factsOf, ownWords } from './own-words.ts';
@@ -121,7 +121,9 @@ async function judge(golden: GoldenCase, file: string): Promise<void> {
     if (difference) failure = printDifference(difference);
     else for (const event of confirms ?? []) confirm(event, `${golden.topic}/${golden.name}`);
   } catch (error) {
-    failure = `    the engine failed: ${error instanceof Error ? error.stack : String(error)}`;
+    if (error instanceof NotRecorded)
+      failure = '    It has no answer yet. Record it with npm run record -- FILE --write FOLDER.';
+    else failure = `    the engine failed: ${error instanceof Error ? error.stack : String(error)}`;
   }
   const reason = exceptions.get(`${golden.topic}/${golden.name}`);
   if (reason !== undefined && failure) {

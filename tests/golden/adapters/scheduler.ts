@@ -19,7 +19,7 @@ import type { ScoreTable } from '../../../src/engine/scheduler/framework/score-t
 import { schedulePod } from '../../../src/engine/scheduler/schedule-one.ts';
 import { prioritizeNodes, selectHost } from '../../../src/engine/scheduler/score.ts';
 import type { EventKind } from '../../../src/engine/trace/events.ts';
-import type { Adapter, Comparison, GoldenCase } from '../adapter.ts';
+import { type Adapter, type Comparison, type GoldenCase, NotRecorded } from '../adapter.ts';
 import { listedObjects } from './listed-objects.ts';
 import { describePreemption } from './preemption.ts';
 import { completeInput, type RecordedInput } from './scheduler-input.ts';
@@ -38,9 +38,7 @@ export const scheduler: Adapter = {
   reads(content) {
     const { cases } = content as { cases?: unknown };
     const [first] = (Array.isArray(cases) ? cases : []) as Partial<RecordedCase>[];
-    return (
-      first?.input?.pod !== undefined && first.expect !== undefined && 'nextStartNodeIndex' in first.expect
-    );
+    return first?.input?.pod !== undefined;
   },
   *cases(content): Iterable<GoldenCase> {
     const { topic, cases } = content as { topic: string; cases: RecordedCase[] };
@@ -49,6 +47,7 @@ export const scheduler: Adapter = {
 };
 
 async function compare({ input, expect }: RecordedCase): Promise<Comparison> {
+  if (Object.keys(expect ?? {}).length === 0) throw new NotRecorded();
   const actual = await run(deepFreeze(completeInput(input)), expect);
   return { expected: expect, actual, confirms: confirmed(expect) };
 }

@@ -59,6 +59,7 @@ const LABELS = {
 
 function totals(results: readonly CaseResult[], kubernetes: string): string {
   const count = (kind: string): number => results.filter(({ is }) => is === kind).length;
+  if (count('new') === results.length) return `${results.length} new on ${kubernetes}`;
   const rest = Object.entries(LABELS).flatMap(([kind, label]) =>
     count(kind) ? `${count(kind)} ${label}` : [],
   );
