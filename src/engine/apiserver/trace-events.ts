@@ -171,6 +171,31 @@ export interface ApiServerEvents {
     /** A denial's message, without the webhook's or the object's name. It's empty if a webhook gave no reason. */
     readonly reason?: string;
   };
+  /** The API server has tried to connect to a kubelet, for a log, exec, attach or port-forward. */
+  'kubelet.called': {
+    readonly request: RequestId;
+    readonly pod: string;
+    /** It's empty for a port-forward. */
+    readonly container: string;
+    readonly node: string;
+    /** Such as `172.18.0.3:10250`. */
+    readonly address: string;
+    readonly path: string;
+    readonly protocol: 'HTTPS' | 'WebSocket' | 'SPDY';
+    readonly outcome: 'connected' | 'refused' | 'timed out';
+    /** How long the API server waited for that outcome. */
+    readonly micros: number;
+  };
+  /** That connection stays open, and the API server passes on what either side sends. */
+  'stream.opened': { readonly request: RequestId; readonly pod: string };
+  'stream.closed': {
+    readonly request: RequestId;
+    readonly pod: string;
+    /** A command's exit code, if it has reached the API server. */
+    readonly exitCode?: number;
+    /** The part whose failure has ended the stream. */
+    readonly lost?: 'node' | 'kubelet' | 'containerd' | 'kube-apiserver';
+  };
   'response.sent': {
     readonly request: RequestId;
     readonly status: number;

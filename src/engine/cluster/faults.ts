@@ -4,6 +4,7 @@
  */
 import { setDamaged } from '../containerd/images/registry-errors.ts';
 import { runtimes } from '../containerd/tasks/task.ts';
+import { outageListeners } from '../sim/outage-listeners.ts';
 import type { Step } from '../sim/step.ts';
 import { activeFaults } from './active-faults.ts';
 import type { ClusterParts, Switch } from './parts.ts';
@@ -75,6 +76,7 @@ export async function changeFaults(change: FaultChange, parts: ClusterParts): Pr
   for (const fault of began)
     emit('fault.began', switchOf(fault)?.step ?? stepOf(fault), fault, { aside: true });
   sim.outages.set(after.flatMap((fault) => switchOf(fault)?.outages ?? outOfOrder(fault)));
+  for (const listener of outageListeners(sim)) listener();
   for (const fault of began) await switchOf(fault)?.stop?.();
   for (const fault of ended) await switchOf(fault)?.start?.();
 }

@@ -1,6 +1,6 @@
 /** Stops and starts a node's kubelet, its containerd, or the whole machine. */
 import { CriError } from '../api/types/cri-v1.ts';
-import { abortStops, destroyCgroup, powerOff, recover } from '../containerd/tasks/container-faults.ts';
+import { destroyCgroup, halt, powerOff, recover } from '../containerd/tasks/container-faults.ts';
 import { type Node, runtimes } from '../containerd/tasks/task.ts';
 import type { Kubelet } from '../kubelet/kubelet.ts';
 import { stopKubelet, successorOf } from '../kubelet/node/restart.ts';
@@ -29,12 +29,12 @@ export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string
     // This also runs when the node starts, to clean up a container that was starting when the power went off.
     const power = (): Promise<void> =>
       sim.inStep(21, async () => {
-        powerOff(node());
+        await powerOff(node());
         follow(true);
       });
     const stopRuntime = (): void => {
       follow();
-      abortStops(node());
+      halt(node());
     };
     const startRuntime = async (): Promise<void> => {
       await sim.inStep(17, () => recover(node()));

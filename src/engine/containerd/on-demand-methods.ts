@@ -1,6 +1,7 @@
 /** The CRI methods that stop, remove or inspect something. They load on first use. */
 
 import type { CriMethod, CriRequest, CriResponse } from '../api/types/cri-v1.ts';
+import { loggedContainers } from '../linux/log-files.ts';
 import { update } from '../runc/rare-commands.ts';
 import { EPOCH_SECONDS, millis, seconds } from '../sim/time.ts';
 import { limitsOf } from './spec/resources.ts';
@@ -40,16 +41,18 @@ export const RemoveContainer: Method<'RemoveContainer'> = async (node, { contain
   const task = node.tasks.get(containerId);
   if (task) await killContainer(node, task);
   node.tasks.delete(containerId);
+  loggedContainers(node.sim).delete(containerId);
   node.images.snapshots.delete(containerId);
   return {};
 };
 
-/** Starts a deferred server, so that its log gets written. */
+/** Creates a log file again. It also starts a deferred server, so that its log gets written. */
 export const ReopenContainerLog: Method<'ReopenContainerLog'> = async (node, { containerId }) => {
   const task = taskById(node, containerId);
   if (task.state !== 'CONTAINER_RUNNING') return {};
   const { runProgram } = await node.sim.load(() => import('./tasks/container-processes.ts'));
   runProgram(node, task);
+  task.log?.reopen();
   await node.sim.settled();
   return {};
 };

@@ -1,3 +1,4 @@
+import type { LogSummary } from '../linux/log-files.ts';
 import type { Micros } from '../sim/time.ts';
 
 /** The trace events of containerd, and of the programs in its containers. */
@@ -39,6 +40,30 @@ export interface ContainerdEvents {
     readonly trap?: 'waiting' | 'running' | 'returned';
     /** The container's processes, the first one first. Empty for a server that nothing has looked at. */
     readonly processes: readonly { readonly pid: number; readonly command: string }[];
+  };
+  /** runc has started a client's command in a container. */
+  'exec.started': {
+    readonly pod: string;
+    readonly container: string;
+    readonly id: string;
+    readonly command: readonly string[];
+    /** The container's log at this moment, unless its file is missing. */
+    readonly log?: LogSummary;
+  };
+  /** That command has ended. The event's cause is its `exec.started`. */
+  'exec.finished': {
+    readonly pod: string;
+    readonly container: string;
+    readonly id: string;
+    readonly exitCode: number;
+    readonly log?: LogSummary;
+  };
+  /** A container's log file has disappeared during a command in `cluster.ssh`. */
+  'log.removed': {
+    readonly pod: string;
+    readonly container: string;
+    readonly id: string;
+    readonly path: string;
   };
   /** A command in `cluster.ssh` has tried to reach an address. A ping has no port. */
   'packet.sent': {

@@ -1,3 +1,5 @@
+import type { LogSummary } from '../linux/log-files.ts';
+
 /** The trace events of a kubelet, and of its calls to the container runtime. */
 export interface KubeletEvents {
   /** A stopped kubelet has started again, without its earlier state. */
@@ -22,6 +24,17 @@ export interface KubeletEvents {
   'pleg.checked': { readonly pod?: string; readonly changed: number; readonly error?: string };
   'pleg.event': { readonly pod: string; readonly type: string; readonly container: string };
   'status.generated': { readonly pod: string; readonly version: number; readonly status: unknown };
+  /** The kubelet has looked for a container's log file, for a client. */
+  'log.read': {
+    readonly pod: string;
+    readonly container: string;
+    readonly id: string;
+    readonly path: string;
+    /** What's in the file. It's left out if there's no such file. */
+    readonly log?: LogSummary;
+    /** How many lines the client gets at once. */
+    readonly sent: number;
+  };
   'cri.called': {
     readonly service: 'RuntimeService' | 'ImageService';
     readonly method: string;

@@ -27,7 +27,7 @@ export function systemLayer(system: Distribution, programs: readonly string[]): 
   place(
     root,
     system === 'busybox' ? '/bin' : '/usr/bin',
-    directory(['sh', ...programs].map((name) => [name, executable()])),
+    directory(programs.map((name) => [name, executable()])),
   );
   if (system === 'debian') place(root, '/bin', link('usr/bin'));
   for (const name of 'home lib media mnt opt run srv usr/local/bin var/cache var/log'.split(' '))

@@ -68,7 +68,7 @@ export class HttpTransport implements Transport {
     const socket = await this.#settled(`an upgrade of ${request.path}`, () => open(request));
     if (socket instanceof IncomingMessage) return this.#read(socket);
     if (!request.path.endsWith('/portforward'))
-      return { status: 200, headers: {}, body: remoteProcess(this.#sim, socket) };
+      return { status: 101, headers: {}, body: remoteProcess(this.#sim, socket) };
     socket.terminate();
     const ports: PortForwarder<Duplex> = {
       async connect(port) {
@@ -77,7 +77,7 @@ export class HttpTransport implements Transport {
         return { listener: remotePort(opened) };
       },
     };
-    return { status: 200, headers: {}, body: ports };
+    return { status: 101, headers: {}, body: ports };
   }
 
   async watch<T extends KubeObject>(request: ApiRequest): Promise<Watch<T>> {

@@ -123,7 +123,7 @@ async function main(words: readonly string[]): Promise<number> {
           return {
             async roundTrip(request) {
               const response = await http.roundTrip(inJson(request));
-              if (response.status === 200 && request.query?.['stdin'] && isTyped)
+              if (response.status === 101 && request.query?.['stdin'] && isTyped)
                 stopTyping = typeInto(response.body as ProcessStream, request.query['tty'] === 'true');
               return response;
             },

@@ -21,7 +21,7 @@ async function exec(cluster: Cluster, pod: string, ...command: readonly string[]
   const stream = body as ProcessStream;
   let text = '';
   while (stream.output.length > 0) text += (await stream.output.receive())?.text;
-  return [text, stream.exitCode];
+  return stream.error ?? [text, stream.exitCode];
 }
 
 test('nginx writes its start, and each request', async () => {

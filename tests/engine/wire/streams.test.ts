@@ -150,7 +150,7 @@ test("exec fails with a message if a proxy answers in the server's place", async
   const cluster = await running();
   await cluster.proxy({
     onResponse: (response, { path }) =>
-      path.endsWith('/exec') ? { ...response, body: undefined } : response,
+      path.endsWith('/exec') ? { ...response, status: 200, body: undefined } : response,
   });
   expect((await cluster.kubectl('exec nginx -- ls')).stderr).toContain('unable to upgrade connection');
   expect(exchangesOf(record(await cluster.wire()))[0]?.response.headers[':status']).toBe('200');

@@ -211,6 +211,20 @@ export function describe(event: TraceEvent): string {
       return `The kubelet notices ${data.type} for ${nameOf(data.pod)}`;
     case 'status.generated':
       return `The kubelet has version ${data.version} of the status of ${nameOf(data.pod)}`;
+    case 'kubelet.called':
+      return `The API server calls the kubelet at ${data.address}: ${data.outcome}`;
+    case 'stream.opened':
+      return `A stream to ${nameOf(data.pod)} opens`;
+    case 'stream.closed':
+      return `The stream to ${nameOf(data.pod)} ${data.lost ? 'breaks' : 'closes'}`;
+    case 'exec.started':
+      return `${data.command[0]} starts in the container ${data.container}`;
+    case 'exec.finished':
+      return `The command exits with code ${data.exitCode}`;
+    case 'log.read':
+      return `The kubelet ${data.log ? 'reads' : "can't find"} ${data.path}`;
+    case 'log.removed':
+      return `${data.path} is removed`;
     case 'cri.called':
       return `The kubelet calls ${data.method}`;
     case 'cri.answered':

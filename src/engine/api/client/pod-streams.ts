@@ -20,6 +20,8 @@ export interface OutputPiece {
 export interface OutputStream {
   /** The process's output. The channel closes when the output ends. */
   readonly output: Channel<OutputPiece>;
+  /** Why the connection broke, or the process couldn't start, as kubectl prints it after `error: `. */
+  readonly error?: string | undefined;
   /** Ends the connection, as Ctrl-C in kubectl does. */
   close(): void;
 }
@@ -27,8 +29,6 @@ export interface OutputStream {
 export interface ProcessStream extends OutputStream {
   /** The process's exit code. It's undefined until `output` has closed. */
   readonly exitCode: number | undefined;
-  /** Why the process couldn't start, as kubectl prints it after `error: `. */
-  readonly error?: string | undefined;
   /** This channel gets a message each time the process starts waiting for input. */
   readonly reads: Channel<true>;
   /** Writes to the process's standard input. */
@@ -41,6 +41,9 @@ export interface ProcessStream extends OutputStream {
 export interface PortForwarder<L> {
   /** Connects to a port. If that fails, `error` is the message that the kubelet sends to the client. */
   connect(port: number): Promise<{ readonly listener: L } | { readonly error: string }>;
+  /** The client can set this. It's called if the connection to the node breaks. */
+  onLost?: () => void;
+  close?(): void;
 }
 
 /** A request to the kubelet's port 10250. Source: pkg/kubelet/server/server.go, 1.36.4. */

@@ -20,7 +20,7 @@ import {
 import { overlay, upperLayer } from '../../linux/overlay.ts';
 import type { Task } from '../tasks/task.ts';
 import { volumesOf } from './image-folders.ts';
-import { mayHave, onlyProgram, programsOf } from './image-programs.ts';
+import { lacksShell, mayHave, onlyProgram, programsOf } from './image-programs.ts';
 import { addNginx, nginxScripts } from './nginx-layers.ts';
 import type { RegistryImage } from './registry.ts';
 
@@ -33,7 +33,10 @@ export function layersOf(image: RegistryImage): Directory[] {
   const only = onlyProgram(image);
   if (only) return [directory([[only, executable()]])];
   const { system, programs, own, open } = programsOf(image);
-  const layers = image.layers.map((_, index) => (index === 0 ? systemLayer(system, programs) : directory()));
+  const isBare = lacksShell(image);
+  const layers = image.layers.map((_, index) =>
+    index === 0 ? systemLayer(system, isBare ? [] : programs) : directory(),
+  );
   const sizes = image.layers.map(({ size }, index) => (index === 0 ? 0 : size));
   const add = (path: string, node: FileNode, layer = sizes.indexOf(Math.max(...sizes))): unknown =>
     place(layers[layer] as Directory, path, node);
@@ -45,7 +48,7 @@ export function layersOf(image: RegistryImage): Directory[] {
   if (release) add('/etc/os-release', file(release), 0);
   // In Alpine and Debian, /var/run is a link to /run.
   if (repository === 'library/busybox') add('/var/run', directory(), 0);
-  if (open) for (const name of likelyTools) add(`/usr/bin/${name}`, executable());
+  if (open && !isBare) for (const name of likelyTools) add(`/usr/bin/${name}`, executable());
   for (const path of volumesOf(image)) add(path, directory());
   if (own.includes('nginx')) {
     addNginx(add);

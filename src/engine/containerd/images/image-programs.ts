@@ -40,6 +40,9 @@ const ofKubernetes: Readonly<Record<string, string>> = {
   'kube-proxy': 'kube-proxy iptables iptables-save',
   etcd: 'etcd etcdctl etcdutl',
 };
+/** Other images that are built from scratch or on a distroless base. */
+const SHELL_LESS =
+  /^gcr\.io\/distroless\/|^cgr\.dev\/chainguard\/(?:static|glibc-dynamic):|^registry\.k8s\.io\/coredns:|\/(?:coredns\/coredns|metrics-server\/metrics-server|kube-state-metrics\/kube-state-metrics|traefik\/whoami|hashicorp\/http-echo):|:[^/]*(?:distroless|chiseled)[^/]*$/;
 const everyday = ['bash', 'curl', 'echo', 'nginx', 'printenv', 'python', 'sleep', 'tail', 'wget'];
 const onAlpine = ['busybox', 'alpine', 'caddy', 'traefik'];
 /** Where `$PATH` leads. */
@@ -90,12 +93,24 @@ export const hasStandInProgram = (reference: ImageReference): boolean =>
 export const onlyProgram = ({ reference }: RegistryImage): string | undefined =>
   isInCatalog(reference) ? single[originalOf(reference).repository] : undefined;
 
+const kubernetesPrograms = ({ registry, repository }: ImageReference): string[] | undefined =>
+  registry === 'registry.k8s.io' && Object.hasOwn(ofKubernetes, repository)
+    ? ofKubernetes[repository]?.split(' ')
+    : undefined;
+
+/** Whether the image has neither a shell nor a system's tools. Its tags for debugging do. */
+export function lacksShell({ reference }: RegistryImage): boolean {
+  const { registry, repository, tag } = reference;
+  if (kubernetesPrograms(reference)) return true;
+  return SHELL_LESS.test(`${registry}/${repository}:${tag}`) && !/debug|-dev$/.test(tag);
+}
+
 /** Whether the real image may have a program that our layers don't have at this path. */
 export function mayHave(image: RegistryImage, program: string): boolean {
   if (onlyProgram(image)) return false;
-  const { registry, repository } = image.reference;
-  if (registry === 'registry.k8s.io' && Object.hasOwn(ofKubernetes, repository))
-    return ofKubernetes[repository]?.split(' ').includes(inPath.exec(program)?.[1] ?? program) === true;
+  const listed = kubernetesPrograms(image.reference);
+  if (listed) return listed.includes(inPath.exec(program)?.[1] ?? program);
+  if (lacksShell(image) && isSystemTool(baseName(program))) return false;
   const { programs, own, open } = programsOf(image);
   const known = [...programs, ...own];
   if (!open) return known.includes(inPath.exec(program)?.[1] ?? '');
@@ -106,3 +121,15 @@ export function mayHave(image: RegistryImage, program: string): boolean {
   const meant = [...own, ...everyday];
   return [...known, ...everyday].includes(name) || !meant.some((each) => typosOf(each).includes(name));
 }
+
+const isSystemTool = (name: string): boolean =>
+  [
+    'curl',
+    'dig',
+    'host',
+    'ss',
+    'zsh',
+    'apk',
+    ...systemPrograms('debian'),
+    ...systemPrograms('busybox'),
+  ].includes(name);

@@ -1,8 +1,10 @@
 /** `crictl inspect`, `inspectp` and `info`. */
+
 import { formatReference } from '../../api/image-reference.ts';
 import { EPOCH_SECONDS, type Micros, micros, rfc3339Micro } from '../../sim/time.ts';
 import { digestForm } from '../images/image-store.ts';
 import { Status } from '../on-demand-methods.ts';
+import { logPathOf } from '../tasks/container-log.ts';
 import { completeSpec } from '../tasks/made-containers.ts';
 import type { Node, Sandbox, Task } from '../tasks/task.ts';
 import { type Command, formatted, withId } from './crictl-command.ts';
@@ -67,9 +69,6 @@ export function sandboxStatus({ id, config, state, createdAt, network }: Sandbox
     annotations: config.annotations,
   };
 }
-
-export const logPathOf = ({ sandbox, config }: Task): string =>
-  `${sandbox.config.logDirectory}/${config.logPath}`;
 
 const timeOf = (at: Micros | undefined): string =>
   at === undefined ? '0001-01-01T00:00:00Z' : rfc3339Micro(at);

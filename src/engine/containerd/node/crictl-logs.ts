@@ -1,9 +1,10 @@
 /** `crictl logs`, which reads a container's log file from the node's disk. */
+import { missingLogError } from '../../linux/log-files.ts';
 import { type Micros, micros, parseDuration, parseRfc3339, rfc3339 } from '../../sim/time.ts';
 import { UsageError } from '../../userland/options.ts';
 import { linesOf } from '../../userland/program.ts';
+import { logPathOf } from '../tasks/container-log.ts';
 import { type Command, withId } from './crictl-command.ts';
-import { logPathOf } from './crictl-inspect.ts';
 import { countIn, lastOf } from './tool-flags.ts';
 
 export const logs: Command = {
@@ -16,6 +17,7 @@ export const logs: Command = {
     const { files, user } = process;
     if (isPrevious && !files.exists(path))
       throw new UsageError(`previous terminated container ${name} not found`);
+    if (task.log && !files.exists(path)) throw new UsageError(missingLogError(files.root, path));
     const since = timeIn(flags.get('since') ?? '', node.sim.now);
     const read = (): string[] => (files.exists(path) ? linesOf(files.read(path, user)) : []);
     const print = async (lines: readonly string[]): Promise<void> => {

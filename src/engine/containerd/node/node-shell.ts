@@ -10,8 +10,9 @@ import { Collected } from '../../linux/streams.ts';
 import { formatDuration, seconds } from '../../sim/time.ts';
 import { Shell } from '../../userland/shell/shell.ts';
 import { Leave } from '../../userland/shell/state.ts';
+import { logFileOf, logPathOf } from '../tasks/container-log.ts';
 import { runEverything, runPrograms } from '../tasks/container-processes.ts';
-import type { Node } from '../tasks/task.ts';
+import { identityOf, type Node } from '../tasks/task.ts';
 import { kernelOf } from './kernel.ts';
 import { hostGroup } from './node-processes.ts';
 import { executeOnNode } from './node-tools.ts';
@@ -30,6 +31,7 @@ export async function runOnNode(
   const { sim } = node;
   runEverything(node);
   await sim.settled();
+  const logged = [...node.tasks.values()].filter((task) => logFileOf(node, task));
   const host = hostGroup(node, runPrograms);
   const { files } = host;
   const group = host.with({
@@ -61,6 +63,8 @@ export async function runOnNode(
   );
   cancel();
   group.killAll();
+  for (const task of logged)
+    if (!logFileOf(node, task)) node.emit('log.removed', { ...identityOf(task), path: logPathOf(task) });
   return { stdout: output.text, stderr: errors.text, exitCode };
 }
 

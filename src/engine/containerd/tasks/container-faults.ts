@@ -5,7 +5,7 @@ import { SIGKILL } from '../../linux/signals.ts';
 import { ensureRemoved, ps, remove } from '../../runc/rare-commands.ts';
 import { kernelOf, runningOn, sandboxOf } from '../node/kernel.ts';
 import { noteExit, noteSandboxExit, UNKNOWN_EXIT_CODE } from './container-exit.ts';
-import { processesOf } from './container-processes.ts';
+import { processesOf, runPrograms } from './container-processes.ts';
 import { type Node, podKey } from './task.ts';
 
 /** Sends SIGKILL to the first process of a container or a sandbox, like `kill -9` on the node. */
@@ -21,7 +21,10 @@ export function destroyCgroup(node: Node, uid: string): void {
 }
 
 /** All processes end at once. Addresses stay reserved until the kubelet stops their sandboxes. */
-export function powerOff(node: Node): void {
+export async function powerOff(node: Node): Promise<void> {
+  // A deferred server has yet to write the log that it leaves behind.
+  for (const sandbox of node.sandboxes.values()) runPrograms(node, sandbox);
+  await node.sim.settled();
   for (const task of node.tasks.values()) {
     if (task.state !== 'CONTAINER_RUNNING') continue;
     task.reason = 'Unknown';
@@ -31,13 +34,16 @@ export function powerOff(node: Node): void {
   for (const sandbox of node.sandboxes.values()) noteSandboxExit(node, sandbox, UNKNOWN_EXIT_CODE);
 }
 
-/** containerd has stopped. It forgets the grace periods that are running. */
-export function abortStops({ tasks }: Node): void {
-  for (const { abortStop } of tasks.values()) abortStop?.();
+/** containerd has stopped. It writes no more logs, and forgets the grace periods that are running. */
+export function halt(node: Node): void {
+  node.stoppedAt = node.sim.now;
+  for (const { abortStop } of node.tasks.values()) abortStop?.();
 }
 
 /** containerd has started again, and asks the shims what's still running. Source: core/runtime/v2/shim_load.go. */
 export async function recover(node: Node): Promise<void> {
+  node.stoppedAt = undefined;
+  for (const { log, processes } of node.tasks.values()) if (processes?.exitCode === undefined) log?.resume();
   for (const owner of runningOn(node)) {
     await ps(node.runc, owner.id);
     if (!('sandbox' in owner)) continue;

@@ -7,7 +7,6 @@ import type { User } from '../../linux/credentials.ts';
 import { Errno } from '../../linux/errno.ts';
 import { execveError } from '../../linux/execve.ts';
 import { bytesIn, directory } from '../../linux/files.ts';
-import { diskOf } from '../../linux/machine.ts';
 import { MountNamespace } from '../../linux/mounts.ts';
 import { LinuxProcess, PidNamespace, ProcessGroup, type ProcessOptions } from '../../linux/process.ts';
 import { SIGINT, SIGTERM } from '../../linux/signals.ts';
@@ -27,7 +26,7 @@ import { exitContainer, pauseEnded } from './container-exit.ts';
 import { ContainerLog } from './container-log.ts';
 import { healthyApp, runAsHealthy } from './healthy-stand-in.ts';
 import { rootFilesystem } from './root-filesystem.ts';
-import { IDLE_BYTES, type Node, nodeNameOf, type Sandbox, type Task, tasksIn } from './task.ts';
+import { IDLE_BYTES, type Node, type Sandbox, type Task, tasksIn } from './task.ts';
 
 /** Even a command that exits at once takes this long, so the kubelet sees its container running, as recorded. */
 const LIFE_MICROS_MIN = millis(40);
@@ -45,8 +44,7 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
     inFiles += bytes;
     group.cgroup.charge(bytes);
   };
-  const logPath = `${task.sandbox.config.logDirectory}/${task.config.logPath}`;
-  const log = new ContainerLog(diskOf(sim, nodeNameOf(node)), logPath, () => group.now);
+  const log = (task.log = new ContainerLog(node, task, () => group.now));
   const { stdin, tty = false } = task.config;
   if (stdin) {
     const input = new ClientInput();

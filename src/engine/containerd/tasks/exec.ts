@@ -6,6 +6,7 @@
 import { type OutputPiece, type ProcessStream, streamUrls } from '../../api/client/pod-streams.ts';
 import { CriError, type CriRequest, type CriResponse } from '../../api/types/cri-v1.ts';
 import { ClientInput } from '../../linux/client-input.ts';
+import { type LogSummary, logLinesIn, summaryOf } from '../../linux/log-files.ts';
 import { LOOPBACK, portForwardUrls } from '../../linux/network.ts';
 import { LinuxProcess, type ProcessOptions } from '../../linux/process.ts';
 import { Collected, type Output } from '../../linux/streams.ts';
@@ -14,10 +15,12 @@ import { Channel } from '../../sim/channel.ts';
 import { formatDuration, type Micros, seconds } from '../../sim/time.ts';
 import { acceptAt, addressOf, CONNECT_MICROS, checkCable } from '../node/pod-network.ts';
 import { stackOf } from '../node/routing.ts';
+import { isStopped } from '../node/units.ts';
 import { bundleOf } from '../spec/oci-spec.ts';
+import { logFileOf } from './container-log.ts';
 import { runEverything, runProgram, runPrograms, runToEnd, surroundings } from './container-processes.ts';
 import { lookPath } from './missing-program.ts';
-import type { Node, Sandbox, Task } from './task.ts';
+import { identityOf, type Node, type Sandbox, type Task } from './task.ts';
 
 type Descriptors = Pick<ProcessOptions, 'input' | 'output' | 'errors' | 'tty' | 'isProbe'>;
 
@@ -53,11 +56,31 @@ export async function exec(
   checkRunning(task);
   return offer(streamUrls(node.sim), node, 'exec', async (stdin, more) => {
     const stream = new Connection(node, new ClientInput(), stdin, more);
-    const process = await start(node, task, cmd, { ...stream.descriptors, tty });
+    let process: LinuxProcess;
+    try {
+      process = await start(node, task, cmd, { ...stream.descriptors, tty });
+    } catch (error) {
+      if (!(error instanceof CriError)) throw error;
+      // The stream is already open. containerd says "Internal error", and the kubelet says it again.
+      stream.error = `${'Internal error occurred: '.repeat(2)}error executing command in container: ${error.message}`;
+      stream.end(undefined);
+      return stream;
+    }
     stream.close = () => process.signal(1);
-    node.sim.spawn(`${node.name} exec ${cmd[0]}`, async () => stream.end(await runToEnd(process)));
+    const cause = node.emit('exec.started', { ...withLog(node, task), command: cmd });
+    node.sim.spawn(`${node.name} exec ${cmd[0]}`, async () => {
+      const exitCode = await runToEnd(process);
+      if (!isStopped(node, 'containerd'))
+        node.emit('exec.finished', { ...withLog(node, task), exitCode }, { cause });
+      stream.end(exitCode);
+    });
     return stream;
   });
+}
+
+function withLog(node: Node, task: Task): ReturnType<typeof identityOf> & { log?: LogSummary } {
+  const file = logFileOf(node, task);
+  return { ...identityOf(task), ...(file && { log: summaryOf(logLinesIn(file.text)) }) };
 }
 
 export async function attach(node: Node, task: Task): Promise<CriResponse<'Attach'>> {
@@ -105,6 +128,7 @@ class Connection implements ProcessStream {
   readonly output: Channel<OutputPiece>;
   readonly descriptors: { readonly input: ClientInput; readonly output: Output; readonly errors: Output };
   exitCode: number | undefined;
+  error: string | undefined;
   close: () => void = () => {};
   readonly reads: Channel<true>;
 
@@ -129,7 +153,7 @@ class Connection implements ProcessStream {
     this.descriptors.input.endWriting();
   }
 
-  end(exitCode: number): void {
+  end(exitCode: number | undefined): void {
     this.exitCode ??= exitCode;
     this.output.close();
     this.reads.close();

@@ -34,6 +34,8 @@ export interface Node {
   readonly images: ImageStore;
   readonly sandboxes: Map<string, Sandbox>;
   readonly tasks: Map<string, Task>;
+  /** When containerd stopped. Undefined while it runs. */
+  stoppedAt?: Micros | undefined;
 }
 
 export type SandboxConfig = DeepReadonly<PodSandboxConfig>;
@@ -70,6 +72,8 @@ export interface Task {
   files?: MountNamespace;
   /** The container's processes. Undefined until the simulator needs to run them (see deferred-program.ts). */
   processes?: ProcessGroup;
+  /** The writer of the container's log. It's undefined until the container's command runs. */
+  log?: { reopen(): void; resume(): void };
   /** Measures the container's writable layer. It's undefined until the container's command runs. */
   writtenBytes?: () => number;
   startedAt?: Micros;

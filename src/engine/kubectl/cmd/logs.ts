@@ -184,6 +184,9 @@ async function print(session: Session, { pod, container }: Log, query: StringMap
     const body = await sendGet<string | OutputStream>(session, `${podPath(pod)}/log`, options);
     if (typeof body === 'string') return show(body);
     if (body?.output) await showUntilTimeout(session, body, show);
+    if (body?.error === undefined) return;
+    session.stderr += `${body.error}\n`;
+    throw new CommandError(body.error);
   } catch (error) {
     if (!(error instanceof StatusError) || !flags.on('ignore-errors')) throw error;
     session.stdout += `error: ${error.message}\n`;

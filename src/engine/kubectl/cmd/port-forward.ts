@@ -60,6 +60,11 @@ export async function portForward(session: Session): Promise<void> {
   }
   const close = (): void => {
     logStreamEvent(forwarder, sim, { kind: 'interrupted' });
+    forwarder.close?.();
+    isLost = true;
+    output.close();
+  };
+  forwarder.onLost = () => {
     isLost = true;
     output.close();
   };
@@ -68,6 +73,7 @@ export async function portForward(session: Session): Promise<void> {
       session.stdout += text;
     });
   else if (!isProcess) session.stderr += "The port stays open, so you don't need a second terminal.\n";
+  if (isLost && !session.interrupted) throw new CommandError('lost connection to pod');
 }
 
 function hostsOf(flags: Flags): string[] {

@@ -17,8 +17,8 @@ const KEPT = 2;
 /** The delay before an orphan's cgroup is destroyed. By then, its first container has received the stop signal. */
 const DESTROY_MICROS = millis(7);
 
-/** If the runtime refuses, the next round of the garbage collector tries again. */
-async function attempt(work: () => Promise<unknown>): Promise<void> {
+/** If the runtime refuses, the next round tries again. */
+export async function attempt(work: () => Promise<unknown>): Promise<void> {
   try {
     await work();
   } catch (error) {

@@ -1,6 +1,13 @@
 /** Reads a container's log file, as `kubectl logs` asks. Source: k8s.io/cri-client/pkg/logs/logs.go, 1.36.4. */
 import type { OutputPiece, OutputStream } from '../../api/client/pod-streams.ts';
-import { nodeAt, type RegularFile } from '../../linux/files.ts';
+import {
+  type LogLine,
+  logFileAt,
+  loggedContainers,
+  logLinesIn,
+  missingLogError,
+  summaryOf,
+} from '../../linux/log-files.ts';
 import { Channel } from '../../sim/channel.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { EPOCH_SECONDS, parseRfc3339 } from '../../sim/time.ts';
@@ -8,36 +15,39 @@ import type { KubeletCore } from '../kubelet-core.ts';
 
 type Query = Readonly<Record<string, string>>;
 
-interface Line extends OutputPiece {
-  readonly time: string;
+interface Source {
+  readonly pod: string;
+  readonly container: string;
+  readonly id: string;
+  readonly path: string;
 }
 
 /** The text of a log, or a stream that goes on until the container has ended. */
 export function readLog(
-  { sim, disk }: KubeletCore,
-  path: string,
+  kubelet: KubeletCore,
+  source: Source,
   query: Query,
   isRunning: () => Promise<boolean>,
 ): string | OutputStream {
-  const node = nodeAt(disk, path);
-  const log = node?.kind === 'file' ? node : undefined;
-  const show = ({ time, text }: Line): string => (query.timestamps === 'true' ? `${time} ${text}` : text);
-  const lines = chosen(log ? linesOf(log.text) : [], sim, query);
-  if (query.follow !== 'true') {
-    const text = lines.map(show).join('');
-    return query.limitBytes === undefined ? text : text.slice(0, Number(query.limitBytes));
+  const { sim, disk, emit } = kubelet;
+  const file = logFileAt(disk, source.path);
+  if (!file && loggedContainers(sim).has(source.id)) {
+    emit('log.read', { ...source, sent: 0 });
+    return missingLogError(disk, source.path);
   }
-  return follow(sim, log, lines, show, isRunning);
+  const show = ({ time, text }: LogLine): string =>
+    `${query.timestamps === 'true' ? `${time} ` : ''}${text}\n`;
+  const all = logLinesIn(file?.text ?? '');
+  const lines = chosen(all, sim, query);
+  const text = lines
+    .map(show)
+    .join('')
+    .slice(0, Number(query.limitBytes ?? Number.POSITIVE_INFINITY));
+  emit('log.read', { ...source, log: summaryOf(all), sent: text.match(/.*\n|.+/g)?.length ?? 0 });
+  return query.follow === 'true' ? follow(kubelet, source.path, lines, show, isRunning) : text;
 }
 
-const linesOf = (text: string): Line[] =>
-  Array.from(text.matchAll(/^(\S+) (stdout|stderr) F (.*)$/gm), ([, time = '', stream, line]) => ({
-    time,
-    stream: stream as Line['stream'],
-    text: `${line}\n`,
-  }));
-
-function chosen(lines: Line[], sim: Simulation, { tailLines, sinceSeconds, sinceTime }: Query): Line[] {
+function chosen(lines: LogLine[], sim: Simulation, { tailLines, sinceSeconds, sinceTime }: Query): LogLine[] {
   const now = EPOCH_SECONDS + sim.now / 1_000_000;
   const since = sinceTime ? parseRfc3339(sinceTime) : sinceSeconds ? now - Number(sinceSeconds) : undefined;
   const recent = since === undefined ? lines : lines.filter(({ time }) => secondsOf(time) >= since);
@@ -51,22 +61,23 @@ const secondsOf = (time: string): number => (parseRfc3339(time) ?? 0) + Number(/
 const STATE_CHECK = '1s';
 
 function follow(
-  sim: Simulation,
-  log: RegularFile | undefined,
-  first: readonly Line[],
-  show: (line: Line) => string,
+  { sim, disk }: KubeletCore,
+  path: string,
+  first: readonly LogLine[],
+  show: (line: LogLine) => string,
   isRunning: () => Promise<boolean>,
 ): OutputStream {
   const output = new Channel<OutputPiece>(sim, 'lines of a log');
-  const send = (line: Line): void => output.send({ stream: 'stdout', text: show(line) });
+  const send = (line: LogLine): void => output.send({ stream: 'stdout', text: show(line) });
   for (const line of first) send(line);
+  let log = logFileAt(disk, path);
   let read = log?.text.length ?? 0;
   const more = (): void => {
     if (!log) return;
     if (log.text.length < read) read = 0;
     const text = log.text.slice(read);
     read = log.text.length;
-    for (const line of linesOf(text)) send(line);
+    for (const line of logLinesIn(text)) send(line);
   };
   const close = (): void => {
     log?.readers?.delete(more);
@@ -74,7 +85,15 @@ function follow(
   };
   log?.readers?.add(more);
   sim.spawn('follow a log', async () => {
-    while (!output.closed && (await isRunning())) await sim.sleep(STATE_CHECK);
+    while (!output.closed && (await isRunning())) {
+      await sim.sleep(STATE_CHECK);
+      const reopened = logFileAt(disk, path);
+      if (!reopened || reopened === log) continue;
+      log?.readers?.delete(more);
+      [log, read] = [reopened, 0];
+      log.readers?.add(more);
+      more();
+    }
     close();
   });
   return { output, close };

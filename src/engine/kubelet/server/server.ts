@@ -9,9 +9,11 @@ import {
   openUrl,
   streamUrls,
 } from '../../api/client/pod-streams.ts';
-import type { ContainerStatus, PodStatus } from '../../api/generated/core-v1.ts';
+import type { ContainerStatus } from '../../api/generated/core-v1.ts';
 import { type DeepReadonly, objectKey } from '../../api/object.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
+import { loggedContainers } from '../../linux/log-files.ts';
+import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { statusOf } from '../status/pod-status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { readLog } from './container-logs.ts';
@@ -33,8 +35,7 @@ async function answer(context: WorkerContext, request: KubeletRequest): ServerRe
   const worker = [...context.workers.values()].find(({ pod }) => objectKey(pod) === `${namespace}/${name}`);
   if (!worker) return { status: 404, body: `pod "${name}" not found` };
   if (action === 'portForward') return { status: 200, body: await portForwarder(context, worker.pod) };
-  const status = context.statuses.get(worker.pod);
-  if (action === 'containerLogs') return containerLogs(context, status, name, container, request);
+  if (action === 'containerLogs') return containerLogs(context, worker.pod, container, request);
   // The runtime knows of a container before the Pod's status does, for example while a postStart hook runs.
   const labelSelector = { 'io.kubernetes.pod.uid': worker.uid, 'io.kubernetes.container.name': container };
   const { containers } = await context.cri.poll('ListContainers', { filter: { labelSelector } });
@@ -71,13 +72,13 @@ async function stream(
 
 async function containerLogs(
   context: WorkerContext,
-  status: DeepReadonly<PodStatus>,
-  pod: string,
+  pod: ReadonlyPod,
   container: string,
   { query }: KubeletRequest,
 ): ServerResponse {
-  const { cri } = context;
-  const found = containerWithLog(statusOf(status, container), pod, container, query.previous === 'true');
+  const { sim, cri, statuses } = context;
+  const status = statusOf(statuses.get(pod), container);
+  const found = containerWithLog(status, pod.metadata.name ?? '', container, query.previous === 'true');
   if ('refusal' in found) return { status: 400, body: found.refusal };
   try {
     const { status: ofRuntime } = await cri.call('ContainerStatus', { containerId: found.id });
@@ -86,12 +87,14 @@ async function containerLogs(
       (await context.options.runtime.ListContainers({})).containers.some(
         ({ id, state }) => id === found.id && state === 'CONTAINER_RUNNING',
       );
-    await cri.poll('ReopenContainerLog', { containerId: found.id });
-    return { status: 200, body: readLog(context, ofRuntime.logPath, query, isRunning) };
+    // This starts a server that the simulator has put off.
+    if (!loggedContainers(sim).has(found.id)) await cri.poll('ReopenContainerLog', { containerId: found.id });
+    const source = { pod: objectKey(pod), container, id: found.id, path: ofRuntime.logPath };
+    return { status: 200, body: readLog(context, source, query, isRunning) };
   } catch (error) {
     if (!(error instanceof CriError)) throw error;
-    const body = `unable to retrieve container logs for containerd://${found.id}`;
-    return { status: query.follow === 'true' ? 400 : 200, body };
+    // The kubelet has already sent its status, so the error looks like a line of the log.
+    return { status: 200, body: `unable to retrieve container logs for containerd://${found.id}` };
   }
 }
 

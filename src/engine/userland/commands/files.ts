@@ -42,13 +42,18 @@ export const ls: Program = async (process, args) => {
       await show(`${path === '/' ? '' : path}/${name}`);
     }
   };
-  return forEachOperand(process, operands.length > 0 ? sorted : ['.'], async (operand, path) => {
-    const { node } = files.find(path, { follow: !flags.has('l') || operand.endsWith('/') });
-    const real = node.kind === 'link' && !flags.has('l') ? files.find(path).node : node;
-    if (real.kind !== 'directory' || flags.has('d')) return process.print(`${line(operand, node)}\n`);
-    if (operands.length > 1) await process.print(`${operand === sorted[0] ? '' : '\n'}${operand}:\n`);
-    await show(path);
-  });
+  const status = await forEachOperand(
+    process,
+    operands.length > 0 ? sorted : ['.'],
+    async (operand, path) => {
+      const { node } = files.find(path, { follow: !flags.has('l') || operand.endsWith('/') });
+      const real = node.kind === 'link' && !flags.has('l') ? files.find(path).node : node;
+      if (real.kind !== 'directory' || flags.has('d')) return process.print(`${line(operand, node)}\n`);
+      if (operands.length > 1) await process.print(`${operand === sorted[0] ? '' : '\n'}${operand}:\n`);
+      await show(path);
+    },
+  );
+  return status && (isBusybox(process) ? 1 : 2);
 };
 
 const HALF_A_YEAR_MICROS = 15_552_000_000_000;

@@ -83,13 +83,17 @@ const processStream = (stream: ProcessStream, sim: Simulation, send: Send): Open
 
 function portStream(ports: PortForwarder<Listener>, sim: Simulation, send: Send): OpenStream {
   const open = new Channel<never>(sim, 'a forwarded port');
+  ports.onLost = () => open.close();
   return {
     run: () => open.receive(),
     async take(input) {
       if (input.type === 'port-call')
         send({ type: 'port-reply', id: input.id, reply: await replyTo(input.call, ports) });
     },
-    stop: () => open.close(),
+    stop() {
+      ports.close?.();
+      open.close();
+    },
   };
 }
 

@@ -39,7 +39,8 @@ export function upgraded(
   const isWebSocket = headers.upgrade === 'websocket';
   const forwards = path.endsWith('/portforward');
   // A command is only started once the WebSocket is open.
-  const error = status === 500 && isWebSocket && !forwards && (body as ApiStatus | undefined)?.message;
+  const failure = status === 500 ? (body as ApiStatus | undefined) : undefined;
+  const error = failure?.reason === 'InternalError' && isWebSocket && !forwards && failure.message;
   if (!error && !isStream(body)) return undefined;
 
   const logged: readonly LoggedStreamEvent[] = error ? [{ kind: 'exited', at }] : streamLog(body);

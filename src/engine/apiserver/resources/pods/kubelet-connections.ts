@@ -4,10 +4,15 @@
  */
 
 import type { ApiRequest } from '../../../api/client/client.ts';
-import { kubeletServers } from '../../../api/client/pod-streams.ts';
+import {
+  kubeletServers,
+  type OutputStream,
+  type PortForwarder,
+  type ProcessStream,
+} from '../../../api/client/pod-streams.ts';
 import type { Node, Pod } from '../../../api/generated/core-v1.ts';
 import { goTimeError } from '../../../api/go-json/go-time.ts';
-import type { DeepReadonly, KubeObject } from '../../../api/object.ts';
+import { type DeepReadonly, type KubeObject, objectKey } from '../../../api/object.ts';
 import { badRequest, forbidden, invalid, notFound, StatusError } from '../../../api/status.ts';
 import { ErrorList } from '../../../api/validation/field-errors.ts';
 import { seconds } from '../../../sim/time.ts';
@@ -17,6 +22,7 @@ import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
 import type { NonResourceAnswer } from '../../responses.ts';
 import { admitConnection } from './admit-connection.ts';
+import { relayLog, relayPorts, relayProcess } from './relayed-streams.ts';
 
 const KUBELET_PORT = 10_250;
 const DIAL_TIMEOUT_MICROS = seconds(30);
@@ -42,7 +48,7 @@ export const connectTo =
     const container = action === 'portForward' ? '' : containerOf(pod, context.request.query?.container);
     if (!pod.spec.nodeName) throw badRequest(`pod ${pod.metadata.name} does not have a host assigned`);
     if (context.request.cannotUpgrade) throw badRequest('Upgrade request required');
-    return { status: 200, body: await ask(context, pods, pod, action, container) };
+    return { status: 101, body: await ask(context, pods, pod, action, container) };
   };
 
 function optionsOf(request: ApiRequest, action: string): Pick<KubeObject, 'kind' | 'apiVersion'> {
@@ -106,28 +112,44 @@ function containerOf({ metadata, spec }: DeepReadonly<Pod>, asked: string | unde
 }
 
 async function ask(
-  { server, request }: RequestContext,
+  context: RequestContext,
   pods: Resource,
-  { metadata, spec }: DeepReadonly<Pod>,
+  pod: DeepReadonly<Pod>,
   action: string,
   container: string,
 ): Promise<unknown> {
+  const { server, request } = context;
+  const { sim } = server;
+  const { metadata, spec } = pod;
   const { nodeName = '' } = spec;
   const node = server.lookup<Node>('', 'nodes', '', nodeName);
   if (!node) throw notFound(pods, nodeName);
   const path = `/${[action, metadata.namespace, metadata.name, ...(container ? [container] : [])].join('/')}`;
   const component = `kubelet/${nodeName}`;
-  const kubelet = kubeletServers(server.sim).get(component);
-  const isLost = server.sim.outages.has(component);
-  if (isLost) await server.sim.sleep(DIAL_TIMEOUT_MICROS);
+  const address = `${node.status.addresses?.find(({ type }) => type === 'InternalIP')?.address}:${KUBELET_PORT}`;
+  // If the kubelet speaks WebSockets itself, the API server only passes the connection on.
+  const passesOn = node.status.declaredFeatures?.includes('ExtendWebSocketsToKubelet');
+  const upgrade = passesOn && request.headers?.upgrade === 'websocket' ? 'WebSocket' : 'SPDY';
+  const target = { pod: objectKey(pod), node: nodeName };
+  const began = sim.now;
+  while (sim.outages.has(component) && sim.now < began + DIAL_TIMEOUT_MICROS) await sim.sleep('1s');
+  const isLost = sim.outages.has(component);
+  const kubelet = kubeletServers(sim).get(component);
+  server.emit('kubelet.called', 21, {
+    request: context.id,
+    ...target,
+    container,
+    address,
+    path,
+    protocol: action === 'containerLogs' ? 'HTTPS' : upgrade,
+    outcome: isLost ? 'timed out' : kubelet ? 'connected' : 'refused',
+    micros: sim.now - began,
+  });
   if (!kubelet || isLost) {
-    const address = `${node.status.addresses?.find(({ type }) => type === 'InternalIP')?.address}:${KUBELET_PORT}`;
     const why = `dial tcp ${address}: ${isLost ? 'i/o timeout' : 'connect: connection refused'}`;
     const url = `https://${address}${path}${queryOf(request, action)}`;
     if (action === 'containerLogs') throw new StatusError(500, '', `Get "${url}": ${why}`);
-    // If the kubelet speaks WebSockets itself, the API server only passes the connection on.
-    if (node.status.declaredFeatures?.includes('ExtendWebSocketsToKubelet'))
-      throw new StatusError(500, '', `error dialing backend: ${why}`);
+    if (passesOn) throw new StatusError(500, '', `error dialing backend: ${why}`);
     throw internalError(`error sending request: Post "${url}": ${why}`);
   }
   const { status, body } = await kubelet({
@@ -136,7 +158,13 @@ async function ask(
     command: commandOf(request),
     stdin: request.bodyText ?? '',
   });
-  if (status < 400) return body;
+  if (status < 400) {
+    if (typeof body === 'string') return body;
+    const route = { context, ...target };
+    if (action === 'containerLogs') return relayLog(route, body as OutputStream);
+    if (action === 'portForward') return relayPorts(route, body as PortForwarder<unknown>);
+    return relayProcess(route, body as ProcessStream);
+  }
   const isRefused = status === 401 || String(body).startsWith('Authorization error');
   // If the kubelet refuses a connection, the client gets the kubelet's own words.
   if (status === 503 || (isRefused && action !== 'containerLogs'))

@@ -1,0 +1,82 @@
+/** An open connection from a client, through the API server, to a node. It ends if a part on its way fails. */
+import { outageListeners } from '../../../sim/outage-listeners.ts';
+import type { Simulation } from '../../../sim/simulation.ts';
+import type { Micros } from '../../../sim/time.ts';
+import type { RequestContext } from '../../request/request-context.ts';
+import type { ApiServerEvents } from '../../trace-events.ts';
+
+type Ending = Pick<ApiServerEvents['stream.closed'], 'exitCode' | 'lost'>;
+export type LostPart = NonNullable<Ending['lost']>;
+
+export interface Route {
+  readonly context: RequestContext;
+  readonly pod: string;
+  readonly node: string;
+}
+
+interface LinkOptions {
+  /** How long the node may be silent. */
+  readonly patience: Micros;
+  readonly needsRuntime: boolean;
+  onEnd(ending: Ending): void;
+}
+
+export class NodeLink {
+  readonly #sim: Simulation;
+  readonly #route: Route;
+  readonly #options: LinkOptions;
+  readonly #held: (() => void)[] = [];
+  #stopWaiting: (() => void) | undefined;
+  #lost: LostPart | undefined;
+  #isOver = false;
+
+  constructor(route: Route, options: LinkOptions) {
+    const { server, id } = route.context;
+    this.#sim = server.sim;
+    this.#route = route;
+    this.#options = options;
+    server.emit('stream.opened', 21, { request: id, pod: route.pod });
+    outageListeners(server.sim).add(this.#check);
+    this.#check();
+  }
+
+  get isSilent(): boolean {
+    return this.#sim.outages.has(`kubelet/${this.#route.node}`);
+  }
+
+  /** Delivers something in either direction: now, when a silent node is back, or never. */
+  carry(deliver: () => void): void {
+    if (this.#isOver || this.#lost) return;
+    if (this.isSilent) this.#held.push(deliver);
+    else deliver();
+  }
+
+  end(ending: Ending = {}): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    this.#stopWaiting?.();
+    outageListeners(this.#sim).delete(this.#check);
+    const { context, pod } = this.#route;
+    context.server.emit('stream.closed', 21, { request: context.id, pod, ...ending }, { aside: true });
+    this.#options.onEnd(ending);
+  }
+
+  readonly #check = (): void => {
+    const sim = this.#sim;
+    const isStopped = (name: string): boolean => sim.outages.has(`${name}/${this.#route.node} stopped`);
+    if (sim.outages.has('kube-apiserver')) return this.end({ lost: 'kube-apiserver' });
+    if (isStopped('kubelet')) this.#lost ??= 'kubelet';
+    if (isStopped('containerd') && this.#options.needsRuntime) this.#lost ??= 'containerd';
+    // A node without power or network can't even close the connection.
+    if (this.isSilent) {
+      this.#stopWaiting ??= sim.after(this.#options.patience, () => {
+        sim.spawn('a silent stream', async () => this.end({ lost: 'node' }));
+      });
+      return;
+    }
+    if (this.#lost) return this.end({ lost: this.#lost });
+    this.#stopWaiting?.();
+    this.#stopWaiting = undefined;
+    for (const deliver of this.#held.splice(0)) deliver();
+  };
+}

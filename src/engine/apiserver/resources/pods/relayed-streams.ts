@@ -1,0 +1,110 @@
+/** Passes a kubelet's stream on to the client. Source: the recordings in golden/recordings/streams. */
+
+import { apiServerAddress } from '../../../api/client/client.ts';
+import type {
+  OutputPiece,
+  OutputStream,
+  PortForwarder,
+  ProcessStream,
+} from '../../../api/client/pod-streams.ts';
+import { Channel } from '../../../sim/channel.ts';
+import type { Simulation } from '../../../sim/simulation.ts';
+import { micros, seconds } from '../../../sim/time.ts';
+import { type LostPart, NodeLink, type Route } from './node-link.ts';
+
+/** Only TCP's keepalive notices that a followed log's node is gone. */
+const LOG_PATIENCE = seconds(165);
+/** kubectl's read deadline on a WebSocket. */
+const PROCESS_PATIENCE = seconds(61);
+/** About how long Linux keeps sending a ping that isn't acknowledged. */
+const PORTS_PATIENCE = seconds(925);
+const PORTS_PING_PERIOD = seconds(10);
+
+const CLOSED = 'websocket: close 1006 (abnormal closure): unexpected EOF';
+
+/** If containerd stops, the kubelet reports a success. */
+function brokenProcessError(lost: LostPart): string | undefined {
+  if (lost === 'containerd') return undefined;
+  const why = lost === 'node' ? `read tcp 172.18.0.1:52044->${apiServerAddress}: i/o timeout` : CLOSED;
+  return `error reading from error stream: next reader: ${why}`;
+}
+
+export function relayLog(route: Route, source: OutputStream): OutputStream {
+  const { sim } = route.context.server;
+  const output = new Channel<OutputPiece>(sim, 'lines of a log');
+  const stream: OutputStream = { output, close: () => link.end() };
+  const link = new NodeLink(route, {
+    patience: LOG_PATIENCE,
+    needsRuntime: false,
+    onEnd({ lost }) {
+      // Otherwise, the API server ends its response as if the log were complete.
+      if (lost === 'kube-apiserver') Object.assign(stream, { error: 'unexpected EOF' });
+      source.close();
+      output.close();
+    },
+  });
+  pump(sim, link, source.output, output, () => link.end());
+  return stream;
+}
+
+export function relayProcess(route: Route, source: ProcessStream): ProcessStream {
+  const { sim } = route.context.server;
+  const stream: ProcessStream = {
+    output: new Channel(sim, 'output of a process'),
+    reads: new Channel(sim, 'reads of a process'),
+    exitCode: undefined,
+    write: (text) => link.carry(() => source.write(text)),
+    endInput: () => link.carry(() => source.endInput()),
+    close() {
+      link.carry(() => source.close());
+      link.end();
+    },
+  };
+  const link = new NodeLink(route, {
+    patience: PROCESS_PATIENCE,
+    needsRuntime: true,
+    onEnd({ exitCode, lost }) {
+      Object.assign(stream, { exitCode, error: lost ? brokenProcessError(lost) : source.error });
+      if (lost === 'kubelet' || lost === 'kube-apiserver') source.close();
+      for (const channel of [stream.output, stream.reads, source.output, source.reads]) channel.close();
+    },
+  });
+  pump(sim, link, source.output, stream.output, () =>
+    link.end(source.exitCode === undefined ? {} : { exitCode: source.exitCode }),
+  );
+  pump(sim, link, source.reads, stream.reads);
+  return stream;
+}
+
+export function relayPorts<L>(route: Route, source: PortForwarder<L>): PortForwarder<L> {
+  const { sim } = route.context.server;
+  const openedAt = sim.now;
+  let isOver = false;
+  const forwarder: PortForwarder<L> = {
+    async connect(port) {
+      while (link.isSilent && !isOver) await sim.sleep('1s');
+      return isOver ? { error: 'lost connection to pod' } : source.connect(port);
+    },
+    close: () => link.end(),
+  };
+  const link = new NodeLink(route, {
+    patience: PORTS_PATIENCE,
+    needsRuntime: true,
+    onEnd({ lost }) {
+      isOver = true;
+      const untilPing = PORTS_PING_PERIOD - ((sim.now - openedAt) % PORTS_PING_PERIOD);
+      if (lost) sim.after(micros(lost === 'containerd' ? untilPing : 0), () => forwarder.onLost?.());
+    },
+  });
+  return forwarder;
+}
+
+function pump<T>(sim: Simulation, link: NodeLink, from: Channel<T>, to: Channel<T>, end?: () => void): void {
+  sim.spawn('relay a stream', async () => {
+    for (let next = await from.receive(); next; next = await from.receive()) {
+      const message = next;
+      link.carry(() => to.send(message));
+    }
+    if (end) link.carry(end);
+  });
+}
