@@ -10,6 +10,7 @@ import { schedulingCycle } from './scheduling-cycle.ts';
 import { schedulingQueue } from './scheduling-queue.ts';
 import { serverTls } from './server-tls.ts';
 import { story } from './story.ts';
+import { streams } from './streams.ts';
 import { tieBreak } from './tie-break.ts';
 import { wire } from './wire.ts';
 
@@ -17,6 +18,7 @@ import { wire } from './wire.ts';
 export const adapters: readonly Adapter[] = [
   story,
   life,
+  streams,
   runc,
   scheduler,
   schedulingQueue,

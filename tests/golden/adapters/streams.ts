@@ -1,0 +1,74 @@
+/** golden/streams: logs, exec and port-forward on a real node. The engine has to give each command the same result. */
+import { Cluster, type Fault } from '#engine';
+import type { Adapter } from '../adapter.ts';
+import { type Part, perform, type Recording, type Result } from './streams/perform.ts';
+
+/** By this many seconds, or lines of a clock that ticks once a second, a busy machine may differ. */
+const SLACK = 3;
+
+const faultOf: Readonly<Record<Part, Fault>> = {
+  kubelet: { component: 'kubelet/node-1' },
+  containerd: { component: 'containerd/node-1' },
+  network: { node: 'node-1' },
+  'kube-apiserver': { component: 'kube-apiserver' },
+};
+
+export const streams: Adapter = {
+  set: 'streams',
+  reads: (content) => (content as Partial<Recording> | null)?.format === 'streams',
+  *cases(content) {
+    const recording = content as Recording;
+    let playing: Promise<Result[]> | undefined;
+    for (const real of recording.timeline) {
+      const pattern = recording.actions.find(({ id }) => id === real.id)?.compare;
+      if (pattern === false) continue;
+      yield {
+        topic: `streams-${recording.name}`,
+        name: real.id,
+        async compare() {
+          const played = (await (playing ??= play(recording))).find(({ id }) => id === real.id) as Result;
+          const [expected, actual] = [comparable(real, pattern), comparable(played, pattern)];
+          for (const key of ['seconds', 'ticks'] as const)
+            if (Math.abs(expected[key] - actual[key]) <= SLACK) actual[key] = expected[key];
+          return { expected, actual };
+        },
+      };
+    }
+  },
+};
+
+function play({ actions }: Recording): Promise<Result[]> {
+  const cluster = new Cluster({ nodes: 1 });
+  const faults = new Map<Part, Fault>();
+  return perform(
+    actions.filter(({ compare }) => compare !== false),
+    {
+      seconds: () => cluster.now / 1e6,
+      sleep: (seconds) => cluster.sleep(`${seconds}s`),
+      kubectl: (line, { stdin, background }) =>
+        cluster.kubectl(line, {
+          ...(stdin && { stdin }),
+          ...(background && { interruptAfter: `${background}s` }),
+        }),
+      onNode: (line) => cluster.ssh('node-1', line),
+      set(part, isUp) {
+        if (isUp) faults.delete(part);
+        else faults.set(part, faultOf[part]);
+        return cluster.setFaults([...faults.values()]);
+      },
+    },
+  );
+}
+
+function comparable({ stdout, stderr, exitCode, seconds }: Result, pattern: string | undefined) {
+  const chosen = (text: string): string =>
+    pattern ? (text.match(new RegExp(pattern, 'g')) ?? []).join('\n') : text;
+  const ticks = stdout.match(/tick\n/g)?.length ?? 0;
+  return { stdout: masked(chosen(stdout)), stderr: masked(chosen(stderr)), exitCode, seconds, ticks };
+}
+
+const masked = (text: string): string =>
+  text
+    .replace(/^(?:.*tick|[EW]\d{4} .*)\n/gm, '')
+    .replace(/[\da-f]{64}|[\da-f-]{36}/g, 'ID')
+    .replace(/(?:\d+\.){3}\d+(?::[3-6]\d{4})?/g, 'ADDRESS');
