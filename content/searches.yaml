@@ -103,6 +103,13 @@ node-dies:
   - Kubelet stopped posting node status
   - TaintManagerEviction
   - pods not rescheduled after node failure
+logs-and-exec:
+  - kubectl logs i/o timeout
+  - error dialing backend
+  - port 10250
+  - kubectl logs is empty
+  - logs of a deleted pod
+  - how does kubectl exec work
 coming-back:
   - Deployment
   - Deployment controller

@@ -10,7 +10,7 @@ waived:
     - You'll go through that second
     - About a second later
     - The programs are written in
-    - We added five more
+    - We added six more
   direction:
     - Each step starts with a question
     - Then it asks what

@@ -40,7 +40,7 @@ goal:
     request: kubectl logs <app>
 causes:
   - setup: ["ssh node-1 sed -i s,pki/ca.crt,pki/kubelet-ca.crt, <config>", <restart>]
-    step: 28
+    step: 29
     hints:
       - The kubelet exits right after each start. Its last line names a file. What's in that folder?
     explanation: >-
@@ -63,7 +63,7 @@ causes:
       - ssh node-1 sed -i s,/usr/bin/kubelet,/usr/local/bin/kubelet, <unit>
       - ssh node-1 systemctl daemon-reload
       - <restart>
-    step: 28
+    step: 29
     hints:
       - "`systemctl cat kubelet` shows what systemd tries to start. It only reads those files again when you tell it to."
     explanation: >-
@@ -81,7 +81,7 @@ causes:
       - ssh node-1 sed -i s,/usr/local/bin/kubelet,/usr/bin/kubelet, <unit>
       - <restart>
   - setup: [ssh node-1 sed -i s/6443/6433/ /etc/kubernetes/kubelet.conf, <restart>]
-    step: 28
+    step: 29
     hints:
       - The kubelet is running, and your permissions are fine. Which address does it try to reach?
     explanation: >-

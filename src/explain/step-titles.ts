@@ -35,6 +35,7 @@ const partTwo: readonly [slug: string, title: string, place: StepPlace][] = [
   ['coming-back', 'Coming back', 'controllers'],
   ['rollout', 'The rollout', 'controllers'],
   ['node-dies', 'A node dies', 'node'],
+  ['logs-and-exec', 'Logs and exec', 'node'],
 ];
 
 export const stepTitles: readonly StepTitle[] = [

@@ -291,7 +291,7 @@ test('the short path leads through six steps, and only its readers are offered i
   }
   await expect(page).toHaveURL(/8-small\/$/);
   await page.goto('5-first-breath/pleg/');
-  await expect(count).toHaveText('22 of 28');
+  await expect(count).toHaveText('22 of 29');
   await expect(onward).toHaveText([/^Next: .* \(step 23\)/]);
 });
 

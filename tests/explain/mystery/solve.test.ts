@@ -18,7 +18,6 @@ const withoutPicture: Readonly<Record<string, readonly number[]>> = {
   'lost-files': [1, 3], // A mount path, and what an init container does.
   'missing-agent': [1, 2], // There's no Pod for the scheduler to filter.
   'never-placed': [1, 2], // No scheduler looks at the Pods.
-  'no-logs': [1, 2, 3], // The node isn't NotReady yet.
   'no-report': [1, 2, 3], // A CronJob.
   'no-scaling': [1, 2, 3], // An autoscaler.
   'not-ready': [1], // A stopped containerd.
@@ -39,6 +38,7 @@ const faultWords: Readonly<Record<string, RegExp>> = {
   'no-color': /(couldn't find key|not found).*can’t prepare the container/,
   'no-image': /the pull fails|pull policy of Never/,
   'no-last-words': /exits with 137|LimitRanger \+\d/,
+  'no-logs': /logs is refused|Authorization error/,
   'timed-out': /the connection is dropped/,
 };
 
@@ -84,7 +84,7 @@ test('the mysteries cover every topic, every difficulty, and part two', () => {
   expect(new Set(all.map(({ topic }) => topic))).toEqual(new Set(topics));
   expect(new Set(all.map(({ difficulty }) => difficulty))).toEqual(new Set(difficulties));
   expect(all.flatMap(({ causes }) => causes.map(({ step }) => step))).toEqual(
-    expect.arrayContaining([24, 25, 26, 27, 28]),
+    expect.arrayContaining([24, 25, 26, 27, 28, 29]),
   );
   expect(all.filter(({ last }) => last).map((mystery) => variantOf(mystery, 1).causes.length)).toEqual([3]);
 });

@@ -10,6 +10,7 @@ import type { Facts as Filter } from '../../pictures/close-ups/steps/filter/fact
 import type { Facts as FirstRequest } from '../../pictures/close-ups/steps/first-request/facts.ts';
 import type { Facts as ImagePull } from '../../pictures/close-ups/steps/image-pull/facts.ts';
 import type { Facts as Kubeconfig } from '../../pictures/close-ups/steps/kubeconfig/facts.ts';
+import type { Facts as Logs } from '../../pictures/close-ups/steps/logs-and-exec/facts.ts';
 import type { Facts as Mutating } from '../../pictures/close-ups/steps/mutating-admission/facts.ts';
 import type { Facts as NodeDies } from '../../pictures/close-ups/steps/node-dies/facts.ts';
 import type { Facts as Pleg } from '../../pictures/close-ups/steps/pleg/facts.ts';
@@ -61,6 +62,7 @@ const rules: Readonly<Record<string, (facts: never, subject: Subject) => boolean
     items.some(({ change }) => change === 'terminating' || change === 'gone'),
   rollout: ({ lost }: Rollout) => Object.values(lost).some((count) => count > 0),
   'node-dies': ({ snapshots }: NodeDies) => snapshots.at(-1)?.nodes[0].failure !== undefined,
+  'logs-and-exec': ({ trips }: Logs) => trips.some(({ failure }) => failure !== undefined),
 };
 
 /** @param facts what the close-up of this step has read */

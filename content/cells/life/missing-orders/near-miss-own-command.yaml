@@ -1,0 +1,22 @@
+apiVersion: v1
+kind: Pod
+metadata:
+  name: shop
+spec:
+  volumes:
+  - name: logs
+    emptyDir: {}
+  containers:
+  - name: shop
+    image: busybox
+    command:
+    - sh
+    - -c
+    - |
+      while true; do
+        echo "order $RANDOM"
+        sleep 4
+      done
+    volumeMounts:
+    - name: logs
+      mountPath: /logs

@@ -1,0 +1,64 @@
+/** Step 29: `get` turns around at etcd, while `exec` and `logs` go on to the node. */
+import type { CloseUp } from '../close-up.ts';
+import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Drawing } from './logs-and-exec/drawing.tsx';
+import { askedPods, type Facts, read, type Trip } from './logs-and-exec/facts.ts';
+import { settings } from './logs-and-exec/settings.ts';
+import { stops } from './logs-and-exec/stops.tsx';
+
+const parts: readonly Option[] = [
+  ['', 'nothing'],
+  ['kubelet/node-1', 'kubelet'],
+  ['containerd/node-1', 'containerd'],
+  ['node-1', 'node'],
+];
+
+export const closeUp: CloseUp<Facts> = {
+  program: 'steps/logs-and-exec.ts',
+  settings,
+  subject: 'nginx',
+  subjects: askedPods,
+  read,
+  stops,
+  ground: 'server',
+  description:
+    'kubectl, the API server and etcd are above a node. A wire leads down to the kubelet’s port 10250, and on to containerd, the container and its log file.',
+  details: ({ trips }) => trips.map(({ verb, error, printed }) => `${verb}: ${error ?? printed}.`).join(' '),
+  Controls: () => (
+    <>
+      <Choice setting="stopped" label="stop" options={parts} />
+      <Switch setting="isDeleted" label="delete the Pod" />
+    </>
+  ),
+  Drawing,
+  goals: [
+    {
+      text: 'Make kubectl logs time out, while kubectl get still says Running.',
+      isMet: (facts) =>
+        tripOf(facts, 'logs')?.failure === 'timed out' && tripOf(facts, 'get')?.printed === 'Running',
+      finding: 'get doesn’t need the node, and logs does.',
+      hint(facts) {
+        const failure = tripOf(facts, 'logs')?.failure;
+        if (failure === 'timed out') return 'It timed out, but get doesn’t say Running.';
+        return failure === 'refused' || failure === 'no runtime'
+          ? 'It failed at once, because the node still answers.'
+          : undefined;
+      },
+    },
+    {
+      text: 'Delete the Pod, but keep its log file on a node that you can still reach.',
+      isMet: ({ end }) => isDeleted(end) && end.file === 'there' && end.node === 'up',
+      finding: 'The file stays until the kubelet removes the container.',
+      hint({ end }) {
+        if (!isDeleted(end)) return undefined;
+        if (end.file === 'gone') return 'The file is gone. Which program cleans up after a Pod?';
+        return end.node === 'up' ? undefined : 'ssh can’t reach this node. Stop less of it.';
+      },
+    },
+  ],
+};
+
+const tripOf = ({ trips }: Facts, wanted: Trip['verb']): Trip | undefined =>
+  trips.find(({ verb }) => verb === wanted);
+
+const isDeleted = ({ pod }: Facts['end']): boolean => pod === 'terminating' || pod === 'gone';

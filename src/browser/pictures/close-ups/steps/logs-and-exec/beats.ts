@@ -1,0 +1,39 @@
+/** Splits the commands into the picture's moves. The stops and the drawing both follow this list. */
+import type { Facts, Log, Trip } from './facts.ts';
+import type { Situation } from './situation.ts';
+
+export interface Beat {
+  readonly name: 'Get' | 'Call' | 'Exec' | 'Write' | 'Logs' | 'Attach' | 'Forward';
+  readonly trip: Trip;
+  readonly situation: Situation;
+  /** What's in the log file, if this move has seen it. */
+  readonly log: Log | undefined;
+}
+
+const names = {
+  get: 'Get',
+  exec: 'Exec',
+  logs: 'Logs',
+  attach: 'Attach',
+  'port-forward': 'Forward',
+} as const;
+
+export function beatsOf({ trips }: Facts): Beat[] {
+  const firstCall = trips.find(({ isConnected }) => isConnected);
+  return trips.flatMap((trip) => {
+    const { verb, before, after, log, logAfter, failure } = trip;
+    const hasWrite = !failure && log !== undefined && logAfter !== undefined;
+    const beats: Beat[] = [
+      { name: names[verb], trip, situation: hasWrite ? before : after, log: failure ? undefined : log },
+    ];
+    if (trip === firstCall) beats.unshift({ name: 'Call', trip, situation: before, log: undefined });
+    if (hasWrite) beats.push({ name: 'Write', trip, situation: after, log: logAfter });
+    return beats;
+  });
+}
+
+/** How many lines the log gained while an exec's program ran. */
+export const growthOf = ({ log, logAfter }: Trip): number =>
+  Math.max(0, (logAfter?.lines ?? 0) - (log?.lines ?? 0));
+
+export const inLines = (count: number): string => `${count}\u00a0${count === 1 ? 'line' : 'lines'}`;

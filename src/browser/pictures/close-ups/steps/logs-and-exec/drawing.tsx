@@ -1,0 +1,272 @@
+/** Step 29's drawing: each command travels from kubectl as far as it gets, and leaves its wires and its answer behind. */
+import type { ComponentChildren } from 'preact';
+import { between, clamp, ease } from '../../../clock/motion.ts';
+import { Document, Envelope, Slip } from '../../../shapes/document.tsx';
+import type { Tone } from '../../../shapes/tone.ts';
+import type { DrawingProps } from '../../close-up.ts';
+import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
+import { At, along, type Spot, Wire } from '../../kit/place.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
+import { Box, PassOrFail, Reason, reasonHeight, Tag } from '../../kit/things.tsx';
+import { Missing } from '../node/scenery.tsx';
+import { beatsOf, growthOf } from './beats.ts';
+import type { Facts, Failure } from './facts.ts';
+import { type Layout, type Leg, layoutOf, NODE_TOP } from './layout.ts';
+import { type Move, moveOf } from './moves.ts';
+import { Container, gistOf, LogFile, Machine } from './node.tsx';
+import type { Situation } from './situation.ts';
+
+export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
+  const layout = layoutOf(width);
+  const moves = beatsOf(facts)
+    .map((beat, index, beats) => moveOf(beat, beats[index - 1], progress(beat.name)))
+    .filter(({ out }) => out > 0);
+  const now = moves.at(-1);
+  const situation = now?.situation ?? facts.start;
+  const parts = { layout, situation };
+  // What happened in another container leaves no traces in this one.
+  const here = moves.filter(
+    (move) => move.name === 'Get' || move.trip === now?.trip || move.situation.id === situation.id,
+  );
+  const [exec, write] = ['Exec', 'Write'].map((wanted) => here.find(({ name }) => name === wanted));
+  const log = here.findLast(({ out }) => out === 1)?.log;
+  const isNew = write !== undefined && growthOf(write.trip) > 0 && log?.lines === write.log?.lines;
+  return (
+    <>
+      <Machine
+        {...parts}
+        awake={between(progress('Call'), 0.7, 1)}
+        turns={progress('Exec') + progress('Write')}
+      />
+      <ControlPlane {...parts} />
+      {situation.nodeName && (
+        <>
+          <Container
+            {...parts}
+            guest={exec?.trip.program}
+            started={between(progress('Exec'), 0.4, 0.55)}
+            hasEnded={now?.trip !== exec?.trip && exec?.trip.exitCode !== undefined}
+          />
+          <LogFile {...parts} log={log} isNew={isNew} />
+          <Port {...parts} />
+        </>
+      )}
+      {here.map((move) => (
+        <Trail key={move.name} layout={layout} move={move} isOver={move.trip !== now?.trip} />
+      ))}
+      <Terminal facts={facts} layout={layout} moves={moves} />
+      {now && <Traveler layout={layout} move={now} />}
+    </>
+  );
+}
+
+interface SceneryProps {
+  readonly layout: Layout;
+  readonly situation: Situation;
+}
+
+function ControlPlane({
+  layout: { server, etcd },
+  situation: { pod, hasServer },
+}: SceneryProps): ComponentChildren {
+  return (
+    <>
+      <At spot={[server, 84]} scale={0.64}>
+        <ApiServer isStopped={!hasServer} />
+      </At>
+      <Text x={server} y={12} tone={hasServer ? 'server' : 'quiet'}>
+        API server
+      </Text>
+      <At spot={[etcd, 80]} scale={0.6}>
+        <Disks />
+      </At>
+      <Text x={etcd} y={102} tone="server">
+        etcd
+      </Text>
+      <At spot={[etcd, 56]} scale={0.62}>
+        {pod === 'gone' || pod === 'none' ? <Missing d="M-19-52H19V0H-19Z" /> : <Document bars={POD_BARS} />}
+      </At>
+      <Text x={etcd} y={12} tone="server">
+        {pod === 'gone' || pod === 'none' ? 'no Pod' : 'Pod'}
+      </Text>
+    </>
+  );
+}
+
+/** The kubelet's port, and its watch, which it opens in the other direction. */
+function Port({
+  layout: { server },
+  situation: { hasKubelet, hasServer, node },
+}: SceneryProps): ComponentChildren {
+  return (
+    <>
+      <At opacity={hasKubelet && hasServer && node === 'up' ? 1 : 0}>
+        <Wire
+          way={[
+            [server + 20, 198],
+            [server + 20, 102],
+          ]}
+          tone="kubelet"
+          width={3}
+          isPale
+          hasArrow
+        />
+        <Text x={server + 28} y={138} anchor="start" tone="kubelet">
+          watch
+        </Text>
+      </At>
+      <At spot={[server - 14, NODE_TOP]}>
+        <Tag tone={hasKubelet ? 'kubelet' : 'quiet'}>10250</Tag>
+      </At>
+    </>
+  );
+}
+
+/** Each wire has the color of the program at its start. */
+const tones: Readonly<Record<Leg, Tone>> = {
+  request: 'kubectl',
+  store: 'server',
+  call: 'server',
+  port: 'server',
+  runtime: 'kubelet',
+  exec: 'runtime',
+  output: 'good',
+  write: 'runtime',
+  read: 'kubelet',
+};
+
+interface MoveProps {
+  readonly layout: Layout;
+  readonly move: Move;
+}
+
+function Trail({ layout, move: { legs, out }, isOver }: MoveProps & { isOver: boolean }): ComponentChildren {
+  return legs.map((leg, index) => (
+    <Wire
+      key={leg}
+      way={layout.legs[leg]}
+      tone={tones[leg]}
+      drawn={clamp(ease(out) * legs.length - index)}
+      width={leg === 'call' || leg === 'port' ? 5 : 2.5}
+      isPale={isOver}
+      hasArrow={leg !== 'port'}
+    />
+  ));
+}
+
+const ERROR_TOP = 104;
+
+function Traveler({ layout, move }: MoveProps): ComponentChildren {
+  const {
+    name,
+    legs,
+    legsBack,
+    out,
+    back,
+    hasFailed,
+    trip: { error },
+  } = move;
+  const wayOf = (list: readonly Leg[]): Spot[] => list.flatMap((leg) => layout.legs[leg]);
+  // The request takes the same time for each leg, as its wires do.
+  const done = ease(out) * legs.length;
+  const index = Math.min(Math.floor(done), legs.length - 1);
+  const lead = wayOf(legs.slice(0, index)).slice(-1);
+  const last = wayOf(legs.slice(index, index + 1));
+  const spot = along([...lead, ...last], done - index);
+  const beside = layout.server - 52;
+  const room = reasonHeight(error ?? '', beside) <= 76 ? beside : layout.width - 8;
+  return (
+    <>
+      <At spot={spot} opacity={legs.length > 0 && (out < 1 || name === 'Call') ? 1 : 0}>
+        <At spot={[0, 9]} scale={0.75}>
+          {name === 'Write' ? <Slip tone="good" /> : <Envelope tone="kubectl" />}
+        </At>
+      </At>
+      <At
+        spot={along(wayOf(legsBack), 1 - ease(back))}
+        opacity={legsBack.length > 0 && back > 0 && back < 1 ? 1 : 0}
+      >
+        <At spot={[0, 9]} scale={0.7}>
+          <Slip tone={name === 'Get' ? 'server' : name === 'Logs' ? 'good' : 'kubectl'} />
+        </At>
+      </At>
+      {hasFailed && legs.length > 0 && (
+        <At spot={along(last, 0.7)}>
+          <PassOrFail isGood={false} shown={back} />
+        </At>
+      )}
+      {hasFailed && error && (
+        <At spot={[4 + room / 2, ERROR_TOP + reasonHeight(error, room)]} opacity={back}>
+          <Reason width={room}>{error}</Reason>
+        </At>
+      )}
+    </>
+  );
+}
+
+const verdicts: Readonly<Partial<Record<Failure, string>>> = {
+  'not found': 'not found',
+  'no node': 'no node',
+  'timed out': 'timed out',
+  refused: 'refused',
+  'no runtime': 'no containerd',
+  'no file': 'no file',
+  broken: 'connection lost',
+};
+
+/** kubectl, with a row for each command. */
+function Terminal({
+  facts: { trips },
+  layout: { terminal },
+  moves,
+}: {
+  facts: Facts;
+  layout: Layout;
+  moves: readonly Move[];
+}): ComponentChildren {
+  return (
+    <>
+      <At spot={[terminal / 2 + 2, 50]}>
+        <Box tone="kubectl" width={terminal - 4} height={96} stroke="var(--mid)" />
+      </At>
+      <Text x={14} y={16} anchor="start" tone="kubectl" isBold>
+        kubectl
+      </Text>
+      {trips.map((trip, row) => {
+        const { verb, failure, printed, exitCode } = trip;
+        const own = moves.filter((move) => move.trip === trip);
+        const x = 24 + widthOf(verb.padEnd(4), { isCode: true });
+        const words = failure ? (verdicts[failure] ?? 'failed') : gistOf(printed) || 'no output';
+        return (
+          <At key={verb} spot={[0, 39 + 22 * row]}>
+            <At spot={[terminal / 2 + 2, 0]} opacity={moves.at(-1)?.trip === trip ? 1 : 0}>
+              <Box width={terminal - 12} height={21} radius={6} fill="var(--card)" />
+            </At>
+            <Text
+              x={14}
+              anchor="start"
+              tone={own.length > 0 ? 'kubectl' : undefined}
+              isBold={own.length > 0}
+              isCode
+            >
+              {verb}
+            </Text>
+            {own.some(({ name, back }) => name !== 'Call' && back === 1) && (
+              <Text
+                x={x}
+                anchor="start"
+                width={terminal - x - 6}
+                tone={failure || exitCode ? 'bad' : undefined}
+                color={failure || exitCode ? undefined : 'var(--ink)'}
+                isCode={!failure && printed !== ''}
+                isBold={failure !== undefined}
+              >
+                {words}
+              </Text>
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,191 @@
+/** What the trace says about the last `get`, `exec` and `logs` for a Pod: how far each one got, and what it brought back. */
+import type { TraceEvent } from '#engine';
+import { podsOf } from '../../../../../explain/questions/requests.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { type Command, commandsOf, isAbout, podsNamedBy } from './commands.ts';
+import { lastPart, type Situation, situationAt } from './situation.ts';
+
+export type Log = NonNullable<TraceEvent<'log.read'>['data']['log']>;
+
+/** In the order of the places where a command can fail. */
+export type Failure =
+  | 'in kubectl'
+  | 'no server'
+  | 'rejected'
+  | 'not found'
+  | 'no node'
+  | 'timed out'
+  | 'refused'
+  | 'in kubelet'
+  | 'no runtime'
+  | 'not started'
+  | 'no file'
+  | 'broken';
+
+export interface Trip {
+  readonly verb: Command['verb'];
+  readonly failure: Failure | undefined;
+  readonly error: string | undefined;
+  /** One line of kubectl's output, or the Pod's status in it. */
+  readonly printed: string;
+  readonly isConnected: boolean;
+  /** How long the API server waited for the node, in all of kubectl's tries. */
+  readonly waitedSeconds: number;
+  readonly isStream: boolean;
+  /** When the kubelet was called, and when the command ended. */
+  readonly before: Situation;
+  readonly after: Situation;
+  /** The program that an exec has started. */
+  readonly program: string | undefined;
+  readonly exitCode: number | undefined;
+  /** The log file when the command got to it, and when an exec's program ended. */
+  readonly log: Log | undefined;
+  readonly logAfter: Log | undefined;
+  /** How many lines the kubelet sent. */
+  readonly sent: number;
+}
+
+export interface Facts {
+  readonly pod: string;
+  readonly start: Situation;
+  readonly trips: readonly Trip[];
+  readonly end: Situation;
+}
+
+/** As many as the drawing has rows for. */
+const TRIPS_MAX = 3;
+
+export function askedPods(run: Run): string[] {
+  const pods = podsOf(run);
+  const asked = commandsOf(run).flatMap((command) => (command.verb === 'get' ? [] : podsNamedBy(command)));
+  return asked.some((key) => pods.includes(key)) ? pods.filter((key) => asked.includes(key)) : pods;
+}
+
+export function read(run: Run, key: string): Facts | undefined {
+  const endOf = ({ finished }: Command): number => finished?.id ?? run.events.length;
+  const all = commandsOf(run).filter((command) => command.finished && isAbout(command, key));
+  const commands = [...new Map(all.map((command) => [command.verb, command])).values()]
+    .sort((a, b) => endOf(a) - endOf(b))
+    .slice(-TRIPS_MAX);
+  const trips = commands.map((command) => tripOf(run, key, command));
+  const [first] = trips;
+  if (!first) return undefined;
+  return { pod: nameOf(key), start: first.before, trips, end: situationAt(run, key, run.events.length, {}) };
+}
+
+function tripOf(run: Run, key: string, command: Command): Trip {
+  const { verb, events, started, finished } = command;
+  const { stdout = '', stderr = '' } = finished?.data ?? {};
+  const call = ofKind(events, 'kubelet.called').findLast(({ data }) => data.pod === key);
+  const own = call ? effectsOf(call, events) : [];
+  const [exec] = ofKind(own, 'exec.started');
+  const ended = ofKind(own, 'exec.finished')[0]?.data;
+  const reading = ofKind(own, 'log.read')[0]?.data;
+  const target = { container: call?.data.container, id: (reading ?? exec?.data)?.id };
+  const at = (id = started.id): Situation => {
+    const situation = situationAt(run, key, id, target);
+    // A kubelet can also be down because of its own settings.
+    return call?.data.outcome === 'refused' ? { ...situation, hasKubelet: false } : situation;
+  };
+  const [before, after] = [at(call?.id), at(finished?.id)];
+  const closed = ofKind(run.events.slice(0, finished?.id), 'stream.closed').find(
+    ({ data }) => data.request === call?.data.request,
+  )?.data;
+  const failure = closed?.lost
+    ? 'broken'
+    : call
+      ? failureOnNode(verb, call, own, before)
+      : earlyFailure(command, after);
+  const isInLog = verb === 'logs' && (failure === 'no runtime' || failure === 'no file');
+  const isStream = ofKind(own, 'stream.opened').length > 0;
+  const lines = linesOf(stdout);
+  const complaint =
+    closed?.exitCode === undefined
+      ? undefined
+      : linesOf(stderr).find((line) => !/^command terminated|^Unable to use a TTY/.test(line));
+  return {
+    verb,
+    failure,
+    error: failure && errorIn(isInLog ? stdout : stderr),
+    printed:
+      (verb === 'get'
+        ? statusIn(lines, nameOf(key))
+        : verb === 'logs'
+          ? lines.at(-1)
+          : (lines[0] ?? complaint)
+      )?.slice(0, 200) ?? '',
+    isConnected: call?.data.outcome === 'connected',
+    waitedSeconds: ofKind(events, 'kubelet.called').reduce((sum, { data }) => sum + data.micros / 1e6, 0),
+    isStream,
+    before,
+    after,
+    program: exec && lastPart(exec.data.command[0] ?? ''),
+    exitCode: closed?.exitCode,
+    // A followed log grows after it's read.
+    log: exec ? exec.data.log : isStream ? undefined : reading?.log,
+    logAfter: ended?.log,
+    sent: reading?.sent ?? 0,
+  };
+}
+
+/** The events that a call has led to, without those of the command's next request. */
+function effectsOf(call: TraceEvent, events: readonly TraceEvent[]): TraceEvent[] {
+  const causes = new Set<number | undefined>([call.id]);
+  return events.filter(
+    ({ kind, id, cause }) => kind !== 'request.sent' && causes.has(cause) && causes.add(id),
+  );
+}
+
+function earlyFailure(
+  { verb, events, finished }: Command,
+  { hasServer, nodeName, pod }: Situation,
+): Failure | undefined {
+  const status = ofKind(events, 'response.sent').at(-1)?.data.status;
+  if (verb === 'get' && status !== undefined && status < 400 && !/^error/im.test(finished?.data.stderr ?? ''))
+    return undefined;
+  if (verb === 'get' && finished?.data.exitCode === 0) return undefined;
+  if (!hasServer) return 'no server';
+  if (status === 404 && (pod === 'gone' || pod === 'none')) return 'not found';
+  if (status === 204 || (status === 400 && !nodeName && verb !== 'get')) return 'no node';
+  return (status ?? 0) >= 400 ? 'rejected' : 'in kubectl';
+}
+
+function failureOnNode(
+  verb: Trip['verb'],
+  { data }: TraceEvent<'kubelet.called'>,
+  events: readonly TraceEvent[],
+  { hasRuntime }: Situation,
+): Failure | undefined {
+  if (data.outcome !== 'connected') return data.outcome;
+  const [reading] = ofKind(events, 'log.read');
+  if (reading) return reading.data.log ? undefined : 'no file';
+  if (ofKind(events, 'exec.started').length > 0) return undefined;
+  const status = ofKind(events, 'response.sent')[0]?.data.status;
+  const hasAsked = ofKind(events, 'cri.called').length > 0;
+  if (!hasRuntime && (hasAsked || verb !== 'logs')) return 'no runtime';
+  if (hasAsked && verb === 'logs') return 'no file';
+  if (hasAsked && verb === 'exec') return 'not started';
+  return status === 101 ? undefined : 'in kubelet';
+}
+
+const linesOf = (text: string): string[] =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line && !/^Defaulted container |^[EWI]\d{4} .*\.go:/.test(line));
+
+function statusIn(lines: readonly string[], name: string): string | undefined {
+  const rows = lines.map((line) => line.split(/ {2,}/));
+  const header = rows.find((row) => row.includes('STATUS')) ?? [];
+  return rows.findLast((row) => row[header.indexOf('NAME')] === name)?.[header.indexOf('STATUS')] ?? lines[0];
+}
+
+/** The error's cause, without what each program on the way has put in front of it. */
+function errorIn(text: string): string | undefined {
+  const lines = linesOf(text);
+  return (lines.findLast((line) => /^error/i.test(line)) ?? lines.at(-1))
+    ?.replace(/^(?:error(?: from server(?: \(\w+\))?)?: )+/i, '')
+    .replace(/^.*: (?=dial |exec: |lstat )/, '')
+    .replace(/([\da-f]{8})[\da-f-]{28,}/g, '$1…')
+    .replace(/^([^"]*)"$/, '$1');
+}

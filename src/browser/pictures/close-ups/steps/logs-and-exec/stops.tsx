@@ -1,0 +1,152 @@
+/** Step 29's stops: one for each command, one for the first call to the kubelet, and one for what an exec does to the log. */
+import type { ComponentChildren } from 'preact';
+import type { Stop } from '../../close-up.ts';
+import { Name } from '../../kit/text.tsx';
+import { type Beat, beatsOf, growthOf, inLines } from './beats.ts';
+import type { Facts, Failure, Trip } from './facts.ts';
+
+export function stops(facts: Facts): Stop[] {
+  const beats = beatsOf(facts);
+  return [
+    { name: 'Pod', caption: openingOf(facts), shows: facts.start },
+    ...beats.map((beat, index) => ({
+      name: beat.name,
+      caption: captionOf(beat, beats[index - 1]),
+      shows: beat.name === 'Call' ? beat.situation : beat.trip,
+      seconds: beat.name === 'Logs' || beat.name === 'Exec' ? 2.8 : 1.8,
+    })),
+  ];
+}
+
+function openingOf({ pod, start }: Facts): string {
+  const { nodeName, node, process } = start;
+  if (!start.hasServer) return 'The API server has stopped.';
+  if (start.pod === 'none') return `There’s no Pod called ${pod}.`;
+  if (start.pod === 'gone') return `The Pod ${pod} has been deleted.`;
+  if (!nodeName) return `The Pod ${pod} doesn’t have a node.`;
+  if (node !== 'up') return `${nodeName} has lost its ${node === 'off' ? 'power' : 'network'}.`;
+  if (!start.hasKubelet) return `The kubelet on ${nodeName} has stopped.`;
+  if (!start.hasRuntime) return `containerd on ${nodeName} has stopped.`;
+  return process === 'running'
+    ? `${pod} runs on ${nodeName}, and kubectl only talks to the API server.`
+    : `The container ${start.container} isn’t running on ${nodeName}.`;
+}
+
+function captionOf({ name, trip }: Beat, previous: Beat | undefined): ComponentChildren {
+  const { verb, failure, program, after } = trip;
+  if (name === 'Call')
+    return (
+      <>
+        For <code>{verb}</code>, the API server <Name tone="server">calls the kubelet</Name> on port 10250.
+      </>
+    );
+  if (failure) return failureOf(failure, trip);
+  switch (name) {
+    case 'Get':
+      return (
+        <>
+          The API server answers <code>get</code> from <Name tone="server">etcd</Name>, without asking the
+          node.
+        </>
+      );
+    case 'Exec':
+      return (
+        <>
+          runc starts <Name tone="kubectl">{program}</Name> in the container{endingOf(trip)}.
+        </>
+      );
+    case 'Write':
+      return growthOf(trip) > 0
+        ? `Meanwhile, containerd adds ${inLines(growthOf(trip))} of the container’s output to ${after.fileName}.`
+        : `${after.fileName} doesn’t grow while ${program} runs.`;
+    case 'Attach':
+      return 'containerd connects kubectl to the container’s main process.';
+    case 'Forward':
+      return 'The kubelet asks containerd for a tunnel into the Pod’s network.';
+    case 'Logs':
+      return readingOf(trip, previous);
+  }
+}
+
+function endingOf({ exitCode, printed }: Trip): string {
+  if (exitCode) return `, and it exits with code ${exitCode}`;
+  return printed && ', and its output goes back to kubectl';
+}
+
+function readingOf({ after, log, sent, isStream }: Trip, previous: Beat | undefined): ComponentChildren {
+  const file = <Name tone="runtime">{after.fileName}</Name>;
+  if (isStream) return <>The kubelet keeps {file} open, to send any new lines.</>;
+  if (log?.lines === 0)
+    return (
+      <>
+        The kubelet reads {file} on {after.nodeName}, but that file is empty.
+      </>
+    );
+  if (
+    previous?.name === 'Write' &&
+    previous.situation.id === after.id &&
+    previous.trip.log?.lines === log?.lines &&
+    growthOf(previous.trip) === 0
+  )
+    return (
+      <>
+        The kubelet sends back {inLines(sent)} of {file}. Running {previous.trip.program} added nothing to
+        that file.
+      </>
+    );
+  return (
+    <>
+      The API server calls the kubelet, which reads {file} and sends back {inLines(sent)}.
+    </>
+  );
+}
+
+function failureOf(
+  failure: Failure,
+  { verb, after: { file, nodeName }, waitedSeconds }: Trip,
+): ComponentChildren {
+  const command = <code>{verb}</code>;
+  switch (failure) {
+    case 'in kubectl':
+      return <>kubectl gives up on {command} before there’s any call to the node.</>;
+    case 'no server':
+      return <>The API server is down, so {command} fails.</>;
+    case 'rejected':
+      return <>The API server answers {command} with an error, and doesn’t call the node.</>;
+    case 'not found':
+      if (verb !== 'logs' || file === 'none')
+        return <>etcd has no such Pod, so {command} fails without a call to the node.</>;
+      if (file === 'gone') return `The Pod is gone from etcd, and its log file is gone from ${nodeName}.`;
+      return (
+        <>
+          The Pod is gone, so {command} fails, although its file is still on {nodeName}.
+        </>
+      );
+    case 'no node':
+      return <>The Pod has no node, so there’s no kubelet to call for {command}.</>;
+    case 'timed out':
+      return (
+        <>
+          {nodeName} doesn’t answer the API server, so {command} times out after {`${waitedSeconds}\u00a0s`}.
+        </>
+      );
+    case 'refused':
+      return (
+        <>
+          No kubelet listens on port 10250, so {command} is refused.
+          {verb === 'logs' && file === 'there' && ' The file is still there.'}
+        </>
+      );
+    case 'in kubelet':
+      return <>The kubelet takes the call for {command}, but answers with an error.</>;
+    case 'no runtime':
+      if (verb === 'logs') return 'containerd is stopped, so the kubelet can’t ask it where the log file is.';
+      return <>The kubelet needs containerd for {command}, and containerd is stopped.</>;
+    case 'not started':
+      return 'The call reaches containerd, but the command can’t start in the container.';
+    case 'no file':
+      return 'The kubelet takes the call, but the log file that it needs is gone.';
+    case 'broken':
+      return <>The call for {command} gets through, but its connection breaks later.</>;
+  }
+}

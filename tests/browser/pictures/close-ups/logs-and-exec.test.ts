@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/logs-and-exec.tsx';
+import type { Solution } from '../../../../src/build/book/goal-solutions.ts';
+import { play, programOf } from './play.ts';
+
+const edit =
+  (old: string, changed: string): Solution =>
+  (text) =>
+    text.replace(old, changed);
+const exec = (command: string): Solution => edit('curl -sI localhost', command);
+const LOGS = "display(await cluster.kubectl('logs";
+const beforeLogs = (...calls: string[]): Solution =>
+  edit(LOGS, calls.map((call) => `await cluster.${call};\n`).join('') + LOGS);
+
+test('the line appears in the file, and then in kubectl', async () => {
+  const drawn = await play(closeUp);
+  expect(drawn.stops).toEqual(['Pod', 'Get', 'Call', 'Exec', 'Write', 'Logs']);
+  expect(drawn.stops.map((stop) => drawn.at(stop).text.split('HEAD /').length - 1)).toEqual([
+    0, 0, 0, 0, 1, 2,
+  ]);
+});
+
+test.each<[stop: string, words: string, change: Solution]>([
+  ['Exec', 'times out after 60 s', { stopped: 'node-1' }],
+  ['Logs', 'times out after 30 s', { stopped: 'node-1' }],
+  ['Logs', 'refused. The file is still there.', { stopped: 'kubelet/node-1' }],
+  ['Logs', 'can’t ask it where the log file is', { stopped: 'containerd/node-1' }],
+  ['Logs', 'its log file is gone from node-1', { isDeleted: true }],
+  ['Logs', 'Running echo added nothing', exec('echo hello')],
+  ['Write', 'adds 2 lines', exec('curl -s localhost/missing')],
+  ['Exec', 'exits with code 7', exec('curl localhost:81')],
+  ['Exec', 'runc starts true in the container.', exec('true')],
+  ['Exec', 'can’t start in the container', exec('nope')],
+  ['Logs', 'that file is empty', edit('image nginx', 'image busybox -- sleep 1h')],
+  ['Logs', 'doesn’t call the node', edit('--tail 1', '--as jane')],
+  ['Logs', 'takes the call for logs, but answers with an error', edit('--tail 1', '--previous')],
+  ['Logs', 'keeps 0.log open', edit("--tail 1'", "-f', { interruptAfter: '1s' }")],
+  ['Logs', '0.log is gone', beforeLogs("ssh('node-1', 'rm -r /var/log/pods/*; systemctl stop kubelet')")],
+  [
+    'Logs',
+    'its file is still on node-1',
+    beforeLogs("stop('kubelet/node-1')", "kubectl('delete pod nginx --force')"),
+  ],
+  ['Logs', 'which reads 1.log', beforeLogs("kubectl('exec nginx -- nginx -s quit')", "sleep('5s')")],
+  [
+    'Logs',
+    'which reads 0.log',
+    beforeLogs("kubectl('delete pod nginx')", "kubectl('run nginx --image nginx')", "sleep('5s')"),
+  ],
+])('at %s, it says: %s', async (stop, words, change) => {
+  expect((await play(closeUp, change)).at(stop).text).toContain(words);
+});
+
+test('the stop comes before the deletion, whichever control is used first', () => {
+  const changes = [{ stopped: 'kubelet/node-1' }, { isDeleted: true }];
+  for (const order of [changes, changes.toReversed()]) {
+    const text = order.reduce(
+      (program, change) => withSettings(program, change, closeUp.settings),
+      programOf(closeUp),
+    );
+    expect(text).toMatch(/until.*\n.*stop\(.*\n.*delete pod/);
+    expect(settingsIn(text, closeUp.settings)).toEqual({ stopped: 'kubelet/node-1', isDeleted: true });
+  }
+});
