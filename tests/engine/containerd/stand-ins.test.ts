@@ -51,7 +51,7 @@ test.each([
   ['exec mirror -- nginx -v', 'nginx version: nginx/1.23.4\n'],
   ['exec mirror -- printenv NGINX_VERSION', '1.23.4\n'],
   ['exec mirror -- curl -sI localhost', 'Server: nginx/1.23.4\r\n'],
-  ['exec echo -- curl -s localhost', 'hi\n'],
+  ['kubectl port-forward echo 8080:80; curl -s localhost:8080', 'hi\n'],
   ['exec tool -- shopctl', "shopctl may be in this image, but it doesn't run on this page."],
   ['exec redis -- redis-server --version', "this page doesn't know the version"],
   ['get pod pinned -o jsonpath={..imageID}', `example.com/shop@${DIGEST}`],
