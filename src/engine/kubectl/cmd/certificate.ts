@@ -8,7 +8,7 @@ import { isConflict } from '../errors/printed-error.ts';
 import { outputFlags, printerFor } from '../printers/output.ts';
 import { fileFlags, infosOf, namesFiles } from '../resource/builder.ts';
 import { forEach } from '../resource/for-each.ts';
-import { ofType } from '../resource/resources.ts';
+import { ofType } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
 import { sendGet } from './requests.ts';
 import { printResult } from './result-lines.ts';

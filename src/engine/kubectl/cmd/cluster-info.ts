@@ -2,8 +2,8 @@
 
 import type { Service } from '../../api/generated/core-v1.ts';
 import type { KubeList } from '../../api/object.ts';
-import { targetsOf } from '../resource/discovery.ts';
 import { withSelection } from '../resource/lists.ts';
+import { targetsOf } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
 import { sendGet } from './requests.ts';
 

@@ -7,7 +7,7 @@ import { aggregate, CommandError, usageError } from '../errors/errors.ts';
 import { type Reporting, reportingOf } from '../printers/reporting.ts';
 import { type Info, infosOf } from '../resource/builder.ts';
 import { patchObject } from '../resource/patch-objects.ts';
-import { ofType } from '../resource/resources.ts';
+import { ofType } from '../resource/targets.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 

@@ -15,11 +15,11 @@ import {
   visitFiles,
   visitTargets,
 } from '../resource/builder.ts';
-import { targetsOf } from '../resource/discovery.ts';
 import { forEach } from '../resource/for-each.ts';
 import { withSource } from '../resource/manifests.ts';
 import { checkNamed } from '../resource/named-object.ts';
 import { kindName, resourcePath, type Target } from '../resource/resources.ts';
+import { targetsOf } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
 import { answersYes } from '../terminal/confirmation.ts';
 import { deleteOptions } from './delete-options.ts';

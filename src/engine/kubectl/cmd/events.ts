@@ -8,9 +8,10 @@ import { CommandError, ExitError } from '../errors/errors.ts';
 import { outputFlags, printerFor } from '../printers/output.ts';
 import type { Printable } from '../printers/printable.ts';
 import { alignColumns } from '../printers/table.ts';
-import { targetsOf, withoutPrefix } from '../resource/discovery.ts';
+import { withoutPrefix } from '../resource/discovery.ts';
 import { listed, withSelection } from '../resource/lists.ts';
 import { apiVersionOf } from '../resource/resources.ts';
+import { targetsOf } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
 import { type StringMap, sortByKey } from './records.ts';
 

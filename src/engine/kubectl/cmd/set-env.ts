@@ -8,7 +8,7 @@ import { invalidVariableName } from '../create/data-sources.ts';
 import { CommandError } from '../errors/errors.ts';
 import { type Info, infosOf, namesFiles } from '../resource/builder.ts';
 import { changeEach, withPodSpec } from '../resource/patch-objects.ts';
-import { refuseMixedForms } from '../resource/resources.ts';
+import { refuseMixedForms } from '../resource/targets.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { sendGet } from './requests.ts';

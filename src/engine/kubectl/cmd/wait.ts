@@ -21,10 +21,10 @@ import {
   readTarget,
   selectionFlags,
 } from '../resource/builder.ts';
-import { targetsOf } from '../resource/discovery.ts';
 import { forEach } from '../resource/for-each.ts';
 import { eventsOf } from '../resource/informer.ts';
 import { type ResourceType, resourcePath, type Target } from '../resource/resources.ts';
+import { targetsOf } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
 import type { StringMap } from './records.ts';
 import { sendGet } from './requests.ts';

@@ -9,11 +9,11 @@ import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { PrintedError } from '../errors/printed-error.ts';
 import type { Session } from '../session.ts';
-import { targetsOf } from './discovery.ts';
 import { listError, listed } from './lists.ts';
 import { manifestsOf, visitManifests } from './manifests.ts';
 import { checkNamed, getNamed, labelSelectorOf } from './named-object.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
+import { targetsOf } from './targets.ts';
 
 /** An object and where it is. */
 export interface Info {

@@ -12,13 +12,7 @@ import { isFailure, PrintedError } from '../errors/printed-error.ts';
 import { cacheKey, cacheOf } from '../rest/local-machine.ts';
 import type { Session } from '../session.ts';
 import type { GroupDiscovery, GroupList } from './discovery-by-version.ts';
-import {
-  parseTargets,
-  type ResourceType,
-  resourceTypes,
-  type Target,
-  UnknownTypeError,
-} from './resources.ts';
+import { type ResourceType, resourceTypes, UnknownTypeError } from './resources.ts';
 
 /** A resource type, such as `pods`, as listed by the API server. */
 export interface ServedType extends ResourceType {
@@ -131,32 +125,7 @@ export async function withTypes<T>(
 }
 
 /** How many attempts kubectl makes to fetch the server's list of resource types. */
-const LOOKUPS = 4;
-
-/** Warns about the short name `ev`, which two built-in resource types share. */
-export function warnIfAmbiguous(session: Session, word: string): void {
-  if (/^ev(\/|$)/.test(word))
-    session.stderr +=
-      'Warning: short name "ev" could also match lower priority resource events.events.k8s.io\n';
-}
-
-/** Turns arguments such as `pods nginx` into targets: the objects that the command should act on. */
-export async function targetsOf(
-  session: Session,
-  args: readonly string[],
-  lookups?: number,
-): Promise<Target[]> {
-  if (args.length === 0) return [];
-  warnIfAmbiguous(session, args[0] ?? '');
-  // In a name like `leases.coordination.k8s.io`, kubectl mistakes `coordination` for a version like `v1`.
-  // kubectl knows no such version, so it fetches the server's resource types again.
-  if (/^[^./]+\.(?!v\d)[^./]+\.[^/]/.test(args[0] ?? '')) await typesNow(session, LOOKUPS);
-  return withTypes(
-    session,
-    (types) => parseTargets(args, types),
-    lookups ?? (args[0]?.includes('/') ? LOOKUPS : LOOKUPS + 1),
-  );
-}
+export const LOOKUPS = 4;
 
 /** Finds the resource type of a kind in the core API group, such as `pods` for `Pod`. */
 export const typeOfKind = (session: Session, kind: string): Promise<ResourceType> =>

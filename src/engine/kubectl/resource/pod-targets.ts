@@ -12,9 +12,9 @@ import { CommandError, ExitError, INTERRUPTED, usageError } from '../errors/erro
 import { verbose } from '../errors/klog.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
-import { targetsOf } from './discovery.ts';
 import { getNamed } from './named-object.ts';
 import { resourcePath } from './resources.ts';
+import { targetsOf } from './targets.ts';
 
 /** What a word names: a Pod, unless it says another type. Without a word, it's what `-f` names. */
 export async function objectNamed(session: Session, word: string | undefined): Promise<KubeObject> {

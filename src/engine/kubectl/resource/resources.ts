@@ -63,12 +63,6 @@ function pluralOf(singular: string): string {
     : `${singular}${singular.endsWith('s') ? 'es' : 's'}`;
 }
 
-/** The resource types that `kubectl get all` lists, in order. */
-const inAll =
-  'pods replicationcontrollers services daemonsets deployments replicasets statefulsets horizontalpodautoscalers cronjobs jobs'.split(
-    ' ',
-  );
-
 /** An object that a command acts on. Without `name`, the target is all objects of the type. */
 export interface Target {
   readonly type: ResourceType;
@@ -78,7 +72,7 @@ export interface Target {
 /** The error for a resource type that kubectl doesn't know. */
 export class UnknownTypeError extends CommandError {}
 
-type Types = readonly ResourceType[];
+export type Types = readonly ResourceType[];
 
 /**
  * Finds a type by its plural, kind or short name, optionally followed by `.GROUP` or `.VERSION.GROUP`. Throws an
@@ -97,64 +91,6 @@ export function findType(word: string, types: Types = resourceTypes): ResourceTy
   );
   if (found) return found;
   throw new UnknownTypeError(`the server doesn't have a resource type "${word.split('.')[0]}"`);
-}
-
-function inCategory(word: string, types: Types): readonly string[] {
-  const members = types
-    .filter(({ categories }) => categories?.includes(word))
-    .map(({ plural, group }) => `${plural}.${group}`);
-  if (members.length > 0) return members;
-  return word === 'all' ? inAll : [word];
-}
-
-const findTypes = (word: string, types: Types): ResourceType[] => [
-  ...new Set(
-    word
-      .split(',')
-      .flatMap((part) => (word ? inCategory(part, types) : []))
-      .map((part) => findType(part, types)),
-  ),
-];
-
-export function parseTargets(args: readonly string[], types: Types = resourceTypes): Target[] {
-  const [first = '', ...names] = args;
-  // `pod,svc nginx` is short for `pod/nginx svc/nginx`.
-  const words = [...new Set(first.split(','))];
-  if (words.length > 1 && names.length > 0)
-    return words
-      .flatMap((word) => names.map((name) => split(`${word}/${name}`)))
-      .map(([word, name]) => ({ type: findType(word, types), name }));
-  refuseMixedForms(args);
-  if (args.some((arg) => arg.includes('/')))
-    return args.map(split).map(([word, name]) => ({ type: findType(word, types), name }));
-  if (names.length > 0 && inCategory(first, types).length > 1)
-    throw new CommandError('you must specify only one resource');
-  return findTypes(first, types).flatMap((found) =>
-    names.length > 0 ? names.map((name) => ({ type: found, name })) : [{ type: found }],
-  );
-}
-
-/** Adds the type to each name, for verbs that only handle one type: `node-1` becomes `nodes/node-1`. */
-export const ofType = (plural: string, words: readonly string[]): string[] =>
-  words.map((word) => (word.includes('/') ? word : `${plural}/${word}`));
-
-/** Throws a CommandError if some arguments have the form `TYPE/NAME` and others don't. */
-export function refuseMixedForms(args: readonly string[]): void {
-  if (new Set(args.map((arg) => arg.includes('/'))).size > 1)
-    throw new CommandError(
-      "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
-    );
-}
-
-function split(arg: string): [resource: string, name: string] {
-  const parts = arg.split('/');
-  const [resource = '', name = ''] = parts;
-  if (parts.length !== 2)
-    throw new CommandError('arguments in resource/name form may not have more than one slash');
-  if (!resource || !name || resource.includes(',')) {
-    throw new CommandError('arguments in resource/name form must have a single resource and name');
-  }
-  return [resource, name];
 }
 
 /** The URL path of a collection or an object. An empty `namespace` means all namespaces. */
