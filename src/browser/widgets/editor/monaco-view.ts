@@ -20,8 +20,10 @@ export function foldable(
       !selection.equalsRange(model.getFullModelRange())
     )
       return;
-    if (!inView.containsRange(selection))
-      editor.setSelection(inView.intersectRanges(selection) ?? inView.collapseToStart());
+    if (inView.containsRange(selection)) return;
+    const isBelow = selection.startLineNumber > inView.endLineNumber;
+    const nearest = isBelow ? inView.collapseToEnd() : inView.collapseToStart();
+    editor.setSelection(inView.intersectRanges(selection) ?? nearest);
   });
   return ([first, last]) => {
     const count = model.getLineCount();
