@@ -76,7 +76,7 @@ class Dock {
     // The reader has scrolled away from the cursor.
     if (top > edge) return;
     const needed = this.#buttons.offsetHeight + (this.#isCramped ? this.#shownMax : 0);
-    const missing = Math.min(bottom + CURSOR_MARGIN, this.#ownTop) + needed - edge;
+    const missing = this.#highestTop(bottom) + needed - edge;
     const distance = Math.min(missing, top - topEdge());
     if (distance >= 1) scrollBy({ top: distance, behavior: 'instant' });
   }
@@ -100,7 +100,7 @@ class Dock {
     }
     const parts = this.#parts.map((part) => [part, part.getBoundingClientRect().height] as const);
     const whole = parts.slice(1).reduce((sum, [, height]) => sum + height, 0);
-    const room = Math.min(this.#shownMax, edge - cursorBottom - CURSOR_MARGIN - buttons.offsetHeight);
+    const room = Math.min(this.#shownMax, edge - this.#highestTop(cursorBottom) - buttons.offsetHeight);
     const dockTop = edge - buttons.offsetHeight - (room < SHOWN_MIN ? 0 : Math.min(whole, room));
     let inset = document.documentElement.clientHeight - dockTop;
     for (const [part, height] of parts) stick(part, (inset -= height));
@@ -110,6 +110,13 @@ class Dock {
   release(): void {
     for (const part of this.#parts) stick(part, undefined);
     this.#buttons.removeAttribute('data-raised');
+  }
+
+  /** Near the code's end, the dock begins right below it, so that it cuts neither the fold nor the calls in half. */
+  #highestTop(cursorBottom: number): number {
+    const { bottom } = (this.card.querySelector('.text') as Element).getBoundingClientRect();
+    if (bottom - cursorBottom > 2 * CURSOR_MARGIN) return cursorBottom + CURSOR_MARGIN;
+    return cursorBottom > bottom ? this.#ownTop : bottom;
   }
 
   get #parts(): HTMLElement[] {
