@@ -11,6 +11,11 @@ import { kubernetesSource } from './source.ts';
 
 const PROGRESS_MS = 20_000;
 
+/** A Go module doesn't name its commit. kubectl needs the release's, because its User-Agent is in the recordings. */
+const COMMITS: Readonly<Record<string, string>> = {
+  'kubectl 1.36.4': 'bb826b1d48562f110659e64e8ec444327433db95',
+};
+
 /** What this machine lacks for a build, or undefined if it lacks nothing. */
 export function whyCannotBuild(): string | undefined {
   if (process.platform !== 'linux') return 'Building Kubernetes needs Linux. A virtual machine will do.';
@@ -48,7 +53,7 @@ async function build(name: string, sources: readonly string[], path: string): Pr
   console.error(`Building ${name} for Kubernetes ${wantedVersion()}. A first build can take ten minutes.`);
   const partial = `${path}.${process.pid}`;
   const flags = ['-v', '-trimpath', '-buildvcs=false', '-mod=readonly', '-gcflags=all=-dwarf=false'];
-  const go = spawn('go', ['build', ...flags, `-ldflags=${linkerFlags()}`, '-o', partial, ...sources], {
+  const go = spawn('go', ['build', ...flags, `-ldflags=${linkerFlags(name)}`, '-o', partial, ...sources], {
     cwd,
     env: { ...process.env, CGO_ENABLED: '0', GOWORK: join(cwd, 'go.work') },
     stdio: ['ignore', 'ignore', 'pipe'],
@@ -71,14 +76,14 @@ async function build(name: string, sources: readonly string[], path: string): Pr
   renameSync(partial, path);
 }
 
-/** The programs report this version, and a scheduler plugin reads it. A Go module doesn't name its commit. */
-function linkerFlags(): string {
+/** The programs report this version, and a scheduler plugin reads it. */
+function linkerFlags(program: string): string {
   const [gitMajor, gitMinor] = wantedVersion().split('.');
   const values = {
     gitVersion: `v${wantedVersion()}`,
     gitMajor,
     gitMinor,
-    gitCommit: '0000000',
+    gitCommit: COMMITS[`${program} ${wantedVersion()}`] ?? '0000000',
     gitTreeState: 'clean',
   };
   const settings = ['k8s.io/component-base/version', 'k8s.io/client-go/pkg/version'].flatMap((name) =>

@@ -32,7 +32,7 @@ export async function replayAll(
     all.push(...results);
     versions.add(kubernetes);
   }
-  const others = recordings.filter(({ recorder }) => !recorder).map(({ name }) => name);
+  const others = withoutRecorder(recordings);
   if (others.length > 0) print(`Can't replay these files (see docs/recordings.md): ${others.join(', ')}`);
   if (all.length === 0) {
     print(options.case ? `There's no case called "${options.case}".` : 'There are no cases to replay.');
@@ -41,6 +41,14 @@ export async function replayAll(
   if (options.write) print(`Wrote the answers to ${options.write}.`);
   print(totals(all, [...versions].join(' and ')));
   return all.every(({ is }) => is === 'equal' || is === 'history' || (is === 'new' && options.write));
+}
+
+/** Names the files that can't be replayed, or their folder if none of its files can. */
+function withoutRecorder(recordings: readonly Recording[]): string[] {
+  const folderOf = ({ name }: Recording): string => name.replace(/\/.*/, '/');
+  const replayed = new Set(recordings.filter(({ recorder }) => recorder).map(folderOf));
+  const others = recordings.filter(({ recorder }) => !recorder);
+  return [...new Set(others.map((each) => (replayed.has(folderOf(each)) ? each.name : folderOf(each))))];
 }
 
 function details(outcome: Outcome, { write }: ReplayOptions): string {

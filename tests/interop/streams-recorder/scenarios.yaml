@@ -15,19 +15,35 @@ healthy:
   - { id: upgrade, kubectl: exec nginx -v 6 -- echo, compare: '\d+ Switching Protocols' }
   - { id: no-shell, kubectl: exec pause -- sh }
   - { id: no-shell-upgrade, kubectl: exec pause -v 6 -- sh, compare: '\d+ Switching Protocols' }
-  - { kubectl: debug pause --image nginx -c tools --target pause --profile general -- cat /proc/1/comm, sleep: 8 }
+  - {
+      kubectl: debug pause --image nginx -c tools --target pause --profile general -- cat /proc/1/comm,
+      sleep: 8,
+    }
   - { id: debug, kubectl: logs pause -c tools }
   - { kubectl: "create role reader --verb get --resource pods,pods/log,pods/exec" }
   - { kubectl: create rolebinding reader --role reader --user jane, sleep: 1 }
   - { id: may-read, kubectl: logs nginx --tail 1 --as jane }
   - { id: may-not-exec, kubectl: exec nginx --as jane -- echo }
   - { kubectl: "delete role,rolebinding reader" }
-  - { id: forward, kubectl: "port-forward nginx 8080:80 --address 127.0.0.1", background: 6, compare: Forwarding.* }
+  - {
+      id: forward,
+      kubectl: "port-forward nginx 8080:80 --address 127.0.0.1",
+      background: 6,
+      compare: Forwarding.*,
+    }
   - { kubectl: exec nginx -- sleep 5, background: 20, sleep: 3 }
   - { id: forwarded, node: "curl -sI 127.0.0.1:8080", compare: false }
   - { id: connections, node: "ss -tnpH dport = :10250", compare: false }
-  - { id: processes, node: "ps -e --forest -o pidns,netns,comm | grep -E 'shim|nginx|sleep|pause|ssh'", compare: false }
-  - { id: writer, node: "for p in containerd kubelet nginx; do echo $p: $(ls -l /proc/$(pgrep -ox $p)/fd | grep -o '/var/log/pods/default_nginx.*'); done", compare: false }
+  - {
+      id: processes,
+      node: "ps -e --forest -o pidns,netns,comm | grep -E 'shim|nginx|sleep|pause|ssh'",
+      compare: false,
+    }
+  - {
+      id: writer,
+      node: "for p in containerd kubelet nginx; do echo $p: $(ls -l /proc/$(pgrep -ox $p)/fd | grep -o '/var/log/pods/default_nginx.*'); done",
+      compare: false,
+    }
   - { join: true }
 deleted:
   - { kubectl: create deployment web --image nginx --replicas 4 }
@@ -46,7 +62,11 @@ kubelet-stopped:
   - *ready
   - { kubectl: exec nginx -- curl -sI localhost }
   - { id: open-logs, kubectl: logs clock -f --tail 0, background: 20 }
-  - { id: open-exec, kubectl: "exec clock -- sh -c 'while true; do echo tick; sleep 1; done'", background: 20 }
+  - {
+      id: open-exec,
+      kubectl: "exec clock -- sh -c 'while true; do echo tick; sleep 1; done'",
+      background: 20,
+    }
   - { id: open-attach, kubectl: attach clock -q, background: 20 }
   - { id: open-forward, kubectl: "port-forward nginx 8080:80 --address 127.0.0.1", background: 20 }
   - { kubectl: "exec clock -- sh -c 'sleep 8; echo alive > /tmp/after'", background: 20 }
@@ -65,7 +85,11 @@ containerd-stopped:
   - *clock
   - *ready
   - { id: open-logs, kubectl: logs clock -f --tail 0, background: 16 }
-  - { id: open-exec, kubectl: "exec clock -- sh -c 'while true; do echo tick; sleep 1; done'", background: 16 }
+  - {
+      id: open-exec,
+      kubectl: "exec clock -- sh -c 'while true; do echo tick; sleep 1; done'",
+      background: 16,
+    }
   - { id: open-attach, kubectl: attach clock -q, background: 16 }
   - { id: open-forward, kubectl: "port-forward nginx 8080:80 --address 127.0.0.1", background: 16 }
   - { sleep: 5, stop: containerd }
@@ -74,7 +98,10 @@ containerd-stopped:
   - *exec
   - *logs
   - { id: follow, kubectl: logs nginx -f }
-  - { id: no-growth, node: "f=$(ls /var/log/pods/default_clock_*/clock/0.log); a=$(wc -l < $f); echo $a > /tmp/lines; sleep 8; echo grew by $(($(wc -l < $f) - a))" }
+  - {
+      id: no-growth,
+      node: "f=$(ls /var/log/pods/default_clock_*/clock/0.log); a=$(wc -l < $f); echo $a > /tmp/lines; sleep 8; echo grew by $(($(wc -l < $f) - a))",
+    }
   - { join: true, start: containerd }
   - { sleep: 8 }
   - { id: caught-up, node: "tail -n +$(cat /tmp/lines) /var/log/pods/default_clock_*/clock/0.log" }
@@ -118,7 +145,11 @@ node-silent:
   - *clock
   - *ready
   - { id: open-logs, kubectl: logs clock -f --tail 0, background: 330 }
-  - { id: open-exec, kubectl: "exec clock -- sh -c 'while true; do echo tick; sleep 1; done'", background: 330 }
+  - {
+      id: open-exec,
+      kubectl: "exec clock -- sh -c 'while true; do echo tick; sleep 1; done'",
+      background: 330,
+    }
   - { id: open-forward, kubectl: "port-forward nginx 8080:80 --address 127.0.0.1", background: 330 }
   - { sleep: 7, stop: network }
   - *get
@@ -130,14 +161,22 @@ node-back:
   - *clock
   - *ready
   - { id: open-logs, kubectl: logs clock -f --tail 0, background: 25 }
-  - { id: open-exec, kubectl: "exec clock -- sh -c 'while true; do echo tick; sleep 1; done'", background: 25 }
+  - {
+      id: open-exec,
+      kubectl: "exec clock -- sh -c 'while true; do echo tick; sleep 1; done'",
+      background: 25,
+    }
   - { sleep: 4, stop: network }
   - { sleep: 9, start: network }
 api-server-killed:
   - *clock
   - *ready
   - { id: open-logs, kubectl: logs clock -f --tail 0, background: 15 }
-  - { id: open-exec, kubectl: "exec clock -- sh -c 'while true; do echo tick; sleep 1; done'", background: 15 }
+  - {
+      id: open-exec,
+      kubectl: "exec clock -- sh -c 'while true; do echo tick; sleep 1; done'",
+      background: 15,
+    }
   - { id: open-forward, kubectl: "port-forward clock 8080:80 --address 127.0.0.1", background: 15 }
   - { sleep: 5, stop: kube-apiserver }
   - { join: true, start: kube-apiserver }
