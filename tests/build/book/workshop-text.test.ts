@@ -15,7 +15,7 @@ test('the agendas add up, and all that the instructor’s pages name is in the b
     '90',
     '90',
     '480',
-    '210',
+    '235',
   ]);
 });
 
