@@ -14,6 +14,8 @@ for (const { name, usesInternet } of suites)
   test.concurrent(name, async (context) => {
     needs(context, ...API_SERVER_PROGRAMS);
     if (usesInternet) context.skip('It names a host on the internet.');
+    if (name === 'run_swagger_tests')
+      context.skip("It looks for Kubernetes' own API descriptions, which we don't copy.");
     const ours = await runSuite(
       name,
       await startOurApiServer([...serverFlags, '--without=scheduler,controllers,nodes']),

@@ -123,3 +123,11 @@ test('ps says which flags it ignores', async () => {
   for (const line of ['ps -ef', 'ps -eo pid,comm', 'ps axo pid']) await pods.ssh(line);
   expect(notes).toEqual([expect.stringContaining('the flag -o of ps'), expect.stringContaining('ps axo')]);
 });
+
+test('without the ServiceAccount plugin, a Pod with no account can get a debug container', async () => {
+  const cluster = new Cluster({ admission: { disabled: ['ServiceAccount'] } });
+  await cluster.kubectl('run nginx --image nginx');
+  await cluster.kubectl('debug nginx --image busybox -c helper');
+  const { stdout } = await cluster.kubectl('get pod nginx -o jsonpath={.spec.ephemeralContainers[0].name}');
+  expect(stdout).toBe('helper');
+});

@@ -41,6 +41,7 @@ export function createAdmissionChain(options: AdmissionOptions = {}): AdmissionC
   const mutatingWebhooks = new Webhooks('mutating', mutating, servers);
   const validatingWebhooks = new Webhooks('validating', validating, servers);
   return {
+    disabled,
     readersCode: mutating.length + plugins.length > 0,
     ownChecks: [
       ...validating.map(({ name }) => ({ plugin: VALIDATING_WEBHOOKS, hook: name })),

@@ -96,12 +96,7 @@ async function startComponents(sim: Simulation, options: StandaloneOptions): Pro
   const trace = new Trace(sim);
   trace.paused = true;
   const etcd = new Etcd(sim, trace);
-  const plugins = options.disabledAdmissionPlugins.map((name) => ({
-    name,
-    handles: () => false,
-    validate() {},
-  }));
-  const admission = createAdmissionChain({ plugins });
+  const admission = createAdmissionChain({ disabled: options.disabledAdmissionPlugins });
   const server = await restoredServer(state, { sim, trace, etcd, admission });
   server.tokens.key = options.tokenKey;
   server.failed = (error) => {

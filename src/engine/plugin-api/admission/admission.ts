@@ -124,6 +124,8 @@ export interface AdmissionChain {
    * object, so the API server checks the shape of a changed object again.
    */
   readonly readersCode?: boolean;
+  /** The names of the built-in plugins that are switched off. */
+  readonly disabled?: readonly string[];
   /** Runs all mutating plugins and hooks. Returns the final, read-only object, or undefined for DELETE. */
   admit(attributes: AdmissionAttributes, context: AdmissionContext): Promise<KubeObject | undefined>;
   validate(attributes: AdmissionAttributes, context: AdmissionContext): Promise<void>;

@@ -9,6 +9,7 @@ import { forbidden, StatusError } from '../../../api/status.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 
 export function checkDebugSecrets({ server, info }: RequestContext, { spec }: DeepReadonly<Pod>): void {
+  if (server.admission.disabled?.includes('ServiceAccount')) return;
   const { serviceAccountName: name = '', ephemeralContainers = [] } = spec;
   const account = server.lookup<ServiceAccount>('', 'serviceaccounts', info.namespace, name);
   if (!account) {
