@@ -12,5 +12,5 @@ test('every link in the zip’s docs leads to a file in the zip', () => {
   expect(
     linked.filter((path) => !Object.keys(docs).some((file) => `${file}/`.startsWith(`${path}/`))),
   ).toEqual([]);
-  expect(docs['docs/mysteries.md']).toContain('Faults begin at the start');
+  expect(docs['docs/mysteries.md']).toContain('Faults that you list');
 });
