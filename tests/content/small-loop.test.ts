@@ -57,7 +57,7 @@ test.each([
       'await round()',
       'await Promise.all((await api.list(own)).map((o) => api.attempt(() => work(o))))',
     ]),
-    /^Two calls of work ran/,
+    /^Two calls to work\(\) ran/,
   ],
   ['no catch', edited([ATTEMPT, 'await work(object)']), /threw an error for miner/],
   ['shared variables', `${edited([FLAGS, ''])}\n${FLAGS}`, /inside the function/],
@@ -69,5 +69,7 @@ test.each([
   ['a watch without its parameter', edited(['own}?watch=true', 'own}']), /Add \?watch=true/],
 ])('%s', async (_, text, verdict) => {
   const { outputs } = await runAtBuild(PART, { text });
-  expect(check([], outputs).find(({ passed }) => !passed)?.words ?? 'solved').toMatch(verdict);
+  const failed = check([], outputs).filter(({ passed, isUntried }) => !passed && !isUntried);
+  expect(failed[0]?.words ?? 'solved').toMatch(verdict);
+  expect(failed.slice(1)).toEqual([]);
 });

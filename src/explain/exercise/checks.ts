@@ -7,6 +7,8 @@ import type { Output } from '../../runtime/protocol.ts';
 
 export interface CheckResult {
   readonly passed: boolean;
+  /** It hasn't passed, but only because an earlier failure ended the run. */
+  readonly isUntried?: boolean;
   /** One sentence: what is so, or what is missing and where to look. */
   readonly words: string;
   /**

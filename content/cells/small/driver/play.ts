@@ -100,6 +100,7 @@ function verdict(
     if (at > failedAt)
       return {
         passed: false,
+        isUntried: true,
         words: `Not tried yet: it ${goal}.`,
       };
     return {

@@ -73,6 +73,7 @@ export interface ShownNode {
 
 export interface Check {
   passed: boolean;
+  isUntried?: boolean;
   words: string;
   outcome?: string;
 }

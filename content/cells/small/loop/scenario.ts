@@ -20,16 +20,16 @@ const rightCount =
     if (length === wanted) return undefined;
     const why =
       length > wanted
-        ? 'Calls of work ran at the same time, so each counted before the other had created its Pod.'
+        ? 'Two calls to work() ran at the same time. Both saw that a Pod was missing, and both created one.'
         : whyTooFew();
     return `${app} asks for ${wanted} Pod${wanted === 1 ? '' : 's'}, and has ${length || 'none'}. ${why}`;
   };
 
 function whyAsleep(which: keyof typeof WATCHES): string {
   const { watched, calls } = controller;
-  if (calls > 0) return 'work got an old copy of web, from before this change.';
+  if (calls > 0) return 'Your loop gave work() an old copy of web, from before this change.';
   if (watched.has(WATCHES[which]))
-    return `Your loop watches ${which}, but didn't call work after this change.`;
+    return `Your loop watches ${which}, but didn't call work() after this change.`;
   const more = watched.size > 0 ? ' A watch never ends, so any code after await api.watch never runs.' : '';
   return `Your loop isn't watching ${which}, which is ${WATCHES[which]} here.${more}`;
 }
@@ -56,11 +56,12 @@ const race = (why: string, commands: Stage['commands']): Stage => ({
   judge: rightCount('web', () => why),
 });
 
-const LOST = 'The change came during a round, after work had counted. Your loop never had work count again.';
+const LOST =
+  'The change came during a round, after work() had counted the Pods. Your loop needs to do another round when that one ends.';
 const LOST_LATER =
   'Your loop did an extra round for one change, but lost the change that came during that round.';
 const LOST_IN_LIST =
-  'The change came while your loop was waiting for its list, so work got an old copy, and no round followed.';
+  'The change came while your loop was waiting for its list, so that list was out of date. Your loop needs to do another round.';
 const SHARED =
   'The scheduler calls loop too, with /pods as own and /nodes as other. Use those parameters, and keep your variables inside the function.';
 let hasScheduler = false;
@@ -87,7 +88,7 @@ await play({
       judge: rightCount('web', () =>
         controller.watched.size === 1 && !controller.watched.has(WATCHES.own)
           ? whyAsleep('own')
-          : "web was there when your loop started, and work wasn't called for it.",
+          : "web was there when your loop started, but your loop didn't call work() for it.",
       ),
     },
     wakes('other', deletePod),
@@ -117,14 +118,14 @@ await play({
     {
       goal: 'takes the current objects in turn',
       commands: () => ['kubectl apply -f blog.yaml'],
-      judge: rightCount('blog', () => "blog is new in own, and work wasn't called for it."),
+      judge: rightCount('blog', () => "blog is a new ReplicaSet, and your loop didn't call work() for it."),
     },
     {
       goal: 'takes the current objects in turn',
       commands: () => ['pause work', touchPod(), 'resume'],
       judge: () =>
         controller.hasOverlapped
-          ? "Two calls of work ran at the same time. In the scheduler, they could give a node's last place to two Pods."
+          ? "Two calls to work() ran at the same time. In the scheduler, they could give a node's last place to two Pods."
           : undefined,
     },
     {
@@ -132,7 +133,7 @@ await play({
       commands: () => ['kubectl delete replicaset web blog', 'kubectl delete pods --all'],
       judge: ({ pods: [pod] }) =>
         pod &&
-        `work created ${pod.metadata.name}, although its ReplicaSet is deleted. Only call work for objects that still exist.`,
+        `work() created ${pod.metadata.name}, although its ReplicaSet is deleted. Only call work() for objects that still exist.`,
     },
     {
       goal: 'goes on after an error',
@@ -143,7 +144,8 @@ await play({
       ],
       judge: rightCount(
         'shop',
-        () => "work threw an error for miner, and shop didn't get its turn. Put each call in api.attempt.",
+        () =>
+          'work() threw an error for miner, a ReplicaSet whose Pods are refused. Your loop then skipped shop, the next ReplicaSet. Put each call in api.attempt.',
       ),
     },
     {
@@ -158,7 +160,9 @@ await play({
         ];
       },
       judge: ({ pods }) =>
-        pods.length === 1 && pods[0]?.spec?.nodeName ? undefined : "shop doesn't have its one Pod on node-1.",
+        pods.length === 1 && pods[0]?.spec?.nodeName
+          ? undefined
+          : "The ReplicaSet shop doesn't have its one Pod on node-1.",
     },
   ],
 });

@@ -9,9 +9,9 @@ import { podOf, type ReplicaSet } from '../replica-set.ts';
 export const WATCHES = { own: '/replicasets', other: '/pods' };
 
 const PRINTED = new Map([
-  ['pause work', 'Now work counts, and waits before it acts.'],
+  ['pause work', 'Now work() counts the Pods, and then waits.'],
   ['pause lists', 'Now the answer to api.list(own) is late.'],
-  ['step', 'This call of work goes on. The next one waits.'],
+  ['step', 'This call to work() goes on. The next one waits.'],
   ['resume', 'Everything goes on.'],
 ]);
 
@@ -81,7 +81,8 @@ export class SlowController {
         // The page shows this if the loop doesn't catch it.
         if (error instanceof Refused)
           error.message =
-            `work threw an error for ${name}. Catch it with ` +
+            `work() threw an error for ${name}, a ReplicaSet ` +
+            'whose Pods are refused. Catch it with ' +
             'api.attempt, and go on with the next object.';
         throw error;
       } finally {

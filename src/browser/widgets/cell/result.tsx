@@ -126,9 +126,9 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       </p>
       {!isWithout && checks.length > 0 && (
         <ul class="checks" data-part="checks" aria-label="Checks">
-          {checks.map(({ passed, words }) => (
-            <li key={words} class={passed ? 'passed' : 'failed'}>
-              <b>{passed ? '✓' : '✗'} </b>
+          {checks.map(({ passed, isUntried, words }) => (
+            <li key={words} class={passed ? 'passed' : isUntried ? 'untried' : 'failed'}>
+              <b>{passed ? '✓' : isUntried ? '–' : '✗'} </b>
               {words}
             </li>
           ))}
