@@ -195,6 +195,12 @@ test.each<[step: string, edit: Edit, said: string, drawn: string]>([
   ['coming-back', [/`delete .*`/, "'delete pods --all'"], 'replaced both', 'n87hz created'],
   ['rollout', ['replicas: 1', 'replicas: 1\n  minReadySeconds: 3'], 'for 25 ms', 'old stopped'],
   ['node-dies', ["'node-1' }", "'node-1' }, { component: 'node-2' }"], 'stays Pending', '+1 Pending'],
+  [
+    'logs-and-exec',
+    ['const file', "await cluster.kubectl('delete pod nginx');\nconst file"],
+    'the Pod is deleted',
+    'no Pod',
+  ],
 ])(
   '%s: the sentence and the picture show the edit (%#)',
   { tags: ['slow'] },

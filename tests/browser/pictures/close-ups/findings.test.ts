@@ -174,6 +174,15 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
     code({ failure: 'network', downSeconds: 380, isRepaired: true }, powerCycle),
     'its machine',
   ],
+  ['logs-and-exec', 0, { stopped: 'kubelet/node-1' }],
+  [
+    'logs-and-exec',
+    0,
+    code({ stopped: 'node-1' }, ["stop('node-1')", "setFaults([{ node: 'node-1' }])"]),
+    'need the node',
+  ],
+  ['logs-and-exec', 1, { stopped: 'node-1', isDeleted: true }],
+  ['logs-and-exec', 1, { stopped: 'containerd/node-1', isDeleted: true }, 'The file stays'],
 ];
 
 test('every goal has a row', () => {

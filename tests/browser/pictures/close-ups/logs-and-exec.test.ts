@@ -10,8 +10,9 @@ const edit =
     text.replace(old, changed);
 const exec = (command: string): Solution => edit('curl -sI localhost', command);
 const LOGS = "display(await cluster.kubectl('logs";
-const beforeLogs = (...calls: string[]): Solution =>
-  edit(LOGS, calls.map((call) => `await cluster.${call};\n`).join('') + LOGS);
+const before = (place: string, calls: string[]): Solution =>
+  edit(place, calls.map((call) => `await cluster.${call};\n`).join('') + place);
+const beforeLogs = (...calls: string[]): Solution => before(LOGS, calls);
 
 test('the line appears in the file, and then in kubectl', async () => {
   const drawn = await play(closeUp);
@@ -50,6 +51,39 @@ test.each<[stop: string, words: string, change: Solution]>([
   ],
 ])('at %s, it says: %s', async (stop, words, change) => {
   expect((await play(closeUp, change)).at(stop).text).toContain(words);
+});
+
+const DELETE = "kubectl('delete pod nginx --timeout 5s')";
+
+test.each<[said: string, seen: RegExp, calls: string[]]>([
+  ['the Pod is deleted and 0.log is removed', /no Pod.*not running.*0.log is gone/, [DELETE]],
+  ['0.log is removed', /0.log is gone/, ["ssh('node-1', 'rm /var/log/pods/*/nginx/0.log')"]],
+  ['the kubelet stops', /kubelet stopped/, ["ssh('node-1', 'systemctl stop kubelet')"]],
+  ['containerd stops', /containerd stopped/, ["stop('containerd/node-1')"]],
+  ['the API server stops', /nginx\/0.log/, ["stop('kube-apiserver')"]],
+  ['node-1 loses its power and the container stops', /no power.*not running/, ["stop('node-1')"]],
+  ['the container restarts', /old container/, ["ssh('node-1', 'pkill nginx')", "sleep('5s')"]],
+  [
+    'the kubelet stops, the Pod is marked for deletion, and 0.log is still there',
+    /kubelet stopped.*nginx\/0.log/,
+    ["stop('kubelet/node-1')", DELETE],
+  ],
+  ['a new Pod replaces nginx', /nginx\/0.log/, [DELETE, "kubectl('run nginx --image nginx')", "sleep('5s')"]],
+])('after the last command, %s', async (said, seen, calls) => {
+  const drawn = await play(closeUp, before('const file', calls));
+  expect(drawn.caption).toBe(`Later, ${said}.`);
+  expect(drawn.text).toMatch(seen);
+  expect(drawn.at('Logs').text).toContain('which reads 0.log');
+  expect(drawn.at('Logs').text).not.toContain('is gone');
+});
+
+test.each([
+  { stopped: 'node-1' },
+  { stopped: 'kubelet/node-1' },
+  { stopped: 'containerd/node-1' },
+  { isDeleted: true },
+])('a change before the commands adds no stop: %o', async (change) => {
+  expect((await play(closeUp, change)).stops.at(-1)).toBe('Logs');
 });
 
 test('the stop comes before the deletion, whichever control is used first', () => {

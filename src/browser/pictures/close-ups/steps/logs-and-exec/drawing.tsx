@@ -21,12 +21,13 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const moves = beatsOf(facts)
     .map((beat, index, beats) => moveOf(beat, beats[index - 1], progress(beat.name)))
     .filter(({ out }) => out > 0);
-  const now = moves.at(-1);
-  const situation = now?.situation ?? facts.start;
+  const later = progress('Later') > 0.5 ? facts.later : undefined;
+  const now = later ? undefined : moves.at(-1);
+  const situation = (later ?? now)?.situation ?? facts.start;
   const parts = { layout, situation };
   // What happened in another container leaves no traces in this one.
   const here = moves.filter(
-    (move) => move.name === 'Get' || move.trip === now?.trip || move.situation.id === situation.id,
+    (move) => now && (move.name === 'Get' || move.trip === now.trip || move.situation.id === situation.id),
   );
   const [exec, write] = ['Exec', 'Write'].map((wanted) => here.find(({ name }) => name === wanted));
   const log = here.findLast(({ out }) => out === 1)?.log;
@@ -54,7 +55,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       {here.map((move) => (
         <Trail key={move.name} layout={layout} move={move} isOver={move.trip !== now?.trip} />
       ))}
-      <Terminal facts={facts} layout={layout} moves={moves} />
+      <Terminal facts={facts} layout={layout} moves={moves} now={now} />
       {now && <Traveler layout={layout} move={now} />}
     </>
   );
@@ -219,10 +220,12 @@ function Terminal({
   facts: { trips },
   layout: { terminal },
   moves,
+  now,
 }: {
   facts: Facts;
   layout: Layout;
   moves: readonly Move[];
+  now: Move | undefined;
 }): ComponentChildren {
   return (
     <>
@@ -239,7 +242,7 @@ function Terminal({
         const words = failure ? (verdicts[failure] ?? 'failed') : gistOf(printed) || 'no output';
         return (
           <At key={verb} spot={[0, 39 + 22 * row]}>
-            <At spot={[terminal / 2 + 2, 0]} opacity={moves.at(-1)?.trip === trip ? 1 : 0}>
+            <At spot={[terminal / 2 + 2, 0]} opacity={now?.trip === trip ? 1 : 0}>
               <Box width={terminal - 12} height={21} radius={6} fill="var(--card)" />
             </At>
             <Text

@@ -3,6 +3,7 @@ import type { TraceEvent } from '#engine';
 import { podsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { type Command, commandsOf, isAbout, podsNamedBy } from './commands.ts';
+import { type Later, laterOf } from './later.ts';
 import { lastPart, type Situation, situationAt } from './situation.ts';
 
 export type Log = NonNullable<TraceEvent<'log.read'>['data']['log']>;
@@ -49,6 +50,7 @@ export interface Facts {
   readonly pod: string;
   readonly start: Situation;
   readonly trips: readonly Trip[];
+  readonly later: Later | undefined;
   readonly end: Situation;
 }
 
@@ -68,9 +70,16 @@ export function read(run: Run, key: string): Facts | undefined {
     .sort((a, b) => endOf(a) - endOf(b))
     .slice(-TRIPS_MAX);
   const trips = commands.map((command) => tripOf(run, key, command));
-  const [first] = trips;
-  if (!first) return undefined;
-  return { pod: nameOf(key), start: first.before, trips, end: situationAt(run, key, run.events.length, {}) };
+  const [first, last] = [trips[0], trips.at(-1)];
+  if (!first || !last) return undefined;
+  const later = laterOf(run, key, Math.max(...commands.map(endOf)), last.after);
+  return {
+    pod: nameOf(key),
+    start: first.before,
+    trips,
+    later,
+    end: situationAt(run, key, run.events.length, {}),
+  };
 }
 
 function tripOf(run: Run, key: string, command: Command): Trip {

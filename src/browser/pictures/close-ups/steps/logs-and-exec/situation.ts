@@ -23,6 +23,7 @@ export interface Situation {
 /** By default, it's the newest instance of the Pod's first container. */
 export interface Target {
   readonly container?: string | undefined;
+  /** The instance's ID, or the start of it. */
   readonly id?: string | undefined;
 }
 
@@ -38,7 +39,7 @@ export function situationAt(run: Run, key: string, eventId: number, target: Targ
     ({ data }) => data.pod === key && data.container === container,
   );
   const instances = states.filter(({ data }) => data.state === 'created').map(({ data }) => data);
-  const instance = instances.find(({ id }) => id === target.id) ?? instances.at(-1);
+  const instance = instances.find(({ id }) => target.id && id.startsWith(target.id)) ?? instances.at(-1);
   const state = states.findLast(({ data }) => data.id === instance?.id)?.data.state ?? 'created';
 
   const faults = new Set<string>();

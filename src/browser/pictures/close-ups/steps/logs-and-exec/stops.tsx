@@ -1,4 +1,4 @@
-/** Step 29's stops: one for each command, one for the first call to the kubelet, and one for what an exec does to the log. */
+/** Step 29's stops: each command, the first call to the kubelet, what an exec does to the log, and any later change. */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
@@ -6,6 +6,7 @@ import { type Beat, beatsOf, growthOf, inLines } from './beats.ts';
 import type { Facts, Failure, Trip } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
+  const { later } = facts;
   const beats = beatsOf(facts);
   return [
     { name: 'Pod', caption: openingOf(facts), shows: facts.start },
@@ -15,6 +16,15 @@ export function stops(facts: Facts): Stop[] {
       shows: beat.name === 'Call' ? beat.situation : beat.trip,
       seconds: beat.name === 'Logs' || beat.name === 'Exec' ? 2.8 : 1.8,
     })),
+    ...(later
+      ? [
+          {
+            name: 'Later',
+            caption: `Later, ${new Intl.ListFormat('en').format(later.changes)}.`,
+            shows: later,
+          },
+        ]
+      : []),
   ];
 }
 
