@@ -40,7 +40,7 @@ test('the weights so far may add up to 0, but not to less', async () => {
     return new Cluster({ scheduler: { config: { profiles: [{ plugins }] } } }).sleep('1s');
   };
   await start(-3);
-  await expect(start(-4)).rejects.toThrow('total score of Score plugins could overflow');
+  await expect(start(-4)).rejects.toThrow('score plugins: total score of Score plugins could overflow');
 });
 
 test.for([
@@ -130,4 +130,13 @@ test('without the ServiceAccount plugin, a Pod with no account can get a debug c
   await cluster.kubectl('debug nginx --image busybox -c helper');
   const { stdout } = await cluster.kubectl('get pod nginx -o jsonpath={.spec.ephemeralContainers[0].name}');
   expect(stdout).toBe('helper');
+});
+
+test('without its Reserve, VolumeBinding fails in PreBindPreFlight', async () => {
+  const plugins = { reserve: { disabled: [{ name: 'VolumeBinding' }] } };
+  const cluster = new Cluster({ nodes: 1, scheduler: { config: { profiles: [{ plugins }] } } });
+  await cluster.kubectl('run nginx --image nginx');
+  await cluster.sleep('5s');
+  const { stdout } = await cluster.kubectl('get pod nginx -o jsonpath={.status.conditions[0].message}');
+  expect(stdout).toBe('running PreBindPreFlight "VolumeBinding": no pod volume found for node "node-1"');
 });

@@ -126,7 +126,8 @@ export function checkWeights(schedulerName: string, plugins: Iterable<ProfilePlu
   let total = 0;
   for (const { plugin, weight } of plugins) {
     if (!plugin.score) continue;
-    if (total < 0) throw profileError(schedulerName, 'total score of Score plugins could overflow');
+    if (total < 0)
+      throw profileError(schedulerName, 'score plugins: total score of Score plugins could overflow');
     total += weight;
   }
 }

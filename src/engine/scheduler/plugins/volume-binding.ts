@@ -96,15 +96,17 @@ export const VolumeBinding = {
         const chosen = state.read<BindingState>(name)?.byNode.get(nodeName);
         if (chosen) binder.revert(chosen);
       },
-      preBindPreFlight: (_pod, _nodeName, state) =>
-        state.read<BindingState>(name)?.allBound === false ? undefined : Status.skip(),
+      preBindPreFlight(_pod, nodeName, state) {
+        const binding = state.read<BindingState>(name);
+        if (!binding || binding.allBound) return Status.skip();
+        return binding.byNode.has(nodeName) ? undefined : noVolumes(nodeName);
+      },
       preBind(pod, nodeName, state) {
         const binding = state.read<BindingState>(name);
         if (!binding) return Status.error('not found');
         if (binding.allBound) return undefined;
         const chosen = binding.byNode.get(nodeName);
-        if (!chosen) return Status.error(`no pod volume found for node "${nodeName}"`);
-        return binder.bind(pod, nodeName, chosen);
+        return chosen ? binder.bind(pod, nodeName, chosen) : noVolumes(nodeName);
       },
       signPod: (pod) => [volumesFragment(pod)],
       eventsToRegister: () => [
@@ -180,3 +182,5 @@ const capacityChanged: QueueingHintFunction = (_pod, before, after) => {
   const [was, is] = [before && limit(before), limit(after)];
   return queueIf(!before || (is !== undefined && (was === undefined || is > was)));
 };
+
+const noVolumes = (node: string): Status => Status.error(`no pod volume found for node "${node}"`);
