@@ -85,6 +85,12 @@ const Broken: MutatingHook = {
 
 const Allow: ValidatingHook = { name: 'allow.example.com', rules: pods, review: () => ({ allowed: true }) };
 
+const Skipped: ValidatingHook = {
+  ...Allow,
+  name: 'skipped.example.com',
+  matchConditions: [{ name: 'never', expression: 'false' }],
+};
+
 const Panics: AdmissionPlugin = {
   name: 'Panics',
   handles: ({ name }) => name === 'panic',
@@ -114,7 +120,7 @@ async function admission(): Promise<void> {
   const cluster = new Cluster({
     admission: {
       mutating: [AddSidecar, Broken],
-      validating: [Allow],
+      validating: [Allow, Skipped],
       plugins: [Panics],
       disabled: ['Priority'],
     },
@@ -258,6 +264,16 @@ async function network(): Promise<void> {
   await cluster.kubectl('get pods');
 }
 
+async function logsAndExec(): Promise<void> {
+  const cluster = new Cluster({ nodes: 1 });
+  await cluster.kubectl('run nginx --image nginx');
+  await cluster.until({ pod: 'nginx', settled: true });
+  await cluster.kubectl('exec nginx -- true');
+  await cluster.kubectl('logs nginx');
+  await cluster.ssh('node-1', 'rm /var/log/pods/default_nginx_*/nginx/0.log');
+  await cluster.kubectl('logs nginx');
+}
+
 /** A controller that fails once, succeeds, and then never returns. */
 async function ownController(): Promise<void> {
   // Otherwise, the engine would print the error.
@@ -348,6 +364,7 @@ test('every call that emits an event is found by the events that it emits', { ta
     servers,
     running,
     network,
+    logsAndExec,
     ownController,
     ownRules,
     etcdAlone,
