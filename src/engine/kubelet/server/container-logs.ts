@@ -47,6 +47,7 @@ export function readLog(
   return query.follow === 'true' ? follow(kubelet, source.path, lines, show, isRunning) : text;
 }
 
+// region: chosen-lines
 function chosen(lines: LogLine[], sim: Simulation, { tailLines, sinceSeconds, sinceTime }: Query): LogLine[] {
   const now = EPOCH_SECONDS + sim.now / 1_000_000;
   const since = sinceTime ? parseRfc3339(sinceTime) : sinceSeconds ? now - Number(sinceSeconds) : undefined;
@@ -54,6 +55,7 @@ function chosen(lines: LogLine[], sim: Simulation, { tailLines, sinceSeconds, si
   if (tailLines === undefined) return recent;
   return Number(tailLines) === 0 ? [] : recent.slice(-Number(tailLines));
 }
+// endregion
 
 const secondsOf = (time: string): number => (parseRfc3339(time) ?? 0) + Number(/\.\d+/.exec(time)?.[0] ?? 0);
 
