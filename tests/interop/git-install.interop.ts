@@ -15,6 +15,8 @@ test('the package installs from a Git URL, without a compiler on the PATH', asyn
   context.skip(!existsSync(join(ROOT, '.git')), "This folder isn't a Git checkout.");
   const cwd = await installPackage(
     `
+    # With Vitest's variables, the build would reread the book's files for every page.
+    unset NODE_ENV MODE DEV PROD
     mkdir bin
     for name in ${PROGRAMS.join(' ')}; do ln -s "$(command -v $name)" bin; done
     PATH="$PWD/bin" npm install --allow-git=root git+"file://$BOOK"`,
