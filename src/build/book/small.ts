@@ -10,7 +10,7 @@ import { readText } from './read-text.ts';
 
 const FOLDER = 'content/cells/small';
 
-/** The check of all its exercises, below content/cells. */
+/** The file that checks all of the course's exercises, as a path below content/cells. */
 export const SMALL_CHECK = 'small/driver/check.ts';
 
 /** All paths here start at the root of the repository. */

@@ -52,7 +52,7 @@ export const host = {
     | undefined,
   hasClusterDate: false,
   hasSeededRandom: false,
-  /** The sandbox's worker gets its generator from here, so that a browser only downloads it once. */
+  /** Creates seeded random numbers for the sandbox's worker, which would otherwise need its own copy of that code. */
   randomStream: (seed: number): RandomStream => new RandomStream(seed, 'program'),
   /** Sends a real HTTP request. Leave it undefined to use node-http.ts. Set it to null to turn sending off. */
   send: undefined as ((request: HttpRequest) => Promise<HttpAnswer>) | null | undefined,

@@ -131,7 +131,7 @@ export class Cell {
   amendEdit = (text: string): string => text;
   /** Lets the page add to what runs. */
   amendRun?: (request: RunRequest) => Promise<RunRequest>;
-  /** These let the page take what's pasted or dropped, before the card does. They return whether it has. */
+  /** The page's handlers for pasted text and dropped files. If one returns true, the card ignores that input. */
   takeText?: (text: string) => boolean;
   takeFiles?: (files: readonly File[]) => Promise<boolean>;
   /** Resolves when the mouse button is up. Until then, the printed code stays. */

@@ -1,4 +1,4 @@
-/** Says on the card that a program that imports from Node.js runs in the sandbox. */
+/** The card's notice for a program that imports Node.js modules but runs in the sandbox. */
 import { needsNode } from '../../../../runtime/needs-node.ts';
 import { simulatedModule } from '../../../../runtime/sandbox/node/module-names.ts';
 import type { Cell } from '../cell.ts';
