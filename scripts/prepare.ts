@@ -33,6 +33,8 @@ if (!setsUpCheckout) {
     const { ARCHIVE } = await import('../src/cli/book/archive.ts');
     const { archiveOfPack, currentPack } = await import('./package-book.ts');
     const pack = book ? resolve(process.env.INIT_CWD ?? '.', book) : currentPack();
+    // Scripts read the tarball's name from the standard output of `npm pack`.
+    console.error('Compressing the book for the package. This takes about a minute.');
     writeFileSync(resolve(root, 'lib', ARCHIVE), archiveOfPack(pack));
   }
 }
