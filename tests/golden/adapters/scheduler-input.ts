@@ -4,9 +4,8 @@ import type { KubeObject } from '../../../src/engine/api/object.ts';
 import type { SchedulerConfiguration } from '../../../src/engine/scheduler/configuration/scheduler-configuration.ts';
 
 export interface RecordedInput {
-  readonly config?: SchedulerConfiguration & {
-    readonly pluginConfig?: NonNullable<SchedulerConfiguration['profiles']>[number]['pluginConfig'];
-  };
+  readonly config?: Pick<SchedulerConfiguration, 'percentageOfNodesToScore'> &
+    Pick<NonNullable<SchedulerConfiguration['profiles']>[number], 'plugins' | 'pluginConfig'>;
   readonly startNodeIndex?: number;
   readonly nodes?: readonly KubeObject[];
   readonly pods?: readonly Pod[];

@@ -13,8 +13,8 @@ import type { NodeInfo } from '../../../src/engine/plugin-api/scheduling/node-in
 import type { ReadonlyPod } from '../../../src/engine/plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../../../src/engine/plugin-api/scheduling/status.ts';
 import { numFeasibleNodesToFind } from '../../../src/engine/scheduler/filter.ts';
-import type { ProfilePlugin } from '../../../src/engine/scheduler/framework/extension-points.ts';
 import { fitErrorMessage } from '../../../src/engine/scheduler/framework/fit-error.ts';
+import type { Framework } from '../../../src/engine/scheduler/framework/framework-runtime.ts';
 import type { ScoreTable } from '../../../src/engine/scheduler/framework/score-table.ts';
 import { schedulePod } from '../../../src/engine/scheduler/schedule-one.ts';
 import { prioritizeNodes, selectHost } from '../../../src/engine/scheduler/score.ts';
@@ -65,12 +65,12 @@ function confirmed(expect: Json): EventKind[] {
 }
 
 async function run(input: RecordedInput & Json, expect: Json): Promise<Json> {
-  const { pluginConfig, percentageOfNodesToScore = 0 } = input.config ?? {};
+  const { percentageOfNodesToScore = 0, ...profile } = input.config ?? {};
   const bench = schedulingBench({
     nodes: (input.nodes ?? []) as never,
     pods: [...(input.pods ?? [])],
     objects: listedObjects(input),
-    config: { percentageOfNodesToScore, profiles: [{ ...(pluginConfig && { pluginConfig }) }] },
+    config: { percentageOfNodesToScore, profiles: [profile] },
   });
   const { context } = bench;
   const { pod } = input;
@@ -96,8 +96,7 @@ async function run(input: RecordedInput & Json, expect: Json): Promise<Json> {
     nextStartNodeIndex: context.nextStartNodeIndex,
     numFeasibleNodesToFind: numFeasibleNodesToFind(percentageOfNodesToScore, nodes.length),
   };
-  const plugins = context.framework.plugins;
-  if (nodes.length > 0) out.preFilter = await preFilterAlone(plugins, pod, nodes);
+  if (nodes.length > 0) out.preFilter = await preFilterAlone(context.framework, pod, nodes);
   if (result.outcome === 'error') return { ...out, feasible: undefined, error: result.status.message };
   if (result.outcome === 'no-nodes') {
     return {
@@ -118,7 +117,7 @@ async function run(input: RecordedInput & Json, expect: Json): Promise<Json> {
   if (diagnosis.preFilterMessage === '') {
     const { nodeNames } = await bench.run(() => context.framework.runPreFilter(pod, nodes, new CycleState()));
     if (nodeNames) out.preFilterNodes = [...nodeNames].sort();
-    const all = await filterAlone(plugins, pod, nodes);
+    const all = await filterAlone(context.framework, pod, nodes);
     if (Object.keys(all).length > 0 && nodes.length <= 40) out.filterAll = all;
   }
   if (result.outcome === 'unfit') {
@@ -178,15 +177,20 @@ function scoreFields({ nodes, plugins, totals }: ScoreTable): Json {
   return { scores: Object.fromEntries(scores), topScore, top };
 }
 
+/** A profile can turn a plugin off at one extension point, although the plugin has the method. */
+const pluginsAt = (framework: Framework, point: keyof AnyPlugin): AnyPlugin[] =>
+  framework.plugins
+    .map(({ plugin }) => plugin)
+    .filter(({ name }) => framework.pluginsAt(point).includes(name));
+
 async function preFilterAlone(
-  plugins: readonly ProfilePlugin[],
+  framework: Framework,
   pod: ReadonlyPod,
   nodes: readonly NodeInfo[],
 ): Promise<Json> {
   const out: Json = {};
-  for (const { plugin } of plugins) {
-    if (!plugin.preFilter) continue;
-    const answer = await plugin.preFilter(pod, nodes, new CycleState());
+  for (const plugin of pluginsAt(framework, 'preFilter')) {
+    const answer = await plugin.preFilter?.(pod, nodes, new CycleState());
     if (answer instanceof Status) out[plugin.name] = plain(answer);
     else out[plugin.name] = { code: 'Success', ...(answer && { nodes: [...answer.nodeNames].sort() }) };
   }
@@ -194,15 +198,15 @@ async function preFilterAlone(
 }
 
 async function filterAlone(
-  plugins: readonly ProfilePlugin[],
+  framework: Framework,
   pod: ReadonlyPod,
   nodes: readonly NodeInfo[],
 ): Promise<Json> {
   const state = new CycleState();
-  const filters: AnyPlugin[] = [];
-  for (const { plugin } of plugins) {
+  const filters = new Set(pluginsAt(framework, 'filter'));
+  for (const plugin of pluginsAt(framework, 'preFilter')) {
     const answer = await plugin.preFilter?.(pod, nodes, state);
-    if (plugin.filter && !(answer instanceof Status && answer.code === 'Skip')) filters.push(plugin);
+    if (answer instanceof Status && answer.code === 'Skip') filters.delete(plugin);
   }
   const out: Record<string, Json> = {};
   for (const node of nodes) {

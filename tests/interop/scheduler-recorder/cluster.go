@@ -23,6 +23,7 @@ import (
 type input struct {
 	Config struct {
 		PercentageOfNodesToScore *int32            `json:"percentageOfNodesToScore"`
+		Plugins                  json.RawMessage   `json:"plugins"`
 		PluginConfig             []json.RawMessage `json:"pluginConfig"`
 	} `json:"config"`
 	StartNodeIndex int                             `json:"startNodeIndex"`
@@ -46,7 +47,7 @@ func (in *input) configuration() *config.KubeSchedulerConfiguration {
 		"apiVersion":               "kubescheduler.config.k8s.io/v1",
 		"kind":                     "KubeSchedulerConfiguration",
 		"percentageOfNodesToScore": in.Config.PercentageOfNodesToScore,
-		"profiles":                 []any{map[string]any{"pluginConfig": in.Config.PluginConfig}},
+		"profiles":                 []any{map[string]any{"plugins": in.Config.Plugins, "pluginConfig": in.Config.PluginConfig}},
 	}))))
 }
 
