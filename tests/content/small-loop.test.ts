@@ -66,6 +66,32 @@ test.each([
     edited(['isBusy = true;', 'setTimeout(round, 5);']),
     /^loop.ts, line \d+: You can't use a timer/,
   ],
+  ['a debounce', edited(['isBusy = true;', 'clearTimeout(0);']), /You can't use a timer/],
+  [
+    'only the newest object',
+    edited(['await api.list(own)', '(await api.list(own)).slice(-1)']),
+    /skipped web/,
+  ],
+  [
+    'no second try after an error',
+    edited([
+      ATTEMPT,
+      'if (!round[object.metadata.name]) await work(object).catch(() => (round[object.metadata.name] = 1))',
+    ]),
+    /gave up on miner/,
+  ],
+  [
+    'the controller’s paths',
+    edited(['{ own, other }:', '{ own }:'], ['let isBusy', "const other = '/pods';\nlet isBusy"]),
+    /node-1 has joined.*Use those parameters/,
+  ],
+  [
+    'only the changed object in own',
+    onEachEvent(
+      "if (path === other) api.list(own).then((all) => all.forEach(inTurn)); else if (event !== 'DELETED') inTurn(object);",
+    ),
+    /db-3 still waits.*a whole round/,
+  ],
   ['a watch without its parameter', edited(['own}?watch=true', 'own}']), /Add \?watch=true/],
 ])('%s', async (_, text, verdict) => {
   const { outputs } = await runAtBuild(PART, { text });

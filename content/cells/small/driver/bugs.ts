@@ -47,6 +47,8 @@ const NO_TIMERS = {
   message: "You can't use a timer here.",
   hint: 'Wait for a change instead, which a watch reports.',
 };
+const ABOUT_TIMERS =
+  /waits in real time|\bclear(Timeout|Interval)\b/;
 
 export function bugOf(error: unknown, own?: string): Bug {
   const {
@@ -58,7 +60,7 @@ export function bugOf(error: unknown, own?: string): Bug {
     name: String(name),
     message: String(message),
     ...(hint && { hint: String(hint) }),
-    ...(/waits in real time/.test(message) && NO_TIMERS),
+    ...(ABOUT_TIMERS.test(message) && NO_TIMERS),
     ...placeOf(error, own),
   };
 }

@@ -26,8 +26,8 @@ const rightCount =
   };
 
 function whyAsleep(which: keyof typeof WATCHES): string {
-  const { watched, calls } = controller;
-  if (calls > 0) return 'Your loop gave work() an old copy of web, from before this change.';
+  const { watched, worked } = controller;
+  if (worked.size > 0) return 'Your loop gave work() an old copy of web, from before this change.';
   if (watched.has(WATCHES[which]))
     return `Your loop watches ${which}, but didn't call work() after this change.`;
   const more = watched.size > 0 ? ' A watch never ends, so any code after await api.watch never runs.' : '';
@@ -47,7 +47,8 @@ const wakes = (which: keyof typeof WATCHES, command: (pods: KubeObject[]) => str
   goal: which === 'other' ? 'starts, and wakes when a Pod changes' : 'loses no change',
   commands: (pods) => [command(pods)],
   judge: (seen) =>
-    rightCount('web', () => whyAsleep(which))(seen) ?? (controller.calls > 0 ? undefined : whyAsleep(which)),
+    rightCount('web', () => whyAsleep(which))(seen) ??
+    (controller.worked.size > 0 ? undefined : whyAsleep(which)),
 });
 
 const race = (why: string, commands: Stage['commands']): Stage => ({
@@ -64,7 +65,10 @@ const LOST_IN_LIST =
   'The change came while your loop was waiting for its list, so that list was out of date. Your loop needs to do another round.';
 const SHARED =
   'The scheduler calls loop too, with /pods as own and /nodes as other. Use those parameters, and keep your variables inside the function.';
-let hasScheduler = false;
+let mayShare = false;
+
+const waiting = (pods: KubeObject[]): string | undefined =>
+  pods.find(({ spec }) => !spec?.nodeName)?.metadata.name;
 
 await play({
   own: 'loop',
@@ -79,7 +83,7 @@ await play({
   },
   explain(problem) {
     if (problem.includes('not iterable')) return `${problem} Is an await missing in front of api.list?`;
-    return hasScheduler ? `${problem} ${SHARED}` : problem;
+    return mayShare ? `${problem} ${SHARED}` : problem;
   },
   stages: [
     {
@@ -122,6 +126,11 @@ await play({
     },
     {
       goal: 'takes the current objects in turn',
+      commands: (pods) => [deletePod(pods)],
+      judge: rightCount('web', () => 'Your loop skipped web. A round calls work() for each object in own.'),
+    },
+    {
+      goal: 'takes the current objects in turn',
       commands: () => ['pause work', touchPod(), 'resume'],
       judge: () =>
         controller.hasOverlapped
@@ -149,20 +158,40 @@ await play({
       ),
     },
     {
+      goal: 'goes on after an error',
+      commands: (pods) => [deletePod(pods, 'shop')],
+      judge: () =>
+        controller.worked.has('miner')
+          ? undefined
+          : 'Your loop gave up on miner after an error. The cause may go away, so try miner again in each round.',
+    },
+    {
       goal: 'also runs the scheduler',
-      commands(pods) {
-        hasScheduler = true;
-        return [
-          'kubectl delete replicaset miner',
-          'start scheduler',
-          'start kubelet node-1',
-          deletePod(pods, 'shop'),
-        ];
+      commands() {
+        mayShare = true;
+        return ['kubectl delete replicaset miner', 'start scheduler', 'start kubelet node-1'];
       },
       judge: ({ pods }) =>
-        pods.length === 1 && pods[0]?.spec?.nodeName
+        waiting(pods) && `${waiting(pods)} still waits for a node, although node-1 has joined.`,
+    },
+    {
+      goal: 'also runs the scheduler',
+      commands: (pods) => [deletePod(pods, 'shop')],
+      judge: ({ pods }) =>
+        pods.length === 1 && !waiting(pods)
           ? undefined
           : "The ReplicaSet shop doesn't have its one Pod on node-1.",
+    },
+    {
+      goal: 'also runs the scheduler',
+      commands() {
+        mayShare = false;
+        // node-1 has room for three Pods, so the last one waits.
+        return [...[1, 2, 3].map((n) => `kubectl run db-${n} --image redis`), 'kubectl delete pod db-1'];
+      },
+      judge: ({ pods }) =>
+        waiting(pods) &&
+        `${waiting(pods)} still waits, although deleting db-1 made room for it. A change to one object in own can matter to the others, so do a whole round, even after a deletion.`,
     },
   ],
 });

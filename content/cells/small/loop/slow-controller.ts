@@ -18,8 +18,8 @@ const PRINTED = new Map([
 export class SlowController {
   /** The paths that the loop has started to watch. */
   readonly watched = new Set<string>();
-  /** Since the last command. */
-  calls = 0;
+  /** The sets that work() got since the last command. */
+  readonly worked = new Set<string>();
   hasOverlapped = false;
   #callsUnderWay = 0;
   #paused: string | undefined;
@@ -30,7 +30,7 @@ export class SlowController {
     terminal: Terminal,
   ): Promise<void> => {
     const { line } = typed;
-    this.calls = 0;
+    this.worked.clear();
     if (line === 'start controller')
       return void terminal.start('controller', (api) =>
         this.#run(api, terminal),
@@ -67,7 +67,7 @@ export class SlowController {
       const set = expectSet(object);
       const { replicas, selector } = set.spec;
       const { name } = set.metadata;
-      this.calls++;
+      this.worked.add(name);
       if (++this.#callsUnderWay > 1) this.hasOverlapped = true;
       try {
         const { length } = (await list('/pods')).filter((pod) =>
