@@ -3,9 +3,9 @@ import type { Stage } from '../driver/play.ts';
 import { type Judge, ofKind } from '../driver/seen.ts';
 import { hasLabels } from '../objects.ts';
 import { roomOn } from '../scheduling.ts';
-import { hasEnded, isWeb, nameOf, nodeOf } from './pods.ts';
+import { hasEnded, isWeb, nameOf, nodeOf, wrongCount } from './pods.ts';
 
-/** No node has this label. */
+/** No node has this label at first. */
 export const needsGpu = {
   apiVersion: 'v1',
   kind: 'Pod',
@@ -23,6 +23,12 @@ export const misplaced: Judge = ({ writes }) => {
     if (!hasLabels(node, after.spec?.nodeSelector)) return `${went}, which its nodeSelector rules out.`;
   }
   return undefined;
+};
+
+export const scalesUp: Stage = {
+  goal: 'still scales up',
+  commands: () => ['kubectl scale replicaset web --replicas 4'],
+  judge: (seen) => wrongCount(seen, 'Scaling up still has to work.', 4),
 };
 
 export const scalesDown: Stage = {

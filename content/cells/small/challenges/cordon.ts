@@ -1,7 +1,8 @@
 import type { Scenario } from '../driver/play.ts';
-import type { Seen } from '../driver/seen.ts';
-import type { KubeObject } from '../objects.ts';
-import { misplaced, needsGpu } from './basics.ts';
+import { namesOf, ofKind, type Seen } from '../driver/seen.ts';
+import { hasLabels, type KubeObject } from '../objects.ts';
+import { roomOn } from '../scheduling.ts';
+import { needsGpu } from './basics.ts';
 import { BEFORE_THE_CHALLENGE, isRunning, nameOf, nodeOf, removedIn } from './pods.ts';
 
 const NODES = ['node-1', 'node-2'];
@@ -12,14 +13,30 @@ const boundIn = ({ writes }: Seen): KubeObject[] =>
   writes.flatMap(({ before, after }) => (after && nodeOf(after) && !nodeOf(before) ? [after] : []));
 
 function brokenCordon(seen: Seen, cordoned: string[]): string | undefined {
-  const [removed] = removedIn(seen);
-  if (removed) return `Your cluster removed ${nameOf(removed)}. A cordon only keeps new Pods off a node.`;
+  const nodes = namesOf(ofKind('Node', seen.objects));
+  const [removed] = [...namesOf(removedIn(seen)), ...NODES.filter((node) => !nodes.includes(node))];
+  if (removed) return `Your cluster removed ${removed}. A cordon only keeps new Pods off a node.`;
   const stray = boundIn(seen).find((pod) => cordoned.includes(nodeOf(pod)));
   return (
     stray &&
     `${nameOf(stray)} landed on ${nodeOf(stray)}, which is cordoned. If no other node has room, a Pod should wait.`
   );
 }
+
+function needlessWait({ pods, objects }: Seen, cordoned: string[]): string | undefined {
+  const open = ofKind('Node', objects).filter(
+    (node) => !cordoned.includes(nameOf(node)) && roomOn(node, pods) > 0,
+  );
+  for (const pod of pods.filter((each) => !nodeOf(each))) {
+    const node = open.find((each) => hasLabels(each, pod.spec?.nodeSelector));
+    if (node)
+      return `${nameOf(pod)} still waits, although ${nameOf(node)} isn’t cordoned, and has room. Pick the best of the nodes that a Pod can use.`;
+  }
+  return undefined;
+}
+
+const judge = (seen: Seen, cordoned: string[]): string | undefined =>
+  brokenCordon(seen, cordoned) ?? needlessWait(seen, cordoned);
 
 export function cordon(): Scenario {
   let cordoned = '';
@@ -40,33 +57,35 @@ export function cordon(): Scenario {
         goal: 'sends new Pods to the other node',
         // That's one Pod more than the other node has room for, so no score can avoid the cordoned one.
         commands: () => [`kubectl cordon ${cordoned}`, ...[2, 3, 4, 5].map(run)],
-        judge(seen) {
-          const idle = 'No new Pod got a node. The node that isn’t cordoned has room.';
-          return brokenCordon(seen, [cordoned]) ?? (boundIn(seen).length > 0 ? undefined : idle);
-        },
+        judge: (seen) => judge(seen, [cordoned]),
       },
       {
         goal: 'uses the node again once it’s uncordoned',
         commands: () => [`kubectl uncordon ${cordoned}`],
-        judge(seen) {
-          const bound = boundIn(seen);
-          const late = bound.find((pod) => nodeOf(pod) !== cordoned);
-          if (late)
-            return `${nameOf(late)} waited for the uncordon, although ${nodeOf(late)} had room. Rule out cordoned nodes before you pick the best one.`;
-          return bound.length > 0
-            ? undefined
-            : `A Pod still waits, although ${cordoned} is uncordoned and has room.`;
-        },
+        judge: (seen) => judge(seen, []),
       },
       {
         goal: 'still follows a nodeSelector',
         commands: () => ['kubectl delete pod nginx-1 nginx-2', 'kubectl apply -f needs-gpu.yaml'],
-        judge: misplaced,
+        judge: (seen) => judge(seen, []),
       },
       {
         goal: 'lets a Pod wait if all nodes are cordoned',
-        commands: () => [...NODES.map((node) => `kubectl cordon ${node}`), run(6)],
-        judge: (seen) => brokenCordon(seen, NODES),
+        commands: () => [
+          ...NODES.map((node) => `kubectl cordon ${node}`),
+          run(6),
+          `kubectl label node ${cordoned} gpu=yes`,
+        ],
+        judge: (seen) => judge(seen, NODES),
+      },
+      {
+        goal: 'gives the waiting Pods a node that fits',
+        commands: () => [`kubectl uncordon ${cordoned}`],
+        judge: (seen) =>
+          judge(
+            seen,
+            NODES.filter((node) => node !== cordoned),
+          ),
       },
     ],
   };
