@@ -12,6 +12,9 @@ export interface FailedCommand {
 /** Warnings, and log lines that begin with their level and the date. */
 const NOT_AN_ERROR = /^(?:Warning:|[EWI]\d{4} |$)/;
 
+/** Each program between runc and kubectl puts its own words in front, which would leave no room for the cause. */
+const WAY_TO_RUNC = /^.*unable to start container process: (?:exec: )?/;
+
 export const failedCommandsIn = (events: readonly TraceEvent[]): FailedCommand[] =>
   ofKind(events, 'command.finished').flatMap(({ data: { line, exitCode, stderr } }) => {
     const error = exitCode !== 0 && stderr.split('\n').find((each) => !NOT_AN_ERROR.test(each));
@@ -28,6 +31,6 @@ export function newFailure(
     ({ name, error }) => printed.includes(error) && !before.some((other) => other.name === name),
   );
   if (!failed) return undefined;
-  const reason = failed.error.replace(/^error(?: from server(?: \(\w+\))?)?: /i, '');
+  const reason = failed.error.replace(/^error(?: from server(?: \(\w+\))?)?: /i, '').replace(WAY_TO_RUNC, '');
   return [{ mark: `${failed.name} fails` }, `: ${clipped(reason)}`];
 }

@@ -271,3 +271,15 @@ test('a command that only fails with the change is named, if the program shows i
   expect(compareRuns(late, await waiting('200ms', `error: ${error}`)).failedCommand).toEqual([]);
   expect(compareRuns(met, await waiting('100ms', 'hidden')).failedCommand).toEqual([]);
 });
+
+test('an exec that can’t start is told by its cause', async () => {
+  const executing = async (command: string): Promise<Ran> => {
+    const cluster = new Cluster();
+    await cluster.kubectl('run nginx --image nginx');
+    await cluster.until({ pod: 'nginx', settled: true });
+    const { stdout, stderr } = await cluster.kubectl(`exec nginx -- ${command}`);
+    return { events: cluster.trace.events, outputs: [{ kind: 'log', level: 'log', text: stdout + stderr }] };
+  };
+  const { failedCommand = [] } = compareRuns(await executing('hostname'), await executing('ps'));
+  expect(wordsOf(failedCommand)).toBe(' [kubectl exec fails]: "ps": executable file not found in $PATH.');
+});
