@@ -1,5 +1,6 @@
 /** The Lab, on the stand-in for WebContainer's server: its client, its page and the project in it are the real ones. */
 import { join, resolve } from 'node:path';
+import { writeWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
@@ -165,6 +166,48 @@ test.describe('started', () => {
     await expect(lab.keyboard).toBeFocused();
     await lab.type('kubectl get nodes -o name');
     await expect(lab.terminal).toContainText('node/node-1');
+  });
+});
+
+test.describe('with programs from a work file', () => {
+  test.use({ bypassCSP: true, editor: 'codemirror' });
+  test('they stay out of the WebContainer until the reader allows them, also after an edit or an undo', async ({
+    page,
+  }) => {
+    const revisions = ['cluster.ts', 'add-team.ts'].map(
+      (file) => ({ cell: `Lab: ${file}`, began: 1, at: 1, tab: '', reason: 'typed', text: oneNode }) as const,
+    );
+    const buffer = Buffer.from(writeWorkFile({ revisions, solved: [], read: [] }));
+    await page.goto('your-work/');
+    await page.getByLabel('Open a file').setInputFiles({ name: 'work.json', mimeType: 'text/json', buffer });
+    await expect(page.getByText('Added 2 versions')).toBeVisible();
+    const lab = new LabPage(page);
+    const editor = page.getByRole('textbox', { name: 'Editor for cluster.ts' });
+    const allow = page.getByRole('button', { name: 'Allow and run' });
+    const startAndWait = async (): Promise<void> => {
+      await page.goto('lab/');
+      await page.getByRole('button', { name: 'Start the Lab' }).click();
+      await expect(lab.status).toContainText('cluster.ts didn’t run.');
+      await expect(lab.keyboard).toBeFocused();
+    };
+    await startAndWait();
+    await editor.press('Space');
+    await startAndWait();
+
+    await page.getByRole('button', { name: 'Reset', exact: true }).click();
+    await expect(allow).toBeHidden();
+    await editor.press('ControlOrMeta+Z');
+    await expect(allow).toBeVisible();
+    await editor.press('ControlOrMeta+Enter');
+    await lab.type('echo "found [$(grep -l alone *.ts)]"');
+    await expect(lab.terminal).toContainText('found []');
+
+    await allow.click();
+    await lab.listens('cluster.ts');
+    await lab.type('kubectl get nodes -o name; echo "found [$(grep -l alone *.ts)]"');
+    await expect(lab.terminal).toContainText('node/alone');
+    await expect(lab.terminal).toContainText('found [cluster.ts]');
+    await startAndWait();
   });
 });
 

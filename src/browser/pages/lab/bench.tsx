@@ -20,6 +20,7 @@ export function Shell({ session, lab }: { readonly session: LabSession; readonly
 
 export function Programs({ session }: { readonly session: LabSession }): VNode {
   const file = session.file.value;
+  const needsConsent = session.needsConsent(file);
   const parent = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor | undefined>(undefined);
   const [hasFailed, setFailed] = useState(false);
@@ -72,9 +73,19 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
       <div ref={parent} data-part="editor" class="editor">
         {hasFailed && 'Couldn’t load the editor. Check your connection, and choose a program again.'}
       </div>
+      {needsConsent && (
+        <p data-part="consent">
+          This program came from a file, and the Lab lets it use the internet. Until you allow that, the
+          terminal has the book’s {file}.
+        </p>
+      )}
       <div class="actions">
-        <button type="button" class="main-button" onClick={() => session.run()}>
-          Run {file}
+        <button
+          type="button"
+          class="main-button"
+          onClick={() => (needsConsent ? session.allowAndRun() : session.run())}
+        >
+          {needsConsent ? 'Allow and run' : `Run ${file}`}
         </button>
         {session.texts.value[file] !== programs[file] && (
           <button type="button" class="plain-button" onClick={reset}>

@@ -7,6 +7,7 @@ import { keepProgram, keptPrograms } from '../../state/saved-work/lab-programs.t
 import { askToKeep } from '../../state/saved-work/persistence.ts';
 import { type Isolation, isolation } from '../../widgets/offline/isolation.ts';
 import type { Lab } from './container.ts';
+import type { ProgramOrigin } from './program-origin.ts';
 import { programs } from './programs.ts';
 
 const ASSETS = new URL(import.meta.env.DEV ? '/runtime/' : '../runtime/', import.meta.url);
@@ -31,6 +32,7 @@ export class LabSession {
   readonly file: Signal<string> = signal('cluster.ts');
   readonly texts: Signal<Readonly<Record<string, string>>> = signal(savedTexts());
   readonly log: Signal<string> = signal('');
+  readonly #origins = new Map<string, ProgramOrigin>();
   #container = new AbortController();
   #controlPlane: ClusterServer | undefined;
   #writing: Promise<void> = Promise.resolve();
@@ -39,6 +41,11 @@ export class LabSession {
   /** Aborts when the current container is given up. */
   get containerSignal(): AbortSignal {
     return this.#container.signal;
+  }
+
+  /** Whether this program came from a file, and the reader hasn't allowed it to use the internet. */
+  needsConsent(file: string): boolean {
+    return !this.#origins.get(file)?.origin.value.mayUseNetwork;
   }
 
   async checkIsolation(): Promise<void> {
@@ -61,9 +68,16 @@ export class LabSession {
     this.phase.value = 'starting';
     this.#container = new AbortController();
     try {
-      const [{ Lab }, { followContainer }] = await Promise.all([import('./container.ts'), pageContainer()]);
+      const [{ Lab }, { followContainer }] = await Promise.all([
+        import('./container.ts'),
+        pageContainer(),
+        this.#readOrigins(),
+      ]);
       followContainer((state) => this.#report(state), this.#container.signal);
-      this.lab.value = await Lab.boot({ load: fetchAssets(ASSETS), programs: this.texts.peek() });
+      const allowed = Object.entries(this.texts.peek()).filter(([file]) => !this.needsConsent(file));
+      // The terminal and the other programs can run any file, so the book's stays until the reader agrees.
+      const mounted = { ...programs, ...Object.fromEntries(allowed) };
+      this.lab.value = await Lab.boot({ load: fetchAssets(ASSETS), programs: mounted });
     } catch (error) {
       this.#container.abort();
       this.phase.value = 'failed';
@@ -72,6 +86,13 @@ export class LabSession {
     }
     this.phase.value = 'open';
     await this.run();
+  }
+
+  async #readOrigins(): Promise<void> {
+    const { ProgramOrigin } = await import('./program-origin.ts');
+    for (const [file, text] of Object.entries(this.texts.peek()))
+      if (!this.#origins.has(file))
+        this.#origins.set(file, await ProgramOrigin.open(file, programs[file] ?? '', text));
   }
 
   /** The reader's programs survive this. Everything else in the container is lost. */
@@ -86,12 +107,18 @@ export class LabSession {
   }
 
   save(file: string, text: string): void {
-    if (this.texts.peek()[file] === text) return;
+    const before = this.texts.peek()[file] ?? '';
+    if (before === text) return;
+    this.#origins.get(file)?.follow(before, text);
     this.texts.value = { ...this.texts.peek(), [file]: text };
     void askToKeep();
     if (!keepProgram(file, text === programs[file] ? undefined : text))
       this.status.value =
         'Your browser doesn’t let this page save anything. If you close it, your changes are lost.';
+    if (!this.needsConsent(file)) this.#write(file, text);
+  }
+
+  #write(file: string, text: string): void {
     this.#writing = this.#writing
       .then(() => this.lab.peek()?.write(file, text))
       .catch((error: unknown) => {
@@ -99,10 +126,21 @@ export class LabSession {
       });
   }
 
+  async allowAndRun(): Promise<void> {
+    const file = this.file.peek();
+    this.#origins.get(file)?.allow();
+    this.#write(file, this.texts.peek()[file] ?? '');
+    await this.run();
+  }
+
   /** Stops the program that's running, and serves the cluster of the one in the editor. */
   async run(): Promise<void> {
-    const run = ++this.#runs;
     const [file, lab] = [this.file.peek(), this.lab.peek()];
+    if (this.needsConsent(file)) {
+      this.status.value = `${file} didn’t run. Read it, and then press “Allow and run”, or Reset.`;
+      return;
+    }
+    const run = ++this.#runs;
     const isCurrent = (): boolean => run === this.#runs;
     this.status.value = `${file} is starting.`;
     const isStuck = (await this.#controlPlane?.stop()) === false;

@@ -15,8 +15,10 @@ interface Place {
   write(name: string, text: string): boolean;
 }
 
+export const LAB_PREFIX = 'Lab: ';
+
 const places: readonly Place[] = [
-  { prefix: 'Lab: ', read: keptPrograms, write: keepProgram },
+  { prefix: LAB_PREFIX, read: keptPrograms, write: keepProgram },
   {
     prefix: 'Prompt: ',
     read: () => keptFiles(browserStorage()),
