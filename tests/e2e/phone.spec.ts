@@ -1,9 +1,10 @@
 /** What a phone needs: fields that don't zoom or autocorrect, room above the keyboard, and copying during the tap. */
 import type { Locator, Page } from '@playwright/test';
-import { cell, codeOf, editorOf, openEditor, runBy, use } from './cell-card.ts';
+import { cell, codeOf, editorOf, openEditor, run, runBy, statusOf, use } from './cell-card.ts';
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { score } from './run-column.ts';
+import { menuOf } from './runtime-menu.ts';
 import { terminalOf } from './terminal.ts';
 import { openWorkbench } from './workbench.ts';
 
@@ -76,6 +77,16 @@ test('the line being edited, Run and an error stay above the keyboard', async ({
   await page.keyboard.insertText('\nnope();\n');
   for (const part of ['.result .error', '.run', '.cm-line.wrong'])
     await expect.poll(() => isUncovered(card.locator(part), ABOVE_KEYBOARD), part).toBe(true);
+});
+
+test('“Ran with your change” and “in the sandbox” share a line', async ({ page }) => {
+  await page.goto(score);
+  const card = cell(page, 'steps/score.ts');
+  await card.getByRole('button', { name: 'Make this change' }).tap();
+  await run(card);
+  await expect(statusOf(card)).toHaveText('Ran with your change');
+  const [status, menu] = await Promise.all([statusOf(card).boundingBox(), menuOf(card).boundingBox()]);
+  expect(status?.y).toBeGreaterThanOrEqual(menu?.y ?? Number.NaN);
 });
 
 for (const how of ['covers', 'shrinks'])
