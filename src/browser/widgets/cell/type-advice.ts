@@ -4,7 +4,9 @@ import type { Problem } from '../editor/editor.ts';
 /** A hook's object is a Pod by default, and these fields are a Deployment's. */
 const OF_DEPLOYMENT =
   /^Property '(?:template|replicas|selector|strategy|minReadySeconds|paused)' does not exist/;
-const UNKNOWN_FIELD = /^Property '\w+' does not exist on type '(?:\{ readonly |[\w<]*Pod)/;
+/** TypeScript spells out the types of a Pod's parts, both in a request and in the copy that `patched` edits. */
+const UNKNOWN_FIELD = /^Property '\w+' does not exist on type '(?:\{ readonly |\{ [^']{200}|[\w<]*Pod)/;
+const LONG_TYPE = /(type '[^']{40})[^']{40,}'/gi;
 
 /** By the names that they have in a hook's rules. */
 const KINDS: Readonly<Record<string, string>> = {
@@ -17,6 +19,10 @@ const KINDS: Readonly<Record<string, string>> = {
   services: 'Service',
   ingresses: 'Ingress',
   networkpolicies: 'NetworkPolicy',
+  configmaps: 'ConfigMap',
+  secrets: 'Secret',
+  persistentvolumeclaims: 'PersistentVolumeClaim',
+  poddisruptionbudgets: 'PodDisruptionBudget',
 };
 
 /** A lookup table without a type only takes the keys that it was written with. */
@@ -26,21 +32,23 @@ export function withTypeAdvice<Found extends Problem>(
   problem: Found | undefined,
   program: string,
 ): Found | undefined {
-  if (problem?.message.endsWith("is possibly 'undefined'."))
-    return { ...problem, message: `${problem.message} To read from it safely, write ?. after it.` };
-  const valueType = problem && OF_LOOKUP.exec(problem.message)?.[1];
-  if (problem && valueType)
-    return {
-      ...problem,
-      message: `To look up any string in this object, give it a type, as in const table: Record<string, ${valueType}> = { … }.`,
-    };
-  const kind = problem && intendedKind(problem.message, program);
-  if (!problem || !kind || program.includes('AdmissionRequest<')) return problem;
+  if (!problem) return undefined;
+  const message = adviceFor(problem.message, program) ?? problem.message.replace(LONG_TYPE, "$1…'");
+  return message === problem.message ? problem : { ...problem, message };
+}
+
+function adviceFor(message: string, program: string): string | undefined {
+  if (message.endsWith("is possibly 'undefined'."))
+    return `${message} To read from it safely, write ?. after it.`;
+  const valueType = OF_LOOKUP.exec(message)?.[1];
+  if (valueType)
+    return `To look up any string in this object, give it a type, as in const table: Record<string, ${valueType}> = { … }.`;
+  const kind = intendedKind(message, program);
+  if (!kind || program.includes('AdmissionRequest<')) return undefined;
   const names = new Set(program.match(/(?<=:\s*)(?:AdmissionRequest|(?:Mutating|Validating)Hook)\b(?!<)/g));
-  if (names.size === 0) return problem;
+  if (names.size === 0) return undefined;
   const types = [...names].map((name) => `${name}<${kind}>`).join(' and ');
-  const message = `A Pod has no field “${problem.message.split("'")[1]}”. For ${kind === 'Ingress' ? 'an' : 'a'} ${kind}, write ${types}, and import the type ${kind} from '#engine'.`;
-  return { ...problem, message };
+  return `A Pod has no field “${message.split("'")[1]}”. For ${kind === 'Ingress' ? 'an' : 'a'} ${kind}, write ${types}, and import the type ${kind} from '#engine'.`;
 }
 
 function intendedKind(message: string, program: string): string | undefined {

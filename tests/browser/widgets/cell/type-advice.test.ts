@@ -26,3 +26,19 @@ test.for([
   const message = problem.message.replace('template', field);
   expect(withTypeAdvice({ ...problem, message }, program)?.message).toContain(`ValidatingHook<${kind}>`);
 });
+
+const spelledOut = `Property 'data' does not exist on type '{ ${'nodeName?: string; '.repeat(15)}}'.`;
+
+test.for(['Job', 'ConfigMap'])('a hook that edits a %s with `patched` is told that type too', (kind) => {
+  const program = `const webhook: MutatingHook = { rules: [{ resources: ['${kind.toLowerCase()}s'] }] };`;
+  expect(withTypeAdvice({ ...problem, message: spelledOut }, program)?.message).toContain(
+    `MutatingHook<${kind}>`,
+  );
+});
+
+test('a type that TypeScript spells out is cut short, and the words after it stay', () => {
+  const message = `${spelledOut} Did you mean 'date'?`;
+  expect(withTypeAdvice({ ...problem, message }, '')?.message).toBe(
+    "Property 'data' does not exist on type '{ nodeName?: string; nodeName?: string; …'. Did you mean 'date'?",
+  );
+});
