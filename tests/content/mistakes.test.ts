@@ -30,6 +30,12 @@ const mistakes: [name: keyof typeof places, body: string, line: number | undefin
   ['score', 'if (pod) {\n  return 1;', 1, /never closed/],
   ['score', 'return node.metadata.name;', 1, /Use `node\.name`.*stays Pending/s],
   ['filter', "node.metadata.labels['disk'];", 1, /Use `node\.labels`/],
+  [
+    'filter',
+    "state.handle.nodes().some((n) => pod.metadata.labels?.['a'] === n.metadata.labels['a']);",
+    1,
+    /Use `n\.labels`/,
+  ],
   ['score', 'return node.spec?.unschedulable ? 0 : 1;', undefined, /Use `node\.node\.spec\.unschedulable`/],
   ['score', 'return node.node.spec?.unschedulable ? 0 : 1;', undefined, /^\s*$/],
   ['score', "return Number(node.labels['cpu'] ?? 0);", undefined, /^\s*$/],

@@ -173,8 +173,14 @@ function nodeFieldHint(text: string, error?: CellError): { readonly hint: string
   const file = fileIn(text, fileNameOf(error?.file ?? '')) ?? splitFiles(text).first;
   const suspect = error ? (file.split('\n')[(error.line ?? 0) - 1] ?? '') : code;
   const reads = suspect.matchAll(/(?<![.\w])(\w+)\??\.(metadata|spec|status)\b(\?)?(\.\w+)?/g);
+  // A node can also come from `state.handle.nodes()`. Then only the error tells it from a Pod.
+  const isNode = (name = '', field = ''): boolean =>
+    names.includes(name) ||
+    (!!error?.file?.endsWith('plugin.ts') &&
+      !/pod|^p$/i.test(name) &&
+      error.message.includes(`(reading '${field.slice(1)}')`));
   const [, node, part, , field = ''] =
-    [...reads].find(([, name, , optional]) => names.includes(name) && (error || optional)) ?? [];
+    [...reads].find(([, name, , optional, read]) => isNode(name, read) && (error || optional)) ?? [];
   if (!node) return undefined;
   const right = NODE_FIELDS[part + field] ?? `node.${part}${field}`;
   return { hint: `In a plugin, \`${node}\` has no \`${part}\`. Use \`${node}.${right}\`.` };
