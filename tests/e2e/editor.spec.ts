@@ -134,6 +134,24 @@ for (const [kind, details] of oneThenSoak(kinds, 1))
     });
   });
 
+test('what runs in the sandbox has no type error', async ({ page }) => {
+  const card = await open(page, 'monaco');
+  const lines = [
+    "import http, { type IncomingMessage } from 'node:http';",
+    "import { once } from 'node:events';",
+    "import { json } from 'node:stream/consumers';",
+    'const read = (request: IncomingMessage) => json(request);',
+    'const server = http.createServer(async (request, response) => response.end(await read(request)));',
+    "await once(server.listen(9443), 'listening');",
+    "console.table([btoa('a'), new TextEncoder().encode('a'), new URL('http://a/b').pathname]);",
+    'console.count();',
+    'console.assert(true);',
+    'console.log(Math.nw);',
+  ];
+  await write(card, lines.join('\n'));
+  await expect(card.locator('.type-problem')).toContainText("Check line 10: Property 'nw' does not exist");
+});
+
 test('the engine’s docstrings come on hover, and what the types say is wrong is marked', async ({ page }) => {
   const card = await open(page, 'monaco');
   await write(

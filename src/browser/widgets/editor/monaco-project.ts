@@ -15,6 +15,7 @@ typescript.typescriptDefaults.setCompilerOptions({
   exactOptionalPropertyTypes: true,
   allowNonTsExtensions: true,
   allowImportingTsExtensions: true,
+  allowSyntheticDefaultImports: true,
   baseUrl: 'file:///',
   paths: { '#engine': ['engine/index.d.ts'] },
 });
