@@ -90,10 +90,10 @@ test('“Ran with your change” and “in the sandbox” share a line', async (
 });
 
 for (const how of ['covers', 'shrinks'])
-  test(`a workbench keeps six lines of code, and Run, if the keyboard ${how} the window`, async ({
+  test(`a workbench keeps six lines of code, an error and Run, if the keyboard ${how} the window`, async ({
     page,
   }) => {
-    const { card, headline } = await openWorkbench(page, 'score');
+    const { card, headline, problems } = await openWorkbench(page, 'score');
     await openEditor(card, 'tap');
     if (how === 'covers') await openKeyboard(page);
     else await page.setViewportSize({ width: 390, height: ABOVE_KEYBOARD });
@@ -108,6 +108,9 @@ for (const how of ['covers', 'shrinks'])
     await expect.poll(linesInView).toBeGreaterThanOrEqual(6);
     await expect.poll(() => isUncovered(runButton, ABOVE_KEYBOARD)).toBe(true);
     await expect(headline).toBeInViewport();
+    await page.keyboard.insertText('nope();');
+    await expect.poll(() => isUncovered(problems.getByText('ReferenceError'), ABOVE_KEYBOARD)).toBe(true);
+    await expect.poll(linesInView).toBeGreaterThanOrEqual(6);
     await runButton.tap();
     await expect(page.getByRole('button', { name: 'Result', exact: true })).toBeVisible();
   });
