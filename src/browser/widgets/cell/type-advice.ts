@@ -39,7 +39,7 @@ export function withTypeAdvice<Found extends Problem>(
 
 function adviceFor(message: string, program: string): string | undefined {
   if (message.endsWith("is possibly 'undefined'."))
-    return `${message} To read from it safely, write ?. after it.`;
+    return `${message} To read from it safely, write ?. after it. To change it, check it with an if first.`;
   const valueType = OF_LOOKUP.exec(message)?.[1];
   if (valueType)
     return `To look up any string in this object, give it a type, as in const table: Record<string, ${valueType}> = { … }.`;
