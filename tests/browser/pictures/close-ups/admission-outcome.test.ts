@@ -52,6 +52,11 @@ test.each([
   expect(headlineFor((await table(notBad, objects)).outcome)).toBe(headline);
 });
 
+test('if no request needs attention, Result names the others', async () => {
+  const { outcome } = await table(notBad, [service('s'), pod('a')]);
+  expect(resultLines(outcome).slice(0, -1)).toEqual(['Allowed: Pod a.', 'Not matched: Service s.']);
+});
+
 test('the rows that need attention come first, and all three places count them alike', async () => {
   const { rows, outcome } = await table(notBad, [
     service('s'),

@@ -27,6 +27,8 @@ const labels: Partial<Record<Result, string>> = {
   changed: 'Changed',
 };
 
+const passLabels: Partial<Record<Result, string>> = { allowed: 'Allowed', 'not matched': 'Not matched' };
+
 export const wordsOf = (result: Result): string => (result === 'ignored' ? 'failed (ignored)' : result);
 
 /** What follows a result that rests on guesses. Code is in backquotes. */
@@ -82,12 +84,13 @@ export function headlineFor({ groups, titles, isOneRule, canMutate }: Tally): st
   return unseen ? sentence(phrases(passes)) + another(unseen) : 'Your rule ran on none of the requests.';
 }
 
-/** Names the requests that need attention. Code is in backquotes. */
+/** Names the requests that need attention, or else the others. Code is in backquotes. */
 export function resultLines({ groups }: Tally): string[] {
   if (groups.length === 0) return [];
+  const named = groups.some(({ result }) => labels[result]) ? labels : passLabels;
   const lines = groups.flatMap(({ result, cases }) =>
-    labels[result]
-      ? cases.map(({ unless, titles }) => `${labels[result]}${unlessWords(unless)}: ${series(titles)}.`)
+    named[result]
+      ? cases.map(({ unless, titles }) => `${named[result]}${unlessWords(unless)}: ${series(titles)}.`)
       : [],
   );
   return [...lines, 'Select a row of the table for details.'];
