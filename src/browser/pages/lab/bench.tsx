@@ -75,7 +75,7 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
       </div>
       {needsConsent && (
         <p data-part="consent">
-          This program came from a file, and the Lab lets it use the internet. Until you allow that, the
+          This program came from a file. If you run it, it can use the internet. Until you allow that, the
           terminal has the book’s {file}.
         </p>
       )}
