@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { CodeText } from './code-text.tsx';
 
-/** A pair of quotes is code, as in an error's `'./loop.ts'`, and has to stay as the reader would type it. */
+/** Curls apostrophes. Quotes around code, as in `'./loop.ts'`, stay straight, so that the reader can copy the code. */
 const withApostrophes = (text: string): string =>
   text.replace(/((?<!\w)'[^']*'(?!\w))|'/g, (_, quoted?: string) => quoted ?? '’');
 

@@ -75,7 +75,7 @@ export class LabSession {
       ]);
       followContainer((state) => this.#report(state), this.#container.signal);
       const allowed = Object.entries(this.texts.peek()).filter(([file]) => !this.needsConsent(file));
-      // The terminal and the other programs can run any file, so the book's stays until the reader agrees.
+      // The terminal can run any file, so the container gets the book's version until the reader allows an imported one.
       const mounted = { ...programs, ...Object.fromEntries(allowed) };
       this.lab.value = await Lab.boot({ load: fetchAssets(ASSETS), programs: mounted });
     } catch (error) {

@@ -30,7 +30,7 @@ export class ProgramOrigin {
     this.#work = work;
     this.#known = new FileOrigins({ key, original });
     this.#newest = history.at(-1);
-    // "Your work" saves a restored text again without its marks, so the text's first revision decides.
+    // "Your work" can save the same text again without `isFromOutside`, so only its first revision counts.
     const isOutside = work.trouble || history.find((revision) => revision.text === text)?.isFromOutside;
     this.origin = signal(this.#known.of(asCard(text), isOutside ? FROM_OUTSIDE : OWN));
   }

@@ -84,7 +84,7 @@ export function headlineFor({ groups, titles, isOneRule, canMutate }: Tally): st
   return unseen ? sentence(phrases(passes)) + another(unseen) : 'Your rule ran on none of the requests.';
 }
 
-/** Names the requests that need attention, or else the others. Code is in backquotes. */
+/** Names the requests that need attention. If there are none, it names the others. Code is in backquotes. */
 export function resultLines({ groups }: Tally): string[] {
   if (groups.length === 0) return [];
   const named = groups.some(({ result }) => labels[result]) ? labels : passLabels;
