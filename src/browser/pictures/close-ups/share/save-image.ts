@@ -48,7 +48,7 @@ function standingAlone(drawing: SVGSVGElement): string {
   const copies = copy.querySelectorAll<SVGElement>('*');
   for (const [index, element] of drawing.querySelectorAll('*').entries()) {
     const style = getComputedStyle(element);
-    for (const name of ['fill', 'stroke', 'font-family'])
+    for (const name of ['fill', 'stroke', 'stroke-width', 'font-family'])
       copies[index]?.style.setProperty(name, style.getPropertyValue(name));
   }
   return new XMLSerializer().serializeToString(copy);
