@@ -10,6 +10,8 @@ import { ToolButton } from '../../pictures/close-ups/menu.tsx';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { Caption, Stage, type StageProps } from '../../pictures/close-ups/stage.tsx';
 import type { Starter } from '../../widgets/cell/source.ts';
+import { AdmissionFinding } from './admission-result.tsx';
+import { Finding, Harm } from './finding.tsx';
 import { Goals } from './goals.tsx';
 import { hasBooksInput } from './input-file.ts';
 import { StarterButtons } from './starters.tsx';
@@ -46,33 +48,35 @@ export function Findings(props: Props): VNode {
   const canStop = useLasting(stop !== undefined);
   const { table } = busyDayIn(scene);
   const { told = scene } = props;
-  const { day } = trouble || props.waitsForRun ? {} : busyDayIn(told);
+  const { day, table: toldTable } = trouble || props.waitsForRun ? {} : busyDayIn(told);
   const headline = props.waitsForRun
     ? 'This code hasn’t run yet. Read it, and press Run.'
     : (trouble?.headline ?? headlineOf(workbench, told));
+  const paste = (
+    <button type="button" onClick={() => props.onEdit?.(inputFileOf(workbench))}>
+      Paste your {workbench.title === 'Scheduler plugin' ? 'cluster' : 'manifests'}
+    </button>
+  );
   return (
     <>
       <div class="finding" data-failed={trouble ? '' : undefined} data-old={props.isOld || undefined}>
-        <h2>
-          {headline}
-          {day?.repeats === false && (
-            <>
-              {' '}
-              <a href={props.reference.replace(/#.*|$/, '#keep-state')}>See how to keep state.</a>
-            </>
-          )}
-        </h2>
-        {day?.warning && <p class="harm">{day.warning}</p>}
-        {trouble && <p translate={false}>{trouble.message}</p>}
+        {toldTable ? (
+          <AdmissionFinding table={toldTable} paste={paste} />
+        ) : (
+          <Finding headline={headline} caveat={trouble?.message}>
+            {day?.warning && (
+              <p>
+                <Harm>{day.warning}</Harm>
+              </p>
+            )}
+          </Finding>
+        )}
       </div>
       {program === original && props.starters && (
         <StarterButtons starters={props.starters} onChoose={props.onStart} />
       )}
       <p class="input-words">
-        {inputWords(workbench, scene, program, original)}{' '}
-        <button type="button" onClick={() => props.onEdit?.(inputFileOf(workbench))}>
-          Paste your {workbench.title === 'Scheduler plugin' ? 'cluster' : 'manifests'}
-        </button>{' '}
+        {inputWords(workbench, scene, program, original)} {!toldTable && paste}{' '}
         <a href={props.reference}>Reference</a>
       </p>
       <div class="close-up-picture" data-waiting={isWaiting || props.waitsForRun || undefined}>
