@@ -1,6 +1,7 @@
 /** The story on the title page. tests/explain/story checks what it says, and these tests check the page around it. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { recordedStory } from '../released/recordings.ts';
 import { cell } from './cell-card.ts';
 import { expect, holdBack, overflow, phone, test, violations } from './fixtures.ts';
 
@@ -118,6 +119,17 @@ test('a file in UTF-16 gets stand-ins, and its link runs after a click, without 
   await button(friend, 'Run this story').click();
   await at(friend, 'bind');
   await expect(scene(friend, 'store')).toContainText('pod/shop created');
+});
+
+test('the webhook and the plugin that 990543a0 saved still run', async ({ page }) => {
+  await page.addInitScript((saved) => {
+    if (window === top) Object.assign(localStorage, saved);
+  }, recordedStory.localStorage);
+  await page.goto('#scene-check');
+  await page.getByRole('switch', { name: 'Add the edited webhook' }).check();
+  await expect(scene(page, 'process')).toContainText(`Your webhook’s ${recordedStory.pod.containers[1]}`);
+  await page.getByRole('switch', { name: 'Add the edited plugin' }).check();
+  await expect(scene(page, 'bind')).toContainText(`The stored Pod names ${recordedStory.pod.node}`);
 });
 
 test('a summary leads to the YAML and the Playground, and a Pod gets stuck without an assumption', async ({

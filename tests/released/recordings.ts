@@ -61,7 +61,21 @@ export const releases: readonly Release[] = [
   readRelease('8f469b73', 3),
   // The same cards, with each rule in a file of its own, and coming-back.ts. Only the embeds that changed.
   readRelease('f580c93a', 3),
+  // Steps 4, 7 to 9, 13, 14, 16 to 22 and 29, and the workbenches.
+  readRelease('990543a0', 3),
 ];
+
+/** The title page's webhook and plugin, after a reader has edited both. */
+interface RecordedStory {
+  /** The two programs before the edits. */
+  readonly originals: Readonly<Record<'webhook' | 'plugin', string>>;
+  readonly localStorage: Readonly<Record<'one-pod.story.webhook' | 'one-pod.story.plugin', string>>;
+  /** The nginx Pod with both edited programs switched on. */
+  readonly pod: { readonly node: string; readonly containers: readonly string[] };
+  readonly links: readonly { readonly fragment: string; readonly link: object }[];
+}
+
+export const recordedStory: RecordedStory = JSON.parse(textOf('990543a0/story.json'));
 
 /** A handout or a submission, as the class's server stores it. */
 interface RecordedCode {

@@ -36,5 +36,6 @@ test('no list was edited or deleted', () => {
     '5c7b100b.txt': '1d0b7ee8c689d13d',
     '8f469b73.txt': 'f428cd46065247cf',
     'f580c93a.txt': '31541c1c904ad9fe',
+    '990543a0.txt': '029a56e1b7eaefa7',
   });
 });

@@ -2,10 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { check } from '../../content/cells/small/driver/check.ts';
+import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
+import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { runAsBuilt } from '../content/run-cell.ts';
 
-const cards = ['5c7b100b', '8f469b73', 'f580c93a']
+const cards = ['5c7b100b', '8f469b73', 'f580c93a', '990543a0']
   .flatMap((release) =>
     Object.entries<string>(JSON.parse(readFileSync(`tests/released/${release}/small.json`, 'utf8'))).map(
       ([key, text]) => ({ release, key, text, path: `content/cells/${key.replace('Passed: ', '')}` }),
@@ -40,3 +42,11 @@ test.each(cards.filter(({ key }) => !(key in printed)))(
     expect(new Set(check([], outputs).map(({ passed }) => passed))).toEqual(new Set([true]));
   },
 );
+
+test('the loop from 990543a0 opens whole from its work file and its permalink', async () => {
+  const { workFile, hash } = JSON.parse(readFileSync('tests/released/990543a0/loop.json', 'utf8'));
+  const cell = 'small/loop.ts';
+  const text = cards.find(({ key }) => key === cell)?.text;
+  expect(readWorkFile(workFile).revisions).toMatchObject([{ cell, text }]);
+  expect(await decodeLink(hash)).toEqual({ cell, code: text });
+});
