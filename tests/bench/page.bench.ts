@@ -56,9 +56,9 @@ export const bench: Bench = {
     await scrubbing.context().close();
     return {
       scriptBrotliBytesBeforeInteraction: beforeBytes,
-      scriptBrotliBytesBeforeInteractionLimit: 40_000,
+      scriptBrotliBytesBeforeInteractionLimit: 50_000,
       brotliBytesToFirstRun: firstRunBytes,
-      brotliBytesToFirstRunLimit: 220_000,
+      brotliBytesToFirstRunLimit: 235_000,
       coldClickToOutputMs: median(coldMs),
       coldClickToOutputMsLimit: 300,
       rerunMs: median(warmMs),

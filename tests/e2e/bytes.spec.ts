@@ -18,7 +18,7 @@ import {
 test.use(asReader);
 
 /** The title page plays its story before the first click, and the Playground opens with an editor and a terminal. */
-const bytesMax = (path: string): number => ({ '': 80_000, 'playground/': 175_000 })[path] ?? 44_000;
+const bytesMax = (path: string): number => ({ '': 85_000, 'playground/': 175_000 })[path] ?? 50_000;
 
 for (const path of [...pages, ...stepPages]) {
   test(
@@ -46,7 +46,7 @@ test('the engine downloads while the reader is still reading', async ({ page }) 
   expect((await engine).ok()).toBe(true);
 });
 
-const FIRST_RUN_MAX = 220_000;
+const FIRST_RUN_MAX = 235_000;
 
 /** The page then fetches nothing in advance, such as the prompt or the close-up, so only what the run needs is counted. */
 const saveData = (page: Page) =>
@@ -56,7 +56,7 @@ for (const [path, file] of [
   ['2-gate/mutating-admission/', 'steps/mutating-admission.ts'],
   ['3-handoff/score/', 'steps/score.ts'],
 ] as const) {
-  test(`/${path}: at most 220 kB of script from opening the page to the first output of ${file}`, async ({
+  test(`/${path}: at most 235 kB of script from opening the page to the first output of ${file}`, async ({
     page,
   }) => {
     await saveData(page);

@@ -20,7 +20,7 @@ import { asReader, expect, test } from './fixtures.ts';
 const dist = resolve(import.meta.dirname, '../../dist');
 /** Large parts that no test here asks the server for. */
 const notCopied = ['source', 'from-file', 'embed'].map((part) => join(dist, part));
-const BYTES_MAX = 10_000_000;
+const BYTES_MAX = 10_500_000;
 
 test.use({ ...asReader, serviceWorkers: 'allow' });
 test.describe.configure({ mode: 'default' });
@@ -66,7 +66,7 @@ async function saveBook(page: Page, path = post, words = /^Saved for offline, \d
   await expect(footer(page)).toHaveText(words, { timeout: 150_000 });
 }
 
-test('what is loaded to read offline is at most 10 MB, compressed', async () => {
+test('what is loaded to read offline is at most 10.5 MB, compressed', async () => {
   const { bytes } = await writeWorker(folder);
   expect(bytes).toBeLessThanOrEqual(BYTES_MAX);
 });

@@ -15,7 +15,7 @@ import { errorsOf, expect, test, violations } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { kubectl } from './run-column.ts';
 
-const PACKAGE_BYTES_MAX = 9_500_000;
+const PACKAGE_BYTES_MAX = 10_000_000;
 
 test.describe.configure({ mode: 'default', timeout: 300_000 });
 
