@@ -114,7 +114,7 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution?]>>
     { downSeconds: 240, isRepaired: true },
     { failure: 'network', isRepaired: true },
   ],
-  'logs-and-exec': [{ stopped: 'node-1' }, { stopped: 'kubelet/node-1', isDeleted: true }],
+  'logs-and-exec': [{ stopped: 'containerd/node-1' }, { stopped: 'kubelet/node-1', isDeleted: true }],
 };
 
 /** How to reach each workbench's goals. */

@@ -175,12 +175,9 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
     'its machine',
   ],
   ['logs-and-exec', 0, { stopped: 'kubelet/node-1' }],
-  [
-    'logs-and-exec',
-    0,
-    code({ stopped: 'node-1' }, ["stop('node-1')", "setFaults([{ node: 'node-1' }])"]),
-    'need the node',
-  ],
+  ['logs-and-exec', 0, { stopped: 'node-1' }],
+  ['logs-and-exec', 0, { stopped: 'containerd/node-1' }, 'needs containerd'],
+  ['logs-and-exec', 0, code({}, ['--tail 1', '--previous']), 'isn’t always enough'],
   ['logs-and-exec', 1, { stopped: 'node-1', isDeleted: true }],
   ['logs-and-exec', 1, { stopped: 'containerd/node-1', isDeleted: true }, 'The file stays'],
 ];

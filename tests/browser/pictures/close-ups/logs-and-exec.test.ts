@@ -16,9 +16,9 @@ const beforeLogs = (...calls: string[]): Solution => before(LOGS, calls);
 
 test('the line appears in the file, and then in kubectl', async () => {
   const drawn = await play(closeUp);
-  expect(drawn.stops).toEqual(['Pod', 'Get', 'Call', 'Exec', 'Write', 'Logs']);
+  expect(drawn.stops).toEqual(['Pod', 'Get', 'File', 'Call', 'Exec', 'Write', 'Logs']);
   expect(drawn.stops.map((stop) => drawn.at(stop).text.split('HEAD /').length - 1)).toEqual([
-    0, 0, 0, 0, 1, 2,
+    0, 0, 0, 0, 0, 1, 2,
   ]);
 });
 
@@ -51,6 +51,41 @@ test.each<[stop: string, words: string, change: Solution]>([
   ],
 ])('at %s, it says: %s', async (stop, words, change) => {
   expect((await play(closeUp, change)).at(stop).text).toContain(words);
+});
+
+test('the log shows its lines before exec runs, and keeps them with --follow', async () => {
+  for (const change of [{}, edit("--tail 1'", "-f', { interruptAfter: '1s' }")]) {
+    const drawn = await play(closeUp, change);
+    for (const stop of ['File', 'Call', 'Logs'])
+      expect(drawn.at(stop).text).toMatch(/nginx\/0.log \d+ lines …/);
+  }
+});
+
+test('a log that no command has reached isn’t drawn blank', async () => {
+  expect((await play(closeUp)).at('Pod').html).toContain('data-unread');
+  expect((await play(closeUp, { stopped: 'kubelet/node-1' })).html).toContain('data-unread');
+});
+
+test.each([
+  [1, ['etcd-1'], 'etcd is down'],
+  [3, ['etcd-2'], 'reads 0.log'],
+  [3, ['etcd-2', 'etcd-3'], 'etcd is down'],
+])('with %i etcd members and %j stopped, the caption says: %s', async (members, stopped, words) => {
+  const stops = stopped.map((member) => `await cluster.stop('${member}');\n`).join('');
+  const drawn = await play(closeUp, (text) =>
+    text.replace('nodes: 1', `nodes: 1, etcd: { members: ${members} }`).replace(LOGS, stops + LOGS),
+  );
+  expect(drawn.caption).toContain(words);
+});
+
+test('with two containers, the captions say whose log is drawn', async () => {
+  const containers = ['nginx', 'redis'].map((name) => ({ name, image: name }));
+  const run = `run nginx --image nginx --overrides '${JSON.stringify({ spec: { containers } })}'`;
+  const drawn = await play(closeUp, (text) =>
+    text.replace("'run nginx --image nginx'", JSON.stringify(run)).replace('--tail 1', '--all-containers'),
+  );
+  expect(drawn.at('Write').caption).toContain('to nginx/0.log');
+  expect(drawn.caption).toMatch(/reads 2 files.*shows redis\/0.log/);
 });
 
 const DELETE = "kubectl('delete pod nginx --timeout 5s')";

@@ -33,17 +33,16 @@ export const closeUp: CloseUp<Facts> = {
   Drawing,
   goals: [
     {
-      text: 'Make kubectl logs time out, while kubectl get still says Running.',
-      isMet: (facts) =>
-        tripOf(facts, 'logs')?.failure === 'timed out' && tripOf(facts, 'get')?.printed === 'Running',
-      finding: 'get doesn’t need the node, and logs does.',
-      hint(facts) {
-        const failure = tripOf(facts, 'logs')?.failure;
-        if (failure === 'timed out') return 'It timed out, but get doesn’t say Running.';
-        return failure === 'refused' || failure === 'no runtime'
-          ? 'It failed at once, because the node still answers.'
-          : undefined;
-      },
+      text: 'Make kubectl logs fail, although the kubelet takes the call.',
+      isMet: ({ trips }) =>
+        trips.some(({ verb, isConnected, failure }) => verb === 'logs' && isConnected && failure),
+      finding: (facts) =>
+        tripOf(facts, 'logs')?.failure === 'no runtime'
+          ? 'The kubelet needs containerd to find the log file.'
+          : 'Reaching the kubelet isn’t always enough to get a log.',
+      hint: (facts) =>
+        tripOf(facts, 'logs')?.failure &&
+        'The call never reached the kubelet. What does the kubelet depend on?',
     },
     {
       text: 'Delete the Pod, but keep its log file on a node that you can still reach.',

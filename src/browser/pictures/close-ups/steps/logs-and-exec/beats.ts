@@ -3,10 +3,10 @@ import type { Facts, Log, Trip } from './facts.ts';
 import type { Situation } from './situation.ts';
 
 export interface Beat {
-  readonly name: 'Get' | 'Call' | 'Exec' | 'Write' | 'Logs' | 'Attach' | 'Forward';
+  readonly name: 'Get' | 'File' | 'Call' | 'Exec' | 'Write' | 'Logs' | 'Attach' | 'Forward';
   readonly trip: Trip;
   readonly situation: Situation;
-  /** What's in the log file, if this move has seen it. */
+  /** What's in the log file, if the trace shows it. */
   readonly log: Log | undefined;
 }
 
@@ -23,14 +23,20 @@ export function beatsOf({ trips }: Facts): Beat[] {
   return trips.flatMap((trip) => {
     const { verb, before, after, log, logAfter, failure } = trip;
     const hasWrite = !failure && log !== undefined && logAfter !== undefined;
-    const beats: Beat[] = [
-      { name: names[verb], trip, situation: hasWrite ? before : after, log: failure ? undefined : log },
-    ];
-    if (trip === firstCall) beats.unshift({ name: 'Call', trip, situation: before, log: undefined });
+    const beats: Beat[] = [{ name: names[verb], trip, situation: hasWrite ? before : after, log }];
+    if (trip === firstCall) {
+      // A followed log includes lines from after the call.
+      const earlier = { trip, situation: before, log: verb === 'logs' && trip.isStream ? undefined : log };
+      beats.unshift({ name: 'Call', ...earlier });
+      if (earlier.log?.lines) beats.unshift({ name: 'File', ...earlier });
+    }
     if (hasWrite) beats.push({ name: 'Write', trip, situation: after, log: logAfter });
     return beats;
   });
 }
+
+/** Whether the beat only leads up to its command's result. */
+export const isLeadIn = ({ name }: Beat): boolean => name === 'File' || name === 'Call';
 
 /** How many lines the log gained while an exec's program ran. */
 export const growthOf = ({ log, logAfter }: Trip): number =>

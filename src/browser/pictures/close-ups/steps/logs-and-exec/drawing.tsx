@@ -9,9 +9,9 @@ import { At, along, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { Box, PassOrFail, Reason, reasonHeight, Tag } from '../../kit/things.tsx';
 import { Missing } from '../node/scenery.tsx';
-import { beatsOf, growthOf } from './beats.ts';
+import { beatsOf, growthOf, isLeadIn } from './beats.ts';
 import type { Facts, Failure } from './facts.ts';
-import { type Layout, type Leg, layoutOf, NODE_TOP } from './layout.ts';
+import { type Layout, type Leg, layoutOf, NODE_TOP, SHEET_TOP } from './layout.ts';
 import { type Move, moveOf } from './moves.ts';
 import { Container, gistOf, LogFile, Machine } from './node.tsx';
 import type { Situation } from './situation.ts';
@@ -30,14 +30,16 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     (move) => now && (move.name === 'Get' || move.trip === now.trip || move.situation.id === situation.id),
   );
   const [exec, write] = ['Exec', 'Write'].map((wanted) => here.find(({ name }) => name === wanted));
-  const log = here.findLast(({ out }) => out === 1)?.log;
+  const arrived = here.findLast((move) => move.out === 1 && move.situation.id === situation.id);
+  const log = arrived?.log;
+  const callsForLogs = now?.name === 'Call' && facts.trips.some(({ files }) => files > 0);
   const isNew = write !== undefined && growthOf(write.trip) > 0 && log?.lines === write.log?.lines;
   return (
     <>
       <Machine
         {...parts}
         awake={between(progress('Call'), 0.7, 1)}
-        turns={progress('Exec') + progress('Write')}
+        turns={progress('File') + progress('Exec') + progress('Write')}
       />
       <ControlPlane {...parts} />
       {situation.nodeName && (
@@ -53,8 +55,21 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         </>
       )}
       {here.map((move) => (
-        <Trail key={move.name} layout={layout} move={move} isOver={move.trip !== now?.trip} />
+        <Trail
+          key={move.name}
+          layout={layout}
+          move={move}
+          isOver={move.name === 'File' ? move !== now : move.trip !== now?.trip}
+        />
       ))}
+      {callsForLogs && (
+        <At opacity={now.back}>
+          <Wire way={layout.legs.read} tone="kubelet" width={2.5} hasArrow />
+          <Text x={layout.kubelet + 10} y={SHEET_TOP - 14} anchor="start" tone="kubelet" isBold>
+            for logs
+          </Text>
+        </At>
+      )}
       <Terminal facts={facts} layout={layout} moves={moves} now={now} />
       {now && <Traveler layout={layout} move={now} />}
     </>
@@ -68,7 +83,7 @@ interface SceneryProps {
 
 function ControlPlane({
   layout: { server, etcd },
-  situation: { pod, hasServer },
+  situation: { pod, hasServer, hasEtcd },
 }: SceneryProps): ComponentChildren {
   return (
     <>
@@ -79,11 +94,16 @@ function ControlPlane({
         API server
       </Text>
       <At spot={[etcd, 80]} scale={0.6}>
-        <Disks />
+        <Disks tone={hasEtcd ? 'server' : 'quiet'} />
       </At>
-      <Text x={etcd} y={102} tone="server">
+      <Text x={etcd} y={102} tone={hasEtcd ? 'server' : 'quiet'}>
         etcd
       </Text>
+      {!hasEtcd && (
+        <Text x={etcd} y={118} tone="bad" isBold>
+          down
+        </Text>
+      )}
       <At spot={[etcd, 56]} scale={0.62}>
         {pod === 'gone' || pod === 'none' ? <Missing d="M-19-52H19V0H-19Z" /> : <Document bars={POD_BARS} />}
       </At>
@@ -180,7 +200,7 @@ function Traveler({ layout, move }: MoveProps): ComponentChildren {
     <>
       <At spot={spot} opacity={legs.length > 0 && (out < 1 || name === 'Call') ? 1 : 0}>
         <At spot={[0, 9]} scale={0.75}>
-          {name === 'Write' ? <Slip tone="good" /> : <Envelope tone="kubectl" />}
+          {name === 'File' || name === 'Write' ? <Slip tone="good" /> : <Envelope tone="kubectl" />}
         </At>
       </At>
       <At
@@ -206,6 +226,7 @@ function Traveler({ layout, move }: MoveProps): ComponentChildren {
 }
 
 const verdicts: Readonly<Partial<Record<Failure, string>>> = {
+  'no etcd': 'no etcd',
   'not found': 'not found',
   'no node': 'no node',
   'timed out': 'timed out',
@@ -237,12 +258,12 @@ function Terminal({
       </Text>
       {trips.map((trip, row) => {
         const { verb, failure, printed, exitCode } = trip;
-        const own = moves.filter((move) => move.trip === trip);
+        const own = moves.filter((move) => move.trip === trip && !isLeadIn(move));
         const x = 24 + widthOf(verb.padEnd(4), { isCode: true });
         const words = failure ? (verdicts[failure] ?? 'failed') : gistOf(printed) || 'no output';
         return (
           <At key={verb} spot={[0, 39 + 22 * row]}>
-            <At spot={[terminal / 2 + 2, 0]} opacity={now?.trip === trip ? 1 : 0}>
+            <At spot={[terminal / 2 + 2, 0]} opacity={now?.trip === trip && own.length > 0 ? 1 : 0}>
               <Box width={terminal - 12} height={21} radius={6} fill="var(--card)" />
             </At>
             <Text
@@ -254,7 +275,7 @@ function Terminal({
             >
               {verb}
             </Text>
-            {own.some(({ name, back }) => name !== 'Call' && back === 1) && (
+            {own.some(({ back }) => back === 1) && (
               <Text
                 x={x}
                 anchor="start"

@@ -12,6 +12,7 @@ export type Log = NonNullable<TraceEvent<'log.read'>['data']['log']>;
 export type Failure =
   | 'in kubectl'
   | 'no server'
+  | 'no etcd'
   | 'rejected'
   | 'not found'
   | 'no node'
@@ -39,10 +40,11 @@ export interface Trip {
   /** The program that an exec has started. */
   readonly program: string | undefined;
   readonly exitCode: number | undefined;
-  /** The log file when the command got to it, and when an exec's program ended. */
+  /** The log file at the time of the command, and when an exec's program ended, if the trace shows it. */
   readonly log: Log | undefined;
   readonly logAfter: Log | undefined;
-  /** How many lines the kubelet sent. */
+  /** How many log files the kubelet read, and how many lines it sent in all. */
+  readonly files: number;
   readonly sent: number;
 }
 
@@ -90,6 +92,8 @@ function tripOf(run: Run, key: string, command: Command): Trip {
   const [exec] = ofKind(own, 'exec.started');
   const ended = ofKind(own, 'exec.finished')[0]?.data;
   const reading = ofKind(own, 'log.read')[0]?.data;
+  const readings = ofKind(events, 'log.read').filter(({ data }) => data.pod === key && data.log);
+  const sent = readings.reduce((sum, { data }) => sum + data.sent, 0);
   const target = { container: call?.data.container, id: (reading ?? exec?.data)?.id };
   const at = (id = started.id): Situation => {
     const situation = situationAt(run, key, id, target);
@@ -108,6 +112,7 @@ function tripOf(run: Run, key: string, command: Command): Trip {
   const isInLog = verb === 'logs' && (failure === 'no runtime' || failure === 'no file');
   const isStream = ofKind(own, 'stream.opened').length > 0;
   const lines = linesOf(stdout);
+  const log = (exec?.data ?? reading)?.log;
   const complaint =
     closed?.exitCode === undefined
       ? undefined
@@ -130,11 +135,17 @@ function tripOf(run: Run, key: string, command: Command): Trip {
     after,
     program: exec && lastPart(exec.data.command[0] ?? ''),
     exitCode: closed?.exitCode,
-    // A followed log grows after it's read.
-    log: exec ? exec.data.log : isStream ? undefined : reading?.log,
+    log: isStream && reading ? followedLog(reading, lines.slice(sent), readings.length) : log,
     logAfter: ended?.log,
-    sent: reading?.sent ?? 0,
+    files: readings.length,
+    sent,
   };
+}
+
+/** Adds the lines that `logs -f` got after its first read. With several files, their origin is unknown. */
+function followedLog({ log }: { log?: Log }, added: readonly string[], files: number): Log | undefined {
+  if (!log || added.length === 0) return log;
+  return files > 1 ? undefined : { lines: log.lines + added.length, lastLines: added.slice(-1) };
 }
 
 /** The events that a call has led to, without those of the command's next request. */
@@ -147,13 +158,14 @@ function effectsOf(call: TraceEvent, events: readonly TraceEvent[]): TraceEvent[
 
 function earlyFailure(
   { verb, events, finished }: Command,
-  { hasServer, nodeName, pod }: Situation,
+  { hasServer, hasEtcd, nodeName, pod }: Situation,
 ): Failure | undefined {
   const status = ofKind(events, 'response.sent').at(-1)?.data.status;
   if (verb === 'get' && status !== undefined && status < 400 && !/^error/im.test(finished?.data.stderr ?? ''))
     return undefined;
   if (verb === 'get' && finished?.data.exitCode === 0) return undefined;
   if (!hasServer) return 'no server';
+  if (!hasEtcd && (status ?? 0) >= 500) return 'no etcd';
   if (status === 404 && (pod === 'gone' || pod === 'none')) return 'not found';
   if (status === 204 || (status === 400 && !nodeName && verb !== 'get')) return 'no node';
   return (status ?? 0) >= 400 ? 'rejected' : 'in kubectl';

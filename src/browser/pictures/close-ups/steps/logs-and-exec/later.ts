@@ -26,12 +26,15 @@ export function laterOf(run: Run, key: string, eventId: number, drawn: Situation
 const nodeWords = { up: 'comes back', off: 'loses its power', 'cut off': 'loses its network' } as const;
 
 function componentChanges(from: Situation, to: Situation): (string | false)[] {
-  const change = (name: string, runs: 'hasServer' | 'hasKubelet' | 'hasRuntime'): string | false =>
-    from[runs] !== to[runs] && `${name} ${to[runs] ? 'starts again' : 'stops'}`;
+  const change = (
+    name: string,
+    runs: 'hasServer' | 'hasEtcd' | 'hasKubelet' | 'hasRuntime',
+  ): string | false => from[runs] !== to[runs] && `${name} ${to[runs] ? 'starts again' : 'stops'}`;
   const isSameNode = from.nodeName === to.nodeName;
   const staysOn = isSameNode && from.node !== 'off' && to.node !== 'off';
   return [
     change('the API server', 'hasServer'),
+    change('etcd', 'hasEtcd'),
     isSameNode && from.node !== to.node && `${to.nodeName} ${nodeWords[to.node]}`,
     staysOn && change('the kubelet', 'hasKubelet'),
     staysOn && change('containerd', 'hasRuntime'),

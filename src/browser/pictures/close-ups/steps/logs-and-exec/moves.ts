@@ -1,6 +1,6 @@
 /** The way that each beat's request takes, and when it gets where. */
 import { between } from '../../../clock/motion.ts';
-import { type Beat, growthOf } from './beats.ts';
+import { type Beat, growthOf, isLeadIn } from './beats.ts';
 import type { Failure } from './facts.ts';
 import type { Leg } from './layout.ts';
 
@@ -19,6 +19,7 @@ const TO_RUNTIME: readonly Leg[] = [...TO_KUBELET, 'runtime'];
 
 const ways: Readonly<Record<Beat['name'], readonly Leg[]>> = {
   Get: ['request', 'store'],
+  File: ['output', 'write'],
   Call: TO_KUBELET,
   Exec: [...TO_RUNTIME, 'exec'],
   Write: ['output', 'write'],
@@ -30,6 +31,7 @@ const ways: Readonly<Record<Beat['name'], readonly Leg[]>> = {
 const failedWays: Readonly<Record<Failure, readonly Leg[]>> = {
   'in kubectl': [],
   'no server': ['request'],
+  'no etcd': ways.Get,
   rejected: ['request'],
   'not found': ways.Get,
   'no node': ['request'],
@@ -44,9 +46,9 @@ const failedWays: Readonly<Record<Failure, readonly Leg[]>> = {
 
 export function moveOf(beat: Beat, previous: Beat | undefined, share: number): Move {
   const { name, trip } = beat;
-  const failure = name === 'Call' ? undefined : trip.failure;
+  const failure = isLeadIn(beat) ? undefined : trip.failure;
   const way = failure ? failedWays[failure] : name === 'Write' && growthOf(trip) === 0 ? [] : ways[name];
-  const isOneWay = failure !== undefined || name === 'Call' || name === 'Write';
+  const isOneWay = failure !== undefined || isLeadIn(beat) || name === 'Write';
   return {
     ...beat,
     legs: previous?.name === 'Call' && way.length > TO_KUBELET.length ? way.slice(TO_KUBELET.length) : way,

@@ -1,6 +1,7 @@
 /** The node in step 29's drawing: the kubelet, containerd, the container, and its log file. */
 import type { ComponentChildren } from 'preact';
 import { pop } from '../../../clock/motion.ts';
+import { Line } from '../../../shapes/block.tsx';
 import { HEIGHT } from '../../close-up.ts';
 import { Ball, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
 import { At } from '../../kit/place.tsx';
@@ -33,7 +34,7 @@ export function Machine({
         width={width - 8}
         height={HEIGHT - 1 - NODE_TOP}
         fill="var(--wash)"
-        stroke="var(--solid)"
+        stroke={node === 'up' ? 'var(--solid)' : 'var(--bad)'}
         isDashed={!nodeName}
       />
       {!nodeName && <Text>no node</Text>}
@@ -134,7 +135,7 @@ const SHEET_HEIGHT = 44;
 export const gistOf = (line: string): string =>
   line.replace(/^.*?\d\d:\d\d:\d\d[^\]]{0,12}\] (?:\d+#\d+: )?/, '…');
 
-/** Without `log`, only the file's name is known. */
+/** Draws the log file with its last line. Without `log`, gray bars stand for its contents. */
 export function LogFile({
   layout,
   situation,
@@ -157,12 +158,12 @@ export function LogFile({
       <Sheet width={width} height={SHEET_HEIGHT} />
       <Text
         x={9}
-        y={log ? 12 : SHEET_HEIGHT / 2}
+        y={12}
         anchor="start"
         tone="runtime"
         isBold
       >{`/var/log/pods/…/${fitted(container, width - 240)}/${fileName}`}</Text>
-      {log && (
+      {log ? (
         <>
           <Text x={width - 18} y={12} anchor="end">
             {inLines(log.lines)}
@@ -174,6 +175,10 @@ export function LogFile({
             {gistOf(log.lastLines.at(-1) ?? '')}
           </Text>
         </>
+      ) : (
+        <g data-tone="quiet" data-unread>
+          <Line d={`M11 27h36m9 0h${width - 110}M11 36h36m9 0h${width / 2}`} color="var(--mid)" width={4} />
+        </g>
       )}
     </At>
   );

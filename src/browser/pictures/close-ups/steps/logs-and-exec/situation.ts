@@ -1,5 +1,6 @@
 /** The state of a Pod, its node, one of its containers and that container's log file, at one moment of a run. */
 import type { Pod, TraceEvent } from '#engine';
+import { hasQuorum } from '../../../../../engine/raft/quorum.ts';
 import { ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
 
 export interface Situation {
@@ -7,9 +8,12 @@ export interface Situation {
   readonly nodeName: string | undefined;
   readonly node: 'up' | 'off' | 'cut off';
   readonly hasServer: boolean;
+  /** Whether a majority of etcd's members is running. */
+  readonly hasEtcd: boolean;
   readonly hasKubelet: boolean;
   readonly hasRuntime: boolean;
   readonly container: string;
+  readonly hasOtherContainers: boolean;
   /** Changes with each restart. */
   readonly id: string | undefined;
   /** The name of the container's main program. */
@@ -54,15 +58,24 @@ export function situationAt(run: Run, key: string, eventId: number, target: Targ
     nodeName,
     node: runs(nodeName) ? reach : 'off',
     hasServer: runs('kube-apiserver', 'control-plane'),
+    hasEtcd: hasEtcdQuorum(events, runs),
     hasKubelet: runs(nodeName, `kubelet/${nodeName}`),
     hasRuntime: runs(nodeName, `containerd/${nodeName}`),
     container,
+    hasOtherContainers: (pod?.spec.containers.length ?? 0) + (pod?.spec.initContainers?.length ?? 0) > 1,
     id: instance?.id.slice(0, 12),
     program: lastPart(instance?.args?.find((word) => !/entrypoint|stand-in|^-/.test(word)) ?? container),
     process: instance !== instances.at(-1) ? 'replaced' : state === 'created' ? 'none' : state,
     fileName: `${instance ? instances.indexOf(instance) : 0}.log`,
     file: instance && state !== 'created' ? fileOf(life, instance.id) : 'none',
   };
+}
+
+function hasEtcdQuorum(events: readonly TraceEvent[], runs: (member: string) => boolean): boolean {
+  const states = ofKind(events, 'raft.state').map(({ data }) => data);
+  const conf = states.at(-1)?.conf;
+  if (!conf) return runs('etcd-1');
+  return hasQuorum(conf, (member) => states.findLast(({ name }) => name === member)?.role !== 'stopped');
 }
 
 export const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1);

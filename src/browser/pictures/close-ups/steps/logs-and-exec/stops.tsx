@@ -1,9 +1,10 @@
-/** Step 29's stops: each command, the first call to the kubelet, what an exec does to the log, and any later change. */
+/** Step 29's stops: each command, the log file, the first call to the kubelet, what an exec does to the log, and any later change. */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Beat, beatsOf, growthOf, inLines } from './beats.ts';
+import { type Beat, beatsOf, growthOf, inLines, isLeadIn } from './beats.ts';
 import type { Facts, Failure, Trip } from './facts.ts';
+import type { Situation } from './situation.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { later } = facts;
@@ -12,8 +13,8 @@ export function stops(facts: Facts): Stop[] {
     { name: 'Pod', caption: openingOf(facts), shows: facts.start },
     ...beats.map((beat, index) => ({
       name: beat.name,
-      caption: captionOf(beat, beats[index - 1]),
-      shows: beat.name === 'Call' ? beat.situation : beat.trip,
+      caption: captionOf(beat, beats[index - 1], facts),
+      shows: isLeadIn(beat) ? beat.situation : beat.trip,
       seconds: beat.name === 'Logs' || beat.name === 'Exec' ? 2.8 : 1.8,
     })),
     ...(later
@@ -31,6 +32,7 @@ export function stops(facts: Facts): Stop[] {
 function openingOf({ pod, start }: Facts): string {
   const { nodeName, node, process } = start;
   if (!start.hasServer) return 'The API server has stopped.';
+  if (!start.hasEtcd) return 'etcd is down, so the API server can’t read the Pod.';
   if (start.pod === 'none') return `There’s no Pod called ${pod}.`;
   if (start.pod === 'gone') return `The Pod ${pod} has been deleted.`;
   if (!nodeName) return `The Pod ${pod} doesn’t have a node.`;
@@ -42,14 +44,35 @@ function openingOf({ pod, start }: Facts): string {
     : `The container ${start.container} isn’t running on ${nodeName}.`;
 }
 
-function captionOf({ name, trip }: Beat, previous: Beat | undefined): ComponentChildren {
-  const { verb, failure, program, after } = trip;
-  if (name === 'Call')
+/** Every container starts with a `0.log`, so the name needs its folder if the Pod has several containers. */
+const fileOf = ({ container, hasOtherContainers, fileName }: Situation): string =>
+  hasOtherContainers ? `${container}/${fileName}` : fileName;
+
+function callOf({ verb }: Trip, { trips }: Facts): ComponentChildren {
+  const isAlsoForLogs = verb !== 'logs' && trips.some((trip) => trip.verb === 'logs' && trip.isConnected);
+  return (
+    <>
+      For{' '}
+      {isAlsoForLogs && (
+        <>
+          <code>logs</code> and{' '}
+        </>
+      )}
+      <code>{verb}</code>, the API server <Name tone="server">calls the kubelet</Name> on port 10250.
+    </>
+  );
+}
+
+function captionOf({ name, trip }: Beat, previous: Beat | undefined, facts: Facts): ComponentChildren {
+  const { failure, program, before, after } = trip;
+  if (name === 'File')
     return (
       <>
-        For <code>{verb}</code>, the API server <Name tone="server">calls the kubelet</Name> on port 10250.
+        containerd has saved what {before.program} printed in <Name tone="runtime">{fileOf(before)}</Name>, a
+        file on {before.nodeName}.
       </>
     );
+  if (name === 'Call') return callOf(trip, facts);
   if (failure) return failureOf(failure, trip);
   switch (name) {
     case 'Get':
@@ -67,8 +90,8 @@ function captionOf({ name, trip }: Beat, previous: Beat | undefined): ComponentC
       );
     case 'Write':
       return growthOf(trip) > 0
-        ? `Meanwhile, containerd adds ${inLines(growthOf(trip))} of the container’s output to ${after.fileName}.`
-        : `${after.fileName} doesn’t grow while ${program} runs.`;
+        ? `Meanwhile, containerd adds ${inLines(growthOf(trip))} of the container’s output to ${fileOf(after)}.`
+        : `${fileOf(after)} doesn’t grow while ${program} runs.`;
     case 'Attach':
       return 'containerd connects kubectl to the container’s main process.';
     case 'Forward':
@@ -83,9 +106,24 @@ function endingOf({ exitCode, printed }: Trip): string {
   return printed && ', and its output goes back to kubectl';
 }
 
-function readingOf({ after, log, sent, isStream }: Trip, previous: Beat | undefined): ComponentChildren {
-  const file = <Name tone="runtime">{after.fileName}</Name>;
-  if (isStream) return <>The kubelet keeps {file} open, to send any new lines.</>;
+function readingOf(
+  { after, log, files, sent, isStream }: Trip,
+  previous: Beat | undefined,
+): ComponentChildren {
+  const file = <Name tone="runtime">{fileOf(after)}</Name>;
+  if (files > 1)
+    return (
+      <>
+        The kubelet {isStream ? 'follows' : 'reads'} {files} files, one for each container. The picture shows{' '}
+        {file}.
+      </>
+    );
+  if (isStream)
+    return (
+      <>
+        The kubelet sends back {inLines(sent)}, and keeps {file} open to send any new ones.
+      </>
+    );
   if (log?.lines === 0)
     return (
       <>
@@ -121,6 +159,8 @@ function failureOf(
       return <>kubectl gives up on {command} before there’s any call to the node.</>;
     case 'no server':
       return <>The API server is down, so {command} fails.</>;
+    case 'no etcd':
+      return <>etcd is down, so the API server can’t look up the Pod, and {command} fails.</>;
     case 'rejected':
       return <>The API server answers {command} with an error, and doesn’t call the node.</>;
     case 'not found':
