@@ -46,8 +46,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   history: ground,
   // Reads what a reader pasted, such as the output of `kubectl get -o yaml` on a real cluster.
   'workbench/export': ['sim', 'api', 'plugin-api', 'kubectl'],
-  // Runs the scheduler without the other components.
-  'workbench/comparison': [...ground, 'plugin-api', 'workbench/export', 'scheduler'],
+  // Runs the scheduler without the other components. Its Pods get the API server's defaults.
+  'workbench/comparison': [...ground, 'plugin-api', 'workbench/export', 'scheduler', 'apiserver'],
   // Sends a reader's objects through admission.
   'workbench/trial': [
     ...ground,

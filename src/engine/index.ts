@@ -99,6 +99,7 @@ export type { TrafficKeys } from './wire/tls/key-schedule.ts';
 export type { TlsRecord } from './wire/tls/record.ts';
 export type { Wire } from './wire/wire.ts';
 export type {
+  AbsentRead,
   ComparedDay,
   Comparison,
   ComparisonOptions,

@@ -50,6 +50,8 @@ export const host = {
   simulation: undefined as
     | { readonly now: number; readonly running: string | undefined; random(name: string): RandomStream }
     | undefined,
+  /** The simulated time at which the program first read `Date`. */
+  dateReadAt: undefined as number | undefined,
   hasClusterDate: false,
   hasSeededRandom: false,
   /** Creates seeded random numbers for the sandbox's worker, which would otherwise need its own copy of that code. */

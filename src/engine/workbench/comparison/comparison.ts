@@ -4,7 +4,7 @@ import type { DeepReadonly } from '../../api/object.ts';
 import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import type { SchedulerConfiguration } from '../../scheduler/configuration/scheduler-configuration.ts';
 import type { ReaderPlugins } from '../../scheduler/framework/profile.ts';
-import type { Duration } from '../../sim/time.ts';
+import type { Duration, Micros } from '../../sim/time.ts';
 
 /** The options of `compareSchedulers`. */
 export interface ComparisonOptions {
@@ -89,6 +89,15 @@ export interface UntestedField {
   readonly figure?: string;
 }
 
+/** Something that your plugin read, and that no Pod or no node has. */
+export interface AbsentRead {
+  readonly kind: 'Pod' | 'Node';
+  /** Such as `metadata.labels`. */
+  readonly path: string;
+  /** The missing key, if the field is a map. */
+  readonly key?: string;
+}
+
 /** The result of `compareSchedulers`. */
 export interface Comparison {
   readonly nodes: readonly DeepReadonly<Node>[];
@@ -124,6 +133,10 @@ export interface Comparison {
   readonly missing?: readonly string[];
   /** The same in detail. */
   readonly untested?: readonly UntestedField[];
+  /** What your plugin read, and no object has. Unlike `untested`, this never changes a verdict. */
+  readonly absent?: readonly AbsentRead[];
+  /** The simulated time at which your program first read `Date`, if it did. */
+  readonly dateReadAt?: Micros;
   readonly plannedDays: number;
   readonly days: readonly ComparedDay[];
   /** Whether the first day ended the same way when it ran once more. Undefined unless all days have run. */

@@ -17,11 +17,10 @@ const DAYS_ENOUGH = 30;
 export const inDays = (count: number): string => (count === 1 ? '1 day' : `${count} days`);
 
 /** A resource such as `nvidia.com/gpu` keeps its spelling. */
-const capitalized = (words: string): string =>
+export const capitalized = (words: string): string =>
   words.replace(/^[a-z](?![^\s]*[/-])/, (first) => first.toUpperCase());
 
 export function findingOf(comparison: Comparison, result: ComparisonResult = resultOf(comparison)): string {
-  if (comparison.repeats === false) return 'Day 1 didn’t repeat, so the figures may be skewed.';
   const gaps = result.untested.filter(({ figure }) => figure === undefined);
   if (result.outcome === 'untested') return `Your rule couldn’t be tested, because ${lackOf(gaps)}.`;
   if (result.outcome === 'failed')
@@ -43,7 +42,7 @@ function noChangeOf({ days, changesPreemption }: Comparison, { outcome, rows }: 
 }
 
 /** Preemption is rare, so a rule about it seldom gets enough days to rule out chance. */
-function preemptionsOf(days: Comparison['days']): string {
+export function preemptionsOf(days: Comparison['days']): string {
   const on = (side: Side): number => days.filter((day) => day[side].preempted).length;
   return on('without') + on('with') === 0
     ? 'Preemption couldn’t be tested, because no day needed it.'

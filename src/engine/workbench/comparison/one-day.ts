@@ -7,7 +7,7 @@ import { UNSCHEDULABLE_FLUSH_MICROS, UNSCHEDULABLE_MICROS_MAX } from '../../sche
 import { Scheduler } from '../../scheduler/scheduler.ts';
 import { RandomStream } from '../../sim/random.ts';
 import { Simulation } from '../../sim/simulation.ts';
-import { type Micros, micros } from '../../sim/time.ts';
+import { type Micros, micros, rfc3339 } from '../../sim/time.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { Trace } from '../../trace/trace.ts';
 import { appOf, isFixed } from '../export/owners.ts';
@@ -86,7 +86,11 @@ export async function scheduleDay(
     await scheduler.start();
     for (const index of plan.order) {
       const pod = workload.pods[index] as Pod;
-      store.put({ ...pod, spec: { ...pod.spec, schedulerName: rule.profileOf(pod) } });
+      const metadata = {
+        ...pod.metadata,
+        creationTimestamp: pod.metadata.creationTimestamp ?? rfc3339(sim.now),
+      };
+      store.put({ ...pod, metadata, spec: { ...pod.spec, schedulerName: rule.profileOf(pod) } });
       if (interval > 0) await sim.sleep(interval);
     }
     // A Pod that a retry places may be the one that another Pod needs.

@@ -15,13 +15,14 @@ import { podInfoOf } from '../../plugin-api/scheduling/node-info.ts';
 import { host } from '../../sim/host.ts';
 import { simulateRandom } from '../../sim/simulated-random.ts';
 import { Simulation } from '../../sim/simulation.ts';
-import { parseDuration } from '../../sim/time.ts';
+import { micros, parseDuration } from '../../sim/time.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { Trace } from '../../trace/trace.ts';
 import { readClusterFile } from '../export/cluster-file.ts';
 import { isTrimmed } from '../export/cluster-yaml.ts';
 import { appOf, checksum, isFixed, ownerKindOf } from '../export/owners.ts';
 import type { ComparedDay, Comparison, ComparisonOptions, DayOutcome } from './comparison.ts';
+import { withCompleteObjects } from './complete-objects.ts';
 import { figuresOf } from './figures.ts';
 import { fromFile, ruleFromFile } from './from-file.ts';
 import { withKeptPods } from './kept-pods.ts';
@@ -33,7 +34,7 @@ import { measure } from './own-figures.ts';
 import { Rule } from './rule.ts';
 import { countsOf, findingsOf } from './summary.ts';
 import { shortFieldOf } from './untested-words.ts';
-import { type Workload, withQosClasses, workloadOf } from './workload.ts';
+import { type Workload, workloadOf } from './workload.ts';
 
 const checkComparison = options<ComparisonOptions>(
   {
@@ -61,21 +62,24 @@ export async function runDays(
   simulateRandom(host);
   const { scheduler = {}, figures = {}, days: plannedDays = 30, seed = host.seed } = given;
   const interval = parseDuration(given.interval ?? '10ms');
-  const read = fromFile(given.cluster, () => readWorkload(given.cluster));
+  const file = fromFile(given.cluster, () => readClusterFile(given.cluster));
+  for (const note of notesOnFile(file)) host.note(note);
+  const read = fromFile(given.cluster, () => workloadOf(file));
   const kept = await withKeptPods(read);
   const [standard, rule] = [new Rule(), await ruleFromFile(scheduler, given.profile)];
   const digest = checksum(JSON.stringify([kept, seed, interval]));
-  const workload = withQosClasses(kept);
+  const isPasted = isTrimmed(given.cluster);
+  const workload = withCompleteObjects(kept, file, isPasted);
   const { nodes } = workload;
   const used = new Set(workload.pods.filter(({ spec }) => !spec.nodeName).map((pod) => rule.profileOf(pod)));
   const isChosen = rule.schedulerNames.includes(given.profile ?? '');
-  const isPasted = isTrimmed(given.cluster);
-  const findMissing = async (): Promise<Pick<Comparison, 'missing' | 'untested'>> => {
-    const untested = [
-      ...missingForConfiguration(rule, workload, isPasted),
-      ...(await missingForCode(rule, figures, workload, planDay(workload, seed, 0), isPasted)),
-    ];
-    return untested.length > 0 ? { missing: [...new Set(untested.map(shortFieldOf))], untested } : {};
+  const findMissing = async (): Promise<Pick<Comparison, 'missing' | 'untested' | 'absent'>> => {
+    const code = await missingForCode(rule, figures, workload, planDay(workload, seed, 0), isPasted);
+    const untested = [...missingForConfiguration(rule, workload, isPasted), ...code.untested];
+    return {
+      ...(untested.length > 0 && { missing: [...new Set(untested.map(shortFieldOf))], untested }),
+      ...(code.absent.length > 0 && { absent: code.absent }),
+    };
   };
   // A page reports a real cluster's days as they come. For a small one, the first day shouldn't have to wait.
   const isReal = isPasted || workload.pods.length > PODS_ENOUGH;
@@ -131,11 +135,9 @@ export async function runDays(
   const end = {
     ...(again && { repeats: deepEqual(again.places, days[0]?.with.places) }),
     ...(missing ?? (await findMissing())),
+    ...(host.dateReadAt !== undefined && { dateReadAt: micros(host.dateReadAt) }),
   };
-  if (end.repeats === false)
-    host.note(
-      'Day 1 ended differently when it ran again, so your plugin probably remembers earlier days. Keep its state inside `create`, which is called again for each day.',
-    );
+  if (end.repeats === false) host.note('Day 1 ended differently when it ran again.');
   emit('comparison.ended', 14, end);
   const comparison: Comparison = { ...start, days, ...end };
   return {
@@ -143,12 +145,6 @@ export async function runDays(
     view: () => countsOf(comparison),
     findings: { view: () => findingsOf(comparison) },
   };
-}
-
-function readWorkload(text: string): Workload {
-  const file = readClusterFile(text);
-  for (const note of notesOnFile(file)) host.note(note);
-  return workloadOf(file);
 }
 
 const podsOf = ({ pods, kept, diskZones }: Workload): Comparison['pods'] =>

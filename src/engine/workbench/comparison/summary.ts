@@ -3,6 +3,7 @@ import type { View } from '../../display/display.ts';
 import type { Comparison } from './comparison.ts';
 import { meanOf, type Side, seriesOf, shortNumber } from './figures.ts';
 import { findingOf, inDays, movementOf } from './finding.ts';
+import { readsInWords } from './read-words.ts';
 import { type ComparisonResult, type Row, resultOf } from './result.ts';
 import { adviceFor } from './untested-words.ts';
 import { warningOf } from './warning.ts';
@@ -13,23 +14,35 @@ export function ruleNameOf({ isConfigured, days }: Comparison): string {
   return days.some((day) => day.with.hasPluginActed) ? 'your changes' : 'your configuration';
 }
 
-/** The sentences that neither the headline nor the table has. Code is in backquotes. */
+/** What limits a comparison's answer. Code is in backquotes. */
+export const caveatsOf = (comparison: Comparison, result: ComparisonResult): string[] => [
+  ...adviceFor(result.untested),
+  ...readsInWords(comparison, result),
+  ...(hasLoop(comparison) ? [LOOPING] : []),
+  ...(comparison.repeats === false ? [UNREPEATED] : []),
+];
+
+const hasLoop = ({ days }: Comparison): boolean =>
+  days.some((day) => day.with.keepsPreempting || day.without.keepsPreempting);
+
+/** The scheduler's message about a Pod that doesn't fit, without the part about preemption. */
+export const shortReason = (message: string): string =>
+  message.replace(/ (?:no new claims to deallocate|preemption: ).*/, '');
+
+/** The sentences that neither the headline nor the table has. */
 export function remarksOf(comparison: Comparison, result: ComparisonResult): string[] {
-  const { untested, unfit, hasMovedPods } = result;
-  if (comparison.repeats === false) return [UNREPEATED];
-  if (comparison.days.some((day) => day.with.keepsPreempting || day.without.keepsPreempting))
-    return [...adviceFor(untested), LOOPING];
-  if (!unfit) return adviceFor(untested);
+  const { unfit, hasMovedPods } = result;
+  const caveats = caveatsOf(comparison, result);
+  if (!unfit || hasLoop(comparison)) return caveats;
   const lack = `${unfit.name} lacks a node on ${unfit.with} of ${inDays(comparison.days.length)}`;
   const sides = hasMovedPods
     ? `with ${ruleNameOf(comparison)}, and ${unfit.with === unfit.without ? 'also ' : ''}on ${unfit.without || 'none'} without`
     : 'with the default scheduler';
-  const reason = unfit.note.replace(/ (?:no new claims to deallocate|preemption: ).*/, '');
-  return [...adviceFor(untested), `${lack} ${sides}. ${reason}`];
+  return [...caveats, `${lack} ${sides}. ${shortReason(unfit.note)}`];
 }
 
 const UNREPEATED =
-  'We ran day 1 twice, and its Pods went to different nodes. A variable at the top of your file keeps its value from day to day.';
+  'We ran day 1 twice, and its Pods went to different nodes, so these figures may be skewed.';
 
 const LOOPING =
   'A preempted Pod kept coming back, only to be preempted again. To end the day, we stopped replacing it, so it counts as a Pod that doesn’t fit.';

@@ -13,5 +13,5 @@ export interface ComparisonEvents {
     /** The custom scheduler's attempts, as JSON of `AttemptEvent[]`. A large cluster only has them for its first days. */
     readonly attempts?: string;
   };
-  'comparison.ended': Pick<Comparison, 'repeats' | 'missing' | 'untested'>;
+  'comparison.ended': Pick<Comparison, 'repeats' | 'missing' | 'untested' | 'absent' | 'dateReadAt'>;
 }

@@ -2,7 +2,6 @@
 
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import { deepCopy, deepFreeze, type KubeObject, objectKey } from '../../api/object.ts';
-import { qosClass } from '../../api/qos-class.ts';
 import type { PriorityClass } from '../../api/types/scheduling-v1.ts';
 import { type ClusterFile, ClusterFileError } from '../export/cluster-file.ts';
 import { setDefaults } from '../export/defaults.ts';
@@ -56,13 +55,6 @@ export function workloadOf(file: ClusterFile): Workload {
   const others = [...namespacesOf(file, pods), ...given, ...ownersOf(pods), ...disks.objects];
   return deepFreeze({ nodes, pods, others, runsOn, diskZones: disks.zones, kept: {} });
 }
-
-/** The API server sets this when it creates a Pod. */
-export const withQosClasses = (workload: Workload): Workload =>
-  deepFreeze({
-    ...workload,
-    pods: workload.pods.map((pod) => ({ ...pod, status: { ...pod.status, qosClass: qosClass(pod) } })),
-  });
 
 /** An owner whose Pods are in the file makes no more, unless it lists others. */
 function allPods(file: ClusterFile, nodes: readonly Node[]): Pod[] {

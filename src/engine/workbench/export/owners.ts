@@ -16,6 +16,9 @@ export interface Owner extends KubeObject {
     replicas?: number;
     parallelism?: number;
     completions?: number;
+    completionMode?: string;
+    manualSelector?: boolean;
+    serviceName?: string;
     selector?: object;
     template?: Partial<Pod>;
   };

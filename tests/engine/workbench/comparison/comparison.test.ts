@@ -70,7 +70,7 @@ test('state outside of create gets a warning', async () => {
   expect(note).not.toHaveBeenCalled();
   const shared = { calls: 0 };
   expect((await compare({ scheduler: using(() => counting(shared)) })).repeats).toBe(false);
-  expect(note).toHaveBeenCalledWith(expect.stringContaining('remembers earlier days'));
+  expect(note).toHaveBeenCalledWith(expect.stringContaining('ended differently'));
 });
 
 test('a Pod that waits in Permit isn’t one that didn’t fit', async () => {

@@ -226,12 +226,36 @@ test.for([
   },
 );
 
-test('state that only affects the first day is the headline, also for a pasted cluster', async () => {
+test('state that only affects the first day gets a caveat, also for a pasted cluster', async () => {
   for (const cluster of [pasted, fileOf(objects)]) {
     let left = 8;
     const rule = using({ score: (_, { name }) => (name === 'a1' && left-- > 0 ? 100 : 0) });
-    expect((await answer({ ...rule, cluster, days: 1 })).headline).toMatch(/^Day 1 didn’t repeat/);
+    const { headline, remarks } = await answer({ ...rule, cluster, days: 1 });
+    expect(headline).toMatch(/^After 1 day/);
+    expect(remarks).toEqual([
+      'We ran day 1 twice, and its Pods went to different nodes, so these figures may be skewed.',
+    ]);
   }
+});
+
+test.for<[string, (pod: ReadonlyPod, node: NodeInfo, state: CycleState) => unknown]>([
+  ['the label `team`, which no Pod has', ({ metadata }) => metadata.labels?.['team']],
+  ['the annotation `a b`, which no Pod has', ({ metadata }) => metadata.annotations?.['a b']],
+  ['the label `rack`, which no node has', (_, { labels }) => 'rack' in labels],
+  ['`metadata.creationTimestamp`, which no node has', (_, { node }) => node.metadata.creationTimestamp],
+  ['the resource `x.io/gpu`, which no node has', (_, node) => node.allocatable.scalar.get('x.io/gpu')],
+  ['a request for `x.io/gpu`, which no Pod has', (_, __, state) => state.podRequests.get('x.io/gpu')],
+  ['`spec.taints`, which no node has', (pod, { taints }) => podRequests(pod) && taints.length],
+])('a rule without an effect is told that it read %s', async ([words, read]) => {
+  const idle = await answer({ ...using({ score: (...args) => (read(...args) ? 100 : 0) }), days: 1 });
+  expect(idle).toMatchObject({ outcome: 'unmoved', remarks: [`Your plugin read ${words}.`] });
+  const working = using({ score: (...args) => (read(...args) || args[1].name === 'a1' ? 100 : 0) });
+  expect((await answer({ ...working, days: 1 })).remarks).toEqual([]);
+});
+
+test('a field that some object has isn’t called absent', async () => {
+  const rule = refusing(({ spec, metadata }) => void [spec.priorityClassName, metadata.creationTimestamp]);
+  expect((await answer({ ...rule, days: 1 })).remarks).toEqual([]);
 });
 
 test('the most Pods on one node include a DaemonSet’s', () => {

@@ -30,7 +30,7 @@ export function dayGoal(
     hint({ day }) {
       if (day?.repeats === undefined || day.outcome === 'untested') return undefined;
       if (!isBooks(day)) return 'This goal only counts with the book’s cluster.yaml and its 30 days.';
-      if (!day.repeats) return 'Day 1 has to repeat, so keep your plugin’s state inside create().';
+      if (!day.repeats) return 'This goal only counts if day 1 repeats.';
       if (!day.hasMovedPods) return undefined;
       const missed = day.figures.with.findIndex((figures) => !isGood(figures));
       const figures = day.figures.with[missed];

@@ -33,7 +33,8 @@ export function dayStops(day: Day, point: ExtensionPoint): Stop[] {
 }
 
 export function resultOf(day: Day, point: ExtensionPoint): string {
-  if (day.outcome === 'untested' || day.repeats === false) return day.sentence;
+  if (day.outcome === 'untested') return day.sentence;
+  if (day.repeats === false) return `${day.sentence} Day 1 didn’t repeat.`;
   if (day.error) return `Your plugin failed on day ${day.number}, so the comparison stopped there.`;
   if (day.outcome !== 'unmoved') return day.sentence;
   if (day.isConfigured)

@@ -1,0 +1,61 @@
+/** Sentences about what the reader's code read: fields that no object has, and the clock. Code is in backquotes. */
+import { dateInWords } from '../../display/date-words.ts';
+import { listed } from '../../display/listed.ts';
+import { rfc3339 } from '../../sim/time.ts';
+import type { AbsentRead, Comparison } from './comparison.ts';
+import type { ComparisonResult } from './result.ts';
+
+const NAMES_MAX = 3;
+/** Every real node has these. Other fields, such as `taints`, are often missing on a real cluster too. */
+const ON_EVERY_NODE = /^(?:metadata\.(?:creationTimestamp|uid)|status\.(?:nodeInfo|addresses|images))/;
+
+export const readsInWords = (comparison: Comparison, result: ComparisonResult): string[] => [
+  ...(needsExplaining(comparison, result) ? absentInWords(comparison) : []),
+  ...clockInWords(comparison),
+];
+
+/** Whether the rule failed, changed nothing, or left the same Pod without a node on every day. */
+function needsExplaining({ days }: Comparison, { outcome }: ComparisonResult): boolean {
+  if (outcome === 'untested') return false;
+  const isStranded = (_: unknown, pod: number): boolean =>
+    days.every((day) => day.with.places[pod] === 'pending') &&
+    days.some((day) => day.without.places[pod] !== 'pending');
+  return outcome === 'failed' || outcome === 'unmoved' || (days[0]?.with.places.some(isStranded) ?? false);
+}
+
+/** States the fact without blaming it, because a rule may expect a label to be missing. */
+function absentInWords({ absent = [] }: Comparison): string[] {
+  const telling = absent.filter(({ path, key }) => key !== undefined || ON_EVERY_NODE.test(path));
+  const clauses = (['Pod', 'Node'] as const).flatMap((kind) => {
+    const names = (telling.length > 0 ? telling : absent).filter((read) => read.kind === kind).map(nameOf);
+    if (names.length === 0) return [];
+    return `${listed([...new Set(names)], NAMES_MAX)}, which no ${kind === 'Node' ? 'node' : kind} has`;
+  });
+  return clauses.length > 0 ? [`Your plugin read ${clauses.join(', and ')}.`] : [];
+}
+
+const entryNames: Readonly<Record<string, string>> = {
+  labels: 'the label',
+  annotations: 'the annotation',
+  allocatable: 'the resource',
+  capacity: 'the resource',
+  requests: 'a request for',
+  limits: 'a limit for',
+};
+
+function nameOf({ path, key }: AbsentRead): string {
+  if (key === undefined) return `\`${path}\``;
+  const entry = entryNames[path.replace(/.*\./, '')];
+  return entry ? `${entry} \`${key}\`` : `\`${key}\` in \`${path}\``;
+}
+
+function clockInWords({ dateReadAt, nodes }: Comparison): string[] {
+  if (dateReadAt === undefined) return [];
+  const later = nodes.filter(
+    ({ metadata }) => (metadata.creationTimestamp ?? '') > rfc3339(dateReadAt),
+  ).length;
+  const future = ` So the creation time of ${later === 1 ? 'one node' : `${later} nodes`} is in the future.`;
+  return [
+    `Your code read the clock, and got ${dateInWords(dateReadAt)}. Every simulation starts on that date.${later > 0 ? future : ''}`,
+  ];
+}
