@@ -103,7 +103,7 @@ describe('the rules', () => {
   });
 
   test('only the code for old work and embeds knows the flag of the busy day', () => {
-    const paths = ['content/cells/steps/score.ts', 'src/browser/old-programs/home.ts'];
+    const paths = ['content/cells/steps/score.ts', 'src/browser/state/saved-work/home.ts'];
     expect(
       busyDayIsOnlyForOldWork(paths.map((path) => file(path, 'withBusyDay();\nawait busyDay();'))),
     ).toEqual([

@@ -45,19 +45,7 @@ const order = Object.entries(layers).flatMap(([layer, folders]) =>
   folders.map((folder) => `${layer}/${folder}`),
 );
 
-/** What only old programs need is in one folder. Each of its files counts as a part of the lowest folder that uses it. */
-const oldPrograms: Readonly<Record<string, string>> = {
-  'old-programs/former-files.ts': 'state/saved-work',
-  'old-programs/home.ts': 'state/saved-work',
-  'old-programs/outside-text.ts': 'widgets/cell',
-  'old-programs/offer-newer-program.ts': 'widgets/close-up',
-  'old-programs/one-file-program.ts': 'pages/workbench',
-};
-
-function folderOf(path: string): string {
-  const folder = path.slice(BROWSER.length).split('/', 2).join('/');
-  return oldPrograms[folder] ?? folder;
-}
+const folderOf = (path: string): string => path.slice(BROWSER.length).split('/', 2).join('/');
 
 export const browserImportsRunDownward: Rule = (files) =>
   files.flatMap((file) => {

@@ -65,7 +65,7 @@ export const oneWordOneMeaning: Rule = (files) =>
 
 /** The code that opens the saved work and the embeds of earlier releases. */
 const forOldWork =
-  /^src\/browser\/(?:old-programs\/[\w-]+|pictures\/close-ups\/(?:embed-top|share\/[\w-]+))\.tsx?$/;
+  /^src\/browser\/(?:state\/saved-work\/home|pictures\/close-ups\/(?:embed-top|share\/[\w-]+))\.tsx?$/;
 
 /** A workbench has a program of its own, so nothing else has a reason to know this flag. */
 export const busyDayIsOnlyForOldWork: Rule = (files) =>

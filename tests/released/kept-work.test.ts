@@ -1,7 +1,7 @@
 /** Released saved work and permalinks open whole, print what they printed, and get a picture. */
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { homeOf } from '../../src/browser/old-programs/home.ts';
+import { homeOf } from '../../src/browser/state/saved-work/home.ts';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { isStepProgram, shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { withOwnFiles } from '../../src/browser/widgets/class/sent-files.ts';

@@ -4,9 +4,9 @@ import { lessonKey, type Workbench, workbenchKey } from '../../../explain/workbe
 import { fileIn, isRule, joinFiles, withFile } from '../../../runtime/card-text.ts';
 import { importedTabs, parseCard } from '../../../runtime/parse-card.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
-import { WORKBENCH_FILES } from '../../old-programs/former-files.ts';
-import { homeOf } from '../../old-programs/home.ts';
-import { asWorkbenchProgram } from '../../old-programs/one-file-program.ts';
+import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
+import { homeOf } from '../../state/saved-work/home.ts';
+import { asWorkbenchProgram } from '../workbench/files/one-file-program.ts';
 import { type BookCard, readersFiles, withInputsOf, withRule } from '../workbench/files/with-rule.ts';
 
 /** The texts of the lesson's card and the workbench's, each with all of its files. */

@@ -2,7 +2,7 @@
 import { computed, effect } from '@preact/signals';
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 import { leadToPage } from '../../base/dom/page-address.ts';
-import { WORKBENCH_FILES } from '../../old-programs/former-files.ts';
+import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';

@@ -3,9 +3,9 @@
  * and the instructor's own program is back when they leave the projector.
  */
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
-import { homeOf } from '../../old-programs/home.ts';
 import { getJson } from '../../state/class/ask-server.ts';
 import { savedKey } from '../../state/class/instructor-key.ts';
+import { homeOf } from '../../state/saved-work/home.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { SUBMITTED } from '../../widgets/cell/origin.ts';

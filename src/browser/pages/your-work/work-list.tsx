@@ -2,8 +2,8 @@
 import type { VNode } from 'preact';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { counted } from '../../base/words/count-words.ts';
-import { atHome } from '../../old-programs/home.ts';
 import { CLUSTER_NOTES } from '../../state/saved-work/cluster-notes.ts';
+import { atHome } from '../../state/saved-work/home.ts';
 import { isLooseFile } from '../../state/saved-work/loose-files.ts';
 import { isPassedText } from '../../state/saved-work/passed-texts.ts';
 import type { Revision } from '../../state/saved-work/revision.ts';

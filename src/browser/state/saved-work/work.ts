@@ -4,8 +4,8 @@
  */
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
 import { lessonKey, workbenchOf } from '../../../explain/workbenches.ts';
-import { atHome, homeOf } from '../../old-programs/home.ts';
 import { committed } from './committed.ts';
+import { atHome, homeOf } from './home.ts';
 import { addToJournal, readJournal, removeFromJournal } from './journal.ts';
 import { deleteRuns, savedRun, saveRun } from './last-runs.ts';
 import { keyOf, mergeHistories, type Revision } from './revision.ts';

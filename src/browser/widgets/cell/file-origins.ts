@@ -4,7 +4,7 @@
  */
 import { isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
-import { outsideTexts } from '../../old-programs/outside-text.ts';
+import { outsideTexts } from '../../state/saved-work/outside-text.ts';
 import type { Marks, Revision } from '../../state/saved-work/revision.ts';
 import { type Origin, OWN } from './origin.ts';
 import { type CellSource, suggestedText } from './source.ts';

@@ -4,9 +4,9 @@ import { isWorkbench, workbenchOf } from '../../../explain/workbenches.ts';
 import { type Files, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
 import type { Program } from '../../../runtime/protocol.ts';
-import { isFormerBookFile } from '../../old-programs/former-files.ts';
 import type { OutputLine } from '../../state/change/output-lines.ts';
 import type { ExpectedEffect } from '../../state/change/written-sentence.ts';
+import { isFormerBookFile } from '../../state/saved-work/former-files.ts';
 import type { LineRange } from '../editor/editor.ts';
 
 export interface CellSource {

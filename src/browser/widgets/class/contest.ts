@@ -1,6 +1,6 @@
 /** The workshop's contest: the lowest bill on three clusters wins. People write their plugins on the Score workbench. */
 import { fileIn, joinFiles, splitFiles, withFile } from '../../../runtime/card-text.ts';
-import { onBusyDay } from '../../old-programs/home.ts';
+import { onBusyDay } from '../../state/saved-work/home.ts';
 
 export { CONTEST_CELL, contestEntries, LESSON_CELL } from '../../../cli/workshop/class/contest-entries.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { homeOf } from '../../../../src/browser/old-programs/home.ts';
-import { withoutBusyDay } from '../../../../src/browser/old-programs/one-file-program.ts';
 import { lessonWork } from '../../../../src/browser/pages/links/lesson-work.ts';
+import { withoutBusyDay } from '../../../../src/browser/pages/workbench/files/one-file-program.ts';
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { homeOf } from '../../../../src/browser/state/saved-work/home.ts';
 import { readWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { lessonKey, type Workbench, workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';

@@ -1,6 +1,6 @@
 /** The workbenches' programs: their goals, their plugin object, and what's left of them in a download. */
 import { describe, expect, test } from 'vitest';
-import { withoutBusyDay } from '../../../../src/browser/old-programs/one-file-program.ts';
+import { withoutBusyDay } from '../../../../src/browser/pages/workbench/files/one-file-program.ts';
 import { hasBooksInput } from '../../../../src/browser/pages/workbench/input-file.ts';
 import { settingsIn } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { withClusterInView } from '../../../../src/browser/widgets/class/contest.ts';

@@ -2,7 +2,7 @@
 import type { Files } from '../../../../runtime/card-text.ts';
 import { type Card, importedTabs } from '../../../../runtime/parse-card.ts';
 import { withImportPaths } from '../../../../runtime/scan-code.ts';
-import { withoutBusyDay } from '../../../old-programs/one-file-program.ts';
+import { withoutBusyDay } from './one-file-program.ts';
 
 /** The file with the rule, under this name, and then the tabs that it imports. */
 export function ruleFiles({ first, others, kind, ruleFile = '' }: Card, name: string): Files {

@@ -2,9 +2,9 @@
 
 import { type Files, fileIn, isRule, joinFiles } from '../../../../runtime/card-text.ts';
 import { parseCard } from '../../../../runtime/parse-card.ts';
-import { isFormerBookFile } from '../../../old-programs/former-files.ts';
 import { literal } from '../../../pictures/close-ups/places/literal.ts';
 import { type Places, settingsIn, withSettings } from '../../../pictures/close-ups/settings.ts';
+import { isFormerBookFile } from '../../../state/saved-work/former-files.ts';
 import type { CellSource, Starter } from '../../../widgets/cell/source.ts';
 
 /** A workbench as the book has it. */

@@ -1,8 +1,8 @@
 /** Older work has its rule and its program in one file. Where it travels, only the lines that try the rule change. */
-import type { Workbench } from '../../explain/workbenches.ts';
-import { codeOf } from '../pictures/close-ups/places/code.ts';
-import { type Statement, statementsOf, textOf } from '../pictures/close-ups/places/statements.ts';
-import { onBusyDay } from './home.ts';
+import type { Workbench } from '../../../../explain/workbenches.ts';
+import { codeOf } from '../../../pictures/close-ups/places/code.ts';
+import { type Statement, statementsOf, textOf } from '../../../pictures/close-ups/places/statements.ts';
+import { onBusyDay } from '../../../state/saved-work/home.ts';
 
 /** These need the card's YAML files, which don't belong on a real cluster. */
 const READING_FILES = ['compareSchedulers', 'applyPolicies', 'sendEach'];

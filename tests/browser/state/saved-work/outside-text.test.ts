@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { outsideTexts } from '../../../src/browser/old-programs/outside-text.ts';
-import type { Reason } from '../../../src/browser/state/saved-work/revision.ts';
+import { outsideTexts } from '../../../../src/browser/state/saved-work/outside-text.ts';
+import type { Reason } from '../../../../src/browser/state/saved-work/revision.ts';
 
 test.each([
   ['typed a, solution b, undone a', false],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { homeOf } from '../../../src/browser/old-programs/home.ts';
-import { readWorkFile } from '../../../src/browser/state/saved-work/work-file.ts';
-import { releases } from '../../released/recordings.ts';
+import { homeOf } from '../../../../src/browser/state/saved-work/home.ts';
+import { readWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
+import { releases } from '../../../released/recordings.ts';
 
 const homes: Readonly<Record<string, string>> = {
   'steps/mutating-admission.ts': 'workbench/mutate.ts',

@@ -2,9 +2,9 @@
  * Where a text opens. Saved work, links, handouts and submissions can have a lesson's key and Busy day on, and such a
  * text belongs on the workbench. It stays stored as it is, because older copies of the book can share the database.
  */
-import { workbenchAfter, workbenchKey } from '../../explain/workbenches.ts';
-import { fileIn, splitFiles, withFile } from '../../runtime/card-text.ts';
-import type { Revision } from '../state/saved-work/revision.ts';
+import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
+import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
+import type { Revision } from './revision.ts';
 
 /** The key of the card that opens this text. Without a text, that's the book's program. */
 export function homeOf(key: string, text = ''): string {
@@ -26,6 +26,9 @@ export const onBusyDay = (text: string): string =>
       .replace(/^await\s+onePod\b/m, 'await busyDay')
       .replace(/^(const busyDay = )false/m, '$1true'),
   );
+
+/** A workbench's older programs all have this constant, and a starter or a reader may add any other. */
+export const isOlderWorkbenchProgram = (constants: object): boolean => 'busyDay' in constants;
 
 const STRING_OR_COMMENT = /(['"`])(?:\\.|[^\\\n])*?\1|\/\/.*|\/\*[\s\S]*?\*\//g;
 

@@ -1,9 +1,10 @@
 /** Older saved work and links have their settings in constants, where today's controls don't look. The card offers a way over. */
 import { computed } from '@preact/signals';
-import { isWorkbench } from '../../explain/workbenches.ts';
-import { settingsIn } from '../pictures/close-ups/settings.ts';
-import type { Cell } from '../widgets/cell/cell.ts';
-import type { Notice } from '../widgets/cell/notices.tsx';
+import { isWorkbench } from '../../../explain/workbenches.ts';
+import { settingsIn } from '../../pictures/close-ups/settings.ts';
+import { isOlderWorkbenchProgram } from '../../state/saved-work/home.ts';
+import type { Cell } from '../cell/cell.ts';
+import type { Notice } from '../cell/notices.tsx';
 
 export function offerNewerProgram(cell: Cell): void {
   const { key, original } = cell.source;
@@ -11,8 +12,7 @@ export function offerNewerProgram(cell: Cell): void {
   const isOlder = computed(() => {
     const [text, places] = [cell.text.value, cell.places.value];
     const constants = settingsIn(text);
-    // A workbench's older programs all have this constant, and a starter or a reader may add any other.
-    if (isWorkbench(key)) return 'busyDay' in constants;
+    if (isWorkbench(key)) return isOlderWorkbenchProgram(constants);
     return hasMore(constants, settingsIn(original)) && hasMore(places ?? {}, settingsIn(text, places));
   });
   const offer: Notice = {

@@ -1,5 +1,5 @@
 /** Earlier releases didn't always save where a text came from, so its history has to tell. */
-import type { Revision } from '../state/saved-work/revision.ts';
+import type { Revision } from './revision.ts';
 
 /**
  * For each revision, whether the card had held text from outside since its last reset. A text that comes back, as after
