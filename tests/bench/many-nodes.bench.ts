@@ -43,7 +43,9 @@ async function reruns(page: Page, more: string): Promise<number[]> {
         await cell.cell.write(text, 'typed');
         const started = performance.now();
         cell.querySelector<HTMLElement>('[data-action="run"]')?.click();
-        await new Promise((ended) => cell.cell.running.subscribe((running) => running || ended(undefined)));
+        await new Promise((ended) =>
+          cell.cell.runs.running.subscribe((running) => running || ended(undefined)),
+        );
         await new Promise(requestAnimationFrame);
         const took = performance.now() - started;
         if (!cell.querySelector('[data-part="output"] .long-table')) throw new Error(cell.textContent);

@@ -50,9 +50,7 @@ test('a pasted export is cut down before it’s saved, and Copy link says that i
   await page.keyboard.press('ControlOrMeta+v');
   await expect(card).toContainText('your 12 nodes and 60 Pods');
   await expect(closeUp).toContainText('us-east-1a');
-  const history = await card.evaluate(({ cell }: CellElement) =>
-    JSON.stringify(cell.saved.value?.history.value),
-  );
+  const history = await card.evaluate(({ cell }: CellElement) => JSON.stringify(cell.draft.history.value));
   expect(history).toContain('checkout');
   expect(history).not.toContain('private');
   await use(card, 'Copy link');

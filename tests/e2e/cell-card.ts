@@ -94,10 +94,10 @@ export async function runBy(card: Locator, act: () => Promise<void>): Promise<vo
   const ended = await card.evaluateHandle(({ cell }: CellElement) => ({
     failure: new Promise<string>((resolve) => {
       // Only the run that `act` starts counts, and not one that follows typing.
-      cell.cancelRerun();
-      const before = cell.running.value;
+      cell.runs.cancelRerun();
+      const before = cell.runs.running.value;
       let hasStarted = false;
-      cell.running.subscribe((running) => {
+      cell.runs.running.subscribe((running) => {
         hasStarted ||= running !== undefined && running !== before;
         const words = cell.status.value?.words ?? '';
         const notices = Object.values(cell.notices.byName.value).map((notice) => notice?.words);
@@ -145,7 +145,7 @@ export async function rewrite(card: Locator, change: (source: string) => string)
   await show(card);
   await card.evaluate(async ({ cell }: CellElement, typed) => {
     await cell.write(typed, 'typed');
-    cell.cancelRerun();
+    cell.runs.cancelRerun();
   }, text);
 }
 

@@ -120,7 +120,8 @@ async function expectFewRounds(page: Page, { name, path }: BookStep): Promise<vo
   expect.soft(needed.length).toBeLessThanOrEqual(32);
   // The first output comes before the end of the run.
   await page.waitForFunction(
-    (file) => !document.querySelector<CellElement>(`one-pod-cell[data-file="${file}"]`)?.cell.running.value,
+    (file) =>
+      !document.querySelector<CellElement>(`one-pod-cell[data-file="${file}"]`)?.cell.runs.running.value,
     `steps/${name}.ts`,
   );
 }

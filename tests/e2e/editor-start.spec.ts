@@ -63,7 +63,7 @@ plainTest.describe('WebKitGTK', () => {
       // The pointer and the click have no fixed order with the download, but this call comes after it.
       const askAgain = (card: string): Promise<unknown> =>
         Promise.race([
-          (document.querySelector(card) as CellElement).cell.edit().then(() => {}),
+          (document.querySelector(card) as CellElement).cell.editors.open().then(() => {}),
           new Promise((resolve) => setTimeout(resolve, 2_000)),
         ]);
       await page.evaluate(askAgain, CARD);

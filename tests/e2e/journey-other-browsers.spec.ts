@@ -93,7 +93,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       const saveOnLeaving = async (): Promise<void> => {
         const { cell } = document.querySelector('one-pod-cell[data-file^="steps/"]') as CellElement;
         await cell.keep();
-        addEventListener('pagehide', () => cell.type(`${cell.openText.peek()}// left`));
+        addEventListener('pagehide', () => cell.type(`${cell.tabs.openText.peek()}// left`));
       };
       await page.evaluate(saveOnLeaving, undefined);
       await open('2-gate/authentication/');

@@ -45,7 +45,7 @@ const change = (card: Locator, text: string, replacement: string): Promise<void>
     async (element, [from, to]) => {
       const { cell } = element as CellElement;
       await cell.write(cell.text.value.replace(from, to), 'typed');
-      cell.cancelRerun();
+      cell.runs.cancelRerun();
     },
     [text, replacement] as const,
   );

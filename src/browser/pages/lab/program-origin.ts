@@ -4,11 +4,11 @@
  */
 import { type Signal, signal } from '@preact/signals';
 import { joinFiles } from '../../../runtime/card-text.ts';
+import { FileOrigins, marksOf } from '../../state/saved-work/file-origins.ts';
 import { LAB_PREFIX } from '../../state/saved-work/loose-files.ts';
+import { FROM_OUTSIDE, type Origin, OWN } from '../../state/saved-work/origin.ts';
 import { type PageWork, pageWork } from '../../state/saved-work/page-work.ts';
 import { type Revision, revise } from '../../state/saved-work/revision.ts';
-import { FileOrigins, marksOf } from '../../widgets/cell/file-origins.ts';
-import { FROM_OUTSIDE, type Origin, OWN } from '../../widgets/cell/origin.ts';
 
 /** In the Lab, a line that looks like the start of another file is only a comment. */
 const asCard = (text: string): string => joinFiles({ first: text, others: {} });
@@ -28,7 +28,7 @@ export class ProgramOrigin {
   private constructor(key: string, work: PageWork, history: Revision[], original: string, text: string) {
     this.#key = key;
     this.#work = work;
-    this.#known = new FileOrigins({ key, original });
+    this.#known = new FileOrigins([original]);
     this.#newest = history.at(-1);
     // "Your work" can save the same text again without `isFromOutside`, so only its first revision counts.
     const isOutside = work.trouble || history.find((revision) => revision.text === text)?.isFromOutside;

@@ -8,11 +8,11 @@ import { isWorkbench, lessonKey, workbenchOf } from '../../../explain/workbenche
 import { fileIn } from '../../../runtime/card-text.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
+import { savedOrigins } from '../../state/saved-work/file-origins.ts';
+import { FROM_LINK } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
-import { savedOrigins } from '../../widgets/cell/file-origins.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
-import { FROM_LINK } from '../../widgets/cell/origin.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import { carriedBy } from './lesson-link.ts';
 import { type LessonWork, lessonWork } from './lesson-work.ts';
@@ -24,7 +24,7 @@ export async function bringLessonAlong(hash: string): Promise<void> {
   if (!cell || !workbench || !isWorkbench(cell.source.key)) return;
   const { key, original } = cell.source;
   const [saved, closeUp] = await Promise.all([cell.keep(), loadCloseUpOf(key)]);
-  const revisions = (await saved?.work.history(lessonKey(workbench))) ?? [];
+  const revisions = (await saved?.history(lessonKey(workbench))) ?? [];
   const stored = revisions.at(-1)?.text;
   const lesson = carriedBy(hash) ?? stored;
   const say = (notice: Notice): void => cell.notices.show('lesson', notice);
@@ -37,7 +37,7 @@ export async function bringLessonAlong(hash: string): Promise<void> {
   const take = async (): Promise<void> => {
     const found = work();
     if (typeof found === 'string') return;
-    cell.pickedTab.value = found.tab;
+    cell.tabs.picked.value = found.tab;
     const before = cell.text.peek();
     if (lesson === stored) await cell.write(found.text, 'restored', savedOrigins(revisions).at(-1));
     else showUntilRun(cell, found.text);
@@ -46,7 +46,7 @@ export async function bringLessonAlong(hash: string): Promise<void> {
     say({ tone: 'plain', words: `Your ${found.tab ?? program} from ${step} came along.${rest}${waits}` });
     // Closing it while the reader types would move their code.
     cell.notices.closeWhen('lesson', () => {
-      const [text, reason] = [cell.text.value, saved?.history.value.at(-1)?.reason];
+      const [text, reason] = [cell.text.value, cell.draft.history.value.at(-1)?.reason];
       const isReplaced =
         reason !== 'typed' && reason !== 'link' && fileIn(text, found.tab) !== fileIn(found.text, found.tab);
       return text === before || text === original || isReplaced;
@@ -84,11 +84,11 @@ export async function bringLessonAlong(hash: string): Promise<void> {
 
 /** Anyone can write a link, so code that only the link has isn't run or saved until the reader presses Run. */
 function showUntilRun(cell: Cell, text: string): void {
-  cell.show(text, FROM_LINK);
+  cell.draft.show(text, FROM_LINK);
   const stop = effect(() => {
     const { kind, waitsForRun } = cell.origin.value;
     if (kind === 'link' && waitsForRun) return;
     stop();
-    if (kind === 'link' && cell.text.peek() === text) cell.saved.peek()?.write(text, 'restored');
+    if (kind === 'link' && cell.text.peek() === text) cell.draft.write(text, 'restored');
   });
 }

@@ -12,11 +12,11 @@ import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
 import { programOfFragment } from '../../pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../pictures/close-ups/share/version-2.ts';
 import { homeOf } from '../../state/saved-work/home.ts';
+import { FROM_LINK, isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
-import { FROM_LINK, isForeign } from '../../widgets/cell/origin.ts';
 import { fileNameOf, tabsOf } from '../../widgets/cell/source.ts';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import { decodeLink, type Link, LinkError, leftOutWords, type Place } from '../../widgets/permalink/link.ts';
@@ -41,14 +41,15 @@ export async function openLink(hash: string): Promise<void> {
 }
 
 async function show(cell: Cell, link: Link): Promise<void> {
-  const own = (await cell.keep())?.text;
-  if (link.seed !== undefined) cell.seed.value = link.seed;
+  await cell.keep();
+  const own = cell.draft.savedText;
+  if (link.seed !== undefined) cell.runs.seed.value = link.seed;
   const code = link.code ?? (link.leftOut ? cell.source.original : await formerOpening(cell, link));
   if (code !== undefined && code !== cell.text.value) {
-    cell.show(code, FROM_LINK);
+    cell.draft.show(code, FROM_LINK);
     // The card opens on the first file that differs from the book's, so the reader sees what Run would run.
     const [linked, book] = [tabsOf(cell.source, code), tabsOf(cell.source, cell.source.original)];
-    cell.pickedTab.value = Object.keys(linked).find((name) => linked[name] !== book[name]);
+    cell.tabs.picked.value = Object.keys(linked).find((name) => linked[name] !== book[name]);
   }
   cell.notices.show('link', {
     tone: 'warning',
@@ -58,7 +59,7 @@ async function show(cell: Cell, link: Link): Promise<void> {
         ? [
             {
               label: own === undefined ? 'Show the book’s program' : 'Show my own program',
-              press: () => cell.showSaved(),
+              press: () => cell.draft.showSaved(),
             },
           ]
         : []),
@@ -69,7 +70,7 @@ async function show(cell: Cell, link: Link): Promise<void> {
               stays: true,
               press() {
                 // A link without code says nothing about the text that's saved here.
-                if (link.code !== undefined) cell.allowNetwork();
+                if (link.code !== undefined) cell.draft.allowNetwork();
                 chooseRuntime(cell.store, 'webcontainer');
               },
             },
@@ -78,9 +79,9 @@ async function show(cell: Cell, link: Link): Promise<void> {
     ],
   });
   // The notice is about this code, and its button mustn't allow anything for the next.
-  const before = cell.saved.peek()?.history.peek().at(-1);
+  const before = cell.draft.history.peek().at(-1);
   cell.notices.closeWhen('link', () => {
-    const newest = cell.saved.value?.history.value.at(-1);
+    const newest = cell.draft.history.value.at(-1);
     return newest?.began !== before?.began && newest?.reason !== 'link' && newest?.reason !== 'typed';
   });
   // Once the reader has changed the text or turned it down, a reload doesn't bring the link back.
@@ -122,7 +123,7 @@ function goToAfterRun(cell: Cell, place: Place): void {
   const stop = effect(() => {
     const run = store.run.value;
     // The result comes after the store has shown the run, which resets the moment.
-    if (!run || run.id <= before || cell.result.value?.run !== run.id) return;
+    if (!run || run.id <= before || cell.runs.result.value?.run !== run.id) return;
     stop();
     const { position, how } = findPlace(run.events, place);
     store.moment.value = {

@@ -4,9 +4,9 @@ import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 import { leadToPage } from '../../base/dom/page-address.ts';
 import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
-import { isForeign } from '../../widgets/cell/origin.ts';
 import { offerToListFunctions } from '../../widgets/close-up/unlisted-functions.ts';
 import { hashFor } from './lesson-link.ts';
 
@@ -34,7 +34,8 @@ export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void>
 }
 
 async function pointToMovedWork(cell: Cell, address: string): Promise<void> {
-  const [work, workbench] = [(await cell.keep())?.work, workbenchAfter(cell.source.key)];
+  const work = await cell.keep();
+  const workbench = workbenchAfter(cell.source.key);
   if (!workbench || !(await work?.hasMoved(cell.source.key))) return;
   // The workbench may not be able to read this page's storage.
   const moved = location.protocol === 'file:' && (await work?.history(workbenchKey(workbench)))?.at(-1);
@@ -52,7 +53,7 @@ async function pointToMovedWork(cell: Cell, address: string): Promise<void> {
 
 /** A lesson only has a tab for such a file if older work has changed it. */
 function explainFiles(cell: Cell): void {
-  computed(() => WORKBENCH_FILES.find((name) => name === cell.tab.value)).subscribe((name) => {
+  computed(() => WORKBENCH_FILES.find((name) => name === cell.tabs.open.value)).subscribe((name) => {
     if (name)
       void cell.load('the reader of exports', async () =>
         (await import('../workbench/files/own-cluster.ts')).takeClusters(cell),

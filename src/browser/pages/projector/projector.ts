@@ -82,7 +82,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
     history.replaceState(history.state, '', guest?.address ?? addressOf(cell));
     stopScrolling?.();
     // The card draws another file before the next frame.
-    stopScrolling = cell?.cell.tab.subscribe(() => requestAnimationFrame(() => scrollToRule(cell)));
+    stopScrolling = cell?.cell.tabs.open.subscribe(() => requestAnimationFrame(() => scrollToRule(cell)));
     scrollTo({ top: 0, behavior: 'instant' });
     runButton(cell)?.focus({ preventScroll: true });
     tellPicture();
@@ -117,7 +117,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
       End: () => show(last),
       Enter: () => void cell?.run(),
       r: () => void cell?.run(),
-      e: () => void cell?.edit(),
+      e: () => void cell?.editors.open(),
       f: () => cell && openNextFile(cell),
       w() {
         const whatIf = whatIfs[whatIfsPressed++ % (whatIfs.length + 1)];
@@ -159,7 +159,7 @@ const filesOf = ({ source, text }: Cell): string[] => shownTabs(source, text.pee
 
 function openNextFile(cell: Cell): void {
   const files = filesOf(cell);
-  cell.pickedTab.value = files[files.indexOf(fileNameOf(cell.file)) + 1];
+  cell.tabs.picked.value = files[files.indexOf(fileNameOf(cell.tabs.file)) + 1];
 }
 
 /** Marks an element and its parents. projector.css hides their other children. */

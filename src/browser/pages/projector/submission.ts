@@ -6,9 +6,9 @@ import type { Submission, WithText } from '../../../cli/workshop/class/shared-co
 import { getJson } from '../../state/class/ask-server.ts';
 import { savedKey } from '../../state/class/instructor-key.ts';
 import { homeOf } from '../../state/saved-work/home.ts';
+import { SUBMITTED } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
-import { SUBMITTED } from '../../widgets/cell/origin.ts';
 import { isStepProgram, tabsOf } from '../../widgets/cell/source.ts';
 import { CONTEST_CELL, contestCluster, contestEntry } from '../../widgets/class/contest.ts';
 import { withOwnFiles } from '../../widgets/class/sent-files.ts';
@@ -25,15 +25,16 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   if (!card && (await leadToCell(home))) return undefined;
   if (!card) return `This page doesn’t have the program ${submission.cell}.`;
   const { cell } = card;
-  const saved = await cell.keep();
+  await cell.keep();
   // The instructor may have clicked on another one in the meantime.
   if (location.hash !== hash) return undefined;
   const { key, original, tab } = cell.source;
-  const whole = withOwnFiles(submission.text, saved?.text ?? original);
-  const text = key === CONTEST_CELL ? contestEntry(whole, contestCluster(saved?.text, original)) : whole;
-  swapText(cell, () => cell.show(text, SUBMITTED));
+  const whole = withOwnFiles(submission.text, cell.draft.savedText ?? original);
+  const text =
+    key === CONTEST_CELL ? contestEntry(whole, contestCluster(cell.draft.savedText, original)) : whole;
+  swapText(cell, () => cell.draft.show(text, SUBMITTED));
   const [sent, book] = [tabsOf(cell.source, submission.text), tabsOf(cell.source, original)];
-  cell.pickedTab.value =
+  cell.tabs.picked.value =
     [tab, ...Object.keys(sent)].find((name) => name && name in sent && sent[name] !== book[name]) ?? tab;
   cell.say('Not run yet', 'done');
   // Until this code has run, the picture is about someone else's.
@@ -48,7 +49,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
     onLeave() {
       unsubscribe();
       picture?.removeAttribute('inert');
-      swapText(cell, () => cell.showSaved());
+      swapText(cell, () => cell.draft.showSaved());
       if (isStepProgram(cell.source) && !location.hash.startsWith('#submission/'))
         void cell.run({ trigger: 'typing' });
     },
@@ -56,13 +57,13 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
 }
 
 function swapText(cell: Cell, show: () => void): void {
-  cell.cancelRerun();
-  cell.lastRun?.abort();
+  cell.runs.cancelRerun();
+  cell.runs.lastRun?.abort();
   cell.store.end();
   cell.notices.byName.value = {};
   show();
-  cell.running.value = cell.result.value = cell.status.value = undefined;
+  cell.runs.running.value = cell.runs.result.value = cell.status.value = undefined;
   // With the same editor, Undo would bring the other text back.
-  cell.closeEditors();
-  cell.calls.value = cell.checks.value = [];
+  cell.editors.close();
+  cell.playback.calls.value = cell.runs.checks.value = [];
 }

@@ -4,13 +4,15 @@ import { type Challenge, challenges } from '../../../../content/cells/small/chal
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import { challengeKey } from '../../../explain/course.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
-import { isForeign } from '../../widgets/cell/origin.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { undo } from '../../widgets/cell/reset.ts';
 import { showSide } from '../workbench/sides.ts';
 import type { Sheet } from './challenge-sheet.tsx';
 import type { ChallengeActions } from './challenges.tsx';
-import type { ClusterCell } from './cluster-cell.ts';
+import type { ClusterCard } from './cluster-card.ts';
 import { commandsIn, FIRST_COMMAND, tabsIn, withCommands } from './cluster-text.ts';
 import { runAside } from './run-aside.ts';
 import type { ClusterActions } from './running-cluster.tsx';
@@ -25,14 +27,17 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
   );
   /** The challenges whose last check failed. Their ticks stay. */
   readonly failing = signal<readonly Challenge[]>([]);
-  readonly #cell: ClusterCell;
+  readonly #card: ClusterCard;
+  readonly #cell: Cell;
 
   /** @param built the log of the book's text */
-  constructor(cell: ClusterCell, built: StoreLog) {
+  constructor(card: ClusterCard, built: StoreLog) {
+    const { cell } = card;
+    this.#card = card;
     this.#cell = cell;
     const shown = followLog(cell, built);
     this.shown = computed(() => ({ ...shown.value, log: this.#withOwners(shown.value.log) }));
-    cell.result.subscribe((result) => {
+    cell.runs.result.subscribe((result) => {
       if (result?.wasAskedFor) this.backToCommands();
     });
     shown.subscribe(({ error }) => {
@@ -62,13 +67,13 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
   readonly type = (lines: readonly string[]): void => {
     this.backToCommands();
     showSide('result');
-    void this.#cell.changeCommands((old) => [...old, ...lines], 'typed');
+    void this.#card.changeCommands((old) => [...old, ...lines], 'typed');
   };
 
   readonly remove = (index: number): void => {
     // The log may still show a command that the last click has removed.
     const line = this.shown.peek().log.commands[index]?.line;
-    void this.#cell.changeCommands(
+    void this.#card.changeCommands(
       (old) => (old[index] === line ? old.toSpliced(index, 1) : old),
       'restored',
     );
@@ -77,23 +82,23 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
   startOver(lines: readonly string[] = []): void {
     this.backToCommands();
     showSide('result');
-    void this.#cell.changeCommands(() => [FIRST_COMMAND, ...lines], 'restored');
+    void this.#card.changeCommands(() => [FIRST_COMMAND, ...lines], 'restored');
   }
 
   /** Whether the last change replaced or removed commands. */
   get canUndo(): boolean {
-    const { saved, text, source, resetLabel } = this.#cell;
-    const before = saved.value?.replacedText ?? source.original;
-    return resetLabel === 'Undo' && withCommands(before, commandsIn(text.value)) === text.value;
+    const { draft, text, origin } = this.#cell;
+    if (!draft.undoable || isForeign(origin.value)) return false;
+    return withCommands(draft.replacedText, commandsIn(text.value)) === text.value;
   }
 
   undo(): void {
-    void this.#cell.reset();
+    void undo(this.#cell);
   }
 
   readonly goToLine = (line: number, column: number, file?: string): void => {
     showSide('code');
-    void this.#cell.edit(line, column, file);
+    void this.#cell.editors.open(line, column, file);
   };
 
   run(timeoutMs?: number): void {
@@ -109,7 +114,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     this.sheet.value = {
       kind: 'solution',
       challenge,
-      bookText: this.#cell.sources.book[challenge.solutionFile] ?? '',
+      bookText: this.#card.sources.book[challenge.solutionFile] ?? '',
     };
     showSide('result');
   }
@@ -130,7 +135,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
   }
 
   check(challenge: Challenge): void {
-    this.#cell.checking = this.#check(challenge);
+    this.#card.checking = this.#check(challenge);
   }
 
   async #check(challenge: Challenge): Promise<void> {
@@ -149,7 +154,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
       programs.checkProgram(text, challenge.id),
     );
     const { isSolved, words } = challengeVerdict({ log, error });
-    cell.checked.value = { text, task, verdict: words };
+    this.#card.checked.value = { text, task, verdict: words };
     this.failing.value = challenges.filter((each) =>
       each === challenge ? !isSolved : this.failing.peek().includes(each),
     );

@@ -4,7 +4,7 @@ import { render, type VNode } from 'preact';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import { ChallengeSheet } from './challenge-sheet.tsx';
 import { Challenges } from './challenges.tsx';
-import type { ClusterCell } from './cluster-cell.ts';
+import type { ClusterCard } from './cluster-card.ts';
 import { ClusterPage } from './cluster-page.ts';
 import { commandsIn, FIRST_COMMAND } from './cluster-text.ts';
 import { RunningCluster } from './running-cluster.tsx';
@@ -15,8 +15,9 @@ const part = (selector: string): HTMLElement => document.querySelector(selector)
 const takeOver = (still: HTMLElement, View: () => VNode | undefined): void => render(<View />, still);
 
 /** @param built the log of the book's text */
-export function connectViews(cell: ClusterCell, built: StoreLog, openDownload: () => void): void {
-  const page = new ClusterPage(cell, built);
+export function connectViews(card: ClusterCard, built: StoreLog, openDownload: () => void): void {
+  const { cell } = card;
+  const page = new ClusterPage(card, built);
   const [own, sheet] = [part('.own-run'), part('.challenge-sheet')];
   const canUndo = computed(() => page.canUndo);
   const hasCommands = computed(() => commandsIn(cell.text.value).some((line) => line !== FIRST_COMMAND));
@@ -41,7 +42,7 @@ export function connectViews(cell: ClusterCell, built: StoreLog, openDownload: (
           cell={cell}
           onDownload={openDownload}
           onLine={page.goToLine}
-          classButtons={cell.classButtons.value}
+          classButtons={cell.extensions.get('classButtons')}
           onClose={close}
         />
       ),
@@ -59,5 +60,5 @@ export function connectViews(cell: ClusterCell, built: StoreLog, openDownload: (
     sheet.hidden = !page.sheet.value;
     if (page.sheet.value) sheet.focus();
   });
-  effect(() => void (part('#picture').ariaBusy = cell.running.value ? 'true' : null));
+  effect(() => void (part('#picture').ariaBusy = cell.runs.running.value ? 'true' : null));
 }

@@ -2,7 +2,8 @@
 import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
-import type { Cell, Result } from '../../widgets/cell/cell.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import type { Result } from '../../widgets/cell/runs.ts';
 import { SETTLED_MS } from '../workbench/trouble.ts';
 import { commandsIn } from './cluster-text.ts';
 import { outcomeOf } from './run-aside.ts';
@@ -61,17 +62,17 @@ export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
     return () => clearTimeout(timer);
   }
 
-  const hasFailedToStart = (): boolean => !cell.running.value && cell.lastRun !== undefined;
+  const hasFailedToStart = (): boolean => !cell.runs.running.value && cell.runs.lastRun !== undefined;
 
   effect(() => {
-    const [result, text] = [cell.result.value, cell.text.value];
+    const [result, text] = [cell.runs.result.value, cell.text.value];
     if (cell.origin.value.waitsForRun) {
       const nodes = built.nodes.map((node) => ({ ...node, pods: [] }));
       shownCode = '';
       shown.value = { log: listing({ ...built, commands: [], nodes }, commandsIn(text)), isOld: true };
     } else if (!cell.store.latest.peek()) {
       if (text === cell.source.original) shown.value = { log: built };
-      else if (result?.run === undefined && !cell.editor.peek())
+      else if (result?.run === undefined && !cell.editors.current.peek())
         shown.value = { ...shown.peek(), isOld: true, isStarting: !hasFailedToStart() };
     } else if (result?.code === text && result.run === cell.store.latest.peek()?.id)
       return untracked(() => show(result));

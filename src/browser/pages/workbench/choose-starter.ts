@@ -9,20 +9,20 @@ import { readersFiles, withStarter } from './files/with-rule.ts';
 
 /** A program in one file has no place for a starter's file, so the card asks before it replaces that program. */
 export async function chooseStarter(cell: Cell, starter: Starter): Promise<void> {
-  const [closeUp, saved] = await Promise.all([loadCloseUpOf(cell.source.key), cell.keep()]);
+  const [closeUp] = await Promise.all([loadCloseUpOf(cell.source.key), cell.keep()]);
   const book = { ...cell.source, places: closeUp?.settings };
   const take = async (): Promise<void> => {
     cell.notices.show('starter', undefined);
     const before = cell.text.peek();
     await cell.write(withStarter(before, book, starter), 'solution');
-    cell.pickedTab.value = starter.tab;
+    cell.tabs.picked.value = starter.tab;
     tellOfResetTabs(cell, starter, before);
   };
   const { kind } = parseCard(cell.text.peek());
   if (kind === 'rule') return take();
   const replace = (): void => {
     // Undo skips earlier starters, and doesn't know a text that's only in a link.
-    if (cell.origin.peek().kind !== 'submission') saved?.write(cell.text.peek(), 'typed');
+    cell.draft.write(cell.text.peek(), 'typed');
     void take();
   };
   const yaml = isYaml(starter.tab) ? ` and ${starter.tab}. Your other YAML stays` : '. Your YAML stays';
@@ -41,7 +41,7 @@ function tellOfResetTabs(cell: Cell, { title, tab }: Starter, before: string): v
   );
   if (reset.length === 0) return;
   const undo = (): void => {
-    cell.pickedTab.value = reset[0];
+    cell.tabs.picked.value = reset[0];
     void cell.write(before, 'undone');
   };
   cell.notices.show('reset tabs', {

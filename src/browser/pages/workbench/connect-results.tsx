@@ -53,7 +53,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   const closeUp = await loadCloseUpOf(source.key);
   if (!closeUp) return;
   // Only the lesson has a control for the favorite node.
-  cell.controls.value = new CardControls(closeUp.settings, ['favorite']);
+  cell.extensions.add({ controls: new CardControls(closeUp.settings, ['favorite']) });
   const warm = whileReading().then(() => warmProgram(cell));
   void whileReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
   const state = new CloseUpState(closeUp, built.scene, store, programOf(cell, warm));
@@ -65,21 +65,21 @@ export async function connectResults(element: CellElement): Promise<void> {
   );
   const reached = saveGoals(workbench.step, state, cell.origin);
   const isSetAside = computed(() => {
-    const run = cell.result.value?.run;
+    const run = cell.runs.result.value?.run;
     return run !== undefined && run > (store.run.value?.id ?? 0);
   });
   // After an error, the card's result may leave out what was printed before it.
   const outputs = computed(() => {
-    const [result, run] = [cell.result.value, store.latest.peek()];
+    const [result, run] = [cell.runs.result.value, store.latest.peek()];
     return (run && run.id === result?.run ? run : (result ?? built)).outputs;
   });
-  const trouble = settledTrouble(cell.text, cell.result, isSetAside);
+  const trouble = settledTrouble(cell.text, cell.runs.result, isSetAside);
   const edit = (line?: number, column?: number, file = source.key): void => {
     showSide('code');
-    void cell.edit(line, column, file);
+    void cell.editors.open(line, column, file);
   };
 
-  const canAddFigure = computed(() => withOwnFigure(cell.result.value?.code ?? '') !== undefined);
+  const canAddFigure = computed(() => withOwnFigure(cell.runs.result.value?.code ?? '') !== undefined);
   const addFigure = async (): Promise<void> => {
     const added = withOwnFigure(cell.text.peek());
     if (!added) return;
@@ -90,10 +90,10 @@ export async function connectResults(element: CellElement): Promise<void> {
   const reference = document.querySelector<HTMLAnchorElement>('.input-words a')?.href ?? '';
   /** The run of the card's current text, once it has ended. */
   const finalRun = computed(() =>
-    !cell.running.value &&
-    cell.result.value?.code === cell.text.value &&
+    !cell.runs.running.value &&
+    cell.runs.result.value?.code === cell.text.value &&
     store.latest.value?.status !== 'stopped'
-      ? cell.result.value.run
+      ? cell.runs.result.value.run
       : undefined,
   );
   let told = built.scene;
@@ -150,8 +150,8 @@ export async function connectResults(element: CellElement): Promise<void> {
         scene={scene}
         outputs={outputs.value}
         problems={problemsOf(cell, trouble.value !== undefined, edit)}
-        calls={cell.calls.value.length > 0 && !busyDayIn(scene).table && <Calls cell={cell} />}
-        advice={cell.result.value ? undefined : built.advice}
+        calls={cell.playback.calls.value.length > 0 && !busyDayIn(scene).table && <Calls cell={cell} />}
+        advice={cell.runs.result.value ? undefined : built.advice}
         noResult={noResult}
         isOld={isOld && !noResult}
         onAddFigure={canAddFigure.value ? () => void addFigure() : undefined}
@@ -162,12 +162,13 @@ export async function connectResults(element: CellElement): Promise<void> {
   // A table has no clock, and the first picture is the build's result.
   clock.seek(clock.end.peek());
   playback.scene.subscribe((scene) => busyDayIn(scene).table && clock.seek(clock.end.peek()));
-  cell.callsOf.value ||= source.original;
+  cell.playback.callsOf.value ||= source.original;
   effect(() => {
     const { calls = [], subject } = state.scene.value;
     // The scene knows which of the 30 days is in view.
-    if (!isSetAside.value && !state.isFillingIn.value && cell.calls.value !== calls) cell.calls.value = calls;
-    cell.drawnPod.value = subject && nameOf(subject);
+    if (!isSetAside.value && !state.isFillingIn.value && cell.playback.calls.value !== calls)
+      cell.playback.calls.value = calls;
+    cell.playback.drawnPod.value = subject && nameOf(subject);
   });
   const picture = document.getElementById('picture') as HTMLElement;
   takeOver(<LiveFindings />, picture);
@@ -191,7 +192,7 @@ export async function connectResults(element: CellElement): Promise<void> {
 
 /** Code from a link, and code whose run couldn't start, don't run by themselves. */
 function waitsForRun(cell: Cell): boolean {
-  const { text, result, origin, source } = cell;
-  const hasRun = text.value === (result.value?.code ?? source.original);
-  return origin.value.waitsForRun ? text.value !== source.original : !hasRun && cell.didNotStart.value;
+  const { text, runs, origin, source } = cell;
+  const hasRun = text.value === (runs.result.value?.code ?? source.original);
+  return origin.value.waitsForRun ? text.value !== source.original : !hasRun && cell.runs.didNotStart.value;
 }

@@ -3,8 +3,8 @@ import { computed } from '@preact/signals';
 import { workbenches, workbenchKey, workbenchOf } from '../../../explain/workbenches.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
-import { isForeign } from '../../widgets/cell/origin.ts';
 import { hasBooksInput } from './input-file.ts';
 
 const FILE = 'cluster.yaml';
@@ -14,7 +14,7 @@ export async function offerPastedCluster(cell: Cell): Promise<void> {
   const own = workbenchOf(key);
   const other = workbenches.find((each) => each !== own && each.title === own?.title);
   if (!other || !fileIn(original, FILE) || !readMarker().texts.includes(workbenchKey(other))) return;
-  const newest = (await (await cell.keep())?.work.history(workbenchKey(other)))?.at(-1);
+  const newest = (await (await cell.keep())?.history(workbenchKey(other)))?.at(-1);
   const cluster = fileIn(newest?.text ?? '', FILE);
   if (!cluster || hasBooksInput(withFile(original, FILE, cluster), original)) return;
   const press = (): void => void cell.write(withFile(cell.text.peek(), FILE, cluster), 'solution');

@@ -1,7 +1,8 @@
 /** Everything that's wrong with a workbench's program, in one list: its types, its run, and its YAML files. */
 import type { VNode } from 'preact';
 import { Output } from '../../pictures/output/output.tsx';
-import type { Cell, FileProblem } from '../../widgets/cell/cell.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import type { FileProblem } from '../../widgets/editor/editor.ts';
 import { Advice } from './report.tsx';
 
 /**
@@ -13,10 +14,10 @@ export function problemsOf(
   hasFailed: boolean,
   onLine: (line: number, column: number, file?: string) => void,
 ): VNode | undefined {
-  const { outputs = [], problems = [], advice, code = cell.source.original } = cell.result.value ?? {};
+  const { outputs = [], problems = [], advice, code = cell.source.original } = cell.runs.result.value ?? {};
   const errors = outputs.filter(({ kind }) => kind === 'error');
   // A program runs without its types, so a type error often names the cause of the run's error.
-  const typeProblem = code === cell.text.value ? cell.typeProblem.value : undefined;
+  const typeProblem = code === cell.text.value ? cell.editors.typeProblem.value : undefined;
   const isSyntax = outputs.some((output) => output.kind === 'error' && output.error.name === 'SyntaxError');
   const ending = errors.length + problems.length === 0 ? ' This didn’t stop the run.' : '';
   const listed: FileProblem[] = [
@@ -36,7 +37,7 @@ export function problemsOf(
       ))}
       <Output
         outputs={errors}
-        namesFiles={cell.namesFiles}
+        namesFiles={cell.tabs.namesFiles}
         onLine={onLine}
         onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
       />

@@ -37,7 +37,7 @@ function connectSamplePolicy(
 }
 
 export function connectSampleWebhook(
-  cell: Pick<Cell, 'source' | 'text' | 'notices' | 'write' | 'amendEdit'>,
+  cell: Pick<Cell, 'source' | 'text' | 'notices' | 'write' | 'extensions'>,
   places: Places = {},
 ): void {
   const { original } = cell.source;
@@ -58,7 +58,7 @@ export function connectSampleWebhook(
 
   const withoutSamplePolicy = connectSamplePolicy(cell);
   let hadPolicy = false;
-  cell.amendEdit = (text) => {
+  const amendEdit = (text: string): string => {
     const before = cell.text.peek();
     if (fileIn(text, FILE) !== fileIn(before, FILE)) {
       if (!isSample(before)) return text;
@@ -71,6 +71,7 @@ export function connectSampleWebhook(
     if (amended !== text) say('We switched off our sample webhook, so the table only shows your policy.');
     return amended;
   };
+  cell.extensions.add({ amendEdit });
   const state = computed(() => {
     const text = cell.text.value;
     if (fileIn(text, FILE) === undefined || !isOff(text)) return 'on';

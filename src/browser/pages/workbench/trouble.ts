@@ -1,7 +1,7 @@
 /** The error that takes the headline's place. Half-typed code has errors too, so it waits for a pause in the typing. */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { isYaml } from '../../../runtime/card-text.ts';
-import type { Result } from '../../widgets/cell/cell.ts';
+import type { Result } from '../../widgets/cell/runs.ts';
 
 export interface Trouble {
   readonly headline: string;

@@ -6,7 +6,7 @@
 /** Why the text changed. `solution` is an exercise's solution or a starter. */
 export type Reason = 'typed' | 'reset' | 'solution' | 'undone' | 'restored' | 'link';
 
-/** What's saved of a text's origin (widgets/cell/origin.ts). */
+/** What's saved of a text's origin (origin.ts). */
 export interface Marks {
   /** The text came from a link, a handout or a file, or is an edit of such a text. */
   readonly isFromOutside?: true;

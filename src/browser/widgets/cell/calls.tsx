@@ -31,12 +31,12 @@ function firstShown(calls: readonly Call[], drawnPod: string | undefined): reado
 export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const [showsAll, setShowsAll] = useState(false);
   const [opened, setOpened] = useState<number>();
-  const calls = cell.calls.value;
+  const calls = cell.playback.calls.value;
   if (calls.length === 0) return null;
   const groups = grouped(calls);
-  const playing = cell.playingCall.value;
+  const playing = cell.playback.playingCall.value;
   const isLit = (group: readonly Call[]): boolean => group.some(({ id }) => id === playing);
-  const first = firstShown(calls, cell.drawnPod.value);
+  const first = firstShown(calls, cell.playback.drawnPod.value);
   const leaders = grouped(first)
     .slice(0, SHOWN_AT_FIRST)
     .map(([call]) => call);
@@ -47,13 +47,14 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const differ = (field: 'callee' | 'object'): boolean =>
     calls.some((call) => call[field] !== calls[0]?.[field]);
   const [namesCallee, namesObject] = [differ('callee'), differ('object')];
-  const isOld = cell.callsOf.value !== cell.text.value;
+  const isOld = cell.playback.callsOf.value !== cell.text.value;
   const hasFailedSince =
-    isOld && (cell.didNotStart.value || cell.result.value?.outputs.some(({ kind }) => kind === 'error'));
+    isOld &&
+    (cell.runs.didNotStart.value || cell.runs.result.value?.outputs.some(({ kind }) => kind === 'error'));
   return (
     <section
       class={`calls ${isOld ? 'old' : ''}`}
-      aria-label={`Calls in ${ruleFileOf(cell.text.value) ?? cell.file}`}
+      aria-label={`Calls in ${ruleFileOf(cell.text.value) ?? cell.tabs.file}`}
     >
       <ul>
         <li class="title">{hasFailedSince ? 'Earlier calls' : 'Calls'}</li>

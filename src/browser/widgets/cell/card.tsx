@@ -4,14 +4,15 @@ import { useSignal } from '@preact/signals';
 import type { RenderableProps, VNode } from 'preact';
 import { splitFiles } from '../../../runtime/card-text.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
 import type { Colors } from './code-lines.tsx';
 import { fileHandlers } from './file-handlers.ts';
 import { FileTabs } from './file-tabs.tsx';
 import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
-import { isForeign } from './origin.ts';
 import { PrintedCode } from './printed-code.tsx';
+import { resetActionOf } from './reset.ts';
 import { fileNameOf, linesInView } from './source.ts';
 import { usePart } from './use-part.ts';
 
@@ -58,20 +59,20 @@ export const BesideCard = ({ cell }: Pick<Props, 'cell'>): VNode => (
 );
 
 function CardCalls({ cell }: Pick<Props, 'cell'>): VNode | undefined {
-  const calls = usePart(cell, 'the calls', loadCalls, cell.calls.value.length > 0);
+  const calls = usePart(cell, 'the calls', loadCalls, cell.playback.calls.value.length > 0);
   return calls && <calls.Calls cell={cell} />;
 }
 
 function CardResult({ cell }: Pick<Props, 'cell'>): VNode | undefined {
-  const result = cell.result.value;
-  const results = usePart(cell, 'the output', loadResultView, !!(result ?? cell.running.value));
+  const result = cell.runs.result.value;
+  const results = usePart(cell, 'the output', loadResultView, !!(result ?? cell.runs.running.value));
   return result && results && <results.ResultView cell={cell} result={result} />;
 }
 
 /** The notices, the tabs and the open file. Its children follow the tabs. */
 export function CardText({ cell, colors, children }: RenderableProps<Props>): VNode {
-  const [pane, { isVeiled }] = [cell.pane.value, cell.source];
-  const code = <PrintedCode key={cell.file} cell={cell} colors={colors} />;
+  const [pane, { isVeiled }] = [cell.editors.pane.value, cell.source];
+  const code = <PrintedCode key={cell.tabs.file} cell={cell} colors={colors} />;
   return (
     <>
       <NoticeList notices={cell.notices} />
@@ -99,7 +100,8 @@ export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cel
   const hasTools = useSignal(false);
   const [status, { check }] = [cell.status.value, cell.source];
   const tools = usePart(cell, 'the tools', loadTools, hasTools.value);
-  const isSlow = useLasting(cell.running.value !== undefined || status?.tone === 'running');
+  const classButtons = cell.extensions.get('classButtons');
+  const isSlow = useLasting(cell.runs.running.value !== undefined || status?.tone === 'running');
   return (
     <>
       <div class="go">
@@ -122,30 +124,31 @@ export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cel
           Tools
         </button>
         {children}
-        {cell.running.value && isSlow && (
-          <button type="button" class="stop" onClick={() => cell.running.value?.abort()}>
+        {cell.runs.running.value && isSlow && (
+          <button type="button" class="stop" onClick={() => cell.runs.running.value?.abort()}>
             Stop
           </button>
         )}
         <span class="status" data-part="status" data-tone={status?.tone} role="status">
           {(isSlow || status?.tone !== 'running') && status?.words}
         </span>
-        {cell.running.value && isSlow && <span class="simulated">{cell.progress}</span>}
-        {check && cell.isSolved.value && <span class="solved">✓ solved</span>}
+        {cell.runs.running.value && isSlow && <span class="simulated">{cell.runs.progress}</span>}
+        {check && cell.runs.isSolved.value && <span class="solved">✓ solved</span>}
         {cell.origin.value.kind !== 'submission' && <RuntimeMenu cell={cell} />}
-        {cell.classButtons.value && <div class="class-buttons">{cell.classButtons.value}</div>}
+        {classButtons && <div class="class-buttons">{classButtons}</div>}
       </div>
       {hasTools.value && tools && <tools.Tools cell={cell} />}
-      {cell.panel.value && <div class="panel">{cell.panel.value}</div>}
+      {cell.runs.panel.value && <div class="panel">{cell.runs.panel.value}</div>}
     </>
   );
 }
 
 function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
-  const { source, text, isUnfolded } = cell;
+  const { source, text } = cell;
+  const { isUnfolded } = cell.tabs;
   const [first, last] = linesInView(source, text.value);
-  const folded = cell.openText.value.split('\n').length - (last - first + 1);
-  if (folded === 0 || cell.tab.value) return null;
+  const folded = cell.tabs.openText.value.split('\n').length - (last - first + 1);
+  if (folded === 0 || cell.tabs.open.value) return null;
   // `rest` describes the book's last lines, which unfold once the reader has changed them.
   const hasOwnEnd =
     folded === first - 1 && (source.lines?.[1] ?? 0) < splitFiles(source.original).first.split('\n').length;
@@ -164,14 +167,14 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
 
 /** A program runs without its types, so a misspelled field is no error there. This names it. */
 export function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
-  const problem = cell.typeProblem.value;
-  const isSettled = cell.result.value?.code === cell.text.value && cell.errors.length === 0;
+  const problem = cell.editors.typeProblem.value;
+  const isSettled = cell.runs.result.value?.code === cell.text.value && cell.errors.length === 0;
   if (!problem || !isSettled) return null;
   const { file, line, column, message } = problem;
   return (
     <p class="type-problem">
-      <button type="button" onClick={() => void cell.edit(line, column, file)}>
-        Check {file !== fileNameOf(cell.file) && `${file}, `}line {line}:
+      <button type="button" onClick={() => void cell.editors.open(line, column, file)}>
+        Check {file !== fileNameOf(cell.tabs.file) && `${file}, `}line {line}:
       </button>{' '}
       {message}
     </p>
@@ -179,11 +182,11 @@ export function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
 }
 
 function Reset({ cell }: Pick<Props, 'cell'>): VNode | null {
-  const label = cell.resetLabel;
-  if (!label) return null;
+  const action = resetActionOf(cell);
+  if (!action) return null;
   return (
-    <button type="button" data-action="reset" onClick={() => void cell.reset()}>
-      {label}
+    <button type="button" data-action="reset" onClick={action.press}>
+      {action.label}
     </button>
   );
 }

@@ -17,33 +17,23 @@ import { runCell, warmCell } from './run-cell.ts';
 import { type CellSource, fileNameOf, hasSuggestedChange, isStepProgram, suggestedText } from './source.ts';
 
 export class CellElement extends HTMLElement {
-  /** Set when the element is connected, unless `start` was called before. */
+  /** Set when the element is connected, or earlier by `cellOf`. */
   declare cell: Cell;
+  #isStarted = false;
 
   connectedCallback(): void {
-    const files = [...this.querySelectorAll<HTMLElement>('.card [data-name]')];
-    const program = fileNameOf(this.dataset['file'] ?? '');
-    const code = files.find(({ dataset }) => dataset['name'] === program) ?? files[0];
-    const rest = files.filter((file) => file !== code);
-    if (this.cell || !code) return;
-    // The texts are in the HTML already, so the attribute leaves them out.
-    const textOf = (file: Element): string => file.querySelector('code')?.textContent ?? '';
-    const others = Object.fromEntries(rest.map((file) => [file.dataset['name'], textOf(file)]));
-    const answer = this.querySelector('.solution code')?.textContent;
-    const [original, solution] = [textOf(code), answer].map((first) => first && joinFiles({ first, others }));
-    this.start(
-      { ...JSON.parse(this.dataset['source'] ?? ''), original, solution },
-      colorsIn(code.parentElement as Element),
-    );
+    const code = programIn(this);
+    if (code && !this.#isStarted) this.start(cellOf(this), colorsIn(code.parentElement as Element));
   }
 
-  start(source: CellSource, colors: Colors): void {
-    const step = Number(this.closest<HTMLElement>('[data-step]')?.dataset['step'] ?? 0);
-    const cell = (this.cell = this.createCell(source, step));
+  start(cell: Cell, colors: Colors): void {
+    const { source } = cell;
+    this.cell = cell;
+    this.#isStarted = true;
     if (isStepProgram(source)) cell.store.cardFiles.value = yamlFilesOf(cell.program.files);
     const card = this.querySelector('.card') as HTMLElement;
     card.replaceChildren();
-    render(this.view(colors), card);
+    render(cell.extensions.get('view')?.(colors) ?? this.#view(colors), card);
     const beside = this.querySelector('.beside > .live');
     if (beside) render(<BesideCard cell={cell} />, beside);
 
@@ -60,14 +50,14 @@ export class CellElement extends HTMLElement {
     });
     effect(() => {
       const bookOutput = this.querySelector('.book-output');
-      if (cell.result.value) bookOutput?.remove();
+      if (cell.runs.result.value) bookOutput?.remove();
       bookOutput?.classList.toggle('outdated', cell.text.value !== source.original);
     });
     this.querySelector('.solution')?.addEventListener('toggle', () => noteUsedSolution(source.key));
     if (source.check) checkAfterCommands(cell);
 
     const { texts, solved } = readMarker();
-    cell.isSolved.value = source.key in solved;
+    cell.runs.isSolved.value = source.key in solved;
     // Under More, the reader wouldn't find their own work.
     if (texts.includes(source.key)) reveal(this);
     const restoring = texts.includes(source.key) && restore(cell);
@@ -76,12 +66,7 @@ export class CellElement extends HTMLElement {
     );
   }
 
-  protected createCell(source: CellSource, step: number): Cell {
-    return new Cell(source, storeOf(this), runCell, step);
-  }
-
-  /** A workbench arranges the same parts differently. */
-  protected view(colors: Colors): VNode {
+  #view(colors: Colors): VNode {
     const reference = this.querySelector<HTMLAnchorElement>('.change a[href*="reference/"]')?.href;
     return (
       <Card
@@ -115,6 +100,41 @@ export class CellElement extends HTMLElement {
   }
 }
 
+/** The cell of a card that the build has written. A page can get it before it defines the element, to give it a `view`. */
+export function cellOf(element: CellElement): Cell {
+  element.cell ??= createCell(element, sourceIn(element));
+  return element.cell;
+}
+
+export function createCell(element: Element, source: CellSource): Cell {
+  const step = Number(element.closest<HTMLElement>('[data-step]')?.dataset['step'] ?? 0);
+  return new Cell(source, storeOf(element), runCell, { step });
+}
+
+const filesIn = (element: Element): HTMLElement[] => [
+  ...element.querySelectorAll<HTMLElement>('.card [data-name]'),
+];
+
+function programIn(element: HTMLElement): HTMLElement | undefined {
+  const files = filesIn(element);
+  const name = fileNameOf(element.dataset['file'] ?? '');
+  return files.find(({ dataset }) => dataset['name'] === name) ?? files[0];
+}
+
+/** The texts are in the HTML already, so `data-source` leaves them out. */
+function sourceIn(element: HTMLElement): CellSource {
+  const code = programIn(element);
+  const textOf = (file?: Element): string => file?.querySelector('code')?.textContent ?? '';
+  const rest = filesIn(element).filter((file) => file !== code);
+  const others = Object.fromEntries(rest.map((file) => [file.dataset['name'], textOf(file)]));
+  const answer = element.querySelector('.solution code')?.textContent;
+  return {
+    ...JSON.parse(element.dataset['source'] ?? ''),
+    original: joinFiles({ first: textOf(code), others }),
+    solution: answer && joinFiles({ first: answer, others }),
+  };
+}
+
 /** It starts from the book's text, so the reader's own can be brought back. */
 async function makeSuggestedChange(cell: Cell): Promise<void> {
   const { source, text } = cell;
@@ -124,8 +144,8 @@ async function makeSuggestedChange(cell: Cell): Promise<void> {
 
 /** Shows the reader's text and its last result from an earlier visit. */
 async function restore(cell: Cell): Promise<void> {
-  const last = await (await cell.keep())?.work.lastRun(cell.source.key);
-  if (last && !cell.result.peek()) cell.result.value = { code: last.code, outputs: last.outputs };
+  const last = await (await cell.keep())?.lastRun(cell.source.key);
+  if (last && !cell.runs.result.peek()) cell.runs.result.value = { code: last.code, outputs: last.outputs };
 }
 
 /** A command can solve an exercise, or undo that. */

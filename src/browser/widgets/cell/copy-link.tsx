@@ -20,7 +20,7 @@ const OLD: Copied = { words: 'The link that you copied doesn’t have this chang
 export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   const field = useRef<HTMLInputElement>(null);
   const [copied, setCopied] = useState<Copied & { readonly of: string }>();
-  const current = `${cell.seed.value} ${cell.text.value}`;
+  const current = `${cell.runs.seed.value} ${cell.text.value}`;
   const setState = (made: Copied): void => setCopied({ ...made, of: current });
   const isOld = copied?.address && copied.of !== current;
   const { words, address, hasLeftOut }: Partial<Copied> = isOld ? OLD : (copied ?? {});
@@ -53,7 +53,7 @@ export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   );
 }
 
-async function copy({ source, store, text, seed }: Cell, asksAgain = false): Promise<Copied> {
+async function copy({ source, store, text, runs: { seed } }: Cell, asksAgain = false): Promise<Copied> {
   const [run, moment] = [store.run.value, store.moment.value];
   const place = run?.cell?.key === source.key && moment ? placeAt(run.events, moment.position) : undefined;
   try {

@@ -2,17 +2,17 @@
 import { BadInput } from '../../../explain/manifest/bad-input.ts';
 import { textOfFiles } from '../../../explain/manifest/file-text.ts';
 import { fileIn, isYaml, withFile } from '../../../runtime/card-text.ts';
+import { afterRun, FROM_OUTSIDE } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
 import { withDroppedCode } from './dropped-code.ts';
-import { afterRun, FROM_OUTSIDE } from './origin.ts';
 import { fileNameOf } from './source.ts';
 
 export async function showDropped(cell: Cell, text: string, tab: string): Promise<void> {
   cell.notices.show('drop', undefined);
-  cell.pickedTab.value = fileNameOf(tab);
+  cell.tabs.picked.value = fileNameOf(tab);
   // Like pasted code, it runs at once. It doesn't get a network, because the reader may not have seen it.
   await cell.write(text, 'restored', afterRun(FROM_OUTSIDE));
-  await cell.edit();
+  await cell.editors.open();
 }
 
 /** @param tab the tab that the files were dropped on. */
@@ -26,7 +26,7 @@ export async function dropFiles(cell: Cell, tab: string, files: readonly File[])
       if (dropped) return await showDropped(cell, dropped.text, dropped.tab);
       return warn('Drop one file at a time, or give each file the name of its tab.');
     }
-    if (await cell.takeFiles?.(files)) return;
+    if (await cell.extensions.get('takeFiles')?.(files)) return;
     const [content] = await Promise.all([textOfFiles(files), cell.keep()]);
     if (!isYaml(tab)) return warn(`${tab} is a program, so only a TypeScript file can replace it.`);
     const text = cell.text.peek();

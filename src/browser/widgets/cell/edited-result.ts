@@ -6,22 +6,23 @@ import { printed } from '../../state/change/printed.ts';
 import type { Part } from '../../state/change/sentence.ts';
 import { changeSentence } from '../../state/change/written-sentence.ts';
 import type { PageRun } from '../../state/run/run.ts';
-import type { Cell, Result } from './cell.ts';
+import type { Cell } from './cell.ts';
+import type { Result } from './runs.ts';
 import { suggestedText } from './source.ts';
 
 export { MarkedOutput } from '../../pictures/output/marked-output.tsx';
 export { exerciseSentence } from '../../state/change/written-sentence.ts';
-export { keepPassedText } from '../../state/saved-work/passed-texts.ts';
 export { dockResult } from './dock.ts';
 export { explainMistakes } from './mistakes.ts';
+export { saveSolved } from './save-solved.ts';
 
 /** A longer output is shown without marks, because drawing them would slow down typing. */
 const MARKED_CHARS_MAX = 20_000;
 
 /** Compares a step's output with the one from the build, which needs no second run. */
-export function markOutput({ source, seed }: Cell, run: PageRun): Pick<Result, 'lines' | 'comparison'> {
+export function markOutput({ source, runs }: Cell, run: PageRun): Pick<Result, 'lines' | 'comparison'> {
   const isWhole = run.status === 'done' && !run.from && !hasBrokenYaml(run.events);
-  if (!source.bookLines || !run.cell?.original || !isWhole || (seed.peek() ?? 1) !== 1) return {};
+  if (!source.bookLines || !run.cell?.original || !isWhole || (runs.seed.peek() ?? 1) !== 1) return {};
   if (printed(run.outputs).length > MARKED_CHARS_MAX) return {};
   const own = outputLinesOf(run);
   const lines = markLines(source.bookLines, own);
@@ -33,8 +34,9 @@ export function markOutput({ source, seed }: Cell, run: PageRun): Pick<Result, '
 }
 
 /** The author's sentence, if this run is the suggested change as it was tested. */
-export function writtenSentence({ source, seed }: Cell, run: PageRun): readonly Part[] | undefined {
-  const isAsTested = run.status === 'done' && !run.from && run.cell?.original && (seed.peek() ?? 1) === 1;
+export function writtenSentence({ source, runs }: Cell, run: PageRun): readonly Part[] | undefined {
+  const isAsTested =
+    run.status === 'done' && !run.from && run.cell?.original && (runs.seed.peek() ?? 1) === 1;
   if (!isAsTested || !source.outcome) return undefined;
   return changeSentence(source.outcome, suggestedText(source), {
     code: run.cell?.code ?? '',

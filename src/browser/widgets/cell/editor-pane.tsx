@@ -6,8 +6,9 @@ import { effect, type ReadonlySignal, type Signal, signal } from '@preact/signal
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { codeIn, type Files, isYaml } from '../../../runtime/card-text.ts';
-import type { Editor, EditorModule, FileProblem, LineRange, Problem, Span } from '../editor/editor.ts';
+import type { Editor, EditorModule, FileProblem, Problem, Span } from '../editor/editor.ts';
 import { type CellSource, editedPath, fileNameOf, tabsOf } from './source.ts';
+import type { Tabs } from './tabs.ts';
 import { withTypeAdvice } from './type-advice.ts';
 
 /** The file's text at the click that loads its editor, and the field that has the selection until then. */
@@ -17,22 +18,21 @@ export interface Opening {
 }
 
 /** The part of a `Cell` that an editor needs. */
-interface EditedCell {
+export interface EditedCell {
   readonly source: CellSource;
-  readonly file: string;
   readonly text: ReadonlySignal<string>;
-  readonly openText: ReadonlySignal<string>;
-  readonly inView: ReadonlySignal<LineRange>;
+  readonly tabs: Tabs;
+  readonly editors: {
+    readonly pane: Signal<Pane | undefined>;
+    readonly current: Signal<Editor | undefined>;
+    readonly typeProblem: Signal<FileProblem | undefined>;
+    opening: Opening | undefined;
+  };
   readonly settings: ReadonlySignal<readonly Span[]>;
   readonly errors: readonly Problem[];
-  readonly scrollTops: ReadonlyMap<string, number>;
-  readonly pane: Signal<Pane | undefined>;
-  readonly editor: Signal<Editor | undefined>;
-  readonly typeProblem: Signal<FileProblem | undefined>;
-  opening: Opening | undefined;
   type(content: string): void;
   run(): Promise<void>;
-  load(what: string, load: () => Promise<unknown>): Promise<unknown>;
+  load<Part>(what: string, load: () => Promise<Part>): Promise<Part | undefined>;
 }
 
 /** One tab's editor. */
@@ -52,7 +52,7 @@ export function createPane(cell: EditedCell, createEditor: CreateEditor): Pane {
   const show = (parent: HTMLElement): (() => void) | undefined => {
     try {
       // An exercise in YAML gets another file if its text becomes a program.
-      if (kept?.file !== cell.file) dispose();
+      if (kept?.file !== cell.tabs.file) dispose();
       kept ??= new FileEditor(cell, createEditor, parent);
       kept.show(parent);
       return kept.hide;
@@ -63,13 +63,13 @@ export function createPane(cell: EditedCell, createEditor: CreateEditor): Pane {
       return undefined;
     }
   };
-  return { view: <PaneView key={cell.file} cell={cell} show={show} />, dispose };
+  return { view: <PaneView key={cell.tabs.file} cell={cell} show={show} />, dispose };
 }
 
 /** For an editor that couldn't start. The printed code is back before the browser paints, and takes the next key. */
 async function keepPrintedCode(cell: EditedCell, holder: Element | null, error: unknown): Promise<void> {
-  const before = cell.opening?.field;
-  cell.pane.value = cell.editor.value = cell.opening = undefined;
+  const before = cell.editors.opening?.field;
+  cell.editors.pane.value = cell.editors.current.value = cell.editors.opening = undefined;
   await cell.load('the editor', () => Promise.reject(error));
   holder?.querySelector('.veil')?.setAttribute('open', '');
   const field = holder?.querySelector('textarea');
@@ -85,7 +85,7 @@ function PaneView({
   show(parent: HTMLElement): (() => void) | undefined;
 }): VNode {
   const parent = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => show(parent.current as HTMLElement), [show, cell.file]);
+  useLayoutEffect(() => show(parent.current as HTMLElement), [show, cell.tabs.file]);
   return (
     <div
       ref={parent}
@@ -108,16 +108,16 @@ class FileEditor {
 
   constructor(cell: EditedCell, createEditor: CreateEditor, parent: HTMLElement) {
     this.#cell = cell;
-    this.file = cell.file;
+    this.file = cell.tabs.file;
     parent.append(this.#element);
     const { scrollX, scrollY } = window;
     this.editor = createEditor({
       parent: this.#element,
-      file: editedPath(cell.source).replace(/[^/]*$/, fileNameOf(cell.file)),
+      file: editedPath(cell.source).replace(/[^/]*$/, fileNameOf(cell.tabs.file)),
       // The keys that came before the editor can be undone, too.
-      value: cell.opening?.text ?? cell.openText.peek(),
+      value: cell.editors.opening?.text ?? cell.tabs.openText.peek(),
       beside: cell.source.driver ? cell.source.beside : undefined,
-      label: `Editor for ${cell.file}`,
+      label: `Editor for ${cell.tabs.file}`,
       // An editor can't be changed while it reports a change, and a new text may fold or color it.
       onChange: () => this.#isBeingSet || queueMicrotask(() => cell.type(this.editor.value)),
       onTypeProblem: (problem) =>
@@ -130,10 +130,10 @@ class FileEditor {
   show(parent: HTMLElement): void {
     const [cell, { editor }] = [this.#cell, this];
     if (!this.#isNew) parent.append(this.#element);
-    cell.editor.value = editor;
+    cell.editors.current.value = editor;
     this.#stops.push(
-      cell.openText.subscribe((text) => {
-        if (cell.file !== this.file || editor.value === text) return;
+      cell.tabs.openText.subscribe((text) => {
+        if (cell.tabs.file !== this.file || editor.value === text) return;
         this.#isBeingSet = true;
         editor.setValue(text);
         this.#isBeingSet = false;
@@ -141,21 +141,21 @@ class FileEditor {
     );
     this.#whileOpen(cell.text, (text) => editor.setOtherTabs?.(this.#otherTabs(text)));
     // After the text, because these count its lines.
-    this.#whileOpen(cell.inView, editor.showOnly);
+    this.#whileOpen(cell.tabs.inView, editor.showOnly);
     this.#whileOpen(cell.settings, editor.highlight);
     this.#stops.push(
-      effect(() => void (cell.file === this.file && editor.mark(cell.errors))),
-      this.#typeProblem.subscribe((problem) => (cell.typeProblem.value = problem)),
+      effect(() => void (cell.tabs.file === this.file && editor.mark(cell.errors))),
+      this.#typeProblem.subscribe((problem) => (cell.editors.typeProblem.value = problem)),
     );
     const scroller = this.#element.querySelector('.cm-scroller');
-    if (scroller) scroller.scrollTop = cell.scrollTops.get(this.file) ?? 0;
+    if (scroller) scroller.scrollTop = cell.tabs.scrollTops.get(this.file) ?? 0;
     if (this.#isNew) this.#takeOver();
     this.#isNew = false;
   }
 
   readonly hide = (): void => {
     for (const stop of this.#stops.splice(0)) stop();
-    this.#cell.typeProblem.value = undefined;
+    this.#cell.editors.typeProblem.value = undefined;
     this.#element.remove();
   };
 
@@ -166,18 +166,19 @@ class FileEditor {
 
   /** The signals change to the next tab's values before this editor is hidden. */
   #whileOpen<Value>(source: { readonly value: Value }, use: (value: Value) => void): void {
-    this.#stops.push(effect(() => void (this.#cell.file === this.file && use(source.value))));
+    this.#stops.push(effect(() => void (this.#cell.tabs.file === this.file && use(source.value))));
   }
 
   /** Takes the focus and the selection from the printed code at once, so that no key gets lost. */
   #takeOver(): void {
-    const { opening, inView } = this.#cell;
+    const { opening } = this.#cell.editors;
+    const { inView } = this.#cell.tabs;
     const { scrollX, scrollY } = window;
     const { selectionStart = 0, selectionEnd = 0, selectionDirection } = opening?.field ?? {};
     if (!opening) this.editor.reveal(inView.peek()[0], 1);
     else if (selectionDirection === 'backward') this.editor.select(selectionEnd, selectionStart);
     else this.editor.select(selectionStart, selectionEnd);
-    this.#cell.opening = undefined;
+    this.#cell.editors.opening = undefined;
     scrollTo(scrollX, scrollY);
   }
 }
@@ -185,12 +186,12 @@ class FileEditor {
 /** Select All leaves out the folded lines, so a pasted program would otherwise end up between them. */
 function pasteWholeProgram(event: ClipboardEvent, cell: EditedCell): void {
   const text = event.clipboardData?.getData('text/plain') ?? '';
-  const [first, last] = cell.inView.peek();
-  const isFolded = last - first + 1 < cell.openText.peek().split('\n').length;
+  const [first, last] = cell.tabs.inView.peek();
+  const isFolded = last - first + 1 < cell.tabs.openText.peek().split('\n').length;
   if (!isFolded || !/^\s?import [^;]*\bCluster\b/m.test(text) || !text.includes('new Cluster(')) return;
   event.preventDefault();
   event.stopPropagation();
   // This ends the selection, which the next key would replace.
-  cell.editor.peek()?.reveal(first, 1);
+  cell.editors.current.peek()?.reveal(first, 1);
   cell.type(text.replace(/\r\n?/g, '\n').trim());
 }

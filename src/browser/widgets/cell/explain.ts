@@ -10,8 +10,10 @@ import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml } from '../../../runtime/card-text.ts';
 import type { SentencePair } from '../../state/change/sentence.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
-import type { Cell, Result } from './cell.ts';
-import { isForeign } from './origin.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
+import type { Cell } from './cell.ts';
+import type { Status } from './notices.tsx';
+import type { Result } from './runs.ts';
 import { tabsOf } from './source.ts';
 
 /** A longer output isn't saved, because it would take more room than all of a reader's texts. */
@@ -20,7 +22,7 @@ const SAVED_OUTPUT_MAX = 100_000;
 /** After this long without a key, a second run doesn't get in the reader's way. */
 const REST_MS = 500;
 
-export const COMPARING = ['Comparing with the run without your change…'];
+const COMPARING = ['Comparing with the run without your change…'];
 
 type EditedResult = typeof import('./edited-result.ts');
 
@@ -47,17 +49,19 @@ const isComparable = ({ cell }: PageRun, { source }: Cell): boolean =>
 /** How kubectl begins when the API server says no. */
 const REJECTED = /^(?:Error from server|The \w+ ".*" is invalid)/m;
 
-export function statusOf(run: PageRun, byReader: boolean): Parameters<Cell['say']> {
+export function statusOf(run: PageRun, byReader: boolean): Status {
   const { status, cell, from, outputs } = run;
   if (status === 'stopped')
-    return [byReader ? 'Stopped' : 'Stopped because you ran another program', 'failed'];
-  if (firstError(run)?.failure) return ['Didn’t run', 'failed'];
-  if (status === 'failed') return [longerMsOf(run) ? 'Took too long' : 'Stopped with an error', 'failed'];
+    return { words: byReader ? 'Stopped' : 'Stopped because you ran another program', tone: 'failed' };
+  if (firstError(run)?.failure) return { words: 'Didn’t run', tone: 'failed' };
+  if (status === 'failed')
+    return { words: longerMsOf(run) ? 'Took too long' : 'Stopped with an error', tone: 'failed' };
   if (cell?.original && (outputs.some(({ kind }) => kind === 'error') || hasBrokenYaml(run.events)))
-    return ['Ran into an error', 'failed'];
+    return { words: 'Ran into an error', tone: 'failed', leadsToRuntime: true };
   if (cell?.original && !from && outputs.some((output) => 'text' in output && REJECTED.test(output.text)))
-    return ['A request was rejected', 'done'];
-  return [cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran', 'done'];
+    return { words: 'A request was rejected', tone: 'done' };
+  const words = cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran';
+  return { words, tone: 'done', leadsToRuntime: true };
 }
 
 export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void {
@@ -65,14 +69,15 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const code = run.cell?.code ?? '';
   const edited = editedResult.peek();
   const { outputs = run.outputs, advice } =
-    edited?.explainMistakes(cell.source, code, run, cell.places.peek()) ?? {};
+    edited?.explainMistakes(cell.source, code, run, cell.places) ?? {};
   const shown = cell.store.run.peek();
   const hasCluster = shown?.id === id;
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
   const before = shown ? 'your last run that worked' : 'the book’s program';
   const hasError = outputs.some(({ kind }) => kind === 'error');
-  if (hasCluster || !hasError) [cell.calls.value, cell.callsOf.value] = [callsOf(run), code];
-  cell.result.value = {
+  if (hasCluster || !hasError)
+    [cell.playback.calls.value, cell.playback.callsOf.value] = [callsOf(run), code];
+  cell.runs.result.value = {
     code,
     // One error is enough for a line that's half typed.
     outputs:
@@ -85,7 +90,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     sentence: edited?.writtenSentence(cell, run),
     ...(!hasError && edited?.markOutput(cell, run)),
     // The real sentence takes this line's place, so nothing below it moves.
-    ...(isCompared && { comparison: { sentence: COMPARING } }),
+    ...(isCompared && { comparison: { sentence: COMPARING, isPending: true } }),
     note:
       (hasError || hasBrokenYaml(run.events)) && !hasCluster && !cell.source.driver
         ? `The picture and kubectl still show ${before}.`
@@ -95,9 +100,9 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     run.trigger !== 'control' && code !== cell.source.original && !isForeign(cell.origin.peek());
   const isWorthSaving = isOwnEdit && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
   if (isWorthSaving)
-    void cell.saved
-      .peek()
-      ?.work.keepRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs })
+    void cell
+      .keep()
+      .then((work) => work?.keepRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs }))
       .catch(console.warn);
 }
 
@@ -109,8 +114,8 @@ function swappedWords(names: readonly string[]): string | undefined {
 
 /** Changes the card's result, unless another run has replaced it. */
 function revise(cell: Cell, run: number | undefined, change: (result: Result) => Partial<Result>): void {
-  const result = cell.result.peek();
-  if (result && result.run === run) cell.result.value = { ...result, ...change(result) };
+  const result = cell.runs.result.peek();
+  if (result && result.run === run) cell.runs.result.value = { ...result, ...change(result) };
 }
 
 /** If kubectl refused one of the card's YAML files, this finds the line. */
@@ -147,32 +152,24 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
 export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   const { check: file } = cell.source;
   if (!file || run.status === 'stopped' || run.outputs.some(({ kind }) => kind === 'error')) {
-    cell.checks.value = [];
+    cell.runs.checks.value = [];
     return;
   }
-  const shownRun = cell.result.peek()?.run;
+  const shownRun = cell.runs.result.peek()?.run;
   const loaded = await cell.load('the exercise’s checks', () =>
     Promise.all([checksOf(file), loadEditedResult()]),
   );
   if (!loaded) return;
-  const [check, { exerciseSentence, keepPassedText }] = loaded;
+  const [check, { exerciseSentence, saveSolved }] = loaded;
   const results = check(await allEvents(cell, run), run.outputs);
-  if (cell.result.peek()?.run !== shownRun) return;
+  if (cell.runs.result.peek()?.run !== shownRun) return;
   const isSolved = results.every(({ passed }) => passed);
-  cell.checks.value = results;
+  cell.runs.checks.value = results;
   cell.say(isSolved ? 'Solved' : 'Not solved yet', isSolved ? 'solved' : 'failed');
   revise(cell, shownRun, () => ({ sentence: exerciseSentence(results) }));
   if (!isSolved || isForeign(cell.origin.peek())) return;
-  cell.isSolved.value = true;
-  const saved = await cell.keep();
-  if (saved && cell.source.driver)
-    await keepPassedText(
-      saved.work,
-      cell.source.key,
-      run.cell?.code ?? '',
-      cell.origin.peek().kind !== 'own',
-    );
-  await saved?.markSolved(cell.step);
+  cell.runs.isSolved.value = true;
+  await saveSolved(cell, run.cell?.code ?? '');
 }
 
 async function allEvents({ store }: Cell, { events, kept }: PageRun): Promise<readonly TraceEvent[]> {
@@ -186,7 +183,9 @@ export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
   const show = (comparison: SentencePair): void => revise(cell, run.id, () => ({ comparison }));
   try {
     const [without, { compareRuns }] = await Promise.all([cell.store.compare(), warmComparison()]);
-    show(without ? compareRuns(without, run, cell.result.peek()?.lines !== undefined) : { sentence: [] });
+    show(
+      without ? compareRuns(without, run, cell.runs.result.peek()?.lines !== undefined) : { sentence: [] },
+    );
   } catch (error) {
     console.warn(error);
     show({ sentence: ["Couldn't compare the runs. Check your connection and run the program again."] });
@@ -196,7 +195,7 @@ export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
 /** Once typing rests, a step gets the same sentence as after Run. The book's program only runs the first time. */
 export async function compareAtRest(cell: Cell, run: PageRun): Promise<void> {
   const isWanted = (): boolean => {
-    const [result, answer] = [cell.result.peek(), cell.answer.peek()];
+    const [result, answer] = [cell.runs.result.peek(), cell.playback.answer.peek()];
     const isCurrent = cell.store.run.peek()?.id === run.id && cell.text.peek() === run.cell?.code;
     const isAnswered = result?.sentence ?? (answer?.run === run.id && answer.sentence);
     return isCurrent && !isAnswered && result?.lines !== undefined && run.kept === 0;

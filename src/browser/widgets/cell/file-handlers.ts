@@ -6,7 +6,7 @@ import { fileNameOf } from './source.ts';
 export const fileHandlers = (cell: Cell): HTMLAttributes<HTMLDivElement> => ({
   onScrollCapture({ target }) {
     if ((target as Element).matches('pre, .cm-scroller'))
-      cell.scrollTops.set(cell.file, (target as Element).scrollTop);
+      cell.tabs.scrollTops.set(cell.tabs.file, (target as Element).scrollTop);
   },
   // A file that was copied has no text.
   onPasteCapture: (event) =>
@@ -17,7 +17,7 @@ export const fileHandlers = (cell: Cell): HTMLAttributes<HTMLDivElement> => ({
 });
 
 function takeText(cell: Cell, event: Event, data: DataTransfer | null): void {
-  if (!cell.takeText?.(data?.getData('text/plain') ?? '')) return;
+  if (!cell.extensions.get('takeText')?.(data?.getData('text/plain') ?? '')) return;
   event.preventDefault();
   event.stopPropagation();
 }
@@ -25,7 +25,9 @@ function takeText(cell: Cell, event: Event, data: DataTransfer | null): void {
 function takeFiles(cell: Cell, event: Event, data: DataTransfer | null): void {
   const files = [...(data?.files ?? [])];
   if (files.length === 0) return;
-  const name = (event.target as Element).closest('[role="tab"]')?.textContent ?? fileNameOf(cell.file);
+  const name =
+    (event.target as Element).closest<HTMLElement>('[data-tab]')?.dataset['tab'] ??
+    fileNameOf(cell.tabs.file);
   event.preventDefault();
   event.stopPropagation();
   void cell

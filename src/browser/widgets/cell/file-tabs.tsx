@@ -10,19 +10,21 @@ export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
     tabsOf(cell.source, cell.text.value),
     tabsOf(cell.source, cell.source.original),
   ];
-  const open = fileNameOf(cell.file);
+  const open = fileNameOf(cell.tabs.file);
   const names = shownTabs(cell.source, cell.text.value, open);
   if (names.length === 1) return <div class="file">{open}</div>;
+  const noteOn = cell.extensions.get('noteOn');
   const move = ({ key, currentTarget }: KeyboardEvent): void => {
     if (!moves[key]) return;
     const index = (names.indexOf(open) + moves[key] + names.length) % names.length;
-    cell.pickedTab.value = names[index];
+    cell.tabs.picked.value = names[index];
     (currentTarget as HTMLElement).querySelectorAll('button')[index]?.focus();
   };
   const pick = (name: string, event: MouseEvent): void => {
-    cell.pickedTab.value = name;
+    cell.tabs.picked.value = name;
     // After a click, Ctrl+Z is for that file. A tap mustn't open the keyboard.
-    if (event.detail > 0 && cell.pane.peek() && !matchMedia('(pointer: coarse)').matches) void cell.edit();
+    if (event.detail > 0 && cell.editors.pane.peek() && !matchMedia('(pointer: coarse)').matches)
+      void cell.editors.open();
   };
   return (
     <div class="file-tabs" role="tablist" aria-label="Files" onKeyDown={move}>
@@ -31,6 +33,7 @@ export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
           key={name}
           type="button"
           role="tab"
+          data-tab={name}
           translate={false}
           aria-selected={name === open}
           tabIndex={name === open ? 0 : -1}
@@ -38,7 +41,7 @@ export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
           onClick={(event) => pick(name, event)}
         >
           {name}
-          {cell.noteOn && <small> {cell.noteOn(name)}</small>}
+          {noteOn && <small> {noteOn(name)}</small>}
         </button>
       ))}
     </div>

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { keyOf, type Reason, type Revision } from '../../state/saved-work/revision.ts';
 import type { Cell } from './cell.ts';
 import { Diff } from './diff.tsx';
-import { timeOf } from './saved-text.ts';
+import { timeOf } from './open-draft.ts';
 
 const reasons: Readonly<Record<Reason, string>> = {
   typed: 'edited',
@@ -18,8 +18,8 @@ const reasons: Readonly<Record<Reason, string>> = {
 export function History({ cell }: { readonly cell: Cell }): VNode | null {
   const [compared, setCompared] = useState<Revision>();
   useEffect(() => void cell.keep(), []);
-  const revisions = cell.saved.value?.history.value.toReversed();
-  if (!revisions) return null;
+  const revisions = cell.draft.history.value.toReversed();
+  if (!cell.draft.isOpen) return null;
   if (revisions.length === 0)
     return <p>You haven’t changed this program yet. When you do, every version is saved here.</p>;
   const restore = async ({ text, at }: Revision): Promise<void> => {

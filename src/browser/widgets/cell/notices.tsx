@@ -2,11 +2,25 @@
 import { effect, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 
+/** The words next to Run. */
+export interface Status {
+  readonly words: string;
+  readonly tone: 'running' | 'done' | 'solved' | 'failed';
+  /** The runtime's name can finish the sentence, as in "Ran with your change in the sandbox". */
+  readonly leadsToRuntime?: boolean;
+}
+
+/** A button. */
+export interface Action {
+  readonly label: string;
+  press(): void;
+}
+
 export interface Notice {
   readonly words: string;
   readonly tone: 'plain' | 'warning';
   /** Buttons. Pressing one closes the notice, unless it `stays`. */
-  readonly actions?: readonly { readonly label: string; readonly stays?: boolean; press(): void }[];
+  readonly actions?: readonly (Action & { readonly stays?: boolean })[];
 }
 
 export class Notices {

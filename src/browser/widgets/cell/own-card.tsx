@@ -7,9 +7,8 @@ import type { Program } from '../../../runtime/protocol.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
 import { tokensOf } from '../editor/highlight.ts';
-import { CellElement, cellsIn } from './cell-element.tsx';
+import { CellElement, cellsIn, createCell } from './cell-element.tsx';
 import type { Colors } from './code-lines.tsx';
-import { FROM_OUTSIDE } from './origin.ts';
 import '../../pictures/output/output.css';
 import './beside.css';
 import './cell.css';
@@ -33,9 +32,7 @@ export function ranFromOutside({ key, code }: { readonly key: string; readonly c
   const cell = cellsIn(document).find((each) => each.cell?.source.key === key)?.cell;
   if (!cell) return key.startsWith('own/');
   if (code === cell.source.original) return cell.source.isFromOutside === true;
-  const origin =
-    code === cell.text.peek() ? cell.origin.peek() : cell.saved.peek()?.origins.of(code, FROM_OUTSIDE);
-  return origin?.kind !== 'own';
+  return cell.draft.originOf(code).kind !== 'own';
 }
 
 /** Shows the card, and moves there. */
@@ -78,7 +75,8 @@ export function openCard({ program: { files, entry }, types, note, opens, isFrom
     isFromOutside,
     beside: Object.keys(beside).length > 0 ? beside : undefined,
   };
-  section.querySelector<CellElement>('one-pod-cell')?.start(source, colorsOf(original));
+  const element = section.querySelector('one-pod-cell') as CellElement;
+  element.start(createCell(element, source), colorsOf(original));
   section.scrollIntoView({ block: 'start' });
   section.querySelector<HTMLElement>('button.run')?.focus({ preventScroll: true });
 }

@@ -26,17 +26,17 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   const hasSelected = useRef(false);
   const [selected, setSelected] = useState<readonly [number, number]>([0, 0]);
   const [clickedAt, setClickedAt] = useState<number>();
-  const text = cell.openText.value;
-  const lines = text.split('\n', cell.tab.value && isYaml(cell.file) ? YAML_LINES_MAX : undefined);
-  const inView = cell.inView.value;
+  const text = cell.tabs.openText.value;
+  const lines = text.split('\n', cell.tabs.open.value && isYaml(cell.tabs.file) ? YAML_LINES_MAX : undefined);
+  const inView = cell.tabs.inView.value;
   const [wrong, settings] = [cell.errors.map(({ line }) => line), cell.settings.value];
   // A run's result usually leaves the code as it is.
   const code = useMemo(
     () => (
       <CodeLines
         lines={lines}
-        original={fileIn(cell.source.original, cell.tab.value) ?? ''}
-        language={isYaml(cell.file) ? 'yaml' : 'ts'}
+        original={fileIn(cell.source.original, cell.tabs.open.value) ?? ''}
+        language={isYaml(cell.tabs.file) ? 'yaml' : 'ts'}
         colors={colors}
         wrong={wrong}
         marks={[
@@ -51,11 +51,12 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   useLayoutEffect(() => {
     const box = field.current?.previousElementSibling;
     const { tab, edits } = cell.source;
-    const at = tab === cell.file && isYaml(tab) ? text.indexOf(edits?.[0]?.[0] ?? '') : 0;
+    const at = tab === cell.tabs.file && isYaml(tab) ? text.indexOf(edits?.[0]?.[0] ?? '') : 0;
     // If the card's YAML file has to scroll, it opens with the suggested change in the middle.
     const share = at > 0 && text.slice(0, at).split('\n').length / lines.length;
     const top =
-      cell.scrollTops.get(cell.file) ?? (share && box && share * box.scrollHeight - box.clientHeight / 2);
+      cell.tabs.scrollTops.get(cell.tabs.file) ??
+      (share && box && share * box.scrollHeight - box.clientHeight / 2);
     if (top) box?.scrollTo(0, top);
     // The files of "Your cluster" are longer than their pane, so the keyboard has to be able to scroll them.
     if (cell.source.firstFile) box?.setAttribute('tabindex', '0');
@@ -66,8 +67,8 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   const open = (): void => {
     if (isOpening.current || !field.current) return;
     isOpening.current = true;
-    cell.opening = { text, field: field.current };
-    void cell.loadEditor().finally(() => {
+    cell.editors.opening = { text, field: field.current };
+    void cell.editors.load().finally(() => {
       isOpening.current = false;
     });
   };
@@ -96,7 +97,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
     // The browser keeps the field's cursor in view, so the field shrinks to the line that was clicked.
     const { top } = (currentTarget as Element).getBoundingClientRect();
     setClickedAt(clientY - top);
-    cell.released = new Promise((resolve) => {
+    cell.editors.released = new Promise((resolve) => {
       const listening = new AbortController();
       const release = (): void => {
         listening.abort();
@@ -130,12 +131,12 @@ export function PrintedCode({ cell, colors }: Props): VNode {
       data-part="code"
       onMouseDown={onMouseDown}
       onClick={onClick}
-      onPointerEnter={({ pointerType }) => pointerType === 'mouse' && cell.warmEditor()}
+      onPointerEnter={({ pointerType }) => pointerType === 'mouse' && cell.editors.warm()}
     >
       {code}
       <textarea
         ref={field}
-        aria-label={`Edit ${cell.file}`}
+        aria-label={`Edit ${cell.tabs.file}`}
         autocapitalize="off"
         autoCorrect="off"
         spellcheck={false}

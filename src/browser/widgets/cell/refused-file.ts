@@ -1,8 +1,8 @@
 /** Finds the line behind kubectl's complaint about a YAML file. kubectl names a field, or counts from the last `---`. */
 import { isNode } from 'yaml';
+import type { FileProblem } from '../editor/editor.ts';
 import { manifestsIn } from '../editor/manifest/documents.ts';
 import { type Mistake, mistakesIn } from '../editor/manifest/mistakes.ts';
-import type { FileProblem } from './cell.ts';
 
 interface RefusedFile {
   readonly file: string;

@@ -6,8 +6,9 @@ import { narrow } from '../../base/dom/narrow.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Side } from '../../state/run/page-store.ts';
-import type { Cell, Result } from './cell.ts';
-import { COMPARING, editedResult } from './explain.ts';
+import type { Cell } from './cell.ts';
+import { editedResult } from './explain.ts';
+import type { Result } from './runs.ts';
 import {
   changedLines,
   fileNameOf,
@@ -34,26 +35,26 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
     result.run === store.run.value?.id && result.comparison?.without ? store.without.value : undefined;
   const isWithout = without !== undefined && store.side.value === 'without';
   const outputs = isWithout ? without.outputs : result.outputs;
-  const answer = cell.answer.value?.run === result.run ? cell.answer.value : undefined;
+  const answer = cell.playback.answer.value?.run === result.run ? cell.playback.answer.value : undefined;
   const sentence =
     (isWithout
       ? (answer?.without ?? result.comparison?.without)
       : (result.sentence ??
         answer?.sentence?.concat((answer.isOpen && result.comparison?.failedCommand) || []) ??
         result.comparison?.sentence)) ?? [];
-  const isOld = cell.text.value !== result.code || cell.didNotStart.value;
-  const isLasting = useLasting(isOld || cell.running.value !== undefined);
-  const waits = cell.origin.value.waitsForRun || cell.didNotStart.value;
-  const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.ending.value;
+  const isOld = cell.text.value !== result.code || cell.runs.didNotStart.value;
+  const isLasting = useLasting(isOld || cell.runs.running.value !== undefined);
+  const waits = cell.origin.value.waitsForRun || cell.runs.didNotStart.value;
+  const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.playback.ending.value;
   // After a control's run, the picture's caption tells a screen reader what happened.
-  const isFinal = !isOld && !cell.running.value && result.comparison?.sentence !== COMPARING;
+  const isFinal = !isOld && !cell.runs.running.value && !result.comparison?.isPending;
   useAnnouncement(
     isFinal &&
       result.wasAskedFor === true &&
       (() => element.current?.querySelector('.sentence')?.textContent),
     result.run,
   );
-  const checks = cell.checks.value;
+  const checks = cell.runs.checks.value;
   const picture = usePart(cell, 'the picture', loadPicture, cell.source.subject !== undefined);
   const hasLog = cell.source.driver !== undefined;
   const log = usePart(cell, 'the picture', loadLog, hasLog);
@@ -68,7 +69,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const lines = !isWithout && result.lines?.some(({ change }) => change) ? result.lines : undefined;
   // A rule's file is never folded, so its output is, and both fit on one screen.
   const isBrief = !result.wasAskedFor || ruleFileOf(result.code) !== undefined;
-  const isTyping = !result.wasAskedFor && cell.editor.value !== undefined;
+  const isTyping = !result.wasAskedFor && cell.editors.current.value !== undefined;
 
   useEffect(() => {
     const canDock = cell.source.bookLines || element.current?.closest('.beside');
@@ -94,8 +95,8 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
           outputs={outputs}
           isWhole={hasLog}
           drawOwn={log?.drawStoreLog}
-          onLine={(line, column, file = cell.source.key) => void cell.edit(line, column, file)}
-          namesFiles={cell.namesFiles}
+          onLine={(line, column, file = cell.source.key) => void cell.editors.open(line, column, file)}
+          namesFiles={cell.tabs.namesFiles}
           onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
         />
       ),
@@ -105,18 +106,20 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   return (
     <section
       ref={element}
-      class={`result ${isOld || cell.running.value ? 'old' : ''}`}
+      class={`result ${isOld || cell.runs.running.value ? 'old' : ''}`}
       data-lasting={isLasting || undefined}
       aria-label={`Output of ${fileNameOf(firstFileOf(cell.source, result.code))}`}
     >
       <p class="stale" role="status">
         {isOld &&
           waits &&
-          !cell.running.value &&
-          (cell.didNotStart.value ? 'From an earlier run.' : 'From before your last change. Run it again.')}
+          !cell.runs.running.value &&
+          (cell.runs.didNotStart.value
+            ? 'From an earlier run.'
+            : 'From before your last change. Run it again.')}
         {!isOld &&
           result.run === undefined &&
-          !cell.running.value &&
+          !cell.runs.running.value &&
           `From your last visit.${cell.source.driver ? '' : ' Run it again to see it in the picture.'}`}
       </p>
       <p class="sentence">
@@ -151,7 +154,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       {!isWithout &&
         result.problems?.map(({ file, line, column, message }) => (
           <p key={`${file} ${line} ${message}`} class="type-problem" role="alert">
-            <button type="button" onClick={() => void cell.edit(line, column, file)}>
+            <button type="button" onClick={() => void cell.editors.open(line, column, file)}>
               {file}, line {line}
             </button>{' '}
             {message}

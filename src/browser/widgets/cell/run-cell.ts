@@ -8,8 +8,9 @@ import { timeWords } from '../../../runtime/time-words.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import { isWorthTrying } from '../../state/run/chosen-runtime.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
-import type { Cell, RunOptions } from './cell.ts';
+import type { Cell } from './cell.ts';
 import { choiceFor, isLessonCard, needsConsent } from './node/card-runtime.ts';
+import type { RunOptions } from './runs.ts';
 import { fileNameOf, isStepProgram, programWith, suggestedText, yamlOf } from './source.ts';
 
 const explanations = () => import('./explain.ts');
@@ -18,16 +19,16 @@ const nodeRuntime = () => import('./node/node-runtime.tsx');
 /** Resolves when the card shows the result. */
 export async function runCell(cell: Cell, options: RunOptions = {}): Promise<void> {
   if (cell.origin.peek().waitsForRun) return;
-  cell.lastRun?.abort();
-  const running = (cell.lastRun = cell.running.value = new AbortController());
+  cell.runs.lastRun?.abort();
+  const running = (cell.runs.lastRun = cell.runs.running.value = new AbortController());
   cell.say('Running…', 'running');
-  cell.progress.value = '';
+  cell.runs.progress.value = '';
   const explaining = cell.load('the output', explanations);
   const run = await start(cell, options, running.signal);
   const explain = await explaining;
   if (run) await explain?.prepareResult(cell, run);
-  if (cell.running.peek() !== running) return;
-  cell.didNotStart.value = !run;
+  if (cell.runs.running.peek() !== running) return;
+  cell.runs.didNotStart.value = !run;
   const refusal = options.from && run?.outputs.find(({ kind }) => kind === 'error');
   if (refusal && refusal.kind === 'error' && refusal.error.name === 'ForkRefused') {
     await runCell(cell);
@@ -36,10 +37,13 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
   if (run && explain) {
     const wasAskedFor = run.trigger === 'button';
     batch(() => {
-      cell.say(...explain.statusOf(run, running.signal.aborted || cell.store.latest.peek()?.id === run.id));
+      cell.status.value = explain.statusOf(
+        run,
+        running.signal.aborted || cell.store.latest.peek()?.id === run.id,
+      );
       // The next move of a control has stopped this run, so its result would only flicker.
       if (run.trigger === 'control' && run.status === 'stopped' && !running.signal.aborted) return;
-      cell.ranIn.value = run.ranIn;
+      cell.runs.ranIn.value = run.ranIn;
       explain.showResult(cell, run, wasAskedFor);
     });
     void explain.explainAdmission(cell, run).catch(console.warn);
@@ -48,7 +52,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
     if (wasAskedFor) void explain.compareWithBook(cell, run);
     else if (run.trigger === 'typing') void explain.compareAtRest(cell, run).catch(console.warn);
   }
-  if (cell.running.peek() === running) cell.running.value = undefined;
+  if (cell.runs.running.peek() === running) cell.runs.running.value = undefined;
   // The reader may be offline by the time they run the next program.
   void idle().then(() => Promise.allSettled([cell.store.runtimes.warmEngine(), explain?.warmComparison()]));
 }
@@ -78,7 +82,8 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   if (options.trigger === 'control' && inSandbox && hasOnlyOtherSettings(cell)) store.end();
   store.cardFiles.value = yamlFilesOf(request.program.files);
   void store.runtimes.warmParts(cell.source.key);
-  const amended = cell.amendRun ? await cell.amendRun(request) : request;
+  const amendRun = cell.extensions.get('amendRun');
+  const amended = amendRun ? await amendRun(request) : request;
   if (wanted.aborted) return undefined;
   const ended = store.start({ ...amended, ...place, onProgress: showProgress(cell) });
   const { id } = store.latest.peek() ?? {};
@@ -99,7 +104,7 @@ const LONG_RUN_MS = 1_500;
 function showProgress(cell: Cell): (now: number) => void {
   const startedAt = performance.now();
   return (now) => {
-    if (performance.now() - startedAt > LONG_RUN_MS) cell.progress.value = `${timeWords(now)} simulated`;
+    if (performance.now() - startedAt > LONG_RUN_MS) cell.runs.progress.value = `${timeWords(now)} simulated`;
   };
 }
 
@@ -107,7 +112,7 @@ function showProgress(cell: Cell): (now: number) => void {
 async function startSubmission(cell: Cell, wanted: AbortSignal): Promise<PageRun> {
   const { store } = cell;
   const request = requestOf(cell, {});
-  const { timeoutMs } = (await cell.amendRun?.(request)) ?? request;
+  const { timeoutMs } = (await cell.extensions.get('amendRun')?.(request)) ?? request;
   wanted.addEventListener('abort', () => store.isPending.peek() && store.stop());
   return store.start({ ...request, timeoutMs, runtime: store.runtimes.sandbox });
 }
@@ -115,7 +120,7 @@ async function startSubmission(cell: Cell, wanted: AbortSignal): Promise<PageRun
 function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunRequest {
   const { source } = cell;
   const code = cell.text.peek();
-  const seed = cell.seed.peek();
+  const seed = cell.runs.seed.peek();
   const seeded = (text: string): Program =>
     seed === undefined ? programWith(source, text) : withSeed(programWith(source, text), seed);
   const program = seeded(code);
@@ -129,7 +134,7 @@ function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunReq
   return {
     program,
     trigger,
-    title: `${isEdited ? 'your edited ' : ''}${fileNameOf(cell.file)}${seed === undefined ? '' : `, seed ${seed}`}${from ? `, from event ${from} on` : ''}`,
+    title: `${isEdited ? 'your edited ' : ''}${fileNameOf(cell.tabs.file)}${seed === undefined ? '' : `, seed ${seed}`}${from ? `, from event ${from} on` : ''}`,
     cell: {
       key: source.key,
       code,
@@ -137,12 +142,14 @@ function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunReq
       runFrom: canFork(cell) ? (position) => void runCell(cell, { from: position }) : undefined,
     },
     from,
-    timeoutMs: cell.grantedMs ?? (isBooks ? BOOK_RUN_TIMEOUT_MS : undefined),
+    timeoutMs: cell.runs.grantedMs ?? (isBooks ? BOOK_RUN_TIMEOUT_MS : undefined),
   };
 }
 
-const hasOnlyOtherSettings = (cell: Cell): boolean =>
-  isStepProgram(cell.source) && cell.hasOnlyOtherSettings();
+/** Whether the picture's controls could have made the card's text from the book's. */
+const hasOnlyOtherSettings = ({ source, text, extensions }: Cell): boolean =>
+  isStepProgram(source) &&
+  (extensions.get('controls')?.couldMake(text.peek(), source.original) ?? text.peek() === source.original);
 
 /** A fork only swaps hooks and plugins, so both of its runs need the same YAML. */
 const canFork = ({ source, program }: Cell): boolean =>

@@ -2,7 +2,7 @@
 import type { Way } from '../../../explain/sharing/question.ts';
 import { splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { sendOut } from '../../base/dom/way-out.ts';
-import { type CellSource, suggestedText, tabsOf } from './source.ts';
+import { bookTexts, type CellSource, tabsOf } from './source.ts';
 
 /** A program runs with the book's version of these too. */
 const OPTIONAL = ['cluster.yaml', 'objects.yaml'];
@@ -33,10 +33,5 @@ export function sendCard<Sent>(
   );
 }
 
-/** What the book itself can put into a card. */
-const bookFiles = (source: CellSource): string[] => [
-  ...[source.original, suggestedText(source), source.solution ?? ''].flatMap((text) =>
-    Object.values(tabsOf(source, text)),
-  ),
-  ...(source.starters ?? []).flatMap(({ files }) => Object.values(files)),
-];
+const bookFiles = (source: CellSource): string[] =>
+  bookTexts(source).flatMap((text) => Object.values(tabsOf(source, text)));

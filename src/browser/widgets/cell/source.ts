@@ -133,6 +133,14 @@ export function linesInView({ original, lines }: CellSource, cardText: string): 
 export const suggestedText = ({ original, edits = [] }: CellSource): string =>
   edits.reduce((code, [text, replacement]) => code.replace(text, () => replacement), original);
 
+/** Every text and file that the book itself can put into a card. */
+export const bookTexts = (source: CellSource): string[] => [
+  source.original,
+  suggestedText(source),
+  source.solution ?? '',
+  ...(source.starters ?? []).flatMap(({ files }) => Object.values(files)),
+];
+
 /** The numbers of the lines in `text` that `original` doesn't have, apart from spaces. */
 export function changedLines(original: string, text: string): number[] {
   const linesOf = (code: string): string[] => code.replace(/[ \t]/g, '').split('\n');

@@ -15,7 +15,8 @@ interface Props {
   readonly cell: Cell;
 }
 
-const ACTIONS: readonly string[] = ['Copy link', 'Download'];
+/** These act when they open, so their buttons never close them. */
+const ACTIONS: readonly FunctionComponent<Props>[] = [CopyLink, Download, DownloadPart];
 const SEED_MAX = 2 ** 32 - 1;
 
 export function Tools({ cell }: Props): VNode {
@@ -34,24 +35,24 @@ export function Tools({ cell }: Props): VNode {
   return (
     <>
       <div class="tools" data-part="tools">
-        {Object.keys(panels).map((name) => (
+        {Object.entries(panels).map(([name, panel]) => (
           <button
             key={name}
             type="button"
-            aria-expanded={ACTIONS.includes(name) ? undefined : name === open}
+            aria-expanded={ACTIONS.includes(panel) ? undefined : name === open}
             onClick={() => {
-              setOpen(name === open && !ACTIONS.includes(name) ? undefined : name);
+              setOpen(name === open && !ACTIONS.includes(panel) ? undefined : name);
               setPresses(presses + 1);
             }}
           >
             {name}
           </button>
         ))}
-        <button type="button" onClick={async () => (await cell.edit())?.find()}>
+        <button type="button" onClick={async () => (await cell.editors.open())?.find()}>
           Find
         </button>
-        {!cell.edited.yaml && (
-          <button type="button" onClick={async () => (await cell.edit())?.format()}>
+        {!cell.tabs.edited.yaml && (
+          <button type="button" onClick={async () => (await cell.editors.open())?.format()}>
             Format
           </button>
         )}
@@ -62,13 +63,14 @@ export function Tools({ cell }: Props): VNode {
             min={0}
             max={SEED_MAX}
             placeholder="1"
-            value={cell.seed.value ?? ''}
+            value={cell.runs.seed.value ?? ''}
             onChange={({ currentTarget: input }) => {
-              cell.seed.value = input.value !== '' && input.checkValidity() ? input.valueAsNumber : undefined;
+              cell.runs.seed.value =
+                input.value !== '' && input.checkValidity() ? input.valueAsNumber : undefined;
             }}
           />
         </label>
-        {hasChoice(cell.edited) && <EditorChoice cell={cell} />}
+        {hasChoice(cell.tabs.edited) && <EditorChoice cell={cell} />}
       </div>
       {Panel && (
         <div class="panel" data-part="panel">
@@ -125,12 +127,12 @@ function SolutionChanges({ cell }: Props): VNode {
 }
 
 function EditorChoice({ cell }: Props): VNode {
-  const [kind, setKind] = useState(() => editorKind(cell.edited));
+  const [kind, setKind] = useState(() => editorKind(cell.tabs.edited));
   const other: EditorKind = kind === 'monaco' ? 'codemirror' : 'monaco';
   const choose = async (): Promise<void> => {
     chooseEditor(other);
     setKind(other);
-    if (cell.editor.peek()) await cell.loadEditor();
+    if (cell.editors.current.peek()) await cell.editors.load();
   };
   return (
     <button type="button" onClick={choose}>

@@ -8,9 +8,9 @@ import { reveal } from '../../base/dom/reveal.ts';
 import { bookAddress, getJson } from '../../state/class/ask-server.ts';
 import { pageLesson } from '../../state/class/lesson.ts';
 import { homeOf } from '../../state/saved-work/home.ts';
+import { FROM_OUTSIDE } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
-import { FROM_OUTSIDE } from '../cell/origin.ts';
 import { leadToCell } from '../permalink/lead-to-cell.ts';
 
 /** The time of the newest handout that the participant has opened or turned down. */
@@ -108,7 +108,7 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
   const home = homeOf(handout.cell, handout.text);
   if (home !== cell.source.key) return void (await leadToCell(home, `#handout/${id}/${home}`));
   if (!saved || handout.text === cell.text.peek()) return;
-  const own = saved.text;
+  const own = cell.draft.savedText;
   await cell.change(handout.text, 'restored', FROM_OUTSIDE);
   const waits = cell.origin.peek().waitsForRun ? ' Press Run to try them.' : '';
   cell.notices.show('waits', undefined);

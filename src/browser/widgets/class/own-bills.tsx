@@ -53,7 +53,7 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   const bills = known.flatMap((each) => (each && 'bill' in each.result ? each.result.bill : []));
   const isOld = (each: PracticeBill | undefined): '' | undefined => (each?.text === text ? undefined : '');
   const sum = bills.length === contestClusters.length && inDollars(totalOf(sumOfBills(bills)));
-  const isFinal = cell.result.value !== undefined && known.every((each) => each?.text === text);
+  const isFinal = cell.runs.result.value !== undefined && known.every((each) => each?.text === text);
   useAnnouncement(isFinal && sum !== false && (() => `Your three bills add up to ${sum}.`));
   const look = (index: number): void =>
     void cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]), 'typed');

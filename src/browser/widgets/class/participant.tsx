@@ -25,7 +25,7 @@ export async function takePart(): Promise<void> {
   if (await isInstructor()) {
     for (const { cell } of await liveCards()) {
       if (cell.source.key === CONTEST_CELL) showOwnBills(cell, followOwnRun(cell));
-      cell.classButtons.value = <InstructorButtons cell={cell} />;
+      cell.extensions.add({ classButtons: <InstructorButtons cell={cell} /> });
     }
     return;
   }
@@ -47,7 +47,7 @@ export async function takePart(): Promise<void> {
   for (const { cell } of cards) {
     const ownRun = followOwnRun(cell);
     const practice = cell.source.key === CONTEST_CELL ? showOwnBills(cell, ownRun) : undefined;
-    cell.classButtons.value = <ParticipantButtons {...{ cell, ownRun, practice, membership }} />;
+    cell.extensions.add({ classButtons: <ParticipantButtons {...{ cell, ownRun, practice, membership }} /> });
   }
   addEventListener('hashchange', () => void openLinkedHandout(cards));
   await openLinkedHandout(cards);

@@ -37,10 +37,10 @@ export async function sendWithVerdict<Sent>(
 }
 
 /** A card counts as running until its exercise has been checked, and while a newer run replaces an older one. */
-async function runEnded({ running }: Cell): Promise<void> {
+async function runEnded({ runs }: Cell): Promise<void> {
   let stop: (() => void) | undefined;
   await new Promise<void>((resolve) => {
-    stop = effect(() => void (running.value || resolve()));
+    stop = effect(() => void (runs.running.value || resolve()));
   });
   stop?.();
 }
@@ -52,7 +52,7 @@ export async function verdictOf(
   ownRun: ReadonlySignal<PageRun | undefined>,
   practice?: Practice,
 ): Promise<TaskVerdict> {
-  const checked = await cell.lastVerdict?.();
+  const checked = await cell.extensions.get('lastVerdict')?.();
   if (checked) return checked;
   const ofThisText = (): PageRun | undefined =>
     ownRun.peek()?.cell?.code === text ? ownRun.peek() : undefined;
@@ -72,7 +72,7 @@ export async function verdictOf(
     const closeUp = await loadCloseUpOf(cell.source.key);
     if (closeUp) return goalVerdict(step, closeUp, run);
   }
-  const checks = run.status === 'done' ? cell.checks.peek() : [];
+  const checks = run.status === 'done' ? cell.runs.checks.peek() : [];
   const failed = checks.find(({ passed }) => !passed);
   if (checks.length > 0 && !failed) return { task: '', verdict: 'Solved.' };
   return { task: '', verdict: errorIn(run) ?? failed?.words ?? 'The program runs without an error.' };

@@ -6,8 +6,8 @@ import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import { meetsGoal, sceneOf } from '../../pictures/close-ups/scene.ts';
 import { type Settings, withSettings } from '../../pictures/close-ups/settings.ts';
 import { BookRuns } from '../../state/run/book-run.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../cell/cell.ts';
-import { isForeign } from '../cell/origin.ts';
 import { programWith } from '../cell/source.ts';
 
 /**

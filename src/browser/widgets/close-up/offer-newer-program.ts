@@ -10,10 +10,10 @@ export function offerNewerProgram(cell: Cell): void {
   const { key, original } = cell.source;
   const hasMore = (one: object, other: object): boolean => Object.keys(one).some((name) => !(name in other));
   const isOlder = computed(() => {
-    const [text, places] = [cell.text.value, cell.places.value];
+    const [text, places] = [cell.text.value, cell.places];
     const constants = settingsIn(text);
     if (isWorkbench(key)) return isOlderWorkbenchProgram(constants);
-    return hasMore(constants, settingsIn(original)) && hasMore(places ?? {}, settingsIn(text, places));
+    return hasMore(constants, settingsIn(original)) && hasMore(places, settingsIn(text, places));
   });
   const offer: Notice = {
     tone: 'plain',

@@ -11,14 +11,14 @@ export function programOf(cell: Cell, warm: Promise<void>): StepProgram {
       await cell.keep();
       // Code from a link only runs when the reader presses Run, so until then a control starts from the picture's program.
       const isUnseen =
-        cell.origin.peek().waitsForRun && !differsOnlyInSettings(cell.text.peek(), shown, cell.places.peek());
+        cell.origin.peek().waitsForRun && !differsOnlyInSettings(cell.text.peek(), shown, cell.places);
       const text = change(isUnseen ? shown : cell.text.peek());
       // That replaces a saved text, so the card offers Undo.
       const why =
         isUnseen && reason !== 'reset' && cell.origin.peek().kind === 'outside' ? 'restored' : reason;
       if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, why);
-      if (text === cell.text.peek()) cell.allowRuns();
-      cell.cancelRerun();
+      if (text === cell.text.peek()) cell.draft.allowRuns();
+      cell.runs.cancelRerun();
     },
     run: (timeoutMs) => warm.then(() => cell.run({ trigger: 'control', timeoutMs })),
   };

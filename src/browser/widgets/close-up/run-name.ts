@@ -1,7 +1,8 @@
 /** Names the run that a step's picture shows, and picks the way back from it. The run that the text describes needs no name. */
 import type { Label } from '../../pictures/close-ups/close-up-state.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../cell/cell.ts';
-import { isForeign } from '../cell/origin.ts';
+import { resetActionOf } from '../cell/reset.ts';
 import { changedLines, tabsOf } from '../cell/source.ts';
 import type { StepRuns } from './step-runs.ts';
 
@@ -22,14 +23,15 @@ export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): Label | u
 }
 
 function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): Label | undefined {
-  const [{ original }, origin, label] = [cell.source, cell.origin.value, cell.resetLabel];
-  const action = label && !isForeign(origin) ? { label, press: () => cell.reset() } : undefined;
+  const { original } = cell.source;
+  const origin = cell.origin.value;
+  const action = isForeign(origin) ? undefined : resetActionOf(cell);
   if (drawn !== original)
     return { words: isForeign(origin) ? 'Showing the code in the card.' : 'Showing your changes.', action };
   if (cell.text.value !== original && origin.waitsForRun)
     return { words: 'Showing the book’s run. Press Run to see the card’s.' };
-  if (hasRun && cell.seed.value !== undefined)
-    return { words: `Showing the book’s program with seed ${cell.seed.value}.`, action };
+  if (hasRun && cell.runs.seed.value !== undefined)
+    return { words: `Showing the book’s program with seed ${cell.runs.seed.value}.`, action };
   return action && { words: 'Showing the book’s program.', action };
 }
 

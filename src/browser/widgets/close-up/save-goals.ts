@@ -3,8 +3,8 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import { goalKey } from '../../../explain/progress-keys.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
+import { isForeign, type Origin } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
-import { isForeign, type Origin } from '../cell/origin.ts';
 
 /** Returns, for each goal, whether it has ever been reached. `name` is the step's, such as `score`. */
 export function saveGoals(

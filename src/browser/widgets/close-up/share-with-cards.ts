@@ -11,18 +11,18 @@ import type { StepRuns } from './step-runs.ts';
 export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): void {
   const { card } = runs;
   const { closeUp, scene } = card;
-  if (!own.result.peek()?.run)
-    [own.calls.value, own.callsOf.value] = [scene.peek().calls ?? [], card.original];
+  if (!own.runs.result.peek()?.run)
+    [own.playback.calls.value, own.playback.callsOf.value] = [scene.peek().calls ?? [], card.original];
 
-  computed(() => own.result.value?.run).subscribe(
+  computed(() => own.runs.result.value?.run).subscribe(
     (run) => run && run === own.store.run.peek()?.id && runs.state.peek() === card && playback.finish(),
   );
 
   // A close-up can know better which calls belong to its picture, such as those of one day in 30.
   effect(() => {
-    const [run, shown] = [own.result.value?.run, own.store.run.value?.id];
+    const [run, shown] = [own.runs.result.value?.run, own.store.run.value?.id];
     if (closeUp.calls && run && run === shown && own.store.side.value === 'yours')
-      own.calls.value = scene.value.calls ?? [];
+      own.playback.calls.value = scene.value.calls ?? [];
   });
 
   // The answer stays with its run while the picture shows another one, or the reader's commands.
@@ -33,18 +33,18 @@ export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): v
   effect(() => {
     const run = edited.value === undefined ? undefined : own.store.run.peek();
     if (!run || card.label.value || own.store.side.value === 'without') return;
-    own.answer.value = { run: run.id, ...answerOf(closeUp, card.bookScene, scene.value, run) };
+    own.playback.answer.value = { run: run.id, ...answerOf(closeUp, card.bookScene, scene.value, run) };
   });
 
-  scene.subscribe(({ subject }) => (own.drawnPod.value = subject && nameOf(subject)));
+  scene.subscribe(({ subject }) => (own.playback.drawnPod.value = subject && nameOf(subject)));
   const stops = computed(() => stopsOf(closeUp, playback.scene.value));
   const playing = computed(() => callAt(stops.value, playback.scene.value, playback.clock.time.value)?.id);
-  effect(() => void (own.playingCall.value = runs.state.value === card ? playing.value : undefined));
+  effect(() => void (own.playback.playingCall.value = runs.state.value === card ? playing.value : undefined));
   effect(() => {
     if (runs.state.value !== card) return;
     const last = stops.value.findLast(({ isMissed }) => !isMissed)?.caption;
     // A space keeps the line's place while the picture plays.
-    own.ending.value = card.label.value
+    own.playback.ending.value = card.label.value
       ? undefined
       : playback.hasEnded.value
         ? withMarkedNames(last)

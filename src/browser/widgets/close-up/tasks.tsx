@@ -9,9 +9,10 @@ import type { Playback } from '../../pictures/close-ups/playback.ts';
 import type { Setting, Settings } from '../../pictures/close-ups/settings.ts';
 import { takeOver } from '../../pictures/close-ups/take-over.ts';
 import { noteWarmUp } from '../../state/saved-work/note-progress.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import type { Cell } from '../cell/cell.ts';
-import { isForeign } from '../cell/origin.ts';
+import { undo } from '../cell/reset.ts';
 import { hasSuggestedChange } from '../cell/source.ts';
 import { watchForObstacle } from './in-the-way.ts';
 import { saveGoals } from './save-goals.ts';
@@ -104,10 +105,10 @@ export function showTasks(
 /** Offers Reset. After that, the same button undoes it, until the reader's next change. */
 function Obstacle({ cell, isInTheWay }: { readonly cell: Cell; readonly isInTheWay: boolean }): VNode {
   const hasPressed = useSignal(false);
-  const canUndo = hasPressed.value && cell.saved.value?.undoable === 'reset';
+  const canUndo = hasPressed.value && cell.draft.undoable === 'reset';
   const press = (): void => {
     hasPressed.value = true;
-    void (canUndo ? cell.reset() : cell.write(cell.source.original, 'reset'));
+    void (canUndo ? undo(cell) : cell.write(cell.source.original, 'reset'));
   };
   return (
     <div role="status">

@@ -41,7 +41,7 @@ export function withListed(text: string, name: string): string {
 
 export function offerToListFunctions(cell: Cell): void {
   // A result means that the typing has paused.
-  computed(() => unlistedIn(cell.result.value?.code ?? '')).subscribe((name) =>
+  computed(() => unlistedIn(cell.runs.result.value?.code ?? '')).subscribe((name) =>
     cell.notices.show(
       'unlisted',
       name === undefined

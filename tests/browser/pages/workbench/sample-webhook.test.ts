@@ -5,6 +5,7 @@ import { connectSampleWebhook } from '../../../../src/browser/pages/workbench/sa
 import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
+import { Extensions } from '../../../../src/browser/widgets/cell/extensions.ts';
 import { Notices } from '../../../../src/browser/widgets/cell/notices.tsx';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
@@ -15,7 +16,7 @@ function open({ program: key, settings }: typeof mutate | typeof validate, saved
   const original = readCardText(key);
   const [text, notices] = [signal(original), new Notices()];
   const write = async (next: string) => void (text.value = next);
-  const cell = { source: { key, original }, text, notices, write, amendEdit: (next: string) => next };
+  const cell = { source: { key, original }, text, notices, write, extensions: new Extensions() };
   connectSampleWebhook(cell, settings);
   text.value = saved(original);
   return {
@@ -23,7 +24,7 @@ function open({ program: key, settings }: typeof mutate | typeof validate, saved
     policy: () => fileIn(text.value, 'policy.yaml'),
     /** Returns whether the webhook is on afterward. */
     type(file: string, content: string) {
-      text.value = cell.amendEdit(withFile(text.value, file, content));
+      text.value = cell.extensions.get('amendEdit')?.(withFile(text.value, file, content)) ?? '';
       return settingsIn(text.value, settings)['hasWebhook'];
     },
   };

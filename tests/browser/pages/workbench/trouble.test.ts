@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
 import { SETTLED_MS, settledTrouble } from '../../../../src/browser/pages/workbench/trouble.ts';
-import type { Result } from '../../../../src/browser/widgets/cell/cell.ts';
+import type { Result } from '../../../../src/browser/widgets/cell/runs.ts';
 
 afterEach(() => void vi.useRealTimers());
 

@@ -12,7 +12,7 @@ import { closeUp as score } from '../../../../src/browser/pictures/close-ups/ste
 import { closeUp as watches } from '../../../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
 import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
-import { OWN } from '../../../../src/browser/widgets/cell/origin.ts';
+import { OWN } from '../../../../src/browser/state/saved-work/origin.ts';
 import { watchForObstacle } from '../../../../src/browser/widgets/close-up/in-the-way.ts';
 import { solutions } from '../../../../src/build/book/goal-solutions.ts';
 import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-text.ts';

@@ -25,7 +25,7 @@ beforeEach(async () => {
   start = async (imported) => {
     const store = new PageStore(new Runtimes(async () => '{ "engine": [] }', 'automatic'));
     cell = new Cell({ key: 'cell.ts', original: `import '${imported}';` }, store, async () => {});
-    cell.running.value = wanted;
+    cell.runs.running.value = wanted;
     return (await prepareNode(cell, wanted.signal, () => runs++))?.runtime !== undefined;
   };
 });
@@ -48,9 +48,8 @@ test('code from a link only gets Node.js after the reader has agreed', async () 
   await client.answer();
   expect(await own).toBe(true);
   const runLink = (text: string) => {
-    cell.origin.value = { kind: 'link', waitsForRun: true };
-    cell.text.value = text;
-    cell.allowRuns();
+    cell.draft.show(text, { kind: 'link', waitsForRun: true });
+    cell.draft.allowRuns();
     return prepareNode(cell, wanted.signal, () => runs++);
   };
   expect(await runLink("import 'node:http';")).toEqual({ timeoutMs: 30_000 });
@@ -100,7 +99,7 @@ test('a reader who doesn’t want to wait gets a simulated server', async () => 
 test('typing follows Run into the container, but installs nothing', async () => {
   const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
   const type = async (text: string) => {
-    cell.text.value = text;
+    cell.draft.write(text, 'typed');
     return (await prepareNode(cell, wanted.signal, () => {}, false))?.runtime?.kind ?? 'sandbox';
   };
   const started = start('node:crypto');
@@ -109,7 +108,7 @@ test('typing follows Run into the container, but installs nothing', async () => 
   await started;
   expect([await type("import 'node:os';"), await type("import 'yam';")]).toEqual(['webcontainer', 'sandbox']);
   expect(wordsOf()).toContain('Press Run');
-  cell.text.value = '';
+  cell.draft.write('', 'typed');
   expect(wordsOf()).toBeUndefined();
   await type("import 'yam';");
   cell.notices.show('runtime', undefined);

@@ -3,10 +3,16 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseStarter } from '../../../../src/browser/pages/workbench/choose-starter.ts';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
+import {
+  afterRun,
+  FROM_LINK,
+  FROM_OUTSIDE,
+  SUBMITTED,
+} from '../../../../src/browser/state/saved-work/origin.ts';
 import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { choiceFor } from '../../../../src/browser/widgets/cell/node/card-runtime.ts';
-import { afterRun, FROM_LINK, FROM_OUTSIDE, SUBMITTED } from '../../../../src/browser/widgets/cell/origin.ts';
+import { resetActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
 import type { CellSource } from '../../../../src/browser/widgets/cell/source.ts';
 import { readCard } from '../../../../src/build/book/card-files.ts';
 import { joinFiles, withFile } from '../../../../src/runtime/card-text.ts';
@@ -20,7 +26,7 @@ let runs = 0;
 
 /** The reader has chosen WebContainers for all programs. */
 async function openPage(source: CellSource = { key: 'a.ts', original: textBy('book') }): Promise<void> {
-  cell?.cancelRerun();
+  cell?.runs.cancelRerun();
   const work = {
     tab: `tab ${stored.length}`,
     history: async () => stored,
@@ -39,7 +45,7 @@ beforeEach(() => {
   [stored, lastRun] = [[], undefined];
 });
 afterEach(() => {
-  cell.cancelRerun();
+  cell.runs.cancelRerun();
   vi.unstubAllGlobals();
 });
 
@@ -48,19 +54,19 @@ const store = (who: string, marks: Partial<Revision>): void => {
 };
 
 const actions: Record<string, (who: string) => unknown> = {
-  link: (who) => cell.show(textBy(who), FROM_LINK),
-  submission: (who) => cell.show(textBy(who), SUBMITTED),
+  link: (who) => cell.draft.show(textBy(who), FROM_LINK),
+  submission: (who) => cell.draft.show(textBy(who), SUBMITTED),
   handout: (who) => cell.write(textBy(who), 'restored', FROM_OUTSIDE),
   drop: (who) => cell.write(textBy(who), 'restored', afterRun(FROM_OUTSIDE)),
   // Ctrl+Z does the same: it brings back one file.
   type: (who) => cell.type(`${who}();`),
-  space: () => cell.type(`${cell.openText.value} `),
+  space: () => cell.type(`${cell.tabs.openText.value} `),
   reset: () => cell.write(cell.source.original, 'reset'),
-  undo: () => cell.reset(),
-  back: () => cell.showSaved(),
+  undo: () => resetActionOf(cell)?.press(),
+  back: () => cell.draft.showSaved(),
   run: () => cell.run(),
   longer: () => cell.run({ timeoutMs: 30_000 }),
-  agree: () => cell.allowNetwork(),
+  agree: () => cell.draft.allowNetwork(),
   reload: () => openPage(),
   'old-own': (who) => store(who, {}),
   'old-link': (who) => store(who, { reason: 'link' }),
@@ -110,7 +116,7 @@ test.each([
 test('a card that was made from someone else’s run stays in the sandbox, even after Reset', async () => {
   await openPage({ key: 'own/a.ts', original: textBy('a'), isFromOutside: true });
   cell.type('me();');
-  await cell.reset();
+  await resetActionOf(cell)?.press();
   expect(choiceFor(cell)).toBe('sandbox');
 });
 
@@ -121,7 +127,7 @@ test('a starter names the edited tab that it resets, and Undo brings that back w
   await chooseStarter(cell, starter);
   expect(notice()).toBeUndefined();
   const linked = withFile(cell.source.original, 'policy.yaml', 'kind: MutatingAdmissionPolicy');
-  cell.show(linked, FROM_LINK);
+  cell.draft.show(linked, FROM_LINK);
   await chooseStarter(cell, starter);
   expect(notice()?.words).toBe('“Other” also reset policy.yaml, which you had edited.');
   notice()?.actions?.[0]?.press();

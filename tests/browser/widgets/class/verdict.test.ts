@@ -6,6 +6,7 @@ import { closeUp } from '../../../../src/browser/pictures/close-ups/workbench/mu
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
 import type { PageRun } from '../../../../src/browser/state/run/run.ts';
 import type { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
+import { Extensions } from '../../../../src/browser/widgets/cell/extensions.ts';
 import { goalVerdict, sendWithVerdict, verdictOf } from '../../../../src/browser/widgets/class/verdict.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { workbenchSolutions } from '../../../../src/build/book/goal-solutions.ts';
@@ -60,7 +61,11 @@ test.for([
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const [running, checks, ownRun] = [signal(true), signal([{ passed: false }]), signal<PageRun>()];
-    const cell = { source: { key: 'small/update.ts' }, running, checks } as unknown as Cell;
+    const cell = {
+      source: { key: 'small/update.ts' },
+      runs: { running, checks },
+      extensions: new Extensions(),
+    } as unknown as Cell;
     const sent: string[] = [];
     void sendWithVerdict(
       verdictOf(cell, 'code', ownRun),

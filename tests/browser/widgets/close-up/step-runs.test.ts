@@ -17,10 +17,6 @@ vi.mock('../../../../src/browser/base/dom/first-interaction.ts', () => ({
   idle: () => new Promise(() => {}),
 }));
 
-class UnsavedCell extends Cell {
-  override async keep(): Promise<undefined> {}
-}
-
 const scrollTo = (runs: StepRuns, to: Part): void =>
   runs.dispatch({ type: 'scrolled', to, distance: 300, isUsedBelow: false });
 
@@ -29,7 +25,8 @@ function openStep() {
   const original = programOf(closeUp);
   const run: Runner = async ({ source, text }) =>
     void (await store.start({ ...bookRequest(source, text.peek()), trigger: 'control' }));
-  const cell = new UnsavedCell({ key: closeUp.program, original }, store, run);
+  const cell = new Cell({ key: closeUp.program, original }, store, run);
+  vi.spyOn(cell, 'keep').mockResolvedValue(undefined);
   const runs = new StepRuns(closeUp as CloseUp, cell, { subjects: [], subject: 'book' }, [
     { button: 'Cordon', set: { isCordoned: true }, scene: { subjects: [], subject: 'what-if' } },
   ]);

@@ -24,7 +24,7 @@ export async function downloadWork(cell: Cell, fileName: string): Promise<string
   if (!('scheduler.yaml' in card.others))
     return downloadAdmission(cell, ruleFiles(card, WEBHOOK_FILE), fileName);
   // Trying a profile adds a line to the program, which isn't the reader's code.
-  const isEdited = hasEditedCode(text.replace(PROFILE_LINE, ''), cell.source.original, cell.places.peek());
+  const isEdited = hasEditedCode(text.replace(PROFILE_LINE, ''), cell.source.original, cell.places);
   return downloadRule(cell, ruleFiles(card, fileName), isEdited);
 }
 

@@ -45,7 +45,7 @@ export async function prepareNode(
     tellIfBroken(cell, wanted);
     return place;
   }
-  if (cell.running.peek()?.signal === wanted) cell.say('Stopped', 'failed');
+  if (cell.runs.running.peek()?.signal === wanted) cell.say('Stopped', 'failed');
   return undefined;
 }
 
@@ -101,7 +101,7 @@ async function placeForNode(
       closeSandboxNotice(cell);
     }
     if (!wanted.aborted) tellOfSandbox(cell, imports, wanted, words);
-    return { timeoutMs: cell.grantedMs ?? NODE_RUN_TIMEOUT_MS };
+    return { timeoutMs: cell.runs.grantedMs ?? NODE_RUN_TIMEOUT_MS };
   };
   const missing = isContainerRunning() ? undefined : await whatIsMissing();
   if (missing) return inSandbox(missing);
@@ -119,7 +119,7 @@ async function placeForNode(
   closeSandboxNotice(cell);
   try {
     if (isPressed) await waitForNode(cell, imports, wanted);
-    return { runtime: runtimes.node, timeoutMs: cell.grantedMs ?? NODE_RUN_TIMEOUT_MS };
+    return { runtime: runtimes.node, timeoutMs: cell.runs.grantedMs ?? NODE_RUN_TIMEOUT_MS };
   } catch (error) {
     tellIfLate(cell, wanted, runAgain);
     return inSandbox(error instanceof Error ? error.message : String(error));
@@ -143,7 +143,7 @@ async function waitForNode(cell: Cell, imports: readonly string[], wanted: Abort
   const waiting = new AbortController();
   const action = canSimulate(imports)
     ? { label: 'Use the sandbox', press: () => waiting.abort('The WebContainer hadn’t started yet.') }
-    : { label: 'Stop waiting', press: () => cell.running.peek()?.abort() };
+    : { label: 'Stop waiting', press: () => cell.runs.running.peek()?.abort() };
   const say = (words: string): void =>
     cell.notices.show('node', {
       words: `${needsNodeWords(imports)} ${words}`,
@@ -167,7 +167,7 @@ async function waitForNode(cell: Cell, imports: readonly string[], wanted: Abort
 
 function askFirst(cell: Cell, why: string, runAgain: () => void): void {
   const press = (): void => {
-    cell.allowNetwork();
+    cell.draft.allowNetwork();
     runAgain();
   };
   cell.notices.show('node', {
@@ -219,8 +219,8 @@ export function offerShell(cell: Cell): void {
     const { runtimes } = cell.store;
     runtimes.shell?.abort();
     const { signal } = (runtimes.shell = new AbortController());
-    signal.addEventListener('abort', () => (cell.panel.value = undefined));
-    cell.panel.value = <module.NodeShell cell={cell} signal={signal} />;
+    signal.addEventListener('abort', () => (cell.runs.panel.value = undefined));
+    cell.runs.panel.value = <module.NodeShell cell={cell} signal={signal} />;
   };
   cell.notices.show('node', {
     words: 'You can also use kubectl and curl with this program.',

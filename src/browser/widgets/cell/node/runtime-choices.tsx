@@ -40,8 +40,8 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
     leave();
     if (imported) return;
     if (kind === current) return rememberRuntime(kind);
-    cell.ranIn.value = undefined;
-    if (kind === 'webcontainer') cell.allowNetwork();
+    cell.runs.ranIn.value = undefined;
+    if (kind === 'webcontainer') cell.draft.allowNetwork();
     chooseRuntime(cell.store, kind);
     // Someone else's code waits for Run.
     if (!cell.origin.peek().waitsForRun) void cell.run();

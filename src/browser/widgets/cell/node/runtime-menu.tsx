@@ -13,7 +13,7 @@ export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
   const button = useRef<HTMLButtonElement>(null);
   const [open, setOpen] = useState<{ RuntimeChoices: FunctionComponent<ChoicesProps> }>();
   const choice = choiceFor(cell);
-  const place = cell.ranIn.value ?? choice;
+  const place = cell.runs.ranIn.value ?? choice;
   const toggle = async (): Promise<void> =>
     setOpen(open ? undefined : await cell.load('the menu', () => import('./runtime-choices.tsx')));
   return (
@@ -24,9 +24,7 @@ export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
         ) : (
           <>
             {/* After a status such as "Ran with your change", this finishes the sentence. */}
-            <span class={cell.status.value?.words.startsWith('Ran') ? 'visually-hidden' : undefined}>
-              Ran{' '}
-            </span>
+            <span class={cell.status.value?.leadsToRuntime ? 'visually-hidden' : undefined}>Ran </span>
             in {place === 'sandbox' ? 'the sandbox' : 'a WebContainer'}
           </>
         )}

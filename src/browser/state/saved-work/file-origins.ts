@@ -4,10 +4,9 @@
  */
 import { isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
-import { outsideTexts } from '../../state/saved-work/outside-text.ts';
-import type { Marks, Revision } from '../../state/saved-work/revision.ts';
 import { type Origin, OWN } from './origin.ts';
-import { type CellSource, suggestedText } from './source.ts';
+import { outsideTexts } from './outside-text.ts';
+import type { Marks, Revision } from './revision.ts';
 
 export const marksOf = ({ kind, waitsForRun }: Origin): Marks =>
   kind === 'own' ? { waitsForRun } : { isFromOutside: true, waitsForRun };
@@ -40,12 +39,9 @@ export class FileOrigins {
   readonly #books: readonly string[];
   readonly #byFile = new Map<string, Origin>();
 
-  constructor(source: CellSource) {
-    const { original, solution, starters = [], isFromOutside } = source;
-    const texts = isFromOutside ? [] : [original, suggestedText(source), solution ?? ''];
-    this.#books = [...texts.flatMap(filesOf), ...starters.flatMap(({ files }) => Object.entries(files))].map(
-      ([, content]) => content,
-    );
+  /** @param books the book's texts, whose files are always trusted */
+  constructor(books: readonly string[]) {
+    this.#books = books.flatMap(filesOf).map(([, content]) => content);
   }
 
   /** A file keeps what it was allowed before. */

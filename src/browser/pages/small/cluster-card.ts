@@ -1,0 +1,160 @@
+/** The card of "Your cluster". It takes the reader's answers into its tabs, and keeps their commands. */
+import { computed, signal } from '@preact/signals';
+import type { TaskVerdict } from '../../../cli/workshop/class/shared-code.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
+import type { PageWork } from '../../state/saved-work/page-work.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import type { Action } from '../../widgets/cell/notices.tsx';
+import { undo } from '../../widgets/cell/reset.ts';
+import { fileNameOf } from '../../widgets/cell/source.ts';
+import { answersToTake, offeredAnswers, type Sources, whose } from './answers.ts';
+import { commandsIn, tabsIn, withCommands, withTabs } from './cluster-text.ts';
+import { ClusterWork, mayLackOtherPages, whenWorkChanges } from './cluster-work.ts';
+
+/** A run that's stopped loses its warm worker, so the next one waits this long for it to end. */
+const PATIENCE_MS = 600;
+/** Runs take turns, so there's no need to wait for the end of a word. */
+const PAUSE_MS = 20;
+
+export class ClusterCard {
+  readonly cell: Cell;
+  /** The last check of a challenge, and the text that it checked. */
+  readonly checked = signal<(TaskVerdict & { readonly text: string }) | undefined>(undefined);
+  /** Resolves when the check that's under way has set `checked`. */
+  checking: Promise<void> | undefined;
+  readonly #work = signal<ClusterWork | undefined>(undefined);
+
+  constructor(cell: Cell) {
+    this.cell = cell;
+    cell.extensions.add({
+      noteOn: (tab) => this.#noteOn(tab),
+      resetAction: () => this.#resetAction(),
+      readWork: (work) => this.#open(work),
+      lastVerdict: () => this.#lastVerdict(),
+      pauseMs: PAUSE_MS,
+      patienceMs: PATIENCE_MS,
+    });
+  }
+
+  get sources(): Sources {
+    return this.#work.value?.sources ?? { book: tabsIn(this.cell.source.original), passed: {}, taken: {} };
+  }
+
+  /** What's in the tabs, unless that's someone else's code that hasn't run. */
+  get trustedText(): string {
+    if (!this.cell.origin.value.waitsForRun) return this.cell.text.value;
+    return this.#work.value?.trustedTextIn(this.cell.draft.history.value) ?? this.cell.source.original;
+  }
+
+  #noteOn(tab: string): string {
+    const words = whose(this.cell.text.value, tab, this.sources);
+    if (words !== 'edited' || !isForeign(this.cell.origin.value)) return words;
+    return this.cell.origin.value.kind === 'link' ? 'from the link' : 'sent in';
+  }
+
+  async #lastVerdict(): Promise<TaskVerdict | undefined> {
+    await this.checking;
+    const checked = this.checked.value;
+    const isCurrent = checked && withCommands(checked.text, []) === withCommands(this.cell.text.value, []);
+    return isCurrent ? { task: checked.task, verdict: checked.verdict } : undefined;
+  }
+
+  /** With the reason `restored`, Undo brings the old commands back. */
+  async changeCommands(change: (old: string[]) => string[], reason: 'typed' | 'restored'): Promise<void> {
+    await this.cell.keep();
+    await this.cell.write(
+      withCommands(this.cell.text.peek(), change(commandsIn(this.cell.text.peek()))),
+      reason,
+    );
+    await this.cell.run({ trigger: 'typing' });
+  }
+
+  /** Gives a tab the reader's last passing answer, or else the book's text. */
+  async startTabOver(tab: string): Promise<void> {
+    await this.cell.change(withTabs(this.cell.text.peek(), { [tab]: this.#startOf(tab) }), 'restored');
+    this.#takeAnswers();
+  }
+
+  /** Reset only affects the open tab. */
+  #resetAction(): Action | undefined {
+    const { origin, draft, tabs } = this.cell;
+    if (isForeign(origin.value)) return undefined;
+    if (draft.undoable) return { label: 'Undo', press: () => undo(this.cell) };
+    const tab = fileNameOf(tabs.file);
+    if (tabs.openText.value === this.#startOf(tab)) return undefined;
+    return { label: 'Reset tab', press: () => this.startTabOver(tab) };
+  }
+
+  #startOf(tab: string): string {
+    return this.sources.passed[tab] ?? this.sources.book[tab] ?? '';
+  }
+
+  /** Links and handouts wait for this, so the answers never end up in their text. */
+  async #open(saved: PageWork): Promise<void> {
+    const { draft } = this.cell;
+    const work = new ClusterWork(saved, this.cell.source.original);
+    const read = async (): Promise<void> => {
+      await work.read();
+      this.#work.value = work;
+      for (const [tab, answer] of Object.entries(work.sources.passed))
+        draft.expect(answer, work.originOfAnswer(tab));
+      // For a text from an earlier release, the notes say whether it waits for Run.
+      if (
+        draft.savedText &&
+        draft.history.peek().at(-1)?.waitsForRun === undefined &&
+        !isForeign(this.cell.origin.peek())
+      ) {
+        if (work.notes.beforeLink === undefined) draft.allowRuns();
+        else draft.distrust();
+      }
+      this.#takeAnswers();
+      if (this.#isStale) this.cell.runs.rerunAfterPause();
+    };
+    await read();
+    whenWorkChanges(saved, read);
+    if (mayLackOtherPages())
+      this.cell.notices.show('pages', {
+        tone: 'plain',
+        words:
+          'Opened from a file, Firefox doesn’t let this page read your answers. Paste them into their tabs.',
+      });
+    this.cell.origin.subscribe(() => {
+      // After a link or a submission, the reader's own text runs again.
+      queueMicrotask(
+        () => this.#isStale && !this.cell.runs.running.peek() && this.cell.runs.rerunAfterPause(),
+      );
+    });
+    computed(() => this.offered.join()).subscribe(() => this.#offerAnswers());
+  }
+
+  get #takesAnswers(): boolean {
+    return !isForeign(this.cell.origin.value) && !this.cell.origin.value.waitsForRun;
+  }
+
+  get #isStale(): boolean {
+    return this.cell.text.peek() !== (this.cell.store.latest.peek()?.cell?.code ?? this.cell.source.original);
+  }
+
+  /** The tabs for which the reader has another answer. */
+  get offered(): string[] {
+    return this.#takesAnswers ? offeredAnswers(this.cell.text.value, this.sources) : [];
+  }
+
+  #takeAnswers(): void {
+    const answers = answersToTake(this.cell.text.peek(), this.sources);
+    if (!this.#takesAnswers || Object.keys(answers).length === 0) return;
+    const text = withTabs(this.cell.text.peek(), answers);
+    if (text !== this.cell.text.peek()) void this.cell.write(text, 'typed');
+    this.#work.peek()?.noteTaken(answers);
+  }
+
+  #offerAnswers(): void {
+    const { offered } = this;
+    const actions = offered.map((tab) => ({
+      label: offered.length > 1 ? `Use my ${tab}` : 'Use my answer',
+      press: () => void this.startTabOver(tab),
+    }));
+    const words = `Your last passing answer differs from ${new Intl.ListFormat('en').format(offered)} here.`;
+    this.cell.notices.show('answers', offered.length > 0 ? { tone: 'plain', words, actions } : undefined);
+  }
+}

@@ -1,0 +1,98 @@
+/** Connects the card of "Your cluster" to the log, the challenges and the download. */
+import { effect } from '@preact/signals';
+import { render, type VNode } from 'preact';
+import { whileReading } from '../../base/dom/first-interaction.ts';
+import { followKeyboard } from '../../base/dom/keyboard.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
+import { pageProgress } from '../../state/saved-work/progress.ts';
+import { CardButtons, CardText, TypeProblem } from '../../widgets/cell/card.tsx';
+import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
+import type { Colors } from '../../widgets/cell/code-lines.tsx';
+import { warmProgram } from '../../widgets/close-up/warm-program.ts';
+import { connectDivider } from '../workbench/divider.ts';
+import { connectSides } from '../workbench/sides.ts';
+import { connectTyping } from '../workbench/typing.ts';
+import { ClusterCard } from './cluster-card.ts';
+import { holdPresses } from './hold-presses.ts';
+
+const part = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
+
+export function connectCluster(): void {
+  const element = part('one-pod-cell') as CellElement;
+  const cell = cellOf(element);
+  const card = new ClusterCard(cell);
+  cell.extensions.add({ view: (colors) => <CardView card={card} colors={colors} /> });
+  customElements.define('one-pod-cell', CellElement);
+  connectDivider(part('.divider'));
+  connectSides();
+  connectTyping();
+  followKeyboard();
+  void loadViews(card, element);
+  part('#picture').setAttribute('data-ready', '');
+  // A first visit has no answers to wait for.
+  if (pageProgress().marker.peek().texts.length > 0) void cell.keep();
+  void whileReading()
+    .then(() => cell.keep())
+    .then(() => warmProgram(cell))
+    .then(() =>
+      Promise.allSettled([
+        cell.store.runtimes.warmParser(),
+        import('./download.tsx').then(({ loadZip }) => loadZip()),
+        import('./try-nginx.ts'),
+      ]),
+    );
+}
+
+/** The build has drawn the book's cluster, so the views only load once something may change. */
+async function loadViews(card: ClusterCard, element: HTMLElement): Promise<void> {
+  const { cell } = card;
+  const presses = holdPresses([part('.own-run'), part('.challenges')]);
+  const hasWork = new Promise((resolve) =>
+    effect(() => {
+      if (cell.draft.isOpen || cell.runs.running.value) resolve(undefined);
+    }),
+  );
+  await Promise.race([whileReading(), presses.isWanted, hasWork]);
+  const views = await cell.load('the cluster', () => import('./cluster-views.tsx'));
+  if (!views) return;
+  views.connectViews(card, JSON.parse(element.dataset['built'] ?? ''), () => void openDownload(card));
+  presses.release();
+}
+
+function CardView({ card, colors }: { readonly card: ClusterCard; readonly colors: Colors }): VNode {
+  return (
+    <>
+      <CardText cell={card.cell} colors={colors} />
+      <TypeProblem cell={card.cell} />
+      <CardButtons cell={card.cell}>
+        <button type="button" onClick={() => void openDownload(card)}>
+          Download
+        </button>
+      </CardButtons>
+    </>
+  );
+}
+
+async function openDownload(card: ClusterCard): Promise<void> {
+  const { cell } = card;
+  const [loaded] = await Promise.all([
+    cell.load('the download', () => import('./download.tsx')),
+    cell.keep(),
+  ]);
+  if (!loaded) return;
+  const [dialog, box] = [part('.cluster-download') as HTMLDialogElement, part('.small-download')];
+  const Download = (): VNode => (
+    <loaded.Download
+      text={card.trustedText}
+      sources={card.sources}
+      isForeign={isForeign(cell.origin.value) && !cell.origin.value.waitsForRun}
+      lacksLink={cell.origin.value.waitsForRun}
+      offered={card.offered}
+      onTake={(tab) => void card.startTabOver(tab)}
+    />
+  );
+  render(<Download />, box);
+  // Otherwise, it would try nginx after every key.
+  dialog.addEventListener('close', () => render(null, box), { once: true });
+  dialog.showModal();
+}

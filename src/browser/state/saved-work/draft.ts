@@ -1,0 +1,226 @@
+/**
+ * A text that the reader can edit, with its history, its origin, and what the reader has allowed it to do. Each change
+ * is saved, and the text that it replaces stays in the history. If two tabs edit a draft, the later edit shows.
+ */
+import { batch, type ReadonlySignal, signal } from '@preact/signals';
+import { FileOrigins, marksOf, savedOrigins, strictest } from './file-origins.ts';
+import { afterRun, FROM_OUTSIDE, isForeign, type Origin, OWN } from './origin.ts';
+import type { PageWork } from './page-work.ts';
+import {
+  compareRevisions,
+  type Marks,
+  mergeHistories,
+  type Reason,
+  type Revision,
+  revise,
+} from './revision.ts';
+
+export interface DraftSource {
+  /** The name that the text is saved under. */
+  readonly key: string;
+  /** The text before the reader's first change. */
+  readonly original: string;
+  /** All the texts that the book offers here, such as a solution. By default, that's only `original`. */
+  readonly bookTexts?: readonly string[];
+  /** `original` may have someone else's code. */
+  readonly isFromOutside?: boolean | undefined;
+}
+
+/** Another tab's edit, and this tab's edit that it replaced. */
+interface Conflict {
+  readonly ours: Revision;
+  readonly theirs: Revision;
+}
+
+type Change = Pick<Revision, 'text' | 'reason'> & Marks;
+
+/** These put one text in the place of another, and one press takes them back. */
+const replacing: readonly Reason[] = ['reset', 'solution', 'restored', 'link'];
+
+export class Draft {
+  readonly #source: DraftSource;
+  readonly #origins: FileOrigins;
+  readonly #text = signal('');
+  readonly #origin = signal(OWN);
+  readonly #history = signal<readonly Revision[]>([]);
+  readonly #trouble = signal<string | undefined>(undefined);
+  readonly #conflict = signal<Conflict | undefined>(undefined);
+  readonly #work = signal<PageWork | undefined>(undefined);
+  /** The changes that were made before the database was open. */
+  readonly #early: Change[] = [];
+  #opening: Promise<void> | undefined;
+
+  readonly text: ReadonlySignal<string> = this.#text;
+  readonly origin: ReadonlySignal<Origin> = this.#origin;
+  /** The saved texts, oldest first. */
+  readonly history: ReadonlySignal<readonly Revision[]> = this.#history;
+  /** Tells the reader why the browser doesn't save the text. */
+  readonly trouble: ReadonlySignal<string | undefined> = this.#trouble;
+  readonly conflict: ReadonlySignal<Conflict | undefined> = this.#conflict;
+
+  constructor(source: DraftSource) {
+    const { original, bookTexts = [original], isFromOutside } = source;
+    this.#source = source;
+    this.#origins = new FileOrigins(isFromOutside ? [] : bookTexts);
+    this.#text.value = original;
+    if (isFromOutside) this.#origin.value = afterRun(FROM_OUTSIDE);
+    this.#origin.subscribe(() => this.#saveThatItRan());
+  }
+
+  get isOpen(): boolean {
+    return this.#work.value !== undefined;
+  }
+
+  /** The reader's saved text, or undefined if they have the book's. */
+  get savedText(): string | undefined {
+    const newest = this.#history.value.at(-1);
+    return newest && newest.reason !== 'reset' ? newest.text : undefined;
+  }
+
+  /** The reason of the last change, if one press can take it back. */
+  get undoable(): Reason | undefined {
+    return replacing.find((reason) => reason === this.#history.value.at(-1)?.reason);
+  }
+
+  /** What undoing brings back. After several starters in a row, it's the text from before the first. */
+  get replacedText(): string {
+    const earlier = this.#history.value.slice(0, -1);
+    const replaced = earlier.findLast(({ reason }) => reason !== 'solution' || this.undoable !== 'solution');
+    return replaced?.text ?? this.#source.original;
+  }
+
+  /** Shows the saved text, and follows other tabs' edits from then on. */
+  open(work: PageWork): Promise<void> {
+    this.#opening ??= this.#open(work);
+    return this.#opening;
+  }
+
+  async #open(work: PageWork): Promise<void> {
+    const { key } = this.#source;
+    work.listen((message) => {
+      if (message.type === 'replaced') {
+        this.#history.value = [];
+        void this.read(work);
+      } else if (message.revision.cell === key) this.#merge([message.revision]);
+    });
+    // A tab that was asleep may have missed an edit.
+    document.addEventListener('visibilitychange', () => document.hidden || void this.read(work));
+    await this.read(work);
+    // Earlier releases saved a card's last run, but not whether its text was waiting for one.
+    if (this.#origin.peek().waitsForRun && this.#history.peek().at(-1)?.waitsForRun === undefined) {
+      const last = await work.lastRun(key);
+      if (last?.code === this.#text.peek()) this.allowRuns();
+    }
+  }
+
+  /** Like `open`, for a draft that's only needed for a moment. It doesn't follow other tabs. */
+  async read(work: PageWork): Promise<void> {
+    const revisions = await work.history(this.#source.key);
+    batch(() => {
+      this.#work.value = work;
+      this.#trouble.value = work.trouble;
+      this.#merge(revisions);
+      for (const change of this.#early.splice(0)) this.#save(change);
+    });
+  }
+
+  /**
+   * Shows a text and saves it. An edit of a participant's submission is only shown.
+   * @param from where the text's new parts came from
+   */
+  write(text: string, reason: Reason, from: Origin = OWN): void {
+    const before = this.#origin.peek();
+    if (before.kind === 'submission') return this.show(text, before);
+    // The first edit saves a link's text, next to what the reader had.
+    const why = before.kind === 'link' && reason === 'typed' ? 'link' : reason;
+    batch(() => {
+      this.#showFiles(text, strictest(before, from));
+      this.#save({ text, reason: why, ...marksOf(this.#origin.peek()) });
+    });
+  }
+
+  /** Shows the text of a link or a submission, without saving it. */
+  show(text: string, origin: Origin): void {
+    this.#origins.remember(this.#text.peek(), this.#origin.peek());
+    this.#set(text, origin);
+  }
+
+  /** Goes back from a link or a submission to the saved text, or else to the book's. */
+  showSaved(): void {
+    this.#showFiles(this.savedText ?? this.#source.original, FROM_OUTSIDE);
+  }
+
+  /** From now on, the text may run by itself, even if it began as someone else's. */
+  allowRuns(): void {
+    this.#origin.value = afterRun(this.#origin.peek());
+  }
+
+  /** Lets the current text run in a WebContainer. This permission is never saved. */
+  allowNetwork(): void {
+    this.#origin.value = { ...this.#origin.peek(), mayUseNetwork: true };
+  }
+
+  /** Treats the current text as someone else's, which waits for Run. */
+  distrust(): void {
+    this.#origin.value = FROM_OUTSIDE;
+  }
+
+  /** A text that this draft has never held counts as someone else's. */
+  originOf(text: string): Origin {
+    return text === this.#text.peek() ? this.#origin.peek() : this.#origins.of(text, FROM_OUTSIDE);
+  }
+
+  /** Notes the origin of another draft's text, so that the text keeps its origin if it's copied here. */
+  expect(text: string, origin: Origin): void {
+    this.#origins.remember(text, origin);
+  }
+
+  /** Each file that the draft has held before gets its origin back. */
+  #showFiles(text: string, ofNewFiles: Origin): void {
+    this.#origins.remember(this.#text.peek(), this.#origin.peek());
+    this.#set(text, this.#origins.of(text, ofNewFiles));
+  }
+
+  #set(text: string, origin: Origin): void {
+    batch(() => {
+      if (JSON.stringify(origin) !== JSON.stringify(this.#origin.peek())) this.#origin.value = origin;
+      this.#text.value = text;
+    });
+  }
+
+  #save(change: Change): void {
+    const work = this.#work.peek();
+    if (!work) return void this.#early.push(change);
+    const newest = this.#history.peek().at(-1);
+    this.#keep(revise(newest, { ...change, cell: this.#source.key, tab: work.tab }, Date.now()));
+  }
+
+  #saveThatItRan(): void {
+    const origin = this.#origin.peek();
+    const newest = this.#history.peek().at(-1);
+    const hasRun = origin.kind === 'outside' && !origin.waitsForRun;
+    if (hasRun && newest?.text === this.#text.peek() && newest.waitsForRun !== false)
+      this.#keep({ ...newest, ...marksOf(origin), at: newest.at + 1 });
+  }
+
+  #keep(revision: Revision): void {
+    const work = this.#work.peek();
+    this.#history.value = mergeHistories(this.#history.peek(), [revision]);
+    void work?.keep(revision).then(() => (this.#trouble.value = work.trouble));
+  }
+
+  /** Adds revisions from the database or from another tab, and shows the newest. */
+  #merge(revisions: readonly Revision[]): void {
+    const before = this.#history.peek().at(-1);
+    const history = (this.#history.value = mergeHistories(this.#history.peek(), revisions));
+    const origins = savedOrigins(history, this.#source.original);
+    for (const [index, revision] of history.entries())
+      if (revisions.includes(revision)) this.#origins.remember(revision.text, origins[index] ?? FROM_OUTSIDE);
+    const newest = history.at(-1);
+    if (!newest || (before && compareRevisions(newest, before) <= 0)) return;
+    if (isForeign(this.#origin.peek()) || this.#early.length > 0) return;
+    this.showSaved();
+    if (before && before.tab === this.#work.peek()?.tab && before.text !== newest.text)
+      this.#conflict.value = { ours: before, theirs: newest };
+  }
+}

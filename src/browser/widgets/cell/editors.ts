@@ -1,0 +1,92 @@
+/** Loads a card's editors when they're first needed. Each file gets its own, because YAML and TypeScript may need different ones. */
+import { type Signal, signal } from '@preact/signals';
+import type { PageStore } from '../../state/run/page-store.ts';
+import type { Editor, FileProblem } from '../editor/editor.ts';
+import type { EditedCell, Opening, Pane } from './editor-pane.tsx';
+import type { Status } from './notices.tsx';
+import type { Runs } from './runs.ts';
+import { fileNameOf } from './source.ts';
+
+/** The part of a `Cell` that loading an editor needs. */
+interface Host extends EditedCell {
+  readonly store: PageStore;
+  readonly runs: Runs;
+  readonly status: Signal<Status | undefined>;
+  keep(): Promise<unknown>;
+}
+
+/** Preact draws in a microtask, so one task later the card is up to date. */
+const drawn = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
+
+export class Editors {
+  /** The open file's editor, once it has loaded. The card draws the pane, which sets `current`. */
+  readonly pane = signal<Pane | undefined>(undefined);
+  readonly current = signal<Editor | undefined>(undefined);
+  readonly typeProblem = signal<FileProblem | undefined>(undefined);
+  opening: Opening | undefined;
+  /** Resolves when the mouse button is up. Until then, the printed code stays. */
+  released: Promise<void> | undefined;
+  readonly #cell: Host;
+  readonly #panes = new Map<string | undefined, Pane>();
+
+  constructor(cell: Host) {
+    this.#cell = cell;
+    cell.tabs.open.subscribe((tab) => {
+      this.opening = this.current.value = undefined;
+      this.pane.value = this.#panes.get(tab);
+    });
+  }
+
+  /** Opens the editor, at a line if there is one. Undefined if it couldn't be loaded. */
+  async open(line?: number, column = 1, file = this.#cell.tabs.file): Promise<Editor | undefined> {
+    const { tabs } = this.#cell;
+    tabs.picked.value = fileNameOf(file);
+    const [first, last] = tabs.inView.peek();
+    if (line !== undefined && (line < first || line > last)) tabs.isUnfolded.value = true;
+    if (!this.current.peek()) await (this.pane.peek() ? drawn() : this.load());
+    const editor = this.current.peek();
+    editor?.focus();
+    if (line !== undefined) editor?.reveal(line, column);
+    return editor;
+  }
+
+  /** Fetches the editor and the parser. If that fails, the click that needs them says so. */
+  warm(): void {
+    void Promise.allSettled([this.#loadPane(), this.#cell.store.runtimes.warmParser()]);
+  }
+
+  async #loadPane(): Promise<() => Pane> {
+    const { editorKind, loadEditor } = await import('../editor/load-editor.ts');
+    const [{ createEditor }, { createPane }] = await Promise.all([
+      loadEditor(editorKind(this.#cell.tabs.edited)),
+      import('./editor-pane.tsx'),
+    ]);
+    return () => createPane(this.#cell, createEditor);
+  }
+
+  /** Loads the editor that the reader has chosen, and waits until the card has drawn it. */
+  async load(): Promise<void> {
+    const cell = this.#cell;
+    cell.status.value = { words: 'Loading the editor…', tone: 'running' };
+    const keeping = cell.keep();
+    const tab = cell.tabs.open.peek();
+    // Without a network both fail. The editor fails last, so the card names what the reader asked for.
+    const createPane = await cell.load('the editor', () => this.#loadPane().finally(() => keeping));
+    if (!createPane) return;
+    void this.#cell.store.runtimes.warmParser().catch(console.warn);
+    await this.released;
+    if (tab === cell.tabs.open.peek()) {
+      this.#panes.get(tab)?.dispose();
+      this.#panes.set(tab, (this.pane.value = createPane()));
+    }
+    if (cell.status.peek()?.tone === 'running' && !cell.runs.running.peek()) cell.status.value = undefined;
+    await drawn();
+  }
+
+  /** Forgets the editors, along with what they could undo. */
+  close(): void {
+    this.pane.value = this.current.value = undefined;
+    for (const pane of this.#panes.values()) pane.dispose();
+    this.#panes.clear();
+  }
+}

@@ -1,0 +1,34 @@
+/** Saves that the reader has solved a card's exercise. */
+import { readMarker } from '../../state/saved-work/marker.ts';
+import type { PageWork } from '../../state/saved-work/page-work.ts';
+import { keepPassedText } from '../../state/saved-work/passed-texts.ts';
+import { askToKeep } from '../../state/saved-work/persistence.ts';
+import type { Cell } from './cell.ts';
+
+/** We suggest a backup after the third solved exercise, the thirteenth, and so on. */
+const BACKUP = { after: 3, every: 10 } as const;
+
+/** @param text the text that passed the checks */
+export async function saveSolved(cell: Cell, text: string): Promise<void> {
+  const { key, driver } = cell.source;
+  const work = await cell.keep();
+  if (!work) return;
+  if (driver) await keepPassedText(work, key, text, cell.draft.originOf(text).kind !== 'own');
+  // Only programs count, and not goals or questions.
+  const before = Object.keys(readMarker().solved).filter((each) => each.endsWith('.ts'));
+  await work.solve({ cell: key, at: Date.now(), step: cell.step });
+  if ((before.length + 1) % BACKUP.every === BACKUP.after && !before.includes(key))
+    void suggestBackup(cell, work);
+}
+
+async function suggestBackup(cell: Cell, work: PageWork): Promise<void> {
+  if (await askToKeep()) return;
+  const save = async (): Promise<void> =>
+    (await import('./save-work-file.ts')).saveWorkFile(await work.contents());
+  cell.notices.show('backup', {
+    tone: 'plain',
+    words:
+      'Your browser may delete your work if you’re away for a week, or if this is a private window. To be safe, save it as a file.',
+    actions: [{ label: 'Save as a file, with its history', press: () => void save() }],
+  });
+}
