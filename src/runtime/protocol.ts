@@ -12,7 +12,9 @@ import type {
   UntracedWrite,
   View,
 } from '#engine';
+import type { CallLabel } from '../engine/sim/call-recorder.ts';
 import type { Listing } from '../engine/wire/capture/listing.ts';
+import type { ValueTable } from './calls/value-table.ts';
 import type { SandboxFailure } from './failure.ts';
 import type { Rewound, TypedCommand } from './replay/typed-commands.ts';
 
@@ -20,7 +22,7 @@ export type LogLevel = 'log' | 'info' | 'warn' | 'error' | 'debug';
 
 /** One thing that a program printed, displayed or threw. */
 export type Output =
-  /** The last one may only say how many lines were `omitted`. */
+  /** The last one may only say how many messages were `omitted`. */
   | { kind: 'log'; level: LogLevel; text: string; omitted?: number }
   | { kind: 'view'; view: View; text: string }
   | { kind: 'error'; error: CellError };
@@ -131,6 +133,7 @@ export interface TraceQuestion {
   untraced?: true;
   /** Asks for the bytes of a connection, by default the last one. */
   wire?: { connection?: number | undefined };
+  call?: CallQuestion;
 }
 
 export interface TraceAnswer {
@@ -138,6 +141,45 @@ export interface TraceAnswer {
   untraced?: UntracedWrite[];
   /** It isn't checked when it arrives: the byte viewer only uses it as text. */
   listing?: Listing | undefined;
+  /** It isn't checked when it arrives either. Pass it to `receivedCalls`. */
+  call?: unknown;
+}
+
+/** Asks for the list of a plugin's or hook's calls. With an `index` into that list, it asks for one call's details. */
+export interface CallQuestion {
+  /** A comparison's day, from 1. If the comparison ended sooner, its last day answers. */
+  day?: number | undefined;
+  index?: number;
+}
+
+export interface CallAnswer {
+  list?: KeptCalls;
+  details?: CallDetails;
+}
+
+export interface KeptCalls {
+  /** This and `days` are 0 unless the program compares schedulers. */
+  day: number;
+  days: number;
+  calls: readonly KeptCall[];
+  /** How many more calls there were. */
+  omitted: number;
+}
+
+export interface KeptCall extends CallLabel {
+  /** How many events the trace had when the call began. */
+  position: number;
+  /** A number, or a word such as `patch` or `failed`. */
+  result: string;
+}
+
+export interface CallDetails {
+  /** An object with the arguments by name. */
+  given: ValueTable;
+  returned?: ValueTable | undefined;
+  error?: CellError | undefined;
+  logs: readonly string[];
+  omittedLogs: number;
 }
 
 /** A fork runs the unedited program up to an event, and the edited one from there (docs/decisions/043-fork.md). */

@@ -268,6 +268,14 @@ export const contract: ContractCase[] = [
       hint: "Talk to the simulated cluster instead: `await cluster.kubectl('get pods')`.",
     }),
   ].map((each) => ({ ...each, isSandboxOnly: true as const })),
+  {
+    name: 'a rejection at the very end fails the program',
+    request: cell("async function g() { await null; throw new Error('lost'); } g();"),
+    check(result) {
+      expect(errors(result)).toMatchObject([{ message: 'lost', line: 1 }]);
+      expect(result.exit).toBe(1);
+    },
+  },
   failing(
     'a forgotten await',
     cell(
@@ -407,7 +415,7 @@ export const contract: ContractCase[] = [
       "import { display } from '#engine';\nfor (let i = 0; i < 1e5; i++) console.log(i);\ndisplay('after');",
     ),
     check(result) {
-      expect(logs(result).slice(999)).toEqual(['999', '… and 99,000 more lines']);
+      expect(logs(result).slice(999)).toEqual(['999', '… and 99,000 more messages']);
       expect(outputs(result).at(-2)).toMatchObject({ kind: 'view', text: '"after"' });
       expect(errors(result)).toEqual([]);
       expect(result.exit).toBe(0);
@@ -418,9 +426,8 @@ export const contract: ContractCase[] = [
     request: cell("import { display } from '#engine';\nfor (let i = 0; i < 1e5; i++) display(i);"),
     check(result) {
       expect(outputs(result)).toHaveLength(1_001);
-      expect(errors(result)).toEqual([
-        { name: 'OutputCut', message: 'This is only the first 1000 outputs. Your program has more.' },
-      ]);
+      expect(logs(result)).toEqual(['This is only the first 1000 outputs. Your program has more.']);
+      expect(errors(result)).toEqual([]);
       expect(result.exit).toBe(0);
     },
   },

@@ -1,7 +1,7 @@
 /** What a run's messages say of its trace. */
 import { expect } from '@playwright/test';
 import type { TraceEvent } from '#engine';
-import { outputLimits } from '../../src/runtime/host/cell-host.ts';
+import { outputLimits } from '../../src/runtime/host/limited-output.ts';
 import type { RunResult } from './runtime-page.ts';
 
 /**

@@ -8,6 +8,7 @@ function newHost() {
   const { random } = Math;
   onTestFinished(() => void Object.assign(Math, { random }));
   vi.stubGlobal('Date', Date);
+  vi.stubGlobal('crypto', crypto);
   vi.stubGlobal('console', {});
   onTestFinished(() => void vi.unstubAllGlobals());
   const posted: RunMessage[] = [];
@@ -40,6 +41,20 @@ test('a realm isn’t idle while its program’s simulation goes on', async () =
   expect(await release()).toBe(false);
   await step;
   expect(await release()).toBe(true);
+});
+
+test('console.group indents, dir takes a depth, and timers print', () => {
+  const { posted } = newHost();
+  console.group('outer');
+  console.log('a\nb');
+  console.groupEnd();
+  console.groupEnd();
+  console.dir({ a: { b: 1 } }, { depth: 0 });
+  console.dir([[[[[1]]]]], { depth: null });
+  console.time('sum');
+  console.timeEnd('sum');
+  const texts = ['outer', '  a\n  b', '{ a: {…} }', '[ [ [ [ [ 1 ] ] ] ] ]', 'sum: 0ms'];
+  expect(posted).toMatchObject(texts.map((text) => ({ output: { text } })));
 });
 
 test('console.table, count and assert reach the page', () => {

@@ -71,10 +71,10 @@ test('whatever is thrown becomes words', () => {
     ['text', { name: 'Thrown', message: `Your program threw a value that isn't an Error: "text"` }],
     [undefined, { name: 'Thrown', message: `Your program threw a value that isn't an Error: undefined` }],
     [
-      Object.create(null),
+      Object.assign(Object.create(null), { code: 42 }),
       {
         name: 'Thrown',
-        message: `Your program threw a value that isn't an Error: one that has no text form`,
+        message: `Your program threw a value that isn't an Error: { code: 42 }`,
       },
     ],
     [

@@ -1,3 +1,4 @@
+import { format } from 'node:util';
 import { expect, test } from 'vitest';
 import { formatArguments, formatValue } from '../../src/runtime/host/format-value.ts';
 
@@ -10,7 +11,7 @@ circle.self = circle;
 const cases: [value: unknown, text: string][] = [
   ['it', "'it'"],
   ["it's", '"it\'s"'],
-  [-0, '0'],
+  [-0, '-0'],
   [10n, '10n'],
   [undefined, 'undefined'],
   [[], '[]'],
@@ -24,7 +25,10 @@ const cases: [value: unknown, text: string][] = [
     })(),
     '{ cpu: 1 }',
   ],
-  [function Xt() {}, '[Function]'],
+  [function Xt() {}, '[Function: Xt]'],
+  [new (class P {})(), 'P {}'],
+  [new Error('a', { cause: new RangeError('b') }), 'Error: a { [cause]: RangeError: b }'],
+  [new (class Late extends Error {})('no'), 'Late: no'],
   [Object.create(null), '{}'],
   [new Map([['a', 1]]), "Map(1) { 'a' => 1 }"],
   [new Set([1]), 'Set(1) { 1 }'],
@@ -54,6 +58,16 @@ test('a value that throws when it is looked at does not', () => {
     },
   };
   expect(formatValue(hostile)).toBe("[a value that can't be shown: Error: no]");
+});
+
+test.each<unknown[]>([
+  ['%s has %d pods, %O %j %c!', 'a', 3, { x: 1 }, { y: 2 }, 'color:red'],
+  ['%i%% %f %s %s', 2.5, '1.5', { toString: () => 'own' }],
+  ['%d %s', 10n, [1], 'more'],
+  ['100%%'],
+  [new Date(0), new Date(Number.NaN), /x/g, Pod, Object.assign(new Array(4), { 1: 1 })],
+])('prints as Node.js does, case %#', (...values) => {
+  expect(formatArguments(values)).toBe(format(...values));
 });
 
 test('strings given directly are printed as they are', () => {

@@ -6,13 +6,9 @@
 import * as engine from '#engine';
 import { yamlFilesOf } from '../../runtime/card-text.ts';
 import { CellException } from '../../runtime/errors/errors.ts';
-import {
-  type CellHost,
-  type CellHostOptions,
-  outputLimits,
-  startCellHost,
-} from '../../runtime/host/cell-host.ts';
+import { type CellHost, type CellHostOptions, startCellHost } from '../../runtime/host/cell-host.ts';
 import { forbidGlobals } from '../../runtime/host/forbidden-globals.ts';
+import { outputLimits } from '../../runtime/host/limited-output.ts';
 import type { CellError, Program } from '../../runtime/protocol.ts';
 
 export { engine };

@@ -6,6 +6,7 @@
  * `host` is a global because `new Cluster()` has no parameter for it. Each script that uses the engine runs
  * with its own JavaScript globals, so each gets its own `host`.
  */
+import type { CallRecorder } from './call-recorder.ts';
 import type { HttpAnswer, HttpRequest } from './http.ts';
 import { RandomStream } from './random.ts';
 
@@ -45,10 +46,17 @@ export const host = {
   checkpoint: async (): Promise<void> => {},
   entering: (_name: string): void => {},
   readerError: ignoreReaderError,
+  /** Only set where a reader can open a call. */
+  calls: undefined as CallRecorder | undefined,
   clockMoved: (_now: number): void => {},
   /** The simulation that was created or ran last. `Date` reads its clock. */
   simulation: undefined as
-    | { readonly now: number; readonly running: string | undefined; random(name: string): RandomStream }
+    | {
+        readonly now: number;
+        readonly running: string | undefined;
+        readonly process?: unknown;
+        random(name: string): RandomStream;
+      }
     | undefined,
   /** The simulated time at which the program first read `Date`. */
   dateReadAt: undefined as number | undefined,

@@ -233,6 +233,11 @@ export class Simulation {
     return this.#current?.name;
   }
 
+  /** The running process itself, since several can have the same name. */
+  get process(): unknown {
+    return this.#current;
+  }
+
   /**
    * Starts a process, which runs once the current process blocks.
    * If `body` throws, every pending `Simulation.call` rejects.

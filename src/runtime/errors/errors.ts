@@ -2,6 +2,7 @@
  * Turns whatever a program threw into a message for the reader. Stack formats are recognized by their text, so tests
  * don't need a browser.
  */
+import { formatValue } from '../host/format-value.ts';
 import type { CellError } from '../protocol.ts';
 
 /** An error whose message is written for the reader, so a runtime shows it unchanged. */
@@ -96,6 +97,7 @@ export function cellErrorFrom(thrown: unknown, locate: Locate): CellError {
     error.readerCode = thrown.readerCode;
     error.hint ??= `Your code in ${thrown.readerCode} was involved, so check it first.`;
   }
+  if (thrown.cause !== undefined && !error.kind) error.hint ??= `It was caused by ${shortText(thrown.cause)}`;
   if (Array.isArray(thrown.chain) && thrown.chain.length > 0) error.chain = thrown.chain;
   return error;
 }
@@ -123,12 +125,8 @@ function isErrorLike(value: unknown): value is ErrorLike {
 }
 
 function shortText(value: unknown): string {
-  try {
-    const text = typeof value === 'string' ? JSON.stringify(value) : String(value);
-    return text.length > 200 ? `${text.slice(0, 200)}…` : text;
-  } catch {
-    return 'one that has no text form'; // A null-prototype object, or a toString that throws.
-  }
+  const text = typeof value === 'string' ? JSON.stringify(value) : formatValue(value).replace(/\n */g, ' ');
+  return text.length > 200 ? `${text.slice(0, 200)}…` : text;
 }
 
 /** Turns a parser's message into a sentence. The page shows the position separately, so this removes it. */

@@ -1,9 +1,12 @@
 /** The engine only knows a plugin's or hook's name, as when it returns a score of 2000. This finds its function's line. */
 import type { CellError, Program, RunMessage } from '../protocol.ts';
+import { placeForgottenAwait } from './forgotten-await.ts';
 
 export function withReaderCodePlace(message: RunMessage, program: Program): RunMessage {
   if (message.type !== 'output' || message.output.kind !== 'error') return message;
-  return { type: 'output', output: { kind: 'error', error: placeReaderCode(message.output.error, program) } };
+  const { error } = message.output;
+  const place = error.name === 'ForgottenAwait' ? placeForgottenAwait : placeReaderCode;
+  return { type: 'output', output: { kind: 'error', error: place(error, program) } };
 }
 
 /** If no file has the name in `readerCode`, the error keeps its place. */

@@ -3,14 +3,16 @@
  * the page, limits the output, and finds the line of each error. Call `startCellHost` once the engine has loaded,
  * then `run` once, and then `command` for each line in the terminal.
  */
-import type { Cluster, CommandProgress, Host, View } from '#engine';
+import type { Cluster, CommandProgress, Host } from '#engine';
+import type { host as engineHost } from '../../engine/sim/host.ts';
+import { Recorder } from '../calls/recorder.ts';
 import { CellException, cellErrorFrom, type Locate, positionOf } from '../errors/errors.ts';
-import type { CommandRequest, LogLevel, Output, PaceAnswer, RunMessage } from '../protocol.ts';
+import type { CommandRequest, PaceAnswer, RunMessage } from '../protocol.ts';
 import type { Activity } from '../run/run-state.ts';
-import { addConsoleMethods } from './console-methods.ts';
-import { formatArguments } from './format-value.ts';
+import { replaceConsole } from './console-methods.ts';
+import { LimitedOutput } from './limited-output.ts';
 import { useProgramDate } from './program-date.ts';
-import { EVENTS_UNASKED, TraceSender } from './trace-sender.ts';
+import { TraceSender } from './trace-sender.ts';
 
 export interface CellHostOptions {
   /** The `host` of the engine that the program will import. */
@@ -37,16 +39,6 @@ export interface CellHost {
   release(): Promise<boolean>;
 }
 
-/** Output beyond these limits is cut off. Further events stay here until the page asks for them. */
-export const outputLimits = {
-  outputs: 1_000,
-  /** Calls of `console`. A plugin makes thousands, and what the program displays afterwards still has to fit. */
-  logs: 1_000,
-  textChars: 1_000_000,
-  oneTextChars: 50_000,
-  events: EVENTS_UNASKED,
-} as const;
-
 /** A long command reports its progress this often. */
 const PROGRESS_MS = 100;
 /** A simulation that hasn't taken a step for this long counts as waiting. */
@@ -62,19 +54,25 @@ const ENTERINGS_PER_GAP = 200;
 export function startCellHost(options: CellHostOptions): CellHost {
   const { host, locate } = options;
   const post = cloning(options.post);
-  const show = (shown: Output): void => post({ type: 'output', output: shown });
-  const output = limitOutput(show);
+  const output = new LimitedOutput((shown) => post({ type: 'output', output: shown }));
   const trace = new TraceSender(post, options.now);
   const clusters: Cluster[] = [];
   let exitCode = 0;
 
-  host.output = (view, text) => output({ kind: 'view', view, text });
+  const wholeHost = host as typeof engineHost;
+  const calls = new Recorder({
+    position: () => trace.followed?.length ?? 0,
+    process: () => wholeHost.simulation?.process,
+  });
+  wholeHost.calls = calls;
+  host.output = (view, text) => output.view(view, text);
   host.clusterCreated = (cluster) => {
     clusters.push(cluster);
+    calls.setDay(0);
     trace.follow(cluster.trace);
   };
   host.traceCreated = (created) => trace.follow(created);
-  host.readerError = readerErrors(output, locate);
+  host.readerError = readerErrors(output, calls, locate);
   const progress = tellProgress(post, options.now, trace);
   const entering = announceEntering(post, options.now, () => {
     trace.flushIfOld();
@@ -83,8 +81,10 @@ export function startCellHost(options: CellHostOptions): CellHost {
   host.entering = entering.enter;
   const simulation = watchSimulation(host, options.now);
   host.clockMoved = progress.clockMoved;
-  const logs = redirectConsole(output);
-  addConsoleMethods();
+  replaceConsole(options.now, (level, format) => {
+    output.log(level, format);
+    calls.log(format);
+  });
   useProgramDate(host);
 
   let hasEnded = false;
@@ -116,13 +116,15 @@ export function startCellHost(options: CellHostOptions): CellHost {
 
   const fail = (thrown: unknown) => {
     exitCode = 1;
-    output({ kind: 'error', error: cellErrorFrom(thrown, locate) });
+    output.error(cellErrorFrom(thrown, locate));
   };
 
   return {
     fail,
     async release() {
       if (!hasEnded) await new Promise<void>((resolve) => (released = resolve));
+      // A reused worker keeps each program's modules, which lead to the recorder.
+      calls.setDay(0);
       return simulation.waiting === 0;
     },
     activity() {
@@ -142,7 +144,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
       const replacing = clusters.at(-1)?.replaced();
       const names = await replacing?.catch(() => undefined);
       if (names?.length) post({ type: 'swapped', names });
-      logs.end(show);
+      output.end();
       trace.end();
       post({ type: 'ended', exitCode });
       hasEnded = true;
@@ -158,6 +160,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
           events: events.slice(request.from, request.to),
           ...(request.untraced && { untraced }),
           ...(wire && { listing: wire.toJSON() }),
+          ...(request.call && { call: calls.answer(request.call) }),
         };
         return post({ type: 'answer', id, answer });
       }
@@ -199,15 +202,16 @@ export function startCellHost(options: CellHostOptions): CellHost {
  * Shows each error from a hook or plugin once, although it's thrown for every node and attempt. The cluster handles
  * the error, so the program hasn't failed.
  */
-function readerErrors(output: (output: Output) => void, locate: Locate) {
+function readerErrors(output: LimitedOutput, calls: Recorder, locate: Locate) {
   const shown = new Set<string>();
   return (name: string, thrown: unknown) => {
     const error = cellErrorFrom(thrown, locate);
     const key = `${name} ${error.message} ${error.file}:${error.line}:${error.column}`;
+    const place = error.line === undefined && { readerCode: name };
+    calls.fail(name, { ...error, ...place });
     if (shown.has(key)) return;
     shown.add(key);
-    const place = error.line === undefined && { readerCode: name };
-    output({ kind: 'error', error: { ...error, ...place, message: `${name}: ${error.message}` } });
+    output.error({ ...error, ...place, message: `${name}: ${error.message}` });
   };
 }
 
@@ -254,95 +258,10 @@ function tellProgress(post: (message: RunMessage) => void, now: () => number, tr
 /** The real `setTimeout`, saved before `forbidGlobals` replaces it. */
 const { setTimeout } = globalThis;
 
-/** Browsers and Node.js report an unhandled rejection a little late, so this waits for it. */
-function unhandledRejections(): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve);
-  });
-}
-
-/** Passes outputs on until a limit is reached, then says so once. */
-function limitOutput(show: (output: Output) => void): (output: Output) => void {
-  let outputs = 0;
-  let chars = 0;
-  let errors = 0;
-  const cut = (message: string) => show({ kind: 'error', error: { name: 'OutputCut', message } });
-
-  return (output) => {
-    if (output.kind === 'error') {
-      // Errors are few unless something is very wrong, and the reader needs the first ones even after a flood.
-      if (errors++ < 20) show(output);
-      return;
-    }
-    if (outputs > outputLimits.outputs || chars > outputLimits.textChars) return;
-    // The console has a limit of its own.
-    if (output.kind === 'view') outputs += 1;
-    const limited = limitOne(output);
-    chars += limited.chars;
-    if (outputs > outputLimits.outputs) {
-      cut(`This is only the first ${outputLimits.outputs} outputs. Your program has more.`);
-    } else if (chars > outputLimits.textChars) {
-      cut('This is only the first million characters. Your program prints more.');
-    } else {
-      show(limited.output);
-    }
-  };
-}
-
-type Shown = Exclude<Output, { kind: 'error' }>;
-
-function limitOne(output: Shown): { output: Shown; chars: number } {
-  if (output.kind === 'log') {
-    const text = shorten(output.text);
-    return { output: { ...output, text }, chars: text.length };
-  }
-  const json = jsonOf(output.view);
-  if (json === undefined) return limitOne({ kind: 'log', level: 'log', text: output.text });
-  if (json.length > outputLimits.textChars / 2) {
-    const text = `This is too long to show: ${json.length} characters.`;
-    return { output: { kind: 'log', level: 'warn', text }, chars: text.length };
-  }
-  return {
-    output: {
-      kind: 'view',
-      view: JSON.parse(json) as View,
-      text: shorten(output.text),
-    },
-    chars: json.length,
-  };
-}
-
-/** A view should be plain JSON, but a program can call `host.output` with anything. Other values are shown as text. */
-function jsonOf(view: View | undefined): string | undefined {
-  try {
-    return typeof view?.kind === 'string' ? JSON.stringify(view) : undefined;
-  } catch {
-    return undefined; // The view has a cycle or a BigInt.
-  }
-}
-
-function shorten(text: string): string {
-  const limit = outputLimits.oneTextChars;
-  return text.length <= limit ? text : `${text.slice(0, limit)}\n… ${text.length - limit} more characters`;
-}
-
-/** Past the limit, lines are only counted. `end` says how many those were. */
-function redirectConsole(output: (output: Output) => void): { end(show: (output: Output) => void): void } {
-  const levels: LogLevel[] = ['log', 'info', 'warn', 'error', 'debug'];
-  let [calls, omitted] = [0, 0];
-  for (const level of levels) {
-    console[level] = (...values: unknown[]) => {
-      const text = formatArguments(values);
-      if (++calls <= outputLimits.logs) output({ kind: 'log', level, text });
-      else omitted += text.split('\n').length;
-    };
-  }
-  return {
-    end(show) {
-      const text = `… and ${omitted.toLocaleString('en-US')} more ${omitted === 1 ? 'line' : 'lines'}`;
-      if (omitted > 0) show({ kind: 'log', level: 'info', text, omitted });
-    },
-  };
+/** A browser reports an unhandled rejection in a task of its own, which it may queue behind the first timer. */
+async function unhandledRejections(): Promise<void> {
+  await new Promise((resolve) => setTimeout(resolve));
+  await new Promise((resolve) => setTimeout(resolve));
 }
 
 /**

@@ -1,18 +1,56 @@
-/** The methods of `console` that a browser would only show in its developer tools. These print with `console.log`. */
-import { formatArguments } from './format-value.ts';
+/** A program's `console`, which prints to the page and not to the browser's developer tools. */
+import type { LogLevel } from '../protocol.ts';
+import { formatArguments, formatValue } from './format-value.ts';
+import { shorten } from './limited-output.ts';
 
-export function addConsoleMethods(): void {
+const LEVELS: readonly LogLevel[] = ['log', 'info', 'warn', 'error', 'debug'];
+/** A plugin that never ends its groups would indent each call further. */
+const INDENT_MAX = 40;
+
+/**
+ * @param now the real time in milliseconds
+ * @param print gets a function that returns the text, so that a message that's left out costs no time
+ */
+export function replaceConsole(
+  now: () => number,
+  print: (level: LogLevel, format: () => string) => void,
+): void {
   const counts = new Map<string, number>();
-  console.dir = (value) => console.log(value);
-  console.group = console.groupCollapsed = console.trace = (...values) => console.log(...values);
+  const timers = new Map<string, number>();
+  let groups = 0;
+  const indented = (text: string): string =>
+    groups > 0 ? text.replace(/^/gm, ' '.repeat(Math.min(2 * groups, INDENT_MAX))) : text;
+  for (const level of LEVELS)
+    console[level] = (...values: unknown[]) => {
+      let text: string | undefined;
+      print(level, () => (text ??= shorten(indented(formatArguments(values)))));
+    };
+  console.dir = (value, options) =>
+    console.log(formatValue(value, options?.depth === null ? Number.POSITIVE_INFINITY : options?.depth));
+  console.trace = (...values) => console.log(...values);
+  console.group = console.groupCollapsed = (...values) => {
+    if (values.length > 0) console.log(...values);
+    groups++;
+  };
+  console.groupEnd = () => void (groups &&= groups - 1);
+  console.time = (label = 'default') => void timers.set(label, now());
+  console.timeLog = (label = 'default', ...values) => {
+    const start = timers.get(label);
+    if (start === undefined) console.warn(`There's no timer called '${label}'.`);
+    else console.log('%s: %dms', label, (now() - start).toFixed(3), ...values);
+  };
+  console.timeEnd = (label = 'default') => {
+    console.timeLog(label);
+    timers.delete(label);
+  };
   console.table = (data, columns) => console.log(Object(data) === data ? tableOf(data, columns) : data);
   console.countReset = (label = 'default') => counts.delete(label);
   console.count = (label = 'default') => {
     counts.set(label, (counts.get(label) ?? 0) + 1);
-    console.log(`${label}:`, counts.get(label));
+    console.log('%s:', label, counts.get(label));
   };
   console.assert = (isTrue, ...values) =>
-    isTrue || console.error(`Assertion failed${values.length > 0 ? ':' : ''}`, ...values);
+    isTrue || console.error(`Assertion failed${values.length > 0 ? `: ${formatArguments(values)}` : ''}`);
 }
 
 function tableOf(data: object, columns?: readonly string[]): string {

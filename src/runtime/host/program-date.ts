@@ -4,7 +4,7 @@ import type { RandomStream } from '../../engine/sim/random.ts';
 import { simulateDate } from '../../engine/sim/simulated-date.ts';
 import { simulateRandom } from '../../engine/sim/simulated-random.ts';
 
-/** Everywhere in a program, `Date` reads the cluster's clock and `Math.random` follows the seed, so a run can be repeated. */
+/** Everywhere in a program, `Date` reads the cluster's clock and random numbers follow the seed, so a run can be repeated. */
 export function useProgramDate(host: Host): void {
   host.simulation = undefined;
   const whole = host as typeof engineHost;
@@ -17,4 +17,19 @@ export function useProgramDate(host: Host): void {
   // A program's first line may still set the seed.
   let stream: RandomStream | undefined;
   simulateRandom(whole, () => (stream ??= whole.randomStream(host.seed)));
+  const value = { subtle: globalThis.crypto?.subtle, getRandomValues, randomUUID };
+  Object.defineProperty(globalThis, 'crypto', { value, configurable: true, writable: true });
 }
+
+const randomBelow = (limit: number): number => Math.floor(Math.random() * limit);
+
+function getRandomValues<View extends ArrayBufferView>(view: View): View {
+  const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
+  bytes.set(bytes.map(() => randomBelow(256)));
+  return view;
+}
+
+const randomUUID = (): string =>
+  'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx'.replace(/[xy]/g, (letter) =>
+    (letter === 'x' ? randomBelow(16) : 8 + randomBelow(4)).toString(16),
+  );

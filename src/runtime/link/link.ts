@@ -103,8 +103,8 @@ export function exportsOf(js: string): string[] {
 /** One file without its types. Throws a CellException if it can't be read. */
 export function readSource(source: string, file: string): LinkedModule {
   const isTypeScript = !file.endsWith('.js');
-  if (isTypeScript) refuseNamespaces(source, file);
   const js = isTypeScript ? strip(source, file) : source;
+  if (isTypeScript) refuseNamespaces(source, js, file);
   const manifest = pastedManifest(js);
   if (manifest) throw new CellException({ name: 'SyntaxError', file, ...manifest });
   return { file, source, js, imports: importsOf({ file, source, js, imports: [] }) };
@@ -136,8 +136,10 @@ function strip(source: string, file: string): string {
 }
 
 /** sucrase silently drops a namespace, and Node.js rejects it, so it's an error in every runtime. */
-function refuseNamespaces(source: string, file: string): void {
-  const found = /^[ \t]*(?:export[ \t]+)?(?:namespace|module)[ \t]+[\w$.]+[ \t]*\{/m.exec(source);
+function refuseNamespaces(source: string, js: string, file: string): void {
+  const candidates = source.matchAll(/\b(declare\s+)?(?:namespace|module)[ \t]+[\w$.]+\s*\{/g);
+  // In a string or a comment, the same words survive.
+  const found = [...candidates].find(([text, isDeclared]) => !isDeclared && !js.includes(text));
   if (!found) return;
   throw new CellException({
     name: 'SyntaxError',

@@ -105,7 +105,7 @@ function isOutput(value: unknown): value is Output {
     : value['kind'] === 'view' && isJsonObject(value['view']);
 }
 
-function isError(value: unknown): value is CellError {
+export function isError(value: unknown): value is CellError {
   return (
     isJsonObject(value) &&
     has(value, 'string', 'name', 'message') &&
@@ -143,7 +143,7 @@ function isEvent(value: unknown): value is TraceEvent {
 type JsonRecord = Record<string, unknown>;
 
 /** Whether each of these fields exists and has that type. */
-function has(value: JsonRecord, type: 'string' | 'number', ...names: readonly string[]): boolean {
+export function has(value: JsonRecord, type: 'string' | 'number', ...names: readonly string[]): boolean {
   return names.every((name) => typeof value[name] === type);
 }
 

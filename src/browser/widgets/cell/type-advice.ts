@@ -28,6 +28,10 @@ const KINDS: Readonly<Record<string, string>> = {
 /** A lookup table without a type only takes the keys that it was written with. */
 const OF_LOOKUP = /type 'string' can't be used to index type '\{ [^:]+: (number|string|boolean);/;
 
+/** The type that a helper asks for, if it's given one of the cluster's read-only objects. */
+const OF_HELPER =
+  /(?:\{ readonly |Readonly).*?' is not assignable to (?:parameter of )?type '([A-Z]\w*)(?:\[\])?'|'\(\w+: ([A-Z]\w*)\b.*' is not assignable to .*\{ readonly /;
+
 export function withTypeAdvice<Found extends Problem>(
   problem: Found | undefined,
   program: string,
@@ -40,6 +44,14 @@ export function withTypeAdvice<Found extends Problem>(
 function adviceFor(message: string, program: string): string | undefined {
   if (message.endsWith("is possibly 'undefined'."))
     return `${message} To read from it safely, write ?. after it. To change it, check it with an if first.`;
+  if (/'NodeInfo'.* type 'Node'/.test(message))
+    return "A plugin’s node is a NodeInfo. Write that type in place of Node, and import it from '#engine'.";
+  const helper = OF_HELPER.exec(message);
+  const wanted = helper?.[1] ?? helper?.[2];
+  if (wanted && !/missing|kind'/.test(message) && !wanted.startsWith('Readonly')) {
+    const type = wanted === 'Pod' ? 'ReadonlyPod' : `DeepReadonly<${wanted}>`;
+    return `This ${wanted} is read-only. Write ${type} in place of ${wanted}, and import the type ${type.replace(/<.*/, '')} from '#engine'.`;
+  }
   const valueType = OF_LOOKUP.exec(message)?.[1];
   if (valueType)
     return `To look up any string in this object, give it a type, as in const table: Record<string, ${valueType}> = { … }.`;

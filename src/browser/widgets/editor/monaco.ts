@@ -162,7 +162,7 @@ function freeTabOnEscape(editor: monaco.editor.IStandaloneCodeEditor): void {
     label: 'Let Tab leave the editor',
     keybindings: [Escape],
     keybindingContext:
-      '!suggestWidgetVisible && !findWidgetVisible && !parameterHintsVisible && !renameInputVisible && !markersNavigationVisible',
+      '!suggestWidgetVisible && !findWidgetVisible && !parameterHintsVisible && !renameInputVisible && !markersNavigationVisible && !referenceSearchVisible && !messageVisible',
     run: () => editor.updateOptions({ tabFocusMode: true }),
   });
   editor.onKeyDown(({ keyCode }) => [Escape, Shift, Tab].includes(keyCode) || indentAgain());

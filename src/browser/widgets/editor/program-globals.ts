@@ -6,7 +6,7 @@ export const programGlobals = `
 /** Prints below the program. An object is printed with its fields. */
 declare const console: Record<
   | 'log' | 'info' | 'warn' | 'error' | 'debug' | 'table' | 'count' | 'countReset' | 'assert'
-  | 'dir' | 'trace' | 'group' | 'groupCollapsed' | 'groupEnd',
+  | 'dir' | 'trace' | 'group' | 'groupCollapsed' | 'groupEnd' | 'time' | 'timeLog' | 'timeEnd',
   (...values: unknown[]) => void
 >;
 declare function structuredClone<Value>(value: Value): Value;
@@ -17,6 +17,8 @@ declare function atob(base64: string): string;
 declare function queueMicrotask(callback: () => void): void;
 /** Measures real time. For the cluster's clock, use \`Date\`. */
 declare const performance: { now(): number };
+/** Follows the seed, like \`Math.random\`, so it isn't for secrets. */
+declare const crypto: { randomUUID(): string; getRandomValues<View extends ArrayBufferView>(view: View): View };
 declare class TextEncoder { encode(text?: string): Uint8Array }
 declare class TextDecoder { decode(bytes?: Uint8Array, options?: object): string }
 declare class URL { constructor(url: string, base?: string); [member: string]: any }

@@ -51,7 +51,12 @@ async function call(
   { server: { sim }, watchReview }: WatchedContext,
 ): Promise<ReviewResponse> {
   const request = watchReview?.(hook.name, review) ?? review;
-  const outcome = await callReaderCode<unknown>(sim, hook.name, timeoutSeconds, () => hook.review(request));
+  const object = review.name || `${review.object?.metadata?.generateName ?? ''}…`;
+  const label = { callee: hook.name, method: 'review', object, input: object };
+  const ask = (): unknown => hook.review(request);
+  const outcome = await callReaderCode<unknown>(sim, hook.name, timeoutSeconds, () =>
+    host.calls ? host.calls.record(label, () => ({ request: review }), ask) : ask(),
+  );
   if (!outcome) {
     const url = `https://${hook.name}/?timeout=${timeoutSeconds}s`;
     throw new CallFailed(`failed to call webhook: Post "${url}": context deadline exceeded`);
@@ -67,6 +72,7 @@ async function call(
   const ignored = error ? undefined : ignoredField(outcome.value as ReviewResponse);
   if (error || ignored) {
     const { whyIgnored, whyUnreadable } = await sim.load(loadAdvice);
+    host.calls?.blame(hook.name, object);
     host.readerError(hook.name, new TypeError(ignored ? whyIgnored(ignored) : whyUnreadable(outcome.value)));
   }
   if (error) throw new CallFailed(error);

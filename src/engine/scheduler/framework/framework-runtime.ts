@@ -34,6 +34,7 @@ import {
   wrongScore,
   wrongStatus,
 } from './plugin-errors.ts';
+import { recordedPlugin } from './recorded-plugin.ts';
 import { type PluginScores, type ScoreTable, scoreColumn, scoreTable } from './score-table.ts';
 import { followsSharedRule } from './shared-rules.ts';
 
@@ -111,7 +112,9 @@ export class Framework {
     for (const known of [this.#byPoint, this.#byName, this.#readers]) known.clear();
     for (const each of plugins) {
       const { name } = each.plugin;
-      this.#byName.set(name, each);
+      // A framework without a snapshot only answers a question, such as `whatIf`.
+      const recorder = !each.builtIn && this.#snapshot && host.calls;
+      this.#byName.set(name, recorder ? { ...each, plugin: recordedPlugin(each.plugin, recorder) } : each);
       if (!each.builtIn) this.#readers.add(name);
     }
     this.#filters = this.#at('filter').map((plugin) => ({ plugin, known: undefined }));
@@ -392,7 +395,9 @@ export class Framework {
     for (const { plugin, weight, raw, normalized } of scores) {
       const { least, most } = rangeOf(normalized);
       if (least < 0 || most > MAX_NODE_SCORE) {
-        const error = scoreOutOfRange(plugin, least < 0 ? least : most, MAX_NODE_SCORE, normalized !== raw);
+        const score = least < 0 ? least : most;
+        if (normalized === raw) host.calls?.blame(plugin, nodes[raw.indexOf(score)]?.name ?? '');
+        const error = scoreOutOfRange(plugin, score, MAX_NODE_SCORE, normalized !== raw);
         const failure = wrapped('applying score defaultWeights on Score plugins', error);
         return new PluginFailure(failure, 'Score', plugin, error);
       }

@@ -84,7 +84,9 @@ export async function runDays(
   // A page reports a real cluster's days as they come. For a small one, the first day shouldn't have to wait.
   const isReal = isPasted || workload.pods.length > PODS_ENOUGH;
   // Day 1 has to be the first to call the plugin, or repeating it might not reveal the plugin's state.
-  const first = isReal && (await scheduleDay(workload, planDay(workload, seed, 0), rule, interval));
+  const first =
+    isReal &&
+    (await recordingDay(1, () => scheduleDay(workload, planDay(workload, seed, 0), rule, interval)));
   const missing = isReal ? await findMissing() : undefined;
   const start = deepFreeze({
     nodes,
@@ -121,7 +123,9 @@ export async function runDays(
   while (days.length < plannedDays && !days.at(-1)?.with.error) {
     const plan = planDay(workload, seed, days.length);
     const without = outcomeOf(known[days.length] ?? (await scheduleDay(workload, plan, standard, interval)));
-    const scheduled = (days.length === 0 && first) || (await scheduleDay(workload, plan, rule, interval));
+    const scheduled =
+      (days.length === 0 && first) ||
+      (await recordingDay(days.length + 1, () => scheduleDay(workload, plan, rule, interval)));
     const day = deepFreeze({ order: plan.order, without, with: outcomeOf(scheduled) });
     days.push(day);
     const isTraced = days.length * nodes.length * plan.order.length <= TRACED_PAIRS_MAX;
@@ -163,3 +167,11 @@ const podsOf = ({ pods, kept, diskZones }: Workload): Comparison['pods'] =>
 /** One string is much quicker to send to a page than thousands of objects, of which it opens a few. */
 const attemptsIn = (events: readonly TraceEvent[]): string =>
   JSON.stringify(events.map(({ kind, data }) => ({ kind, data })));
+
+/** The host keeps a plugin's calls on the days that count, and not on those that only check something. */
+async function recordingDay(day: number, schedule: () => Promise<ScheduledDay>): Promise<ScheduledDay> {
+  host.calls?.setDay(day);
+  const scheduled = await schedule();
+  host.calls?.setDay();
+  return scheduled;
+}

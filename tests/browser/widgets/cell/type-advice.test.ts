@@ -42,3 +42,17 @@ test('a type that TypeScript spells out is cut short, and the words after it sta
     "Property 'data' does not exist on type '{ nodeName?: string; nodeName?: string; …'. Did you mean 'date'?",
   );
 });
+
+test.each([
+  [
+    `Argument of type '{ readonly kind: "Pod"; }' is not assignable to parameter of type 'Pod'.`,
+    'ReadonlyPod',
+  ],
+  [
+    "Argument of type '(c: Container) => number' is not assignable to parameter of type '(value: { readonly args?: ...'.",
+    'DeepReadonly<Container>',
+  ],
+  ["Argument of type 'NodeInfo' is not assignable to parameter of type 'Node'.", 'is a NodeInfo'],
+])('a helper’s parameter is told which type to use, case %#', (message, type) => {
+  expect(withTypeAdvice({ line: 1, column: 1, message }, '')?.message).toContain(type);
+});

@@ -1,0 +1,119 @@
+/** Reports a custom plugin's calls to the host, with copies of the arguments that can change afterward. */
+import { type AnyPlugin, CycleState, type Handle } from '../../plugin-api/scheduling/framework.ts';
+import { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
+import type { Resource } from '../../plugin-api/scheduling/pod-requests.ts';
+import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import type { CallRecorder } from '../../sim/call-recorder.ts';
+
+type Method = Exclude<keyof AnyPlugin, 'name'>;
+
+const ONE_NODE = ['pod', 'node', 'state'];
+const ALL_NODES = ['pod', 'nodes', 'state'];
+const CHOSEN_NODE = ['pod', 'nodeName', 'state'];
+
+/** The names of each method's parameters. A method without names isn't recorded. */
+const parameters: Readonly<Record<Method, readonly string[]>> = {
+  preEnqueue: ['pod'],
+  preFilter: ALL_NODES,
+  filter: ONE_NODE,
+  postFilter: ALL_NODES,
+  preScore: ALL_NODES,
+  score: ONE_NODE,
+  normalizeScore: ['scores', 'pod', 'state'],
+  reserve: CHOSEN_NODE,
+  unreserve: CHOSEN_NODE,
+  permit: CHOSEN_NODE,
+  preBindPreFlight: CHOSEN_NODE,
+  preBind: CHOSEN_NODE,
+  bind: CHOSEN_NODE,
+  postBind: CHOSEN_NODE,
+  addPod: ['pod', 'added', 'node', 'state'],
+  removePod: ['pod', 'removed', 'node', 'state'],
+  less: [],
+  signPod: [],
+  eventsToRegister: [],
+};
+
+export function recordedPlugin(plugin: AnyPlugin, recorder: CallRecorder): AnyPlugin {
+  const callee = plugin.name;
+  const copies = new ArgumentCopies();
+  const methods = Object.entries(parameters).map(([method, names]) => {
+    const own: unknown = plugin[method as Method];
+    if (typeof own !== 'function') return [method, own];
+    const podAt = names.indexOf('pod');
+    if (podAt < 0) return [method, own.bind(plugin)];
+    const recorded = (...values: unknown[]): unknown => {
+      const object = (values[podAt] as ReadonlyPod).metadata.name ?? '';
+      const input = names === ONE_NODE ? (values[1] as NodeInfo).name : object;
+      return recorder.record(
+        { callee, method, object, input },
+        () => copies.byName(names, values),
+        () => own.apply(plugin, values),
+      );
+    };
+    return [method, recorded];
+  });
+  return { name: callee, ...Object.fromEntries(methods) };
+}
+
+class ArgumentCopies {
+  /** Most calls get a node that hasn't changed since the last Pod, so they share its copy. */
+  readonly #nodes = new WeakMap<NodeInfo, NodeInfo>();
+  #handle: object | undefined;
+
+  byName(names: readonly string[], values: readonly unknown[]): object {
+    const copy: Record<string, unknown> = {};
+    for (const [at, name] of names.entries()) copy[name] = this.#of(values[at]);
+    return copy;
+  }
+
+  #of(value: unknown): unknown {
+    if (value instanceof NodeInfo) return this.#ofNode(value);
+    if (value instanceof CycleState) {
+      this.#handle ??= outlineOf(value.handle);
+      return Object.assign({ podRequests: value.podRequests, handle: this.#handle }, value);
+    }
+    if (Array.isArray(value)) return value.map((each) => this.#of(each));
+    // `normalizeScore` changes its entries. Pods are frozen.
+    return typeof value === 'object' && value && 'score' in value ? { ...value } : value;
+  }
+
+  #ofNode(node: NodeInfo): NodeInfo {
+    const known = this.#nodes.get(node);
+    if (known && isSameNode(known, node)) return known;
+    const copy = node.clone();
+    copy.allocatable = node.allocatable.clone();
+    copy.labels = node.labels;
+    copy.taints = node.taints;
+    // Plugins don't have this field in their types.
+    Object.defineProperty(copy, 'position', { enumerable: false });
+    this.#nodes.set(node, copy);
+    return copy;
+  }
+}
+
+const isSameNode = (a: NodeInfo, b: NodeInfo): boolean =>
+  a.node === b.node &&
+  a.labels === b.labels &&
+  a.taints === b.taints &&
+  a.images === b.images &&
+  a.pods.length === b.pods.length &&
+  a.pods.every((pod, at) => pod === b.pods[at]) &&
+  isSameAmount(a.requested, b.requested) &&
+  isSameAmount(a.nonZeroRequested, b.nonZeroRequested) &&
+  isSameAmount(a.allocatable, b.allocatable);
+
+const isSameAmount = (a: Resource, b: Resource): boolean =>
+  a.milliCpu === b.milliCpu &&
+  a.memory === b.memory &&
+  a.ephemeralStorage === b.ephemeralStorage &&
+  a.allowedPodNumber === b.allowedPodNumber &&
+  (b.scalar.size === 0 || [...b.scalar].every(([name, amount]) => a.scalar.get(name) === amount));
+
+const emptyMethod = (): void => {};
+
+/** The handle's names without its contents, which would keep each day's whole scheduler in memory. */
+const outlineOf = (handle: Handle): object => ({
+  ...Object.fromEntries(Object.keys(handle).map((name) => [name, emptyMethod])),
+  client: Object.create(Object.getPrototypeOf(handle.client)),
+});
