@@ -12,6 +12,7 @@ tcp-and-tls:
 post:
   - kubectl apply
   - apply vs create
+  - AlreadyExists
   - kubectl apply vs create
 score:
   - how does the scheduler pick a node

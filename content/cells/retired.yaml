@@ -45,6 +45,7 @@ tcp-and-tls:
   source-code-how-a-certificate-is-checked: how-we-know
 
 post:
+  what-if-you-send-the-same-pod-again: text
   client/two-commands.ts: { subject: '*' }
   client/post.ts: {}
   client/apply-twice.ts: {}
@@ -117,6 +118,7 @@ mutating-admission:
   use-it-on-your-cluster: workbench-mutate
 
 defaulting-and-validation:
+  what-if-you-set-a-limit: text
   gate/fill-and-check.ts: { subject: nginx }
   gate/only-a-limit.ts: {}
   gate/who-wrote-it.ts: {}
@@ -134,6 +136,7 @@ defaulting-and-validation:
   how-we-know-the-run-and-the-source-code: how-we-know
 
 validating-admission:
+  the-same-step-in-a-few-lines: how-we-know
   gate/no-privileged.ts: { title: "What else does the policy miss?" }
   gate/no-latest.ts: { title: "One policy, three images" }
   gate/gates.ts: { subject: risky }

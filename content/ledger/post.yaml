@@ -1,12 +1,8 @@
 claims:
   name-taken:
-    - { cell: steps/post.ts, whatIf: Repeat the command, holds: [AlreadyExists, '409'] }
+    - { cell: steps/post.ts, whatIf: Run it twice, holds: [AlreadyExists, '409'] }
   address:
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, function: RequestInfoFactory.NewRequestInfo }
-  three-and-one:
-    - { recording: wire/run-warm.json, holds: ['/api/v1/namespaces/default/pods?fieldManager=kubectl-run'] }
-    - { recording: wire/run-cold.json, holds: [/apis, /api] }
-    - { recording: story/nginx.json, at: e0002, holds: fieldManager=kubectl-run }
   verbosity:
     - { recording: kubectl/run-help.json, at: run-v6, holds: 201 Created }
     - { recording: story/nginx.json, at: e0001, holds: Request Body }
@@ -14,10 +10,12 @@ claims:
     - { recording: wire/run-cold.json, holds: [/apis, /api] }
     - { source: staging/src/k8s.io/client-go/discovery/discovery_client.go, function: DiscoveryClient.ServerGroups }
   cache:
+    - { recording: wire/run-warm.json, holds: ['/api/v1/namespaces/default/pods?fieldManager=kubectl-run'] }
     - { source: staging/src/k8s.io/cli-runtime/pkg/genericclioptions/config_flags.go, function: ConfigFlags.toDiscoveryClient }
   create-posts:
     - { recording: kubectl/apply.json, at: create-exists, holds: [POST, AlreadyExists] }
   apply:
+    - { cell: steps/post.ts, whatIf: Apply it twice, holds: ['404', pod/web created, pod/web unchanged] }
     - { recording: kubectl/apply.json, at: apply-new, holds: [GET, POST, created] }
     - { recording: kubectl/apply.json, at: apply-change, holds: [GET, PATCH, configured] }
     - { recording: kubectl/apply.json, at: apply-unchanged, holds: [GET, unchanged] }
@@ -44,5 +42,9 @@ claims:
   own-connection:
     - { ledger: c09 }
 waived:
+  said again:
+    - Yet you can apply
   direction:
+    - Before you send it
+    - Try it with web.yaml
     - kubectl proxy adds

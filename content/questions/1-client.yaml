@@ -45,7 +45,7 @@ questions:
       - { run: kubectl run nginx --image nginx, shows: Error from server (AlreadyExists) }
     choices:
       - says: It reached the API server, which turned it down.
-        because: "`Error from server` means that the kubeconfig and the connection both worked. kubectl sent its `POST`, and the answer was `409 Conflict`."
+        because: "`Error from server` means that the kubeconfig and the connection both worked. kubectl sent its `POST`, and the answer was `409 Conflict`. `apply` would have asked for the Pod first."
       - says: It never left your computer, because kubectl remembered the name.
         because: kubectl doesn't remember your Pods. It fills in its template, and leaves it to the server to say whether the name is free.
         reread: 4

@@ -12,7 +12,7 @@ test('three requests with an empty cache, and then one', async () => {
     [false, '/api', '/apis', pods],
     [true, pods],
   ]);
-  expect(caption).toBe('Two requests filled the cache, so the second command needs only one.');
+  expect(caption).toBe('The second POST has a new name, so it works. With the cache, one request is enough.');
   expect(at('Again').text).toContain('pods → /api/v1');
   expect(at('Cache').text).toContain('GET /api 200 GET /apis 200');
   expect(at('Cache').text).not.toContain('POST');
@@ -33,6 +33,14 @@ test('apply reads the Pod, and creates it if it’s missing', async () => {
     { method: 'GET', path: `${pods}/web`, hasBody: false, status: 404 },
     { method: 'POST', path: pods, hasBody: true, status: 201 },
   ]);
+});
+
+test('a second run fails, and a second apply only reads', async () => {
+  expect((await play(closeUp, { second: 'run nginx --image nginx' })).text).toContain('AlreadyExists');
+  const { text, facts } = await play(closeUp, { first: 'apply -f web.yaml', second: 'apply -f web.yaml' });
+  expect(text).toContain('GET …/web 404 POST …/pods 201');
+  expect(facts.calls[1]?.outcome).toBe('unchanged');
+  expect(facts.calls[1]?.requests.filter(({ hasBody }) => hasBody)).toEqual([]);
 });
 
 test('commands that run at the same time keep their own requests', async () => {

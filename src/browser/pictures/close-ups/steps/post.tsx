@@ -1,4 +1,4 @@
-/** Step 4: envelopes go into the API server, and the first two replies fill kubectl's cache. */
+/** Step 4: envelopes go into the API server, and each command gets a list of its requests. */
 
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Switch } from '../kit/controls.tsx';
@@ -21,6 +21,14 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Switch setting="emptyCache" label="empty cache" />
+      <Choice
+        setting="first"
+        label="First"
+        options={[
+          ['run nginx --image nginx', 'run'],
+          ['apply -f web.yaml', 'apply'],
+        ]}
+      />
       <Choice
         setting="second"
         label="Then"

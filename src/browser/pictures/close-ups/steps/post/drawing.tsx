@@ -7,16 +7,17 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { ApiServer } from '../../kit/components.tsx';
 import { At, along, type Spot, thrown } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
-import { Box, Tag } from '../../kit/things.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
+import { Box, Stamp, Tag } from '../../kit/things.tsx';
 import { Laptop, NEW_POD, ON_SCREEN, Road, Terminal } from '../client/machines.tsx';
-import type { Call, Facts, Request } from './facts.ts';
+import { type Call, type Facts, isForSchema, type Request } from './facts.ts';
 import { roundsOf } from './stops.tsx';
 
 /** Requests take the upper lane, and replies the lower one. */
 const [ROAD, BACK] = [100, 126];
 const CACHE = 208;
 const LISTS = 218;
+const ROWS_ABOVE_STAMP = 2;
 /** How far a request has come when it's in the middle of the road, and when it's inside the API server. */
 const [MIDWAY, INSIDE] = [0.3, 0.55];
 /** A path has the API group and its version, maybe a namespace, and the kind. */
@@ -36,8 +37,8 @@ function tripsOf({ facts, progress }: DrawingProps<Facts>): Trip[] {
   });
 }
 
-const toneOf = ({ isDiscovery, path }: Request): Tone =>
-  isDiscovery || path.startsWith('/openapi') ? 'quiet' : 'kubectl';
+const toneOf = (request: Request): Tone =>
+  request.isDiscovery || isForSchema(request) ? 'quiet' : 'kubectl';
 const isSaved = ({ isDiscovery, status = 500 }: Request): boolean => isDiscovery && status < 400;
 
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
@@ -213,7 +214,7 @@ const Card = (): ComponentChildren => (
   </g>
 );
 
-/** A command, and a line for each request that it has sent so far. */
+/** A command, and a line for each request that it has sent so far. The second command's outcome is stamped below them. */
 function List(props: {
   call: Call;
   number: number;
@@ -222,12 +223,20 @@ function List(props: {
 }): ComponentChildren {
   const { call, number, trips, width } = props;
   const hasStarted = number === 1 || trips.some(({ share }) => share > 0);
+  if (!hasStarted) return <rect class="upcoming" data-tone="kubectl" width={width} height={28} rx={8} />;
   return (
-    <At opacity={hasStarted ? 1 : 0.55}>
+    <>
       <Terminal width={width} height={28} />
       <Text x={10} y={14} anchor="start" color={ON_SCREEN} width={width - 14} isCode>
         {`${number}: ${call.line.replace(/^kubectl | --.*/g, '').replace(/ -f .*/, '')}`}
       </Text>
+      {call.outcome && number > 1 && trips.length <= ROWS_ABOVE_STAMP && (
+        <At spot={[width - widthOf(call.outcome, { size: 17 }) / 2 - 18, 56 + 21 * trips.length]}>
+          <Stamp tone={call.hasFailed ? 'bad' : 'good'} shown={between(trips.at(-1)?.share ?? 0, 0.9, 1)}>
+            {call.outcome}
+          </Stamp>
+        </At>
+      )}
       {trips.map(({ request, share }, row) => (
         <At key={row} spot={[0, 42 + 21 * row]} opacity={between(share, MIDWAY + 0.1, INSIDE)}>
           <At spot={[13, 8]} scale={0.66}>
@@ -243,6 +252,6 @@ function List(props: {
           </At>
         </At>
       ))}
-    </At>
+    </>
   );
 }

@@ -14,9 +14,12 @@ export interface Request {
 
 export interface Call {
   readonly line: string;
-  /** Of a long list, the first few and the last. */
+  /** Of a long list, the first two and the last two. Requests for schemas are left out first. */
   readonly requests: readonly Request[];
   readonly requestCount: number;
+  /** What kubectl said about the object, such as `created` or `AlreadyExists`. */
+  readonly outcome: string | undefined;
+  readonly hasFailed: boolean;
   /** The cache knew the server when the command started. */
   readonly isCached: boolean;
   /** What the command asked for, if the cluster has no such kind. */
@@ -29,6 +32,8 @@ export interface Facts {
 }
 
 const REQUESTS_MAX = 4;
+
+export const isForSchema = ({ path }: Pick<Request, 'path'>): boolean => path.startsWith('/openapi');
 
 export const hasDiscovery = ({ requests }: Call): boolean => requests.some(({ isDiscovery }) => isDiscovery);
 
@@ -47,11 +52,14 @@ export function read(run: Run, subject: string): Facts | undefined {
 function callOf({ line, events }: Command): Call {
   const sent = ofKind(events, 'request.sent').map(({ data }) => data);
   const replies = ofKind(events, 'response.received').map(({ data }) => data);
-  const stderr = ofKind(events, 'command.finished')[0]?.data.stderr ?? '';
+  const { stdout = '', stderr = '', exitCode = 0 } = ofKind(events, 'command.finished')[0]?.data ?? {};
+  const listed = sent.length > REQUESTS_MAX ? sent.filter((request) => !isForSchema(request)) : sent;
   return {
     line,
-    requests: sent
-      .filter((_, index) => index < REQUESTS_MAX - 1 || index === sent.length - 1)
+    outcome: (/^Error from server \((\w+)\)/m.exec(stderr) ?? /^\S+\/\S+ ([a-z]+)\n$/.exec(stdout))?.[1],
+    hasFailed: exitCode !== 0,
+    requests: listed
+      .filter((_, index) => index < REQUESTS_MAX / 2 || index >= listed.length - REQUESTS_MAX / 2)
       .map(({ request, method, path, body }) => ({
         method,
         path,

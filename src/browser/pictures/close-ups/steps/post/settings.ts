@@ -5,5 +5,6 @@ import type { Places } from '../../places/place.ts';
 
 export const settings: Places = {
   emptyCache: lines("  KUBECACHEDIR: '/tmp/empty-cache',", { after: 'const env = {' }),
+  first: literal('await kubectl(', { above: 'await kubectl(' }),
   second: literal('await kubectl(', { below: 'await kubectl(' }),
 };

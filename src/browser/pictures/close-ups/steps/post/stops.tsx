@@ -27,7 +27,7 @@ export function stops(facts: Facts): Stop[] {
   return [
     {
       name: 'Start',
-      caption: `kubectl starts with ${isCached ? 'a full' : 'an empty'} cache.`,
+      caption: `kubectl is connected, and hasn’t sent anything yet. Its cache is ${isCached ? 'full' : 'empty'}.`,
       shows: isCached,
     },
     ...roundsOf(facts).flatMap((round) => {
@@ -68,6 +68,8 @@ function answeredCaption({ call, requests, stops: [, name] }: Round, { calls }: 
   if (call.unknownKind) return `There’s still no “${call.unknownKind},” so kubectl gives up.`;
   if (status === 409 && requests.at(-1)?.method === 'POST')
     return 'The API server replies 409: that name is taken.';
+  if (call.outcome === 'unchanged' && requests.at(-1) === call.requests.at(-1))
+    return 'apply looks first, and finds nothing to change.';
   if (name === 'Done' && first && call.isCached && !hasDiscovery(call)) return cachedCaption(first, call);
   if (name === 'Done' && first && second)
     return `kubectl sent ${counted(first.requestCount, 'request')}, and then ${second.requestCount}.`;
@@ -82,11 +84,13 @@ function lastRequestOf({ requests }: Call): string {
   return `${method} ${path.replace(/\?.*/, '').replace('/namespaces/default/', '/…/')}`;
 }
 
-/** The answer to the step's title, if the second command found its path in the cache. */
+/** The last caption, if the second command found its path in the cache. */
 function cachedCaption(first: Call, second: Call): string {
   const { requestCount } = second;
   if (requestCount === 1 && lastRequestOf(second) !== lastRequestOf(first))
     return `With the cache, one request is enough: ${lastRequestOf(second)}.`;
+  if (requestCount === 1 && first.outcome === 'created' && second.outcome === 'created')
+    return 'The second POST has a new name, so it works. With the cache, one request is enough.';
   const cache = hasDiscovery(first) ? 'Two requests filled the cache' : 'The cache was already full';
   return requestCount === 1
     ? `${cache}, so the second command needs only one.`
