@@ -5,7 +5,10 @@ claims:
   compiled-order:
     - { recording: story/nginx.json, at: setup.admissionOrder, holds: [NamespaceLifecycle, LimitRanger, ServiceAccount, MutatingAdmissionWebhook] }
     - { source: pkg/kubeapiserver/options/plugins.go, function: AllOrderedPlugins }
-  three-change-it:
+  grows:
+    - { recording: story/nginx.json, at: e0001, holds: [Request Body, ClusterFirst] }
+    - { claim: mutating-admission/defaults-first }
+    - { claim: mutating-admission/moves-on }
     - { recording: story/nginx.json, at: e0005, holds: ['serviceAccountName: default', 'priority: 0', 'preemptionPolicy: PreemptLowerPriority', 'tolerationSeconds: 300', kube-root-ca.crt] }
     - { ledger: m04 }
   service-account:
@@ -55,7 +58,15 @@ claims:
   opt-out:
     - { ledger: c05 }
     - { cell: steps/mutating-admission.ts, whatIf: Turn automount off, holds: No mounts. }
+  swapped:
+    - { cell: steps/mutating-admission.ts, whatIf: Swap the image, holds: [pod/nginx created, runs docker.io/library/redis] }
+  two-containers:
+    - { cell: steps/mutating-admission.ts, whatIf: Add a container, holds: [runs docker.io/library/nginx, runs docker.io/library/redis] }
+  moves-on:
+    - { cell: steps/mutating-admission.ts, holds: [team, web, /var/run/secrets/kubernetes.io/serviceaccount] }
+  no-notice:
+    - { claim: mutating-admission/swapped }
+    - { claim: mutating-admission/webhook-contract }
 waived:
-  said again:
-    - kubectl run doesn't mention any of
-    - You only see them
+  direction:
+    - As an experiment

@@ -11,4 +11,7 @@ const pod = cluster.pod('nginx');
 if (pod) {
   display(pod.metadata.labels ?? 'No labels.');
   display(pod.spec.containers[0]?.volumeMounts ?? 'No mounts.');
+  for (const c of pod.status.containerStatuses ?? [])
+    if (c.ready)
+      display(`${pod.spec.nodeName} runs ${c.image}`);
 }

@@ -234,5 +234,7 @@ test.each<[string, Edit, RegExp]>([
 test('step 7 has no tick for a Pod that fails later', async () => {
   const [book, failed] = [await play(mutating), await play(mutating, code({}, goldDisk))];
   const ticksIn = ({ html }: typeof book): number => html.split('<g data-tone="good"').length - 1;
-  expect([ticksIn(book), ticksIn(failed)]).toEqual([2, 0]);
+  // Each of the two drawings has a tick and a running process.
+  expect([ticksIn(book), ticksIn(failed)]).toEqual([4, 0]);
+  expect(failed.text).toContain('Later, nothing runs.');
 });

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/facts.ts';
@@ -21,10 +22,8 @@ test('a sidecar gets its token in the second round', async () => {
     'hook.example.com changed 3,0',
   ]);
   expect(facts.containers.map(({ hasToken }) => hasToken)).toEqual([true, true]);
-  expect(at('Round 2').caption).toBe(
-    'The Pod changed, so the plugins run again. ServiceAccount writes 4 lines.',
-  );
-  expect(at('Done').text).toMatch(/- name: nginx .*mountPath.* - name: log /);
+  expect(at('Round 2').caption).toBe('The plugins run again. ServiceAccount added a mount for the token.');
+  expect(at('Round 2').text).toMatch(/- name: log .*mountPath/);
 });
 
 test('each stop shows the Pod as it was then', async () => {
@@ -43,8 +42,26 @@ test('each stop shows the Pod as it was then', async () => {
     '59',
   ]);
   expect(at('Priority').text).toContain('priority: 0');
-  expect(at('Done').text).toContain('round 2: +4');
+  expect(at('Done').text).toContain('round 2: token');
   expect(hint).toMatch(/^ServiceAccount ran again and put the token back/);
+});
+
+test('the text has the picture’s numbers of lines', async () => {
+  const { at } = await play(closeUp);
+  const linesAt = (stop: string): string | undefined => /Pod nginx, (\d+) lines/.exec(at(stop).text)?.[1];
+  expect(readFileSync('content/steps/mutating-admission.mdx', 'utf8')).toContain(
+    `Your ${linesAt('Sent')} lines are about to become ${linesAt('Done')}.`,
+  );
+});
+
+test.each([
+  [{}, 'label', 'nginx'],
+  [{ swapsImage: true }, 'image', 'redis'],
+  [{ addsCache: true }, 'container', 'nginx redis'],
+])('with %j, the drawing names the change and what runs', async (settings, change, images) => {
+  const { text } = await play(closeUp, settings);
+  expect(text).toContain(`your webhook ${change}`);
+  expect(text).toContain(`Later, node-1 runs ${images}`);
 });
 
 test('a plugin that’s switched off writes nothing', async () => {
@@ -66,7 +83,7 @@ test.each([
     'two hooks, in their order',
     `mutating: [${hook('b.io', patch("pod.spec.hostname = 'x'"))}, ${hook('a.io', patch("pod.spec.containers[0].image = 'redis'"))}]`,
     ['b.io changed 1,0', 'a.io changed 1,0'],
-    /b\.io writes 1 line\. a\.io writes 1 line\. ServiceAccount added/,
+    /b\.io set hostname to x\. a\.io set image to redis\. ServiceAccount added/,
   ],
   [
     'a hook that throws',
@@ -90,7 +107,7 @@ test.each([
     'two plugins, of which one changes nothing',
     `plugins: [${plugin('Host', "({ object }) => { if (object.spec) object.spec.hostname = 'x'; }")}, ${plugin('Idle', '() => {}')}]`,
     ['Host changed 1,0', 'Idle unchanged 0,0'],
-    /Host writes 1 line\. Idle changes nothing/,
+    /Host set hostname to x\. Idle changes nothing/,
   ],
 ])('draws %s', async (_what, admission, stations, caption) => {
   const drawn = draw(closeUp, await runWith(`{ admission: { ${admission} } }`));

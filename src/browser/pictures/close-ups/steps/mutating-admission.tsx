@@ -31,6 +31,8 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   reason: (facts) => (facts.table ? undefined : whyNoEffect(facts)),
   Controls: () => (
     <>
+      <Switch setting="swapsImage" label="swap the image" />
+      <Switch setting="addsCache" label="add a container" />
       <Switch setting="disabled" item="ServiceAccount" label="ServiceAccount plugin" inverted />
       <Switch setting="automount" label="automount" />
     </>

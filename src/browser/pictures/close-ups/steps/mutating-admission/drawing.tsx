@@ -1,6 +1,5 @@
 /** Step 7's drawing: the plugins in a row, the Pod's way past them, and below it what each one has written. */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
 import { arrival, clamp, eased, track } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
@@ -8,13 +7,15 @@ import { POD_BARS } from '../../kit/components.tsx';
 import { At, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { CallPill, PassOrFail, Reason, reasonHeight, Stamp, Station } from '../../kit/things.tsx';
+import { changeNameOf } from './change-names.ts';
 import { type Facts, FIRST_MUTATOR_STOP, type Mutator } from './facts.ts';
-import { type GrowingLine, linesAt } from './growing-lines.ts';
+import type { GrowingLine } from './growing-lines.ts';
 import { ARRIVED, PodSheet } from './pod-sheet.tsx';
+import { RUNNING_HEIGHT, Running } from './running.tsx';
 import { againOf, hasStopped, isOnlyWebhook, toneOf } from './stops.tsx';
 
 const STATIONS = 32;
-const GROWTH = 70;
+const CHANGES = 70;
 const WAY = 98;
 const SHEET = 116;
 
@@ -27,6 +28,9 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   const again = xOf(FIRST_MUTATOR_STOP + againOf(facts));
   const way = [16, ...stationStops.map(xOf), ...(hasSecondRound ? [again] : []), width - 18];
   const x = track(time, way, 0, ARRIVED);
+  const repeater = mutators[againOf(facts)];
+  const hasOutcome = facts.running !== undefined || failsLater;
+  const outcomeRoom = hasOutcome ? RUNNING_HEIGHT * eased(progress('Done'), 0, ARRIVED) : 0;
   const refused = mutators.findIndex(hasStopped);
   const end = hasSecondRound ? count + 1 : FIRST_MUTATOR_STOP + refused;
   const rejected = eased(
@@ -67,9 +71,9 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 isOff={mutator?.outcome === 'off'}
               />
             </At>
-            <At spot={[xOf(own), GROWTH]} opacity={eased(arrival(time, own), 0.6, 0.9)}>
-              <Text tone={tone} isBold>
-                {growthAt(lines, own)}
+            <At spot={[xOf(own), CHANGES]} opacity={eased(arrival(time, own), 0.6, 0.9)}>
+              <Text tone={tone} width={(right - left) / count} isBold>
+                {mutator ? (changeNameOf(mutator, 0)?.word ?? 'nothing') : 'blanks'}
               </Text>
             </At>
           </g>
@@ -86,7 +90,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         hasArrow
       />
       <At spot={[(again + xOf(count)) / 2, WAY - 11]} opacity={eased(progress('Round 2'), 0.6, 0.9)}>
-        <Text tone="reader">{`round 2: ${growthAt(lines, count + 1)}`}</Text>
+        <Text tone="reader">{`round 2: ${(repeater && changeNameOf(repeater, 1)?.word) ?? 'nothing'}`}</Text>
       </At>
       <At spot={[x, WAY + 13]} scale={0.56}>
         <Document bars={POD_BARS} />
@@ -100,13 +104,18 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
           lines={lines}
           time={time}
           width={width - 18}
-          height={HEIGHT - SHEET - 8}
+          height={HEIGHT - SHEET - 8 - outcomeRoom}
           covered={rejected > 0 ? reasonHeight(reason, width - 36) + 4 : 0}
           reason={rejected > 0 ? reason : ''}
           hasBars={width === WIDE}
           authorOf={authorOf}
         />
       </At>
+      {hasOutcome && (
+        <At spot={[20, HEIGHT - RUNNING_HEIGHT / 2]}>
+          <Running running={facts.running} width={width - 28} shown={eased(progress('Done'), ARRIVED, 1)} />
+        </At>
+      )}
       <At spot={[clamp(x - 92, 80, width - 100), WAY]}>
         <CallPill call={call} width={160} />
       </At>
@@ -120,12 +129,4 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       </At>
     </>
   );
-}
-
-/** How many lines the Pod gained or lost at a stop, with a sign, or else how many changed. */
-function growthAt(lines: readonly GrowingLine[], stop: number): string {
-  const growth = linesAt(lines, stop).length - linesAt(lines, stop - 1).length;
-  const written = lines.filter(({ added }) => added === stop).length;
-  if (growth === 0 && written > 0) return `${written} changed`;
-  return `${growth < 0 ? '−' : '+'}${counted(Math.abs(growth), 'line')}`;
 }

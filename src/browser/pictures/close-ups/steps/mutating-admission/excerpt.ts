@@ -22,7 +22,7 @@ function withParents(lines: readonly GrowingLine[], index: number): number[] {
 }
 
 /**
- * A stop that changes nothing shows the token's mount and what the reader wrote, and else the containers.
+ * A stop that changes nothing shows what the reader wrote, and the containers' images.
  * @param room how many rows fit
  * @param reason why the Pod is rejected. The reader's lines that it mentions come first.
  */
@@ -30,9 +30,7 @@ export function excerptAt(all: readonly GrowingLine[], stop: number, room: numbe
   const kept = new Set(linesAt(all, stop));
   const lines = all.filter((line) => kept.has(line) || line.removed === stop);
   const changed = lines.filter(({ added, removed }) => added === stop || removed === stop);
-  const mounts = lines.filter(({ tokenOf }) => tokenOf);
-  const evidence =
-    mounts.length > 0 ? mounts : lines.filter(({ text }) => /^[ -]*(?:image|automount\w+):/.test(text));
+  const evidence = lines.filter(({ text }) => /^[ -]*(?:image|automount\w+):/.test(text));
   const wanted =
     changed.length > 0 ? changed : [...evidence, ...lines.filter(({ tone }) => tone === 'reader')];
   const mentioned = new Set(wordsIn(reason));

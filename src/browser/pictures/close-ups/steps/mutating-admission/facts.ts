@@ -8,9 +8,10 @@ import {
 } from '../../../../../engine/apiserver/admission/order.ts';
 import { linesOf } from '../../../../../explain/questions/lines.ts';
 import { podFailureOf } from '../../../../../explain/questions/pod-failure.ts';
+import { containerStatusesOf } from '../../../../../explain/questions/pod-state.ts';
 import { createRequestOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { podVersions } from '../../../../../explain/questions/versions.ts';
+import { podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import { changesIn, type PodChange } from '../admission/changes.ts';
 import { type GrowingLine, growingLines, TOKEN_PATH } from './growing-lines.ts';
 
@@ -23,7 +24,7 @@ export interface Mutator {
   readonly outcome: 'changed' | 'unchanged' | 'off' | 'rejected' | 'failed' | 'ignored' | 'not reached';
   /** How many lines it wrote in the first round, and in the second. */
   readonly written: readonly [number, number];
-  /** What it changed in each round. Empty for a built-in plugin. */
+  /** What it changed in each round. */
   readonly changes: readonly [PodChange[], PodChange[]];
   /** The versions of the Pod that it made. */
   readonly versions: readonly number[];
@@ -43,6 +44,8 @@ export interface Facts {
   readonly invalid?: string;
   /** The Pod got through this step, and failed later. */
   readonly failsLater?: true;
+  /** The images of the containers that run when the program ends. */
+  readonly running?: { readonly node: string; readonly images: readonly string[] } | undefined;
 }
 
 /** The Pod is sent, and gets its defaults. Each mutator has a stop from here on, and the second round follows them. */
@@ -87,7 +90,7 @@ export function read(run: Run, pod: string): Facts | undefined {
           .filter((version) => (versions[version]?.event ?? 0) > secondRound === isSecond)
           .reduce((sum, version) => sum + linesWritten(version), 0);
       const changesInRound = (isSecond: boolean): PodChange[] =>
-        isBuiltInPlugin(name) ? [] : changesIn(own.filter(({ id }) => id > secondRound === isSecond));
+        changesIn(own.filter(({ id }) => id > secondRound === isSecond));
       return {
         name,
         kind: kindOf(name, plugin),
@@ -123,10 +126,21 @@ export function read(run: Run, pod: string): Facts | undefined {
           : projected?.sources?.some((source) => source?.serviceAccountToken);
       }),
     })),
+    running: isRejected ? undefined : runningOf(run, pod),
     ...(isRejected && { rejection: message }),
     ...(ofKind(request, 'object.validated')[0]?.data.causes[0] && { invalid: message }),
     ...(failure && failure.kind !== 'rejected' && failure.pod === pod && { failsLater: true }),
   };
+}
+
+function runningOf(run: Run, pod: string): Facts['running'] {
+  const last = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
+  const { nodeName, containers = [], initContainers = [] } = last?.spec ?? {};
+  const names = containerStatusesOf(last).flatMap(({ name, state }) => (state?.running ? name : []));
+  const images = [...containers, ...initContainers].flatMap(({ name, image = '' }) =>
+    names.includes(name) ? image : [],
+  );
+  return nodeName && images.length > 0 ? { node: nodeName, images } : undefined;
 }
 
 export const hasNoToken = ({ containers, rejection, invalid }: Facts): boolean =>

@@ -1,8 +1,8 @@
 /** Where step 7's controls are in its program. */
 import { flagSwitch } from '../../places/command.ts';
-import { oneOf } from '../../places/lines.ts';
+import { lines, oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
-import { mapped, type Places } from '../../places/place.ts';
+import { mapped, type Place, type Places } from '../../places/place.ts';
 
 const command = mapped(
   oneOf({
@@ -32,7 +32,25 @@ export const webhookSettings: Places = {
   reinvokes: { ...reinvokes, file: 'webhook.ts', older: reinvokes },
 };
 
+/** A switch for some lines in the webhook, below the one that adds the label. */
+const inWebhook = (code: string): Place => ({
+  ...lines(code.replace(/^/gm, '      '), { after: 'metadata.labels =' }),
+  file: 'webhook.ts',
+  isSample: true,
+});
+
+/** Released embeds set this value, but the step has no control for it. So the card doesn't highlight it. */
+const unmarkedReinvokes: Place = {
+  find(text) {
+    const found = reinvokes.find(text);
+    return found && { ...found, range: undefined };
+  },
+};
+
 export const settings: Places = {
+  swapsImage: inWebhook("for (const container of spec.containers)\n  container.image = 'redis';"),
+  addsCache: inWebhook("spec.containers.push({ name: 'cache', image: 'redis' });"),
   automount: { find: (text) => command.find(text) ?? overrides.find(text) },
   ...webhookSettings,
+  reinvokes: { ...unmarkedReinvokes, file: 'webhook.ts', older: unmarkedReinvokes },
 };

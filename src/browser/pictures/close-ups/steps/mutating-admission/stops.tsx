@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
-import { fitted, Name } from '../../kit/text.tsx';
-import { changeWords } from '../admission/changes.ts';
+import { Name } from '../../kit/text.tsx';
+import { changeNameOf, clauseFor } from './change-names.ts';
 import { type Facts, FIRST_MUTATOR_STOP, hasEmptyMount, type Mutator } from './facts.ts';
 import { linesAt } from './growing-lines.ts';
 
@@ -40,11 +40,11 @@ export function stops(facts: Facts): Stop[] {
   const secondRound: Stop = {
     name: 'Round 2',
     caption: stopper ? (
-      <>The plugins run again. {captionOf(stopper, facts, last)}</>
+      <>The plugins run again. {captionOf(stopper, facts)}</>
     ) : again?.written[1] ? (
       <>
-        The Pod changed, so the plugins run again. <Name tone={toneOf(again)}>{titleOf(again, facts)}</Name>{' '}
-        writes {counted(again.written[1], 'line')}.
+        The plugins run again. <Name tone={toneOf(again)}>{titleOf(again, facts)}</Name>{' '}
+        {changeNameOf(again, 1)?.clause}.
       </>
     ) : (
       'The Pod changed, so the plugins run again. They add nothing.'
@@ -69,7 +69,6 @@ export function stops(facts: Facts): Stop[] {
         caption: captionOf(
           hasSecondRound && mutator === stopper ? { ...mutator, outcome: 'changed' } : mutator,
           facts,
-          FIRST_MUTATOR_STOP + index,
         ),
         shows: [mutator.outcome, changesAt(FIRST_MUTATOR_STOP + index)],
         isMissed: mutator.outcome === 'not reached',
@@ -124,19 +123,8 @@ function answerOf(facts: Facts, last: number): ComponentChildren {
   );
 }
 
-/** What the book's webhook does. The reader's own changes are told first. */
-const BOOK_CHANGE = 'added the label team=web';
-
-function effectOf({ outcome, changes: [first, second] }: Mutator): string {
-  const [change, ...others] = [...first, ...second]
-    .map(changeWords)
-    .sort((a, b) => Number(a === BOOK_CHANGE) - Number(b === BOOK_CHANGE));
-  if (!change) return outcome === 'ignored' ? 'failed, and was ignored' : 'returned no changes';
-  const words = fitted(change, 400);
-  if (others.includes(change)) return `${words} twice`;
-  if (others.length === 1 && `${change}${others}`.length < 64) return `${change}, and ${others}`;
-  return others.length > 0 ? `${words}, and made ${counted(others.length, 'more change')}` : words;
-}
+const effectOf = ({ outcome, changes }: Mutator): string =>
+  clauseFor(changes.flat()) ?? (outcome === 'ignored' ? 'failed, and was ignored' : 'returned no changes');
 
 function tokenWords({ lines, mutators }: Facts, last: number): ComponentChildren {
   const mount = linesAt(lines, last).find(({ tokenOf }) => tokenOf);
@@ -151,16 +139,9 @@ function tokenWords({ lines, mutators }: Facts, last: number): ComponentChildren
   return isOff ? 'Without ServiceAccount, there’s no token.' : 'ServiceAccount added no token.';
 }
 
-function captionOf(mutator: Mutator, facts: Facts, stop: number): ComponentChildren {
-  const removed = facts.lines.filter((line) => line.removed === stop).length;
-  const [written] = mutator.written;
-  const isToken = facts.lines.some(({ tokenOf, added }) => tokenOf && added === stop);
+function captionOf(mutator: Mutator, facts: Facts): ComponentChildren {
   const did = {
-    changed: isToken
-      ? `writes ${counted(written, 'line')} for a token volume`
-      : removed > written
-        ? `deletes ${counted(removed, 'line')}`
-        : `writes ${counted(written, 'line')}`,
+    changed: changeNameOf(mutator, 0)?.clause ?? 'changes nothing',
     unchanged: 'changes nothing',
     off: 'is switched off',
     rejected: 'rejects the Pod, so it’s never stored',
