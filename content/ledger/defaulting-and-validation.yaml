@@ -46,7 +46,5 @@ waived:
     - The API server only fills in fields
     - If you switch a running Pod
   direction:
-    - This step goes back
-    - Here's your Pod's spec
-    - Many other fields stay empty
+    - For a second experiment
     - With --dry-run=server

@@ -17,7 +17,7 @@ test('step 7 counts the same defaults, and they aren’t only a color', async ()
   expect(text.match(/\+ /g)).toHaveLength(7);
   expect(/The defaults are (.*?)\."/.exec(html)?.[1]?.split(', ')).toHaveLength(7);
   const earlier = (await play(step7)).at('Defaults');
-  expect(earlier.text).toContain('+8 lines');
+  expect(earlier.text).toContain('Pod nginx, 22 lines');
   expect(earlier.caption).toBe('The API server fills in the namespace and 7 defaults.');
 });
 
@@ -25,7 +25,7 @@ test('a limit is copied into the request, and reserved', async () => {
   const { caption, text, at } = await play(closeUp, { cpuLimit: '2' });
   expect([at('Defaults'), at('Copy')].map(({ text }) => text.match(/cpu: "2"/g)?.length)).toEqual([1, 2]);
   expect(caption).toBe('The scheduler reserves 2 CPUs, because the API server copied your CPU limit.');
-  expect(text).toContain('node-1 2 of 2 CPUs');
+  expect(text).toContain('node-1 is full 2 of 2 CPUs');
 });
 
 test('a request above its limit is refused', async () => {

@@ -91,7 +91,7 @@ function Reserved(props: { facts: Facts; landed: number; isWide: boolean }): Com
       </At>
       <At spot={isWide ? [0, 100] : [156, requests.memory ? -20 : -8]}>
         <Text color="var(--ink)" width={180}>
-          {node.name}
+          {share('cpu') >= 1 ? `${node.name} is full` : node.name}
         </Text>
         <Text
           y={19}

@@ -58,8 +58,12 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
       <Sheet width={width} height={lines.length * pitch + 2 * SHEET_PADDING} />
       {lines.map((line, row) => {
         const text = line.text.trimStart();
-        const x = 20 + 4 * (line.text.length - text.length);
-        const [y, length, written] = [yOf(row), Math.min(widthOf(text), width - x - 8), writtenOf(line)];
+        const x = 20 + widthOf(line.text.slice(0, -text.length), { isCode: true });
+        const [y, length, written] = [
+          yOf(row),
+          Math.min(widthOf(text, { isCode: true }), width - x - 8),
+          writtenOf(line),
+        ];
         const isMarked = isWrong(line, facts) && progress('Check') > 0.3;
         const tone = isMarked ? 'bad' : line.origin === 'sent' ? 'kubectl' : 'server';
         const limit =
@@ -108,7 +112,7 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
               />
             )}
             <At spot={[x, limit < 0 ? y : mix(yOf(limit), y, written)]} opacity={3 * written}>
-              <Text anchor="start" tone={line.field ? tone : undefined} width={width - x}>
+              <Text anchor="start" tone={line.field ? tone : undefined} width={width - x - 4} isCode>
                 {text}
               </Text>
             </At>
