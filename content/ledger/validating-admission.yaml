@@ -24,6 +24,15 @@ claims:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.computeInitContainerActions }
   slips-past:
     - { cell: steps/validating-admission.ts, whatIf: Send the risky Pod, holds: pod/risky created }
+  chosen-level:
+    - { claim: validating-admission/levels }
+  cel:
+    - { claim: validating-admission/simple-rule }
+  baseline-rejects:
+    - { cell: steps/validating-admission.ts, whatIf: Send both Pods, holds: [pod/nginx created, violates PodSecurity, sysctl] }
+  restricted-rejects:
+    - { cell: steps/validating-admission.ts, whatIf: Switch to restricted, holds: [allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile] }
+    - { claim: validating-admission/podsecurity }
   debug-list:
     - { source: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/matching/matching.go, function: Matcher.Matches }
   podsecurity:
@@ -49,4 +58,5 @@ waived:
     - This command checks all namespaces against
     - Before you label namespaces that are
   direction:
+    - As an experiment
     - It evaluates all of them before

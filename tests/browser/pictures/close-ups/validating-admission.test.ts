@@ -23,7 +23,7 @@ test('the policy only reads the main containers, so a privileged init container 
   const { facts, caption, text, isGoalMet } = await play(closeUp, { sendsRisky: true });
   expect([facts.isStored, facts.earlier, isGoalMet]).toEqual([true, { pod: 'nginx' }, false]);
   expect(caption).toBe('The policy never read “initContainers”, and risky is stored.');
-  expect(text).toContain('initContainers not read');
+  expect(text).toContain('initContainers privileged: true not read');
 });
 
 test('a rule for both lists stops only the risky Pod', async () => {
@@ -178,4 +178,13 @@ test.each([
   expect(gatesOf(drawn.facts)).toEqual(['PodSecurity allowed', ...gates]);
   for (const { name } of drawn.facts.gates.filter(isClosed)) expect(drawn.html).toContain(`>${name}</text>`);
   expect(drawn.caption).toBe(caption);
+});
+
+test.each([
+  ['baseline', ['initContainers']],
+  ['restricted', ['containers', 'initContainers']],
+])('at the level %s, PodSecurity blames %j', async (level, blames) => {
+  const { facts, text } = await play(closeUp, { sendsRisky: true, level });
+  expect(facts).toMatchObject({ gates: [{ level, blames }, {}] });
+  expect(text).toContain('initContainers privileged: true');
 });

@@ -29,10 +29,13 @@ export function fitted(text: string, width: number, face: Face = {}): string {
   return `${start.trimEnd()}…`;
 }
 
-/** Breaks a text into at most `most` lines: at spaces, after dots, hyphens and slashes, and between a name's capitals. */
+/** Breaks a text into at most `most` lines: at spaces, after dots, hyphens and slashes, and between the capitals of a name that's too wide. */
 export function wrapped(text: string, width: number, most = 3, face: Face = {}): string[] {
   const lines = [''];
-  for (const piece of text.split(/(?<= |\w[./-])|(?<=[a-z])(?=[A-Z])/)) {
+  const pieces = text
+    .split(/(?<= |\w[./-])/)
+    .flatMap((word) => (widthOf(word.trimEnd(), face) > width ? word.split(/(?<=[a-z])(?=[A-Z])/) : word));
+  for (const piece of pieces) {
     const line = lines.at(-1) ?? '';
     const fits = line === '' || widthOf((line + piece).trimEnd(), face) <= width;
     if (fits || lines.length === most) lines[lines.length - 1] = line + piece;

@@ -33,8 +33,8 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   Controls: () => (
     <>
       <Switch setting="sendsRisky" label="send risky" />
-      <Switch setting="readsInit" label="second rule" />
       <Choice setting="level" label="PodSecurity" options={levels} />
+      <Switch setting="readsInit" label="second rule" />
     </>
   ),
   goals: [

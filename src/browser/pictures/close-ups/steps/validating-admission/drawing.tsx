@@ -124,6 +124,11 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
             <Text x={x + 2} y={y - 15} anchor="end" tone={tone(gate)} width={x - 2} isBold>
               {gate.name}
             </Text>
+            {gate.level && (
+              <Text x={x - 10} y={y + 2} anchor="end" color="var(--ink)">
+                {gate.level}
+              </Text>
+            )}
             <At spot={lamp(gate)}>
               {gate.outcome !== 'not asked' && (
                 <PassOrFail isGood={!isClosed(gate)} shown={between(shareOf(gate), READ, 0.9)} />
@@ -151,11 +156,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         etcd
       </Text>
       <At spot={sheet}>
-        <PodParts
-          facts={facts}
-          gate={reach === 1 ? reader : undefined}
-          tone={reader && (isClosed(reader) ? 'bad' : toneOf(reader))}
-        />
+        <PodParts facts={facts} gate={reach === 1 ? reader : undefined} />
       </At>
       <At spot={[84, isWide ? 22 : 42]}>
         <CallPill call={call} width={160} />

@@ -1,6 +1,6 @@
 /** What the trace says about validating admission: each check as a gate, and which parts of the Pod it reads. */
 
-import type { KubeObject, Pod, TraceEvent } from '#engine';
+import type { Container, KubeObject, Pod, TraceEvent } from '#engine';
 import {
   isBuiltInPlugin,
   pluginOrder,
@@ -35,6 +35,10 @@ export interface Gate {
     | 'not reached';
   /** What it read, with the last part first. The trace doesn't know that for a webhook. */
   readonly reads?: readonly Part[];
+  /** The names of the parts that a closed gate objects to. */
+  readonly blames: readonly string[];
+  /** PodSecurity's level. */
+  readonly level?: string;
 }
 
 export interface Facts {
@@ -95,12 +99,12 @@ function readPod(run: Run, pod: string): Facts | undefined {
     ({ metadata }) => metadata.namespace === namespace,
   );
 
-  const hasLevel = ['baseline', 'restricted'].includes(labels?.[LEVEL_LABEL] ?? '');
+  const level = ['baseline', 'restricted'].find((each) => each === labels?.[LEVEL_LABEL]);
   const checked = podVersions(run, pod).findLast(({ event }) => event < validated.id)?.object as
     | Pod
     | undefined;
   const lists = (['containers', 'initContainers'] as const)
-    .map((list) => ({ name: list, content: checked?.spec[list]?.map(({ name }) => name).join(', ') ?? '' }))
+    .map((list) => ({ name: list, content: contentOf(checked?.spec[list]) }))
     .filter(({ content }) => content);
   const evaluations = ofKind(request, 'policy.evaluated')
     .filter(({ id }) => id > validated.id)
@@ -126,12 +130,19 @@ function readPod(run: Run, pod: string): Facts | undefined {
       const own = results.filter(({ data }) => keyOf(data) === keyOf(check));
       const evaluation = evaluations.find(({ policy }) => kind === 'policy' && policy === name);
       const reads =
-        check.plugin === 'PodSecurity' ? (hasLevel ? lists : []) : evaluation && partsIn(evaluation.reads);
+        check.plugin === 'PodSecurity' ? (level ? lists : []) : evaluation && partsIn(evaluation.reads);
       const isBeyond =
         kind === 'own plugin' ? rankOf(check.plugin) >= stoppedAt : rankOf(check.plugin) > stoppedAt;
+      // PodSecurity's message quotes the containers' names. In a policy, the last field that was read decided.
+      const reasons = own.find(stops)?.data.message?.split('violates PodSecurity')[1];
+      const blamed = reasons
+        ? lists.filter((list) => checked?.spec[list.name]?.some((each) => reasons.includes(`"${each.name}"`)))
+        : (reads?.slice(0, 1) ?? []);
       return {
         name,
         kind,
+        blames: blamed.map((part) => part.name),
+        ...(check.plugin === 'PodSecurity' && { level: level ?? 'off' }),
         outcome:
           (evaluation ? outcomes[evaluation.result] : outcomeOf(own)) ??
           (isBeyond ? 'not reached' : 'not asked'),
@@ -155,6 +166,11 @@ function readPod(run: Run, pod: string): Facts | undefined {
     ...(status >= 400 && { rejection: message ?? '' }),
   };
 }
+
+const contentOf = (containers: readonly Container[] = []): string =>
+  containers.some(({ securityContext }) => securityContext?.privileged)
+    ? 'privileged: true'
+    : containers.map(({ name }) => name).join(', ');
 
 const stops = (result: Result): boolean =>
   result.kind === 'admission.failed' ? !result.data.ignored : !result.data.allowed;

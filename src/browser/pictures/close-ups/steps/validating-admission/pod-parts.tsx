@@ -1,10 +1,10 @@
 /** The Pod close up: the parts of it that the gates read, and what they found there. */
 import type { ComponentChildren } from 'preact';
-import type { Tone } from '../../../shapes/tone.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box, Sheet } from '../../kit/things.tsx';
-import type { Facts, Gate } from './facts.ts';
+import { type Facts, type Gate, isClosed } from './facts.ts';
+import { toneOf } from './stops.tsx';
 
 export const SHEET = { width: 160, height: 126 };
 export const PART_HEIGHT = 46;
@@ -12,12 +12,11 @@ export const topOf = (index: number): number => 26 + index * (PART_HEIGHT + 3);
 
 interface Props {
   readonly facts: Facts;
-  /** The gate that has just read the Pod, and its color. */
+  /** The gate that has just read the Pod. */
   readonly gate: Gate | undefined;
-  readonly tone: Tone | undefined;
 }
 
-export const PodParts = ({ facts: { pod, parts }, gate, tone }: Props): ComponentChildren => (
+export const PodParts = ({ facts: { pod, parts }, gate }: Props): ComponentChildren => (
   <>
     <Sheet width={SHEET.width} height={topOf(parts.length) + 2} />
     <Text x={9} y={14} anchor="start" color="var(--ink)" width={SHEET.width - 24} isBold>
@@ -25,6 +24,7 @@ export const PodParts = ({ facts: { pod, parts }, gate, tone }: Props): Componen
     </Text>
     {parts.map(({ name, content }, index) => {
       const found = gate?.reads?.find((part) => part.name === name);
+      const tone = gate && (isClosed(gate) && gate.blames.includes(name) ? 'bad' : toneOf(gate));
       return (
         <At key={name} spot={[0, topOf(index)]}>
           <At spot={[SHEET.width / 2, PART_HEIGHT / 2]} opacity={found ? 1 : 0}>
@@ -34,8 +34,13 @@ export const PodParts = ({ facts: { pod, parts }, gate, tone }: Props): Componen
             {name}
           </Text>
           <Text x={17} y={32} anchor="start" tone={found && tone} width={SHEET.width - 22}>
-            {found?.content ?? (gate?.kind === 'policy' ? 'not read' : content)}
+            {found?.content ?? content}
           </Text>
+          {!found && gate?.kind === 'policy' && !isClosed(gate) && (
+            <Text x={-8} y={PART_HEIGHT / 2} anchor="end" color="var(--ink)" isBold>
+              not read
+            </Text>
+          )}
         </At>
       );
     })}
