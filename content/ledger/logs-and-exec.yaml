@@ -1,5 +1,9 @@
 claims:
+  last-line:
+    - { cell: steps/logs-and-exec.ts, holds: HEAD / }
+    - { claim: logs-and-exec/read }
   puzzle:
+    - { cell: steps/logs-and-exec.ts, whatIf: Cut the power, holds: [Running, i/o timeout] }
     - { recording: streams/node-silent.json, at: [get, logs], holds: [Running, i/o timeout, 'seconds: 30'] }
   get:
     - { recording: streams/node-silent.json, at: get, holds: Running }
@@ -31,6 +35,7 @@ claims:
     - { source: pkg/kubelet/kubelet_pods.go, function: Kubelet.validateContainerLogStatus }
     - { recording: streams/deleted.json, at: file-after-a-minute, holds: No such file }
   previous:
+    - { claim: pleg/previous }
     - { recording: streams/files.json, at: [restarted, previous], holds: [0.log, 1.log, HEAD /] }
   rotation:
     - { source: pkg/kubelet/logs/container_log_manager.go, function: containerLogManager.rotateLog }
@@ -67,3 +72,6 @@ claims:
     - { recording: streams/node-silent.json, at: logs, holds: i/o timeout }
   lingering:
     - { recording: streams/deleted.json, at: [file-at-first, four-more-at-first, file-after-a-minute], holds: [No such file, default_web] }
+waived:
+  guess:
+    - When something goes wrong

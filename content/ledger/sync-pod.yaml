@@ -28,6 +28,10 @@ claims:
   shows-nothing-else:
     - { cell: node/missing-settings.ts, holds: ContainerCreating }
     - { recording: story/scenarios/configmap-missing.json, at: kubectlWatch, holds: ContainerCreating }
+  stuck:
+    - { cell: steps/sync-pod.ts, whatIf: Mount a missing ConfigMap, holds: [FailedMount, not found] }
+    - { claim: sync-pod/shows-nothing-else }
+    - { source: pkg/kubelet/kubelet.go, function: Kubelet.SyncPod }
   hundred-seconds:
     - {
         recording: story/scenarios/configmap-missing.json,
@@ -77,7 +81,7 @@ waived:
     - This first time
     - The volumes come first
   direction:
-    - Look for Pulling
+    - Then forget
+    - Press Run, and look for
     - Steps 17 to 21
-    - So if a Pod of yours
-    - The events in kubectl
+    - If a Pod of yours
