@@ -14,13 +14,17 @@ const QUOTED_MAX = 70;
 
 /** All lines of `after`, and those of `before` that are gone. A new line comes before the one that it replaces. */
 export function markLines(before: readonly OutputLine[], after: readonly OutputLine[]): MarkedLine[] {
-  const oldKeys = before.map(({ key }) => key);
+  const oldNames = new Set(before.map(generatedNameIn));
+  const keptNames = new Set(after.map(generatedNameIn).filter((name) => name && oldNames.has(name)));
+  // If both outputs have a generated name, its lines only match each other.
+  const identityOf = (line: OutputLine): string => {
+    const name = generatedNameIn(line);
+    return keptNames.has(name) ? `${line.key} ${name}` : line.key;
+  };
+  const oldKeys = before.map(identityOf);
   const timed = oldKeys.filter((key) => /\d\s?ms\b/.test(key));
   const steady = (key: string): string => timed.find((other) => saysTheSame(key, other)) ?? key;
-  const shared = commonSubsequence(
-    oldKeys.map(steady),
-    after.map(({ key }) => steady(key)),
-  );
+  const shared = commonSubsequence(oldKeys.map(steady), after.map(identityOf).map(steady));
   const lines: MarkedLine[] = [];
   let [old, now] = [0, 0];
   for (const [inBefore, inAfter] of [...shared, [before.length, after.length] as const]) {
@@ -29,28 +33,38 @@ export function markLines(before: readonly OutputLine[], after: readonly OutputL
     lines.push(...after.slice(inAfter, inAfter + 1));
     [old, now] = [inBefore + 1, inAfter + 1];
   }
-  return withNewNamesMarked(withoutShuffledRows(lines), before);
+  return withoutShuffledRows(lines, identityOf);
 }
 
-/** Of rows that only differ in a generated name, the new one is one whose name wasn't there before. */
-function withNewNamesMarked(lines: readonly MarkedLine[], before: readonly OutputLine[]): MarkedLine[] {
-  const oldNames = new Set(before.map(({ cells }) => cells[0]));
-  const marked = lines.map((line) => ({ ...line }));
-  for (const line of marked) {
-    if (line.change !== 'added' || !line.key.includes('-…') || !oldNames.has(line.cells[0])) continue;
-    const twin = marked.find(
-      ({ change, key, cells }) => !change && key === line.key && !oldNames.has(cells[0]),
-    );
-    if (twin) [twin.change, line.change] = ['added', undefined];
-  }
-  return marked;
+/** The first name that the line's key has shortened, such as `web-7887448d46-rpshk` for `web-…`. */
+function generatedNameIn({ key, cells }: OutputLine): string | undefined {
+  const start = key
+    .split(/[^a-z\d…-]+/)
+    .find((word) => word.endsWith('-…'))
+    ?.slice(0, -1);
+  return (
+    start &&
+    cells
+      .join(' ')
+      .split(/[^a-z\d-]+/)
+      .find((word) => word.startsWith(start))
+  );
 }
 
 /** kubectl sorts by name, so the order of rows with generated names means nothing. */
-function withoutShuffledRows(lines: readonly MarkedLine[]): MarkedLine[] {
+function withoutShuffledRows(
+  lines: readonly MarkedLine[],
+  identityOf: (line: OutputLine) => string,
+): MarkedLine[] {
   const moved = new Set<MarkedLine>();
   for (const gone of lines.filter(({ change, key }) => change === 'gone' && key.includes('-…'))) {
-    const twin = lines.find((line) => line.change === 'added' && line.key === gone.key && !moved.has(line));
+    const twin = lines.find(
+      (line) =>
+        line.change === 'added' &&
+        line.key === gone.key &&
+        !moved.has(line) &&
+        identityOf(line) === identityOf(gone),
+    );
     if (twin) moved.add(gone).add(twin);
   }
   return lines

@@ -52,6 +52,21 @@ test('an extra Pod is marked, and not the one that sorts last', () => {
   expect(lines.map(({ change }) => change)).toEqual(['added', undefined, undefined]);
 });
 
+test.each([
+  [['web-a Running', 'web-b Running'], ['web-b Running'], ['gone web-a Running']],
+  [['web-a Running', 'web-b Running'], ['web-a Running'], ['gone web-b Running']],
+  [['pod/web-a', 'pod/web-b'], ['pod/web-b'], ['gone pod/web-a']],
+  [
+    ['web-a Running', 'web-b Terminating'],
+    ['web-b Running'],
+    ['added web-b Running', 'gone web-a Running', 'gone web-b Terminating'],
+  ],
+])('a Pod in both outputs is compared with itself: %j becomes %j', (before, after, expected) => {
+  const row = (text: string): OutputLine => ({ key: text.replace(/web-\w/, 'web-…'), cells: [text] });
+  const lines = markLines(before.map(row), after.map(row));
+  expect(lines.flatMap(({ change, cells }) => (change ? `${change} ${cells}` : []))).toEqual(expected);
+});
+
 test('a malformed view is compared by its text', () => {
   const lines = outputLinesOf({
     events: [],
