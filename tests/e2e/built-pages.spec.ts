@@ -48,6 +48,16 @@ test('each step has its ending right after Try it, also on the page with the who
   expect(textOf('book/').match(/class="step-ending"/g)).toHaveLength(stepPages.length);
 });
 
+test('the epilogue names the statuses of a stuck Pod', () => {
+  for (const status of ['Pending', 'ContainerCreating', 'CrashLoopBackOff'])
+    expect(textOf('6-epilogue/')).toMatch(new RegExp(`If stuck: <code[^>]*>${status}`));
+});
+
+test('the links after the last questions say where they lead', () => {
+  expect(textOf('7-life/questions/')).toMatch(/8-small\/"[^>]*>Next: build your own/);
+  expect(textOf('7-life/questions/')).toMatch(/6-epilogue\/"[^>]*>all \d+ answers/);
+});
+
 test('the epilogue has all the answers', () => {
   expect(textOf('6-epilogue/').match(/<span class="answer"/g)).toHaveLength(stepPages.length);
 });
