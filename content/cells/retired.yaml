@@ -175,6 +175,7 @@ etcd-and-raft:
   how-we-know-the-write-in-this-run: how-we-know
   source-code-how-an-object-is-stored: how-we-know
   your-turn-count-every-visitor: exercise-count-every-visitor
+  the-same-step-in-a-few-lines: how-we-know
 
 created:
   gate/only-a-record.ts: { subject: nginx }
@@ -220,6 +221,7 @@ filter:
   how-we-know-the-result-in-this-run: how-we-know
   source-code-how-nodes-are-checked: how-we-know
   use-it-on-your-cluster: workbench-filter
+  the-same-step-in-a-few-lines: how-we-know
 
 score:
   handoff/scores.ts: { subject: nginx }
@@ -236,6 +238,7 @@ score:
   source-code-how-the-scheduler-picks-a-node: how-we-know
   try-a-rule-on-your-own-nodes-and-pods: workbench-score
   use-it-on-your-cluster: workbench-score
+  the-same-step-in-a-few-lines: how-we-know
 
 bind:
   handoff/last-spot.ts: { subject: nginx }
@@ -386,12 +389,14 @@ deleting:
   more-programs-a-pods-last-seconds-and-a-finalizer: whats-a-finalizer
   how-we-know-a-deletion-on-a-real-cluster: how-we-know
   source-code-the-hook-the-signal-and-pid-1: how-we-know
+  the-same-step-in-a-few-lines: how-we-know
 
 coming-back:
   life/coming-back.ts: { subject: 'ReplicaSet web-*' }
   the-program-for-older-links-and-saved-work: life/coming-back.ts
   the-pictures-program: life/coming-back.ts
   source-code-how-the-books-replicaset-controller-counts: how-we-know
+  the-same-step-in-a-few-lines: how-we-know
 
 rollout:
   life/rollout.ts: { subject: Service web }
@@ -399,9 +404,11 @@ rollout:
   life/late-pre-stop.ts: {}
   how-we-know-rollouts-on-a-real-cluster: how-we-know
   source-code-which-pods-get-a-rule: how-we-know
+  the-same-step-in-a-few-lines: how-we-know
 
 node-dies:
   life/lose-a-node.ts: { subject: node-1 }
   the-program-for-older-links-and-saved-work: life/lose-a-node.ts
   how-we-know-a-silent-node-on-a-real-cluster: how-we-know
   source-code-how-long-a-pod-may-stay: how-we-know
+  the-same-step-in-a-few-lines: how-we-know
