@@ -74,3 +74,17 @@ test('a Pod that waits in Permit keeps its spot', async () => {
   const { caption } = draw(closeUp, await runWith(`{ scheduler: { plugins: [{ plugin: ${plugin} }] } }`));
   expect(caption).toBe('nginx isn’t bound yet, but stays on the list.');
 });
+
+test('the clock agrees with the caption', async () => {
+  expect((await play(closeUp)).text.match(/\d+ ms/g)).toEqual(['4 ms', '4 ms']);
+  expect((await play(closeUp, { redisAfter: '0ms' })).text).toMatch(/ 6 ms .* etcd has it at 6 ms/);
+});
+
+test('a Pod’s block is as long as its request, however long its name is', async () => {
+  const lengthOf = ({ html }: Drawn<unknown>): number =>
+    Number(/data-pod="nginx"><rect[^>]*? width="([\d.]+)"/.exec(html)?.[1]);
+  expect(lengthOf(await play(closeUp))).toBeLessThan(3);
+  expect(
+    lengthOf(await play(closeUp, { cpu: '800m' })) / lengthOf(await play(closeUp, { cpu: '100m' })),
+  ).toBeCloseTo(8, 0);
+});

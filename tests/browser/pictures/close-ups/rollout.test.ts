@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { BELT_Y } from '../../../../src/browser/pictures/close-ups/steps/rollout/column.tsx';
 import { gapsOf, lostIn } from '../../../../src/browser/pictures/close-ups/steps/rollout/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/rollout.tsx';
 import { code } from '../../../../src/build/book/goal-solutions.ts';
@@ -93,4 +94,15 @@ test.each([3, 5])('with Recreate and %d replicas, the caption blames the order',
     text.replace('replicas: 1', `replicas: ${replicas}\n  strategy: { type: Recreate }`),
   );
   expect(caption).toMatch(/lost: the old Pods were deleted before a new one existed/);
+});
+
+test('no request passes the old Pod’s rule before the new Pod has one', async () => {
+  const [wide = ''] = (await play(closeUp)).at('Ready').html.split('</svg><svg');
+  const placesAt = (y: number): number[] =>
+    Array.from(wide.matchAll(new RegExp(`translate\\(([\\d.]+) ${y}\\)`, 'g')), ([, x]) => Number(x));
+  const requests = placesAt(BELT_Y - 4);
+  const rules = placesAt(BELT_Y + 4);
+  expect(rules).toHaveLength(1);
+  expect(requests).not.toEqual([]);
+  expect(Math.max(...requests)).toBeLessThanOrEqual(Math.max(...rules));
 });

@@ -49,3 +49,10 @@ test('a 404 from nginx is an answer', async () => {
   const { facts } = draw(closeUp, await runText(programOf(closeUp).replace('/proxy/', '/proxy/menu')));
   expect(facts.answers.map(({ works }) => works)).toEqual([true]);
 });
+
+test('the versions have the same times after apply as after run', async () => {
+  const applied = await play(closeUp);
+  const ran = await play(closeUp, (text) => text.replace('apply -f pod.yaml', 'run nginx --image nginx'));
+  expect(applied.text).toContain('+6 ms');
+  expect(applied.text.match(/\d+ ms/g)).toEqual(ran.text.match(/\d+ ms/g));
+});

@@ -45,6 +45,15 @@ export function Box({
   );
 }
 
+/** The outline of a `Box` that a later stop brings. */
+export const UpcomingBox = (
+  props: Pick<BoxProps, 'width' | 'height' | 'tone' | 'radius'>,
+): ComponentChildren => (
+  <g class="upcoming">
+    <Box {...props} />
+  </g>
+);
+
 interface StationProps {
   readonly title: string;
   readonly tone: Tone;
@@ -187,6 +196,11 @@ export function Stamp({
 }
 
 const FOLD = 12;
+
+/** The outline of a `Sheet` that a later stop brings. */
+export const UpcomingSheet = ({ width, height }: { width: number; height: number }): ComponentChildren => (
+  <path class="upcoming" d={`M${width - FOLD} 0H0V${height}H${width}V${FOLD}Zv${FOLD}h${FOLD}`} />
+);
 
 /** A document seen close up, large enough to write on. Its top left corner is the origin. A copy has a dashed edge. */
 export function Sheet({

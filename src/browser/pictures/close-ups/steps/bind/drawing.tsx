@@ -9,7 +9,7 @@ import { Box, PassOrFail, Tower } from '../../kit/things.tsx';
 import { type Attempt, type Facts, milestonesOf } from './facts.ts';
 import { BOTTOM, type Layout, labelOf, shareOf } from './layout.ts';
 import { List } from './list.tsx';
-import { inMs } from './stops.tsx';
+import { inMs, onClock } from './stops.tsx';
 import { StoredPods } from './stored.tsx';
 
 const ROAD = HEIGHT - 42;
@@ -65,7 +65,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
         <Wire key={tone} way={[roof, [roof[0], BOTTOM + 6]]} tone={tone} width={3} drawn={drawn} hasArrow />
       ))}
       <Text x={width / 2} y={BOTTOM + 28} color="var(--ink)" size={20} isBold>
-        {inMs(track(time, [0, ...moments.map(({ at }) => at)], 0, 0.7))}
+        {inMs(track(time, [0, ...moments.map(({ at }) => onClock(at, facts))], 0, 0.7))}
       </Text>
       {facts.attempts.map((attempt, index) => (
         <Binding key={index} layout={shared} attempt={attempt} road={[side + 34, width - side - 44]} />

@@ -9,6 +9,16 @@ import { type Attempt, type Facts, type ListedNode, lacksCpu } from './facts.ts'
 import { BOTTOM, type Layout, labelOf, shareOf, TOP } from './layout.ts';
 
 const [ROW, BAR, PADDING] = [55, 26, 10];
+/** The width of a Pod that requests little or no CPU. */
+const SLIVER = 2;
+
+const holdsName = (width: number, { pod }: Attempt): boolean => width >= Math.min(40, widthOf(labelOf(pod)));
+
+/** Names each Pod with its request. The unit is left out if it doesn't fit. */
+function requestsIn(attempts: readonly Attempt[], width: number): string {
+  const words = attempts.map(({ pod, cpuMillis }) => `${labelOf(pod)}: ${inCpus(cpuMillis)}`).join(', ');
+  return widthOf(words) <= width ? words : words.replace(/ CPUs?/g, '');
+}
 
 /** The attempts that were on a node when the scheduler looked at it for this one. */
 const listedBefore = (attempt: Attempt, node: string, { attempts }: Facts): Attempt[] =>
@@ -39,8 +49,7 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
   const largest = Math.max(1, ...facts.listed.map(({ cpuMillis }) => cpuMillis));
   const lengthOf = (millis: number): number => (0.82 * room * millis) / largest;
   const length = lengthOf(node.cpuMillis);
-  const blockOf = ({ pod, cpuMillis }: Attempt): number =>
-    Math.max(widthOf(labelOf(pod)) + 10, lengthOf(cpuMillis));
+  const blockOf = ({ cpuMillis }: Attempt): number => Math.max(SLIVER, lengthOf(cpuMillis));
   const taken = Math.min(length, lengthOf(node.takenMillis));
   const isRefused = (attempt: Attempt): boolean =>
     attempt.node === undefined && node.name === facts.node && lacksCpu(attempt);
@@ -66,6 +75,10 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
   const free = blocks
     .filter(({ attempt, landed, gone }) => attempt.node && landed === 1 && gone < 0.5)
     .reduce((rest, { attempt }) => rest - attempt.cpuMillis, node.cpuMillis - node.takenMillis);
+  // The names of thin blocks follow the last block.
+  const present = blocks.filter(({ landed, gone }) => landed === 1 && gone < 0.5);
+  const thin = present.filter(({ width, attempt }) => !holdsName(width, attempt));
+  const namesAt = Math.max(0, ...present.map(({ start, width }) => start + width)) + 6;
 
   return (
     <>
@@ -90,17 +103,12 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
             opacity={1 - gone}
           >
             <g data-tone={isOut ? 'bad' : 'scheduler'} data-pod={attempt.pod}>
-              <Box
-                width={width}
-                height={BAR}
-                radius={5}
-                fill={attempt.node && attempt.cpuMillis === 0 ? 'var(--card)' : undefined}
-                stroke="var(--solid)"
-                isDashed={isOut}
-              />
-              <Text color="var(--accent)" width={width} isBold>
-                {labelOf(attempt.pod)}
-              </Text>
+              <Box width={width} height={BAR} radius={5} stroke="var(--solid)" isDashed={isOut} />
+              {(holdsName(width, attempt) || landed < 1) && (
+                <Text color="var(--accent)" width={Math.max(40, width)} isBold>
+                  {labelOf(attempt.pod)}
+                </Text>
+              )}
             </g>
             <At spot={[width / 2 - 8, 12]} scale={isOut ? 0.8 : 0}>
               <PassOrFail isGood={false} />
@@ -108,6 +116,21 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
           </At>
         );
       })}
+      {thin.length > 0 && (
+        <Text
+          x={left + namesAt}
+          y={y}
+          anchor="start"
+          tone="scheduler"
+          width={room + PADDING - namesAt}
+          isBold
+        >
+          {requestsIn(
+            thin.map(({ attempt }) => attempt),
+            length - namesAt,
+          )}
+        </Text>
+      )}
     </>
   );
 }

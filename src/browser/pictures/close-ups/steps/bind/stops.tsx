@@ -7,6 +7,9 @@ import { type Facts, isRetry, lacksCpu, type Milestone, milestonesOf, rivalOf } 
 
 export const inMs = (millis: number): string => unbrokenTime(Math.round(millis) * 1000);
 
+/** A time on the picture's clock, which starts when the scheduler picks the first node. */
+export const onClock = (at: number, { attempts }: Facts): number => at - attempts[0].decided;
+
 export function stops(facts: Facts): Stop[] {
   const [first] = facts.attempts;
   const rival = rivalOf(facts);
@@ -61,6 +64,13 @@ function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChi
       <>
         The binding puts <code>nodeName: {storedNode}</code> into the Pod in {etcd}, {inMs(at - decided)}{' '}
         later.
+      </>
+    );
+  if (kind === 'Store' && attempt !== attempts[0])
+    return (
+      <>
+        The scheduler’s {list} counted {pod} at {inMs(onClock(decided, facts))}, and {etcd} has it at{' '}
+        {inMs(onClock(at, facts))}.
       </>
     );
   if (kind === 'Store')

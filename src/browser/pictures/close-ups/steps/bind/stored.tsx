@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { eased, pop, track } from '../../../clock/motion.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, Sheet } from '../../kit/things.tsx';
+import { Box, Sheet, UpcomingBox } from '../../kit/things.tsx';
 import { BOTTOM, type Layout, labelOf, shareOf, TOP } from './layout.ts';
 
 const GAP = 8;
@@ -51,7 +51,7 @@ export function StoredPods(layout: Layout): ComponentChildren {
           </Text>
         ))}
         <At spot={home}>
-          <Box tone="quiet" width={blank} height={22} radius={5} fill="none" stroke="var(--solid)" isDashed />
+          <UpcomingBox tone="scheduler" width={blank} height={22} radius={5} />
         </At>
         <At spot={thrown(roof, home, written)} scale={pop(Math.min(1, 3 * written))}>
           <g data-tone="server" data-pod={pod}>

@@ -36,9 +36,20 @@ interface Props {
   readonly radius: number;
   /** Where requests come from. */
   readonly client: number;
+  /** Where the belt meets the first Pod. A request that's past this place is visibly heading for another Pod. */
+  readonly fork: number;
 }
 
-export function Column({ backend, requests, now, x, radius, client }: Props): ComponentChildren {
+/** Where a request that arrives at the time `at` is on the belt. It doesn't pass the fork before its Pod has a rule. */
+function placeOnBelt(at: number, { backend, now, x, client, fork }: Props): number {
+  const departure = at - (x - client) / BELT_SPEED;
+  const routedAt = backend.routed.findLast(({ from }) => from <= at)?.from ?? departure;
+  const end = routedAt > departure ? mix(fork, x, between(now, routedAt, at)) : x;
+  return mix(client, end, between(now, departure, at));
+}
+
+export function Column(props: Props): ComponentChildren {
+  const { backend, requests, now, x, radius, client } = props;
   const { label, createdAt, deletedAt = Infinity, listening, ready, routed } = backend;
   const created = ease(between(now, createdAt, createdAt + 150));
   const listens = isDuring(listening, now);
@@ -81,7 +92,7 @@ export function Column({ backend, requests, now, x, radius, client }: Props): Co
             key={at}
             spot={
               now < at
-                ? [x - (at - now) * BELT_SPEED, BELT_Y - 4]
+                ? [placeOnBelt(at, props), BELT_Y - 4]
                 : thrown([x, BELT_Y - 4], top, between(now, at, at + DESCENT_MS))
             }
             scale={0.85}

@@ -21,6 +21,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   // `track` eases each move, so the cluster's time slows down around each stop.
   const now = track(time, instants);
   const pending = syncs.find(({ from, to }) => from <= now && now < to && to - from > 100);
+  const xOf = (index: number): number => slot(index, backends.length, PODS_LEFT + 12, width - 4);
   const pitch = (width - PODS_LEFT - 4) / Math.max(1, backends.length);
   return (
     <>
@@ -59,7 +60,8 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
           backend={backend}
           requests={requests.filter(([, target]) => target === index)}
           now={now}
-          x={slot(index, backends.length, PODS_LEFT + 12, width - 4)}
+          x={xOf(index)}
+          fork={xOf(0)}
           radius={Math.min(36, pitch * 0.36)}
           client={CLIENT_X}
         />

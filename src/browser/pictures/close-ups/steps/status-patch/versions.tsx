@@ -72,7 +72,7 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
                 {first === 0 ? <Document bars={POD_BARS.slice(0, 3)} /> : <Slip tone={tone} />}
               </At>
               <At spot={[xOf(index), SHEETS]} opacity={between(share, 0.55, 0.7)}>
-                <Text y={-11}>{timeWords(version.at * 1000)}</Text>
+                <Text y={-11}>{ageOf(version, facts)}</Text>
                 <At scale={0.6 + 0.4 * pop(between(share, 0.55, 1))}>
                   <Stored versions={versions.slice(0, index + 1)} version={version} width={sheetWidth} />
                 </At>
@@ -137,4 +137,10 @@ function Stored({ versions, version, width }: StoredProps): ComponentChildren {
       </At>
     </>
   );
+}
+
+/** The time since the Pod was created. The time since Enter would differ between `run` and `apply`. */
+function ageOf({ at }: Version, { versions }: Facts): string {
+  const age = at - (versions[0]?.at ?? 0);
+  return age === 0 ? 'created' : `+${timeWords(age * 1000)}`;
 }
