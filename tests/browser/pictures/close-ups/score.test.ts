@@ -84,3 +84,9 @@ test.each([
 test('a single node isn’t scored', async () => {
   expect((await withPlugin('score: () => 1', 1, 'nodes: 1,')).caption).toMatch(/^Only node-1 can run nginx/);
 });
+
+test('the first stop outlines the same stack on each node, and has no totals', async () => {
+  const { text } = (await play(closeUp)).at('Nodes');
+  expect(text.match(/(Taint \+\? ){3}Room \+\? \?/g)).toHaveLength(3);
+  expect(text).not.toContain(' 0 ');
+});

@@ -5,7 +5,7 @@ import { Document, Envelope } from '../../../shapes/document.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box } from '../../kit/things.tsx';
+import { Box, UpcomingBox } from '../../kit/things.tsx';
 import { NEW_POD } from '../client/machines.tsx';
 import { GateRoad } from '../gate/gate-road.tsx';
 import { CERTIFICATE, CertificateCard, TOKEN_HEIGHT, TokenCard } from './credentials.tsx';
@@ -93,14 +93,17 @@ function Identity(props: Omit<DrawingProps<Facts>, 'time'> & { top: number }): C
   return (
     <>
       <At spot={[width / 2, top + IDENTITY_HEIGHT / 2]}>
-        <Box
-          tone={known > 0 && !user ? 'bad' : 'server'}
-          width={width}
-          height={IDENTITY_HEIGHT}
-          fill={known > 0 ? 'var(--card)' : 'none'}
-          stroke="var(--solid)"
-          isDashed={known === 0}
-        />
+        {known > 0 ? (
+          <Box
+            tone={user ? 'server' : 'bad'}
+            width={width}
+            height={IDENTITY_HEIGHT}
+            fill="var(--card)"
+            stroke="var(--solid)"
+          />
+        ) : (
+          <UpcomingBox width={width} height={IDENTITY_HEIGHT} />
+        )}
         {known === 0 && <Text>Who sent this?</Text>}
         <At opacity={user ? 0 : known}>
           <Text size={20} tone="bad" isBold>

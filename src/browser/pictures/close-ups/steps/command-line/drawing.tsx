@@ -6,7 +6,7 @@ import type { DrawingProps } from '../../close-up.ts';
 import { ApiServer } from '../../kit/components.tsx';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
+import { Box, PassOrFail, Sheet, UpcomingBox, UpcomingSheet } from '../../kit/things.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
 import type { Facts } from './facts.ts';
 import { PROMPT, rowsOf, typedWords } from './rows.ts';
@@ -54,19 +54,19 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 
   return (
     <>
-      <At spot={[margin + sheetWidth / 2, (sheetTop + BOTTOM) / 2]} opacity={1 - 3 * progress('Template')}>
-        <Box
-          tone="kubectl"
-          width={sheetWidth}
-          height={BOTTOM - sheetTop}
-          fill="var(--card)"
-          stroke="var(--mid)"
-          radius={4}
-          isDashed
-        />
-        <Text size={40} tone="kubectl" isBold>
-          Pod?
-        </Text>
+      <At spot={[margin, sheetTop]} opacity={unrolled < 1 ? 1 : 0}>
+        <UpcomingSheet width={sheetWidth} height={BOTTOM - sheetTop} />
+        {rows.map(({ printed }, index) => (
+          <At key={index} spot={[PADDING, 6 + (index + 0.5) * pitch]}>
+            {printed.startsWith('kind:') ? (
+              <Text anchor="start" tone="kubectl" isCode isBold>
+                {printed}
+              </Text>
+            ) : (
+              <UpcomingWords line={printed} />
+            )}
+          </At>
+        ))}
       </At>
       <At spot={[margin, sheetTop]} opacity={8 * unrolled}>
         <Sheet width={sheetWidth} height={mix(14, BOTTOM - sheetTop, unrolled)} />
@@ -87,7 +87,14 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         )}
       </At>
       {blanks.map(({ index, way, flown, tone }) => (
-        <Wire key={index} way={way} drawn={flown} tone={tone} />
+        <g key={index}>
+          {flown < 1 && (
+            <g class="upcoming">
+              <Wire way={way} tone={tone} />
+            </g>
+          )}
+          <Wire way={way} drawn={flown} tone={tone} />
+        </g>
       ))}
       <At spot={[margin, 8]}>
         <Terminal width={width - 2 * margin} height={terminalHeight} />
@@ -112,8 +119,13 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         const size = { width: filled.length * LETTER + 6, height: pitch - 2, radius: 4 };
         return (
           <g key={index} data-tone={tone}>
-            <At spot={to} opacity={index + 1 <= unrolled * rows.length ? 1 : 0}>
-              <Box {...size} fill="var(--card)" stroke="var(--solid)" isDashed />
+            <At spot={to} opacity={flown < 1 ? 1 : 0}>
+              {/* This hides the end of the thread. */}
+              <Box {...size} fill={index + 1 <= unrolled * rows.length ? 'var(--card)' : 'var(--wash)'} />
+              <UpcomingBox {...size} />
+              <Text tone={tone} isBold>
+                ?
+              </Text>
             </At>
             <At spot={along(way, flown)} opacity={12 * flown}>
               <Box {...size} stroke="var(--solid)" />
@@ -129,6 +141,14 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
+/** Outlines each word of a line of code that starts at the origin. */
+const UpcomingWords = ({ line }: { line: string }): ComponentChildren =>
+  Array.from(line.matchAll(/\S+/g), ({ 0: word, index }) => (
+    <At key={index} spot={[(index + word.length / 2) * LETTER, 0]}>
+      <UpcomingBox width={word.length * LETTER} height={8} radius={4} />
+    </At>
+  ));
+
 /** The finished Pod leaves the sheet for the API server. */
 function Delivery(props: { facts: Facts; sent: number; from: number; to: number }): ComponentChildren {
   const { facts, sent, from, to } = props;
@@ -138,6 +158,21 @@ function Delivery(props: { facts: Facts; sent: number; from: number; to: number 
     .map(({ path }) => (facts.words.some(({ paths }) => paths.includes(path)) ? 'reader' : 'kubectl'));
   return (
     <>
+      <At opacity={1 - 3 * sent}>
+        <g class="upcoming">
+          <Wire
+            way={[
+              [from + 6, 130],
+              [to, 130],
+              [to, 172],
+            ]}
+            hasArrow
+          />
+        </g>
+        <Text x={(from + to) / 2 + 16} y={116} tone="kubectl">
+          a whole Pod
+        </Text>
+      </At>
       <At spot={[to, 306]}>
         <At spot={[0, -32]}>
           <ApiServer />

@@ -9,7 +9,7 @@ import { Text } from '../../kit/text.tsx';
 import { Box, Tag, Tower } from '../../kit/things.tsx';
 import { Containerd } from '../node/scenery.tsx';
 import { type Facts, secondsOf } from './facts.ts';
-import { Fuse } from './fuse.tsx';
+import { Fuse, UpcomingFuse } from './fuse.tsx';
 import { FLOOR, Processes, StopSignal, Weight } from './signals.tsx';
 
 const POD = ['kubectl', 'kubectl', 'server', 'server', 'kubelet', 'kubelet'] as const;
@@ -34,6 +34,19 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <StoredPod {...parts} x={kubelet} />
       <Processes {...parts} />
       <Weight {...parts} />
+      <At opacity={1 - eased(progress('Delete'), 0.4, 1)}>
+        <UpcomingFuse facts={facts} end={x} />
+        <g class="upcoming">
+          <Wire
+            way={[
+              [containerd[0] + 32, 150],
+              [x, 150],
+              [x, 204],
+            ]}
+            hasArrow
+          />
+        </g>
+      </At>
       <Fuse facts={facts} progress={progress} end={x} />
       <StopSignal {...parts} start={[containerd[0] + 20, containerd[1] - 16]} />
     </>
@@ -55,6 +68,11 @@ function Runtime({ progress, spot, kubelet }: RuntimeProps): ComponentChildren {
   ];
   return (
     <>
+      {called < 1 && (
+        <g class="upcoming">
+          <Wire way={way} tone="kubelet" hasArrow />
+        </g>
+      )}
       <Wire way={way} tone="kubelet" drawn={called} hasArrow />
       <At spot={spot}>
         <At spot={[0, 2]} scale={0.7}>

@@ -7,6 +7,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
+import { UpcomingBox } from '../../kit/things.tsx';
 import { type Facts, secondsOf } from './facts.ts';
 
 export const FUSE_Y = 42;
@@ -64,6 +65,17 @@ export function Fuse({
           <circle r="4" fill="#fff" />
         </g>
       </At>
+    </At>
+  );
+}
+
+/** Outlines the fuse before the Pod is deleted. */
+export function UpcomingFuse({ facts, end }: { facts: Facts; end: number }): ComponentChildren {
+  const start = placeOnFuse(facts, end, 0);
+  return (
+    <At spot={[(start + end) / 2, FUSE_Y]}>
+      <UpcomingBox tone="server" width={end - start + 8} height={8} radius={4} />
+      <Text y={-20}>time to stop</Text>
     </At>
   );
 }

@@ -8,7 +8,7 @@ import { rounded } from '../../../shapes/projection.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail } from '../../kit/things.tsx';
+import { Box, PassOrFail, UpcomingBox } from '../../kit/things.tsx';
 import { copiesOf, type Facts } from './facts.ts';
 import { stopOf, stops } from './stops.tsx';
 
@@ -35,15 +35,11 @@ export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): Co
       <At spot={[-width / 4, 0]}>
         {Array.from({ length: majority }, (_, place) => (
           <At key={place} spot={[(place - (majority - 1) / 2) * pitch, -12]}>
-            <Box
-              tone="server"
-              width={pitch - 6}
-              height={26}
-              radius={6}
-              fill={place < saved ? 'var(--solid)' : 'none'}
-              stroke="var(--solid)"
-              isDashed={place >= saved}
-            />
+            {place < saved ? (
+              <Box tone="server" width={pitch - 6} height={26} radius={6} fill="var(--solid)" />
+            ) : (
+              <UpcomingBox width={pitch - 6} height={26} radius={6} />
+            )}
           </At>
         ))}
         <At spot={[(majority * pitch) / 2 + 12, -12]}>

@@ -1,9 +1,9 @@
 /** One box of the checklist: what a plugin sees on a node, and whether the node passes. */
 import type { ComponentChildren } from 'preact';
 import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
-import { At } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail } from '../../kit/things.tsx';
+import { At, type Spot } from '../../kit/place.tsx';
+import { Text, type TextProps } from '../../kit/text.tsx';
+import { Box, PassOrFail, UpcomingBox } from '../../kit/things.tsx';
 import { inCpus } from '../scheduling/cpu.ts';
 import { depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
 import { type Column, rowHeightOf } from './layout.ts';
@@ -26,9 +26,21 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
   const size = { width, height: rowHeightOf(facts) - 3, radius: 6 };
   const seen = seenBy(plugin, lane);
   const isOneLine = width >= ONE_LINE_FROM;
+  const markAt: Spot = isOneLine ? [13 - width / 2, 0] : [0, seen ? -8 : 0];
+  const words: Partial<TextProps> = isOneLine
+    ? { x: 25 - width / 2, anchor: 'start', width: width - 24 }
+    : { y: 7, width: width + 2 };
+  const trait = traitOf(plugin, lane);
   return (
     <g data-answer={answer}>
-      <At opacity={answer === 'unasked' ? 0.5 * (1 - shown) : 0.5}>
+      <At opacity={1 - shown}>
+        <UpcomingBox {...size} />
+        <At spot={markAt}>
+          <circle class="upcoming" r={isOneLine ? 8 : 6} />
+        </At>
+        {trait && <Text {...words}>{trait}</Text>}
+      </At>
+      <At opacity={answer === 'unasked' ? 0 : 0.5 * shown}>
         <Box {...size} fill="var(--card)" />
       </At>
       <At opacity={shown}>
@@ -39,16 +51,11 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
         ) : (
           <>
             <Box {...size} tone="bad" fill={answer === 'yes' ? 'var(--card)' : undefined} />
-            <At spot={isOneLine ? [13 - width / 2, 0] : [0, seen ? -8 : 0]} scale={isOneLine ? 0.8 : 0.62}>
+            <At spot={markAt} scale={isOneLine ? 0.8 : 0.62}>
               <PassOrFail isGood={answer === 'yes'} shown={shown} />
             </At>
             {seen && (
-              <Text
-                {...(isOneLine
-                  ? { x: 25 - width / 2, anchor: 'start', width: width - 24 }
-                  : { y: 7, width: width + 2 })}
-                tone={answer === 'no' ? 'bad' : undefined}
-              >
+              <Text {...words} tone={answer === 'no' ? 'bad' : undefined}>
                 {seen}
               </Text>
             )}
@@ -59,17 +66,21 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
   );
 }
 
+/** What the plugin has found. The free CPU would mislead if the node is short of something else. */
+function seenBy(plugin: Plugin, lane: Lane): string | undefined {
+  if (plugin.name === 'NodeResourcesFit' && lane.stoppedBy === plugin.name && !lacksCpu(lane))
+    return insufficientResources(lane.reasons.map(({ text }) => text))[0] ?? 'full';
+  return traitOf(plugin, lane);
+}
+
 /** Undefined if the trace doesn't say what the plugin looks at, or if the lane's nodes differ in that. */
-function seenBy({ name }: Plugin, lane: Lane): string | undefined {
+function traitOf({ name }: Plugin, lane: Lane): string | undefined {
   const { isCordoned, taint, labels, cpuMillis, takenMillis } = lane.traits;
   if (name === 'NodeUnschedulable' && isCordoned !== undefined) return isCordoned ? 'cordoned' : 'open';
   if (name === 'TaintToleration' && taint)
     return { none: 'no taint', soft: 'soft taint', hard: 'tainted' }[taint];
   if (name === 'NodeAffinity' && labels !== undefined) return labels || 'no label';
   if (name !== 'NodeResourcesFit') return undefined;
-  // The free CPU would mislead if the node is short of something else.
-  if (lane.stoppedBy === name && !lacksCpu(lane))
-    return insufficientResources(lane.reasons.map(({ text }) => text))[0] ?? 'full';
   if (cpuMillis === undefined || takenMillis === undefined) return undefined;
   return inCpus(Math.max(0, cpuMillis - takenMillis));
 }

@@ -7,14 +7,19 @@ import { SmallNode } from '../../../shapes/small-node.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, CallPill, PassOrFail, Tower } from '../../kit/things.tsx';
+import { Box, CallPill, PassOrFail, Tower, UpcomingBox } from '../../kit/things.tsx';
 import { inCpus } from '../scheduling/cpu.ts';
-import { Machine, PodCopy } from '../scheduling/shapes.tsx';
+import { MACHINE_HEIGHT, Machine, PodCopy } from '../scheduling/shapes.tsx';
 import { ChecklistBox } from './checklist-box.tsx';
 import { FailedEvent } from './event.tsx';
 import { countNodes, depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
 import { type Column, columnsOf, levelOf, ROWS_END, rowHeightOf } from './layout.ts';
 import { askedIn, shortNameOf, toneOf } from './stops.tsx';
+
+const WAY_OUT: readonly Spot[] = [
+  [0, ROWS_END + 5],
+  [0, ROWS_END + 36],
+];
 
 export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
   const { plugins, lanes, failure } = facts;
@@ -33,6 +38,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
     const place = Math.max(0, asked.indexOf(lane));
     return between(arrival(time, row + 1) * asked.length, place, place + 1);
   };
+  const ruledOut = (lane: Lane): number => (lane.result === 'out' ? answered(depthOf(lane, facts), lane) : 0);
   return (
     <>
       {plugins.map((plugin, row) => (
@@ -48,10 +54,18 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       {columns.map((column) => (
         <At key={column.x} spot={[column.x, 0]}>
           <g data-node={column.lane.name}>
-            <Candidate
-              {...column}
-              ruledOut={column.lane.result === 'out' ? answered(depthOf(column.lane, facts), column.lane) : 0}
-            />
+            <Candidate {...column} ruledOut={ruledOut(column.lane)} />
+            <At opacity={1 - Math.max(ruledOut(column.lane), 2 * progress('Result'), progress('Error'))}>
+              <g class="upcoming">
+                <Wire way={WAY_OUT} hasArrow />
+              </g>
+              <At spot={[0, HEIGHT - 30]}>
+                <UpcomingBox width={column.width - 3} height={MACHINE_HEIGHT} radius={7} />
+                <Text size={20} tone="scheduler" isBold>
+                  ?
+                </Text>
+              </At>
+            </At>
             {plugins.map((plugin, row) => (
               <At key={plugin.name} spot={[0, levelOf(row, facts)]}>
                 <ChecklistBox {...column} {...{ facts, plugin }} shown={answered(row, column.lane)} />
@@ -114,15 +128,7 @@ function Survivor({ shown, ...column }: Column & { shown: number }): ComponentCh
   const moved = eased(shown, 0, 0.8);
   return (
     <>
-      <Wire
-        way={[
-          [0, ROWS_END + 5],
-          [0, ROWS_END + 36],
-        ]}
-        tone="good"
-        drawn={moved}
-        hasArrow
-      />
+      <Wire way={WAY_OUT} tone="good" drawn={moved} hasArrow />
       <At spot={[0, mix(ROWS_END + 30, HEIGHT - 30, moved)]} opacity={moved}>
         <Machine name={nameIn(column)} width={column.width - 3} tone="good">
           passed

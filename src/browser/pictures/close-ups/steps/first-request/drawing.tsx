@@ -6,7 +6,7 @@ import { KubeProxy } from '../../kit/components.tsx';
 import { Ball } from '../../kit/linux.tsx';
 import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet, Tag, Tower } from '../../kit/things.tsx';
+import { Box, PassOrFail, Sheet, Tag, Tower, UpcomingBox, UpcomingSheet } from '../../kit/things.tsx';
 import type { Facts } from './facts.ts';
 import { type Layout, layoutOf, NODE_BOTTOM, NODE_TOP, SLICE_WIDTH } from './layout.ts';
 import { Label, NEW_LABEL_Y, PACKET_WIDTH, Packet } from './packet.tsx';
@@ -52,6 +52,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <At opacity={arrived}>
         <Lookup {...parts} />
       </At>
+      <Upcoming {...parts} />
       <Rules {...parts} />
       <Slice {...parts} />
       {lanes.map((lane) => (
@@ -64,6 +65,32 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       </At>
       <At opacity={arrived}>
         {(facts.requests.length > 0 || facts.unknownName) && <FirstRequest {...parts} />}
+      </At>
+    </>
+  );
+}
+
+/** Outlines the EndpointSlice, and the ways from the client to the Pods. What picks a way is the step's question. */
+function Upcoming({ progress, layout: { slice, client, desk, lanes } }: PartProps): ComponentChildren {
+  return (
+    <>
+      <At spot={slice} opacity={1 - eased(progress('List'), 0, 0.2)}>
+        <UpcomingSheet width={SLICE_WIDTH} height={76} />
+      </At>
+      <At opacity={1 - eased(progress('Rules'), 0.6, 1)}>
+        <g class="upcoming" data-tone="runtime">
+          <Wire way={[client, desk]} />
+          {lanes.map(({ name, way }) => (
+            <Wire key={name} way={way} />
+          ))}
+        </g>
+        <At spot={desk}>
+          <Box tone="kubelet" width={PACKET_WIDTH} height={56} fill="var(--wash)" />
+          <UpcomingBox tone="runtime" width={PACKET_WIDTH} height={56} />
+          <Text size={20} tone="runtime" isBold>
+            ?
+          </Text>
+        </At>
       </At>
     </>
   );

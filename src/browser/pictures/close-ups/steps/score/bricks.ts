@@ -49,6 +49,14 @@ export function bricksOf(node: ScoredNode, { plugins, nodes }: Facts, scale: num
   }));
 }
 
+/** The bricks that a node could get. They're the same for every node, so they don't give the winner away. */
+export function possibleBricks(node: ScoredNode, facts: Facts, height: number): Brick[] {
+  const { plugins, nodes } = facts;
+  const points = plugins.map((_, plugin) => (nodes.some((each) => each.points[plugin]) ? 100 : 0));
+  const total = sumOf(plugins.map(({ weight }, plugin) => weight * (points[plugin] ?? 0)));
+  return bricksOf({ ...node, points }, facts, height / total, 0);
+}
+
 /** Thin bricks borrow from the thick ones, so that equal totals still make equally high stacks. */
 function legible(heights: readonly number[]): number[] {
   const extras = heights.map((height) => Math.max(0, height - LEAST_HEIGHT));

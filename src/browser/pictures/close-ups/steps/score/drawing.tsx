@@ -5,9 +5,9 @@ import { eased, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot, slot, thrown } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf } from '../../kit/text.tsx';
-import { Box, CallPill, PassOrFail, Reason, Station, Tower } from '../../kit/things.tsx';
+import { Box, CallPill, PassOrFail, Reason, Station, Tower, UpcomingBox } from '../../kit/things.tsx';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
-import { bricksOf, sumOf } from './bricks.ts';
+import { bricksOf, possibleBricks, sumOf } from './bricks.ts';
 import type { Facts, Plugin, ScoredNode } from './facts.ts';
 import { stopNameOf, toneOf } from './stops.tsx';
 
@@ -19,6 +19,10 @@ const FIRST_PLUGIN = 164;
 const ROOM = 225;
 const TOWER_SCALE = 0.75;
 const POINTS_THAT_FIT = 500;
+
+const OUTLINE_HEIGHT = 180;
+/** The text's color. It has a contrast of over 5:1 on the darkest brick, in both color schemes. */
+const ON_BRICK = '#020a09';
 
 const fillOf = (plugin: number): string => (plugin % 2 ? 'var(--body-top)' : 'var(--body-front)');
 
@@ -80,7 +84,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
               fill={fillOf(index)}
               stroke={Math.ceil(time) === index + 1 ? 'var(--ink)' : undefined}
             />
-            <Text color="var(--deep)" width={Math.min(104, left - 8)} isBold>
+            <Text color={ON_BRICK} width={Math.min(104, left - 8)} isBold>
               {`${stopNameOf(plugin)} ×${plugin.weight}`}
             </Text>
           </g>
@@ -101,6 +105,9 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 {traitOf(node, progress('Room') > 0, brickWidth)}
               </Machine>
             </At>
+            <At spot={[nodeX(index), FLOOR]} opacity={1 - eased(time, 0.2, 0.6)}>
+              <UpcomingStack node={node} facts={facts} width={brickWidth} />
+            </At>
             {bricks.map(({ plugin, label, bottom, height, flown }) => (
               <At
                 key={bottom}
@@ -113,21 +120,23 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 >
                   <Box width={brickWidth} height={height - 1.5} radius={4} fill={fillOf(plugin)} />
 
-                  <Text color="var(--deep)" width={brickWidth} lines={height > 2 * LINE_HEIGHT ? 2 : 1}>
+                  <Text color={ON_BRICK} width={brickWidth} lines={height > 2 * LINE_HEIGHT ? 2 : 1}>
                     {named(label, reasonOf(plugins[plugin], node), brickWidth, height)}
                   </Text>
                 </g>
               </At>
             ))}
-            <Text
-              x={nodeX(index) - 20 * makesWay}
-              y={FLOOR - sumOf(landed.map(({ height }) => height)) - 14}
-              color="var(--ink)"
-              size={20}
-              isBold
-            >
-              {`${sumOf(landed.map(({ points }) => points))}`}
-            </Text>
+            <At opacity={eased(time, 0.6, 0.9)}>
+              <Text
+                x={nodeX(index) - 20 * makesWay}
+                y={FLOOR - sumOf(landed.map(({ height }) => height)) - 14}
+                color="var(--ink)"
+                size={20}
+                isBold
+              >
+                {`${sumOf(landed.map(({ points }) => points))}`}
+              </Text>
+            </At>
           </g>
         );
       })}
@@ -154,6 +163,33 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       <At spot={thrown(roof, [peak[0] + 22, peak[1]], eased(won, 0.3, 0.95), 50)} scale={mix(1, 0.8, won)}>
         <PodCopy />
       </At>
+    </>
+  );
+}
+
+/** Outlines the stack that a node could get. It stands on the origin. */
+function UpcomingStack({
+  node,
+  facts,
+  width,
+}: {
+  node: ScoredNode;
+  facts: Facts;
+  width: number;
+}): ComponentChildren {
+  const bricks = possibleBricks(node, facts, OUTLINE_HEIGHT);
+  const names = facts.plugins.map(stopNameOf);
+  return (
+    <>
+      {bricks.map(({ plugin, bottom, height }) => (
+        <At key={bottom} spot={[0, -bottom - height / 2]}>
+          <UpcomingBox width={width} height={height - 4} radius={4} />
+          <Text width={width}>{`${names[plugin]} +?`}</Text>
+        </At>
+      ))}
+      <Text y={-sumOf(bricks.map(({ height }) => height)) - 14} color="var(--ink)" size={20} isBold>
+        ?
+      </Text>
     </>
   );
 }

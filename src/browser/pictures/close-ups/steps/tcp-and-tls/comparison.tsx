@@ -4,7 +4,7 @@ import { eased, mix, pulse } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet, Stamp } from '../../kit/things.tsx';
+import { Box, PassOrFail, Sheet, Stamp, UpcomingBox } from '../../kit/things.tsx';
 import { Parchment, Seal } from '../client/credentials.tsx';
 import { type Check, checks, type Facts, listed } from './facts.ts';
 import { stopNames } from './stops.tsx';
@@ -37,8 +37,16 @@ export function Comparison({ facts, progress, sender }: Props): ComponentChildre
   return (
     <>
       <At spot={[SIDE, 0]} opacity={1 - arrived}>
-        <Box {...CARD} tone="quiet" radius={4} fill="none" stroke="var(--solid)" isDashed />
-        <Text>Who are you?</Text>
+        <UpcomingBox {...CARD} radius={4} />
+        <Text y={ROWS.title} size={15} isBold>
+          Who are you?
+        </Text>
+        <g class="upcoming">
+          <rect x={-66} y={ROWS.dates - 4} width={132} height={8} rx={4} />
+          <rect x={-66} y={ROWS.address - 4} width={132} height={8} rx={4} />
+          <rect x={-42} y={ROWS.signature - 4} width={50} height={8} rx={4} />
+          <circle cx={36} cy={ROWS.signature} r={17} />
+        </g>
       </At>
       <At spot={[-SIDE, 0]}>
         <At spot={[-CARD.width / 2, -CARD.height / 2]}>
@@ -59,6 +67,7 @@ export function Comparison({ facts, progress, sender }: Props): ComponentChildre
               <Box tone="kubectl" width={CARD.width - 6} height={24} />
               {known[check]}
             </At>
+            {done < 1 && <circle class="upcoming" r={9} />}
             <PassOrFail isGood={check !== failed} shown={eased(done, 0.6, 0.9)} />
           </At>
         );
