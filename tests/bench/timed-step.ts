@@ -59,6 +59,9 @@ export class TimedStep {
     await page.keyboard.press('Shift');
     const step = new TimedStep(page, devtools);
     await step.#figure.hover();
+    // A workbench and an older book show their controls without being asked.
+    const showControls = page.getByRole('button', { name: 'Show controls' });
+    if (await showControls.isVisible()) await showControls.click();
     await page.waitForTimeout(LOOKING_MS);
     return step;
   }

@@ -19,8 +19,9 @@ export const bench: Bench = {
       await page.keyboard.press('Shift');
       await page.locator('one-pod-close-up[data-ready]').waitFor();
       await setTimeout(LOOKING_MS);
-      for (const button of await page.locator('.what-if .ask button').all()) {
-        await button.scrollIntoViewIfNeeded();
+      for (const button of await page.locator('.what-if .ask button:visible').all()) {
+        // Further up the screen, an open what-if would show its run before the press.
+        await button.evaluate((element) => element.scrollIntoView({ block: 'end' }));
         await setTimeout(100);
         times.push({ step: number, ms: await button.evaluate(timePress) });
       }

@@ -54,10 +54,17 @@ export async function enlarge(page: Page): Promise<void> {
   if (await button.isVisible()) await button.press('Enter');
 }
 
+/** Above “Try it”, a step hides the controls that its text hasn't used. */
+export async function showControls(closeUp: Locator): Promise<void> {
+  const button = closeUp.getByRole('button', { name: 'Show controls' });
+  if (await button.isVisible()) await button.click();
+}
+
 /** Gives a setting a value, and waits for the picture of the new run. */
 export async function setControl(closeUp: Locator, name: string, value: Setting, hand: Hand): Promise<void> {
   const press = (button: Locator): Promise<void> =>
     hand === 'mouse' ? button.click() : button.press('Space');
+  await showControls(closeUp);
   // On a phone, the controls are in the card.
   const row = (await closeUp.locator('.close-up-controls').isVisible())
     ? closeUp

@@ -4,7 +4,15 @@ import { bookSteps } from '../../src/build/book/steps.ts';
 import { workbenchOf } from '../../src/explain/workbenches.ts';
 import { soakUnless } from '../soak.ts';
 import { cell, codeOf, rewrite, run } from './cell-card.ts';
-import { clockOf, closeUpOf, goalOf, liveCloseUp, scrollToMiddle, setControl } from './close-up-controls.ts';
+import {
+  clockOf,
+  closeUpOf,
+  goalOf,
+  liveCloseUp,
+  scrollToMiddle,
+  setControl,
+  showControls,
+} from './close-up-controls.ts';
 import { expect, overflow, test, violations } from './fixtures.ts';
 import { kubectl } from './terminal.ts';
 
@@ -73,17 +81,17 @@ test('a control changes a line of the program, which is saved', async ({ page })
   await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
 });
 
-test('the picture follows the paragraph in the middle of the screen after Page Down', async ({ page }) => {
+test('the picture follows the paragraph at the top of the screen after Page Down', async ({ page }) => {
   await page.goto('3-handoff/filter/');
   const clock = clockOf(await liveCloseUp(page));
   await page.keyboard.press('PageDown');
-  const stopInMiddle = (): string | undefined =>
-    [...document.querySelectorAll<HTMLElement>('[data-cue]:not(.what-if *)')].findLast(
-      (cue) => (cue.nextElementSibling?.getBoundingClientRect().top ?? 0) <= innerHeight / 2,
+  const stopAtTop = (): string | undefined =>
+    [...document.querySelectorAll<HTMLElement>('.lesson > [data-cue]')].find(
+      (cue) => cue.getBoundingClientRect().top >= (document.querySelector('.bar')?.clientHeight ?? 0),
     )?.dataset['cue'];
   await expect(async () => {
     expect(await page.evaluate(() => scrollY)).toBeGreaterThan(400);
-    expect(await clock.getAttribute('aria-valuetext')).toBe(await page.evaluate(stopInMiddle));
+    expect(await clock.getAttribute('aria-valuetext')).toBe(await page.evaluate(stopAtTop));
   }).toPass();
 });
 
@@ -118,7 +126,7 @@ test.describe('with motion', () => {
 
 test('the text stays where it is when the focus moves through the picture', async ({ page }) => {
   await page.goto(score);
-  await liveCloseUp(page);
+  await showControls(await liveCloseUp(page));
   const places = await page
     .locator('.close-up-place :is(a, button, input, [role="slider"]):visible')
     .evaluateAll((controls) =>

@@ -41,7 +41,7 @@ test('the header says where you are, and leads back, on, and to the rest of the 
 test('the keyboard reaches the picture’s controls in five presses', async ({ page }) => {
   await page.goto(score);
   const closeUp = await liveCloseUp(page);
-  for (const key of ['Tab', 'Tab', 'Enter', 'Tab', 'Tab']) await page.keyboard.press(key);
+  for (const key of ['Tab', 'Tab', 'Enter', 'Tab', 'Enter']) await page.keyboard.press(key);
   await expect(closeUp.locator('[data-setting] :focus, [data-setting]:focus')).toHaveCount(1);
 });
 

@@ -16,6 +16,7 @@ import { answerOf } from './run-column.ts';
 import { look } from './screen.ts';
 import { expectSteadyOnPhone } from './steady-page.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
+import { wheelThrough } from './wheel-through.ts';
 import { expectTidyWrapping } from './wrapped-code.ts';
 
 const laptop = { width: 1280, height: 720 };
@@ -35,6 +36,9 @@ for (const step of bookSteps())
         await expectWhole(await liveCloseUp(page));
       });
       await test.step('the first screen has at most 20 controls', () => expectFewControls(page, step));
+      await expectWheelToMissNothing(page, { width: 1920, height: 1080 });
+      await expectWheelToMissNothing(page, { width: 1440, height: 900 });
+      await expectWheelToMissNothing(page, { width: 1366, height: 768 });
       await expectPicturesFollowText(page, { width: 1366, height: 768 });
       await expectPicturesFollowText(page, { width: 390, height: 664 });
       await page.setViewportSize(phone);
@@ -56,17 +60,26 @@ for (const step of bookSteps())
 async function expectFewControls(page: Page, { number }: BookStep): Promise<void> {
   await page.setViewportSize(laptop);
   await expectWhole(await liveCloseUp(page));
+  // If the picture was live during the scroll through the page, “Try it” has brought its controls.
+  const hide = page.getByRole('button', { name: 'Hide controls' });
+  if (await hide.isVisible()) await hide.click();
   // The steps with a reader's plugin or hook also count the links in their sentences.
   const links = [7, 9, 13, 14].includes(number) ? 'a[href]' : 'a[href]:not(p:not(.close-up *) a)';
   const controls = await page.locator(`${links}, button, input, select, summary, textarea`).evaluateAll(
     (all) =>
       all.filter((control) => {
         const { top, bottom } = control.getBoundingClientRect();
-        return control.checkVisibility() && bottom > 0 && top < innerHeight;
+        return control.checkVisibility({ visibilityProperty: true }) && bottom > 0 && top < innerHeight;
       }).length,
   );
   expect.soft(controls).toBeLessThanOrEqual(20);
 }
+
+const expectWheelToMissNothing = (page: Page, size: typeof laptop): Promise<void> =>
+  test.step(`${size.width} px: it opens on its first stop, and a wheel misses no cued stop`, async () => {
+    await page.setViewportSize(size);
+    expect.soft(await page.evaluate(wheelThrough)).toEqual([]);
+  });
 
 const expectPicturesFollowText = (page: Page, size: typeof laptop): Promise<void> =>
   test.step(`${size.width} px: each paragraph, what-if and the ending has its picture`, async () => {

@@ -36,12 +36,18 @@ export async function readStep(): Promise<string[]> {
     one('.close-up-name').hasAttribute('data-book') ? 'the book’s' : textOf('.close-up-name p');
 
   for (const part of document.querySelectorAll<HTMLElement>(
-    'main :is([data-cue], .what-if button, .step-ending)',
+    '.lesson :is([data-cue], .ask button, .step-ending)',
   )) {
     const whatIf = part.closest('.what-if')?.querySelector('button');
-    const element = part.hidden ? (part.nextElementSibling as Element) : part;
+    const element = part.dataset['cue'] ? (part.nextElementSibling as Element) : part;
     const what = `“${element.textContent.trim().slice(0, 40)}”`;
+    part.closest('details')?.setAttribute('open', '');
     await read(element);
+    // Near the top of the page, the reading line is above the middle.
+    while (part.matches('[data-cue]:not([data-reached])') && element.getBoundingClientRect().top > 0) {
+      scrollBy({ top: 30, behavior: 'instant' });
+      await frame();
+    }
     if (part === whatIf) part.click();
     await expect(`${what} has the run`, runName, whatIf ? `Showing “${whatIf.textContent}”.` : 'the book’s');
     await expect(`${what} and the picture are in view`, () => isInView(element) && isPictureInView(), true);

@@ -1,5 +1,13 @@
 import { cell, codeOf, editorOf, pageOf } from './cell-card.ts';
-import { clockOf, closeUpOf, goalOf, liveCloseUp, scrollToMiddle, setControl } from './close-up-controls.ts';
+import {
+  clockOf,
+  closeUpOf,
+  goalOf,
+  liveCloseUp,
+  scrollToMiddle,
+  setControl,
+  showControls,
+} from './close-up-controls.ts';
 import { expect, holdBack, test, violations } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
@@ -15,7 +23,7 @@ test('a control in the text changes a copy, and “Edit the code” only brings 
   const original = await codeOf(card);
   const whatIf = page.locator('.what-if').first();
   await scrollToMiddle(whatIf);
-  await whatIf.getByRole('button').click();
+  await whatIf.locator('.ask button').click();
   await expect(whatIf.getByRole('status')).toContainText('2 of 4 nodes pass');
   await setControl(closeUp, 'disk', 'ssd', 'mouse');
   await expect(closeUp).toContainText('Showing “Cordon node-1”, with your settings.');
@@ -35,6 +43,50 @@ test('a control in the text changes a copy, and “Edit the code” only brings 
   expect(await codeOf(card)).toContain('disk: ssd');
   expect(await codeOf(card)).not.toContain('cordon node-1');
   await expect(closeUp).toContainText('Showing your changes.');
+});
+
+test('a control appears once the text has used it, and “Show controls” is remembered', async ({ page }) => {
+  await page.goto(pageOf(FILTER));
+  const closeUp = await liveCloseUp(page);
+  const controls = closeUp.locator('[data-setting]:visible');
+  const count = await closeUp.locator('[data-setting]').count();
+  const place = await clockOf(closeUp).boundingBox();
+  await expect(controls).toHaveCount(0);
+  await page.getByRole('button', { name: 'Cordon node-1' }).click();
+  await expect(controls).toHaveAttribute('data-setting', 'isCordoned');
+  await closeUpOf(page);
+  await expect(controls).toHaveCount(count);
+  expect(await clockOf(closeUp).boundingBox()).toEqual(place);
+
+  await page.goto(pageOf('steps/score.ts'));
+  await liveCloseUp(page);
+  await expect(controls).toHaveCount(0);
+  await showControls(closeUp);
+  await page.goto(pageOf(FILTER));
+  await expect(controls).toHaveCount(count);
+  await closeUp.getByRole('button', { name: 'Hide controls' }).click();
+  await expect(controls).toHaveCount(0);
+});
+
+test('a paragraph’s mark moves the picture without scrolling, and its text doesn’t', async ({ page }) => {
+  await page.goto(pageOf('steps/score.ts'));
+  const clock = clockOf(await liveCloseUp(page));
+  await page.locator('[data-cue="Taint"] + p').click({ position: { x: 10, y: 10 } });
+  await expect(clock).toHaveAttribute('aria-valuenow', '0');
+  const scrolled = await page.evaluate(() => scrollY);
+  await page.getByRole('button', { name: 'Show “Taint” in the picture' }).click();
+  await expect(clock).toHaveAttribute('aria-valuetext', 'Taint');
+  expect(await page.evaluate(() => scrollY)).toBe(scrolled);
+});
+
+test('a step prints its last stop before the picture’s code has loaded', async ({ page }) => {
+  await holdBack(page, /_astro\/filter\..*\.js/);
+  await page.goto(pageOf(FILTER));
+  await page.emulateMedia({ media: 'print' });
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await expect(page.locator('one-pod-close-up figure:visible')).toContainText('3 of 4 nodes pass');
+  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+  await expect(page.locator('one-pod-close-up figure')).toHaveCount(1);
 });
 
 test('the ending has the book’s run until a control is used', async ({ page }) => {
@@ -92,7 +144,7 @@ test('the terminal gets a what-if’s cluster, and one that it has changed survi
   await liveCloseUp(page);
   const whatIf = page.locator('.what-if').last();
   await scrollToMiddle(whatIf);
-  await whatIf.getByRole('button').click();
+  await whatIf.locator('.ask button').click();
   await kubectl(page, 'get pods');
   await expect(lastAnswer(page)).toContainText('Pending');
   await scrollToMiddle(cell(page, FILTER));
@@ -112,6 +164,7 @@ for (const path of [pageOf(FILTER), 'embed/filter/v2/'])
     release();
     await expect(clockOf(closeUp)).not.toHaveAttribute('aria-valuenow', '0');
 
+    await showControls(closeUp);
     const releaseAgain = await holdBack(page, /_astro\/filter\..*\.js/);
     await page.reload();
     await closeUp.getByRole('slider', { name: 'CPUs' }).press('End');

@@ -56,7 +56,7 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
   const clock = createClock(stopsOf(closeUp, scene));
   const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
   clock.load(clock.stops.value, 0);
-  const top = embed ? undefined : h(StepTop, { scene });
+  const top = embed ? undefined : h(StepTop, { scene, program: closeUp.program });
   const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: text, program: text }));
   return { start, ending, scene, ground: closeUp.ground, file: closeUp.program, program, workbenchProgram };
 }

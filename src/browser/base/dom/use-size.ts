@@ -1,4 +1,4 @@
-/** Measures the box that a picture has to fill. */
+/** Measures the box that a picture has to fill, without its padding. */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 
@@ -10,12 +10,12 @@ export function useSize(
   useLayoutEffect(() => {
     const box = element.current;
     if (!box) return;
-    const measure = (): void =>
-      setSize(
-        box.clientWidth && box.clientHeight
-          ? { width: box.clientWidth, height: box.clientHeight }
-          : undefined,
-      );
+    const measure = (): void => {
+      const { paddingLeft, paddingRight, paddingTop, paddingBottom } = getComputedStyle(box);
+      const width = box.clientWidth - Number.parseFloat(paddingLeft) - Number.parseFloat(paddingRight);
+      const height = box.clientHeight - Number.parseFloat(paddingTop) - Number.parseFloat(paddingBottom);
+      setSize(width > 0 && height > 0 ? { width, height } : undefined);
+    };
     const observer = new ResizeObserver(measure);
     observer.observe(box);
     measure();

@@ -12,10 +12,16 @@ const SNAP = 0.15;
 /** With more stops than this, only the current one is named. */
 const MOST_NAMES = 8;
 
-export function ClockBar({ clock }: { readonly clock: Clock }): ComponentChildren {
+export function ClockBar({
+  clock,
+  isMain = true,
+}: {
+  readonly clock: Clock;
+  readonly isMain?: boolean;
+}): ComponentChildren {
   return (
     <div class="clock">
-      <PlayButton clock={clock} isMain />
+      <PlayButton clock={clock} isMain={isMain} />
       <StopBar clock={clock} />
     </div>
   );

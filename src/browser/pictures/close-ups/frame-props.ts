@@ -1,13 +1,15 @@
 /** What a close-up's frame draws, and what its controls can do. */
 import type { ComponentChildren } from 'preact';
 import type { Label } from './close-up-state.ts';
-import type { Setting } from './settings.ts';
+import type { Setting, Settings } from './settings.ts';
 import type { StageProps } from './stage.tsx';
 
 /** `CloseUpState` explains most of these. */
 export interface FrameProps extends StageProps {
   /** By default, it's an embed's. */
   readonly top?: ComponentChildren;
+  /** On a step's page, the settings that the text has used so far. */
+  readonly usedSettings?: readonly Settings[] | undefined;
   readonly original: string;
   readonly program: string;
   readonly label?: Label | undefined;

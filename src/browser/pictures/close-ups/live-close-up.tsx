@@ -14,6 +14,7 @@ export interface LiveCloseUp {
   /** On a step's page, this changes as the reader scrolls. */
   readonly state: ReadonlySignal<CloseUpState>;
   set(settings: Settings): Promise<void>;
+  readonly usedSettings?: ReadonlySignal<readonly Settings[]>;
   /** The top row of a step's close-up. */
   top?(actions: Actions): ComponentChildren;
 }
@@ -35,6 +36,7 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
         scene={playback.scene.value}
         clock={clock}
         top={live.top?.(actions)}
+        usedSettings={live.usedSettings?.value}
         original={state.original}
         program={state.program.value}
         label={state.label.value}

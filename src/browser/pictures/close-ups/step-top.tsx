@@ -1,4 +1,4 @@
-/** The top row of a step's close-up. It names the run that the picture shows, and has the way back. */
+/** The top row of a step's close-up. It names the run that the picture shows, and leads to the controls and the code. */
 import type { ComponentChildren } from 'preact';
 import type { Label } from './close-up-state.ts';
 import { Menu, type MenuItem, Subjects, ToolButton } from './menu.tsx';
@@ -8,18 +8,39 @@ interface Props {
   /** Undefined for the run that the text describes. The row keeps its height, so nothing moves when a name appears. */
   readonly name?: Label | undefined;
   readonly scene: Scene;
+  /** The picture's program, which is also the id of its card. */
+  readonly program: string;
+  readonly toggleControls?: () => void;
   readonly items?: readonly MenuItem[];
   readonly pick?: ((subject: string) => void) | undefined;
   /** On the projector, the lines that a what-if has changed. */
   readonly changes?: string | undefined;
 }
 
-export const StepTop = ({ name, scene, items = [], pick, changes }: Props): ComponentChildren => (
+export const StepTop = ({
+  name,
+  scene,
+  program,
+  toggleControls,
+  items = [],
+  pick,
+  changes,
+}: Props): ComponentChildren => (
   <>
     <div class="close-up-top">
       <div class="close-up-name" data-book={!name || undefined}>
         <p>{name?.words}</p>
         {name?.action && <ToolButton {...name.action} />}
+      </div>
+      {/* CSS picks the label, so that it's right before the picture's code has loaded. */}
+      <button type="button" class="show-controls" data-pagefind-ignore onClick={toggleControls}>
+        <span>Show controls</span>
+        <span>Hide controls</span>
+      </button>
+      <div class="to-code" data-pagefind-ignore>
+        <a class="main-button" href={`#${program}`}>
+          Edit the code
+        </a>
       </div>
       <Menu items={items}>
         <Subjects scene={scene} pick={pick} />

@@ -7,6 +7,7 @@ import { storeOf } from '../../state/run/store-of.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
 import { bookRequest } from './book-request.ts';
+import { wantsAllControls } from './controls-choice.ts';
 import type { StepRuns } from './step-runs.ts';
 
 export class CloseUpElement extends HTMLElement {
@@ -14,6 +15,8 @@ export class CloseUpElement extends HTMLElement {
   #runs: StepRuns | undefined;
 
   connectedCallback(): void {
+    this.toggleAttribute('data-all-controls', wantsAllControls());
+    addEventListener('beforeprint', () => this.#printStill());
     storeOf(this).startWith({
       firstRun: async () => this.#runs?.firstRun() ?? bookRequest((await this.#cell()).source),
       isLeftBehind: (run) => this.#runs?.isLeftBehind(run) ?? false,
@@ -22,6 +25,14 @@ export class CloseUpElement extends HTMLElement {
       console.warn(error);
       this.dataset['failed'] = '';
     });
+  }
+
+  /** Prints the last stop that the build drew, unless the live picture can show its own. A what-if's run would lack its name. */
+  #printStill(): void {
+    if (this.#runs && !this.#runs.copy.peek()?.button) return;
+    const noscript = this.querySelector('noscript');
+    noscript?.insertAdjacentHTML('afterend', noscript.textContent);
+    addEventListener('afterprint', () => this.querySelector('.still')?.remove(), { once: true });
   }
 
   /** The picture's program. */

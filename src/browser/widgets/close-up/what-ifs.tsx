@@ -4,6 +4,7 @@ import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
 import { stopsOf } from '../../pictures/close-ups/scene.ts';
 import { whatIfPart } from '../../pictures/close-ups/shown-run.ts';
+import { answerOf } from './place-in-text.ts';
 import type { StepRuns } from './step-runs.ts';
 
 /** @param showCue moves the picture to the stop that the answer is about */
@@ -11,7 +12,7 @@ export function connectWhatIfs(runs: StepRuns, { clock }: Playback, showCue: () 
   for (const [index, whatIf] of [...document.querySelectorAll('.what-if')].entries())
     whatIf.querySelector('button')?.addEventListener('click', async () => {
       // The answer has just appeared, and may be under a pinned picture or below the screen.
-      for (const part of [whatIf.querySelector('.told > :not([hidden])'), whatIf.querySelector('.ask')])
+      for (const part of [answerOf(whatIf), whatIf.querySelector('.ask')])
         part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
       const before = runs.state.peek();
       runs.dispatch({ type: 'used', part: whatIfPart(index) });

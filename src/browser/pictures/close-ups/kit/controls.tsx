@@ -15,15 +15,21 @@ export interface Controls {
 
 export const ControlsContext = createContext<Controls>({ settings: {} });
 
+/** The settings that a step's text has used. Their controls appear before the others. */
+export const UsedSettings = createContext<readonly Settings[] | undefined>(undefined);
+
 /** For deciding which controls to show. A drawing only uses the trace. */
 export const useSettings = (): Settings => useContext(ControlsContext).settings;
 
-export function useControl(name: string) {
+export function useControl(name: string, item?: string) {
   const { settings, set } = useContext(ControlsContext);
   return {
     value: settings[name],
     // The reader may have edited the setting's line away.
     isGone: settings[name] === undefined,
+    isUsed: useContext(UsedSettings)?.some((used) =>
+      item === undefined ? name in used : [used[name]].flat().includes(item),
+    ),
     disabled: !set,
     set: (value: Setting): void => set?.(name, value),
   };
@@ -50,7 +56,7 @@ interface SwitchProps {
 }
 
 export function Switch({ setting, label, item, inverted = false }: SwitchProps): ComponentChildren {
-  const { value, isGone, disabled, set } = useControl(setting);
+  const { value, isGone, isUsed, disabled, set } = useControl(setting, item);
   if (isGone) return <Gray setting={setting} label={label} />;
   const isSet = (each: Setting | undefined): boolean =>
     Array.isArray(each) ? each.includes(item) : each === true;
@@ -65,6 +71,7 @@ export function Switch({ setting, label, item, inverted = false }: SwitchProps):
       class="switch"
       aria-checked={isSet(value) !== inverted}
       data-setting={setting}
+      data-used={isUsed || undefined}
       data-item={item}
       data-is-set={isSet(value)}
       disabled={disabled}
@@ -125,10 +132,10 @@ function withOwnValue(
 }
 
 export function Choice({ setting, label, options }: OptionsProps): ComponentChildren {
-  const { value, isGone, disabled, set } = useControl(setting);
+  const { value, isGone, isUsed, disabled, set } = useControl(setting);
   if (isGone) return <Gray setting={setting} label={label} />;
   return (
-    <fieldset class="choice" aria-label={label} data-setting={setting}>
+    <fieldset class="choice" aria-label={label} data-setting={setting} data-used={isUsed || undefined}>
       <span aria-hidden="true">{label}</span>
       {withOwnValue(options, value).map(([option, words]) => (
         <button
@@ -152,14 +159,14 @@ interface SliderProps extends OptionsProps {
 }
 
 export function Slider({ setting, label, options: usual, format }: SliderProps): ComponentChildren {
-  const { value, isGone, disabled, set } = useControl(setting);
+  const { value, isGone, isUsed, disabled, set } = useControl(setting);
   if (isGone) return <Gray setting={setting} label={label} />;
   const options = withOwnValue(usual, value, format);
   const index = options.findIndex(([option]) => isSameSetting(option, value));
   const words = options[index]?.[1];
   const widest = Math.max(...options.map(([, each]) => each.length));
   return (
-    <div class="slider" data-setting={setting}>
+    <div class="slider" data-setting={setting} data-used={isUsed || undefined}>
       <span aria-hidden="true">{label}</span>
       <input
         type="range"

@@ -1,0 +1,53 @@
+/** Keeps the reading line up to date with the page's layout, and with the way that the reader scrolls. */
+import { all, shown, topOf } from './place-in-text.ts';
+import { ReadingLine } from './reading-line.ts';
+
+export interface Reading {
+  /** The line's distance from the top of the screen, in px. */
+  line(): number;
+  startAt(paragraph: Element): void;
+}
+
+/** The line starts this far into a paragraph, in px, so that a finger that slips doesn't leave it. */
+const INSIDE = 12;
+
+export function trackReading(): Reading {
+  const readingLine = new ReadingLine();
+  let last = { line: 0, scrolled: scrollY };
+  let isPaging = false;
+  addEventListener('keydown', ({ key }) => (isPaging = key === 'PageDown' || key === ' '));
+  for (const type of ['wheel', 'pointerdown', 'click', 'input'])
+    addEventListener(type, () => (isPaging = false), { passive: true, capture: true });
+
+  return {
+    line() {
+      const middle = middleOfText();
+      const moved = scrollY - last.scrolled;
+      const isInText = topOf(document.getElementById('try-it')) > middle;
+      // While the page glides, its top is still text that the reader has finished. The line never goes back there.
+      if (isPaging && moved > 0 && isInText)
+        readingLine.startAt(Math.max(Math.min(topParagraph() + INSIDE, middle), last.line - moved), scrollY);
+      else if (Math.abs(moved) > innerHeight / 2 || (isPaging && moved > 0)) readingLine.reset();
+      const firstCue = topOf(shown('.lesson :is([data-cue] + *, .what-if.open .told)')[0]);
+      last = { line: readingLine.update({ scrolled: scrollY, middle, firstCue }), scrolled: scrollY };
+      return last.line;
+    },
+    startAt(paragraph) {
+      last = { line: topOf(paragraph) + INSIDE, scrolled: scrollY };
+      readingLine.startAt(last.line, scrollY);
+    },
+  };
+}
+
+/** The middle of the screen, or of what a pinned picture leaves of it. */
+function middleOfText(): number {
+  const [picture] = all('one-pod-close-up');
+  const isPinned = picture && getComputedStyle(picture).position === 'sticky';
+  return (innerHeight + (isPinned ? picture.offsetHeight : 0)) / 2;
+}
+
+/** The top of the first paragraph that neither the header nor a pinned picture covers. */
+function topParagraph(): number {
+  const covered = Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop);
+  return topOf(shown(':is(.lesson, .told) > :is(p, h2)').find((each) => topOf(each) + INSIDE >= covered));
+}
