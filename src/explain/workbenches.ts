@@ -5,32 +5,22 @@ export interface Workbench {
   readonly name: 'score' | 'filter' | 'mutate' | 'validate';
   /** The name of the step that leads to it, and whose picture it uses. */
   readonly step: string;
+  readonly kind: 'scheduling' | 'admission';
   /** Two workbenches share each title, and their labels tell them apart. */
-  readonly title: 'Scheduler plugin' | 'Admission hook';
+  readonly title: string;
   readonly label: string;
   /** The part of the reference that says what its function can read. */
   readonly reference: string;
 }
 
-const [SCHEDULER, ADMISSION] = ['Scheduler plugin', 'Admission hook'] as const;
+const scheduling = { kind: 'scheduling', title: 'Scheduler plugin', reference: 'plugins' } as const;
+const admission = { kind: 'admission', title: 'Admission hook', reference: 'webhooks' } as const;
 
 export const workbenches: readonly Workbench[] = [
-  { name: 'filter', step: 'filter', title: SCHEDULER, label: 'Filter', reference: 'plugins' },
-  { name: 'score', step: 'score', title: SCHEDULER, label: 'Score', reference: 'plugins' },
-  {
-    name: 'mutate',
-    step: 'mutating-admission',
-    title: ADMISSION,
-    label: 'Mutate',
-    reference: 'webhooks',
-  },
-  {
-    name: 'validate',
-    step: 'validating-admission',
-    title: ADMISSION,
-    label: 'Validate',
-    reference: 'webhooks',
-  },
+  { ...scheduling, name: 'filter', step: 'filter', label: 'Filter' },
+  { ...scheduling, name: 'score', step: 'score', label: 'Score' },
+  { ...admission, name: 'mutate', step: 'mutating-admission', label: 'Mutate' },
+  { ...admission, name: 'validate', step: 'validating-admission', label: 'Validate' },
 ];
 
 /** Its address, from the book's root. */

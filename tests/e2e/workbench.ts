@@ -34,6 +34,23 @@ export async function download(page: Page, ...names: readonly string[]): Promise
   return texts;
 }
 
+/** Opens the three dots, which have the controls. */
+export async function openOptions(page: Page): Promise<void> {
+  if (await page.locator('.result-options:not([open])').count())
+    await page.locator('.result-options > summary').click();
+}
+
+/** Opens a file that's under "More files". */
+export async function openMoreFile(page: Page, name: string): Promise<void> {
+  await page.locator('.more-files summary').click();
+  await page.locator('.more-files').getByRole('button', { name }).click();
+}
+
+export async function openKubectl(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Tools' }).click();
+  await page.getByRole('link', { name: 'kubectl', exact: true }).click();
+}
+
 export async function chooseStarter(page: Page, title: string): Promise<void> {
   await page.locator('.starter-menu summary').click();
   await page.locator('.starter-menu').getByRole('button', { name: title }).click();

@@ -1,10 +1,10 @@
 /** A workbench as it opens: its program, and what that program does during the build. */
 import { join } from 'node:path';
+import { withReport } from '../../browser/pages/workbench/days/with-report.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUpOf } from '../../browser/pictures/close-ups/load-close-up.ts';
 import { type Scene, sceneOf } from '../../browser/pictures/close-ups/scene.ts';
 import type { CellSource } from '../../browser/widgets/cell/source.ts';
-import { adviceForRun } from '../../explain/admission/advice.ts';
 import { type Workbench, workbenchKey } from '../../explain/workbenches.ts';
 import type { Output } from '../../runtime/protocol.ts';
 import { prerender } from '../prerender/prerender.ts';
@@ -16,7 +16,6 @@ export interface StillWorkbench {
   readonly closeUp: CloseUp;
   readonly scene: Scene;
   readonly outputs: readonly Output[];
-  readonly advice: string | undefined;
 }
 
 /** The file that each workbench opens on. */
@@ -42,8 +41,7 @@ export async function stillWorkbench(workbench: Workbench): Promise<StillWorkben
       starters: startersOf(key),
     },
     closeUp,
-    scene: sceneOf(closeUp, { events: trace, untraced }),
+    scene: sceneOf(withReport(closeUp), { events: trace, untraced }),
     outputs,
-    advice: adviceForRun({ events: trace, untraced }),
   };
 }

@@ -9,10 +9,10 @@ import { CardButtons, CardText, TypeProblem } from '../../widgets/cell/card.tsx'
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
 import type { Colors } from '../../widgets/cell/code-lines.tsx';
 import { warmProgram } from '../../widgets/close-up/warm-program.ts';
-import { connectDivider } from '../workbench/divider.ts';
 import { connectSides } from '../workbench/sides.ts';
 import { connectTyping } from '../workbench/typing.ts';
 import { ClusterCard } from './cluster-card.ts';
+import { connectDivider } from './divider.ts';
 import { holdPresses } from './hold-presses.ts';
 
 const part = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;

@@ -6,7 +6,6 @@ import { lessonKey, type Workbench, workbenchOf } from '../../../explain/workben
 import type { Output } from '../../../runtime/protocol.ts';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
-import { useLasting } from '../../base/dom/use-lasting.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import { repeatEarlyPresses } from '../../pictures/close-ups/early-presses.ts';
 import { actionsOf } from '../../pictures/close-ups/live-close-up.tsx';
@@ -14,7 +13,7 @@ import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import { createPlayback } from '../../pictures/close-ups/playback.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { takeOver } from '../../pictures/close-ups/take-over.ts';
-import { Calls } from '../../widgets/cell/calls.tsx';
+import { firstError } from '../../state/run/run.ts';
 import { CardControls } from '../../widgets/cell/card-controls.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
@@ -25,39 +24,40 @@ import { programOf } from '../../widgets/close-up/programs.ts';
 import { saveGoals } from '../../widgets/close-up/save-goals.ts';
 import { offerToListFunctions } from '../../widgets/close-up/unlisted-functions.ts';
 import { warmProgram } from '../../widgets/close-up/warm-program.ts';
+import { withReport } from './days/with-report.ts';
 import { Findings } from './findings.tsx';
+import { goodScene } from './good-scene.ts';
 import { withOwnFigure } from './own-figure.ts';
 import { offerPastedCluster } from './pasted-cluster.ts';
 import { problemsOf } from './problems.tsx';
 import { offerProfiles } from './profiles.ts';
-import { Report } from './report.tsx';
 import { connectSampleWebhook } from './sample-webhook.ts';
 import { showSide } from './sides.ts';
 import { startWith } from './starters.tsx';
 import { settledTrouble } from './trouble.ts';
 import { busyDayIn } from './words.ts';
 
-/** A large cluster's days take so long that the headline follows them. */
-const SLOW_DAYS_MS = 2_000;
-
 const findingText = (): string =>
-  Array.from(document.querySelectorAll('.finding :is(h2, .harm)'), (each) => each.textContent).join(' ');
+  Array.from(document.querySelectorAll('.finding :is(h2, p:has(.harm))'), (each) => each.textContent).join(
+    ' ',
+  );
 
 export async function connectResults(element: CellElement): Promise<void> {
   const { cell } = element;
   const { store, source } = cell;
   const workbench = workbenchOf(source.key) as Workbench;
-  const built: { scene: Scene; outputs: Output[]; advice?: string } = JSON.parse(
-    element.dataset['built'] ?? '',
-  );
+  const built: { scene: Scene; outputs: Output[] } = JSON.parse(element.dataset['built'] ?? '');
   const closeUp = await loadCloseUpOf(source.key);
   if (!closeUp) return;
   // Only the lesson has a control for the favorite node.
   cell.extensions.add({ controls: new CardControls(closeUp.settings, ['favorite']) });
   const warm = whileReading().then(() => warmProgram(cell));
   void whileReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
-  const state = new CloseUpState(closeUp, built.scene, store, programOf(cell, warm));
-  const playback = createPlayback(closeUp, state.scene);
+  const state = new CloseUpState(withReport(closeUp), built.scene, store, programOf(cell, warm));
+  const playback = createPlayback(
+    closeUp,
+    goodScene(state, () => firstError(store.run.value) !== undefined),
+  );
   const { clock } = playback;
   const actions = actionsOf(
     { state: computed(() => state), set: (settings) => state.set(settings) },
@@ -67,11 +67,6 @@ export async function connectResults(element: CellElement): Promise<void> {
   const isSetAside = computed(() => {
     const run = cell.runs.result.value?.run;
     return run !== undefined && run > (store.run.value?.id ?? 0);
-  });
-  // After an error, the card's result may leave out what was printed before it.
-  const outputs = computed(() => {
-    const [result, run] = [cell.runs.result.value, store.latest.peek()];
-    return (run && run.id === result?.run ? run : (result ?? built)).outputs;
   });
   const trouble = settledTrouble(cell.text, cell.runs.result, isSetAside);
   const edit = (line?: number, column?: number, file = source.key): void => {
@@ -87,7 +82,7 @@ export async function connectResults(element: CellElement): Promise<void> {
     edit(added.line, 5, added.file);
   };
 
-  const reference = document.querySelector<HTMLAnchorElement>('.input-words a')?.href ?? '';
+  const reference = element.dataset['referenceUrl'] ?? '';
   /** The run of the card's current text, once it has ended. */
   const finalRun = computed(() =>
     !cell.runs.running.value &&
@@ -96,35 +91,41 @@ export async function connectResults(element: CellElement): Promise<void> {
       ? cell.runs.result.value.run
       : undefined,
   );
-  let told = built.scene;
-  /** What the headline and Result are about: the last whole run, unless the next one is slow. */
-  function useToldScene(): { scene: Scene; isPartial: boolean; isOld: boolean } {
-    const [scene, isFillingIn] = [playback.scene.value, state.isFillingIn.value];
-    const isPartial = useLasting(isFillingIn, SLOW_DAYS_MS);
-    if (!isFillingIn || isPartial) told = scene;
-    const isWaiting = useLasting(state.isPending.value) && !isPartial;
-    return { scene: told, isPartial, isOld: isWaiting || (isSetAside.value && !trouble.value) };
-  }
+  /** The card's last run, if it has failed and so isn't drawn. */
+  const failed = computed(() =>
+    isSetAside.value || state.isFillingIn.value || state.scene.value === playback.scene.value
+      ? undefined
+      : state.scene.value,
+  );
+  const failure = computed(() => {
+    const { day, report } = failed.value ? busyDayIn(failed.value) : {};
+    // A plugin can also fail by returning an error's Status, which the card doesn't list.
+    const isListed = firstError(store.run.value) !== undefined;
+    if (!report || (isListed && !trouble.value)) return trouble.value;
+    return {
+      headline: report.headline,
+      caveat: [...(isListed ? [] : [day?.error]), ...report.caveats].join(' '),
+    };
+  });
   function LiveFindings(): VNode {
-    const [scene, isFillingIn] = [playback.scene.value, state.isFillingIn.value];
-    const { scene: toldScene, isOld } = useToldScene();
-    useAnnouncement(finalRun.value !== undefined && !isOld && findingText, finalRun.value);
+    const isOld = isSetAside.value || failed.value !== undefined;
+    const isSettled = finalRun.value !== undefined && (!isOld || failure.value !== undefined);
+    useAnnouncement(isSettled && findingText, finalRun.value);
     return (
       <Findings
         workbench={workbench}
         reference={reference}
         closeUp={state.closeUp}
-        scene={scene}
+        scene={playback.scene.value}
         clock={clock}
         original={source.original}
         program={state.program.value}
         label={state.label.value}
-        told={toldScene}
         isOld={isOld}
         waitsForRun={waitsForRun(cell)}
-        trouble={trouble.value}
+        trouble={failure.value}
         isPending={state.isPending.value}
-        stop={isFillingIn ? () => state.stop() : undefined}
+        stop={state.isFillingIn.value ? () => state.stop() : undefined}
         isJudged={state.judgedText.value !== undefined}
         reachedGoals={reached.value}
         task={classTask.value}
@@ -135,39 +136,24 @@ export async function connectResults(element: CellElement): Promise<void> {
           picture.focus({ preventScroll: true });
           void startWith(cell, starter);
         }}
+        onAddFigure={canAddFigure.value ? () => void addFigure() : undefined}
         onEdit={(file) => edit(undefined, 1, file)}
       />
     );
   }
-  function LiveReport(): VNode {
-    const { scene, isPartial, isOld } = useToldScene();
-    let noResult: string | undefined;
-    if (waitsForRun(cell)) noResult = 'None until you press Run.';
-    else if (isPartial) noResult = 'Still running. The headline is about the days so far.';
-    else if (isSetAside.value) noResult = 'None. The picture shows the last run that worked.';
-    return (
-      <Report
-        scene={scene}
-        outputs={outputs.value}
-        problems={problemsOf(cell, trouble.value !== undefined, edit)}
-        calls={cell.playback.calls.value.length > 0 && !busyDayIn(scene).table && <Calls cell={cell} />}
-        advice={cell.runs.result.value ? undefined : built.advice}
-        noResult={noResult}
-        isOld={isOld && !noResult}
-        onAddFigure={canAddFigure.value ? () => void addFigure() : undefined}
-      />
-    );
-  }
+  const LiveReport = (): VNode | undefined => problemsOf(cell, trouble.value !== undefined, edit);
 
   // A table has no clock, and the first picture is the build's result.
   clock.seek(clock.end.peek());
-  playback.scene.subscribe((scene) => busyDayIn(scene).table && clock.seek(clock.end.peek()));
+  playback.scene.subscribe(
+    (scene) => (busyDayIn(scene).table || state.isFillingIn.peek()) && clock.seek(clock.end.peek()),
+  );
   cell.playback.callsOf.value ||= source.original;
   effect(() => {
+    if (state.isFillingIn.value) return;
     const { calls = [], subject } = state.scene.value;
     // The scene knows which of the 30 days is in view.
-    if (!isSetAside.value && !state.isFillingIn.value && cell.playback.calls.value !== calls)
-      cell.playback.calls.value = calls;
+    if (!isSetAside.value && cell.playback.calls.value !== calls) cell.playback.calls.value = calls;
     cell.playback.drawnPod.value = subject && nameOf(subject);
   });
   const picture = document.getElementById('picture') as HTMLElement;

@@ -4,9 +4,9 @@ import { CardButtons, CardText } from '../../widgets/cell/card.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
 import type { Colors } from '../../widgets/cell/code-lines.tsx';
-import { connectDivider } from './divider.ts';
 import { takeClusters } from './files/own-cluster.ts';
 import { forLargeCluster } from './large-cluster.ts';
+import { foldedIn, MoreFiles } from './more-files.tsx';
 import { connectSides } from './sides.ts';
 import { Starters } from './starters.tsx';
 import { connectTyping } from './typing.ts';
@@ -15,28 +15,37 @@ export function connectWorkbench(): void {
   const element = document.querySelector('one-pod-cell') as CellElement;
   const cell = cellOf(element);
   cell.extensions.add({
-    view: (colors) => <WorkbenchCard cell={cell} colors={colors} />,
+    view: (colors) => (
+      <WorkbenchCard cell={cell} colors={colors} reference={element.dataset['referenceUrl'] ?? ''} />
+    ),
+    foldedFiles: () => foldedIn(cell),
+    tool: <a href="#terminal">kubectl</a>,
     amendRun: (request) => forLargeCluster(cell, request),
   });
   takeClusters(cell);
   customElements.define('one-pod-cell', CellElement);
-  connectDivider(element.querySelector('.divider') as HTMLElement);
   connectSides();
   connectTyping();
   void cell.load('the results', async () => (await import('./connect-results.tsx')).connectResults(element));
 }
 
-function WorkbenchCard({ cell, colors }: { readonly cell: Cell; readonly colors: Colors }): VNode {
+interface Props {
+  readonly cell: Cell;
+  readonly colors: Colors;
+  readonly reference: string;
+}
+
+function WorkbenchCard({ cell, colors, reference }: Props): VNode {
   return (
     <>
       <CardText cell={cell} colors={colors}>
-        <Starters cell={cell} />
+        <div class="file-menus">
+          <MoreFiles cell={cell} />
+          <a href={reference}>Reference</a>
+          <Starters cell={cell} />
+        </div>
       </CardText>
-      <CardButtons cell={cell}>
-        <a class="reference" href="#terminal">
-          kubectl
-        </a>
-      </CardButtons>
+      <CardButtons cell={cell} />
     </>
   );
 }

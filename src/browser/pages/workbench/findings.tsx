@@ -1,4 +1,4 @@
-/** A workbench's right side: the finding, the picture with its controls, and the goal. The build draws it too. */
+/** A workbench's result: the finding, the three dots, the picture, and the goal. The build draws it too. */
 import type { ComponentChildren, VNode } from 'preact';
 import type { Workbench } from '../../../explain/workbenches.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
@@ -8,25 +8,26 @@ import { Controls, WithSettings } from '../../pictures/close-ups/frame.tsx';
 import type { FrameProps } from '../../pictures/close-ups/frame-props.ts';
 import { ToolButton } from '../../pictures/close-ups/menu.tsx';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
-import { Caption, Stage, type StageProps } from '../../pictures/close-ups/stage.tsx';
+import { Caption, Stage } from '../../pictures/close-ups/stage.tsx';
 import type { Starter } from '../../widgets/cell/source.ts';
 import { AdmissionFinding } from './admission-result.tsx';
-import { Finding, Harm } from './finding.tsx';
+import { DaysFinding } from './days/days-finding.tsx';
+import { DaysOptions } from './days/days-options.tsx';
+import { DaysPicture } from './days/days-picture.tsx';
+import { Dropdown } from './dropdown.tsx';
+import { Finding } from './finding.tsx';
 import { Goals } from './goals.tsx';
 import { hasBooksInput } from './input-file.ts';
 import { StarterButtons } from './starters.tsx';
-import type { Trouble } from './trouble.ts';
-import { busyDayIn, headlineOf, inputFileOf, inputWords } from './words.ts';
+import { busyDayIn } from './words.ts';
 
 interface Props extends FrameProps {
   readonly workbench: Workbench;
   /** The address of the reference's entry for the reader's function. */
   readonly reference: string;
   /** Takes the finding's place, once the reader has stopped typing. */
-  readonly trouble?: Trouble | undefined;
-  /** What the headline is about: the last whole run, while the next one's days fill in. */
-  readonly told?: Scene;
-  /** The headline is about an earlier text than the editor's. */
+  readonly trouble?: { readonly headline: string; readonly caveat?: string } | undefined;
+  /** The editor's code has failed, so the scene is from the last run that worked. */
   readonly isOld?: boolean;
   /** The scene is from a run that has ended without errors. */
   readonly isJudged?: boolean;
@@ -35,78 +36,71 @@ interface Props extends FrameProps {
   readonly reachedGoals?: readonly boolean[];
   /** A class's task, which hides the goal. */
   readonly task?: ComponentChildren;
-  /** The untouched page offers these. */
   readonly starters?: readonly Starter[] | undefined;
   readonly onStart?: (starter: Starter) => void;
   readonly onEdit?: (file: string) => void;
+  readonly onAddFigure?: (() => void) | undefined;
 }
 
+/** The book's own 30 days usually take less, so typing doesn't make the result flicker. */
+const WAITING_MS = 700;
+
 export function Findings(props: Props): VNode {
-  const { workbench, closeUp, scene, clock, program, original, label, trouble, isPending, stop, actions } =
-    props;
-  const isWaiting = useLasting(isPending === true && !stop);
-  const canStop = useLasting(stop !== undefined);
-  const { table } = busyDayIn(scene);
-  const { told = scene } = props;
-  const { day, table: toldTable } = trouble || props.waitsForRun ? {} : busyDayIn(told);
-  const headline = props.waitsForRun
-    ? 'This code hasn’t run yet. Read it, and press Run.'
-    : (trouble?.headline ?? headlineOf(workbench, told));
-  const paste = (
-    <button type="button" onClick={() => props.onEdit?.(inputFileOf(workbench))}>
-      Paste your {workbench.title === 'Scheduler plugin' ? 'cluster' : 'manifests'}
-    </button>
-  );
+  const { workbench, closeUp, scene, clock, program, original, label, trouble, isOld, stop, actions } = props;
+  const isSlow = useLasting(props.isPending === true, WAITING_MS);
+  const isWaiting = isSlow && !(stop && isPartial(scene));
+  const { day, report, table } = busyDayIn(scene);
+  const hasDays = day && report && scene.subject === BUSY_DAY;
+  const starters = props.starters && <StarterButtons starters={props.starters} onChoose={props.onStart} />;
+  const note = isOld || trouble ? undefined : label;
   return (
     <>
-      <div class="finding" data-failed={trouble ? '' : undefined} data-old={props.isOld || undefined}>
-        {toldTable ? (
-          <AdmissionFinding table={toldTable} paste={paste} />
-        ) : (
-          <Finding headline={headline} caveat={trouble?.message}>
-            {day?.warning && (
-              <p>
-                <Harm>{day.warning}</Harm>
-              </p>
-            )}
-          </Finding>
-        )}
+      <div
+        class="finding"
+        data-failed={trouble && ''}
+        data-old={isWaiting || (isOld && !trouble) || undefined}
+      >
+        <Words {...props} />
       </div>
-      {program === original && props.starters && (
-        <StarterButtons starters={props.starters} onChoose={props.onStart} />
-      )}
-      <p class="input-words">
-        {inputWords(workbench, scene, program, original)} {!toldTable && paste}{' '}
-        <a href={props.reference}>Reference</a>
-      </p>
-      <div class="close-up-picture" data-waiting={isWaiting || props.waitsForRun || undefined}>
+      <Options {...props} />
+      {program === original && starters}
+      <div class="close-up-picture" data-waiting={isWaiting || isOld || props.waitsForRun || undefined}>
         <WithSettings closeUp={closeUp} program={program} set={actions?.set}>
-          <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick} />
+          <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick}>
+            {hasDays && (
+              <DaysPicture
+                day={day}
+                report={report}
+                pick={actions?.pick}
+                point={workbench.name === 'filter' ? 'filter' : 'score'}
+                clock={clock}
+                starters={starters}
+                onAddFigure={props.onAddFigure}
+              />
+            )}
+          </Stage>
         </WithSettings>
-        {isWaiting && <b class="close-up-busy">Running…</b>}
-        {canStop && (
+        {isOld && <b class="old-result">Last result that worked</b>}
+        {isSlow && !stop && <b class="close-up-busy">Running…</b>}
+        {isSlow && stop && (
           <button type="button" class="close-up-busy" onClick={stop}>
             Stop
           </button>
         )}
       </div>
-      {(label || !table) && (
-        <p class="close-up-caption" data-label={label ? '' : undefined}>
-          <span>{label?.words ?? <PictureCaption closeUp={closeUp} scene={scene} clock={clock} />}</span>
-          {label?.action && <ToolButton {...label.action} />}
+      {(note || !(table || hasDays)) && (
+        <p class="close-up-caption" data-label={note && ''}>
+          <span>{note?.words ?? <Caption closeUp={closeUp} scene={scene} clock={clock} />}</span>
+          {note?.action && <ToolButton {...note.action} />}
         </p>
       )}
-      <div class="picture-tools">
-        {scene.facts !== undefined && !table && <ClockBar clock={clock} />}
-        <Controls closeUp={closeUp} program={program} set={actions?.set} isElsewhere={label?.isElsewhere} />
-      </div>
       {hasBooksInput(program, original) && (
         <Goals
           goals={closeUp.goals}
           scene={scene}
           isAttempt={program !== original}
           reached={props.reachedGoals}
-          isJudged={props.isJudged === true && !label && !props.waitsForRun}
+          isJudged={props.isJudged === true && !isOld && !label && !props.waitsForRun}
         />
       )}
       {props.task}
@@ -114,17 +108,51 @@ export function Findings(props: Props): VNode {
   );
 }
 
-/** A busy day's last caption would repeat the headline. */
-function PictureCaption(props: StageProps): ComponentChildren {
-  const { scene, clock } = props;
+function isPartial(scene: Scene): boolean {
   const { day } = busyDayIn(scene);
-  if (scene.subject !== BUSY_DAY || clock.time.value <= clock.end.value - 1) return <Caption {...props} />;
-  const hasAmber = day?.series.some(({ verdict }) => verdict === 'rises' || verdict === 'falls');
+  return day !== undefined && day.repeats === undefined;
+}
+
+function Words(props: Props): VNode {
+  const { workbench, scene, trouble, reference, actions } = props;
+  const { day, report, table } = busyDayIn(scene);
+  if (props.waitsForRun) return <Finding headline="This code hasn’t run yet. Read it, and press Run." />;
+  if (trouble) return <Finding headline={trouble.headline} caveat={trouble.caveat} />;
+  if (table) return <AdmissionFinding table={table} paste={<Paste {...props} />} />;
+  if (day && report)
+    return (
+      <DaysFinding
+        day={day}
+        report={report}
+        pick={actions?.pick}
+        paste={<Paste {...props} />}
+        reference={reference}
+      />
+    );
+  const lack = workbench.kind === 'scheduling' ? 'compares no schedulers' : 'sends no objects to your rule';
+  return <Finding headline={`This program ${lack}.`} />;
+}
+
+function Paste({ workbench: { kind }, onEdit }: Props): VNode {
   return (
-    day &&
-    !day.error &&
-    !day.open &&
-    !day.unfolded &&
-    `Each dot is a day.${hasAmber ? ' Amber could be good or bad.' : ''} Select a Pod to see why it went there.`
+    <button type="button" onClick={() => onEdit?.(kind === 'scheduling' ? 'cluster.yaml' : 'objects.yaml')}>
+      Paste your {kind === 'scheduling' ? 'cluster' : 'manifests'}
+    </button>
+  );
+}
+
+function Options({ closeUp, scene, clock, program, label, actions }: Props): VNode {
+  const { day, report, table } = busyDayIn(scene);
+  const dots = (
+    <svg viewBox="0 0 16 16" role="img" aria-label="Options">
+      <path d="M2 8h0M8 8h0M14 8h0" />
+    </svg>
+  );
+  return (
+    <Dropdown class="result-options" label={dots}>
+      <Controls closeUp={closeUp} program={program} set={actions?.set} isElsewhere={label?.isElsewhere} />
+      {scene.facts !== undefined && !table && <ClockBar clock={clock} />}
+      {day && report && <DaysOptions day={day} report={report} pick={actions?.pick} />}
+    </Dropdown>
   );
 }

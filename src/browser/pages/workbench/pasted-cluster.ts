@@ -12,7 +12,7 @@ const FILE = 'cluster.yaml';
 export async function offerPastedCluster(cell: Cell): Promise<void> {
   const { key, original } = cell.source;
   const own = workbenchOf(key);
-  const other = workbenches.find((each) => each !== own && each.title === own?.title);
+  const other = workbenches.find((each) => each !== own && each.kind === own?.kind);
   if (!other || !fileIn(original, FILE) || !readMarker().texts.includes(workbenchKey(other))) return;
   const newest = (await (await cell.keep())?.history(workbenchKey(other)))?.at(-1);
   const cluster = fileIn(newest?.text ?? '', FILE);

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { FileProblem } from '../../widgets/editor/editor.ts';
-import { Advice } from './report.tsx';
+import { withCode } from './finding.tsx';
 
 /**
  * Undefined if there are none.
@@ -41,7 +41,7 @@ export function problemsOf(
         onLine={onLine}
         onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
       />
-      {advice && <Advice words={advice} />}
+      {advice && <p class="advice">{withCode(advice)}</p>}
     </div>
   );
 }

@@ -1,10 +1,9 @@
 /** A workbench's starters: a menu above the code, and buttons on the untouched page. */
 import type { VNode } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
 import { fileIn } from '../../../runtime/card-text.ts';
-import { closeWhenLeft } from '../../base/dom/close-when-left.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Starter } from '../../widgets/cell/source.ts';
+import { Dropdown } from './dropdown.tsx';
 
 const BUTTONS = 3;
 
@@ -31,30 +30,20 @@ export function StarterButtons({ starters, onChoose }: ButtonsProps): VNode {
 
 /** The menu marks the starter that the card has. */
 export function Starters({ cell }: { readonly cell: Cell }): VNode {
-  const menu = useRef<HTMLDetailsElement>(null);
-  useEffect(() => closeWhenLeft(menu.current as HTMLDetailsElement), []);
   const { starters = [] } = cell.source;
   const isUsed = ({ tab, files }: Starter): boolean => fileIn(cell.text.value, tab) === files[tab];
-  const choose = (starter: Starter): void => {
-    menu.current?.removeAttribute('open');
-    menu.current?.querySelector('summary')?.focus();
-    void startWith(cell, starter);
-  };
   return (
-    <details ref={menu} class="starter-menu">
-      <summary>Starters</summary>
-      <div>
-        {starters.map((starter) => (
-          <button
-            key={starter.title}
-            type="button"
-            aria-current={isUsed(starter)}
-            onClick={() => choose(starter)}
-          >
-            {starter.title}
-          </button>
-        ))}
-      </div>
-    </details>
+    <Dropdown class="starter-menu" label="Starters">
+      {starters.map((starter) => (
+        <button
+          key={starter.title}
+          type="button"
+          aria-current={isUsed(starter)}
+          onClick={() => void startWith(cell, starter)}
+        >
+          {starter.title}
+        </button>
+      ))}
+    </Dropdown>
   );
 }

@@ -24,16 +24,18 @@ export interface StageProps {
 interface Props extends StageProps {
   /** Undefined in a still picture. */
   readonly pick?: ((subject: string) => void) | undefined;
+  /** Takes the place of the close-up's drawing and panel. */
+  readonly children?: ComponentChildren;
 }
 
-export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren {
+export function Stage({ closeUp, scene, clock, pick, children }: Props): ComponentChildren {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   // The build can't measure, so it draws both, and frame.css shows one.
   const widths = size
     ? [size.width < Math.min(WIDE_FROM, WIDE_RATIO * size.height) ? NARROW : WIDE]
     : [WIDE, NARROW];
-  const panel = scene.facts === undefined ? undefined : closeUp.panel?.(scene.facts);
+  const panel = scene.facts === undefined || children ? undefined : closeUp.panel?.(scene.facts);
   // A table opens its rows in place.
   const isOpened = !panel && scene.subject !== BUSY_DAY && scene.subjects.includes(BUSY_DAY);
   // What the reader presses goes away, so the focus moves to the Back button, and from there to the Pod that was open.
@@ -68,9 +70,10 @@ export function Stage({ closeUp, scene, clock, pick }: Props): ComponentChildren
       ) : (
         <PickContext.Provider value={pick && open}>
           {panel?.(clock.time.value)}
-          {widths.map((width) => (
-            <Drawing key={width} closeUp={closeUp} scene={scene} clock={clock} width={width} />
-          ))}
+          {children ||
+            widths.map((width) => (
+              <Drawing key={width} closeUp={closeUp} scene={scene} clock={clock} width={width} />
+            ))}
         </PickContext.Provider>
       )}
     </div>

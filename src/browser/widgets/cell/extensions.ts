@@ -15,6 +15,10 @@ export interface Extension {
   readonly classButtons?: VNode;
   /** A few words below a tab's name. */
   readonly noteOn?: (tab: string) => string;
+  /** The files that get no tab for now. */
+  readonly foldedFiles?: () => readonly string[];
+  /** Comes first in Tools. */
+  readonly tool?: VNode;
   /** Replaces the Reset button. */
   readonly resetAction?: () => Action | undefined;
   /** The errors to mark in the open file, instead of those in the card's result. */

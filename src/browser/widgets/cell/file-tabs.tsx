@@ -11,8 +11,9 @@ export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
     tabsOf(cell.source, cell.source.original),
   ];
   const open = fileNameOf(cell.tabs.file);
-  const names = shownTabs(cell.source, cell.text.value, open);
-  if (names.length === 1) return <div class="file">{open}</div>;
+  const folded = cell.extensions.get('foldedFiles')?.();
+  const names = shownTabs(cell.source, cell.text.value, open).filter((name) => !folded?.includes(name));
+  if (names.length === 1 && !folded) return <div class="file">{open}</div>;
   const noteOn = cell.extensions.get('noteOn');
   const move = ({ key, currentTarget }: KeyboardEvent): void => {
     if (!moves[key]) return;

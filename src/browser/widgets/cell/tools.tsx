@@ -35,6 +35,7 @@ export function Tools({ cell }: Props): VNode {
   return (
     <>
       <div class="tools" data-part="tools">
+        {cell.extensions.get('tool')}
         {Object.entries(panels).map(([name, panel]) => (
           <button
             key={name}

@@ -47,15 +47,6 @@ const UNREPEATED =
 const LOOPING =
   'A preempted Pod kept coming back, only to be preempted again. To end the day, we stopped replacing it, so it counts as a Pod that doesn’t fit.';
 
-/** On how many days each side found a node for every Pod. */
-export function fitOf(comparison: Comparison): string {
-  const { days } = comparison;
-  const on = (side: Side): number =>
-    days.filter(({ [side]: { figures } }) => figures.pending + figures.waiting === 0).length;
-  const also = on('with') === on('without') ? 'also ' : '';
-  return `All Pods get a node on ${on('with')} of ${inDays(days.length)} with ${ruleNameOf(comparison)}, and ${also}on ${on('without')} without.`;
-}
-
 /** What `display(comparison.findings)` shows. Saved programs print its rows, so other figures go in the caption. */
 export function findingsOf(comparison: Comparison): View {
   const result = resultOf(comparison);

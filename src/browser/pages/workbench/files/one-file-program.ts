@@ -25,7 +25,7 @@ const REQUESTS = `display(await cluster.applyPolicies('policy.yaml'));
 display(await cluster.sendEach('objects.yaml'));`;
 
 /** A lesson's program, with the busy day in place of nginx. Undefined if we can't find its cluster or its plugins. */
-export function asWorkbenchProgram({ title }: Workbench, program: string): string | undefined {
+export function asWorkbenchProgram({ kind }: Workbench, program: string): string | undefined {
   const switched = onBusyDay(program);
   if (switched !== program) return switched;
   const statements = statementsOf(program);
@@ -38,7 +38,7 @@ export function asWorkbenchProgram({ title }: Workbench, program: string): strin
     statements.slice(end).filter(({ names, text }) => names.length === 0 || !/\bfunction\b|=>/.test(text)),
   );
   const rule = textOf(statements.filter((each) => !commands.includes(each))).trimEnd();
-  if (title === 'Admission hook') return `${rule}\n\n${REQUESTS}`;
+  if (kind === 'admission') return `${rule}\n\n${REQUESTS}`;
   if (indexOf('plugins') < 0) return undefined;
   const imports = Object.entries(DAY_IMPORTS)
     .filter(([name]) => indexOf(name) < 0)

@@ -20,7 +20,7 @@ export const closeUp: typeof lesson = {
     {
       ...roomForMl,
       number: 3,
-      text: 'Make room for ml, so that every Pod fits on 27 of 30 days. What if the small nodes filled up first?',
+      text: 'Fit all Pods on 27 of 30 days. What if the small nodes filled up first?',
     },
     {
       ...dayGoal(

@@ -18,6 +18,11 @@ const FALLING = 0.2;
 const APP_COLORS = ['#a98af0', '#1fa99c', '#86b4fb', '#f6a8d5', '#c9a88f', '#8fdde8', '#5f86d8', '#c673b4'];
 const OTHER_APPS = '#b4bac6';
 
+/** From this width, the Pods without a node get two columns, with their label below. */
+const ROOMY = 280;
+
+export const colorOfApp = (app: number): string => APP_COLORS[app] ?? OTHER_APPS;
+
 export const PodBlock = ({
   app,
   ...size
@@ -25,12 +30,13 @@ export const PodBlock = ({
   app: number;
   width: number;
   height: number;
-}): ComponentChildren => <Box {...size} radius={2.5} fill={APP_COLORS[app] ?? OTHER_APPS} />;
+}): ComponentChildren => <Box {...size} radius={2.5} fill={colorOfApp(app)} />;
 
 interface Props {
   readonly day: Day;
   readonly side: Side;
   readonly width: number;
+  readonly top: number;
   readonly bottom: number;
   /** How much of the day has passed, from 0 to 1. */
   readonly arrived: number;
@@ -46,31 +52,33 @@ interface Layout {
   /** How much room the nodes' names take if they have to be turned, and otherwise 0. */
   readonly turned: number;
   readonly hasNotes: boolean;
+  /** How many columns the Pods without a node have. */
+  readonly lanes: number;
   xOf(column: Block['column']): number;
 }
 
-function layoutOf({ day: { columns }, width, bottom }: Props): Layout {
+function layoutOf({ day: { columns }, width, top, bottom }: Props): Layout {
+  const lanes = width >= ROOMY ? 2 : 1;
   const zones = [...new Set(columns.map(({ zone }) => zone))];
   const gap = columns.length > 8 ? 1 : width / 50;
-  const pitch = (width - 2 * PADDING - gap * zones.length) / (columns.length + 1);
+  const pitch = (width - 2 * PADDING - gap * zones.length) / (columns.length + lanes);
   const longest = Math.max(...columns.map(({ shortName }) => widthOf(shortName)));
   const turned = longest > pitch - 1 ? Math.min(52, longest) : 0;
   const hasNotes = columns.every(({ notes }) => notes.every((note) => widthOf(note) <= pitch + 1));
-  const ceiling = TOP + 28 + (hasNotes ? 13 * Math.max(...columns.map(({ notes }) => notes.length)) : 0);
+  const ceiling = top + (hasNotes ? 13 * Math.max(...columns.map(({ notes }) => notes.length)) : 0);
   const floor = bottom - 27 - Math.max(12, turned);
   const scale = (floor - ceiling) / Math.max(1, ...columns.map(({ capacity }) => capacity));
   // Pods without a node have the column after the nodes.
   const xOf: Layout['xOf'] = (column) =>
     typeof column === 'number'
       ? PADDING + pitch * (column + 0.5) + gap * zones.indexOf(columns[column]?.zone ?? '')
-      : width - PADDING - pitch / 2;
-  return { pitch, ceiling, floor, scale, zones, turned, hasNotes, xOf };
+      : width - PADDING - (lanes * pitch) / 2;
+  return { pitch, ceiling, floor, scale, zones, turned, hasNotes, lanes, xOf };
 }
 
-export function ClusterSide(props: Props): ComponentChildren {
+export function ClusterSide(props: Omit<Props, 'top'>): ComponentChildren {
   const { day, side, width, bottom } = props;
   const isYours = side === 'with';
-  const layout = day.columns.length <= COLUMNS_MAX && layoutOf(props);
   return (
     <g data-side={side} data-tone="quiet">
       <At spot={[width / 2, (TOP + bottom) / 2]}>
@@ -85,20 +93,25 @@ export function ClusterSide(props: Props): ComponentChildren {
       <Text x={width / 2} y={TOP + 13} tone={isYours ? 'reader' : undefined} isBold>
         {isYours ? `With ${day.ruleName}` : 'Without'}
       </Text>
-      {layout ? (
-        <>
-          <Nodes {...props} {...layout} />
-          <Pods {...props} {...layout} />
-        </>
-      ) : (
-        <Tiles {...props} top={TOP + 28} />
-      )}
+      <NodesAndPods {...props} top={TOP + 28} />
     </g>
   );
 }
 
+export function NodesAndPods(props: Props): ComponentChildren {
+  if (props.day.columns.length > COLUMNS_MAX) return <Tiles {...props} />;
+  const layout = layoutOf(props);
+  return (
+    <>
+      <Nodes {...props} {...layout} />
+      <Pods {...props} {...layout} />
+    </>
+  );
+}
+
 function Nodes({
-  day: { columns },
+  day: { columns, loads },
+  side,
   bottom,
   pitch,
   floor,
@@ -114,7 +127,7 @@ function Nodes({
     : shortened(zones);
   return (
     <>
-      {columns.map(({ name, shortName, capacity, notes }, at) => (
+      {columns.map(({ name, shortName, capacity, notes, node }, at) => (
         <At key={at} spot={[xOf(at), floor]}>
           <title>{[name, ...notes].join(', ')}</title>
           <At spot={[0, (-scale * capacity) / 2]}>
@@ -122,7 +135,8 @@ function Nodes({
               width={pitch - 2}
               height={scale * capacity + 3}
               radius={4}
-              fill="var(--wash)"
+              fill={loads[side][node]?.pods ? 'var(--wash)' : 'transparent'}
+              isDashed={!loads[side][node]?.pods}
               stroke="var(--mid)"
             />
           </At>
@@ -156,13 +170,17 @@ function Nodes({
   );
 }
 
-function Pods({ day, side, arrived, pitch, ceiling, floor, scale, xOf }: Props & Layout): ComponentChildren {
+function Pods(props: Props & Layout): ComponentChildren {
+  const { day, side, top, arrived, pitch, ceiling, floor, scale, lanes, xOf } = props;
   const blocks = day.blocks[side];
   const unplaced = blocks.filter(({ column }) => typeof column !== 'number');
-  const unplacedScale = Math.min(
-    scale,
-    Math.max(10, floor - TOP - 92) / sum(unplaced.map(({ amount }) => amount)),
+  const used = Math.min(lanes, unplaced.length);
+  const laneXs = Array.from({ length: used }, (_, lane) => xOf('pending') + pitch * (lane - (used - 1) / 2));
+  const tallest = Math.max(
+    0,
+    ...laneXs.map((_, lane) => sum(unplaced.map(({ amount }, at) => (at % used === lane ? amount : 0)))),
   );
+  const unplacedScale = Math.min(scale, Math.max(10, floor - top - (lanes > 1 ? 0 : 64)) / tallest);
   const first = blocks.find(({ pod, amount }) => pod && amount > 0);
   const stacks = new Map<number, number>();
   const drawn = blocks.map((block, index) => {
@@ -170,7 +188,8 @@ function Pods({ day, side, arrived, pitch, ceiling, floor, scale, xOf }: Props &
     const start = ((1 - FALLING) * index) / blocks.length;
     const fallen = between(arrived, start, start + FALLING);
     if (fallen === 0) return null;
-    const [x, height] = [xOf(column), amount * (typeof column === 'number' ? scale : unplacedScale)];
+    const x = typeof column === 'number' ? xOf(column) : (laneXs[unplaced.indexOf(block) % used] ?? 0);
+    const height = amount * (typeof column === 'number' ? scale : unplacedScale);
     const below = stacks.get(x) ?? 0;
     stacks.set(x, below + height);
     if (amount === 0) return null;
@@ -197,16 +216,23 @@ function Pods({ day, side, arrived, pitch, ceiling, floor, scale, xOf }: Props &
       </Openable>
     );
   });
-  const height = stacks.get(xOf('pending'));
+  const height = Math.max(-1, ...laneXs.map((x) => stacks.get(x) ?? -1));
   const state = unplaced.some(({ column }) => column === 'pending') ? 'pending' : 'waiting';
   const tone = state === 'pending' ? 'bad' : 'quiet';
   return (
     <>
-      {height !== undefined && (
+      {height >= 0 && (
         <At spot={[xOf(state), floor - height / 2]}>
-          <Box tone={tone} width={pitch - 1} height={height + 4} radius={4} stroke="var(--solid)" isDashed />
-          <At spot={[0, -height / 2 - 7]} turn={-90}>
-            <Text tone={tone} anchor="start">
+          <Box
+            tone={tone}
+            width={used * pitch - 1}
+            height={height + 4}
+            radius={4}
+            stroke="var(--solid)"
+            isDashed
+          />
+          <At spot={[0, lanes > 1 ? height / 2 + 11 : -height / 2 - 7]} turn={lanes > 1 ? 0 : -90}>
+            <Text tone={tone} anchor={lanes > 1 ? 'middle' : 'start'}>
               {withoutNode[state]}
             </Text>
           </At>

@@ -1,15 +1,14 @@
 /** What a busy day's picture shows of a comparison: one day's Pods on both sides, and the figures of all days. */
 import type { ComparedDay, Comparison, DayFigures } from '#engine';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
-import { findingOf, movementOf } from '../../../../../../engine/workbench/comparison/finding.ts';
+import { findingOf } from '../../../../../../engine/workbench/comparison/finding.ts';
 import { type Member, membersOf } from '../../../../../../engine/workbench/comparison/members.ts';
 import {
   type ComparisonResult,
   type Row,
   resultOf,
 } from '../../../../../../engine/workbench/comparison/result.ts';
-import { fitOf, remarksOf, ruleNameOf } from '../../../../../../engine/workbench/comparison/summary.ts';
-import { warningOf } from '../../../../../../engine/workbench/comparison/warning.ts';
+import { ruleNameOf } from '../../../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
 import { COLUMNS_MAX, type Column, columnsOf, resourcesOf } from './columns.ts';
@@ -56,10 +55,6 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
   readonly leading: number;
   readonly ruleName: string;
   readonly sentence: string;
-  /** The harm that the rule does, however seldom. It's empty if there's none. */
-  readonly warning: string;
-  /** What the sentence leaves out. */
-  readonly remarks: readonly string[];
   readonly hasMovedPods: boolean;
   readonly hasPluginActed: boolean;
   readonly repeats: boolean | undefined;
@@ -76,6 +71,14 @@ export const viewOf = (number: number, resource: string, figure?: number | 'all'
 /** A comparison that failed shows the day on which it did. */
 export const dayNumberOf = ({ days }: Comparison, view = ''): number =>
   days.at(-1)?.with.error ? days.length : Math.min(days.length, Number.parseInt(view, 10) || 1);
+
+const results = new WeakMap<Comparison, ComparisonResult>();
+
+export function cachedResultOf(comparison: Comparison): ComparisonResult {
+  const result = results.get(comparison) ?? resultOf(comparison);
+  results.set(comparison, result);
+  return result;
+}
 
 export function readDay(comparison: Comparison, view: string | undefined, canOpen: boolean): Day {
   const { days, pods, nodes, digest, plannedDays, isConfigured, repeats } = comparison;
@@ -102,7 +105,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     }
     return loads;
   };
-  const result = resultOf(comparison);
+  const result = cachedResultOf(comparison);
   const sentence = findingOf(comparison, result);
   const blocksOf = (side: Side): Block[] => {
     const blocks = arrived.flatMap((index): Block | [] => {
@@ -135,26 +138,12 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     leading: result.leading ? result.rows.indexOf(result.leading) : -1,
     ruleName: ruleNameOf(comparison),
     sentence,
-    warning: warningOf(comparison, result.harms),
-    remarks: besides(sentence, comparison, result),
     outcome: result.outcome,
     unusedProfiles: comparison.unusedProfiles ?? [],
     hasMovedPods: result.hasMovedPods,
     hasPluginActed: days.some((each) => each.with.hasPluginActed),
     error: day.with.error,
   };
-}
-
-/** Result has little room, so other changes come before a Pod that lacks a node either way. */
-function besides(sentence: string, comparison: Comparison, result: ComparisonResult): string[] {
-  const { outcome, rows, leading, shift } = result;
-  const isUnfitNews =
-    outcome !== 'changed' ||
-    rows.some(({ figure, verdict, hasHarm }) => figure === 'pending' && (hasHarm || verdict === 'worse'));
-  const remarks = remarksOf(comparison, { ...result, unfit: isUnfitNews ? result.unfit : undefined });
-  if (remarks.length > 0 || outcome === 'untested' || outcome === 'failed') return remarks;
-  const movement = leading ? movementOf(leading, shift) : '';
-  return [fitOf(comparison), ...(sentence.includes(movement) ? [] : [`${movement}.`])];
 }
 
 /** A figure that isn't made of Pods, apps or nodes lists its days. */

@@ -1,10 +1,11 @@
 /** An open figure with its Pods, apps or nodes, or the list of all figures. It's HTML, so that long reasons wrap and many rows scroll. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, RenderableProps } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
 import { meanOf } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { shownNumber } from '../../../../../../engine/workbench/comparison/more-figures.ts';
 import { VIEW } from '../../../close-up.ts';
 import { PickContext } from '../../../kit/openable.tsx';
+import { DayBars } from './day-bars.tsx';
 import { type Day, type OpenFigure, viewOf } from './facts.ts';
 import { ownFirst } from './figure-layout.ts';
 import { judgmentOf } from './figure-rows.tsx';
@@ -20,12 +21,19 @@ const meanings: Partial<Record<OpenFigure['figure'], readonly [rows: string, non
   cost: ['Days on which each node was paid for', 'No node was in use.'],
 };
 
-export function FigurePanel({ day }: { readonly day: Day }): ComponentChildren {
+interface PanelProps {
+  readonly day: Day;
+  /** By default, Back returns to the drawing's button that opened the panel. */
+  readonly onClose?: () => void;
+}
+
+/** Its children follow the title. */
+export function FigurePanel({ day, onClose, children }: RenderableProps<PanelProps>): ComponentChildren {
   const { open, unfolded = [] } = day;
   const pick = useContext(PickContext);
   const back = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => back.current?.focus({ preventScroll: true }), []);
-  const close = (): void => {
+  const returnToDrawing = (): void => {
     const stage = back.current?.closest('.close-up-stage');
     const view = viewOf(day.number, day.resource, open?.index ?? 'all');
     pick?.(VIEW + viewOf(day.number, day.resource));
@@ -34,14 +42,21 @@ export function FigurePanel({ day }: { readonly day: Day }): ComponentChildren {
       buttons.find(({ dataset }) => dataset['view'] === view)?.focus({ preventScroll: true }),
     );
   };
+  const close = onClose ?? returnToDrawing;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape comes from the button inside.
-    <div class="close-up-panel requests" onKeyDown={({ key }) => key === 'Escape' && close()}>
+    <div class="close-up-panel figures" onKeyDown={({ key }) => key === 'Escape' && close()}>
       <div class="close-up-back">
         <button ref={back} type="button" class="tool" onClick={close}>
           <span aria-hidden="true">←</span> Back
         </button>
-        <b>{open?.name ?? `Averages, without → with ${day.ruleName}`}</b>
+        <b>{open?.name ?? 'All figures'}</b>
+        {children}
+      </div>
+      <div class="figure-columns">
+        <span>{!open && 'The average, and each day'}</span>
+        <span>Default scheduler</span>
+        <span>With {day.ruleName}</span>
       </div>
       {open && <Members day={day} open={open} />}
       {unfolded.toSorted(ownFirst).map((each) => (
@@ -63,11 +78,15 @@ function Figure({ day, open }: Props): ComponentChildren {
   return (
     <details class="figure-row">
       <summary>
-        <b>{row.name}</b>{' '}
-        <span class="request-end" data-tone={tone} title={words}>
-          {shownNumber(row, meanOf(row.without))} → {shownNumber(row, meanOf(row.with))},{' '}
-          {row.hasHarm && row.verdict !== 'worse' ? 'worse for an app' : row.verdict}
+        <span>
+          <b>{row.name}</b> <small data-tone={tone}>{words}</small>
         </span>
+        {(['without', 'with'] as const).map((side) => (
+          <span key={side}>
+            {shownNumber(row, meanOf(row[side]))}
+            <DayBars row={row} side={side} days={day.plannedDays} />
+          </span>
+        ))}
       </summary>
       <Members day={day} open={open} />
     </details>
@@ -78,18 +97,14 @@ function Members({ day, open }: Props): ComponentChildren {
   const [rows, none] = meanings[open.figure] ?? ['This figure on each day', ''];
   return (
     <>
-      <p class="request-note">
-        {open.members.length > 0 ? `${rows}, without → with ${day.ruleName}.` : none}
-      </p>
+      <p>{open.members.length > 0 ? `${rows}:` : none}</p>
       {open.members.map((member) => (
-        <div key={member.name} class="request">
-          <b class="request-title" translate={false}>
-            {member.name}
-          </b>
-          <span class="request-answers">{member.note}</span>
-          <b>
-            {shownNumber(open, member.without)} → {shownNumber(open, member.with)}
-          </b>
+        <div key={member.name} class="figure-member">
+          <span translate={false}>
+            {member.name} <small>{member.note}</small>
+          </span>
+          <span>{shownNumber(open, member.without)}</span>
+          <span>{shownNumber(open, member.with)}</span>
         </div>
       ))}
     </>

@@ -36,7 +36,7 @@ export function Tiles({ day, side, width, top, bottom, arrived }: Props): Compon
     Math.ceil(group.length / Math.floor(room / pitch));
   // Each zone gets one row, unless that would make the tiles small.
   const inOneRow = Math.floor(room / Math.max(...groups.map(({ length }) => length)));
-  let pitch = Math.min(PITCH_MAX, Math.max(inOneRow, PITCH_MAX / 2));
+  let pitch = Math.min(PITCH_MAX, inOneRow >= PITCH_MAX / 2 ? inOneRow : PITCH_MAX);
   while (pitch > 4 && groups.reduce((rows, group) => rows + rowsOf(group, pitch), 0) * pitch > height)
     pitch--;
   const [perRow, size] = [Math.floor(room / pitch), pitch - Math.max(1.5, pitch / 8)];

@@ -12,7 +12,14 @@ import { FigurePanel } from './figure-panel.tsx';
 import { olderDayOf } from './older-day.ts';
 import { dayStops, type ExtensionPoint } from './words.tsx';
 
-const daysOf = (run: Run): Comparison | undefined => comparisonOf(run) ?? olderDayOf(run);
+/** By a run's last event. Picking another day then doesn't judge all the days again. */
+const comparisons = new WeakMap<object, Comparison | undefined>();
+
+export function daysOf(run: Run): Comparison | undefined {
+  const last = run.events.at(-1) ?? run;
+  if (!comparisons.has(last)) comparisons.set(last, comparisonOf(run) ?? olderDayOf(run));
+  return comparisons.get(last);
+}
 
 /** The run that has the scheduler's attempts on the day in view. */
 function inView(run: Run, view: string | undefined): Run {

@@ -32,11 +32,14 @@ export function dayStops(day: Day, point: ExtensionPoint): Stop[] {
   ];
 }
 
-export function resultOf(day: Day, point: ExtensionPoint): string {
+function resultOf(day: Day, point: ExtensionPoint): string {
   if (day.outcome === 'untested') return day.sentence;
   if (day.repeats === false) return `${day.sentence} Day 1 didn’t repeat.`;
   if (day.error) return `Your plugin failed on day ${day.number}, so the comparison stopped there.`;
-  if (day.outcome !== 'unmoved') return day.sentence;
+  return day.outcome === 'unmoved' ? whyUnmoved(day, point) : day.sentence;
+}
+
+export function whyUnmoved(day: Day, point: ExtensionPoint): string {
   if (day.isConfigured)
     return day.unusedProfiles.length > 0
       ? `No Pod went elsewhere, and none asks for the profile ${day.unusedProfiles.join(' or ')}.`

@@ -1,7 +1,7 @@
-/** The line between the editor and the report. Dragging it, or the arrow keys, share out their height. So do the console's buttons. */
+/** The line between the editor and the challenges. Dragging it, or the arrow keys, share out their height. */
 
 /** The editor's share of the column, in percent. The style sheet keeps both parts usable. */
-const SHARE = { min: 25, max: 90, perKey: 5, nextToConsole: 30 } as const;
+const SHARE = { min: 25, max: 90, perKey: 5 } as const;
 
 export function connectDivider(divider: HTMLElement): void {
   const column = divider.parentElement as HTMLElement;
@@ -25,15 +25,4 @@ export function connectDivider(divider: HTMLElement): void {
     event.preventDefault();
     resize(wanted);
   });
-  let before: number | undefined;
-  // This runs before the button's own listener, so `aria-expanded` still has its old value.
-  const makeRoom = ({ target }: Event): void => {
-    const button = (target as Element).closest('.console > button, .calls .title > button');
-    if (!button) return;
-    const now = Number(divider.ariaValueNow);
-    const isOpening = button.getAttribute('aria-expanded') !== 'true';
-    resize(isOpening ? Math.min(now, SHARE.nextToConsole) : (before ?? now));
-    before = isOpening ? (before ?? now) : undefined;
-  };
-  column.addEventListener('click', makeRoom, { capture: true });
 }

@@ -1,0 +1,80 @@
+/** The words above the 30 days. Until there's a rule to judge, they state the problem. */
+import type { ComponentChildren, VNode } from 'preact';
+import { inDays } from '../../../../engine/workbench/comparison/finding.ts';
+import { counted, countOf } from '../../../base/words/count-words.ts';
+import { BUSY_DAY, VIEW } from '../../../pictures/close-ups/close-up.ts';
+import { type Day, viewOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import { Finding, Gain, Harm, withCode } from '../finding.tsx';
+import { fittingDays } from './measure.ts';
+import type { Phrase } from './outcome.ts';
+import type { DaysReport } from './with-report.ts';
+
+export interface DaysProps {
+  readonly day: Day;
+  readonly report: DaysReport;
+  /** Undefined until the page's script has loaded. */
+  readonly pick: ((subject: string) => void) | undefined;
+}
+
+interface Props extends DaysProps {
+  /** The button "Paste your cluster". */
+  readonly paste: ComponentChildren;
+  /** The address of the reference. */
+  readonly reference: string;
+}
+
+export function DaysFinding(props: Props): VNode {
+  const { day, report, pick, paste, reference } = props;
+  const { headline, lines, caveats, unplaced } = report;
+  const usual = `The default scheduler fits all Pods on ${fittingDays(unplaced.without)} of ${inDays(unplaced.without.length)}.`;
+  if (!report.isEdited && !day.isConfigured && day.outcome === 'unmoved')
+    return (
+      <Finding headline={usual}>
+        <p class="caveat">
+          Each day, it places the same {counted(day.arrivals, 'Pod')} on {countOf(day.columns.length, 'node')}
+          , in a new order. {paste}
+        </p>
+      </Finding>
+    );
+  const caveat = caveats.length > 0 && (
+    <>
+      {withCode(caveats.join(' '))}{' '}
+      {day.repeats === false && (
+        <a href={reference.replace(/#.*|$/, '#keep-state')}>How to make days repeat</a>
+      )}
+    </>
+  );
+  return (
+    <Finding headline={headline} caveat={caveat}>
+      {lines.map(({ phrases, day: example }, index) => (
+        <p key={index}>
+          {phrases.map(marked)}{' '}
+          {example && (
+            <button type="button" onClick={() => pick?.(BUSY_DAY + VIEW + viewOf(example, day.resource))}>
+              Show such a day
+            </button>
+          )}{' '}
+          {index === 0 && <AllFigures {...props} />}
+        </p>
+      ))}
+    </Finding>
+  );
+}
+
+function marked(phrase: Phrase): ComponentChildren {
+  if (typeof phrase === 'string') return phrase;
+  return phrase.isGain ? <Gain>{phrase.words}</Gain> : <Harm>{phrase.words}</Harm>;
+}
+
+export const AllFigures = ({ day, report, pick }: DaysProps): VNode => (
+  <button
+    type="button"
+    class="all-figures"
+    aria-expanded={day.unfolded !== undefined}
+    onClick={() =>
+      pick?.(BUSY_DAY + VIEW + viewOf(report.picked, day.resource, day.unfolded ? undefined : 'all'))
+    }
+  >
+    All figures
+  </button>
+);

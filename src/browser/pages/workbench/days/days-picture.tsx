@@ -1,0 +1,128 @@
+/** The strip of days, and the nodes on one of those days. Until the rule moves a Pod, the starters replace its chart. */
+import type { ComponentChildren, VNode } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
+import { nameOf } from '../../../../explain/questions/run.ts';
+import { useSize } from '../../../base/dom/use-size.ts';
+import type { Clock } from '../../../pictures/clock/clock.ts';
+import { arrival } from '../../../pictures/clock/motion.ts';
+import { VIEW } from '../../../pictures/close-ups/close-up.ts';
+import { colorOfApp, NodesAndPods } from '../../../pictures/close-ups/steps/scheduling/day/cluster-side.tsx';
+import { COLUMNS_MAX, resourceWords } from '../../../pictures/close-ups/steps/scheduling/day/columns.ts';
+import { type Day, viewOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import { FigurePanel } from '../../../pictures/close-ups/steps/scheduling/day/figure-panel.tsx';
+import { type ExtensionPoint, whyUnmoved } from '../../../pictures/close-ups/steps/scheduling/day/words.tsx';
+import type { DaysProps } from './days-finding.tsx';
+import { Strip } from './strip.tsx';
+
+interface Props extends DaysProps {
+  readonly point: ExtensionPoint;
+  readonly clock: Clock;
+  readonly starters: ComponentChildren;
+  /** Undefined if the program has no place for a first figure. */
+  readonly onAddFigure: (() => void) | undefined;
+}
+
+export function DaysPicture(props: Props): VNode {
+  const { day, report, pick, point, clock, starters, onAddFigure } = props;
+  const closeFigures = (): void => {
+    document.querySelector<HTMLElement>('.finding .all-figures, .result-options summary')?.focus();
+    pick?.(VIEW + viewOf(report.picked, day.resource));
+  };
+  if (day.unfolded)
+    return (
+      <FigurePanel day={day} onClose={closeFigures}>
+        {onAddFigure && (
+          <button type="button" class="tool" onClick={onAddFigure}>
+            Add your own figure
+          </button>
+        )}
+      </FigurePanel>
+    );
+  const isUnmoved = day.outcome === 'unmoved';
+  return (
+    <div class="days">
+      <Strip day={day} report={report} pick={pick} />
+      <p class="day-caption">
+        <b>Day {day.number}</b>
+        {report.caption}
+      </p>
+      <div class="day-charts">
+        <div>
+          <h3>Default scheduler</h3>
+          {/* If both sides are the same, this draws the one whose Pods can be opened. */}
+          <Chart day={day} side={isUnmoved ? 'with' : 'without'} clock={clock} />
+        </div>
+        <div class={isUnmoved ? 'yours unmoved' : 'yours'}>
+          <h3>With {report.rule}</h3>
+          {isUnmoved ? (
+            <div class="invitation">
+              <p>{whyUnmoved(day, point)}</p>
+              {starters}
+            </div>
+          ) : (
+            <Chart day={day} side="with" clock={clock} />
+          )}
+        </div>
+      </div>
+      <Legend day={day} />
+    </div>
+  );
+}
+
+/** The build can't measure, so it draws for a laptop. */
+const USUAL_SIZE = { width: 322, height: 310 };
+
+function Chart({ day, side, clock }: { day: Day; side: Side; clock: Clock }): VNode {
+  const box = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(box) ?? USUAL_SIZE;
+  return (
+    <div ref={box} class="day-chart">
+      {/* biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset. */}
+      <svg
+        viewBox={`0 0 ${width} ${height}`}
+        role="group"
+        aria-label="Nodes and their Pods"
+        data-tone="quiet"
+      >
+        <NodesAndPods
+          day={day}
+          side={side}
+          width={width}
+          top={8}
+          bottom={height}
+          arrived={arrival(clock.time.value, 1)}
+        />
+      </svg>
+    </div>
+  );
+}
+
+function Legend({ day: { apps, columns, resource, blocks, outcome } }: Pick<Props, 'day'>): VNode {
+  const notes = columns.flatMap((column) => column.notes);
+  const labels = [
+    ...(notes.some((note) => note.startsWith('$')) ? ['price'] : []),
+    ...(notes.some((note) => !note.startsWith('$')) ? ['disk'] : []),
+  ].join(' and ');
+  return (
+    <div class="day-legend">
+      <ul translate={false}>
+        {apps.map((app, index) => (
+          <li key={app} style={{ '--app': colorOfApp(index) }}>
+            {nameOf(app)}
+          </li>
+        ))}
+      </ul>
+      <p>
+        {columns.length > COLUMNS_MAX
+          ? `Each tile is a node, filled by the ${resourceWords(resource)} that its Pods request.`
+          : `Each bar is a node’s ${resourceWords(resource)}${labels && `, with the node’s ${labels} on top`}.`}{' '}
+        {blocks.with.some(({ pod }) => pod) && (
+          <span class="needs-script">
+            Select a Pod{outcome === 'unmoved' ? '' : ' on the right'} to see why it went there.
+          </span>
+        )}
+      </p>
+    </div>
+  );
+}

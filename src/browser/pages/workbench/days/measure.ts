@@ -1,0 +1,54 @@
+/** Chooses the one figure that a comparison's headline and its strip of days are about, and the day that shows it best. */
+import type { Comparison } from '#engine';
+import { type Side, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';
+import { type ComparisonResult, isChange, type Row } from '../../../../engine/workbench/comparison/result.ts';
+import { changeOf } from '../../../../engine/workbench/comparison/shift.ts';
+
+export interface Measure extends Row {
+  /** The headline counts the days on which all Pods fit, so the strip has marks instead of bars. */
+  readonly countsDays?: boolean;
+}
+
+/** After the reader's own figures and the Pods that fit, these can lead, in this order. */
+const RANKING: readonly Row['figure'][] = ['cost', 'nodes', 'zones', 'preempted'];
+
+export const fittingDays = (unplaced: readonly number[]): number =>
+  unplaced.filter((pods) => pods === 0).length;
+
+/** The Pods that don't fit, together with those that are held back. */
+export function unplacedOf({ days }: Comparison): Measure {
+  const on = (side: Side): number[] =>
+    days.map(({ [side]: { figures } }) => figures.pending + figures.waiting);
+  const sides = { without: on('without'), with: on('with') };
+  const verdict = verdictOf(sides.without, sides.with);
+  const row: Row = { figure: 'pending', name: 'Pods without a node', verdict, ...sides };
+  // If some Pod never fits, the number of good days hides the change.
+  const daysAgree = (fittingDays(row.with) - fittingDays(row.without)) * changeOf(row) < 0;
+  return { ...row, countsDays: daysAgree || !isChange(row) };
+}
+
+export const ownRows = ({ rows }: ComparisonResult): Row[] =>
+  rows.filter(({ figure, verdict }) => figure === 'own' && verdict !== 'not tested');
+
+/** Our figures that changed by more than chance, the most important first. */
+export const changedRows = (comparison: Comparison, { rows }: ComparisonResult): Measure[] =>
+  [
+    unplacedOf(comparison),
+    ...RANKING.flatMap((figure) => rows.filter((row) => row.figure === figure)),
+  ].filter(isChange);
+
+export function measureOf(comparison: Comparison, result: ComparisonResult): Measure {
+  const own = ownRows(result);
+  return own.find(isChange) ?? own[0] ?? changedRows(comparison, result)[0] ?? unplacedOf(comparison);
+}
+
+/** The day with the biggest difference, counted from 1. If the figure didn't change, it's a day that ends alike on both sides. */
+export function tellingDay(measure: Measure): number {
+  const direction = Math.sign(changeOf(measure));
+  const ranks = measure.with.map((after, day) => {
+    const before = measure.without[day] ?? 0;
+    if (!isChange(measure)) return after === before ? Number(after > 0) : -Math.abs(after - before);
+    return measure.countsDays && before > 0 && after > 0 ? 0 : direction * (after - before);
+  });
+  return ranks.indexOf(Math.max(...ranks)) + 1;
+}

@@ -1,0 +1,67 @@
+/** The headline's figure on each day. An invisible slider lies over it, and picks the day. */
+import { Fragment, type VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
+import { VIEW } from '../../../pictures/close-ups/close-up.ts';
+import { DayBars } from '../../../pictures/close-ups/steps/scheduling/day/day-bars.tsx';
+import { viewOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import type { DaysProps } from './days-finding.tsx';
+
+export function Strip({ day, report, pick }: DaysProps): VNode {
+  const { measure, rule, caption } = report;
+  // The first pick has to wait for a run, and the slider mustn't jump back meanwhile.
+  const [wanted, setWanted] = useState({ day, number: day.number });
+  const number = wanted.day === day ? wanted.number : day.number;
+  const sides: Side[] = day.outcome === 'unmoved' ? ['without'] : ['without', 'with'];
+  const choose = (next: number): void => {
+    setWanted({ day, number: Math.min(next, measure.with.length) });
+    pick?.(VIEW + viewOf(next, day.resource));
+  };
+  return (
+    <div
+      class="day-strip"
+      data-days={measure.with.length}
+      style={{ '--days': day.plannedDays, '--day': number }}
+    >
+      <p>
+        <span class="needs-script">Select a day.</span>
+        {measure.countsDays ? (
+          <span class="missed">A Pod got no node</span>
+        ) : (
+          <span>Bars: {measure.name}</span>
+        )}
+      </p>
+      {sides.map((side) => (
+        <Fragment key={side}>
+          <b data-side={side}>{side === 'with' ? `With ${rule}` : 'Default scheduler'}</b>
+          {measure.countsDays ? (
+            <div class="day-marks">
+              {measure[side].map((pods, at) => (
+                <i
+                  key={at}
+                  class={pods > 0 ? 'missed' : undefined}
+                  data-caused={(pods > 0 && measure.without[at] === 0) || undefined}
+                />
+              ))}
+            </div>
+          ) : (
+            <DayBars row={measure} side={side} days={day.plannedDays} />
+          )}
+        </Fragment>
+      ))}
+      <div class="day-slider">
+        <input
+          type="range"
+          aria-label="Day"
+          aria-valuetext={`Day ${number}${number === day.number ? caption : ''}`}
+          min={1}
+          max={day.plannedDays}
+          value={number}
+          onInput={({ currentTarget }) => choose(currentTarget.valueAsNumber)}
+          // A click on the day in view changes no value, but it does pick that day.
+          onClick={({ currentTarget }) => report.picked || choose(currentTarget.valueAsNumber)}
+        />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,82 @@
+/** Adds a workbench's words to a close-up of 30 days, and draws the most telling day until the reader picks one. */
+import type { Comparison } from '#engine';
+import { caveatsOf } from '../../../../engine/workbench/comparison/summary.ts';
+import { lackOf } from '../../../../engine/workbench/comparison/untested-words.ts';
+import type { Run } from '../../../../explain/questions/run.ts';
+import type { CloseUp } from '../../../pictures/close-ups/close-up.ts';
+import { cachedResultOf, dayNumberOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import { daysOf } from '../../../pictures/close-ups/steps/scheduling/day/with-busy-day.tsx';
+import { dayInWords } from './day-words.ts';
+import { type Measure, measureOf, tellingDay, unplacedOf } from './measure.ts';
+import { type DaysOutcome, outcomeOf, ruleOf } from './outcome.ts';
+
+export interface DaysReport extends DaysOutcome {
+  /** Such as "your plugin". */
+  readonly rule: string;
+  readonly measure: Measure;
+  readonly unplaced: Measure;
+  /** Code is in backquotes. */
+  readonly caveats: readonly string[];
+  /** Follows "Day 4". */
+  readonly caption: string;
+  /** The reader has changed the book's code, or has a plugin that acts. */
+  readonly isEdited: boolean;
+  /** The day that the reader picked, or 0. */
+  readonly picked: number;
+}
+
+export function withReport(closeUp: CloseUp): CloseUp {
+  const { subjects, calls, read } = closeUp;
+  return {
+    ...closeUp,
+    ...(subjects && { subjects: (run, view) => subjects(run, withDay(run, view)) }),
+    ...(calls && { calls: (run, view) => calls(run, withDay(run, view)) }),
+    read(run, subject, isEdited, view) {
+      const shown = withDay(run, view);
+      const facts = read(run, subject, isEdited, shown);
+      const comparison = daysOf(run);
+      if (!facts || !comparison) return facts;
+      return {
+        ...facts,
+        report: reportOf(comparison, dayNumberOf(comparison, shown), pickedIn(view), isEdited),
+      };
+    },
+  };
+}
+
+const pickedIn = (view = ''): number => Number.parseInt(view, 10) || 0;
+
+/** Puts the most telling day into a view that has no day, or day 0. */
+function withDay(run: Run, view = '0'): string {
+  const comparison = daysOf(run);
+  if (!comparison || pickedIn(view)) return view;
+  return view.replace('0', `${tellingDay(measureOf(comparison, cachedResultOf(comparison)))}`);
+}
+
+function reportOf(comparison: Comparison, number: number, picked: number, isEdited = false): DaysReport {
+  const result = cachedResultOf(comparison);
+  const measure = measureOf(comparison, result);
+  const { outcome, untested, hasMovedPods } = result;
+  const gaps = untested.filter(({ figure }) => figure === undefined);
+  const caveats = caveatsOf(comparison, result);
+  if (outcome !== 'untested' && untested.length > 0)
+    caveats.unshift(
+      gaps.length > 0
+        ? `Part of your rule couldn’t be tested, because ${lackOf(gaps)}.`
+        : `Your figure couldn’t be counted, because ${lackOf(untested)}.`,
+    );
+  if (outcome === 'unmoved') caveats.push('On these days, Pods only arrive. None restarts or finishes.');
+  if (comparison.days.length < comparison.plannedDays && !comparison.days.at(-1)?.with.error)
+    caveats.push(`Only ${comparison.days.length} of the ${comparison.plannedDays} days have run.`);
+  const judged: Measure = outcome === 'untested' ? { ...measure, verdict: 'not tested' } : measure;
+  return {
+    ...outcomeOf(comparison, result, measure),
+    rule: ruleOf(comparison),
+    measure,
+    unplaced: unplacedOf(comparison),
+    caveats,
+    caption: dayInWords(comparison, judged, number, hasMovedPods),
+    isEdited: isEdited || comparison.days.some((day) => day.with.hasPluginActed),
+    picked,
+  };
+}

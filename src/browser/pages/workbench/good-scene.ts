@@ -1,0 +1,27 @@
+/** Which run a workbench draws: the last one that worked. A run's first days only appear if the others take long. */
+import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
+import type { Scene } from '../../pictures/close-ups/scene.ts';
+import { busyDayIn } from './words.ts';
+
+export const SLOW_DAYS_MS = 1_000;
+
+/** @param hasError whether the run in the state's scene has an error */
+export function goodScene(
+  state: Pick<CloseUpState, 'scene' | 'isFillingIn'>,
+  hasError: () => boolean,
+): ReadonlySignal<Scene> {
+  const isSlow = signal(false);
+  effect(() => {
+    isSlow.value = false;
+    const timer = state.isFillingIn.value ? setTimeout(() => (isSlow.value = true), SLOW_DAYS_MS) : undefined;
+    return () => clearTimeout(timer);
+  });
+  let last = state.scene.peek();
+  return computed(() => {
+    if (state.isFillingIn.value && !isSlow.value) return last;
+    const { day, table } = busyDayIn(state.scene.value);
+    if (day ? !day.error : table || !hasError()) last = state.scene.value;
+    return last;
+  });
+}

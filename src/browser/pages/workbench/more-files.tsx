@@ -1,0 +1,44 @@
+/** The files that most readers never edit wait in a menu, until they're open or edited. */
+import type { VNode } from 'preact';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { type CellSource, fileNameOf, shownTabs, tabsOf } from '../../widgets/cell/source.ts';
+import { Dropdown } from './dropdown.tsx';
+
+const MAIN_FILES: readonly string[] = ['plugin.ts', 'webhook.ts', 'policy.yaml', 'objects.yaml'];
+
+const purposes: Readonly<Record<string, string>> = {
+  'cluster.yaml': 'The nodes and Pods',
+  'figures.ts': 'What else to count',
+  'scheduler.yaml': 'The scheduler’s configuration',
+};
+
+export function foldedFiles(source: CellSource, text: string, open?: string): string[] {
+  const files = tabsOf(source, text);
+  const originals = tabsOf(source, source.original);
+  return shownTabs(source, text, open).filter(
+    (name) => name !== open && !MAIN_FILES.includes(name) && files[name] === originals[name],
+  );
+}
+
+export const foldedIn = ({ source, text, tabs }: Cell): string[] =>
+  foldedFiles(source, text.value, fileNameOf(tabs.file));
+
+export function MoreFiles({ cell }: { readonly cell: Cell }): VNode | null {
+  const names = foldedIn(cell);
+  if (names.length === 0) return null;
+  const open = (name: string): void => {
+    cell.tabs.picked.value = name;
+    // The menu goes away with its last file, so the focus moves to the new tab.
+    requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-tab="${name}"]`)?.focus());
+  };
+  return (
+    <Dropdown class="more-files" label="More files">
+      {names.map((name) => (
+        <button key={name} type="button" onClick={() => open(name)}>
+          <span translate={false}>{name}</span>{' '}
+          <small>{purposes[name] ?? 'The program that tries your rule'}</small>
+        </button>
+      ))}
+    </Dropdown>
+  );
+}

@@ -1,0 +1,24 @@
+/** One figure on one side, as a small bar for each day. Both sides have the same scale. */
+import type { VNode } from 'preact';
+import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
+import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
+import { rounded } from '../../../../shapes/projection.ts';
+
+const HEIGHT = 20;
+
+export function DayBars({ row, side, days }: { row: Row; side: Side; days: number }): VNode {
+  const least = Math.min(0, ...row.with, ...row.without);
+  const range = Math.max(...row.with, ...row.without) - least || 1;
+  const bars = row[side].map(
+    (value, day) => `M${day + 0.5} ${HEIGHT}v-${rounded(1 + ((HEIGHT - 1) * (value - least)) / range)}`,
+  );
+  return (
+    <svg class="day-bars" viewBox={`0 0 ${days} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
+      <path
+        d={bars.join('')}
+        stroke={side === 'with' ? 'var(--amber-line)' : 'var(--rule-strong)'}
+        stroke-width={0.7}
+      />
+    </svg>
+  );
+}
