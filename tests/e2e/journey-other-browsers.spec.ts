@@ -109,6 +109,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
 
     test('a pasted manifest gets its story', inFirefox, async () => {
       await open('');
+      await reader.press('Try another command');
       await reader.press('Your own YAML');
       await reader.paste('dialog textarea', MANIFEST);
       await reader.press('Run it');

@@ -88,6 +88,7 @@ test('after a first visit the book opens with the server gone, its cells run and
   expect(consoleErrors).toEqual([]);
 
   await page.goto(server.url);
+  await page.getByRole('button', { name: 'Try another command' }).click();
   await page.getByRole('button', { name: 'A Deployment of 3' }).click();
   await expect(page.locator('#scene-store')).toContainText('deployment.apps/nginx created');
   await page.getByRole('textbox', { name: 'A kubectl run or create command' }).fill('run shop --image nginx');

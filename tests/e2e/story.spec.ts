@@ -4,6 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { recordedStory } from '../released/recordings.ts';
 import { cell } from './cell-card.ts';
 import { expect, holdBack, overflow, phone, test, violations } from './fixtures.ts';
+import { openContents } from './header.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -19,6 +20,8 @@ const isUncovered = (part: Locator): Promise<boolean> =>
     const { left, top, bottom } = element.getBoundingClientRect();
     return [top + 8, bottom - 8].every((y) => element.contains(document.elementFromPoint(left + 4, y)));
   });
+
+const EXAMPLES = 'Try another command, or your YAML';
 
 const manifest = `apiVersion: v1
 kind: Secret
@@ -64,6 +67,7 @@ test('the examples and both switches play without the engine, by keyboard and by
   await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-3');
   expect(await violations(page)).toEqual([]);
 
+  await button(page, EXAMPLES).click();
   await button(page, 'A typo in the tag').click();
   await expect(scene(page, 'image')).toContainText('nginx:latets: not found');
   await expect(scene(page, 'process')).toBeHidden();
@@ -97,6 +101,7 @@ test('a file in UTF-16 gets stand-ins, and its link runs after a click, without 
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('');
+  await button(page, EXAMPLES).click();
   await button(page, 'Your own YAML').click();
   await page.getByRole('dialog').getByRole('textbox').fill('name: {{ .Values.name }}\n{{- end }}');
   await button(page, 'Run it').click();
@@ -136,6 +141,7 @@ test('a summary leads to the YAML and the Playground, and a Pod gets stuck witho
   page,
 }) => {
   await page.goto('');
+  await button(page, EXAMPLES).click();
   await button(page, 'Your own YAML').click();
   const spec = '{containers: [{name: app, image: nginx, resources: {requests: {cpu: 4}}}]}';
   const field = page.getByRole('dialog').getByRole('textbox');
@@ -262,24 +268,74 @@ test('a result’s sentence is pale until the picture has got there', async ({ p
   await expect(sentence).toHaveCSS('opacity', '0.75');
 });
 
-test('the first screen leads to code, the story ends with three offers, and a link shows the steps', async ({
+test('the first screen has a command and three links, and the keyboard opens the examples', async ({
   page,
 }) => {
   await page.goto('');
-  const toCode = page.getByRole('link', { name: 'a scheduler plugin', exact: true });
-  await expect(page.getByRole('link', { name: 'build your own Kubernetes' }).first()).toBeInViewport();
-  await expect(toCode).toBeInViewport();
-  await expect(scene(page, 'title').getByRole('link', { name: /^why / })).toHaveCount(3);
+  const title = scene(page, 'title');
+  await expect(title.getByText('a free book')).toBeInViewport();
+  await expect(title.getByRole('button')).toHaveText(['Follow it', EXAMPLES]);
+  await expect(title.getByRole('link')).toHaveText(['Read the 29 steps', /scoring/, /admission hook/]);
+  await button(page, EXAMPLES).press('Enter');
+  await expect(title.getByRole('group').getByRole('button')).toHaveCount(6);
+  await page.keyboard.press('Tab');
+  await expect(button(page, 'A plain Pod')).toBeFocused();
+});
+
+for (const [where, options] of Object.entries({
+  'on a laptop': {},
+  'on a phone': { viewport: phone },
+  'without JavaScript': { javaScriptEnabled: false },
+}))
+  test.describe(where, () => {
+    test.use(options);
+
+    test('the first screen’s links open the cards of steps 14 and 7', async ({ page }) => {
+      for (const [name, file] of [
+        ['Change the scheduler’s scoring', 'steps/score.ts'],
+        ['Write an admission hook', 'steps/mutating-admission.ts'],
+      ] as const) {
+        await page.goto('');
+        await scene(page, 'title').getByRole('link', { name }).press('Enter');
+        await expect(cell(page, file).locator('.line:visible').first()).toBeInViewport();
+      }
+    });
+  });
+
+test('the course and three questions are at the story’s end and in Contents, and a link shows the steps', async ({
+  page,
+}) => {
+  await page.goto('');
+  const offers = [
+    /Build your own/,
+    /rollout loses? requests/,
+    /deleting takes? 30 seconds/,
+    /dead node.s Pod/,
+  ];
   await expect(scene(page, 'onward').getByRole('link')).toHaveText([
     /Read the/,
     /^Take the short path/,
-    /^Build your own/,
+    ...offers,
   ]);
   await expect(page.locator('#contents')).toBeHidden();
   await page.goto('#contents');
   await expect(page.locator('#phase-1')).toBeInViewport();
-  await toCode.click();
-  await expect(cell(page, 'workbench/score.ts')).toBeInViewport();
+  const links = (await openContents(page)).getByRole('link');
+  for (const hasText of offers) await expect(links.filter({ hasText }).first()).toBeVisible();
+});
+
+test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s picture has the full width', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 683, height: 384 });
+  await page.goto('');
+  await button(page, 'Follow it').click();
+  await at(page, 'send');
+  const send = scene(page, 'send');
+  for (const part of [send.getByRole('heading'), send.locator('p:has(> .claim)').last()])
+    await expect.poll(() => isUncovered(part)).toBe(true);
+  await page.setViewportSize({ width: 820, height: 1180 });
+  await expect(page.locator('one-pod-story .picture')).toHaveCSS('width', '820px');
 });
 
 test('the short path leads through six steps, and only its readers are offered it', async ({ page }) => {

@@ -19,9 +19,6 @@ export async function begin(page: StoryPage, input: StoryInput): Promise<void> {
 
 export function FirstScreen({ page }: PageProps): ComponentChildren {
   const { telling } = page;
-  const { input } = telling.pending.value ?? telling.premise.value;
-  const current = exampleOf(input);
-  const isOwn = input.manifest !== undefined && !current;
   const { offer } = page;
   const broken = telling.errors.value.find(({ program }) => program);
   const brokenProblem = broken && {
@@ -32,7 +29,27 @@ export function FirstScreen({ page }: PageProps): ComponentChildren {
     <>
       {offer.value ? <Offer page={page} link={offer.value} /> : <Command page={page} />}
       <ProblemNote problem={page.dialog.value ? undefined : (telling.problem.value ?? brokenProblem)} />
-      <fieldset class="examples" aria-label="What to run">
+      <Examples page={page} />
+    </>
+  );
+}
+
+function Examples({ page }: PageProps): ComponentChildren {
+  const { telling, offer } = page;
+  const { input } = telling.pending.value ?? telling.premise.value;
+  const current = exampleOf(input);
+  const isOwn = input.manifest !== undefined && !current;
+  const [isOpen, setOpen] = useState(false);
+  const list = useRef<HTMLFieldSetElement>(null);
+  useLayoutEffect(() => {
+    if (isOpen) list.current?.scrollIntoView({ block: 'nearest' });
+  }, [isOpen]);
+  return (
+    <>
+      <button type="button" class="show-examples" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        Try another command, or your YAML
+      </button>
+      <fieldset ref={list} class="examples" aria-label="What to run" hidden={!isOpen}>
         {examples.map((example) => (
           <button
             key={example.id}
