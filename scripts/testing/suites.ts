@@ -20,7 +20,7 @@ export const slowTestFiles = (): string[] =>
 
 export const isAllSlow = (file: string): boolean => /^\/\/ @module-tag slow/m.test(textOf(file));
 
-/** One short journey through each kind of page. Every other file in tests/e2e is left for `npm run test:slow`. */
+/** Short journeys through the main kinds of page. Every other file in tests/e2e is left for `npm run test:slow`. */
 export const JOURNEYS = 'tests/e2e/journeys/';
 
 /** Where `npm test` builds the pages that the journeys visit, so that `dist` stays as it is. */
@@ -28,15 +28,15 @@ export const SMALL_BOOK = '.cache/small-book';
 
 /** Those pages. Every build also has the title page. */
 export const smallBookPages: readonly string[] = [
+  '2-gate/mutating-admission/',
   '3-handoff/',
   '3-handoff/bind/',
+  '3-handoff/score/',
   'embed/bind/',
   'embed/bind/v2/',
   'embed/bind/v3/',
   'glossary/',
   'lab/',
-  'mysteries/',
-  'mysteries/play/',
   'playground/',
   'search/',
   'source/scheduler/scheduler.ts/',

@@ -1,7 +1,7 @@
-import { bookMystery } from '../../../src/build/book/mysteries.ts';
-import { variantOf } from '../../../src/explain/mystery/variant.ts';
-import { asReader, expect, test } from '../fixtures.ts';
-import { kubectl } from '../terminal.ts';
+import { bookMystery } from '../../src/build/book/mysteries.ts';
+import { variantOf } from '../../src/explain/mystery/variant.ts';
+import { asReader, expect, test } from './fixtures.ts';
+import { kubectl } from './terminal.ts';
 
 test.use(asReader);
 
