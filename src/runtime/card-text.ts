@@ -52,6 +52,10 @@ export function withFile(text: string, name: string | undefined, content: string
 
 export const isYaml = (file: string): boolean => file.endsWith('.yaml');
 
+/** Whether a command or a string names this file. `my-pod.yaml`, `pod.yaml.bak` and `old/pod.yaml` aren't `pod.yaml`. */
+export const namesFile = (text: string, file: string): boolean =>
+  text.split(/\\[nrt]|[^\p{L}\d_./-]/u).some((word) => word.replace(/^(?:-f)?(?:\.?\/)?/, '') === file);
+
 /** Whether this file holds the reader's scheduler plugin or admission hook. */
 export const isRule = (file: string): boolean => file === 'plugin.ts' || file === 'webhook.ts';
 

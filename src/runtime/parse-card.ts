@@ -1,5 +1,5 @@
 /** Reads a card's text (card-text.ts): which files it has, which of them its program uses, and where the reader's rule is. */
-import { type CardFiles, type Files, isRule, isYaml, splitFiles } from './card-text.ts';
+import { type CardFiles, type Files, isRule, isYaml, namesFile, splitFiles } from './card-text.ts';
 import { scanCode } from './scan-code.ts';
 
 export interface Card extends CardFiles {
@@ -29,9 +29,10 @@ export function parseCard(text: string): Card {
 }
 
 function cardOf({ first, others }: CardFiles): Card {
-  const [names, imported] = [Object.keys(others), importedTabs(first, others)];
+  const names = Object.keys(others);
+  const imported = importedTabs(first, others);
   const strings = [first, ...Object.values(imported)].flatMap((code) => scanCode(code).strings).join();
-  const used = names.filter((name) => (isYaml(name) ? strings.includes(name) : name in imported));
+  const used = names.filter((name) => (isYaml(name) ? namesFile(strings, name) : name in imported));
   const ruleFile = used.find(isRule);
   if (!ruleFile) return { first, others, used, kind: 'program', ruleFile: names.find(isRule) };
   const ofRule = importedTabs(`import './${ruleFile}'`, others);

@@ -15,6 +15,8 @@ test.each([
   ["// import { createServer } from 'node:http';", []],
   ["/**\n * import('yaml') would need a package\n */", []],
   ["// await import('yaml')\nconst important = 'from', text = 'node:http';", []],
+  ["const a = 1; import fs from 'node:fs'", ['node:fs']],
+  ["/*\nimport fs from 'node:fs';\n*/ f(); // import('yaml')", []],
   ["export const port = 'node:http';", []],
   ["export const nodes = 3;\nconst from = 'node-1';", []],
 ])('%j imports %j from outside', (text, expected) => {

@@ -44,6 +44,18 @@ test('a comment doesn’t use a YAML file', () => {
   expect(parseCard(joinFiles({ first, others })).used).toEqual(['a.yaml']);
 });
 
+test.each([
+  ['my-a.yaml', []],
+  ['data.yaml my.a.yaml my_a.yaml éa.yaml', []],
+  ['a.yaml.bak a.yaml2 old/a.yaml', []],
+  ['apply -f ./a.yaml', ['a.yaml']],
+  ['apply -fa.yaml', ['a.yaml']],
+  ['apply --filename=a.yaml,b.yaml', ['a.yaml', 'b.yaml']],
+  ['cat "a.yaml"\\tb.yaml\\n', ['a.yaml', 'b.yaml']],
+])('the string %j uses the files %j', (text, used) => {
+  expect(parseCard(joinFiles({ first: `f('${text}');`, others })).used).toEqual(used);
+});
+
 test('only real imports get another path', () => {
   expect(withImportPaths(`import 'a'; log("from 'a'"); import('b');`, (path) => path + path)).toBe(
     `import 'aa'; log("from 'a'"); import('bb');`,

@@ -100,3 +100,17 @@ test('the last Cluster of a program is the one that lines name; one in no variab
 test.each(globSync('content/cells/steps/*.ts'))('commands can be added to %s', (file) => {
   expect(clusterVariable(readFileSync(file, 'utf8'))).toBe('cluster');
 });
+
+test.each([
+  ['import { Cluster, display } from "#engine";', 'import { Cluster, display } from "#engine";'],
+  ["import { Cluster, /* display, */ } from '#engine';", '{ Cluster, display, /*'],
+  ["// import { display } from '#engine';\nimport { Cluster } from '#engine';", '{ Cluster, display }'],
+  ["import { Cluster, display as show } from '#engine';", 'as show, display }'],
+])('display is imported once after %j', (imports, expected) => {
+  const at = 0 as Micros;
+  const made = typedProgram(program(`${imports}\nconst cluster = new Cluster();`), [
+    { kind: 'kubectl', line: 'get pods', startedAt: at, endedAt: at, exitCode: 0 },
+  ]);
+  expect(made?.files[entry]).toContain(expected);
+  expect(made?.files[entry]).not.toMatch(/^import \{ display \}/);
+});

@@ -42,7 +42,7 @@ test('a text that is more than types and JavaScript has to be parsed', () => {
     'enum A { B }',
     'class A { constructor(private b: 1) {} }',
     'const a: = 1;',
-    "import 'a'; `\nimport 'b'`",
+    "import('a' + b)",
   ])
     expect(typesInText(text), text).toBeUndefined();
 });

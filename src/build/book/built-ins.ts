@@ -4,6 +4,7 @@
  */
 import { readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { relativeImports } from '../../runtime/scan-code.ts';
 import { readText } from './read-text.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
@@ -34,7 +35,9 @@ export const builtIns = untilFilesChange((): BuiltIn[] => {
 
 function builtIn(program: string, kind: BuiltIn['kind']): BuiltIn {
   const text = readText(join(cells, program));
-  const [, name, file] = /import \{ (\w+) \} from '(?:\.\.\/)+src\/engine\/([^']+)'/.exec(text) ?? [];
+  const swapped = relativeImports(text).find(({ path, isType }) => !isType && path.includes('/src/engine/'));
+  const name = swapped && /\{ (\w+) \}/.exec(text.slice(swapped.start, swapped.at))?.[1];
+  const file = swapped?.path.split('/src/engine/')[1];
   if (!name || !file) throw new Error(`content/cells/${program} imports no file of the engine to swap in`);
   return { name, kind, file, program };
 }
@@ -47,8 +50,8 @@ export function programOf({ file, program }: BuiltIn): { files: Record<string, s
     if (files[path] !== undefined) return;
     const text = readText(join(process.cwd(), path));
     files[path] = text;
-    for (const [, specifier = ''] of text.matchAll(/^(?:import (?!type)|export )[^;]*? from '(\.[^']+)'/gm))
-      add(posix.join(posix.dirname(path), specifier));
+    for (const { path: specifier, isType, isDynamic } of relativeImports(text))
+      if (!isType && !isDynamic) add(posix.join(posix.dirname(path), specifier));
   };
   add(`src/engine/${file}`);
   return { files, entry };

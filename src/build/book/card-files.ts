@@ -5,6 +5,7 @@ import { type CellSource, programWith } from '../../browser/widgets/cell/source.
 import { isRule, isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
 import { typesInText } from '../../runtime/link/types-in-text.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
+import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
 import { readText } from './read-text.ts';
 import { driverOf, filesBeside, isSmallExercise, isSmallPart, smallStarter } from './small.ts';
 
@@ -28,17 +29,16 @@ export function readCardText(file: string): string {
   const folder = folderOf(file);
   const names = file.endsWith('.ts') && existsSync(folder) ? readdirSync(folder).sort() : [];
   const program = isSmallPart(path) ? smallStarter(path) : readText(resolve(path)).trimEnd();
-  const fromFolder = `from './${basename(folder)}/`;
-  const imported = program
-    .split(fromFolder)
-    .slice(1)
-    .map((rest) => rest.slice(0, rest.indexOf("'")));
+  const prefix = `./${basename(folder)}/`;
+  const imported = relativeImports(program).flatMap(({ path }) =>
+    path.startsWith(prefix) ? path.slice(prefix.length) : [],
+  );
   const yaml = names.filter((name) => isYaml(name) && !STARTER_OR_ANSWER.test(name));
   const others = [...imported.toSorted((a, b) => Number(isRule(b)) - Number(isRule(a))), ...yaml].map(
     (name) => [name, readText(join(folder, name)).trimEnd()],
   );
   return joinFiles({
-    first: program.replaceAll(fromFolder, "from './"),
+    first: withoutImportFolder(program, prefix),
     others: Object.fromEntries(others),
   });
 }

@@ -6,6 +6,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import { courseExercises, LOOP_EXERCISE } from '../../explain/course.ts';
 import type { Files } from '../../runtime/card-text.ts';
+import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
 import { readText } from './read-text.ts';
 
 const FOLDER = 'content/cells/small';
@@ -25,9 +26,7 @@ export const driverOf = (part: string): string =>
 
 /** A text from a part's folder, such as `starter`, as it reads in the place of the part's file. */
 export const smallAnswer = (part: string, which: string): string =>
-  readText(part.replace(/\.ts$/, `/${which}.ts`))
-    .replaceAll("from '../", "from './")
-    .trimEnd();
+  withoutImportFolder(readText(part.replace(/\.ts$/, `/${which}.ts`)), '../').trimEnd();
 
 /** What a part's card shows at first. */
 export const smallStarter = (part: string): string =>
@@ -49,8 +48,7 @@ export function filesBeside(part: string, driver = driverOf(part)): Files {
     if (files.has(path)) return;
     const text = readText(path).trimEnd();
     files.set(path, text);
-    for (const [, name = ''] of text.matchAll(/from '(\.[^']+)'/g))
-      add(posix.join(posix.dirname(path), name));
+    for (const { path: name } of relativeImports(text)) add(posix.join(posix.dirname(path), name));
   };
   add(driver);
   files.delete(part);

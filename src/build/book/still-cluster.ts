@@ -9,6 +9,7 @@ import { type CellSource, fileNameOf, programWith } from '../../browser/widgets/
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { isYaml } from '../../runtime/card-text.ts';
 import { typesInText } from '../../runtime/link/types-in-text.ts';
+import { withoutImportFolder } from '../../runtime/scan-code.ts';
 import { prerender } from '../prerender/prerender.ts';
 import { readText } from './read-text.ts';
 import { filesBeside } from './small.ts';
@@ -39,6 +40,4 @@ export async function stillCluster(): Promise<{ source: CellSource; log: StoreLo
 
 /** As it would read in its tab. */
 export const challengeSolution = (id: ChallengeId): string =>
-  readText(`content/cells/small/challenges/${id}/solution.ts`)
-    .replaceAll("from '../../", "from './")
-    .trimEnd();
+  withoutImportFolder(readText(`content/cells/small/challenges/${id}/solution.ts`), '../../').trimEnd();

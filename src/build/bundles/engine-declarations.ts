@@ -1,6 +1,7 @@
 /** The engine's public types as declaration files, for the editor's hover, completion and errors. */
 import { join, posix, resolve } from 'node:path';
 import { isolatedDeclarationSync } from 'rolldown/experimental';
+import { relativeImports, withImportPaths } from '../../runtime/scan-code.ts';
 import { readText } from '../book/read-text.ts';
 
 const engine = resolve(import.meta.dirname, '../../engine');
@@ -15,9 +16,8 @@ export function engineDeclarations(): Record<string, string> {
     const name = path.replace(/\.ts$/, '.d.ts');
     if (name in files) return;
     const text = declarationsOf(path);
-    files[name] = text.replace(/(from "|import\(")(\.[^'"]*?)\.ts\b/g, '$1$2.js');
-    for (const [, from = ''] of withoutComments(text).matchAll(/(?:from |import\()['"](\.[^'"]*)['"]/g))
-      add(posix.join(path, '..', from));
+    files[name] = withImportPaths(text, (from) => from.replace(/\.ts$/, '.js'));
+    for (const { path: from } of relativeImports(text)) add(posix.join(path, '..', from));
   };
   add('index.ts');
   return files;
@@ -34,5 +34,3 @@ function declarationsOf(path: string): string {
   if (messages.length > 0) throw new Error(messages.join('\n'));
   return code;
 }
-
-const withoutComments = (text: string): string => text.replace(/\/\*[\s\S]*?\*\//g, '');

@@ -11,6 +11,7 @@ import { programOfText } from '../../runtime/card-text.ts';
 import { errorText } from '../../runtime/errors/errors.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
 import { exitCodes, type Output, type Program } from '../../runtime/protocol.ts';
+import { relativeImports } from '../../runtime/scan-code.ts';
 import { readCardText } from '../book/card-files.ts';
 import { readText } from '../book/read-text.ts';
 import { driverOf, isSmallPart } from '../book/small.ts';
@@ -150,9 +151,7 @@ export async function programAt(root: string, path: string, text = readCardText(
 async function importedFiles(path: string, found: string[] = []): Promise<string[]> {
   if (found.includes(path)) return found;
   found.push(path);
-  const source = readText(path);
-  for (const [, specifier] of source.matchAll(/from\s+'(\.[^']+)'/g)) {
-    if (specifier) await importedFiles(resolve(dirname(path), specifier), found);
-  }
+  for (const { path: specifier, isDynamic } of relativeImports(readText(path)))
+    if (!isDynamic) await importedFiles(resolve(dirname(path), specifier), found);
   return found;
 }

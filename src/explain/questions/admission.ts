@@ -1,5 +1,6 @@
 /** What admission did with each of the reader's requests, for any kind of object, and with what controllers then sent. */
 import type { EventData, KubeObject, TraceEvent } from '#engine';
+import { namesFile } from '../../runtime/card-text.ts';
 import { withGuesses } from './admission-guesses.ts';
 import { OTHER_WEBHOOK } from './calls.ts';
 import { isOwn, type Request, requestsOf } from './requests.ts';
@@ -58,7 +59,7 @@ export const passedIn = ({ filled, result }: Pick<Admission, 'filled' | 'result'
 export const hasSentObjects = ({ events }: Run): boolean =>
   events.some(
     ({ kind, data }) =>
-      kind === 'manifest.tried' || (kind === 'command.started' && data.line.includes('busy-day.yaml')),
+      kind === 'manifest.tried' || (kind === 'command.started' && namesFile(data.line, 'busy-day.yaml')),
   );
 
 export interface Write extends Request {

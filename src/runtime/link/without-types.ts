@@ -1,6 +1,7 @@
 /** Links an unedited program without a parser. The build has found its types, so this replaces them with spaces. */
 
 import type { Program } from '../protocol.ts';
+import { scanCode } from '../scan-code.ts';
 import { type LinkedModule, resolve } from './linked-module.ts';
 
 /** Where the types of a program are, as types-in-text.ts writes them. */
@@ -33,16 +34,14 @@ export function withoutTypes(file: string, source: string, types: string): Linke
 
 /** The build checks that this finds the same imports as the parser (types-in-text.ts). */
 const importsOf = (js: string): LinkedModule['imports'] =>
-  [...js.matchAll(/^(?:import|export)\b[^'"`;=(]*(['"])([^'"]+)\1|\bimport\((['"])([^'"]+)\3/gm)].map(
-    ({ 0: text, 2: name, 4: asked = '', index }) => {
-      const end = index + text.length;
-      return {
-        kind: name === undefined ? 'dynamic' : 'static',
-        specifier: name ?? asked,
-        start: index,
-        end,
-        specifierStart: end - (name === undefined ? asked.length + 2 : name.length + 1),
-        specifierEnd: name === undefined ? end : end - 1,
-      };
-    },
-  );
+  scanCode(js).imports.map(({ path, at, start, isDynamic }) => {
+    const end = at + path.length + 1;
+    return {
+      kind: isDynamic ? 'dynamic' : 'static',
+      specifier: path,
+      start,
+      end,
+      specifierStart: isDynamic ? at - 1 : at,
+      specifierEnd: isDynamic ? end : end - 1,
+    };
+  });

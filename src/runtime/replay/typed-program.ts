@@ -2,6 +2,7 @@
 
 import type { Micros } from '#engine';
 import type { Program } from '../protocol.ts';
+import { scanCode } from '../scan-code.ts';
 import type { Stretch, TypedCommand } from './typed-commands.ts';
 
 /**
@@ -88,15 +89,15 @@ const literal = (text: string): string =>
   text.includes('\n') ? `\`${visible(text.replace(/[\\`]|\$\{/g, '\\$&'))}\`` : quoted(text);
 
 function importingDisplay(source: string): string {
-  const imports = /import\s*\{([^}]*)\}\s*from\s*'#engine'/.exec(source);
-  if (!imports) return `import { display } from '#engine';\n${source}`;
-  if (/\bdisplay\b/.test(imports[1] ?? '')) return source;
-  const names = [
-    ...(imports[1] ?? '')
-      .split(',')
-      .map((name) => name.trim())
-      .filter(Boolean),
-    'display',
-  ];
-  return source.replace(imports[0], `import { ${names.join(', ')} } from '#engine'`);
+  const { bare, imports } = scanCode(source);
+  const clauses = imports
+    .filter(({ path, start, isType }) => path === '#engine' && !isType && bare.startsWith('import', start))
+    .map(({ start, at }) => ({ start, text: bare.slice(start, at) }));
+  if (clauses.some(({ text }) => /\bdisplay\s*[,}]/.test(text))) return source;
+  for (const { start, text } of clauses) {
+    const lastLetter = text.search(/[\w$][\s,]*\}/);
+    const end = start + lastLetter + 1;
+    if (lastLetter >= 0) return `${source.slice(0, end)}, display${source.slice(end)}`;
+  }
+  return `import { display } from '#engine';\n${source}`;
 }

@@ -3,6 +3,7 @@ import headline from '../../../../content/cells/prologue/headline.ts?raw';
 import type { LoadAsset } from '../../../runtime/assets.ts';
 import { withFile } from '../../../runtime/card-text.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
+import { withoutImportFolder } from '../../../runtime/scan-code.ts';
 import { whyImpossible } from '../../../runtime/webcontainer/boot-words.ts';
 import { installPackages } from '../../../runtime/webcontainer/install-packages.ts';
 import { pageContainer } from '../../../runtime/webcontainer/page-container.ts';
@@ -148,5 +149,5 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
 const cardOf = (step: string): string =>
   Object.entries(cellFiles).reduce((card, [path, text]) => {
     const [, owner, file] = /cells\/\w+\/([\w-]+)(?:\.ts|\/(.+))$/.exec(path) ?? [];
-    return owner === step ? withFile(card, file, text.replaceAll(`'./${step}/`, "'./")) : card;
+    return owner === step ? withFile(card, file, withoutImportFolder(text, `./${step}/`)) : card;
   }, '');

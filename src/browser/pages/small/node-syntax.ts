@@ -1,7 +1,6 @@
 /** Finds TypeScript that runs in the page, and not in the download. Node.js only removes types. */
 import type { Files } from '../../../runtime/card-text.ts';
-
-const COMMENT_OR_STRING = /\/\/.*|\/\*[\s\S]*?\*\/|(['"])(?:\\.|(?!\1)[^\\\n])*\1|`(?:\\.|[^\\`])*`/g;
+import { scanCode } from '../../../runtime/scan-code.ts';
 
 const refused = [
   [/\benum(?<!declare (?:const )?enum)\s+[\w$]+\s*\{/, 'an enum. Use strings or a plain object'],
@@ -14,7 +13,7 @@ const refused = [
 
 export function syntaxWarning(tabs: Files): string | undefined {
   for (const [name, text] of Object.entries(tabs).filter(([name]) => name.endsWith('.ts'))) {
-    const code = text.replace(COMMENT_OR_STRING, (found) => found.replace(/./g, ' '));
+    const code = scanCode(text).bare;
     for (const [pattern, what] of refused) {
       const at = code.search(pattern);
       if (at < 0) continue;

@@ -1,6 +1,7 @@
 /** The small control plane as a folder that plain Node.js can run. */
 import { strToU8, zipSync } from 'fflate';
 import type { Files } from '../../../runtime/card-text.ts';
+import { withoutImportFolder } from '../../../runtime/scan-code.ts';
 
 const KUBECONFIG = `# Points kubectl at serve.ts.
 apiVersion: v1
@@ -51,7 +52,7 @@ const sources = import.meta.glob<string>(
 const bookFiles: Files = Object.fromEntries(
   Object.entries(sources).map(([path, text]) => [
     path.replace(/.*\//, ''),
-    text.replaceAll('\r\n', '\n').replaceAll("from '../", "from './").trimEnd(),
+    withoutImportFolder(text.replaceAll('\r\n', '\n'), '../').trimEnd(),
   ]),
 );
 

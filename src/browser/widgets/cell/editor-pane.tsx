@@ -6,6 +6,7 @@ import { effect, type ReadonlySignal, type Signal, signal } from '@preact/signal
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { codeIn, type Files, isYaml } from '../../../runtime/card-text.ts';
+import { scanCode } from '../../../runtime/scan-code.ts';
 import type { Editor, EditorModule, FileProblem, Problem, Span } from '../editor/editor.ts';
 import { type CellSource, editedPath, fileNameOf, tabsOf } from './source.ts';
 import type { Tabs } from './tabs.ts';
@@ -188,7 +189,10 @@ function pasteWholeProgram(event: ClipboardEvent, cell: EditedCell): void {
   const text = event.clipboardData?.getData('text/plain') ?? '';
   const [first, last] = cell.tabs.inView.peek();
   const isFolded = last - first + 1 < cell.tabs.openText.peek().split('\n').length;
-  if (!isFolded || !/^\s?import [^;]*\bCluster\b/m.test(text) || !text.includes('new Cluster(')) return;
+  if (!isFolded) return;
+  const { bare, imports } = scanCode(text);
+  const importsCluster = imports.some(({ start, at }) => /\bCluster\b/.test(bare.slice(start, at)));
+  if (!importsCluster || !bare.includes('new Cluster(')) return;
   event.preventDefault();
   event.stopPropagation();
   // This ends the selection, which the next key would replace.

@@ -7,7 +7,7 @@ import { callsOf } from '../../../explain/questions/calls.ts';
 import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
-import { isYaml } from '../../../runtime/card-text.ts';
+import { isYaml, namesFile } from '../../../runtime/card-text.ts';
 import type { SentencePair } from '../../state/change/sentence.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
@@ -123,7 +123,7 @@ export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> 
   const files = Object.entries(tabsOf(cell.source, run.cell?.code ?? '')).filter(([file]) => isYaml(file));
   const commands = files.length > 0 ? ofKind(run.events, 'command.finished') : [];
   const refused = files.flatMap(([file, text]) => {
-    const command = commands.find(({ data }) => data.exitCode !== 0 && data.line?.includes(file));
+    const command = commands.find(({ data }) => data.exitCode !== 0 && namesFile(data.line ?? '', file));
     return command ? [{ file, text, stderr: command.data.stderr }] : [];
   });
   if (refused.length === 0) return;
