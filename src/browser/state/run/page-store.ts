@@ -13,6 +13,7 @@ import {
   type CommandResult,
   exitCodes,
   type Pace,
+  type RunningProgram,
   type TraceAnswer,
   type TraceQuestion,
 } from '../../../runtime/protocol.ts';
@@ -127,8 +128,14 @@ export class PageStore {
     this.#latest.value = live;
     const run = await live.ended;
     unsubscribe();
-    if (this.#shown.peek() !== live) live.kill();
+    // A half-typed rule isn't drawn, but its calls can be opened until the next run.
+    if (this.#shown.peek() !== live && (run.clusters === 0 || !firstError(run))) live.kill();
     return run;
+  }
+
+  /** The realm of the run with this ID, unless other runs have replaced it. */
+  realmOf(id: number | undefined): RunningProgram | undefined {
+    return [this.#latest.peek(), this.#shown.peek()].find((live) => live?.state.peek().id === id)?.realm;
   }
 
   /** Stops the program that's running, or else the command. */

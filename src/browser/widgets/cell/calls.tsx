@@ -1,7 +1,8 @@
-/** The calls of the reader's function, below its code. The one that the picture is playing is lit. */
+/** The calls of the reader's function, below its code. The one that the picture is playing is lit, and selecting one opens it. */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Call } from '../../../explain/questions/calls.ts';
+import type { KeptCall } from '../../../runtime/protocol.ts';
 import type { Cell } from './cell.ts';
 import { isStepProgram, ruleFileOf } from './source.ts';
 
@@ -28,13 +29,21 @@ function firstShown(calls: readonly Call[], drawnPod: string | undefined): reado
   return first ? calls.filter(({ object }) => object === first.object) : calls;
 }
 
+const isSameCall = ({ callee, object, input, kind, result }: Call, kept: KeptCall | undefined): boolean =>
+  callee === kept?.callee &&
+  object === kept.object &&
+  input === kept.input &&
+  (kind === kept.method || result.replace('error', 'failed') === kept.result);
+
 export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const [showsAll, setShowsAll] = useState(false);
   const [opened, setOpened] = useState<number>();
-  const calls = cell.playback.calls.value;
+  const { calledRun, openedCall, showsCall } = cell.playback;
+  const failedRun = calledRun.value?.calls && calledRun.value;
+  const calls = failedRun?.calls ?? cell.playback.calls.value;
   if (calls.length === 0) return null;
   const groups = grouped(calls);
-  const playing = cell.playback.playingCall.value;
+  const playing = failedRun || showsCall.value ? undefined : cell.playback.playingCall.value;
   const isLit = (group: readonly Call[]): boolean => group.some(({ id }) => id === playing);
   const first = firstShown(calls, cell.playback.drawnPod.value);
   const leaders = grouped(first)
@@ -46,8 +55,21 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const open = opened === undefined ? openAtFirst : calls[opened];
   const differ = (field: 'callee' | 'object'): boolean =>
     calls.some((call) => call[field] !== calls[0]?.[field]);
-  const [namesCallee, namesObject] = [differ('callee'), differ('object')];
-  const isOld = cell.playback.callsOf.value !== cell.text.value;
+  const namesCallee = differ('callee');
+  const namesObject = differ('object');
+  // The story's cards have no run of their own. Policies and controllers only have what the trace says.
+  const canOpen = ({ kind }: Call): boolean =>
+    kind !== 'policy' &&
+    kind !== 'reconcile' &&
+    (calledRun.value !== undefined || isStepProgram(cell.source));
+  const isOpen = (call: Call): boolean =>
+    canOpen(call) ? isSameCall(call, openedCall.value) : call === open;
+  const toggle = async (call: Call, button: HTMLElement): Promise<void> => {
+    if (!canOpen(call)) return setOpened(isOpen(call) ? -1 : call.id);
+    const part = await cell.load('the call', () => import('../call/open-call.tsx'));
+    part?.openCall(cell, call.result === 'failed' ? undefined : call, button);
+  };
+  const isOld = (failedRun?.code ?? cell.playback.callsOf.value) !== cell.text.value;
   const hasFailedSince =
     isOld &&
     (cell.runs.didNotStart.value || cell.runs.result.value?.outputs.some(({ kind }) => kind === 'error'));
@@ -59,7 +81,8 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
       <ul>
         <li class="title">{hasFailedSince ? 'Earlier calls' : 'Calls'}</li>
         {shown.map((group) => {
-          const { id, callee, object, input, result, isRefusal, detail } = group[0] as Call;
+          const call = group[0] as Call;
+          const { id, callee, object, input, result, isRefusal, detail } = call;
           const words = (
             <>
               {namesCallee && `${callee}: `}
@@ -70,11 +93,11 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
           );
           return (
             <li key={id} translate={false} aria-current={isLit(group) || undefined}>
-              {detail ? (
+              {detail || canOpen(call) ? (
                 <button
                   type="button"
-                  aria-expanded={id === open?.id}
-                  onClick={() => setOpened(id === open?.id ? -1 : id)}
+                  aria-expanded={isOpen(call)}
+                  onClick={(event) => void toggle(call, event.currentTarget)}
                 >
                   {words}
                 </button>
@@ -92,7 +115,7 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
           </li>
         )}
       </ul>
-      {open?.detail && <pre translate={false}>{open.detail}</pre>}
+      {open?.detail && !showsCall.value && <pre translate={false}>{open.detail}</pre>}
     </section>
   );
 }

@@ -59,7 +59,12 @@ export const BesideCard = ({ cell }: Pick<Props, 'cell'>): VNode => (
 );
 
 function CardCalls({ cell }: Pick<Props, 'cell'>): VNode | undefined {
-  const calls = usePart(cell, 'the calls', loadCalls, cell.playback.calls.value.length > 0);
+  const calls = usePart(
+    cell,
+    'the calls',
+    loadCalls,
+    (cell.playback.calledRun.value?.calls ?? cell.playback.calls.value).length > 0,
+  );
   return calls && <calls.Calls cell={cell} />;
 }
 

@@ -14,29 +14,32 @@ const SHOWN_MIN = 24;
 const CURSOR_MARGIN = 24;
 /** In px. A phone's keyboard leaves less of the window than this. */
 const ROOMY = 520;
+/** Monaco draws its cursor in a frame of its own, which may come after ours. */
+const FOLLOWED_FRAMES = 2;
 
 /** Returns a function that undoes it. */
 export function dockResult(result: HTMLElement): () => void {
   const dock = new Dock(result);
   let frame = 0;
-  let hasTyped = true;
+  let framesToFollow = FOLLOWED_FRAMES;
   const placeSoon = (): void => {
     cancelAnimationFrame(frame);
     frame = requestAnimationFrame(() => {
-      if (hasTyped) dock.makeRoom();
-      hasTyped = false;
+      if (framesToFollow > 0) dock.makeRoom();
       dock.place();
+      if (--framesToFollow > 0) placeSoon();
     });
   };
   const followCursor = (): void => {
-    hasTyped = true;
+    framesToFollow = FOLLOWED_FRAMES;
     placeSoon();
   };
   const listening = new AbortController();
   const options = { signal: listening.signal, passive: true, capture: true };
   for (const type of ['scroll', 'transitionend']) addEventListener(type, placeSoon, options);
   // The focus moves before a click ends, so following the focus would move buttons away from under the finger.
-  for (const type of ['keydown', 'keyup', 'input', 'click']) addEventListener(type, followCursor, options);
+  for (const type of ['keydown', 'keyup', 'input', 'paste', 'click'])
+    addEventListener(type, followCursor, options);
   visualViewport?.addEventListener('resize', followCursor, options);
   visualViewport?.addEventListener('scroll', placeSoon, options);
   const sizes = new ResizeObserver(() => dock.place());

@@ -13,6 +13,7 @@ import { suggestedText } from './source.ts';
 export { MarkedOutput } from '../../pictures/output/marked-output.tsx';
 export { exerciseSentence } from '../../state/change/written-sentence.ts';
 export { dockResult } from './dock.ts';
+export { showFailedCall } from './failed-calls.ts';
 export { explainMistakes } from './mistakes.ts';
 export { saveSolved } from './save-solved.ts';
 

@@ -68,24 +68,27 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const { id, exitCode = 0, swapped } = run;
   const code = run.cell?.code ?? '';
   const edited = editedResult.peek();
-  const { outputs = run.outputs, advice } =
-    edited?.explainMistakes(cell.source, code, run, cell.places) ?? {};
+  const {
+    outputs = run.outputs,
+    advice,
+    isConsequence,
+  } = edited?.explainMistakes(cell.source, code, run, cell.places) ?? {};
   const shown = cell.store.run.peek();
   const hasCluster = shown?.id === id;
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
   const before = shown ? 'your last run that worked' : 'the book’s program';
   const hasError = outputs.some(({ kind }) => kind === 'error');
-  if (hasCluster || !hasError)
-    [cell.playback.calls.value, cell.playback.callsOf.value] = [callsOf(run), code];
+  if (hasCluster || !hasError) {
+    cell.playback.calls.value = callsOf(run);
+    cell.playback.callsOf.value = code;
+    cell.playback.calledRun.value = { id, code, isCutShort: run.status === 'stopped' || !!longerMsOf(run) };
+  }
   cell.runs.result.value = {
     code,
-    // One error is enough for a line that's half typed.
-    outputs:
-      run.trigger === 'typing' && hasError
-        ? outputs.filter(({ kind }) => kind === 'error').slice(0, 1)
-        : outputs,
+    outputs: run.trigger === 'typing' && hasError ? firstErrorAndLogs(outputs) : outputs,
     run: id,
     advice,
+    isConsequence,
     wasAskedFor,
     sentence: edited?.writtenSentence(cell, run),
     ...(!hasError && edited?.markOutput(cell, run)),
@@ -104,6 +107,16 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
       .keep()
       .then((work) => work?.keepRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs }))
       .catch(console.warn);
+}
+
+/** One error is enough for a line that's half typed. It comes first, because only the result's start may be in view. */
+function firstErrorAndLogs(outputs: Result['outputs']): Result['outputs'] {
+  const at = outputs.findIndex(({ kind }) => kind === 'error');
+  return [...outputs.slice(at, at + 1), ...outputs.slice(0, at).filter(({ kind }) => kind === 'log')];
+}
+
+export async function findFailedCall(cell: Cell, run: PageRun): Promise<void> {
+  if (run.clusters > 0 && firstError(run)) await editedResult.peek()?.showFailedCall(cell, run);
 }
 
 function swappedWords(names: readonly string[]): string | undefined {

@@ -1,6 +1,7 @@
 /** The one way for a page to adapt a card: `cell.extensions.add({ … })`. */
-import { signal } from '@preact/signals';
+import { type ReadonlySignal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
+import type { Output } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
 import type { Problem } from '../editor/editor.ts';
@@ -23,6 +24,8 @@ export interface Extension {
   readonly resetAction?: () => Action | undefined;
   /** The errors to mark in the open file, instead of those in the card's result. */
   readonly errors?: () => readonly Problem[];
+  /** For a card that draws no result: the program's output, which is then shown with the opened call. */
+  readonly outputs?: ReadonlySignal<readonly Output[]>;
 
   /** The picture's controls, which edit the card's text. */
   readonly controls?: CardControls;

@@ -20,6 +20,7 @@ interface Explained {
   readonly outputs: readonly Output[];
   /** What Kubernetes did after an error, or a hint about a mistake that isn't an error. */
   readonly advice: string | undefined;
+  readonly isConsequence?: boolean;
 }
 
 /** What V8, SpiderMonkey and JavaScriptCore say when a program changes a frozen object. */
@@ -68,18 +69,26 @@ export function explainMistakes(
       `${output.error.file} ${output.error.line} ${output.error.name}`,
   );
   const isNew = (_: Output, at: number): boolean =>
-    !isStepProgram(source) || !places[at] || places.indexOf(places[at]) === at;
+    !(isStepProgram(source) || ruleFileOf(code)) || !places[at] || places.indexOf(places[at]) === at;
+  const hint = policyHint(code) ?? quantityHint(code);
   return {
     outputs: outputs
       .filter(isNew)
+      .filter((output) => !repeatsError(output, events))
       .map((output) =>
         output.kind === 'error'
           ? { ...output, error: outsideCard(source, code, explain(output.error)) }
           : output,
       ),
-    advice: policyHint(code) ?? quantityHint(code) ?? consequenceIn(events),
+    advice: hint ?? consequenceIn(events),
+    isConsequence: !hint && consequenceIn(events) !== undefined,
   };
 }
+
+/** A step's program displays why its Pod has no node. If a plugin failed, that's the same error again. */
+const repeatsError = (output: Output, events: readonly TraceEvent[]): boolean =>
+  output.kind === 'view' &&
+  ofKind(events, 'cycle.failed').some(({ data }) => data.error && data.message === output.text.trim());
 
 /** The card can't go to a line in one of the driver's other files, so the hint names it. */
 function outsideCard(source: CellSource, text: string, error: CellError): CellError {

@@ -163,7 +163,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       <div class="output" data-part="output">
         {!hasError && advice}
         {lines || outputs.length > 0 ? output : <p class="caption">This program has no output.</p>}
-        {hasError && advice}
+        {hasError && !(result.isConsequence && answer?.sentence) && advice}
         {result.note && !isWithout && <p class="caption">{result.note}</p>}
       </div>
       {picture && <picture.View cell={cell} />}

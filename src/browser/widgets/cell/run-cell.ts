@@ -49,6 +49,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
     void explain.explainAdmission(cell, run).catch(console.warn);
     void explain.markFileProblems(cell, run).catch(console.warn);
     await explain.checkExercise(cell, run);
+    await explain.findFailedCall(cell, run);
     if (wasAskedFor) void explain.compareWithBook(cell, run);
     else if (run.trigger === 'typing') void explain.compareAtRest(cell, run).catch(console.warn);
   }

@@ -26,6 +26,8 @@ export interface Result {
   readonly lines?: readonly MarkedLine[] | undefined;
   /** What Kubernetes did after an error, or a hint. Code is in backquotes. */
   readonly advice?: string | undefined;
+  /** The advice says what Kubernetes did, which the picture's answer says too. */
+  readonly isConsequence?: boolean | undefined;
   /** Mistakes in the YAML files that didn't stop the program. */
   readonly problems?: readonly FileProblem[] | undefined;
   /** What else the reader should know, below the output. */

@@ -36,6 +36,12 @@ export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): v
     own.playback.answer.value = { run: run.id, ...answerOf(closeUp, card.bookScene, scene.value, run) };
   });
 
+  // The text next to the picture has moved on, so an opened call gives the picture's place back.
+  runs.state.subscribe((state) => {
+    if (state !== card && document.querySelector('.close-up-place > .call-place'))
+      own.playback.showsCall.value = false;
+  });
+
   scene.subscribe(({ subject }) => (own.playback.drawnPod.value = subject && nameOf(subject)));
   const stops = computed(() => stopsOf(closeUp, playback.scene.value));
   const playing = computed(() => callAt(stops.value, playback.scene.value, playback.clock.time.value)?.id);

@@ -1,0 +1,26 @@
+/** The button that opens a workbench's calls and logs. */
+import type { VNode } from 'preact';
+import type { Cell } from '../../widgets/cell/cell.ts';
+
+export function CallsButton({ cell }: { readonly cell: Cell }): VNode {
+  const { showsCall } = cell.playback;
+  const toggle = async (button: HTMLElement): Promise<void> => {
+    if (showsCall.peek()) showsCall.value = false;
+    else
+      (await cell.load('the calls', () => import('../../widgets/call/open-call.tsx')))?.openCall(
+        cell,
+        undefined,
+        button,
+      );
+  };
+  return (
+    <button
+      type="button"
+      class="calls-button"
+      aria-expanded={showsCall.value}
+      onClick={(event) => void toggle(event.currentTarget)}
+    >
+      Calls and logs
+    </button>
+  );
+}

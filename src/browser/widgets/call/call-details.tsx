@@ -1,0 +1,115 @@
+/** What one call returned, what it logged, and what it was given. */
+import type { VNode } from 'preact';
+import { count } from '../../../explain/words.ts';
+import { placeReaderCode } from '../../../runtime/errors/reader-code-place.ts';
+import type { CallDetails, CellError } from '../../../runtime/protocol.ts';
+import type { Cell } from '../cell/cell.ts';
+import { editedResult } from '../cell/explain.ts';
+import { programWith } from '../cell/source.ts';
+import { LogLines } from './logs.tsx';
+import type { NumberedCall } from './rounds.ts';
+import { ValueTree } from './value-tree.tsx';
+
+interface Props {
+  readonly cell: Cell;
+  /** The text that made the call. */
+  readonly code: string;
+  readonly call: NumberedCall;
+  readonly details: CallDetails;
+}
+
+/** The fields that most rules read. */
+const OPEN_ARGUMENTS = ['node', 'scores', 'request', 'request/object'];
+const OPEN_RESULTS = ['patch', 'status', 'reasons', 'warnings'];
+
+export function CallDetailsView({ cell, code, call, details }: Props): VNode {
+  const { returned, given, logs, omittedLogs } = details;
+  const error = details.error && explained(cell, code, details.error);
+  const passes = !error && call.method === 'filter' && returned?.root === 'undefined';
+  return (
+    <dl>
+      <div class="call-result" data-failed={error ? '' : undefined}>
+        <dt>{error && !returned ? 'Threw' : 'Returned'}</dt>
+        <dd>
+          {error?.line !== undefined && (
+            <button
+              type="button"
+              class="call-link"
+              onClick={() => void cell.editors.open(error.line, error.column, error.file)}
+            >
+              Line {error.line}
+            </button>
+          )}
+          {typeof returned?.root === 'number' ? (
+            <ValueTree label="Returned" table={returned} openAtFirst={OPEN_RESULTS} />
+          ) : (
+            <samp translate={false}>{returned?.root ?? error?.name}</samp>
+          )}
+          {passes && <span class="call-aside"> means that the node passes.</span>}
+          {!returned && !error && 'Nothing. The call was still waiting when the program ended.'}
+          {error && <ErrorWords error={error} hasReturned={returned !== undefined} />}
+        </dd>
+      </div>
+      <div>
+        <dt>Logged</dt>
+        <dd>
+          <LogLines key={call.index} texts={logs} atFirst={6} />
+          {omittedLogs > 0 && (
+            <p class="call-aside">
+              We didn’t keep {count(omittedLogs, logs.length > 0 ? 'more message' : 'message')}, because the
+              run logged so much.
+            </p>
+          )}
+          {logs.length + omittedLogs === 0 && (
+            <p class="call-aside">
+              Nothing. What you print with <code>console.log</code> appears here.
+            </p>
+          )}
+        </dd>
+      </div>
+      <div class="call-arguments">
+        <dt>Arguments</dt>
+        <dd>
+          <ValueTree label="Arguments" table={given} openAtFirst={OPEN_ARGUMENTS} />
+        </dd>
+      </div>
+    </dl>
+  );
+}
+
+/** Adds the line and the hint that the card would show. */
+function explained({ source, runs, places }: Cell, code: string, error: CellError): CellError {
+  const placed = placeReaderCode(error, programWith(source, code));
+  const run = { outputs: [{ kind: 'error', error: placed } as const], events: [] };
+  const known = runs.result.value?.outputs.find(
+    (each) =>
+      each.kind === 'error' && each.error.line === placed.line && each.error.message.endsWith(error.message),
+  );
+  const output = known ?? editedResult.value?.explainMistakes(source, code, run, places).outputs[0];
+  return output?.kind === 'error' ? { ...output.error, message: error.message } : placed;
+}
+
+/** The panel already shows the value and the node, so this leaves them out of the engine's words. */
+function ErrorWords({
+  error,
+  hasReturned,
+}: {
+  readonly error: CellError;
+  readonly hasReturned: boolean;
+}): VNode {
+  const { message, hint = '' } = error;
+  const reason = hasReturned
+    ? message.replace(
+        /^(?!normalizeScore)(?:\w+ returned|The score is) .*?, but (\w)(.*?)\.?$/,
+        (_, first, rest) => `${first.toUpperCase()}${rest}.`,
+      )
+    : message;
+  const lines = [reason, hint.startsWith('The node was') && reason !== message ? '' : hint].filter(Boolean);
+  return (
+    <div role="alert">
+      {lines.map((line) => (
+        <p key={line}>{line.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}</p>
+      ))}
+    </div>
+  );
+}

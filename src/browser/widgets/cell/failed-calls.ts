@@ -1,0 +1,37 @@
+/** The trace has no event for the calls of a plugin that fails, so the card asks the run for them. */
+import type { Call } from '../../../explain/questions/calls.ts';
+import { receivedCalls } from '../../../runtime/calls/received-calls.ts';
+import { CHECKPOINTS_MAX, type KeptCall } from '../../../runtime/protocol.ts';
+import type { PageRun } from '../../state/run/run.ts';
+import type { Cell } from './cell.ts';
+
+/** How many of the calls before the failed one are in the row. */
+const CALLS_BEFORE = 4;
+
+/** Lists the first call that failed, and opens it if the reader pressed Run. */
+export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
+  // A comparison ends with the day that fails.
+  const answer = await cell.store.realmOf(run.id)?.ask({ from: 0, to: 0, call: { day: CHECKPOINTS_MAX } });
+  const { calls = [], day } = receivedCalls(answer?.call).list ?? {};
+  const at = calls.findIndex(({ result }) => result === 'failed');
+  const failed = calls[at];
+  if (!failed || cell.runs.result.peek()?.run !== run.id) return;
+  const round = calls
+    .slice(0, at + 1)
+    .filter(({ method, object }) => method === failed.method && object === failed.object);
+  const isInTrace = failed.method === 'review' && cell.store.run.peek()?.id === run.id;
+  cell.playback.calledRun.value = {
+    id: run.id,
+    code: run.cell?.code ?? '',
+    failedDay: day,
+    calls: isInTrace ? undefined : round.slice(-CALLS_BEFORE - 1).map(listed),
+  };
+  if (run.trigger === 'button' && run.cell?.original)
+    (await cell.load('the call', () => import('../call/open-call.tsx')))?.openCall(cell);
+}
+
+function listed({ method, position, ...call }: KeptCall, id: number): Call {
+  const isRefusal = call.result === 'failed' || call.result === 'rejected';
+  if (method === 'review') return { ...call, id, isRefusal, kind: 'webhook', event: position };
+  return { ...call, id, isRefusal, kind: method === 'filter' ? 'filter' : 'score', event: position + 1 };
+}
