@@ -95,6 +95,7 @@ export const users: Readonly<Record<number, string>> = {
   33: 'www-data',
   65534: 'nobody',
   101: 'nginx',
+  11211: 'memcache',
   999: 'redis',
 };
 export const userName = (id: number): string => users[id] ?? String(id);

@@ -56,7 +56,7 @@ export function criImage({ reference, index, manifest, config, layers, settings 
     repoTags: reference.digest ? [] : [formatReference(reference)],
     repoDigests: [digestForm({ reference, index })],
     size: String(size),
-    ...(user && { uid: { value: user } }),
+    ...(settings.username ? { username: settings.username } : user && { uid: { value: user } }),
   };
 }
 

@@ -40,6 +40,8 @@ export interface ImageSettings {
   readonly stopSignal?: string;
   /** The numeric user and group, such as `65535:65535`. */
   readonly user?: string;
+  /** The name of that user, if the image gives a name instead of the number. */
+  readonly username?: string;
   /** Maps a user id to its primary group id, as the image's /etc/passwd does. */
   readonly groups?: Readonly<Record<number, number>>;
   readonly workingDir?: string;
@@ -95,7 +97,14 @@ const catalog: Readonly<Record<string, CatalogEntry>> = {
     cmd: ['mysqld'],
   },
   'docker.io/library/mongo': { layers: [29_727_061, 1_503_204, 248_920_331], entrypoint, cmd: ['mongod'] },
-  'docker.io/library/memcached': { layers: [29_777_766, 1_255_044, 1_194], entrypoint, cmd: ['memcached'] },
+  'docker.io/library/memcached': {
+    layers: [29_777_766, 1_255_044, 1_194],
+    entrypoint,
+    cmd: ['memcached'],
+    user: '11211',
+    username: 'memcache',
+    groups: { 11211: 11_211 },
+  },
   'docker.io/library/traefik': {
     layers: [3_802_452, 48_119_033],
     entrypoint: ['/entrypoint.sh'],
