@@ -11,7 +11,12 @@ export const webhook: MutatingHook = {
     const patch = patched(object, ({ metadata, spec }) => {
       if (metadata.labels?.app !== 'web') return;
       if (spec.containers.some((c) => c.name === 'log')) return;
-      spec.containers.push({ name: 'log', image: 'busybox' });
+      spec.containers.push({
+        name: 'log',
+        image: 'busybox',
+        // Without a command, busybox would exit at once.
+        command: ['sleep', 'infinity'],
+      });
     });
     return { allowed: true, patch };
   },

@@ -80,7 +80,7 @@ metadata: { name: digest, labels: { app: pay, team: shop } }
 spec:
   containers:
   - name: pay
-    image: nginx@sha256:4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f4c0f
+    image: nginx@sha256:9350872d712a127c494d7dc35e46b0bc9e62e288239708e581dfc3a1400154a4
     resources: { limits: { cpu: 500m, memory: 256Mi } }
     securityContext: { privileged: false }
 ---
@@ -92,7 +92,11 @@ spec: { containers: [{ name: api, image: ci.test:5000/api }] }
 apiVersion: v1
 kind: Pod
 metadata: { name: no-labels }
-spec: { containers: [{ name: shell, image: busybox:1.37 }] }
+spec:
+  containers:
+  - name: shell
+    image: busybox:1.37
+    command: [sleep, infinity]
 ---
 apiVersion: v1
 kind: Pod
@@ -115,4 +119,6 @@ metadata: { name: has-sidecar, labels: { app: web } }
 spec:
   containers:
   - { name: web, image: nginx:1.30 }
-  - { name: log, image: busybox:1.37 }
+  - name: log
+    image: busybox:1.37
+    command: [sleep, infinity]

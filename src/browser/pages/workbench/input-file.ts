@@ -11,10 +11,21 @@ export const fileTriedOn = (text: string): string =>
 /** Comments and empty lines don't count. */
 export function hasBooksInput(text: string, original: string): boolean {
   const file = fileTriedOn(text);
-  const [own, books] = [text, original].map((each) =>
-    fileIn(each, file)
+  const contentIn = (card: string): string | undefined =>
+    fileIn(card, file)
       ?.replace(/^\s*(?:#.*)?(?:\n|$)/gm, '')
-      .trimEnd(),
-  );
-  return own === books;
+      .trimEnd();
+  const own = contentIn(text);
+  const books = contentIn(original);
+  return own === books || (books !== undefined && own === withOldSamples(books));
 }
+
+/** Saved work may have these versions of the Pods `digest`, `no-labels` and `has-sidecar`. */
+const withOldSamples = (objects: string): string =>
+  objects
+    .replace(/@sha256:\w+/, `@sha256:${'4c0f'.repeat(16)}`)
+    .replace(
+      /\s+containers:\s+- name: shell\n.*\n.*/,
+      ' { containers: [{ name: shell, image: busybox:1.37 }] }',
+    )
+    .replace(/- name: log\n.*\n.*/, '- { name: log, image: busybox:1.37 }');

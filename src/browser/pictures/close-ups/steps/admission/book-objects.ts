@@ -36,11 +36,15 @@ export const digestOf = (requests: Requests, titles: readonly string[]): string 
 
 /** One for each object in the book's files. If you change one, admission-table.test.ts prints the new list. */
 export const OBJECT_DIGESTS: readonly string[] =
-  `31cc60ec f77114d4 be39dee8 d99b08ce b06eead2 00676cbe ea563fe8 de650182
-  0cf85ed4 3413746b 72f11a49 ea1c164b 0230dfd2 9098dd7e 17e51a97 9801cdac 89c7efb8`.split(/\s+/);
+  `31cc60ec f77114d4 be39dee8 d99b08ce b06eead2 00676cbe ea563fe8 cbc22efd
+  0cf85ed4 320f5267 72f11a49 674e096e 0230dfd2 9098dd7e 17e51a97 3f3c0055 89c7efb8`.split(/\s+/);
+
+/** The versions of `digest`, `no-labels` and `has-sidecar` that saved work may have. */
+const OLD_DIGESTS = ['de650182', '9801cdac', '3413746b', 'ea1c164b'];
 
 /** The book's objects belong to the book's cluster, so their namespaces and their user aren't guesses. */
-export const isBooksObject = (sent: unknown): boolean => OBJECT_DIGESTS.includes(digest(sent ?? null));
+export const isBooksObject = (sent: unknown): boolean =>
+  [...OBJECT_DIGESTS, ...OLD_DIGESTS].includes(digest(sent ?? null));
 
 /** @param isTrying the reader's rule is about the goal, so a hint is welcome */
 export function judged(

@@ -11,7 +11,7 @@ import {
 } from '../admission/book-objects.ts';
 
 export const LIMIT = '128Mi';
-export const day: BookObjects = { titles: DAY_PODS, digests: ['56d5310a'] };
+export const day: BookObjects = { titles: DAY_PODS, digests: ['2fd611c8', '56d5310a'] };
 
 function containersOf(pod: unknown): Container[] {
   const { initContainers, containers } = (pod as Partial<Pod> | undefined)?.spec ?? {};

@@ -13,7 +13,7 @@ import {
 export const twoPods: BookObjects = { titles: ['Pod nginx', 'Pod risky'], digests: ['e9894b4d'] };
 export const day: BookObjects = {
   titles: [...DAY_PODS, 'Deployment agent', 'Deployment shop'],
-  digests: ['ae049dbc', '71a32279'],
+  digests: ['dcc4a0ff', 'ae049dbc', '71a32279'],
 };
 
 const UNWANTED = ['Pod risky', 'Pod two-containers', 'Pod init-container', 'Deployment agent'];
