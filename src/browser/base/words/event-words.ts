@@ -95,6 +95,8 @@ export function describe(event: TraceEvent): string {
       return `The program has tried the ${data.object.kind}`;
     case 'trial.started':
       return `The program starts on the objects in ${data.file}`;
+    case 'trial.read':
+      return `${data.rule} has read ${data.absent.length === 0 ? 'the clock' : 'a field that no object has'}`;
     case 'trial.failed':
     case 'manifest.noted':
       return data.message;

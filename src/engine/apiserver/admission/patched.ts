@@ -11,6 +11,9 @@ export type Draft<T> = T extends readonly (infer E)[]
     ? { -readonly [K in keyof T]: Draft<T[K]> }
     : T;
 
+/** In a trial, an object supplies its own draft, which tells the trial what a hook reads. */
+export const DRAFT: unique symbol = Symbol();
+
 /**
  * Calls `edit` with a copy of the object, and returns the changes as a JSON Patch. For example:
  * `patched(object, (pod) => { pod.spec.priority = 0; })`.
@@ -18,7 +21,7 @@ export type Draft<T> = T extends readonly (infer E)[]
 export function patched<T extends object>(object: T, edit: (draft: Draft<T>) => void): PatchOperation[] {
   if (!Array.isArray(object)) shapes.object(object, 'patched: the first argument');
   shapes.callback(edit, 'patched: the second argument');
-  const draft = deepCopy<object>(object) as Draft<T>;
+  const draft: Draft<T> = Object(object)[DRAFT] ?? deepCopy<object>(object);
   edit(draft);
   return patchBetween(object, draft);
 }

@@ -1,5 +1,6 @@
 /** The trace events of trying admission rules with `cluster.applyPolicies` and `cluster.sendEach`. */
 import type { KubeObject } from '../../api/object.ts';
+import type { Micros } from '../../sim/time.ts';
 import type { TrialRequest } from './send-options.ts';
 
 /** One of the reader's policies or webhooks. */
@@ -56,6 +57,16 @@ export interface TrialEvents {
     readonly wanted: 'policies' | 'objects';
     readonly request: TrialRequest;
     readonly rules: readonly TrialRule[];
+  };
+  /** All objects have been sent, and a rule has read something that may explain its answers. */
+  'trial.read': {
+    readonly rule: string;
+    /** The kinds of the objects that the rule ran on. */
+    readonly kinds: readonly string[];
+    /** If the rule failed or had no effect: the fields that it read and no object has, such as `['spec', 'hostPID']`. */
+    readonly absent: readonly (readonly string[])[];
+    /** The simulated time at which a hook first read `Date`, if it did. */
+    readonly dateReadAt?: Micros;
   };
   /** A file can't be used, so the program stops with this error. */
   'trial.failed': {

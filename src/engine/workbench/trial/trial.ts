@@ -10,6 +10,7 @@ import { installPolicies, isPolicy } from './install-policies.ts';
 import { errorIn, type Manifest, manifestsIn, refuseForeignPolicy } from './manifest-file.ts';
 import type { TrialParts } from './parts.ts';
 import { requestEach } from './request-each.ts';
+import { RuleReads, watchClock } from './rule-reads.ts';
 import { rulesOf, summaryOf } from './rules.ts';
 import { type SendOptions, TRIAL_REQUESTS } from './send-options.ts';
 import { manifestName, Sender } from './sender.ts';
@@ -95,8 +96,14 @@ async function run(
       sender.note(policy, policy.lineOf(), words);
     }
   const rules = rulesOf(sender.parts);
-  watch.rules = rules;
+  watch.reads = rules.map((rule) => new RuleReads(rule));
   sender.emit('trial.started', 9, { file, wanted, request, rules: rules.map(summaryOf) });
   await assumptions.labelNamespace(objects);
-  await (request === 'create' ? createEach(trial, objects) : requestEach(trial, objects, request));
+  const stopWatching = watchClock(sender.parts.sim, watch.reads);
+  try {
+    await (request === 'create' ? createEach(trial, objects) : requestEach(trial, objects, request));
+  } finally {
+    stopWatching();
+  }
+  for (const { summary } of watch.reads) if (summary) sender.emit('trial.read', 9, summary);
 }

@@ -4,7 +4,6 @@
  */
 import type { WatchedContext } from '../../apiserver/admission/hook-call.ts';
 import type { RequestContext } from '../../apiserver/request/request-context.ts';
-import type { FieldRead } from '../../apiserver/trace-events.ts';
 import type {
   AdmissionAttributes,
   AdmissionChain,
@@ -14,6 +13,7 @@ import type { EventData, TraceEvent } from '../../trace/events.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { selectorGuesses } from './guessed-selectors.ts';
 import type { Guesses } from './guesses.ts';
+import type { RuleAnswer, RuleReads } from './rule-reads.ts';
 import type { Rule } from './rules.ts';
 import type { Guess } from './trace-events.ts';
 import { HookReads, likelyReads } from './unseen-reads.ts';
@@ -29,17 +29,9 @@ interface Phase {
   readonly isRefused: boolean;
 }
 
-/** One call of a hook, or one evaluation of a policy. */
-interface RuleAnswer {
-  readonly reads: readonly FieldRead[];
-  /** It objected, or changed the object. */
-  readonly hasActed: boolean;
-  /** It failed because there's no field with this name. */
-  readonly missingKey?: string | undefined;
-}
-
 export class RuleWatch {
-  rules: readonly Rule[] = [];
+  /** One for each of the reader's rules. */
+  reads: readonly RuleReads[] = [];
   /** One line for each guess that counted. */
   readonly notes = new Set<string>();
   readonly #trace: Trace;
@@ -59,8 +51,12 @@ export class RuleWatch {
       ) =>
       async (attributes: AdmissionAttributes, context: WatchedContext): Promise<T> => {
         const start = this.#trace.events.length;
+        const own = this.reads.filter(({ rule }) => rule.isValidating === isValidating);
         const hookReads = new HookReads();
-        context.watchReview = (hook, review) => hookReads.watched(hook, review);
+        context.watchReview = (hook, review) => {
+          const reads = own.find(({ rule }) => rule.name === hook);
+          return hookReads.watched(hook, reads?.watched(review) ?? review);
+        };
         if (!isValidating) this.#guesses.see(attributes);
         let isRefused = true;
         try {
@@ -71,7 +67,13 @@ export class RuleWatch {
           const { id } = context as RequestContext;
           const events = this.#trace.events.slice(start).filter(({ data }) => Object(data).request === id);
           const phase = { attributes, context, events, hookReads, isRefused };
-          for (const rule of this.rules) if (rule.isValidating === isValidating) this.#check(rule, phase);
+          const objects = [attributes.object ?? [], attributes.oldObject ?? []].flat();
+          for (const reads of own) {
+            const { rule } = reads;
+            const answers = rule.isHook ? hookAnswers(rule, phase) : policyAnswers(rule, events);
+            reads.add(objects, answers);
+            this.#check(rule, answers, phase);
+          }
           const filled =
             events.some(({ kind }) => kind === 'hook.called') && this.#guesses.filledIn(attributes);
           if (filled && filled.values.length > 0) context.emit('admission.filled', filled);
@@ -85,9 +87,8 @@ export class RuleWatch {
     };
   }
 
-  #check(rule: Rule, phase: Phase): void {
+  #check(rule: Rule, answers: readonly RuleAnswer[], phase: Phase): void {
     const { attributes, context, events, isRefused } = phase;
-    const answers = rule.isHook ? hookAnswers(rule, phase) : policyAnswers(rule, events);
     const { skipped, matched } = selectorGuesses(rule, attributes, context, this.#guesses, events);
     // A mutation that comes after a refusal couldn't have prevented it.
     if (skipped && (rule.isValidating || !isRefused)) this.#record(rule, skipped, 'passed', phase);
@@ -133,6 +134,7 @@ const policyAnswers = (rule: Rule, events: readonly TraceEvent[]): RuleAnswer[] 
     return {
       reads: [...reads, ...conditionReads, ...(hasMoreReads ? likelyReads(rule) : [])],
       hasActed: isPass ? hasMutated(rule, events) : result !== 'not matched',
+      hasFailed: missingKey !== undefined,
       missingKey,
     };
   });
@@ -144,5 +146,5 @@ function hookAnswers(rule: Rule, { events, hookReads }: Phase): RuleAnswer[] {
     kind === 'admission.validated' ? !data.allowed : /^(?:admission\.|hook\.remarked)/.test(kind),
   );
   const hasFailed = own.some(({ kind }) => kind === 'admission.failed');
-  return [{ reads: hookReads.of(rule), hasActed, missingKey: hasFailed ? 'extra' : undefined }];
+  return [{ reads: hookReads.of(rule), hasActed, hasFailed, missingKey: hasFailed ? 'extra' : undefined }];
 }
