@@ -22,8 +22,11 @@ export const STORY = 'story.js';
 /** The part that rehearses a manifest's bad day. */
 export const REHEARSAL = 'rehearsal.js';
 
+/** The part that checks whether a Pod still runs after a mutating rule has changed it. */
+export const STARTUP = 'startup.js';
+
 /** Only one page needs each of these parts, so `ON_DEMAND` leaves them out. */
-export const SEPARATE_PARTS: readonly string[] = [STORY, REHEARSAL];
+export const SEPARATE_PARTS: readonly string[] = [STORY, REHEARSAL, STARTUP];
 
 /**
  * A reader's own program asks for its parts one after the other. After this many, the page also asks for the

@@ -28,8 +28,9 @@ for (const width of [1366, 390])
     if (width === 390) await page.getByRole('button', { name: 'Result' }).click();
     const panel = closeUp.locator('.close-up-panel');
     await expect(panel).toContainText('has no binding, so we assumed one');
-    const row = panel.getByRole('button', { name: /Service shop denied.*<b>every<\/b>.*Ingress instead/ });
-    expect(await row.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+    const row = panel.getByRole('button', { name: 'Service shop' });
+    await expect(row).toHaveAccessibleDescription(/Denied.*<b>every<\/b>.*Ingress instead/);
+    expect(await panel.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
     await row.click();
     await expect(panel).toContainText(/type: NodePortread.*was false:object.spec.type/);
     await expect(panel.getByRole('button', { name: '(update)' })).toBeVisible();
@@ -40,7 +41,7 @@ for (const width of [1366, 390])
     await expect(panel.locator('.request').nth(1)).toBeFocused();
   });
 
-test('a click sends the request that a policy is about, and a count filters the table', async ({ page }) => {
+test('a click sends the request that a policy is about', async ({ page }) => {
   const { card, closeUp } = await openWorkbench(page, 'validate');
   const policy = POLICY.replace('CREATE', 'DELETE').replace(
     /object.spec.type[\s\S]*/,
@@ -50,12 +51,28 @@ test('a click sends the request that a policy is about, and a count filters the 
   await run(card);
   const panel = closeUp.locator('.close-up-panel');
   await panel.getByRole('button', { name: 'delete', exact: true }).click();
-  await panel.getByRole('button', { name: '1 denied' }).click();
-  await expect(panel.locator('.request')).toHaveText([/^Service shop \(delete\) denied/]);
+  const row = panel.getByRole('button', { name: 'Service shop (delete)' });
+  await expect(row).toHaveAccessibleDescription(/^Denied/);
   await panel.getByLabel('User').fill('jane');
   await page.keyboard.press('Enter');
-  await expect(panel).toContainText('1 allowed');
+  await expect(row).toHaveAccessibleDescription('Allowed');
   expect(await codeOf(card)).toContain("user: 'jane'");
+});
+
+test('a hook that keeps Pods from running gets the kubelet’s reason, until it’s changed', async ({
+  page,
+}) => {
+  const { card, closeUp, headline } = await openWorkbench(page, 'mutate');
+  await rewrite(card, (text) =>
+    text.replace(/metadata.labels = .*/, 'spec.securityContext = { runAsNonRoot: true };'),
+  );
+  await expect(headline).toHaveText('With your hook, 7 Pods won’t run.');
+  await expect(closeUp.getByText('image will run as root')).toHaveCount(1);
+  await rewrite(card, (text) =>
+    text.replace(/metadata.labels = .*/, "spec.nodeSelector = { pool: 'apps' };"),
+  );
+  await expect(closeUp).toContainText('a node with the label pool=apps');
+  await expect(closeUp).not.toContainText('Won’t run');
 });
 
 test('the card explains a patch without a parent, and a webhook that uses the cluster', async ({ page }) => {

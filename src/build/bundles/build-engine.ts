@@ -76,6 +76,7 @@ export async function buildRuntimeAssets(
     ...(engine === ENGINE && {
       story: join(src, 'explain/story/show.ts'),
       rehearsal: join(src, 'explain/rehearsal/show.ts'),
+      startup: join(src, 'explain/admission/startup/check.ts'),
     }),
   };
   const { chunks, exported, atFirst, partsByProgram } = await engineChunks(
@@ -86,7 +87,7 @@ export async function buildRuntimeAssets(
   for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) bundledModules.add(id);
   await writeFile(join(outdir, PARTS_BY_PROGRAM), JSON.stringify(partsByProgram));
   for (const { fileName, code } of chunks) await writeFile(join(outdir, fileName), code);
-  // The story and the rehearsal each have one page, so they aren't among the parts that every page fetches.
+  // Each separate part is for one page, so it isn't among the parts that every page fetches.
   const engineFiles = chunks.map(({ fileName }) => fileName).filter((name) => !SEPARATE_PARTS.includes(name));
 
   const names: EngineNames = { values: exported, types: await engineTypes(engine) };

@@ -1,6 +1,6 @@
-/** What admission did with the reader's requests, summed up. The headline, Result and the table are all made from it. */
+/** What admission did with the reader's requests, summed up. The headline and the table are both made from it. */
 import type { EventData } from '#engine';
-import { type Admission, deciding, passedIn } from '../questions/admission.ts';
+import { type Admission, deciding } from '../questions/admission.ts';
 import { isObjection, type Result } from '../questions/rule-verdicts.ts';
 
 /** The results that need the most attention come first. */
@@ -21,10 +21,8 @@ export interface Group {
   readonly result: Result;
   /** Its requests, in the order in which they were sent. */
   readonly titles: readonly string[];
-  /** Those that a hook let through in `default`, because they name no namespace. */
-  readonly inDefault: readonly string[];
-  /** All its requests, by the guesses that their result rests on. Each guess is worded to follow "unless". */
-  readonly cases: readonly { readonly unless: readonly string[]; readonly titles: readonly string[] }[];
+  /** The different sets of guesses that its results rest on. Each guess is worded to follow "unless". */
+  readonly cases: readonly (readonly string[])[];
 }
 
 export interface Tally {
@@ -35,18 +33,16 @@ export interface Tally {
   /** The reader has one rule, and nothing else objected to a request or changed it. */
   readonly isOneRule: boolean;
   readonly canMutate: boolean;
+  /** What to call the reader's rules. */
+  readonly ruleNoun: 'hook' | 'policy' | 'rules';
+  /** What to call the requests. Creations and updates are each an object in the reader's file. */
+  readonly noun: 'object' | 'request';
 }
 
 /** A result is certain if one rule gave it without a guess. */
 function unlessOf({ result, verdicts }: Admission): string[] {
   const all = verdicts.filter((each) => each.result === result).map(({ guesses = [] }) => guesses);
   return all.every(({ length }) => length > 0) ? (all[0] ?? []).map(({ unless }) => unless) : [];
-}
-
-/** What got the result, such as `the Pods of Deployment shop`. */
-function subjectOf(title: string, admission: Admission, { kind }: Admission): string {
-  if (kind === admission.kind) return title;
-  return `the ${kind.endsWith('s') ? kind : `${kind}s`} of ${title}`;
 }
 
 /** The request as it counts. A warning outranks a change, but mustn't hide it, so such a request counts twice. */
@@ -67,26 +63,13 @@ export function outcomeOf(
   rules: EventData['trial.started']['rules'],
 ): Tally {
   const rows = [...requests].flatMap(([title, admission]) =>
-    resultsOf(admission).map((decided) => ({
-      title,
-      subject: subjectOf(title, admission, decided),
-      decided,
-      isInDefault: [decided, admission, ...admission.dependents].some(passedIn),
-    })),
+    resultsOf(admission).map((decided) => ({ title, decided })),
   );
   const groups = ORDER.flatMap((result): Group[] => {
     const own = rows.filter(({ decided }) => decided.result === result);
-    const cases = new Map<string, { unless: string[]; titles: string[] }>();
-    for (const { subject, decided } of own) {
-      const unless = unlessOf(decided);
-      const known = cases.get(`${unless}`) ?? { unless, titles: [] };
-      known.titles.push(subject);
-      cases.set(`${unless}`, known);
-    }
-    const isPass = result === 'allowed' || result === 'changed';
-    const inDefault = own.flatMap(({ title, isInDefault }) => (isPass && isInDefault ? title : []));
+    const cases = new Map(own.map(({ decided }) => unlessOf(decided)).map((unless) => [`${unless}`, unless]));
     return own.length > 0
-      ? [{ result, titles: own.map(({ title }) => title), inDefault, cases: [...cases.values()] }]
+      ? [{ result, titles: own.map(({ title }) => title), cases: [...cases.values()] }]
       : [];
   });
   const hasActed = ({ result }: { result: Result }): boolean =>
@@ -98,6 +81,10 @@ export function outcomeOf(
     groups,
     titles: [...new Set(groups.flatMap(({ titles }) => titles))],
     isOneRule: rules.length === 1 && actors.every(({ by }) => by === rules[0]?.name),
+    ruleNoun: rules.length !== 1 ? 'rules' : rules[0]?.isHook ? 'hook' : 'policy',
+    noun: [...requests.values()].every(({ operation }) => operation === 'create' || operation === 'update')
+      ? 'object'
+      : 'request',
     canMutate: rules.some(({ isValidating }) => !isValidating),
   };
 }

@@ -6,6 +6,7 @@ import { OTHER_WEBHOOK } from './calls.ts';
 import { isOwn, type Request, requestsOf } from './requests.ts';
 import {
   API_SERVER,
+  authorOf,
   isObjection,
   isRefusal,
   ordered,
@@ -51,9 +52,11 @@ export const deciding = (admission: Admission): Admission =>
     ? admission.dependent
     : admission;
 
-/** The namespace that we chose for a request that a hook let through. The hook may answer differently in another. */
-export const passedIn = ({ filled, result }: Pick<Admission, 'filled' | 'result'>): string | undefined =>
-  result === 'allowed' || result === 'changed' ? filled?.[0]?.namespace : undefined;
+/** The changes that the reader's rules made to the object, in order. */
+export const mutationsOf = ({ events, verdicts }: Admission): EventData['admission.mutated'][] =>
+  ofKind(events, 'admission.mutated')
+    .map(({ data }) => data)
+    .filter((data) => verdicts.some(({ by, result }) => result === 'changed' && by === authorOf(data)));
 
 /** Whether the program sent a file of objects. Older saved programs did that with kubectl. */
 export const hasSentObjects = ({ events }: Run): boolean =>

@@ -1,19 +1,67 @@
-/** The result on the Mutate and Validate workbenches. */
+/** The words above the table on the Mutate and Validate workbenches. */
 import type { ComponentChildren, VNode } from 'preact';
-import { headlineFor, resultLines } from '../../pictures/close-ups/steps/admission/outcome-words.ts';
+import { useContext } from 'preact/hooks';
+import { isObjection } from '../../../explain/questions/rule-verdicts.ts';
+import { count } from '../../../explain/words.ts';
+import { headlineFor } from '../../pictures/close-ups/steps/admission/outcome-words.ts';
 import type { Table } from '../../pictures/close-ups/steps/admission/rows.ts';
+import {
+  alarmOf,
+  type Startups,
+  StartupsContext,
+  uncheckedIn,
+} from '../../pictures/close-ups/steps/admission/startups.ts';
 import { Finding, withCode } from './finding.tsx';
 
-interface FindingProps {
+interface Props {
   readonly table: Table;
   /** The button "Paste your manifests". */
   readonly paste: ComponentChildren;
 }
 
-export const AdmissionFinding = ({ table, paste }: FindingProps): VNode => (
-  <Finding headline={table.failure ? `Couldn’t use ${table.failure.file}.` : headlineFor(table.outcome)}>
-    <p>
-      {withCode(resultLines(table.outcome).join(' '))} {paste}
-    </p>
-  </Finding>
-);
+export function AdmissionFinding({ table, paste }: Props): VNode {
+  const { failure, outcome, reads } = table;
+  const startups = useContext(StartupsContext);
+  if (failure) return <Finding headline={`Couldn’t use ${failure.file}.`} />;
+  const alarm = alarmOf(table, startups);
+  return (
+    <Finding headline={alarm ?? headlineFor(outcome)}>
+      {alarm && outcome.groups.some(isObjection) && <p>{headlineFor(outcome)}</p>}
+      {reads.length > 0 && <p>{withCode(reads.join(' '))}</p>}
+      <p class="caveat">
+        {progressOf(table, startups) ?? (
+          <>
+            {withCode(alarm ? NO_ERROR : inputWords(table))} {paste}
+          </>
+        )}
+      </p>
+    </Finding>
+  );
+}
+
+const NO_ERROR = 'The API server accepts the change, so `kubectl apply` shows no error.';
+
+const inputWords = ({ hasOnlySamples }: Table): string =>
+  `We sent ${hasOnlySamples ? 'these samples' : 'your objects'} to the API server. Select one for details.`;
+
+/** Undefined once all changed Pods have been checked. */
+function progressOf(table: Table, startups: Startups): ComponentChildren {
+  const { status, results, checkAll } = startups;
+  const left = uncheckedIn(table, startups);
+  const total = count(results.size + left, 'changed Pod');
+  if (status === 'running')
+    return results.size > 0
+      ? `Checked ${results.size} of ${total}…`
+      : 'Checking whether the changed Pods still run…';
+  if (left === 0 || !checkAll) return undefined;
+  return (
+    <>
+      {status === 'failed'
+        ? 'Couldn’t check whether the Pods still run.'
+        : `We only tried to run ${results.size} of the ${total}.`}{' '}
+      <button type="button" onClick={checkAll}>
+        {status === 'failed' ? 'Try again' : 'Check all'}
+      </button>
+    </>
+  );
+}

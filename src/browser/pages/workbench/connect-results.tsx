@@ -12,6 +12,7 @@ import { actionsOf } from '../../pictures/close-ups/live-close-up.tsx';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import { createPlayback } from '../../pictures/close-ups/playback.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
+import { StartupsContext } from '../../pictures/close-ups/steps/admission/startups.ts';
 import { takeOver } from '../../pictures/close-ups/take-over.ts';
 import { firstError } from '../../state/run/run.ts';
 import { CardControls } from '../../widgets/cell/card-controls.ts';
@@ -34,6 +35,8 @@ import { offerProfiles } from './profiles.ts';
 import { connectSampleWebhook } from './sample-webhook.ts';
 import { showSide } from './sides.ts';
 import { startWith } from './starters.tsx';
+import { checkStartups } from './startup-check.ts';
+import { checkInSandbox } from './startup-sandbox.ts';
 import { settledTrouble } from './trouble.ts';
 import { busyDayIn } from './words.ts';
 
@@ -107,38 +110,45 @@ export async function connectResults(element: CellElement): Promise<void> {
       caveat: [...(isListed ? [] : [day?.error]), ...report.caveats].join(' '),
     };
   });
+  const startups = checkStartups(
+    computed(() => busyDayIn(playback.scene.value).table),
+    computed(() => !state.isPending.value && state.program.value === cell.text.value),
+    checkInSandbox(store.runtimes.load),
+  );
   function LiveFindings(): VNode {
     const isOld = isSetAside.value || failed.value !== undefined;
     const isSettled = finalRun.value !== undefined && (!isOld || failure.value !== undefined);
     useAnnouncement(isSettled && findingText, finalRun.value);
     return (
-      <Findings
-        workbench={workbench}
-        reference={reference}
-        closeUp={state.closeUp}
-        scene={playback.scene.value}
-        clock={clock}
-        original={source.original}
-        program={state.program.value}
-        label={state.label.value}
-        isOld={isOld}
-        waitsForRun={waitsForRun(cell)}
-        trouble={failure.value}
-        isPending={state.isPending.value}
-        stop={state.isFillingIn.value ? () => state.stop() : undefined}
-        isJudged={state.judgedText.value !== undefined}
-        reachedGoals={reached.value}
-        task={classTask.value}
-        actions={actions}
-        starters={source.starters}
-        onStart={(starter) => {
-          // The button goes away.
-          picture.focus({ preventScroll: true });
-          void startWith(cell, starter);
-        }}
-        onAddFigure={canAddFigure.value ? () => void addFigure() : undefined}
-        onEdit={(file) => edit(undefined, 1, file)}
-      />
+      <StartupsContext.Provider value={startups.value}>
+        <Findings
+          workbench={workbench}
+          reference={reference}
+          closeUp={state.closeUp}
+          scene={playback.scene.value}
+          clock={clock}
+          original={source.original}
+          program={state.program.value}
+          label={state.label.value}
+          isOld={isOld}
+          waitsForRun={waitsForRun(cell)}
+          trouble={failure.value}
+          isPending={state.isPending.value}
+          stop={state.isFillingIn.value ? () => state.stop() : undefined}
+          isJudged={state.judgedText.value !== undefined}
+          reachedGoals={reached.value}
+          task={classTask.value}
+          actions={actions}
+          starters={source.starters}
+          onStart={(starter) => {
+            // The button goes away.
+            picture.focus({ preventScroll: true });
+            void startWith(cell, starter);
+          }}
+          onAddFigure={canAddFigure.value ? () => void addFigure() : undefined}
+          onEdit={(file) => edit(undefined, 1, file)}
+        />
+      </StartupsContext.Provider>
     );
   }
   const LiveReport = (): VNode | undefined => problemsOf(cell, trouble.value !== undefined, edit);

@@ -56,17 +56,18 @@ const binding = (spec: string): string =>
 test('a Deployment’s row has its rejected Pods, and opens on the field that decided', async () => {
   const { text, open } = await busyDay(validating);
   expect(text).toContain(
-    'Deployment agent not matched by no-privileged accepted Its Pods denied by no-privileged',
+    'that object itself gets in. Pod two-containers Pods of Deployment agent Pod kube-system/cni Allowed',
   );
-  expect(text).toContain('Deployment shop (update) not matched by no-privileged accepted Its Pods allowed');
+  expect(text).toMatch(/Allowed .* Pods of Deployment shop \(update\)/);
+  expect(text.match(/No privileged containers/g)).toHaveLength(1);
   expect(open('Deployment agent')).toMatch(
     /privileged: true read.*was false.*don't cover this CREATE of deployments/,
   );
 });
 
 test.each([
-  [true, 'Its Pods denied by no-privileged'],
-  [false, 'Its Pods allowed'],
+  [true, 'Denied by no-privileged'],
+  [false, 'Allowed'],
 ])('a CronJob that isn’t due has its Pods in its row (privileged: %s)', async (privileged, words) => {
   const cronJob = `apiVersion: batch/v1
 kind: CronJob
@@ -82,7 +83,7 @@ spec:
 `;
   const { text } = await busyDay(validating, (card) => withFile(card, 'objects.yaml', cronJob));
   expect(text).toContain('We started the CronJob backup early');
-  expect(text).toContain(`CronJob ops/backup not matched by no-privileged accepted ${words}`);
+  expect(text).toMatch(new RegExp(`${words}.* Pods of CronJob ops/backup`));
   expect(text).not.toContain('Job ops/backup-1');
 });
 
@@ -129,32 +130,37 @@ test('exempting kube-system from only one of the two rules misses the goal', asy
 
 describe('a pasted policy', { tags: ['slow'] }, () => {
   test.each([
-    ['allowed by p accepted', policy(String.raw`'a1'.matches(r'a\d')`)],
-    ['denied by p: No. rejected', policy('false')],
+    ['allowed by p', 'accepted', policy(String.raw`'a1'.matches(r'a\d')`)],
+    ['denied by p: No.', 'rejected', policy('false')],
     [
-      'denied by p: No. rejected',
+      'denied by p: No.',
+      'rejected',
       `\ufeff---\n${policy('false').replace('/v1', '/v1beta1')}`.replaceAll('\n', '\r\n'),
     ],
-    ['warned by p: No. accepted', policy('false') + binding('validationActions: [Warn]')],
-    ['audited by p: No. accepted', policy('false') + binding('validationActions: [Audit]')],
-    ['failed in p: no such key: x rejected', policy('object.spec.x == 1')],
-    ['failed (ignored) in p: no such key: x accepted', policy('object.spec.x == 1', 'failurePolicy: Ignore')],
-    ['not matched by p accepted', policy('false', "matchConditions: [{ name: a, expression: 'false' }]")],
+    ['warned by p: No.', 'accepted', policy('false') + binding('validationActions: [Warn]')],
+    ['audited by p: No.', 'accepted', policy('false') + binding('validationActions: [Audit]')],
+    ['failed in p: no such key: x', 'rejected', policy('object.spec.x == 1')],
+    [
+      'failed (ignored) in p: no such key: x',
+      'accepted',
+      policy('object.spec.x == 1', 'failurePolicy: Ignore'),
+    ],
+    ['not matched by p', 'accepted', policy('false', "matchConditions: [{ name: a, expression: 'false' }]")],
     [
       'denied by p',
+      'rejected',
       policy('false') + binding('matchResources: { namespaceSelector: { matchLabels: { a: b } } }'),
     ],
-  ])('gives “%s”, and no hint (%#)', async (words, yaml) => {
-    expect(await pasted(yaml)).toMatchObject({
-      text: expect.stringContaining(`Service web ${words}`),
-      hint: undefined,
-    });
+  ])('gives “%s”, and no hint (%#)', async (words, ending, yaml) => {
+    const { open, hint } = await pasted(yaml);
+    expect(open('Service web')).toContain(`Service web: ${ending} by the API server ${words}`);
+    expect(hint).toBeUndefined();
   });
 
   test('sees the old object of an update, in an assumed namespace', async () => {
     const rule = policy('oldObject == null || oldObject.spec.ports[0].port == object.spec.ports[0].port');
     const { text, open } = await pasted(rule, service(80, 'namespace: a') + service(81, 'namespace: a'));
-    expect(text).toMatch(/no binding.*no namespace a.*web allowed.*\(update\) denied/);
+    expect(text).toMatch(/no binding.*Denied.*\(update\) Allowed Service a\/web.*no namespace a/);
     expect(open('Service a/web (update)')).toMatch(
       / port: 81 read.*oldObject.spec.ports.0.port: 80.*was false/,
     );
@@ -167,7 +173,7 @@ describe('a pasted policy', { tags: ['slow'] }, () => {
     const proxy = (size: number): string =>
       `apiVersion: example.com/v1\nkind: Proxy\nmetadata: { name: a }\nspec: { size: ${size} }\n---\n`;
     expect((await pasted(rule, proxy(1) + proxy(2))).text).toMatch(
-      /Proxy a allowed.*Proxy a \(update\) denied/,
+      /Denied.*Proxy a \(update\) Allowed Proxy a/,
     );
   });
 
@@ -214,7 +220,7 @@ spec:
       const { text, run } = await pasted(
         `${rule}{ apiVersion: ${kind}, metadata: { name: c }, data: { least: '99' } }`,
       );
-      expect(text).toContain('Service web denied');
+      expect(text).toContain('Denied by p: No. Service web');
       expect(text).not.toContain('Type check');
       const file = policyFileOf(run);
       if (kind.includes('Limit'))
@@ -277,7 +283,7 @@ spec:
   - patchType: JSONPatch
     jsonPatch: { expression: '[JSONPatch{op: "add", path: "/metadata/labels/team", value: "web"}]' }
 `);
-  expect(text).toContain('failed in p: add /metadata/labels/team with the value "web"');
+  expect(text).toContain('Failed in p: add /metadata/labels/team with the value "web"');
 });
 
 describe('a webhook', { tags: ['slow'] }, () => {
@@ -299,7 +305,7 @@ describe('a webhook', { tags: ['slow'] }, () => {
 
   test('that needs annotations fails for a controller’s Pods, which lack the one from kubectl apply', async () => {
     const { text, open } = await answering(adding('/metadata/annotations/a'));
-    expect(text).toContain('Pod plain changed');
+    expect(text).toContain('Changed Pod plain');
     expect(open('Deployment shop')).toMatch(
       /in yours.example.com: add \/metadata\/annotations\/a with the value "x".*no \/metadata\/annotations, and add doesn’t create a missing parent/,
     );
@@ -339,11 +345,11 @@ describe('a webhook', { tags: ['slow'] }, () => {
   test.each(startersOf(mutating.program))(
     'from the starter “$title” is safe to call twice',
     async (starter) => {
-      const { text } = await busyDay(mutating, (card) =>
+      const { facts, caption } = await busyDay(mutating, (card) =>
         withStarter(card, { original: card, places: mutating.settings }, starter),
       );
-      expect(text).toMatch(/changed (?:in default )?by/);
-      expect(text).not.toMatch(/twice|Called again|rejected/);
+      expect(caption).toMatch(/^\d+ changed/);
+      expect(JSON.stringify(facts.table?.rows)).not.toMatch(/twice|Called again|rejected/);
     },
   );
 });

@@ -1,4 +1,4 @@
-/** The headline, Result and the table's rows tell the same story. */
+/** The headline and the table's rows tell the same story. */
 import { expect, test } from 'vitest';
 import type { MutatingHook, SendOptions } from '#engine';
 import {
@@ -13,7 +13,6 @@ import { markedLines } from '../../../../src/browser/pictures/close-ups/steps/ad
 import {
   countsOf,
   headlineFor,
-  resultLines,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/outcome-words.ts';
 import {
   byTitle,
@@ -42,22 +41,17 @@ const notBad = policy(
 );
 
 test.each([
-  [[pod('a'), invalid('b'), invalid('c')], 'Your rule allows 1 of 3 requests. Another 2 weren’t tested.'],
-  [[pod('a'), service('b')], 'Your rule allows 1 of 2 requests and skips 1.'],
-  [[invalid('a'), invalid('b')], 'Your rule wasn’t tested on any of 2 requests.'],
-  [[service('a'), invalid('b')], 'Your rule skips 1 of 2 requests. Another 1 wasn’t tested.'],
-  [[service('a')], 'Your rule ran on none of the requests.'],
-  [[pod('own'), invalid('b')], 'The answer for 1 of 2 requests depends on a guess. Another 1 wasn’t tested.'],
+  [[pod('a'), invalid('b'), invalid('c')], 'Your policy allows 1 of 3 objects. Another 2 weren’t tested.'],
+  [[pod('a'), service('b')], 'Your policy allows 1 of 2 objects and skips 1.'],
+  [[invalid('a'), invalid('b')], 'Your policy wasn’t tested on any of 2 objects.'],
+  [[service('a'), invalid('b')], 'Your policy skips 1 of 2 objects. Another 1 wasn’t tested.'],
+  [[service('a')], 'Your policy ran on none of the objects.'],
+  [[pod('own'), invalid('b')], 'The answer for 1 of 2 objects depends on a guess. Another 1 wasn’t tested.'],
 ])('only a pass counts as a pass (%#)', async (objects, headline) => {
   expect(headlineFor((await table(notBad, objects)).outcome)).toBe(headline);
 });
 
-test('if no request needs attention, Result names the others', async () => {
-  const { outcome } = await table(notBad, [service('s'), pod('a')]);
-  expect(resultLines(outcome).slice(0, -1)).toEqual(['Allowed: Pod a.', 'Not matched: Service s.']);
-});
-
-test('the rows that need attention come first, and all three places count them alike', async () => {
+test('the rows that need attention come first, and the headline and the caption count them alike', async () => {
   const { rows, outcome } = await table(notBad, [
     service('s'),
     pod('a'),
@@ -67,16 +61,9 @@ test('the rows that need attention come first, and all three places count them a
   ]);
   expect(rows.map(({ title }) => title)).toEqual(['Pod bad', 'Pod own', 'Pod b', 'Pod a', 'Service s']);
   expect(headlineFor(outcome)).toBe(
-    'Your rule denies 1 of 5 requests. Another 1 depends on a guess, and 1 wasn’t tested.',
+    'Your policy denies 1 of 5 objects. Another 1 depends on a guess, and 1 wasn’t tested.',
   );
-  expect(resultLines(outcome).slice(0, -1)).toEqual([
-    'Denied: Pod bad.',
-    'Depends on a guess: Pod own.',
-    'Not tested: Pod b.',
-  ]);
-  expect(countsOf(outcome).map(({ words }) => words)).toEqual(
-    ['denied', 'depends', 'not tested', 'allowed', 'not matched'].map((result) => `1 ${result}`),
-  );
+  expect(countsOf(outcome)).toBe('1 denied, 1 depends, 1 not tested, 1 allowed, 1 not matched');
 });
 
 test('a warning belongs to whoever gave it', async () => {
@@ -89,7 +76,7 @@ test('a warning belongs to whoever gave it', async () => {
     ['warned by p'],
     ['warned by PodSecurity'],
   ]);
-  expect(headlineFor(outcome)).toBe('Admission warns about 2 of 2 requests.');
+  expect(headlineFor(outcome)).toBe('Admission warns about 2 of 2 objects.');
 });
 
 test('the details tell what a hook added from what it changed', async () => {
@@ -121,14 +108,13 @@ test('the details tell what a hook added from what it changed', async () => {
   expect(marked).toEqual(expect.arrayContaining(['removed app: old', 'added app: new', 'added team: web']));
 });
 
-test('a denial names its guess in the headline, in Result and in its row', async () => {
+test('a denial names its guess in the headline and in its row', async () => {
   const namespaceSelector = { matchExpressions: [{ key: 'trusted', operator: 'DoesNotExist' }] };
   const { rows, outcome } = await table(
     [notBad, binding({ matchResources: { namespaceSelector } })],
     [pod('bad')],
   );
-  expect(headlineFor(outcome)).toBe('Your rule denies 1 of 1 request, unless the namespace has “trusted”.');
-  expect(resultLines(outcome)[0]).toBe('Denied, unless the namespace has `trusted`: Pod bad.');
+  expect(headlineFor(outcome)).toBe('Your policy denies 1 of 1 object, unless the namespace has “trusted”.');
   expect(rows[0]?.answers).toMatchObject([{ result: 'denied', unless: ['the namespace has `trusted`'] }]);
 });
 
@@ -155,9 +141,9 @@ test.for<[object, object, SendOptions, string, string?]>([
   );
 });
 
-test('Result names a workload’s Pods if only they were denied', async () => {
-  const { outcome } = await table(policy('false', rule('pods', 'CREATE')), [workload('Deployment', 'a')]);
-  expect(resultLines(outcome)[0]).toBe('Denied: the Pods of Deployment a.');
+test('a row names a workload’s Pods if only they were denied', async () => {
+  const { rows } = await table(policy('false', rule('pods', 'CREATE')), [workload('Deployment', 'a')]);
+  expect(rows).toMatchObject([{ result: 'denied', subject: 'Pods of Deployment', name: 'a' }]);
 });
 
 test('a warning doesn’t hide a change, and a rejected request isn’t changed', async () => {
@@ -172,9 +158,11 @@ test('a warning doesn’t hide a change, and a rejected request isn’t changed'
     }),
   };
   const objects = ['quiet', 'both', 'same', 'bad'].map((name) => pod(name, {}, { namespace: 'default' }));
-  const { rows, outcome } = await table([], objects, { cluster: { admission: { mutating: [hook] } } });
-  expect(headlineFor(outcome)).toMatch(/denies 1 of 4 requests, warns about 2,? and changes 2\.$/);
-  expect(resultLines(outcome)).toContain('Changed: Pod quiet and Pod both.');
-  expect(countsOf(outcome).map(({ words }) => words)).toEqual(['1 denied', '2 warned', '2 changed']);
+  const { rows, outcome, changes } = await table([], objects, {
+    cluster: { admission: { mutating: [hook] } },
+  });
+  expect(headlineFor(outcome)).toMatch(/denies 1 of 4 objects, warns about 2,? and changes 2\.$/);
+  expect(changes).toMatchObject([{ titles: ['Pod quiet', 'Pod both'] }]);
+  expect(countsOf(outcome)).toBe('1 denied, 2 warned, 2 changed');
   expect(rows).toHaveLength(4);
 });

@@ -52,13 +52,11 @@ test('a reader’s Pod named nginx is the only nginx, and the counts add up', as
   );
   const { text, caption, open, scene } = await tableFor({ 'objects.yaml': objects });
   expect(caption).toBe('1 denied, 1 not tested, 1 allowed, 1 not matched. Select a row for details.');
-  expect(text).toContain(
-    'The totals use the result of “Its Pods”. API server Pod nginx denied by no-privileged',
-  );
+  expect(text).toContain('Denied by no-privileged: No privileged containers. Pod nginx');
   expect(text).not.toContain('nginx allowed');
   expect(scene.calls?.filter(({ object }) => object === 'nginx')).toMatchObject([{ result: 'rejected' }]);
   expect(text).toContain(
-    'Pod bad not tested because the API server refused it first: spec.containers: Required value Deployment d',
+    'Not tested because the API server refused it first: spec.containers: Required value Pod bad Allowed Pods of Deployment d',
   );
   expect(open('Pod bad').caption).toBe('Pod bad never got to your rule, so it wasn’t tested.');
 });
@@ -117,20 +115,20 @@ test('a row says what it depends on, and typing that settles it', async () => {
   };
   const { text, caption, open } = await tableFor(files);
   expect(caption).toMatch(/^1 depends\./);
-  expect(text).toContain("Pod a depends on the user's extra, for p: Type it into Extra, as key=value.");
+  expect(text).toContain("Depends on the user's extra, for p: Type it into Extra, as key=value. Pod a");
   expect(text).toContain('kubectl apply --dry-run=server -f objects.yaml');
-  expect(text).not.toMatch(/accepted|rejected/);
+  expect(open('Pod a').text).not.toMatch(/accepted|rejected/);
   expect(open('Pod a').caption).toBe("The answer for Pod a depends on the user's extra.");
-  expect((await tableFor(files, { extra: ['a.io/node=a'] })).text).toContain('Pod a allowed by p');
+  expect((await tableFor(files, { extra: ['a.io/node=a'] })).text).toContain('Allowed Pod a');
   expect((await tableFor(files, { request: 'delete' })).text).not.toContain('dry-run');
 });
 
-test('a hook’s pass names the namespace, and one line lists what we filled in', async () => {
+test('one line lists what we filled in for a hook', async () => {
   const objects = fileOf(pod('a', { priorityClassName: 'high' }), pod('b', {}, { namespace: 'shop' }));
   const files = { 'policy.yaml': '', 'objects.yaml': objects };
   const { text, caption } = await tableFor(files, { hasWebhook: true });
-  expect(caption).toMatch(/^2 allowed \(1 in default\)/);
-  expect(text).toMatch(/Pod a allowed in default by .* Pod shop\/b allowed by/);
+  expect(caption).toMatch(/^2 allowed\./);
+  expect(text).toContain('Allowed Pod a Pod shop/b We filled in');
   expect(text).toContain(
     'We filled in the namespace default, the user kubernetes-admin and the values of the PriorityClass high.',
   );
@@ -140,7 +138,7 @@ test('a hook’s pass names the namespace, and one line lists what we filled in'
     'review(request) { who(request);',
   );
   const reading = { ...files, 'webhook.ts': `${hook}\nconst who = (request) => request.userInfo.username;` };
-  expect((await tableFor(reading, { hasWebhook: true })).text).toMatch(/2 depends UserGroups/);
+  expect((await tableFor(reading, { hasWebhook: true })).text).toMatch(/UserGroups.*2 depends/);
 });
 
 test('that line also covers a claim that the table leaves out', async () => {
@@ -177,10 +175,10 @@ test('an update reaches a workload’s old Pod, if a rule is about that', async 
       },
       { request: 'update' },
     );
-  const { caption, text } = await update('pods');
+  const { caption, open } = await update('pods');
   expect(caption).toMatch(/^4 denied\./);
-  expect(text).toMatch(/Deployment w .* Its Pods \(update\) denied .* Its Pods allowed/);
-  expect((await update('services')).text).not.toContain('Its Pods (update)');
+  expect(open('Deployment w (update)').text).toMatch(/Its Pods \(update\): rejected .* Its Pods: accepted/);
+  expect((await update('services')).open('Deployment w (update)').text).not.toContain('Its Pods (update)');
 });
 
 test('the book’s objects never depend on a guess', async () => {
@@ -194,8 +192,8 @@ test('the book’s objects never depend on a guess', async () => {
     'policy.yaml': fileOf(guessing),
     'objects.yaml': `${books[0]}\n---\n${fileOf(service('own'))}`,
   });
-  expect(text).toContain(' 1 depends 12 allowed');
-  expect(text).toContain('Service own depends');
+  expect(text).toContain(' 1 depends, 12 allowed');
+  expect(text).toMatch(/Depends on .* Service own Allowed/);
 });
 
 test.each([validating, mutating])(
@@ -230,9 +228,11 @@ test('the switches know how saved programs spell their settings', () => {
   expect(settingsIn(withFile('', 'policy.yaml', saved), step9.settings)['readsInit']).toBe(true);
 });
 
-test('a hook’s pass names the namespace of the book’s objects, too', async () => {
+test('an open row names the namespace that we chose for it', async () => {
   const commented = fileIn(programOf(validating), 'policy.yaml')?.replace(/^/gm, '# ') ?? '';
-  const { text } = await tableFor({ 'policy.yaml': commented }, { hasWebhook: true });
-  expect(text).toMatch(/Pod plain allowed in default by .* Its Pods allowed in default by .*cni allowed by/);
+  const { text, open } = await tableFor({ 'policy.yaml': commented }, { hasWebhook: true });
+  expect(text.match(/default/g)).toHaveLength(1);
+  expect(open('Pod plain').facts.table?.details?.[0]?.assumed).toContain('the namespace `default`');
+  expect(open('Pod kube-system/cni').facts.table?.details?.[0]?.assumed).not.toContain('namespace');
   expect(text).not.toContain('Tried');
 });

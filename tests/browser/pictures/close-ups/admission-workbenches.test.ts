@@ -18,8 +18,8 @@ test.each([
   const program = withSettings(text, { level: 'restricted' }, validate.settings);
   const { text: shown } = draw(validate, await runText(program), { program });
   expect(shown).not.toContain('It waits for');
-  expect(shown).toContain(
-    'Pod team-a/root denied by PodSecurity, unless the namespace sets its own level: violates',
+  expect(shown).toMatch(
+    /Denied by PodSecurity, unless the namespace sets its own level: violates.* Pod team-a\/root/,
   );
 });
 

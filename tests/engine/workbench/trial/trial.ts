@@ -2,12 +2,7 @@
 import { Cluster, type ClusterOptions, host, type SendOptions } from '#engine';
 
 import { outcomeOf } from '../../../../src/explain/admission/outcome.ts';
-import {
-  type Admission,
-  admissionsOf,
-  deciding,
-  passedIn,
-} from '../../../../src/explain/questions/admission.ts';
+import { type Admission, admissionsOf, deciding } from '../../../../src/explain/questions/admission.ts';
 
 export const fileOf = (...objects: readonly object[]): string =>
   objects.map((object) => JSON.stringify(object, null, 1)).join('\n---\n');
@@ -119,10 +114,10 @@ export async function trial(
 /** Each row's result, with the guess that it depends on or names. */
 export const answers = async (...args: Parameters<typeof trial>): Promise<string[]> =>
   (await trial(...args)).admissions.map((admission) => {
-    const { result, verdicts } = deciding(admission);
-    const [{ unless = [] } = {}] = outcomeOf(new Map([['', admission]]), []).groups[0]?.cases ?? [];
+    const { result, verdicts, filled } = deciding(admission);
+    const [unless = []] = outcomeOf(new Map([['', admission]]), []).groups[0]?.cases ?? [];
     const about = verdicts.find((each) => each.about)?.about;
-    const namespace = passedIn(deciding(admission));
+    const namespace = (result === 'allowed' || result === 'changed') && filled?.[0]?.namespace;
     return `${result}${namespace ? ` in ${namespace}` : ''}${unless.map((words) => `, unless ${words}`).join('')}${about ? `: ${about}` : ''}`;
   });
 

@@ -1,9 +1,8 @@
 /** An object as lines of YAML, with marks on the fields that a policy read and on the lines that a hook changed. */
 import { toYaml } from '../../../../../engine/api/encoding/yaml.ts';
 import { deepEqual } from '../../../../../engine/api/object.ts';
-import type { Admission } from '../../../../../explain/questions/admission.ts';
-import { authorOf, isNotable } from '../../../../../explain/questions/rule-verdicts.ts';
-import { ofKind } from '../../../../../explain/questions/run.ts';
+import { type Admission, mutationsOf } from '../../../../../explain/questions/admission.ts';
+import { isNotable } from '../../../../../explain/questions/rule-verdicts.ts';
 
 export interface MarkedLine {
   readonly text: string;
@@ -26,14 +25,12 @@ interface Field {
 export const rootOf = ({ operation }: Admission): string => (operation === 'delete' ? 'oldObject' : 'object');
 
 export function markedLines(admission: Admission): MarkedLine[] {
-  const { object, verdicts, events } = admission;
+  const { object, verdicts } = admission;
   const objecting = verdicts.filter((each) => each.reads && isNotable(each));
   const reads = (objecting.length > 0 ? objecting : verdicts)
     .flatMap(({ reads = [] }) => reads)
     .flatMap(({ path: [root, ...path] }) => (root === rootOf(admission) ? [path] : []));
-  const changes = ofKind(events, 'admission.mutated')
-    .filter(({ data }) => verdicts.some(({ by, result }) => result === 'changed' && by === authorOf(data)))
-    .map(({ data }) => [data.before, data.object] as const);
+  const changes = mutationsOf(admission).map(({ before, object }) => [before, object] as const);
   return linesInside({ value: object, changes, reads });
 }
 
@@ -41,7 +38,7 @@ const isNested = (value: unknown): value is object => typeof value === 'object' 
 const entriesOf = (value: unknown): [string, unknown][] => (isNested(value) ? Object.entries(value) : []);
 
 /** A list's items go by their names, so that inserting one doesn't change the others. */
-function partsOf(value: unknown): Map<string, unknown> {
+export function partsOf(value: unknown): Map<string, unknown> {
   if (!Array.isArray(value)) return new Map(entriesOf(value));
   const parts = new Map<string, unknown>();
   for (const [index, item] of value.entries()) {

@@ -3,7 +3,13 @@ import type { EventData } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
 import { type Coverage, coverageOf } from '../../../../../explain/admission/coverage.ts';
 import { outcomeOf, type Tally } from '../../../../../explain/admission/outcome.ts';
-import { type Admission, deciding, passedIn } from '../../../../../explain/questions/admission.ts';
+import {
+  type ChangedPod,
+  changedPodOf,
+  type Provided,
+  providedIn,
+} from '../../../../../explain/admission/startup/changed-pods.ts';
+import { type Admission, deciding } from '../../../../../explain/questions/admission.ts';
 import {
   authorOf,
   isNotable,
@@ -12,8 +18,11 @@ import {
   type RuleVerdict,
 } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { isBooksObject } from './book-objects.ts';
+import { filledWords, readWords } from './caveat-words.ts';
 import { changesIn, changeWords } from './changes.ts';
 import { type MarkedLine, markedLines, rootOf } from './marked-lines.ts';
+import { type SharedChange, sharedChanges } from './shared-changes.ts';
 
 export interface RowAnswer {
   readonly result: Result;
@@ -22,8 +31,6 @@ export interface RowAnswer {
   readonly words: string;
   /** What a result of `depends` depends on. */
   readonly about?: string | undefined;
-  /** For a hook's pass, the namespace that we chose. */
-  readonly namespace?: string | undefined;
   /** The guesses that any other result rests on. */
   readonly unless?: readonly string[];
 }
@@ -36,10 +43,21 @@ export interface Row {
   /** A request has none if it wasn't tested, or if it depends on a guess. */
   readonly ending?: 'accepted' | 'rejected' | undefined;
   readonly answers: readonly RowAnswer[];
-  /** It counts with the result of its Pods. */
-  readonly isCountedByPods?: boolean;
   /** Such as a Deployment's Pods. */
   readonly dependents?: readonly Row[] | undefined;
+}
+
+/** One of the reader's own requests. */
+export interface ObjectRow extends Row {
+  readonly kind: string;
+  /** The index of the dependent that got the row's result, such as a Deployment's Pods. It's -1 for the object itself. */
+  readonly decidedBy: number;
+  /** What got the result, such as `Pod` or `Pods of Deployment`. */
+  readonly subject: string;
+  /** The rest of the title, such as `shop (update)`. */
+  readonly name: string;
+  /** Missing unless a rule changed the `spec` of its Pod. */
+  readonly pod?: ChangedPod | undefined;
 }
 
 /** A request in an open row. */
@@ -49,13 +67,22 @@ export interface Detail extends Omit<Row, 'result'> {
     readonly otherReads: readonly string[];
   })[];
   readonly advice: readonly string[];
+  /** Names the values that we filled in. */
+  readonly assumed: string | undefined;
   readonly lines: readonly MarkedLine[];
 }
 
 export interface Table {
   /** Those that need attention come first. */
-  readonly rows: readonly Row[];
-  /** What the headline, Result and the counts say. */
+  readonly rows: readonly ObjectRow[];
+  readonly changes: readonly SharedChange[];
+  /** The objects that a changed Pod may refer to. */
+  readonly provided: readonly Provided[];
+  /** What the rules read that may explain the outcome. */
+  readonly reads: readonly string[];
+  /** All objects are the book's samples. */
+  readonly hasOnlySamples: boolean;
+  /** What the headline and the captions say. */
   readonly outcome: Tally;
   /** Warnings about the rules, and the assumptions that may decide a result. */
   readonly notes: readonly string[];
@@ -117,8 +144,13 @@ export function tableOf(
   // A rule may match a request that a plugin such as PodSecurity has denied first.
   const wasOvertaken = verdicts.some(({ by, result }) => result === 'denied' && !isRules({ by }));
   const outcome = outcomeOf(requests, started?.rules ?? []);
+  const rows = outcome.titles.map((title) => objectRowOf(title, requests.get(title) as Admission));
   return {
-    rows: outcome.titles.map((title) => rowOf(title, requests.get(title) as Admission)),
+    rows,
+    changes: sharedChanges(requests),
+    provided: rows.some(({ pod }) => pod) ? providedIn({ events }) : [],
+    reads: ofKind(events, 'trial.read').flatMap(({ data }) => readWords(data, outcome)),
+    hasOnlySamples: [...requests.values()].every(({ sent }) => isBooksObject(sent)),
     outcome,
     notes: [
       kept ? 'This run is too long for the table, so the last requests may be missing.' : [],
@@ -176,11 +208,26 @@ const isApplied = ({ operation, isFromFile }: Admission): boolean =>
 function dependentTitle({ kind, name, operation }: Admission, owner: Admission): string {
   if (kind === owner.kind && name === owner.name) return `A controller’s ${operation}`;
   const isExpected = operation === 'create' || (operation === owner.operation && operation !== 'update');
-  return `Its ${kind.endsWith('s') ? kind : `${kind}s`}${isExpected ? '' : ` (${operation})`}`;
+  return `Its ${pluralOf(kind)}${isExpected ? '' : ` (${operation})`}`;
 }
 
 const endingOf = ({ result, isAccepted }: Admission): Row['ending'] =>
   result === 'not tested' || result === 'depends' ? undefined : isAccepted ? 'accepted' : 'rejected';
+
+const pluralOf = (kind: string): string => (kind.endsWith('s') ? kind : `${kind}s`);
+
+function objectRowOf(title: string, admission: Admission): ObjectRow {
+  const { kind, dependents } = admission;
+  const decided = deciding(admission);
+  return {
+    ...rowOf(title, admission),
+    kind,
+    decidedBy: dependents.indexOf(decided),
+    subject: decided.kind === kind ? kind : `${pluralOf(decided.kind)} of ${kind}`,
+    name: title.slice(kind.length + 1),
+    pod: changedPodOf(admission),
+  };
+}
 
 function rowOf(title: string, admission: Admission): Row {
   const { verdicts, result, dependents } = admission;
@@ -191,24 +238,15 @@ function rowOf(title: string, admission: Admission): Row {
   return {
     title,
     result: decided.result,
-    ...(decided !== admission && decided.kind === 'Pod' && { isCountedByPods: true }),
     ending: endingOf(admission),
-    answers: isNotable(admission)
-      ? notable
-      : [{ result, by, words: '', namespace: passedIn(admission) }, ...notable],
+    answers: isNotable(admission) ? notable : [{ result, by, words: '' }, ...notable],
     dependents: dependents.map((each) => rowOf(dependentTitle(each, admission), each)),
   };
 }
 
 function answerOf(verdict: RuleVerdict, admission: Admission): RowAnswer {
   const unless = verdict.guesses?.map((guess) => guess.unless) ?? [];
-  const isHook = ofKind(admission.events, 'hook.called').some(({ data }) => data.hook === verdict.by);
-  const namespace = isHook && passedIn({ ...admission, result: verdict.result });
-  return {
-    ...plainAnswerOf(verdict, admission),
-    ...(namespace && { namespace }),
-    ...(unless.length > 0 && { unless }),
-  };
+  return { ...plainAnswerOf(verdict, admission), ...(unless.length > 0 && { unless }) };
 }
 
 function plainAnswerOf(
@@ -255,6 +293,7 @@ function detailOf(title: string, admission: Admission): Detail {
       ...adviceFor(admission),
       ...(isExempt ? [EXEMPT] : []),
     ],
+    assumed: filledWords(admission.filled?.flatMap(({ values }) => values) ?? []),
     lines: markedLines(admission),
   };
 }

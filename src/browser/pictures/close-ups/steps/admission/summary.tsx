@@ -1,19 +1,16 @@
 /** The table in short: its captions, and a drawing for the card's small picture and for Save as image. */
 import type { ComponentChildren } from 'preact';
-import { isObjection } from '../../../../../explain/questions/rule-verdicts.ts';
 import { counted } from '../../../../base/words/count-words.ts';
 import { HEIGHT, type Stop } from '../../close-up.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Box } from '../../kit/things.tsx';
+import { toneOfResult } from './answer.tsx';
 import { countsOf } from './outcome-words.ts';
 import type { Row, Table } from './rows.ts';
-import { toneOfResult } from './table.tsx';
 
 export function tableStops({ rows, outcome, open, failure, waiting }: Table): Stop[] {
-  const counts = countsOf(outcome)
-    .map(({ words }) => words)
-    .join(', ');
+  const counts = countsOf(outcome);
   const tested = rows.filter(({ result }) => result !== 'not tested');
   const isIdle =
     waiting.length > 0 && tested.length > 0 && tested.every(({ result }) => result === 'not matched');
@@ -46,14 +43,13 @@ const ROWS_MAX = 14;
 const PITCH = (HEIGHT - 4) / ROWS_MAX;
 
 export function Summary({
-  table: { rows, outcome, failure },
+  table: { rows, failure },
   width,
 }: {
   table: Table;
   width: number;
 }): ComponentChildren {
   if (failure) return <Text x={width / 2} y={HEIGHT / 2}>{`Couldn’t use ${failure.file}`}</Text>;
-  const inDefault = outcome.groups.flatMap((group) => group.inDefault);
   const shown = rows.length > ROWS_MAX ? rows.slice(0, ROWS_MAX - 1) : rows;
   return (
     <>
@@ -64,7 +60,7 @@ export function Summary({
             {row.title}
           </Text>
           <Text x={width / 2 - 12} anchor="end" tone={toneOfResult[row.result]} isBold>
-            {inDefault.includes(row.title) && !isObjection(row) ? `${row.result} in default` : row.result}
+            {row.result}
           </Text>
         </At>
       ))}

@@ -1,0 +1,40 @@
+/** Starts changed Pods in a sandbox of their own, so that the reader's next run never waits for its worker. */
+import type { Startup } from '../../../explain/admission/startup/check.ts';
+import { type LoadAsset, prefetchEngine, STARTUP } from '../../../runtime/assets.ts';
+import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
+import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
+import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
+import type { CheckPods } from './startup-check.ts';
+
+const MAIN = `const { showStartups } = await ${CHUNK_LOADER}('${STARTUP}');\nawait showStartups('pods.yaml');`;
+
+/** The page draws the table first, and a reader who is still typing needs the processor. */
+const PAUSE_MS = 200;
+
+export function checkInSandbox(load: LoadAsset): CheckPods {
+  // The program has no types, so this sandbox never loads the parser.
+  const sandbox = createSandbox({ load, typesOf: () => '' });
+  return async (question, signal) => {
+    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+    await Promise.all([load(STARTUP), prefetchEngine(load)]);
+    signal.throwIfAborted();
+    const program: Program = {
+      entry: 'main.js',
+      files: { 'main.js': MAIN, 'pods.yaml': JSON.stringify(question) },
+    };
+    const results: Startup[] = [];
+    const run = sandbox.run(program, {
+      timeoutMs: BOOK_RUN_TIMEOUT_MS,
+      reusesWorker: true,
+      onMessage(message) {
+        const view = message.type === 'output' && message.output.kind === 'view' && message.output.view;
+        if (view && view.kind === 'object') results.push((view.value as { startup: Startup }).startup);
+      },
+    });
+    signal.addEventListener('abort', () => run.kill());
+    await run.exit;
+    run.kill();
+    if (results.length < question.pods.length) throw new Error('The check ended early.');
+    return results;
+  };
+}

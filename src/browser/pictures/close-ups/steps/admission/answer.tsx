@@ -1,0 +1,52 @@
+/** The parts that the table and an open row have in common. */
+import type { ComponentChildren } from 'preact';
+import type { Result } from '../../../../../explain/questions/rule-verdicts.ts';
+import type { Tone } from '../../../shapes/tone.ts';
+import { unlessWords } from './outcome-words.ts';
+import type { RowAnswer } from './rows.ts';
+
+export const toneOfResult: Readonly<Record<Result, Tone>> = {
+  denied: 'bad',
+  failed: 'bad',
+  ignored: 'reader',
+  warned: 'reader',
+  audited: 'server',
+  depends: 'reader',
+  changed: 'reader',
+  'not tested': 'quiet',
+  allowed: 'good',
+  'not matched': 'quiet',
+};
+
+/** What follows a result, such as "by no-privileged". */
+export const Source = (answer: RowAnswer): ComponentChildren => (
+  <>
+    {sourceOf(answer)}
+    {withCode(unlessWords(answer.unless))}
+  </>
+);
+
+function sourceOf({ result, by, about }: RowAnswer): string {
+  if (about) return `on ${about}, for ${by}`;
+  if (result === 'not tested') return by && `because ${by} refused it first`;
+  return `${result === 'failed' || result === 'ignored' ? 'in' : 'by'} ${by}`;
+}
+
+export const withCode = (text: string): ComponentChildren =>
+  text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part));
+
+export const Note = ({ text, tone = 'reader' }: { text: string; tone?: Tone }): ComponentChildren => (
+  <p class="request-note" data-tone={tone}>
+    {withCode(text)}
+  </p>
+);
+
+/** A longer message is set in smaller type. */
+const SHORT_CHARS = 90;
+
+export const Message = ({ text }: { text: string }): ComponentChildren =>
+  text && (
+    <p class="request-message" data-long={text.length > SHORT_CHARS || undefined}>
+      {text}
+    </p>
+  );

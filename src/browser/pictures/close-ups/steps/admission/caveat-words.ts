@@ -1,0 +1,28 @@
+/** Says what a rule got from the simulation, where a real cluster may differ. Code is in backquotes. */
+import type { EventData } from '#engine';
+import { dateInWords } from '../../../../../engine/display/date-words.ts';
+import type { Tally } from '../../../../../explain/admission/outcome.ts';
+import { code, series } from '../../../../../explain/words.ts';
+
+export const filledWords = (values: readonly string[]): string | undefined =>
+  values.length > 0 ? `We filled in ${series([...new Set(values)], 'and', values.length)}.` : undefined;
+
+export function readWords(
+  { rule, kinds, absent, dateReadAt }: EventData['trial.read'],
+  { ruleNoun }: Tally,
+): string[] {
+  const reader = ruleNoun === 'rules' ? rule : `Your ${ruleNoun}`;
+  const fields = series([...new Set(absent.map(fieldWords))], 'and', 3);
+  return [
+    dateReadAt !== undefined
+      ? `${reader} read the clock, and got ${dateInWords(dateReadAt)}. Every simulation starts on that date.`
+      : [],
+    fields ? `${reader} read ${fields}, which no ${kinds.length === 1 ? kinds[0] : 'object'} here has.` : [],
+  ].flat();
+}
+
+function fieldWords(keys: readonly string[]): string {
+  const path = keys.join('.');
+  const [, noun, key] = /^metadata\.(label|annotation)s\.(.+)/.exec(path) ?? [];
+  return noun ? `the ${noun} ${code(key)}` : code(path);
+}

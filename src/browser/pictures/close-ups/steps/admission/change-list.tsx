@@ -1,0 +1,59 @@
+/** The card above the rows, which shows each change once. */
+import type { ComponentChildren } from 'preact';
+import { count, series } from '../../../../../explain/words.ts';
+import { useFold } from './fold.tsx';
+import type { Table } from './rows.ts';
+import type { SharedChange } from './shared-changes.ts';
+
+const CHANGES_IN_VIEW = 3;
+const LINES_IN_VIEW = 10;
+/** More objects than this are counted instead of named. */
+const NAMES_MAX = 3;
+
+const places = {
+  all: ', in every container',
+  'no init': ', in every container except init containers',
+  some: ', in some containers',
+};
+
+export function ChangeList({ table }: { table: Table }): ComponentChildren {
+  const { shown, button } = useFold(table.changes, CHANGES_IN_VIEW, 'changes');
+  if (shown.length === 0) return null;
+  return (
+    <div class="request-changes">
+      {shown.map((change, index) => (
+        <Change key={index} heading={headingOf(change, table)} lines={change.lines} />
+      ))}
+      {button}
+    </div>
+  );
+}
+
+function Change({ heading, lines }: Pick<SharedChange, 'lines'> & { heading: string }): ComponentChildren {
+  const { shown, button } = useFold(lines, LINES_IN_VIEW, 'lines');
+  return (
+    <div>
+      <p class="request-heading">{heading}</p>
+      <div class="request-diff" data-tone="reader" translate={false}>
+        {shown.map(({ text, mark }, index) => (
+          <div key={index} data-mark={mark}>
+            {mark === 'added' ? '+' : mark === 'removed' ? '−' : ' '} {text}
+          </div>
+        ))}
+      </div>
+      {button}
+    </div>
+  );
+}
+
+function headingOf({ titles, by, containers, isExample }: SharedChange, { rows, changes }: Table): string {
+  const own = rows.filter(({ title }) => titles.includes(title));
+  const arePods = own.every(({ subject }) => /^Pods?\b/.test(subject));
+  const who =
+    own.length > NAMES_MAX
+      ? count(own.length, arePods ? 'Pod' : 'object')
+      : series(own.map(({ subject, name }) => `${subject} ${name}`));
+  const verb = own.length === 1 && own[0]?.subject === own[0]?.kind ? 'gets' : 'get';
+  const source = changes.some((each) => each.by !== by) ? ` from ${by}` : '';
+  return `${who} ${verb} ${isExample ? 'a change like this' : 'this change'}${source}${containers ? places[containers] : ''}`;
+}

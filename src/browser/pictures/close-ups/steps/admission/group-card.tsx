@@ -1,0 +1,97 @@
+/** One group of the table: its objects, and next to them, the reason for their answer. */
+import { type ComponentChildren, Fragment } from 'preact';
+import { useContext, useId } from 'preact/hooks';
+import { isRefusal, type Result } from '../../../../../explain/questions/rule-verdicts.ts';
+import { capitalized, series } from '../../../../../explain/words.ts';
+import type { Tone } from '../../../shapes/tone.ts';
+import { BUSY_DAY } from '../../close-up.ts';
+import { PickContext } from '../../kit/openable.tsx';
+import { Message, Source, toneOfResult } from './answer.tsx';
+import type { AnswerGroup } from './answer-groups.ts';
+import { useFold } from './fold.tsx';
+import { OpenRow } from './open-row.tsx';
+import { wordsOf } from './outcome-words.ts';
+import type { RowAnswer, Table } from './rows.ts';
+import { StartupReason } from './startup-reason.tsx';
+
+const ROWS_IN_VIEW = 10;
+
+export function GroupCard({ group, table }: { group: AnswerGroup; table: Table }): ComponentChildren {
+  const { rows, answers, startups } = group;
+  const { open, details } = table;
+  const pick = useContext(PickContext);
+  const id = useId();
+  const { shown, button } = useFold(rows, ROWS_IN_VIEW);
+  const hasReason = answers.length + startups.length > 0;
+  const rowsBeside = shown.findIndex(({ title }) => title === open) + 1 || shown.length;
+  return (
+    <div class="request-group" data-plain={!hasReason || undefined}>
+      {hasReason ? (
+        <div id={id} class="request-reason" data-tone={toneOf(group)} style={{ '--rows': rowsBeside }}>
+          <StartupReason startups={startups} />
+          {answers.map((answer, index) => (
+            <Reason key={index} {...answer} />
+          ))}
+          <OwnerWords {...group} />
+        </div>
+      ) : (
+        <p id={id} class="request-heading">
+          {headingOf(group.result, table)}
+        </p>
+      )}
+      {shown.map(({ title, subject, name }, index) => (
+        <Fragment key={title}>
+          <button
+            type="button"
+            class="request"
+            data-opens={title}
+            tabIndex={index === 0 ? 0 : -1}
+            disabled={!pick}
+            aria-expanded={title === open}
+            aria-describedby={id}
+            onClick={() => pick?.(title === open ? BUSY_DAY : title)}
+          >
+            <span translate={false}>
+              {subject} <b>{name}</b>
+            </span>
+          </button>
+          {title === open && details && <OpenRow details={details} />}
+        </Fragment>
+      ))}
+      {button}
+    </div>
+  );
+}
+
+function headingOf(result: Result, { outcome: { canMutate, ruleNoun } }: Table): string {
+  if (result === 'not matched') return `Not matched by your ${ruleNoun}`;
+  return result === 'allowed' && canMutate ? 'Allowed without a change' : capitalized(result);
+}
+
+/** Red is only for what the reader's rule caused. */
+function toneOf({ isHarm, startups, result }: AnswerGroup): Tone {
+  if (isHarm) return 'bad';
+  if (startups[0]?.kind === 'unknown' && result === 'changed') return 'quiet';
+  return isRefusal({ result }) || result === 'allowed' ? 'quiet' : toneOfResult[result];
+}
+
+const Reason = (answer: RowAnswer): ComponentChildren => (
+  <div>
+    <p>
+      <b>{capitalized(wordsOf(answer.result))}</b> <Source {...answer} />
+      {answer.words && ':'}
+    </p>
+    <Message text={answer.words} />
+  </div>
+);
+
+/** A workload gets in even if its Pods don't, which is easy to miss on a real cluster. */
+function OwnerWords({ result, rows }: AnswerGroup): ComponentChildren {
+  const kinds = [...new Set(rows.filter(({ ending }) => ending === 'accepted').map(({ kind }) => kind))];
+  if (!isRefusal({ result }) || kinds.length === 0) return null;
+  return (
+    <p class="request-label">
+      kubectl shows no error for a {series(kinds, 'or')}, because that object itself gets in.
+    </p>
+  );
+}

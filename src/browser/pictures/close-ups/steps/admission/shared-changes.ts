@@ -1,0 +1,146 @@
+/** Lists each change of the reader's rules once, as a diff, with the objects that got it. */
+import { toYaml } from '../../../../../engine/api/encoding/yaml.ts';
+import { deepEqual, isJsonObject } from '../../../../../engine/api/object.ts';
+import { templateOf } from '../../../../../explain/manifest/workloads.ts';
+import { type Admission, mutationsOf } from '../../../../../explain/questions/admission.ts';
+import { authorOf } from '../../../../../explain/questions/rule-verdicts.ts';
+import { groupsOf } from './groups.ts';
+import { type MarkedLine, partsOf } from './marked-lines.ts';
+
+export interface SharedChange {
+  readonly titles: readonly string[];
+  readonly by: string;
+  /** For a change inside containers, which ones got it. */
+  readonly containers?: 'all' | 'no init' | 'some' | undefined;
+  /** The value differs between the objects, and `lines` has the first one. */
+  readonly isExample: boolean;
+  readonly lines: readonly MarkedLine[];
+}
+
+/** A change to one value, or to one item of a list. */
+interface Edit {
+  /** From the container, if there is one. Otherwise, from the object. */
+  readonly path: readonly string[];
+  readonly container?: string | undefined;
+  /** The name of the list's item. */
+  readonly item?: string;
+  readonly before: unknown;
+  readonly after: unknown;
+}
+
+interface ObjectEdit extends Edit {
+  readonly title: string;
+  readonly by: string;
+  readonly object: unknown;
+}
+
+/** If a field gets more different values than this, one example stands for all. */
+const VALUES_MAX = 2;
+
+/** The changes that most objects got come first. Rejected objects are left out. */
+export function sharedChanges(requests: ReadonlyMap<string, Admission>): SharedChange[] {
+  const edits = [...requests].flatMap(([title, admission]) =>
+    [admission, ...admission.dependents]
+      .filter(({ isAccepted }) => isAccepted)
+      .flatMap(mutationsOf)
+      .flatMap((mutation) =>
+        editsIn({ path: [], before: mutation.before, after: mutation.object }).map(
+          (edit): ObjectEdit => ({ ...edit, title, by: authorOf(mutation), object: mutation.before }),
+        ),
+      ),
+  );
+  const fields = groupsOf(edits, ({ by, path, item, container, after }) => [
+    by,
+    path,
+    item,
+    !container,
+    after === undefined,
+  ]);
+  const changes = fields.flatMap((field) => {
+    const values = groupsOf(field, ({ after }) => after);
+    const isExample = values.length > VALUES_MAX;
+    return (isExample ? [field] : values).map((same) => {
+      const [first] = same;
+      const showsOld =
+        isExample || first.after === undefined || same.every(({ before }) => deepEqual(before, first.before));
+      const titles = [...new Set(same.map(({ title }) => title))];
+      return {
+        about: {
+          titles,
+          by: first.by,
+          isExample,
+          containers: first.container ? containersWith(same) : undefined,
+        },
+        edit: showsOld ? first : { ...first, before: undefined },
+      };
+    });
+  });
+  return groupsOf(changes, ({ about }) => about)
+    .map((same) => ({ ...same[0].about, lines: linesOf(same.map(({ edit }) => edit)) }))
+    .sort((a, b) => b.titles.length - a.titles.length);
+}
+
+function editsIn(edit: Edit): Edit[] {
+  const { path, container, before, after } = edit;
+  if (path.at(-1) === 'managedFields' || deepEqual(before, after)) return [];
+  const versions = [before, after].filter((value) => value !== undefined);
+  const isList = versions.every(Array.isArray);
+  if (!isList && !versions.every(isJsonObject)) return [edit];
+  const old = partsOf(before);
+  const now = partsOf(after);
+  const inner = [...new Set([...old.keys(), ...now.keys()])].flatMap((key): Edit[] => {
+    const values = { before: old.get(key), after: now.get(key) };
+    if (!isList) return editsIn({ ...values, container, path: [...path, key] });
+    if (old.has(key) && now.has(key) && /^(?:initC|c)ontainers$/.test(`${path.at(-1)}`))
+      return editsIn({ ...values, container: key, path: [] });
+    return deepEqual(values.before, values.after) ? [] : [{ ...values, container, path, item: key }];
+  });
+  // A list may only have changed its order.
+  return isList && inner.length === 0 ? [edit] : inner;
+}
+
+function containersWith(edits: readonly ObjectEdit[]): SharedChange['containers'] {
+  const covers = (list: 'containers' | 'initContainers'): boolean[] =>
+    groupsOf(edits, ({ title }) => title).flatMap((own) =>
+      [...partsOf(templateOf(Object(own[0].object))?.spec?.[list]).keys()].map((name) =>
+        own.some(({ container }) => container === name),
+      ),
+    );
+  const main = covers('containers');
+  const init = covers('initContainers');
+  if (main.length === 0 || main.includes(false)) return 'some';
+  if (!init.includes(false)) return 'all';
+  return init.includes(true) ? 'some' : 'no init';
+}
+
+/** The API server gives a new container empty `resources`. */
+function asWritten(item: unknown): unknown {
+  if (!isJsonObject(item)) return item;
+  const fields = Object.entries(item).filter(([key, value]) => key !== 'resources' || !deepEqual(value, {}));
+  return Object.fromEntries(fields);
+}
+
+/** Edits share the lines of their common parents. */
+function linesOf(edits: readonly Edit[], depth = 0): MarkedLine[] {
+  const indent = '  '.repeat(depth);
+  const printed = (value: unknown, mark: MarkedLine['mark']): MarkedLine[] =>
+    toYaml(value)
+      .trimEnd()
+      .split('\n')
+      .map((text) => ({ text: indent + text, mark }));
+  return groupsOf(edits, ({ path }) => path[depth]).flatMap((same) => {
+    const key = `${same[0].path[depth]}`;
+    const deeper = same.filter(({ path }) => path.length > depth + 1);
+    const lines = same
+      .filter((edit) => !deeper.includes(edit))
+      .flatMap(({ item, before, after }) => {
+        const version = (value: unknown, mark: MarkedLine['mark']): MarkedLine[] =>
+          value === undefined
+            ? []
+            : printed(item === undefined ? { [key]: value } : [asWritten(value)], mark);
+        return [...version(before, 'removed'), ...version(after, 'added')];
+      });
+    const isParent = deeper.length > 0 || same[0].item !== undefined;
+    return [...(isParent ? [{ text: `${indent}${key}:` }] : []), ...lines, ...linesOf(deeper, depth + 1)];
+  });
+}

@@ -1,0 +1,74 @@
+/** Finds the Pods that the reader's rules changed. The trace has both versions, so no hook is called again. */
+import type { Container, KubeObject, Pod } from '#engine';
+import { deepEqual } from '../../../engine/api/object.ts';
+import { makesPods, templateOf, type Workload } from '../../manifest/workloads.ts';
+import { type Admission, mutationsOf } from '../../questions/admission.ts';
+import { ofKind, type Run } from '../../questions/run.ts';
+
+export interface ChangedPod {
+  readonly before: Pod;
+  readonly after: Pod;
+}
+
+/** One of the reader's objects that a Pod may refer to, without its values. */
+export interface Provided {
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+  /** The keys of a Secret or a ConfigMap. */
+  readonly keys: readonly string[];
+}
+
+export const containersOf = ({ spec }: Pod): Container[] => [
+  ...(spec.initContainers ?? []),
+  ...spec.containers,
+];
+
+/** A workload's replicas count as one Pod. Undefined if the Pod was rejected, or if its `spec` stayed the same. */
+export function changedPodOf(admission: Admission): ChangedPod | undefined {
+  const pod = admission.dependents.find(({ kind, operation }) => kind === 'Pod' && operation === 'create');
+  const chain = [admission, ...admission.dependents.filter(({ kind }) => kind !== 'Pod'), pod ?? []].flat();
+  if (chain.some(({ isAccepted, object }) => !isAccepted && hasPods(object))) return undefined;
+  const mutations = chain
+    .flatMap(mutationsOf)
+    .filter(({ before, object }) => hasPods(before) && hasPods(object));
+  if (mutations.length === 0) return undefined;
+  const before = podIn(mutations[0]?.before, admission);
+  const after = podIn(mutations.at(-1)?.object, admission);
+  return deepEqual(before.spec, after.spec) ? undefined : { before, after };
+}
+
+const hasPods = (object: unknown): boolean =>
+  makesPods(Object(object)) && Array.isArray(templateOf(Object(object))?.spec?.containers);
+
+/** The object's Pod, without its owner, and without what the built-in plugins are going to add again. */
+function podIn(object: unknown, { namespace, sent }: Admission): Pod {
+  const { priority, preemptionPolicy, overhead, ...spec } = structuredClone(
+    (templateOf(object as Workload) as Pod).spec,
+  );
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'pod', namespace }, spec } as Pod;
+  const isOwn = ({ name }: { name: string }): boolean => !String(name).startsWith('kube-api-access-');
+  // A StatefulSet's template mounts its claims, but only its Pods have the volumes.
+  const claims =
+    (sent as Workload | undefined)?.spec?.volumeClaimTemplates?.map(({ metadata }) => `${metadata?.name}`) ??
+    [];
+  spec.volumes = [
+    ...(spec.volumes ?? []).filter((volume) => isOwn(volume) && !claims.includes(volume.name)),
+    ...claims.map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
+  ];
+  for (const container of containersOf(pod))
+    container.volumeMounts = container.volumeMounts?.filter(isOwn) ?? [];
+  return pod;
+}
+
+export const providedIn = ({ events }: Pick<Run, 'events'>): Provided[] =>
+  ofKind(events, 'manifest.tried').flatMap(({ data: { object, namespace, refusal } }) => {
+    const { kind, metadata, data, stringData, binaryData } = object as KubeObject & Record<string, object>;
+    if (refusal !== undefined || hasPods(object)) return [];
+    return {
+      kind,
+      namespace,
+      name: `${metadata.name}`,
+      keys: Object.keys({ ...data, ...stringData, ...binaryData }),
+    };
+  });

@@ -1,0 +1,119 @@
+/** What a Pod needs because of a change. Each need is worded to follow "now needs", with code in backquotes. */
+import { type Pod, podRequests } from '#engine';
+import type { NodeSelectorRequirement } from '../../../engine/api/generated/core-v1.ts';
+import { imageReference, parseReference } from '../../../engine/api/image-reference.ts';
+import { needsDriver } from '../../../engine/kubelet/volumes/missing-drivers.ts';
+import { termsOf } from '../../manifest/node-labels.ts';
+import { referencesOf } from '../../manifest/references.ts';
+import { templatesOf } from '../../manifest/templates.ts';
+import { code, series } from '../../words.ts';
+import { type ChangedPod, containersOf, type Provided } from './changed-pods.ts';
+import { hasKnownImage } from './known.ts';
+
+const GI = 2 ** 30;
+/** A request is large if it's more than a whole node in the book has. */
+const NODE = { milliCpu: 4_000, memory: 16 * GI };
+
+export function newNeedsOf(change: ChangedPod, provided: readonly Provided[]): string[] {
+  const needsOf = (pod: Pod): string[] => [
+    ...objects(pod, provided),
+    ...labels(pod),
+    ...equipment(pod),
+    ...users(pod),
+  ];
+  const old = needsOf(change.before);
+  const added = needsOf(change.after).filter((need) => !old.includes(need));
+  return [...new Set([...images(change), ...added, ...room(change)])];
+}
+
+function objects(pod: Pod, provided: readonly Provided[]): string[] {
+  return templatesOf([pod])
+    .flatMap(referencesOf)
+    .filter(({ isOptional }) => !isOptional)
+    .flatMap(({ kind, name, namespace = '', keys }) => {
+      const object = `the ${kind} ${code(name)}`;
+      const own = provided.findLast(
+        (each) => each.kind === kind && each.name === name && each.namespace === namespace,
+      );
+      if (!own && keys.length === 0) return object;
+      return keys
+        .filter((key) => !own?.keys.includes(key))
+        .map((key) => `${object} with the key ${code(key)}`);
+    });
+}
+
+function labels(pod: Pod): string[] {
+  const terms = termsOf(pod).map((term) =>
+    term.filter(({ key, values }) => key !== 'kubernetes.io/os' || `${values}` !== 'linux').map(labelWords),
+  );
+  const choices = terms.length > 1 ? [terms.map((term) => term.join(' and ')).join(', or ')] : terms.flat();
+  return terms.some((term) => term.length === 0) ? [] : choices.map((words) => `a node ${words}`);
+}
+
+function labelWords({ key, operator, values = [] }: NodeSelectorRequirement): string {
+  if (operator === 'Gt' || operator === 'Lt')
+    return `whose label ${code(key)} is ${operator === 'Gt' ? 'above' : 'below'} ${values[0]}`;
+  const label =
+    series(
+      values.map((value) => code(`${key}=${value}`)),
+      'or',
+    ) || code(key);
+  return `${operator === 'In' || operator === 'Exists' ? 'with' : 'without'} the label ${label}`;
+}
+
+function equipment(pod: Pod): string[] {
+  const { nodeName, schedulerName = 'default-scheduler', schedulingGates = [], volumes = [] } = pod.spec;
+  const containers = containersOf(pod);
+  const resources = containers.flatMap(({ resources }) =>
+    Object.keys({ ...resources?.requests, ...resources?.limits }),
+  );
+  return [
+    nodeName ? `the node ${code(nodeName)}` : [],
+    schedulerName === 'default-scheduler' ? [] : `the scheduler ${code(schedulerName)}`,
+    schedulingGates.map(({ name }) => `a controller that removes the scheduling gate ${code(name)}`),
+    resources.filter((name) => /\/|^hugepages-/.test(name)).map((name) => `a node with ${code(name)}`),
+    volumes.filter(needsDriver).map(({ name }) => `a node that can mount the volume ${code(name)}`),
+    volumes.flatMap(({ hostPath }) =>
+      hostPath?.type && !hostPath.type.endsWith('OrCreate')
+        ? `a node with the path ${code(hostPath.path)}`
+        : [],
+    ),
+    containers.some(({ imagePullPolicy }) => imagePullPolicy === 'Never')
+      ? 'a node that already has the image'
+      : [],
+  ].flat();
+}
+
+function users(pod: Pod): string[] {
+  return containersOf(pod).flatMap((container) => {
+    const { runAsNonRoot, runAsUser } = { ...pod.spec.securityContext, ...container.securityContext };
+    const isUpToImage = runAsNonRoot && runAsUser === undefined && !hasKnownImage(container);
+    return isUpToImage ? 'an image with a numeric, non-root user' : [];
+  });
+}
+
+/** Images that move to another registry share one need. */
+function images({ before, after }: ChangedPod): string[] {
+  const registryOf = (image = ''): string =>
+    imageReference.test(image) ? parseReference(image).registry : '';
+  const old = containersOf(before);
+  return containersOf(after)
+    .filter((container) => !hasKnownImage(container) && !old.some(({ image }) => image === container.image))
+    .map(({ name, image }) => {
+      const registry = registryOf(image);
+      const hasMoved =
+        registry && old.some((each) => each.name === name && registryOf(each.image) !== registry);
+      return hasMoved ? `images from ${code(registry)}` : `the image ${code(image)}`;
+    });
+}
+
+function room({ before, after }: ChangedPod): string[] {
+  const old = podRequests(before);
+  const { milliCpu, memory } = podRequests(after);
+  return [
+    milliCpu > Math.max(old.milliCpu, NODE.milliCpu) ? `a node with ${milliCpu / 1_000} free CPUs` : [],
+    memory > Math.max(old.memory, NODE.memory)
+      ? `a node with ${Math.ceil(memory / GI)}Gi of free memory`
+      : [],
+  ].flat();
+}

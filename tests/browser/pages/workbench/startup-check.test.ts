@@ -1,0 +1,56 @@
+/** When the page checks the changed Pods, and when it stops. */
+import { signal } from '@preact/signals';
+import { expect, test, vi } from 'vitest';
+import { type CheckPods, checkStartups } from '../../../../src/browser/pages/workbench/startup-check.ts';
+import type { Table } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import { alarmOf } from '../../../../src/browser/pictures/close-ups/steps/admission/startups.ts';
+
+const tableWith = (length: number, image = 'nginx'): Table =>
+  ({
+    rows: Array.from({ length }, (_, index) => ({ title: `Pod ${index}`, pod: { image } })),
+    outcome: { ruleNoun: 'hook' },
+  }) as unknown as Table;
+
+function open(pods: number) {
+  const table = signal(tableWith(pods));
+  const isCurrent = signal(true);
+  const check = vi.fn<CheckPods>(async ({ pods }) =>
+    pods.map(() => ({ kind: 'fails', reason: 'Error', message: '' })),
+  );
+  const startups = checkStartups(table, isCurrent, check);
+  return { table, isCurrent, check, startups, headline: () => alarmOf(table.value, startups.value) };
+}
+
+test('ten Pods are checked unasked, and the others on request', async () => {
+  const { check, startups, headline } = open(25);
+  await expect.poll(headline).toBe('With your hook, at least 10 Pods won’t run.');
+  expect(check).toHaveBeenCalledOnce();
+  startups.value.checkAll?.();
+  await expect.poll(headline).toBe('With your hook, 25 Pods won’t run.');
+});
+
+test('an edit cancels the check, and its late answer is dropped', async () => {
+  const { check, isCurrent, startups } = open(2);
+  isCurrent.value = false;
+  expect(check.mock.lastCall?.[1].aborted).toBe(true);
+  await check.mock.results[0]?.value;
+  expect(startups.value).toEqual({ status: 'idle', results: new Map() });
+});
+
+test('the results only stay while the Pods are the same', async () => {
+  const { table, headline } = open(2);
+  await expect.poll(headline).toBeDefined();
+  table.value = tableWith(2);
+  expect(headline()).toBeDefined();
+  table.value = tableWith(2, 'redis');
+  expect(headline()).toBeUndefined();
+});
+
+test('a check that fails can be tried again', async () => {
+  const { table, check, startups, headline } = open(0);
+  check.mockRejectedValueOnce(new Error('offline'));
+  table.value = tableWith(1);
+  await expect.poll(() => startups.value.status).toBe('failed');
+  startups.value.checkAll?.();
+  await expect.poll(headline).toBe('With your hook, 1 Pod won’t run.');
+});

@@ -1,0 +1,119 @@
+/** The table says each change and reason once, and names what a rule read in vain. */
+import { isDeepStrictEqual } from 'node:util';
+import { expect, test } from 'vitest';
+import { type MutatingHook, type Pod, patched } from '#engine';
+import { answerGroups } from '../../../../src/browser/pictures/close-ups/steps/admission/answer-groups.ts';
+import {
+  byTitle,
+  type Table,
+  tableOf,
+} from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
+import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
+import { workbenchSolutions } from '../../../../src/build/book/goal-solutions.ts';
+import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
+import { fileOf, pod, policy, rule, trial } from '../../../engine/workbench/trial/trial.ts';
+import { recordedProgram, releases } from '../../../released/recordings.ts';
+import { play } from './play.ts';
+
+async function table(...args: Parameters<typeof trial>): Promise<Table> {
+  const { cluster, admissions } = await trial(...args);
+  return tableOf(cluster.trace, byTitle(admissions), '');
+}
+
+const pods = [
+  pod('a', {}, { labels: { app: 'web' } }),
+  pod('b', { initContainers: [{ name: 'setup', image: 'busybox' }] }),
+  pod('c', { hostPID: true }),
+];
+
+function reviewed(review: MutatingHook['review']): Promise<Table> {
+  const hook: MutatingHook = {
+    name: 'own.example.com',
+    rules: [{ operations: ['CREATE'], resources: ['pods'] }],
+    review,
+  };
+  return table([], pods, { cluster: { admission: { mutating: [hook] } } });
+}
+
+const edited = (edit: (pod: Pod) => unknown): Promise<Table> =>
+  reviewed(({ object }) => ({ allowed: true, patch: patched(object, (draft) => edit(draft as Pod)) }));
+
+test('each change is listed once, with the Pods and containers that got it', async () => {
+  const { changes } = await edited(({ metadata, spec }) => {
+    metadata.labels = { team: 'web' };
+    spec.hostname = `${metadata.name}`;
+    for (const container of spec.containers) container.tty = true;
+  });
+  const summary = changes.map(({ titles, lines, containers, isExample }) =>
+    [titles.length, lines.at(-1)?.mark, lines.at(-1)?.text.trim(), containers, isExample && 'example']
+      .filter(Boolean)
+      .join(' '),
+  );
+  expect(summary.sort()).toEqual([
+    '1 removed app: web',
+    '3 added hostname: a example',
+    '3 added team: web',
+    '3 added tty: true no init',
+  ]);
+});
+
+test('only the reader’s own denials are red', async () => {
+  const { rows } = await table(policy('false', rule('pods', 'CREATE')), pods, {
+    cluster: { admission: { podSecurity: 'baseline' } },
+  });
+  expect(answerGroups(rows, new Map())).toMatchObject([
+    { rows: [{ name: 'a' }, { name: 'b' }], isHarm: true },
+    { rows: [{ name: 'c' }], isHarm: false },
+  ]);
+});
+
+test('a group folds after ten rows', async () => {
+  const objects = fileOf(...Array.from({ length: 12 }, (_, index) => pod(`p${index}`)));
+  const { text } = await play(mutate, (card) => withFile(card, 'objects.yaml', objects));
+  expect(text).toMatch(/12 Pods get this change .* Pod p9 Show all 12/);
+});
+
+test.for<[string, (pod: Pod) => unknown, string?]>([
+  ['a label that no Pod has', ({ metadata }) => metadata.labels?.['tier'], 'the label `tier`, which no Pod'],
+  ['a label that one Pod has', ({ metadata }) => metadata.labels?.['app']],
+  ['a container’s field', ({ spec }) => spec.containers[0]?.livenessProbe, '`spec.containers.livenessProbe`'],
+  ['a field that it then sets', ({ spec }) => (spec.hostname ??= 'a')],
+  [
+    'a misspelled field, and fails',
+    ({ spec }) => spec.hostname ?? Object(spec).container[0],
+    'read `spec.container`,',
+  ],
+  ['the clock', () => new Date().getUTCDay(), 'got Monday, November 23, 2026'],
+  ['a date of its own', () => new Date(0)],
+])('a hook reads %s', async ([, edit, words]) => {
+  expect((await edited(edit)).reads).toEqual(words ? [expect.stringContaining(words)] : []);
+});
+
+test('a policy without an effect is told what no Pod has', async () => {
+  const { reads } = await table(policy('!has(object.spec.hostIPC)', rule('pods', 'CREATE')), pods);
+  expect(reads).toEqual(['Your policy read `spec.hostIPC`, which no Pod here has.']);
+});
+
+test('a watched object can be cloned, compared and turned into JSON', async () => {
+  const { outcome, reads } = await reviewed(({ object }) => ({
+    allowed: [structuredClone(object), JSON.parse(JSON.stringify(object))].every((copy) =>
+      isDeepStrictEqual(copy, object),
+    ),
+  }));
+  expect(outcome.groups).toMatchObject([{ result: 'allowed' }]);
+  expect(reads).toEqual([]);
+});
+
+test.for([
+  ['mutate', mutate],
+  ['validate', validate],
+] as const)('the old samples of %s count for its goal', async ([name, closeUp]) => {
+  const old = fileIn(recordedProgram(closeUp.program, releases[4]), 'objects.yaml') ?? '';
+  expect(old).toContain('sha256:4c0f');
+  const solve = workbenchSolutions[name][0] as (text: string, places: unknown) => string;
+  const drawn = await play(closeUp as typeof mutate, (text, places) =>
+    withFile(solve(text, places), 'objects.yaml', old),
+  );
+  expect(drawn).toMatchObject({ isGoalMet: true, facts: { table: { hasOnlySamples: true } } });
+});
