@@ -30,9 +30,8 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   ] as const;
   return (
     <>
-      {/* It reaches past the drawing's edges, because the frame can be larger. */}
-      <At spot={[width, HEIGHT / 2]}>
-        <Box tone="server" width={width} height={3 * HEIGHT} radius={0} fill="var(--wash)" />
+      <At spot={[0.75 * width, HEIGHT / 2]}>
+        <Box tone="server" width={width / 2} height={HEIGHT} radius={14} fill="var(--wash)" />
       </At>
       <Text x={width / 4} y={19} tone="scheduler" size={15} isBold>
         scheduler’s list

@@ -17,7 +17,7 @@ const holdsName = (width: number, { pod }: Attempt): boolean => width >= Math.mi
 /** Names each Pod with its request. The unit is left out if it doesn't fit. */
 function requestsIn(attempts: readonly Attempt[], width: number): string {
   const words = attempts.map(({ pod, cpuMillis }) => `${labelOf(pod)}: ${inCpus(cpuMillis)}`).join(', ');
-  return widthOf(words) <= width ? words : words.replace(/ CPUs?/g, '');
+  return widthOf(words) <= width ? words : words.replace(/\sCPUs?/g, '');
 }
 
 /** The attempts that were on a node when the scheduler looked at it for this one. */
