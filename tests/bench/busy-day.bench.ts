@@ -1,64 +1,106 @@
-/** The workbench's comparison: from a change or a dropped export until the first day is painted, and until all 30 are. */
+/** The Score workbench: its 30 days after a change of weight or a key, and the time and memory that 100 nodes take. */
+import { execFileSync } from 'node:child_process';
+import { setTimeout } from 'node:timers/promises';
+import type { Browser } from '@playwright/test';
 import { chooseStarter } from '../e2e/workbench.ts';
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
-import { type Bench, median } from './bench.ts';
-import { TimedStep } from './timed-step.ts';
+import { type Bench, type Measures, median } from './bench.ts';
+import { TimedStep, type Timing } from './timed-step.ts';
 
-interface Times {
-  readonly first: number;
-  readonly all: number;
-  /** The longest time between two frames, which is how long a key could have to wait. */
-  readonly frame: number;
-}
+const TURNS = 9;
+const REST_MS = 300;
+const LARGE_MS_MAX = 180_000;
 
 export const bench: Bench = {
   name: 'busy-day',
-  async run({ books, browser }) {
-    const [book] = await books();
-    const { page } = await TimedStep.open(await browser(), `${book?.url}workbench/score/`);
-    await chooseStarter(page, 'Pack tightly');
-    await page.getByText('days meet the goal').waitFor();
-    const moves: Times[] = [];
-    for (const position of [0, 1, 3, 0, 2, 1, 3]) {
-      await page.waitForTimeout(600);
-      moves.push(await page.evaluate(timeChange, position));
-    }
-    const large = await page.evaluate(timeChange, cloudExport(100, 2_000));
-    // This only has to run the reader's side.
-    await page.waitForTimeout(3_000);
-    const again = await page.evaluate(timeChange, 1);
-    await page.close();
-    const words = (times: readonly Times[]): string => {
-      const ms = (key: keyof Times): number => Math.round(median(times.map((each) => each[key])));
-      return `first day ${ms('first')} ms, all days ${ms('all')} ms, longest frame ${ms('frame')} ms`;
+  async run(surroundings) {
+    const browser = await surroundings.browser();
+    const books = await surroundings.books();
+    const measures: Measures = {};
+    const report = (name: string, [own = 0, other]: readonly number[], goal: number): void => {
+      const ratio = other && `${(own / other).toFixed(2)} times the other book's ${Math.round(other)}`;
+      measures[name] = ratio ? `${Math.round(own)}, ${ratio} (goal: at most ${goal})` : Math.round(own);
     };
-    return {
-      'another weight': words(moves),
-      '100 nodes and 2,000 Pods': words([large]),
-      'another weight on those': words([again]),
-    };
+
+    const steps: TimedStep[] = [];
+    for (const { url } of books) steps.push(await openPacking(browser, url));
+    report('30 days, ms', await takeTurns(steps, (step) => step.move()), 1.1);
+    for (const step of steps) await step.openEditor();
+    report('typing, ms', await takeTurns(steps, (step, turn) => step.type(9 - turn)), 1.1);
+    for (const { page } of steps) await page.close();
+
+    const large: LargeRun[] = [];
+    for (const { url } of books) large.push(await runLarge(browser, url));
+    report(
+      '100 nodes and 2,000 Pods, ms',
+      large.map(({ ms }) => ms),
+      1.1,
+    );
+    report(
+      'their peak memory, MB',
+      large.map(({ peakMegabytes }) => peakMegabytes),
+      1.25,
+    );
+    return measures;
   },
 };
 
-/** Runs in the page. A number is a position of the slider, and a text is dropped onto the card. */
-async function timeChange(change: number | string): Promise<Times> {
-  const dataTransfer = new DataTransfer();
-  dataTransfer.items.add(new File([`${change}`], 'export.yaml'));
+async function openPacking(browser: Browser, book: string): Promise<TimedStep> {
+  const step = await TimedStep.open(browser, `${book}workbench/score/`);
+  await chooseStarter(step.page, 'Pack tightly');
+  await step.page.getByText('days meet the goal').waitFor();
+  return step;
+}
+
+/** Each book's median time from a change until all 30 days are painted. */
+async function takeTurns(
+  steps: readonly TimedStep[],
+  change: (step: TimedStep, turn: number) => Promise<Timing | undefined>,
+): Promise<number[]> {
+  const times = steps.map((): number[] => []);
+  for (let turn = 0; turn < TURNS; turn++)
+    for (const [index, step] of steps.entries()) {
+      await setTimeout(REST_MS);
+      times[index]?.push((await change(step, turn))?.ms ?? Number.NaN);
+    }
+  return times.map(median);
+}
+
+interface LargeRun {
+  readonly ms: number;
+  readonly peakMegabytes: number;
+}
+
+/** Memory is the resident size of the browser's renderers, which includes the sandbox's worker. It needs `ps`. */
+async function runLarge(browser: Browser, book: string): Promise<LargeRun> {
+  const { page } = await openPacking(browser, book);
+  const devtools = await browser.newBrowserCDPSession();
+  await page.getByRole('tablist').evaluate(
+    (tabs, yaml) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([yaml], 'export.yaml'));
+      tabs.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+    },
+    cloudExport(100, 2_000),
+  );
   const start = performance.now();
-  const slider = document.querySelector('[data-setting="yourWeight"] input') as HTMLInputElement;
-  if (typeof change === 'number') {
-    slider.valueAsNumber = change;
-    slider.dispatchEvent(new Event('input', { bubbles: true }));
-  } else document.querySelector('.file-tabs')?.dispatchEvent(new DragEvent('drop', { dataTransfer }));
-  for (let first = 0, frame = 0, last = 0; last < 180_000; ) {
-    await new Promise(requestAnimationFrame);
-    const isFull = document.querySelector('#picture [data-days="30"]') !== null;
-    // A task that's posted in a frame's callback runs after that frame's paint.
-    await new Promise((resolve) => setTimeout(resolve));
-    const now = performance.now() - start;
-    [frame, last] = [Math.max(frame, now - last), now];
-    if (!isFull) first ||= now;
-    else if (first) return { first, all: now, frame };
+  const finished = page.locator('#picture:not([aria-busy]):has([data-node]):has([data-days="30"])');
+  let peakKilobytes = 0;
+  while ((await finished.count()) === 0) {
+    if (performance.now() - start > LARGE_MS_MAX)
+      throw new Error('The days didn’t fill in within three minutes.');
+    await setTimeout(REST_MS);
+    const { processInfo } = await devtools.send('SystemInfo.getProcessInfo');
+    const renderers = processInfo.flatMap(({ type, id }) => (type === 'renderer' ? id : []));
+    const sizes = execFileSync('ps', ['-o', 'rss=', '-p', renderers.join()], { encoding: 'utf8' }).split(
+      '\n',
+    );
+    peakKilobytes = Math.max(
+      peakKilobytes,
+      sizes.reduce((sum, size) => sum + Number(size), 0),
+    );
   }
-  throw new Error('The days didn’t fill in within three minutes.');
+  const ms = performance.now() - start;
+  await page.close();
+  return { ms, peakMegabytes: peakKilobytes / 1_024 };
 }

@@ -7,7 +7,7 @@ import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { recordedProgram } from '../released/recordings.ts';
 import { codeOf, rewrite, run, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
-import { chooseStarter, openWorkbench } from './workbench.ts';
+import { chooseStarter, openMoreFile, openOptions, openWorkbench } from './workbench.ts';
 
 const drop = (card: Locator, yaml: string): Promise<void> =>
   card.getByRole('tablist').evaluate((element, text) => {
@@ -16,26 +16,35 @@ const drop = (card: Locator, yaml: string): Promise<void> =>
     element.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
   }, yaml);
 
-test('a dot picks its day, and the keyboard leads into one of its Pods and back', async ({ page }) => {
+test('a picked day survives an edit, and the keyboard leads into one of its Pods and back', async ({
+  page,
+}) => {
   const { card, closeUp } = await openWorkbench(page, 'score');
   await chooseStarter(page, 'Pack tightly');
   await expect(closeUp).toContainText('days meet the goal');
-  await expect(closeUp).toContainText(/frees .* nodes?/i);
-  const figure = closeUp.getByRole('button', { name: 'Open Pods that don’t fit' });
+  await expect(closeUp).toContainText('Day 4 shows the biggest gain');
+  const figure = closeUp.getByRole('button', { name: 'All figures' });
   await figure.press('Enter');
-  await expect(closeUp).toContainText('Insufficient cpu');
+  await closeUp.getByText('Pods that don’t fit').click();
+  await expect(closeUp.getByText('Insufficient cpu')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(figure).toBeFocused();
-  await closeUp.locator('[data-day="6"]').last().click();
-  await closeUp.getByRole('button', { name: 'Next day' }).press('Enter');
-  await expect(closeUp).toContainText('Day 7 of 30');
+  // The slider lies over the marks.
+  await closeUp.locator('.day-marks i').nth(5).click({ force: true });
+  await page.keyboard.press('ArrowRight');
+  await expect(closeUp).toContainText('Day 7:');
+  await chooseStarter(page, 'Prefer cheap nodes');
+  await expect(closeUp).toContainText('Day 7: it costs');
+  await openOptions(page);
+  await closeUp.getByRole('button', { name: 'Draw memory' }).click();
+  await expect(closeUp).toContainText('a node’s memory');
   const pod = closeUp.getByRole('button', { name: /^web-1:/ });
   await pod.press('Enter');
   await expect(card.locator('.calls')).toContainText('web-1, node-');
   await expect(closeUp.getByRole('button', { name: 'All Pods' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(pod).toBeFocused();
-  await expect(closeUp).toContainText('Day 7 of 30');
+  await expect(closeUp).toContainText('Day 7:');
 });
 
 test('a pasted export is cut down before it’s saved, and Copy link says that it’s included', async ({
@@ -44,7 +53,7 @@ test('a pasted export is cut down before it’s saved, and Copy link says that i
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { card, closeUp } = await openWorkbench(page, 'score');
-  await card.getByRole('tab', { name: 'cluster.yaml' }).click();
+  await openMoreFile(page, 'cluster.yaml');
   await card.locator('.line', { hasText: 'name: node-1' }).click();
   await page.evaluate((text) => navigator.clipboard.writeText(text), cloudExport(12, 60));
   await page.keyboard.press('ControlOrMeta+v');
@@ -64,14 +73,14 @@ test('a pasted Deployment stays whole, its link waits for the question, and can 
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { card, closeUp } = await openWorkbench(page, 'score');
-  await card.getByRole('tab', { name: 'cluster.yaml' }).click();
+  await openMoreFile(page, 'cluster.yaml');
   await card.locator('.line', { hasText: 'name: node-1' }).click();
   await expect(card.locator('.cm-content')).toBeFocused();
   await page.keyboard.press('ControlOrMeta+Home');
   const deployment = readFileSync('tests/explain/sharing/deployment-with-env.yaml', 'utf8');
   await page.evaluate((text) => navigator.clipboard.writeText(text), `${deployment}---\n`);
   await page.keyboard.press('ControlOrMeta+v');
-  await expect(closeUp).toContainText(/Your cluster.yaml has 6 nodes. Every day, the scheduler gets (?!20 )/);
+  await expect(closeUp).toContainText(/the same (?!20 )\d+ Pods on six nodes/);
   const text = await card.evaluate(({ cell }: CellElement) => cell.text.value);
   expect(text).toContain(`cluster.yaml\n${deployment}`);
   const question = page.getByRole('dialog', { name: 'Put your changes in a link?' });
@@ -93,6 +102,8 @@ test('a pasted Deployment stays whole, its link waits for the question, and can 
 
 test('a large cluster can be stopped after its first days, and a larger one is refused', async ({ page }) => {
   const { card, closeUp } = await openWorkbench(page, 'score');
+  await chooseStarter(page, 'Pack tightly');
+  await expect(closeUp).toContainText('days meet the goal');
   await drop(card, cloudExport(201, 0));
   await expect(card).toContainText('up to 200 nodes');
   await drop(card, cloudExport(60, 900));
@@ -114,7 +125,7 @@ test('an older program gets its day drawn, starters ask before they replace it, 
       .replace('return 0;', 'return node.pods.length ? 77 : 0;'),
   );
   await run(card);
-  await expect(closeUp).toContainText('After 1 day,');
+  await expect(closeUp).toContainText('of 1 day');
   const own = await codeOf(card);
   await chooseStarter(page, 'Pack tightly');
   const offer = card.getByRole('button', { name: 'Use the starter' });

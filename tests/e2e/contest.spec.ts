@@ -84,10 +84,10 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   const startersBills = ['$77.25', '$23.58', '$26.03', '$27.63'];
   await expect(billsOf(step)).toHaveText(startersBills);
   await step.getByRole('button', { name: 'One cheap zone' }).click();
-  await expect(closeUp).toContainText('one-cheap-zone.yaml has 8 nodes');
+  await expect(closeUp.locator('.yours [data-column]')).toHaveCount(8);
   await expect(billsOf(step)).toHaveText(startersBills);
   await step.getByRole('button', { name: 'First cluster' }).click();
-  await expect(closeUp).toContainText('There are six nodes');
+  await expect(closeUp.locator('.yours [data-column]')).toHaveCount(6);
   expect(await violations(step, { part: '#picture' })).toEqual([]);
   const starter = await codeOf(cardOf(step));
   await press(step, 'Hand to the room');

@@ -54,7 +54,7 @@ async function journey(page: Page, root: string): Promise<void> {
 
   await open('workbench/score/');
   await chooseStarter(page, 'Pack tightly');
-  await expect(page.locator('.finding h2')).toContainText(/frees/i);
+  await expect(page.locator('.finding h2')).toContainText('25 of 30 days');
   await page.reload();
   await expect.poll(() => codeOf(cell(page, 'workbench/score.ts'))).toContain('const share');
 

@@ -5,7 +5,7 @@ import { labeling } from '../engine/workbench/trial/trial.ts';
 import { codeOf, editorOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
-import { chooseStarter, openWorkbench } from './workbench.ts';
+import { chooseStarter, openKubectl, openOptions, openWorkbench } from './workbench.ts';
 
 const RETURN = 'return node.name === favorite ? 100 : 0;';
 
@@ -14,45 +14,41 @@ test.use({ editor: 'device', viewport: { width: 1366, height: 768 } });
 test('each workbench has its code, its result and its goal on one screen', async ({ page }) => {
   for (const { name } of workbenches) {
     const { card, closeUp, headline } = await openWorkbench(page, name);
-    await expect(closeUp.getByRole('link', { name: 'Reference' })).toHaveAttribute(
-      'href',
-      /reference\/#\w+$/,
-    );
-    for (const width of [1366, 1024]) {
-      await page.setViewportSize({ width, height: 768 });
-      const parts = [headline, ...(await page.locator('.report h2, .run, .close-up-goal').all())];
+    await expect(card.getByRole('link', { name: 'Reference' })).toHaveAttribute('href', /reference\/#\w+$/);
+    for (const width of [1366, 1024, 820]) {
+      const height = width < 1024 ? 1100 : 768;
+      await page.setViewportSize({ width, height });
+      const parts = [headline, ...(await page.locator('.run, .close-up-goal').all())];
       for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
       await expect(card.locator('.code')).toBeInViewport();
       await expect(closeUp.locator('.close-up-stage')).toBeInViewport({ ratio: 0.99 });
-      expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
+      expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
     }
   }
 });
 
-test('at 1024 px, Result offers a figure, the table unfolds, and state gets a warning', async ({ page }) => {
+test('at 1024 px, a new figure leads, an error keeps the old result, and state gets a caveat', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   const { card, closeUp, headline } = await openWorkbench(page, 'score');
-  const result = page.getByRole('region', { name: 'Result' });
   await chooseStarter(page, 'Pack tightly');
-  await expect(headline).toContainText(/frees/i);
-  await result.getByRole('button', { name: 'Add your own row' }).click();
-  await expect(closeUp.getByRole('button', { name: 'Open busy nodes' })).toBeVisible();
-  await expect(closeUp).not.toHaveAttribute('aria-busy');
-  await expect(page.locator('[data-old]')).toHaveCount(0);
-  const hidden = () => result.locator('.output').evaluate((each) => each.scrollHeight - each.clientHeight);
-  await expect.poll(hidden).toBeLessThanOrEqual(1);
-  const more = closeUp.getByRole('button', { name: /more figures/ });
-  await more.press('Enter');
+  await expect(headline).toContainText('25 of 30 days');
+  await closeUp.getByRole('button', { name: 'All figures' }).click();
+  await closeUp.getByRole('button', { name: 'Add your own figure' }).click();
+  await expect(headline).toContainText('busy nodes');
+  await expect(card.getByRole('tab')).toHaveText(['plugin.ts', 'figures.ts']);
   await expect(closeUp.locator('.figure-row summary').first()).toContainText('busy nodes');
-  await expect(closeUp.getByText('most Pods on one node').first()).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(more).toBeFocused();
+  await closeUp.getByRole('button', { name: 'Back' }).click();
+  await rewrite(card, (text) => withFile(text, 'plugin.ts', 'export const ('));
+  await run(card);
+  await expect(closeUp).toContainText('Last result that worked');
+  await expect(closeUp).toContainText('Bars: busy nodes');
   const counting =
     "let calls = 0;\nexport const plugin = { name: 'Yours', score: () => Math.min(100, calls++) };";
   await rewrite(card, (text) => withFile(text, 'plugin.ts', counting));
   await run(card);
-  await expect(headline).toContainText('Day 1 didn’t repeat');
-  await expect(headline.getByRole('link')).toHaveAttribute('href', /reference\/#keep-state$/);
+  await expect(closeUp.locator('.caveat')).toContainText('We ran day 1 twice');
   // That plugin has no weight.
   await page.locator('#use-it-on-your-cluster summary').click();
   await expect(page.locator('#use-it-on-your-cluster')).toContainText('extender plugin.ts --weight 3 --name');
@@ -91,17 +87,8 @@ test('a wrong field leads to milliCpu and moves nothing, and console.log shows i
   expect(await printed.boundingBox()).toEqual(folded);
 });
 
-test('the divider gives the editor more room, kubectl talks to the run, and a policy runs alone', async ({
-  page,
-}) => {
+test('kubectl talks to the run, and a policy runs alone', async ({ page }) => {
   const { card, closeUp, headline } = await openWorkbench(page, 'mutate');
-  const heightOf = async (): Promise<number> => (await card.locator('.code').boundingBox())?.height ?? 0;
-  const before = await heightOf();
-  await page.getByRole('separator', { name: 'Height of the editor' }).hover();
-  await page.mouse.down();
-  await page.mouse.move(300, 640);
-  await page.mouse.up();
-  expect(await heightOf()).toBeGreaterThan(before + 60);
   await card.getByRole('tab', { name: 'policy.yaml' }).click();
   await card.locator('.line', { hasText: 'Paste a' }).click();
   await expect(card.locator('.cm-content')).toBeFocused();
@@ -110,9 +97,10 @@ test('the divider gives the editor more room, kubectl talks to the run, and a po
     JSON.stringify(labeling("'a'", { matchConditions: [{ name: 'never', expression: 'false' }] })),
   );
   await expect(card).toContainText('We switched off our sample webhook');
+  await openOptions(page);
   await expect(closeUp.getByRole('switch', { name: 'webhook', exact: true })).not.toBeChecked();
   await expect(headline).toHaveText('Your rule ran on none of the requests.');
-  await card.getByRole('link', { name: 'kubectl' }).click();
+  await openKubectl(page);
   await kubectl(page, 'get pods');
   await expect(lastAnswer(page)).toContainText('has-sidecar');
 });
@@ -123,7 +111,7 @@ test('kubectl says that it doesn’t reach the busy days, and its Pods go throug
   const { card } = await openWorkbench(page, 'score');
   await rewrite(card, (code) => code.replace("'none'", "'node-2'"));
   await run(card);
-  await card.getByRole('link', { name: 'kubectl' }).click();
+  await openKubectl(page);
   await expect(page.getByRole('log')).toContainText('The busy days run in their own clusters');
   await page.getByRole('button', { name: 'run nginx --image nginx' }).click();
   await expect(lastAnswer(page)).toContainText('pod/nginx created');

@@ -85,7 +85,6 @@ export async function connectResults(element: CellElement): Promise<void> {
     edit(added.line, 5, added.file);
   };
 
-  const reference = element.dataset['referenceUrl'] ?? '';
   /** The run of the card's current text, once it has ended. */
   const finalRun = computed(() =>
     !cell.runs.running.value &&
@@ -94,14 +93,14 @@ export async function connectResults(element: CellElement): Promise<void> {
       ? cell.runs.result.value.run
       : undefined,
   );
-  /** The card's last run, if it has failed and so isn't drawn. */
+  /** The last run that ended, if it failed and so isn't drawn. */
   const failed = computed(() =>
-    isSetAside.value || state.isFillingIn.value || state.scene.value === playback.scene.value
-      ? undefined
-      : state.scene.value,
+    state.isFillingIn.value || state.scene.value === playback.scene.value ? undefined : state.scene.value,
   );
   const failure = computed(() => {
-    const { day, report } = failed.value ? busyDayIn(failed.value) : {};
+    if (state.isFillingIn.value && busyDayIn(playback.scene.value).day?.repeats === undefined)
+      return undefined;
+    const { day, report } = failed.value && !isSetAside.value ? busyDayIn(failed.value) : {};
     // A plugin can also fail by returning an error's Status, which the card doesn't list.
     const isListed = firstError(store.run.value) !== undefined;
     if (!report || (isListed && !trouble.value)) return trouble.value;
@@ -123,7 +122,6 @@ export async function connectResults(element: CellElement): Promise<void> {
       <StartupsContext.Provider value={startups.value}>
         <Findings
           workbench={workbench}
-          reference={reference}
           closeUp={state.closeUp}
           scene={playback.scene.value}
           clock={clock}
@@ -131,6 +129,7 @@ export async function connectResults(element: CellElement): Promise<void> {
           program={state.program.value}
           label={state.label.value}
           isOld={isOld}
+          isFrozen={failed.value !== undefined}
           waitsForRun={waitsForRun(cell)}
           trouble={failure.value}
           isPending={state.isPending.value}

@@ -23,12 +23,12 @@ import { busyDayIn } from './words.ts';
 
 interface Props extends FrameProps {
   readonly workbench: Workbench;
-  /** The address of the reference's entry for the reader's function. */
-  readonly reference: string;
   /** Takes the finding's place, once the reader has stopped typing. */
   readonly trouble?: { readonly headline: string; readonly caveat?: string } | undefined;
   /** The editor's code has failed, so the scene is from the last run that worked. */
   readonly isOld?: boolean;
+  /** Only the scene is left of that run, so no other day can be drawn. */
+  readonly isFrozen?: boolean;
   /** The scene is from a run that has ended without errors. */
   readonly isJudged?: boolean;
   /** The code is someone else's, so the picture isn't about it yet. */
@@ -46,13 +46,15 @@ interface Props extends FrameProps {
 const WAITING_MS = 700;
 
 export function Findings(props: Props): VNode {
-  const { workbench, closeUp, scene, clock, program, original, label, trouble, isOld, stop, actions } = props;
+  const { workbench, closeUp, scene, clock, program, original, label, trouble, stop, actions } = props;
   const isSlow = useLasting(props.isPending === true, WAITING_MS);
+  // Half-typed code fails all the time.
+  const isOld = useLasting(props.isOld === true, WAITING_MS) || (props.isOld && trouble !== undefined);
   const isWaiting = isSlow && !(stop && isPartial(scene));
   const { day, report, table } = busyDayIn(scene);
   const hasDays = day && report && scene.subject === BUSY_DAY;
   const starters = props.starters && <StarterButtons starters={props.starters} onChoose={props.onStart} />;
-  const note = isOld || trouble ? undefined : label;
+  const note = props.isOld || trouble ? undefined : label;
   return (
     <>
       <div
@@ -64,7 +66,11 @@ export function Findings(props: Props): VNode {
       </div>
       <Options {...props} />
       {program === original && starters}
-      <div class="close-up-picture" data-waiting={isWaiting || isOld || props.waitsForRun || undefined}>
+      <div
+        class="close-up-picture"
+        inert={hasDays && (props.isFrozen || props.waitsForRun)}
+        data-waiting={isWaiting || isOld || props.waitsForRun || undefined}
+      >
         <WithSettings closeUp={closeUp} program={program} set={actions?.set}>
           <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick}>
             {hasDays && (
@@ -100,7 +106,7 @@ export function Findings(props: Props): VNode {
           scene={scene}
           isAttempt={program !== original}
           reached={props.reachedGoals}
-          isJudged={props.isJudged === true && !isOld && !label && !props.waitsForRun}
+          isJudged={props.isJudged === true && !props.isOld && !label && !props.waitsForRun}
         />
       )}
       {props.task}
@@ -114,21 +120,19 @@ function isPartial(scene: Scene): boolean {
 }
 
 function Words(props: Props): VNode {
-  const { workbench, scene, trouble, reference, actions } = props;
+  const { workbench, scene, trouble, actions } = props;
   const { day, report, table } = busyDayIn(scene);
   if (props.waitsForRun) return <Finding headline="This code hasn’t run yet. Read it, and press Run." />;
-  if (trouble) return <Finding headline={trouble.headline} caveat={trouble.caveat} />;
-  if (table) return <AdmissionFinding table={table} paste={<Paste {...props} />} />;
-  if (day && report)
+  if (trouble)
     return (
-      <DaysFinding
-        day={day}
-        report={report}
-        pick={actions?.pick}
-        paste={<Paste {...props} />}
-        reference={reference}
+      <Finding
+        headline={trouble.headline}
+        caveat={trouble.caveat || (props.isOld && day?.hasMovedPods && `Before that: ${report?.headline}`)}
       />
     );
+  if (table) return <AdmissionFinding table={table} paste={<Paste {...props} />} />;
+  if (day && report)
+    return <DaysFinding day={day} report={report} pick={actions?.pick} paste={<Paste {...props} />} />;
   const lack = workbench.kind === 'scheduling' ? 'compares no schedulers' : 'sends no objects to your rule';
   return <Finding headline={`This program ${lack}.`} />;
 }

@@ -84,6 +84,8 @@ export interface DrawingProps<Facts> {
 
 export interface Goal<Facts> {
   readonly text: string;
+  /** Follows the text, and gives the reader a place to start. */
+  readonly idea?: string;
   /** Its number among its step's goals in saved work and classes. By default, that's its position. */
   readonly number?: number;
   /** The goal speaks of Pods that work, so it isn't met if one has failed. */

@@ -46,7 +46,8 @@ export function GoalRow({
       </svg>
       <p role="status">
         <span>{isMet ? 'Done:' : isReached ? 'Goal reached earlier:' : 'Goal:'}</span>{' '}
-        {isMet ? findingOf(goal, scene) : goal?.text} {small && <small>{small}</small>}
+        {isMet ? findingOf(goal, scene) : goal?.text} {!isMet && goal?.idea && <span>{goal.idea} </span>}
+        {small && <small>{small}</small>}
       </p>
       {children}
     </div>

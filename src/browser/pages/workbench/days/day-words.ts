@@ -1,36 +1,51 @@
 /** The caption of the day in view: why it was chosen, and why a Pod got no node. */
 import type { Comparison } from '#engine';
-import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
-import { isChange } from '../../../../engine/workbench/comparison/result.ts';
+import { appsInOneZone, type Side } from '../../../../engine/workbench/comparison/figures.ts';
+import { type ComparisonResult, isChange } from '../../../../engine/workbench/comparison/result.ts';
 import { shortReason } from '../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../explain/questions/run.ts';
 import { counted } from '../../../base/words/count-words.ts';
 import { type Measure, tellingDay } from './measure.ts';
 import { ruleOf, valueInWords } from './outcome.ts';
 
-/** Follows "Day 4". */
+/** The first sentence follows "Day 4". */
 export function dayInWords(
   comparison: Comparison,
+  result: ComparisonResult,
   measure: Measure,
   number: number,
-  hasMovedPods: boolean,
-): string {
-  const refusal = refusalOn(comparison, number, 'with');
-  if (!hasMovedPods) return `: ${refusal ?? 'every Pod fits.'}`;
+): [summary: string, trouble: string] {
+  if (!result.hasMovedPods) return [`: ${refusalOn(comparison, number, 'with') ?? 'every Pod fits.'}`, ''];
   const kind = measure.verdict === 'better' ? 'gain' : measure.verdict === 'worse' ? 'loss' : 'difference';
-  const choice = isChange(measure) && number === tellingDay(measure) ? ` shows the biggest ${kind}` : '';
-  const before = measure.without[number - 1] ?? 0;
-  const after = measure.with[number - 1] ?? 0;
+  const isBiggest =
+    result.outcome === 'changed' && isChange(measure) && number === tellingDay(comparison, measure);
+  const varies = new Set(measure.with.map((value, day) => value - (measure.without[day] ?? 0))).size > 1;
+  const choice = varies ? ` shows the biggest ${kind}` : ` shows the same ${kind} as every day`;
+  return [`${isBiggest ? choice : ''}: ${valuesOn(measure, number)}.`, troubleOn(comparison, result, number)];
+}
+
+function valuesOn(measure: Measure, number: number): string {
+  const before = valueInWords(measure, measure.without[number - 1] ?? 0);
+  const after = valueInWords(measure, measure.with[number - 1] ?? 0);
+  const other = before === after ? 'either way' : `instead of ${before}`;
+  if (measure.figure === 'cost') return `it costs ${after} ${other}`;
+  if (measure.figure === 'nodes') return `it uses ${counted(Number(after), 'node')} ${other}`;
+  if (measure.figure !== 'pending') return `“${measure.name}” is ${after} ${other}`;
+  if (after === '0') return before === after ? 'every Pod fits either way' : 'every Pod now fits';
+  return `${after === '1' ? '1 Pod gets' : `${after} Pods get`} no node${before === after ? '' : ','} ${other}`;
+}
+
+/** The worst thing that happens with the rule on this day, or else without it. */
+function troubleOn(comparison: Comparison, { harms }: ComparisonResult, number: number): string {
   const rule = ruleOf(comparison);
+  const refusal = refusalOn(comparison, number, 'with');
   const usual = refusalOn(comparison, number, 'without');
-  const reason = refusal ? ` With ${rule}, ${refusal}` : usual ? ` Without ${rule}, ${usual}` : '';
-  const other = before === after ? 'either way' : `instead of ${valueInWords(measure, before)}`;
-  if (measure.figure !== 'pending') {
-    const name = measure.figure === 'cost' ? 'the cost' : `“${measure.name}”`;
-    return `${choice}: ${name} is ${valueInWords(measure, after)} ${other}.${reason}`;
-  }
-  if (after === 0) return `${choice}: every Pod ${before > 0 ? 'now fits' : 'fits either way'}.${reason}`;
-  return `${choice}: there’s no node for ${counted(after, 'Pod')} ${other}.${reason}`;
+  const exposed = appsInOneZone(comparison, comparison.days[number - 1]?.with.places ?? []).find((app) =>
+    harms.some((harm) => harm.kind === 'one zone' && harm.app === app),
+  );
+  if (exposed) return `With ${rule}, ${exposed} is in one zone${refusal ? `, and ${refusal}` : '.'}`;
+  if (refusal) return `${refusal === usual ? 'On both sides' : `With ${rule}`}, ${refusal}`;
+  return usual ? `With the default scheduler, ${usual}` : '';
 }
 
 function refusalOn({ days, nodes, pods }: Comparison, number: number, side: Side): string | undefined {
@@ -44,6 +59,8 @@ function refusalOn({ days, nodes, pods }: Comparison, number: number, side: Side
   const name = nameOf(pod.key);
   const reason = shortReason(first.reason);
   if (reason.includes(` ${nodes.length} Insufficient cpu`))
-    return `${name} needs ${counted((pod.requests['cpu'] ?? 0) / 1_000, 'CPU')}, and no node has that much left.`;
-  return reason.startsWith('0/') ? `${name} gets “${reason}”` : `${name} has no node. ${reason}`;
+    return `no node has ${counted((pod.requests['cpu'] ?? 0) / 1_000, 'CPU')} left for the Pod ${name}.`;
+  return reason.startsWith('0/')
+    ? `the scheduler refuses ${name}: “${reason}”`
+    : `${name} has no node. ${reason}`;
 }

@@ -4,7 +4,7 @@ import { inDays } from '../../../../engine/workbench/comparison/finding.ts';
 import { counted, countOf } from '../../../base/words/count-words.ts';
 import { BUSY_DAY, VIEW } from '../../../pictures/close-ups/close-up.ts';
 import { type Day, viewOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
-import { Finding, Gain, Harm, withCode } from '../finding.tsx';
+import { Finding, Gain, Harm } from '../finding.tsx';
 import { fittingDays } from './measure.ts';
 import type { Phrase } from './outcome.ts';
 import type { DaysReport } from './with-report.ts';
@@ -19,12 +19,10 @@ export interface DaysProps {
 interface Props extends DaysProps {
   /** The button "Paste your cluster". */
   readonly paste: ComponentChildren;
-  /** The address of the reference. */
-  readonly reference: string;
 }
 
 export function DaysFinding(props: Props): VNode {
-  const { day, report, pick, paste, reference } = props;
+  const { day, report, pick, paste } = props;
   const { headline, lines, caveats, unplaced } = report;
   const usual = `The default scheduler fits all Pods on ${fittingDays(unplaced.without)} of ${inDays(unplaced.without.length)}.`;
   if (!report.isEdited && !day.isConfigured && day.outcome === 'unmoved')
@@ -36,16 +34,8 @@ export function DaysFinding(props: Props): VNode {
         </p>
       </Finding>
     );
-  const caveat = caveats.length > 0 && (
-    <>
-      {withCode(caveats.join(' '))}{' '}
-      {day.repeats === false && (
-        <a href={reference.replace(/#.*|$/, '#keep-state')}>How to make days repeat</a>
-      )}
-    </>
-  );
   return (
-    <Finding headline={headline} caveat={caveat}>
+    <Finding headline={headline} caveat={caveats.join(' ')}>
       {lines.map(({ phrases, day: example }, index) => (
         <p key={index}>
           {phrases.map(marked)}{' '}

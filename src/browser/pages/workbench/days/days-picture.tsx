@@ -45,7 +45,7 @@ export function DaysPicture(props: Props): VNode {
       <Strip day={day} report={report} pick={pick} />
       <p class="day-caption">
         <b>Day {day.number}</b>
-        {report.caption}
+        {report.caption[0]} <small>{report.caption[1]}</small>
       </p>
       <div class="day-charts">
         <div>
@@ -57,7 +57,7 @@ export function DaysPicture(props: Props): VNode {
           <h3>With {report.rule}</h3>
           {isUnmoved ? (
             <div class="invitation">
-              <p>{whyUnmoved(day, point)}</p>
+              <p>{whyUnmoved(day, point).replace('. ', '.\n')}</p>
               {starters}
             </div>
           ) : (

@@ -43,12 +43,15 @@ export function measureOf(comparison: Comparison, result: ComparisonResult): Mea
 }
 
 /** The day with the biggest difference, counted from 1. If the figure didn't change, it's a day that ends alike on both sides. */
-export function tellingDay(measure: Measure): number {
+export function tellingDay(comparison: Comparison, measure: Measure): number {
   const direction = Math.sign(changeOf(measure));
   const ranks = measure.with.map((after, day) => {
     const before = measure.without[day] ?? 0;
     if (!isChange(measure)) return after === before ? Number(after > 0) : -Math.abs(after - before);
     return measure.countsDays && before > 0 && after > 0 ? 0 : direction * (after - before);
   });
-  return ranks.indexOf(Math.max(...ranks)) + 1;
+  const best = ranks.flatMap((rank, day) => (rank === Math.max(...ranks) ? day : []));
+  // Among equals, a day on which every Pod fits distracts least.
+  const unplaced = unplacedOf(comparison).with;
+  return (best.find((day) => unplaced[day] === 0) ?? best[0] ?? 0) + 1;
 }

@@ -22,7 +22,7 @@ import {
 import { changeOf } from '../../../../engine/workbench/comparison/shift.ts';
 import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
 import { ruleNameOf } from '../../../../engine/workbench/comparison/summary.ts';
-import { changedRows, fittingDays, type Measure, ownRows, unplacedOf } from './measure.ts';
+import { changedRows, fittingDays, type Measure, ownRows } from './measure.ts';
 
 export type Phrase = string | { readonly words: string; readonly isGain: boolean };
 
@@ -50,19 +50,21 @@ export function outcomeOf(comparison: Comparison, result: ComparisonResult, meas
     );
 
   const changed = changedRows(comparison, result);
-  const others = changed.filter(({ figure }) => figure !== measure.figure);
+  const fit = changed.find(({ figure, countsDays }) => countsDays && figure !== measure.figure);
+  const others = changed.filter((row) => row.figure !== measure.figure && row !== fit);
   const gains = others.filter((row) => changeOf(row) < 0);
   const harms = appHarms(comparison, result);
   const isToldByApp = ({ figure, hasHarm, without }: Row) =>
     figure === 'zones' && hasHarm && !without.some(Boolean);
   const costs = others.filter((row) => changeOf(row) > 0 && !isToldByApp(row));
-  const isGoodSoFar = gains.length > 0 || measure.verdict !== 'worse';
+  const isGoodSoFar = gains.length > 0 || (fit ?? measure).verdict !== 'worse';
   const remarks = [
     ...ownRows(result).flatMap((row) => (row === measure ? [] : ownInWords(row))),
     ...(changed.length === 0 ? lesserEffects(comparison, result, measure) : []),
   ];
   const lines: OutcomeLine[] = [];
   if (remarks.length > 0) lines.push({ phrases: [remarks.join(' ')] });
+  if (fit) lines.push(fitLine(fit));
   if (gains.length > 0) lines.push(averageDay('An', gains));
   if (costs.length > 0) lines.push(averageDay(isGoodSoFar ? 'But an' : 'An', costs));
   for (const [index, { phrases, day }] of harms.entries())
@@ -73,25 +75,48 @@ export function outcomeOf(comparison: Comparison, result: ComparisonResult, meas
         measure.verdict === 'worse' ? 'We measured no gain in return.' : 'No figure got clearly worse.',
       ],
     });
-  return { headline: headlineOf(rule, measure), lines };
+  return { headline: headlineOf(rule, measure, result), lines };
 }
 
 /** What makes the two sides differ, as a singular noun. */
 export const ruleOf = (comparison: Comparison): string => ruleNameOf(comparison).replace('changes', 'rule');
 
-function headlineOf(rule: string, measure: Measure): string {
+function headlineOf(rule: string, measure: Measure, { hasMovedPods }: ComparisonResult): string {
+  const subject = capitalized(rule);
   if (measure.figure === 'own') return ownInWords(measure);
-  const days = inDays(measure.with.length);
-  const before = fittingDays(measure.without);
-  const after = fittingDays(measure.with);
+  if (missesTheProblem(measure)) return `No more Pods fit with ${rule}.`;
   if (!isChange(measure))
-    return before === measure.with.length || after < before
-      ? 'No figure changed by more than chance.'
-      : `No more Pods fit${after > before ? ' than chance would explain' : ` with ${rule}`}.`;
-  if (measure.countsDays)
-    return `${capitalized(rule)} fits all Pods on ${after} of ${days}, ${after > before ? 'up' : 'down'} from ${before}.`;
-  const [verb, amount, rest] = clauseOf(measure);
-  return `With ${rule}, an average day ${verb}${amount}${rest}.`;
+    return hasMovedPods
+      ? `${subject} moves Pods, but no figure clearly changed.`
+      : 'No figure clearly changed.';
+  if (measure.countsDays) return `${subject} fits all Pods on ${fitInWords(measure).join('')}`;
+  const before = valueInWords(measure, meanOf(measure.without));
+  const [verb, amount] = clauseOf(measure);
+  const falls = changeOf(measure) < 0;
+  return measure.figure === 'cost'
+    ? `${subject} ${falls ? 'cuts' : 'raises'} the average cost from ${before} to ${amount}.`
+    : `${subject} ${verb}${amount} on average, ${falls ? 'down' : 'up'} from ${before}.`;
+}
+
+/** Whether the default scheduler leaves Pods without a node, and the rule doesn't help. */
+const missesTheProblem = (unplaced: Measure): boolean =>
+  !isChange(unplaced) &&
+  unplaced.without.some(Boolean) &&
+  fittingDays(unplaced.with) <= fittingDays(unplaced.without) &&
+  Math.round(changeOf(unplaced)) >= 0;
+
+function fitInWords(unplaced: Measure): [days: string, rest: string] {
+  const before = fittingDays(unplaced.without);
+  const after = fittingDays(unplaced.with);
+  const rest = after === before ? ' either way' : `, ${after > before ? 'up' : 'down'} from ${before}`;
+  const doubt = after === before || isChange(unplaced) ? '' : ', which could be chance';
+  return [`${after} of ${inDays(unplaced.with.length)}`, `${rest}${doubt}.`];
+}
+
+function fitLine(unplaced: Measure): OutcomeLine {
+  const [words, rest] = fitInWords(unplaced);
+  const isGain = unplaced.verdict === 'better';
+  return { phrases: [isGain ? 'All Pods fit on ' : 'But all Pods fit on ', { words, isGain }, rest] };
 }
 
 function ownInWords(row: Row): string {
@@ -105,14 +130,11 @@ function lesserEffects(
   { rows, leading, shift }: ComparisonResult,
   measure: Measure,
 ): string[] {
-  const unplaced = unplacedOf(comparison);
-  const before = fittingDays(unplaced.without);
-  const after = fittingDays(unplaced.with);
   const lesser = [leading, ...rows].find((row) => row && isSearched(row) && isChange(row));
-  const fit = `All Pods fit on ${after} of ${inDays(comparison.days.length)}, and ${after === before ? 'also ' : ''}on ${before} without ${ruleOf(comparison)}.`;
+  const isOwn = measure.figure === 'own';
   return [
-    ...(measure.figure === 'own' ? [] : [fit]),
-    ...(headlineOf('', measure).startsWith('No figure') ? [] : ['Our other figures didn’t clearly change.']),
+    ...(isOwn ? [] : [`All Pods fit on ${fitInWords(measure).join('')}`]),
+    ...(isOwn || missesTheProblem(measure) ? ['Our other main figures didn’t clearly change.'] : []),
     ...(comparison.changesPreemption ? [preemptionsOf(comparison.days)] : []),
     ...(lesser && !isChange(measure) ? [`${movementOf(lesser, shift)}.`] : []),
   ];

@@ -13,6 +13,7 @@ export function Strip({ day, report, pick }: DaysProps): VNode {
   const [wanted, setWanted] = useState({ day, number: day.number });
   const number = wanted.day === day ? wanted.number : day.number;
   const sides: Side[] = day.outcome === 'unmoved' ? ['without'] : ['without', 'with'];
+  const isCaused = (pods: number, at: number): boolean => pods > 0 && measure.without[at] === 0;
   const choose = (next: number): void => {
     setWanted({ day, number: Math.min(next, measure.with.length) });
     pick?.(VIEW + viewOf(next, day.resource));
@@ -26,7 +27,14 @@ export function Strip({ day, report, pick }: DaysProps): VNode {
       <p>
         <span class="needs-script">Select a day.</span>
         {measure.countsDays ? (
-          <span class="missed">A Pod got no node</span>
+          <span>
+            <span class="missed">A Pod got no node</span>{' '}
+            {measure.with.some(isCaused) && (
+              <span class="missed" data-caused>
+                only with {rule}
+              </span>
+            )}
+          </span>
         ) : (
           <span>Bars: {measure.name}</span>
         )}
@@ -40,7 +48,7 @@ export function Strip({ day, report, pick }: DaysProps): VNode {
                 <i
                   key={at}
                   class={pods > 0 ? 'missed' : undefined}
-                  data-caused={(pods > 0 && measure.without[at] === 0) || undefined}
+                  data-caused={isCaused(pods, at) || undefined}
                 />
               ))}
             </div>
@@ -53,7 +61,7 @@ export function Strip({ day, report, pick }: DaysProps): VNode {
         <input
           type="range"
           aria-label="Day"
-          aria-valuetext={`Day ${number}${number === day.number ? caption : ''}`}
+          aria-valuetext={`Day ${number}${number === day.number ? caption.join(' ') : ''}`}
           min={1}
           max={day.plannedDays}
           value={number}

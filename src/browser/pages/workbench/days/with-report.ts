@@ -17,8 +17,8 @@ export interface DaysReport extends DaysOutcome {
   readonly unplaced: Measure;
   /** Code is in backquotes. */
   readonly caveats: readonly string[];
-  /** Follows "Day 4". */
-  readonly caption: string;
+  /** The summary follows "Day 4". */
+  readonly caption: readonly [summary: string, trouble: string];
   /** The reader has changed the book's code, or has a plugin that acts. */
   readonly isEdited: boolean;
   /** The day that the reader picked, or 0. */
@@ -50,13 +50,13 @@ const pickedIn = (view = ''): number => Number.parseInt(view, 10) || 0;
 function withDay(run: Run, view = '0'): string {
   const comparison = daysOf(run);
   if (!comparison || pickedIn(view)) return view;
-  return view.replace('0', `${tellingDay(measureOf(comparison, cachedResultOf(comparison)))}`);
+  return view.replace('0', `${tellingDay(comparison, measureOf(comparison, cachedResultOf(comparison)))}`);
 }
 
 function reportOf(comparison: Comparison, number: number, picked: number, isEdited = false): DaysReport {
   const result = cachedResultOf(comparison);
   const measure = measureOf(comparison, result);
-  const { outcome, untested, hasMovedPods } = result;
+  const { outcome, untested } = result;
   const gaps = untested.filter(({ figure }) => figure === undefined);
   const caveats = caveatsOf(comparison, result);
   if (outcome !== 'untested' && untested.length > 0)
@@ -68,14 +68,13 @@ function reportOf(comparison: Comparison, number: number, picked: number, isEdit
   if (outcome === 'unmoved') caveats.push('On these days, Pods only arrive. None restarts or finishes.');
   if (comparison.days.length < comparison.plannedDays && !comparison.days.at(-1)?.with.error)
     caveats.push(`Only ${comparison.days.length} of the ${comparison.plannedDays} days have run.`);
-  const judged: Measure = outcome === 'untested' ? { ...measure, verdict: 'not tested' } : measure;
   return {
     ...outcomeOf(comparison, result, measure),
     rule: ruleOf(comparison),
     measure,
     unplaced: unplacedOf(comparison),
     caveats,
-    caption: dayInWords(comparison, judged, number, hasMovedPods),
+    caption: dayInWords(comparison, result, measure, number),
     isEdited: isEdited || comparison.days.some((day) => day.with.hasPluginActed),
     picked,
   };

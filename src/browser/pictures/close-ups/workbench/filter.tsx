@@ -11,11 +11,12 @@ export const closeUp: typeof lesson = {
   goals: [
     {
       ...dayGoal(
-        'keep room for ml, so that every Pod fits and each app runs in two zones',
+        'Fit all Pods on 27 of 30 days, with each app in two zones.',
         'every Pod fits and each app has two zones',
         isSafeDay,
       ),
       number: 2,
+      idea: 'Can you keep room for ml?',
     },
   ],
 };

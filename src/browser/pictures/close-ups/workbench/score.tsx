@@ -6,7 +6,7 @@ import { pluginSettings } from '../steps/score/settings.ts';
 import { closeUp as lesson, weights } from '../steps/score.tsx';
 
 const roomForMl = dayGoal(
-  'fit every Pod',
+  'Fit all Pods on 27 of 30 days.',
   'every Pod fits',
   ({ pending, waiting }) => pending + waiting === 0,
 );
@@ -15,16 +15,16 @@ export const closeUp: typeof lesson = {
   ...lesson,
   program: 'workbench/score.ts',
   settings: pluginSettings,
-  Controls: () => <Slider setting="yourWeight" label="Yours" options={weights} />,
+  Controls: () => <Slider setting="yourWeight" label="Weight" options={weights} />,
   goals: [
     {
       ...roomForMl,
       number: 3,
-      text: 'Fit all Pods on 27 of 30 days. What if the small nodes filled up first?',
+      idea: 'What if the small nodes filled up first?',
     },
     {
       ...dayGoal(
-        'fit every Pod on four nodes, with each app in two zones',
+        'On 27 of 30 days, fit every Pod on four nodes, with each app in two zones.',
         'four nodes are enough and each app has two zones',
         isLeanDay,
       ),

@@ -119,6 +119,7 @@ function Nodes({
   zones,
   turned,
   hasNotes,
+  lanes,
   xOf,
 }: Props & Layout): ComponentChildren {
   const spans = zones.map((zone) => columns.flatMap((column, at) => (column.zone === zone ? xOf(at) : [])));
@@ -129,7 +130,7 @@ function Nodes({
     <>
       {columns.map(({ name, shortName, capacity, notes, node }, at) => (
         <At key={at} spot={[xOf(at), floor]}>
-          <title>{[name, ...notes].join(', ')}</title>
+          <title data-column={name}>{[name, ...notes].join(', ')}</title>
           <At spot={[0, (-scale * capacity) / 2]}>
             <Box
               width={pitch - 2}
@@ -160,7 +161,7 @@ function Nodes({
       ))}
       {spans.map((xs, at) => (
         <At key={at} spot={[sum(xs) / xs.length, bottom - 19]}>
-          <Box width={xs.length * pitch - 3} height={1.5} fill="var(--mid)" />
+          {lanes === 1 && <Box width={xs.length * pitch - 3} height={1.5} fill="var(--mid)" />}
           <Text y={9} width={xs.length * pitch + 3}>
             {zoneNames[at] ?? ''}
           </Text>
@@ -201,8 +202,8 @@ function Pods(props: Props & Layout): ComponentChildren {
         opacity={4 * fallen}
       >
         {!pod && <title>{title}</title>}
-        <PodBlock app={app} width={pitch - 5} height={Math.max(1, height - 1)} />
-        {height > 16 && widthOf(name, { isCode: true }) < pitch - 4 && (
+        <PodBlock app={app} width={pitch - 3 - 2 * lanes} height={Math.max(1, height - lanes)} />
+        {height > 16 && widthOf(name, { isCode: true }) < pitch - 4 * lanes && (
           <Text y={-1} color="#1b2030" isCode>
             {name}
           </Text>

@@ -100,11 +100,10 @@ function Members({ day, open }: Props): ComponentChildren {
       <p>{open.members.length > 0 ? `${rows}:` : none}</p>
       {open.members.map((member) => (
         <div key={member.name} class="figure-member">
-          <span translate={false}>
-            {member.name} <small>{member.note}</small>
-          </span>
+          <span translate={false}>{member.name}</span>
           <span>{shownNumber(open, member.without)}</span>
           <span>{shownNumber(open, member.with)}</span>
+          {member.note && <small translate={false}>{member.note}</small>}
         </div>
       ))}
     </>

@@ -13,13 +13,13 @@ const isBooks = (day: Day): boolean => day.digest === BOOK_DIGEST && day.planned
 
 /** @param success what's true of a good day, such as `every Pod fits` */
 export function dayGoal(
-  task: string,
+  text: string,
   success: string,
   isGood: (figures: DayFigures) => boolean,
 ): Goal<{ readonly day?: Day }> {
   const goodDays = (figures: readonly DayFigures[] = []): number => figures.filter(isGood).length;
   return {
-    text: `On ${NEEDED} of ${DAYS} busy days, ${task}.`,
+    text,
     isMet: ({ day }) =>
       day?.repeats === true &&
       day.outcome !== 'untested' &&
