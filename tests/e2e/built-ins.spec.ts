@@ -92,7 +92,7 @@ test('errors of the cell, of the cluster and of the page are told apart, in word
       "import { Cluster } from '#engine';\nconst cluster = new Cluster();\nawait cluster.until({ pod: 'nobody', phase: 'Running' });",
       'The cluster',
     ],
-    ["import { display } from '#engine';\nfor (let i = 0; i < 3000; i++) display(i);", 'This page'],
+    ["import { host } from '#engine';\nfor (let i = 0; i < 6000; i++) host.checkpoint();", 'This page'],
   ] as const) {
     await cell.evaluate((element, text) => (element as CellElement).cell.write(text, 'typed'), program);
     await run(cell);

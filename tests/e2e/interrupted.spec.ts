@@ -44,7 +44,7 @@ test('a program that runs away is ended', async ({ page }) => {
   await test.step('10 MB of output is cut, and said so', async () => {
     await rewrite(card, () => "for (let i = 0; i < 100; i++) console.log('x'.repeat(100_000));");
     await run(card);
-    await expect(outputOf(card)).toContainText('only the first million characters');
+    await expect(outputOf(card)).toContainText('… and 80 more messages');
   });
 });
 

@@ -74,6 +74,14 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
     expect((await statusOf(card).boundingBox())?.height, 'the status has one line').toBeLessThan(25);
   });
 
+  await test.step('Escape closes the definition that F12 opens', async () => {
+    await card.locator('.view-line', { hasText: 'const favorite' }).click({ position: { x: 80, y: 8 } });
+    await page.keyboard.press('F12');
+    await expect(card.locator('.peekview-widget')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(card.locator('.peekview-widget')).toBeHidden();
+  });
+
   await test.step('a type error in the other tab leads there, and a missing weight is none', async () => {
     await rewrite(card, (text) =>
       text.replace('export const weight = 3;', '').replace('const taint', 'display(plugin.nam);\n$&'),
@@ -89,7 +97,8 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
     await rewrite(card, (text) => text.replace(': 0;', ': 2000;'));
     await run(card);
     await expect(statusOf(card)).toContainText('error');
-    await expect(outputOf(card)).toContainText('nginx stays Pending');
+    await expect(card.locator('.result')).toContainText('nginx stays Pending');
+    await page.getByRole('button', { name: 'Show the picture' }).click();
     await outputOf(card).getByRole('button', { name: 'plugin.ts, line 9' }).click();
     await expect(card.getByRole('textbox', { name: 'Editor for plugin.ts' })).toBeFocused();
     await use(card, 'Changes');

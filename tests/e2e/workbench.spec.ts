@@ -54,9 +54,7 @@ test('at 1024 px, a new figure leads, an error keeps the old result, and state g
   await expect(page.locator('#use-it-on-your-cluster')).toContainText('extender plugin.ts --weight 3 --name');
 });
 
-test('a wrong field leads to milliCpu and moves nothing, and console.log shows its first lines', async ({
-  page,
-}) => {
+test('a wrong field leads to milliCpu and doesn’t move the code', async ({ page }) => {
   const { card, headline, problems } = await openWorkbench(page, 'score');
   await card.locator('.line', { hasText: RETURN }).click();
   await expect(editorOf(card).locator(':focus')).toBeAttached();
@@ -65,26 +63,13 @@ test('a wrong field leads to milliCpu and moves nothing, and console.log shows i
     text.replace(RETURN, 'const used = node.requested.cpu;\n  return used / 100;'),
   );
   await run(card);
-  await expect(headline).toHaveText('Your program has an error.');
+  await expect(headline).toHaveText('Your plugin failed on day 1.');
   await expect(problems).toContainText('NaN');
   await expect(problems).toContainText('requested.milliCpu');
   await expect(problems).toContainText("plugin.ts, line 10 Property 'cpu' does not exist", {
     timeout: 60_000,
   });
-  expect(await editorOf(card).boundingBox()).toEqual(before);
-
-  await rewrite(card, (text) => text.replace(RETURN, 'console.log(node.name);\n    return 0;'));
-  await run(card);
-  const printed = page.getByRole('region', { name: 'Console' });
-  await expect(printed.locator('pre')).toHaveText(/^node-\d\nnode-\d\nnode-\d$/);
-  const more = printed.getByRole('button', { name: /^\d,\d{3} more lines$/ });
-  await expect(more).toBeInViewport();
-  await expect(problems).toContainText('None');
-  const folded = await printed.boundingBox();
-  await more.press('Enter');
-  expect((await printed.boundingBox())?.height).toBeGreaterThan(300);
-  await printed.getByRole('button', { name: 'Show less' }).press('Enter');
-  expect(await printed.boundingBox()).toEqual(folded);
+  expect((await editorOf(card).boundingBox())?.y).toBe(before?.y);
 });
 
 test('kubectl talks to the run, and a policy runs alone', async ({ page }) => {

@@ -30,7 +30,7 @@ import { Findings } from './findings.tsx';
 import { goodScene } from './good-scene.ts';
 import { withOwnFigure } from './own-figure.ts';
 import { offerPastedCluster } from './pasted-cluster.ts';
-import { problemsOf } from './problems.tsx';
+import { keepCursorInView, problemsOf } from './problems.tsx';
 import { offerProfiles } from './profiles.ts';
 import { connectSampleWebhook } from './sample-webhook.ts';
 import { showSide } from './sides.ts';
@@ -157,17 +157,24 @@ export async function connectResults(element: CellElement): Promise<void> {
   playback.scene.subscribe(
     (scene) => (busyDayIn(scene).table || state.isFillingIn.peek()) && clock.seek(clock.end.peek()),
   );
-  cell.playback.callsOf.value ||= source.original;
+  // After an error, the card's result leaves out what was printed later.
+  const outputs = computed(() => {
+    const result = cell.runs.result.value;
+    const run = store.latest.peek();
+    return (run && run.id === result?.run ? run : (result ?? built)).outputs;
+  });
+  cell.extensions.add({ outputs });
   effect(() => {
     if (state.isFillingIn.value) return;
-    const { calls = [], subject } = state.scene.value;
-    // The scene knows which of the 30 days is in view.
-    if (!isSetAside.value && cell.playback.calls.value !== calls) cell.playback.calls.value = calls;
-    cell.playback.drawnPod.value = subject && nameOf(subject);
+    const scene = state.scene.value;
+    cell.playback.drawnDay.value = busyDayIn(scene).day?.number;
+    cell.playback.drawnPod.value = scene.subject && nameOf(scene.subject);
   });
   const picture = document.getElementById('picture') as HTMLElement;
   takeOver(<LiveFindings />, picture);
-  takeOver(<LiveReport />, element.querySelector('.report') as HTMLElement);
+  const report = element.querySelector('.report') as HTMLElement;
+  takeOver(<LiveReport />, report);
+  keepCursorInView(cell, report);
   effect(() => void (picture.ariaBusy = state.isPending.value ? 'true' : null));
   picture.dataset['ready'] = '';
 

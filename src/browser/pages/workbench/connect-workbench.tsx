@@ -4,6 +4,7 @@ import { CardButtons, CardText } from '../../widgets/cell/card.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
 import type { Colors } from '../../widgets/cell/code-lines.tsx';
+import { CallsButton } from './calls-button.tsx';
 import { takeClusters } from './files/own-cluster.ts';
 import { forLargeCluster } from './large-cluster.ts';
 import { foldedIn, MoreFiles } from './more-files.tsx';
@@ -45,7 +46,9 @@ function WorkbenchCard({ cell, colors, reference }: Props): VNode {
           <Starters cell={cell} />
         </div>
       </CardText>
-      <CardButtons cell={cell} />
+      <CardButtons cell={cell}>
+        <CallsButton cell={cell} />
+      </CardButtons>
     </>
   );
 }

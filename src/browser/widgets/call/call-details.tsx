@@ -20,7 +20,7 @@ interface Props {
 
 /** The fields that most rules read. */
 const OPEN_ARGUMENTS = ['node', 'scores', 'request', 'request/object'];
-const OPEN_RESULTS = ['patch', 'status', 'reasons', 'warnings'];
+const OPEN_RESULTS = ['patch', 'patch/0', 'status', 'reasons', 'warnings'];
 
 export function CallDetailsView({ cell, code, call, details }: Props): VNode {
   const { returned, given, logs, omittedLogs } = details;

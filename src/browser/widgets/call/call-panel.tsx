@@ -33,7 +33,13 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
   const isOld = useLasting(shown !== undefined && shown.code !== cell.text.value);
   const result = cell.runs.result.value;
   const errors = result?.outputs.filter(({ kind }) => kind === 'error') ?? [];
-  const hasTheError = !showsOutput && !!details?.error && errors.length === 1 && result?.code === shown?.code;
+  // Below the code, the call may be out of view while the reader types.
+  const hasTheError =
+    (isBeside || !!result?.wasAskedFor) &&
+    !showsOutput &&
+    !!details?.error &&
+    errors.length === 1 &&
+    result?.code === shown?.code;
   useLayoutEffect(() => {
     card.toggleAttribute('data-error-in-call', hasTheError);
     return () => card.removeAttribute('data-error-in-call');
@@ -89,7 +95,7 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
           </div>
         )}
         <p class="call-note" role="status">
-          {hasNoCalls && showsOutput && 'No plugin or hook was called in this run.'}
+          {hasNoCalls && showsOutput && 'No plugin or webhook was called in this run.'}
           {shown && !showsOutput && notesOn(cell, shown, isOld)}
         </p>
       </div>
@@ -98,7 +104,9 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
 }
 
 function headlineOf(call: NumberedCall): string {
-  const { method, object, input, result } = call;
+  const { method, object, result } = call;
+  // An object's name can be an ordinary word, such as `plain`.
+  const input = method === 'review' ? `“${call.input}”` : call.input;
   const who = method === 'review' ? 'Your hook' : 'Your plugin';
   if (hasFailed(call)) return `${who} failed on ${input}${isPerNode(call) ? ` for ${object}` : ''}.`;
   if (method === 'score' && Number.isFinite(Number(result)))
@@ -131,7 +139,7 @@ function Missing({ shown }: { readonly shown: ShownCall | undefined }): VNode {
   if (!list)
     return <p class="call-missing">This run’s calls weren’t kept. Press Run to record them again.</p>;
   if (!wanted || 'turn' in wanted)
-    return <p class="call-missing">No plugin or hook was called in this run.</p>;
+    return <p class="call-missing">No plugin or webhook was called in this run.</p>;
   return (
     <div class="call-missing">
       <p>This call’s arguments and logs weren’t kept.</p>

@@ -20,7 +20,7 @@ export interface ShownCall {
 
 export class OpenedCall {
   readonly wanted = signal<Wanted | undefined>(undefined);
-  /** The day that the reader has picked. Until then, it's the picture's day, or the one that failed. */
+  /** The day that the reader has picked. Until then, it's the picture's day, or one that has failed. */
   readonly day = signal<number | undefined>(undefined);
   /** The button that opened the call, unless a failure did. */
   readonly opener = signal<HTMLElement | undefined>(undefined);
@@ -41,7 +41,7 @@ export class OpenedCall {
     let loaded: readonly unknown[] = [];
     const stop = effect(() => {
       const { code = source.original, id, failedDay } = playback.calledRun.value ?? {};
-      const day = this.day.value ?? failedDay ?? playback.drawnDay.value;
+      const day = this.day.value ?? failedDay ?? this.shown.peek()?.list?.day ?? playback.drawnDay.peek();
       const wanted = this.wanted.value;
       const turn = ++this.#turn;
       const question = [code, id, day, wanted];

@@ -26,7 +26,10 @@ const MAIN_FIELDS: ReadonlyMap<string, readonly string[]> = new Map([
   ['node', ['name', 'labels', 'allocatable', 'requested', 'pods', 'taints', 'node']],
   ['request', ['operation', 'name', 'namespace', 'object', 'oldObject', 'userInfo']],
 ]);
-const PREVIEW_FIELDS = 5;
+/** A folded object shows fields until they've taken about this many characters. */
+const PREVIEW_CHARS = 28;
+/** These fields tell one folded object from another. */
+const LEADING = /^(?:name|metadata|containers)$/;
 
 export function ValueTree({ label, table, openAtFirst }: Props): VNode {
   const [open, setOpen] = useState(openAtFirst);
@@ -128,8 +131,16 @@ function previewOf(table: ValueTable, value: TableValue, depth: number): Compone
   // Every Pod begins with the same fields, and every node with the same labels.
   const isTelling = ([name]: (typeof fields)[number]): boolean =>
     !/^(?:apiVersion|kind)$|kubernetes\.io\//.test(name);
-  const telling = fields.some(isTelling) ? fields.filter(isTelling) : fields;
-  const shown = telling.slice(0, depth > 1 ? PREVIEW_FIELDS : 1);
+  const telling = (fields.some(isTelling) ? fields.filter(isTelling) : fields).toSorted(
+    ([a], [b]) => Number(LEADING.test(b)) - Number(LEADING.test(a)),
+  );
+  const isSmall = size <= 3 && fields.every(([, inner]) => typeof inner === 'string');
+  let room = depth > 1 ? PREVIEW_CHARS : 1;
+  const shown = telling.filter(([name, inner]) => {
+    const fits = room > 0 || (isSmall && depth > 1);
+    room -= name.length + (typeof inner === 'string' ? inner.length + 4 : PREVIEW_CHARS);
+    return fits;
+  });
   const items = shown.map(([name, inner], at) => [
     at > 0 && ', ',
     !isList && `${name}: `,

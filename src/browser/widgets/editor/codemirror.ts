@@ -86,6 +86,9 @@ export function createEditor(options: EditorOptions): Editor {
       return view.state.doc.toString();
     },
     setValue: replace,
+    revealCursor() {
+      if (view.hasFocus) view.dispatch({ scrollIntoView: true });
+    },
     focus: () => view.focus(),
     reveal(line, column) {
       const { from, to } = view.state.doc.line(Math.min(Math.max(1, line), view.state.doc.lines));

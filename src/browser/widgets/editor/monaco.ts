@@ -92,6 +92,12 @@ export function createEditor(options: EditorOptions): Editor {
     },
     setOtherTabs: (tabs) => project.setOtherTabs(tabs),
     focus: () => editor.focus(),
+    revealCursor() {
+      const cursor = editor.getPosition();
+      if (!cursor || !editor.hasTextFocus()) return;
+      editor.layout();
+      editor.revealPosition(cursor, monaco.editor.ScrollType.Immediate);
+    },
     reveal(line, column) {
       editor.setPosition({ lineNumber: line, column });
       editor.revealLine(line);

@@ -51,9 +51,10 @@ interface EventProps {
 
 export function FailedEvent({ facts, spot, width, written, sourceOf }: EventProps): ComponentChildren {
   const { failure } = facts;
-  const lines = (failure ? [{ text: failure.error, from: [] }] : linesOf(facts)).flatMap(({ text, from }) =>
-    wrapped(text, width - 16, MOST_LINES).map((part) => ({ text: part, from })),
-  );
+  // The card says what the plugin should have returned.
+  const lines = (
+    failure ? [{ text: failure.error.replace(/, but it has to .*/s, ''), from: [] }] : linesOf(facts)
+  ).flatMap(({ text, from }) => wrapped(text, width - 16, MOST_LINES).map((part) => ({ text: part, from })));
   const height = (Math.max(FEWEST_LINES, lines.length) + 1) * LINE_HEIGHT + 8;
   const [left, top] = [spot[0] - width / 2, spot[1] - height];
   return (

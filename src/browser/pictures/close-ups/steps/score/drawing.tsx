@@ -153,7 +153,10 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         <At spot={[width / 2, TOP + 8]}>
           <Station title={failure.plugin ?? 'Filter'} tone="bad" width={220} />
           <At spot={[0, 135]} opacity={progress('Error')}>
-            <Reason width={width - 16}>{failure.message}</Reason>
+            {/* The card has the plugin's own error. */}
+            <Reason width={width - 16}>
+              {failure.message.replace(/(?<=failed) with: .*|, it should .*/s, '')}
+            </Reason>
           </At>
           <At spot={[110, -14]}>
             <PassOrFail isGood={false} shown={eased(progress('Error'), 0.7, 1)} />

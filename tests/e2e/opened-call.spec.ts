@@ -1,0 +1,50 @@
+/** Opening a call of a plugin or a hook, on a step and on a workbench. */
+import { cell, outputOf, rewrite, run } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
+import { score } from './run-column.ts';
+import { openWorkbench } from './workbench.ts';
+
+const RETURN = 'return node.name === favorite ? 100 : 0;';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('a step opens the book’s call, follows an edit, and says an error once', async ({ page }) => {
+  await page.goto(score);
+  await page.keyboard.press('Shift');
+  const card = cell(page, 'steps/score.ts');
+  const call = page.getByRole('region', { name: 'Opened call' });
+  await card.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
+  await card.getByRole('button', { name: 'node-2 → 0' }).click();
+  await call.getByRole('treeitem', { name: /^allocatable/ }).press('ArrowRight');
+  await page.keyboard.press('ArrowDown');
+  await expect(call.getByRole('treeitem', { name: 'milliCpu: 1000', exact: true })).toBeFocused();
+
+  await rewrite(card, (text) => text.replace(RETURN, 'return 7;'));
+  await run(card);
+  await expect(call.getByRole('heading')).toHaveText('Your plugin gave node-2 a score of 7 for nginx.');
+  await call.press('Escape');
+  await expect(call).toBeHidden();
+
+  await rewrite(card, (text) => text.replace(RETURN, 'console.log(pod); return 1.5;'));
+  await run(card);
+  await expect(call.getByRole('alert')).toContainText('whole number');
+  await expect(page.getByText('has to be a whole number').filter({ visible: true })).toHaveCount(1);
+  await outputOf(card).locator('.folded summary').first().click();
+  await expect(outputOf(card).locator('.rest').first()).toBeVisible();
+});
+
+test('a workbench has each day’s calls, and much output is no error', async ({ page }) => {
+  const { card, problems } = await openWorkbench(page, 'score');
+  await rewrite(card, (text) => text.replace(RETURN, 'console.log(pod, node, state); return 0;'));
+  await run(card);
+  await expect(problems).toBeHidden();
+  await card.getByRole('button', { name: 'Calls and logs' }).click();
+  const calls = page.getByRole('region', { name: 'Calls and logs' });
+  await calls.getByRole('combobox', { name: 'Day' }).selectOption({ label: '30' });
+  await calls.getByRole('combobox', { name: 'Pod' }).selectOption({ label: 'web-1' });
+  await expect(calls.getByRole('heading')).toContainText('for web-1.');
+  await expect(calls.locator('pre')).toContainText('metadata');
+  await calls.getByRole('button', { name: 'All logs' }).click();
+  await calls.getByRole('button', { name: 'Show 500 more lines' }).click();
+  await expect(calls.locator('pre').first()).toHaveText(/^(?:.*\n){519}.*$/);
+});
