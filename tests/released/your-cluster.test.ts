@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type Whose, whose } from '../../src/browser/pages/small/answers.ts';
+import { whose, whoseWords } from '../../src/browser/pages/small/answers.ts';
 import { bookCluster } from '../../src/browser/pages/small/book-cluster.ts';
 import { ClusterWork } from '../../src/browser/pages/small/cluster-work.ts';
 import { outcomeOf } from '../../src/browser/pages/small/run-aside.ts';
@@ -25,7 +25,7 @@ interface RecordedCluster {
   /** As the browser's database has them. A file of saved work leaves out `isFromOutside`. */
   readonly revisions: readonly Revision[];
   /** The note on each tab of the reader's own text. */
-  readonly owners: Readonly<Record<string, Whose>>;
+  readonly owners: Readonly<Record<string, string>>;
   readonly own: RecordedRun;
   readonly link: RecordedRun & { readonly hash: string };
 }
@@ -42,7 +42,7 @@ test('the notes give the reader’s own text, and the answers that its tabs got'
   expect(work.notes.taken).toEqual(work.sources.passed);
   // The book's tabs may have changed since.
   for (const [tab, owner] of Object.entries(owners))
-    if (owner !== 'the book’s') expect(whose(own.text, tab, work.sources), tab).toBe(owner);
+    if (owner !== 'the book’s') expect(whoseWords[whose(own.text, tab, work.sources)], tab).toBe(owner);
 });
 
 test('`isFromOutside` alone marks the edited link as someone else’s code', async () => {

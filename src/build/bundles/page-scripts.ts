@@ -12,15 +12,18 @@ import type { CodeSplittingGroup } from 'rolldown';
  */
 export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   base: [
+    'browser/base/dom/browser-storage.ts',
     'browser/base/dom/close-when-left.ts',
     'browser/base/dom/copy-text.ts',
     'browser/base/dom/first-interaction.ts',
     'browser/base/dom/narrow.ts',
     'browser/base/dom/page-address.ts',
+    'browser/base/dom/short-hash.ts',
     'browser/state/class/has-class.ts',
     'browser/state/saved-work/other-port.ts',
     'browser/state/saved-work/used-solutions.ts',
     'engine/sim/memoized.ts',
+    'runtime/card-text.ts',
     'runtime/time-words.ts',
   ],
   store: [
@@ -30,6 +33,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/widgets/close-up/warm-program.ts',
     'explain/workbenches.ts',
   ],
+  draft: ['browser/state/saved-work/draft.ts'],
   card: ['browser/widgets/cell/cell-element.tsx'],
   helpers: [
     'browser/base/words/count-words.ts',
@@ -37,11 +41,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'explain/questions/run.ts',
   ],
   result: ['browser/widgets/cell/explain.ts', 'browser/widgets/cell/result.tsx'],
-  progress: [
-    'browser/state/saved-work/note-progress.ts',
-    'browser/state/saved-work/passed-texts.ts',
-    'browser/widgets/reading/steps-read.ts',
-  ],
+  progress: ['browser/state/saved-work/note-progress.ts', 'browser/widgets/reading/steps-read.ts'],
   questions: [
     'explain/questions/pod-state.ts',
     'explain/questions/requests.ts',

@@ -3,6 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { forgetAnswers } from '../../../src/browser/base/dom/earlier-answers.ts';
 import * as wayOutDialog from '../../../src/browser/base/dom/way-out-dialog.tsx';
 import { OwnMystery } from '../../../src/browser/pages/mysteries/own-mystery.ts';
 import { rehearsalExamples } from '../../../src/browser/pages/rehearsal/examples.ts';
@@ -11,7 +12,6 @@ import { examples } from '../../../src/browser/pages/story/examples.ts';
 import { linkIn, sendStory } from '../../../src/browser/pages/story/link.ts';
 import { withStarter } from '../../../src/browser/pages/workbench/files/with-rule.ts';
 import { embedCode } from '../../../src/browser/pictures/close-ups/share/share-step.ts';
-import { deleteLooseFiles } from '../../../src/browser/state/saved-work/loose-files.ts';
 import { sendLink } from '../../../src/browser/widgets/cell/card-link.ts';
 import { sendCard } from '../../../src/browser/widgets/cell/send-card.ts';
 import { type CellSource, suggestedText } from '../../../src/browser/widgets/cell/source.ts';
@@ -145,7 +145,7 @@ describe('a pasted object waits for the question', () => {
   test('in a mystery', async () => {
     const own = new OwnMystery(mystery);
     await pasteInto(mystery, (text) => {
-      own.text.value = text;
+      own.replace(text);
       return own.link();
     });
   });
@@ -227,7 +227,7 @@ describe('a card with objects.yaml', () => {
     await send('handout', source, text);
     await linkTo(source, `${text}3`);
     expect(dialog).toHaveBeenCalledTimes(4);
-    deleteLooseFiles();
+    forgetAnswers();
     await linkTo(source, text);
     expect(dialog).toHaveBeenCalledTimes(5);
   });

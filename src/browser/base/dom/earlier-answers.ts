@@ -27,3 +27,5 @@ export function keepAnswer(subject: string, answer: FileChoice): void {
     browserStorage()?.removeItem(KEY);
   }
 }
+
+export const forgetAnswers = (): void => browserStorage()?.removeItem(KEY);

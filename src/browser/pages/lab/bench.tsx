@@ -28,6 +28,7 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
   useEffect(() => {
     if (hasFailed) return undefined;
     let isCurrent = true;
+    let unsubscribe: (() => void) | undefined;
     loadEditor().then(
       ({ createEditor }) => {
         if (!isCurrent || !parent.current) return;
@@ -35,16 +36,21 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
         editor.current = createEditor({
           parent: parent.current,
           file: `lab/${file}`,
-          value: session.texts.peek()[file] ?? '',
+          value: session.textOf(file),
           label: `Editor for ${file}`,
           onChange: (text) => session.save(file, text),
           onRun: () => void session.run(),
+        });
+        // Another tab can change the text, too.
+        unsubscribe = session.drafts.get(file)?.text.subscribe((text) => {
+          if (editor.current?.value !== text) editor.current?.setValue(text);
         });
       },
       () => setFailed(true),
     );
     return () => {
       isCurrent = false;
+      unsubscribe?.();
     };
   }, [session, file, hasFailed]);
 
@@ -87,7 +93,7 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
         >
           {needsConsent ? 'Allow and run' : `Run ${file}`}
         </button>
-        {session.texts.value[file] !== programs[file] && (
+        {session.textOf(file) !== programs[file] && (
           <button type="button" class="plain-button" onClick={reset}>
             Reset
           </button>

@@ -1,13 +1,12 @@
 /** The Lab's state, and everything that changes it: starting the container, saving programs, and running one. */
-import { type Signal, signal } from '@preact/signals';
+import { computed, type Signal, signal } from '@preact/signals';
 import { fetchAssets } from '../../../runtime/assets.ts';
 import type { ClusterServer } from '../../../runtime/webcontainer/cluster-server.ts';
 import type { ContainerState } from '../../../runtime/webcontainer/page-container.ts';
-import { keepProgram, keptPrograms } from '../../state/saved-work/lab-programs.ts';
-import { askToKeep } from '../../state/saved-work/persistence.ts';
+import { Draft } from '../../state/saved-work/draft.ts';
+import { labKey } from '../../state/saved-work/mirrors.ts';
 import { type Isolation, isolation } from '../../widgets/offline/isolation.ts';
 import type { Lab } from './container.ts';
-import type { ProgramOrigin } from './program-origin.ts';
 import { programs } from './programs.ts';
 
 const ASSETS = new URL(import.meta.env.DEV ? '/runtime/' : '../runtime/', import.meta.url);
@@ -30,13 +29,22 @@ export class LabSession {
   readonly status: Signal<string> = signal('Start the Lab, and try these commands.');
   /** The program in the editor. */
   readonly file: Signal<string> = signal('cluster.ts');
-  readonly texts: Signal<Readonly<Record<string, string>>> = signal(savedTexts());
+  /** Each program's draft, by its file's name. */
+  readonly drafts: ReadonlyMap<string, Draft> = new Map(
+    Object.entries(programs).map(([file, original]) => [file, new Draft({ key: labKey(file), original })]),
+  );
   readonly log: Signal<string> = signal('');
-  readonly #origins = new Map<string, ProgramOrigin>();
   #container = new AbortController();
   #controlPlane: ClusterServer | undefined;
   #writing: Promise<void> = Promise.resolve();
   #runs = 0;
+
+  constructor() {
+    for (const [file, draft] of this.drafts) {
+      computed(() => this.#allowedText(file)).subscribe((text) => this.#write(file, text));
+      draft.trouble.subscribe((trouble) => trouble && (this.status.value = trouble));
+    }
+  }
 
   /** Aborts when the current container is given up. */
   get containerSignal(): AbortSignal {
@@ -45,7 +53,16 @@ export class LabSession {
 
   /** Whether this program came from a file, and the reader hasn't allowed it to use the internet. */
   needsConsent(file: string): boolean {
-    return !this.#origins.get(file)?.origin.value.mayUseNetwork;
+    return !this.drafts.get(file)?.origin.value.mayUseNetwork;
+  }
+
+  textOf(file: string): string {
+    return this.drafts.get(file)?.text.value ?? '';
+  }
+
+  /** The terminal can run any file, so the container gets the book's version until the reader allows an imported one. */
+  #allowedText(file: string): string {
+    return this.needsConsent(file) ? (programs[file] ?? '') : this.textOf(file);
   }
 
   async checkIsolation(): Promise<void> {
@@ -71,12 +88,12 @@ export class LabSession {
       const [{ Lab }, { followContainer }] = await Promise.all([
         import('./container.ts'),
         pageContainer(),
-        this.#readOrigins(),
+        this.#openDrafts(),
       ]);
       followContainer((state) => this.#report(state), this.#container.signal);
-      const allowed = Object.entries(this.texts.peek()).filter(([file]) => !this.needsConsent(file));
-      // The terminal can run any file, so the container gets the book's version until the reader allows an imported one.
-      const mounted = { ...programs, ...Object.fromEntries(allowed) };
+      const mounted = Object.fromEntries(
+        Object.keys(programs).map((file) => [file, this.#allowedText(file)]),
+      );
       this.lab.value = await Lab.boot({ load: fetchAssets(ASSETS), programs: mounted });
     } catch (error) {
       this.#container.abort();
@@ -88,11 +105,9 @@ export class LabSession {
     await this.run();
   }
 
-  async #readOrigins(): Promise<void> {
-    const { ProgramOrigin } = await import('./program-origin.ts');
-    for (const [file, text] of Object.entries(this.texts.peek()))
-      if (!this.#origins.has(file))
-        this.#origins.set(file, await ProgramOrigin.open(file, programs[file] ?? '', text));
+  async #openDrafts(): Promise<void> {
+    const work = await (await import('../../state/saved-work/page-work.ts')).pageWork();
+    await Promise.all([...this.drafts.values()].map((draft) => draft.open(work)));
   }
 
   /** The reader's programs survive this. Everything else in the container is lost. */
@@ -107,15 +122,8 @@ export class LabSession {
   }
 
   save(file: string, text: string): void {
-    const before = this.texts.peek()[file] ?? '';
-    if (before === text) return;
-    this.#origins.get(file)?.follow(before, text);
-    this.texts.value = { ...this.texts.peek(), [file]: text };
-    void askToKeep();
-    if (!keepProgram(file, text === programs[file] ? undefined : text))
-      this.status.value =
-        'Your browser doesn’t let this page save anything. If you close it, your changes are lost.';
-    if (!this.needsConsent(file)) this.#write(file, text);
+    if (text !== this.textOf(file))
+      this.drafts.get(file)?.write(text, text === programs[file] ? 'reset' : 'typed');
   }
 
   #write(file: string, text: string): void {
@@ -127,9 +135,9 @@ export class LabSession {
   }
 
   async allowAndRun(): Promise<void> {
-    const file = this.file.peek();
-    this.#origins.get(file)?.allow();
-    this.#write(file, this.texts.peek()[file] ?? '');
+    const draft = this.drafts.get(this.file.peek());
+    draft?.allowRuns();
+    draft?.allowNetwork();
     await this.run();
   }
 
@@ -169,12 +177,6 @@ export class LabSession {
       this.status.value = `${state.words} If it starts after all, the Lab opens. ${NOT_NEEDED}`;
     if (state.kind === 'late' || state.kind === 'broken') this.phase.value = state.kind;
   }
-}
-
-/** Ignores saved files that the Lab doesn't have anymore. */
-function savedTexts(): Record<string, string> {
-  const saved = keptPrograms();
-  return Object.fromEntries(Object.entries(programs).map(([file, text]) => [file, saved[file] ?? text]));
 }
 
 const withoutColors = (text: string): string =>

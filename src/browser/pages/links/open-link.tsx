@@ -59,7 +59,7 @@ async function show(cell: Cell, link: Link): Promise<void> {
         ? [
             {
               label: own === undefined ? 'Show the book’s program' : 'Show my own program',
-              press: () => cell.draft.showSaved(),
+              press: () => leaveLink(cell, own),
             },
           ]
         : []),
@@ -92,6 +92,12 @@ async function show(cell: Cell, link: Link): Promise<void> {
     stop();
   });
   if (link.place) goToAfterRun(cell, link.place);
+}
+
+/** Once a link's text has been edited, it's the saved one, so the earlier text has to be written again. */
+function leaveLink(cell: Cell, own: string | undefined): void {
+  if (isForeign(cell.origin.peek())) cell.draft.showSaved();
+  else void cell.write(own ?? cell.source.original, own === undefined ? 'reset' : 'restored');
 }
 
 /** An older link to a step's unchanged program means the run that the step opened on in that release. */

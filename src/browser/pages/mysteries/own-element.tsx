@@ -6,6 +6,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { download } from '../../base/dom/download.ts';
 import { keepToTry } from '../../state/saved-work/mystery-draft.ts';
+import { pageWork } from '../../state/saved-work/page-work.ts';
 import { yamlSupport } from '../../widgets/editor/yaml.ts';
 import { DRAFT, hashOf } from './address.ts';
 import { OwnMystery } from './own-mystery.ts';
@@ -14,6 +15,7 @@ export class OwnElement extends HTMLElement {
   connectedCallback(): void {
     // The build has put the example here, for readers without JavaScript.
     const own = new OwnMystery(this.querySelector('pre')?.textContent ?? '');
+    void pageWork().then((work) => own.draft.open(work));
     this.replaceChildren();
     render(<OwnView own={own} play={new URL(this.dataset['playUrl'] ?? '', location.href)} />, this);
   }
@@ -68,7 +70,7 @@ function OwnView({ own, play }: Props): ComponentChildren {
         )}
       </p>
       <div class="field" ref={field} />
-      {!own.isKept.value && (
+      {own.draft.trouble.value && (
         <p role="alert">Your browser isn’t keeping this text. Save it as a file before you leave.</p>
       )}
       <p role="status">{own.status}</p>
@@ -139,7 +141,10 @@ function openEditor(own: OwnMystery, parent: HTMLElement): EditorView {
       lineNumbers(),
       keymap.of([...historyKeymap, ...defaultKeymap]),
       EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': 'The mystery’s YAML' }),
-      EditorView.updateListener.of(({ docChanged, state }) => docChanged && own.edited(state.doc.toString())),
+      EditorView.updateListener.of(({ docChanged, state }) => {
+        if (docChanged && !state.toText(own.text.peek()).eq(state.doc))
+          own.draft.write(state.doc.toString(), 'typed');
+      }),
     ],
   });
   own.text.subscribe((text) => {

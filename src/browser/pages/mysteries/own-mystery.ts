@@ -1,11 +1,13 @@
 /** The mystery that an instructor is writing: checks it as they type, and makes its link. Nothing in it runs. */
-import { type Signal, signal } from '@preact/signals';
+import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { fileText } from '../../../engine/api/encoding/file-text.ts';
 import { type Problem, parseMystery, READ_BYTES_MAX, textProblem } from '../../../explain/mystery/parse.ts';
 import { seedsToCover } from '../../../explain/mystery/variant.ts';
 import { sendOut } from '../../base/dom/way-out.ts';
 import { counted } from '../../base/words/count-words.ts';
-import { readDraft, saveDraft } from '../../state/saved-work/mystery-draft.ts';
+import { Draft } from '../../state/saved-work/draft.ts';
+import { MYSTERY_KEY } from '../../state/saved-work/mirrors.ts';
+import { FROM_OUTSIDE } from '../../state/saved-work/origin.ts';
 import { hashOf, packFile } from './address.ts';
 
 const CHECK_AFTER_MS = 300;
@@ -18,11 +20,10 @@ export interface Checked {
 }
 
 export class OwnMystery {
-  readonly text: Signal<string>;
+  readonly draft: Draft;
+  readonly text: ReadonlySignal<string>;
   readonly checked: Signal<Checked | undefined> = signal();
   readonly status: Signal<string> = signal('');
-  /** Whether the browser has saved the text. */
-  readonly isKept: Signal<boolean> = signal(true);
   /** The text from before a file was opened. */
   readonly replaced: Signal<string | undefined> = signal();
   readonly #example: string;
@@ -30,20 +31,18 @@ export class OwnMystery {
 
   constructor(example: string) {
     this.#example = example;
-    this.text = signal(readDraft() ?? example);
+    this.draft = new Draft({ key: MYSTERY_KEY, original: example });
+    this.text = this.draft.text;
     this.#check();
-  }
-
-  edited(text: string): void {
-    this.text.value = text;
-    this.isKept.value = saveDraft(text);
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#check(), CHECK_AFTER_MS);
+    this.text.subscribe((text) => {
+      clearTimeout(this.#timer);
+      if (text !== this.checked.peek()?.text) this.#timer = setTimeout(() => this.#check(), CHECK_AFTER_MS);
+    });
   }
 
   replace(text: string): void {
     this.replaced.value = this.text.value;
-    this.edited(text.replace(/\r\n?/g, '\n'));
+    this.draft.write(text.replace(/\r\n?/g, '\n'), 'restored', FROM_OUTSIDE);
   }
 
   /** Refuses the files that `one-pod mystery` can't read either. */

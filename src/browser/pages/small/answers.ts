@@ -11,12 +11,19 @@ export interface Sources {
   readonly taken: Files;
 }
 
-export type Whose = 'the book’s' | 'your answer' | 'edited';
+export type Whose = 'book' | 'answer' | 'edited';
+
+/** What a tab says below its name. */
+export const whoseWords: Readonly<Record<Whose, string>> = {
+  book: 'the book’s',
+  answer: 'your answer',
+  edited: 'edited',
+};
 
 export function whose(text: string, tab: string, { book, passed, taken }: Sources): Whose {
   const content = tabsIn(text)[tab];
-  if (content === book[tab]) return 'the book’s';
-  return content === passed[tab] || content === taken[tab] ? 'your answer' : 'edited';
+  if (content === book[tab]) return 'book';
+  return content === passed[tab] || content === taken[tab] ? 'answer' : 'edited';
 }
 
 /** The new answers whose tabs the reader hasn't edited. They're taken without asking. */

@@ -7,7 +7,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Action } from '../../widgets/cell/notices.tsx';
 import { undo } from '../../widgets/cell/reset.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
-import { answersToTake, offeredAnswers, type Sources, whose } from './answers.ts';
+import { answersToTake, offeredAnswers, type Sources, whose, whoseWords } from './answers.ts';
 import { commandsIn, tabsIn, withCommands, withTabs } from './cluster-text.ts';
 import { ClusterWork, mayLackOtherPages, whenWorkChanges } from './cluster-work.ts';
 
@@ -47,8 +47,8 @@ export class ClusterCard {
   }
 
   #noteOn(tab: string): string {
-    const words = whose(this.cell.text.value, tab, this.sources);
-    if (words !== 'edited' || !isForeign(this.cell.origin.value)) return words;
+    const owner = whose(this.cell.text.value, tab, this.sources);
+    if (owner !== 'edited' || !isForeign(this.cell.origin.value)) return whoseWords[owner];
     return this.cell.origin.value.kind === 'link' ? 'from the link' : 'sent in';
   }
 

@@ -59,7 +59,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     const columns = log.columns.map(({ file = '', title, tone }) =>
       tabs[file] === book[file]
         ? { title, tone }
-        : { title: title === 'custom' ? file : your + title, tone: 'reader' },
+        : { title: file === 'custom.ts' ? file : your + title, tone: 'reader' },
     );
     return { ...log, columns };
   }

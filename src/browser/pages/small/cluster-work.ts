@@ -4,18 +4,19 @@ import { courseExercises, YOUR_CLUSTER } from '../../../explain/course.ts';
 import { type Files, splitFiles } from '../../../runtime/card-text.ts';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { CLUSTER_NOTES, type ClusterNotes, readNotes } from '../../state/saved-work/cluster-notes.ts';
-import { marksOf, savedOrigins, strictest } from '../../state/saved-work/file-origins.ts';
+import { Draft, type DraftStorage } from '../../state/saved-work/draft.ts';
+import { savedOrigins, strictest } from '../../state/saved-work/file-origins.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { afterRun, type Origin, OWN } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
 import { passedRevision } from '../../state/saved-work/passed-texts.ts';
-import { type Marks, mergeHistories, type Revision, revise } from '../../state/saved-work/revision.ts';
+import { mergeHistories, type Revision, revise } from '../../state/saved-work/revision.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import { answersToTake, type Sources, withAnswers } from './answers.ts';
 import { tabsIn, withTabs } from './cluster-text.ts';
 
 export class ClusterWork {
-  readonly #work: Pick<PageWork, 'history' | 'keep' | 'tab'>;
+  readonly #work: DraftStorage;
   readonly #original: string;
   readonly #saved = signal<{
     readonly passed: Files;
@@ -26,7 +27,7 @@ export class ClusterWork {
   }>({ passed: {}, origins: {}, cluster: [], notes: [] });
 
   /** @param original the book's text of the card */
-  constructor(work: Pick<PageWork, 'history' | 'keep' | 'tab'>, original: string) {
+  constructor(work: DraftStorage, original: string) {
     this.#work = work;
     this.#original = original;
   }
@@ -78,7 +79,14 @@ export class ClusterWork {
 
   note(change: Partial<ClusterNotes>): void {
     const text = JSON.stringify({ ...this.notes, ...change });
-    this.#keep('notes', { cell: CLUSTER_NOTES, reason: 'typed', text });
+    const saved = this.#saved.peek();
+    const revision = revise(
+      saved.notes.at(-1),
+      { cell: CLUSTER_NOTES, tab: this.#work.tab, reason: 'typed', text },
+      Date.now(),
+    );
+    this.#saved.value = { ...saved, notes: mergeHistories(saved.notes, [revision]) };
+    void this.#work.keep(revision);
   }
 
   noteTaken(answers: Files): void {
@@ -86,7 +94,7 @@ export class ClusterWork {
   }
 
   /** For a page without the card. The tab's old text stays in the card's history. */
-  takeAnswer(tab: string): void {
+  async takeAnswer(tab: string): Promise<void> {
     const answer = { [tab]: this.sources.passed[tab] ?? '' };
     const text = withTabs(this.ownText, answer);
     const ran = this.#saved.peek().cluster.filter(({ waitsForRun }) => !waitsForRun);
@@ -95,20 +103,10 @@ export class ClusterWork {
       afterRun(savedOrigins(ran, this.#original).at(-1) ?? OWN),
       ...Object.keys(taken).map((each) => this.originOfAnswer(each)),
     );
-    this.#keep('cluster', {
-      cell: YOUR_CLUSTER.key,
-      reason: 'restored',
-      text: withTabs(text, taken),
-      ...marksOf(origin),
-    });
+    const source = { key: YOUR_CLUSTER.key, original: this.#original };
+    await Draft.saveCopy(this.#work, source, { text: withTabs(text, taken), reason: 'restored', origin });
     this.noteTaken(taken);
-  }
-
-  #keep(which: 'cluster' | 'notes', change: Pick<Revision, 'cell' | 'reason' | 'text'> & Marks): void {
-    const saved = this.#saved.peek();
-    const revision = revise(saved[which].at(-1), { ...change, tab: this.#work.tab }, Date.now());
-    this.#saved.value = { ...saved, [which]: mergeHistories(saved[which], [revision]) };
-    void this.#work.keep(revision);
+    await this.read();
   }
 }
 

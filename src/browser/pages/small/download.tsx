@@ -23,8 +23,8 @@ interface Props {
 }
 
 const labels = {
-  'the book’s': 'The book’s',
-  'your answer': 'Your answer',
+  book: 'The book’s',
+  answer: 'Your answer',
   edited: 'Edited in “Your cluster”',
 } as const;
 
@@ -61,7 +61,7 @@ export function Download({ text, sources, isForeign, lacksLink, trouble, offered
           return (
             <li key={tab}>
               <code>{tab}</code>{' '}
-              <span data-own={owner === 'the book’s' ? undefined : ''}>
+              <span data-own={owner === 'book' ? undefined : ''}>
                 {isForeign && owner === 'edited' ? 'Someone else’s' : labels[owner]}
               </span>
               {offered.includes(tab) && (
@@ -114,7 +114,7 @@ export async function offerDownload(box: HTMLElement): Promise<void> {
       lacksLink={work.hasWaitingCode}
       trouble={saved.trouble ? 'This page can’t read your saved work' : perPage}
       offered={offeredAnswers(work.ownText, work.sources)}
-      onTake={(tab) => work.takeAnswer(tab)}
+      onTake={(tab) => void work.takeAnswer(tab)}
     />
   );
   box.replaceChildren();

@@ -3,7 +3,11 @@ import { computed, type ReadonlySignal, type Signal, signal } from '@preact/sign
 import { isLasting } from '../../../explain/story/interventions/intervention.ts';
 import { type Clock, createClock } from '../../pictures/clock/clock.ts';
 import { type Script, scriptOf } from '../../pictures/world/story/frame.ts';
-import type { SwitchName } from './examples.ts';
+import { Draft } from '../../state/saved-work/draft.ts';
+import { readMarker } from '../../state/saved-work/marker.ts';
+import { storyFileOf, storyKey, textOfStoryFile } from '../../state/saved-work/mirrors.ts';
+import { afterRun, FROM_LINK } from '../../state/saved-work/origin.ts';
+import { type SwitchName, switchNames } from './examples.ts';
 import type { StoryLink } from './link.ts';
 import type { Telling } from './telling.ts';
 
@@ -15,7 +19,7 @@ export interface StoryPage {
   readonly clock: Clock;
   readonly dialog: Signal<'manifest' | 'document' | 'code' | undefined>;
   /** The text in the manifest's dialog. */
-  readonly manifest: Draft;
+  readonly manifest: TypedManifest;
   /** The line that this dialog selects when it opens. */
   readonly line: Signal<number | undefined>;
   /** The reader's own versions of the two programs. */
@@ -34,32 +38,35 @@ export interface StoryPage {
   warmUp(): void;
 }
 
-/** Text that's saved as the reader types it. */
-export interface Draft {
+/** A manifest may have Secrets, so it's only kept until the tab closes, and isn't part of the reader's saved work. */
+interface TypedManifest {
   readonly text: Signal<string>;
   /** False if the storage is full or forbidden. */
   readonly isSaved: Signal<boolean>;
   set(text: string): void;
 }
 
-/** `storage` is a function, because even naming `localStorage` throws where it's forbidden. */
-export function draftIn(storage: () => Storage, key: string, initial: string): Draft {
-  const attempt = <T>(use: (storage: Storage) => T): T | false => {
-    try {
-      return use(storage());
-    } catch {
-      return false;
-    }
-  };
-  const text = signal(attempt((each) => each.getItem(key)) || initial);
+const MANIFEST_KEY = 'one-pod.story.manifest';
+
+function typedManifest(): TypedManifest {
+  const text = signal('');
   const isSaved = signal(true);
+  try {
+    text.value = sessionStorage.getItem(MANIFEST_KEY) ?? '';
+  } catch {
+    // The storage is forbidden.
+  }
   return {
     text,
     isSaved,
     set(value) {
       text.value = value;
-      isSaved.value =
-        attempt((each) => (value === initial ? each.removeItem(key) : each.setItem(key, value))) !== false;
+      try {
+        sessionStorage.setItem(MANIFEST_KEY, value);
+        isSaved.value = true;
+      } catch {
+        isSaved.value = false;
+      }
     },
   };
 }
@@ -69,7 +76,7 @@ export function pageOf(
   rest: Pick<StoryPage, 'titles' | 'goTo' | 'hasMoreText' | 'readOn' | 'warmUp'>,
 ): StoryPage {
   const program = (name: SwitchName): Draft =>
-    draftIn(() => localStorage, `one-pod.story.${name}`, telling.originals[name]);
+    new Draft({ key: storyKey(name), original: textOfStoryFile(telling.originals[name]) });
   const lastingScript = computed(() => scriptOf(telling.story.value));
   return {
     telling,
@@ -79,8 +86,7 @@ export function pageOf(
     lastingScript,
     clock: createClock([]),
     dialog: signal(undefined),
-    // A manifest may have Secrets, so it's only kept until the tab closes.
-    manifest: draftIn(() => sessionStorage, 'one-pod.story.manifest', ''),
+    manifest: typedManifest(),
     line: signal(undefined),
     drafts: { webhook: program('webhook'), plugin: program('plugin') },
     offer: signal(undefined),
@@ -88,13 +94,28 @@ export function pageOf(
   };
 }
 
+/** A draft starts with the reader's own text. The database only loads if it may have a newer one. */
+export async function openDrafts({ drafts }: StoryPage): Promise<void> {
+  if (!switchNames.some((name) => readMarker().texts.includes(storyKey(name)))) return;
+  const work = await (await import('../../state/saved-work/page-work.ts')).pageWork();
+  await Promise.all(switchNames.map((name) => drafts[name].open(work)));
+}
+
+/** Shows a program that the reader has run from a link, without saving it. Undefined goes back to the saved text. */
+export function showLinked(draft: Draft, file: string | undefined): void {
+  if (draft.origin.peek().kind === 'link') draft.showSaved();
+  if (file !== undefined && file !== storyFileOf(draft.text.peek()))
+    draft.show(textOfStoryFile(file), afterRun(FROM_LINK));
+}
+
 /** Tells a link's story, goes to its scene, and repeats its interventions there. False if the story fails. */
 export async function follow(
-  { telling, goTo }: StoryPage,
+  { telling, drafts, goTo }: StoryPage,
   { scene, interventions = [], ...premise }: StoryLink,
   begins = false,
 ): Promise<boolean> {
   if (!(await telling.retell({ ...premise, interventions: interventions.filter(isLasting) }))) return false;
+  for (const name of switchNames) showLinked(drafts[name], premise.programs[name]);
   goTo(scene, begins);
   if (!interventions.every(isLasting)) void telling.intervene(interventions, scene);
   return true;

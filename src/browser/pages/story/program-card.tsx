@@ -1,11 +1,11 @@
 /** The card of a switch's program. Its run is the story, told again. */
-import { effect } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Call } from '../../../explain/questions/calls.ts';
 import { instantOf } from '../../pictures/world/story/timeline.ts';
 import { storeOf } from '../../state/run/store-of.ts';
-import { FROM_LINK, OWN } from '../../state/saved-work/origin.ts';
+import { storyFileOf, storyKey, textOfStoryFile } from '../../state/saved-work/mirrors.ts';
 import { Card } from '../../widgets/cell/card.tsx';
 import { Cell } from '../../widgets/cell/cell.ts';
 import { colorsOf } from '../../widgets/cell/own-card.tsx';
@@ -14,9 +14,12 @@ import type { PageProps, StoryPage } from './page.ts';
 
 function createCell(page: StoryPage, name: SwitchName, element: Element): Cell {
   const { telling } = page;
-  const source = { key: `story/${name}.ts`, original: telling.originals[name].trimEnd() };
-  const cell = new Cell(source, storeOf(element), (edited) => retell(edited, page, name));
+  const source = { key: storyKey(name), original: textOfStoryFile(telling.originals[name]) };
+  const cell = new Cell(source, storeOf(element), (edited) => retell(edited, page, name), {
+    draft: page.drafts[name],
+  });
   cell.extensions.add({
+    dropsWaitForRun: true,
     errors: () =>
       telling.errors.value.flatMap(({ program, line, column = 1, message }) =>
         program === name && line ? { message, line, column } : [],
@@ -25,11 +28,25 @@ function createCell(page: StoryPage, name: SwitchName, element: Element): Cell {
   return cell;
 }
 
+/** While the card has someone else's code, it offers the way back to the reader's own. */
+function offerOwnProgram(cell: Cell, name: SwitchName): () => void {
+  const { draft, origin, notices } = cell;
+  const replaced = computed(() => (origin.value.kind === 'own' ? undefined : draft.ownText));
+  return replaced.subscribe((own) => {
+    if (own === undefined || own === cell.source.original) return notices.show('own', undefined);
+    notices.show('own', {
+      tone: 'plain',
+      words: `This ${name} came from a link or a file. Your own is saved.`,
+      actions: [{ label: 'Show my own program', press: () => void cell.write(own, 'undone') }],
+    });
+  });
+}
+
 async function retell(cell: Cell, page: StoryPage, name: SwitchName): Promise<void> {
   const { telling } = page;
   const text = cell.text.peek();
   cell.say('Running…', 'running');
-  const isTold = await telling.setProgram(name, `${text}\n`);
+  const isTold = await telling.setProgram(name, storyFileOf(text));
   if (text !== cell.text.peek()) return;
   const error = telling.errors.peek().find(({ program }) => program === name);
   const words = `Your ${name} ${error?.trouble}${error?.line ? ` in line ${error.line}` : ''}. ${error?.message}`;
@@ -47,7 +64,7 @@ function followStory(cell: Cell, page: StoryPage, name: SwitchName): () => void 
       telling.story.value.calls
         ?.filter(({ kind }) => kinds.includes(kind))
         .map((call, id) => ({ ...call, id })) ?? [];
-    cell.playback.callsOf.value = telling.premise.value.programs[name]?.slice(0, -1) ?? '';
+    cell.playback.callsOf.value = textOfStoryFile(telling.premise.value.programs[name] ?? '');
   });
   const stopLighting = effect(() => {
     const { timeline, pod } = script.value;
@@ -64,25 +81,19 @@ function followStory(cell: Cell, page: StoryPage, name: SwitchName): () => void 
   };
 }
 
-type Props = PageProps & { readonly name: SwitchName; readonly source: string };
+type Props = PageProps & { readonly name: SwitchName };
 
-export function ProgramCard({ page, name, source }: Props): ComponentChildren {
+export function ProgramCard({ page, name }: Props): ComponentChildren {
   const element = useRef<HTMLDivElement>(null);
   const [cell, setCell] = useState<Cell | undefined>(undefined);
   const colors = useMemo(() => colorsOf(page.telling.originals[name]), []);
   useLayoutEffect(() => {
     const created = createCell(page, name, element.current as Element);
-    const draft = page.drafts[name];
-    // A program that's neither the reader's nor the book's came with a link.
-    const isOwn = [draft.text.peek(), page.telling.originals[name]].includes(source);
-    created.draft.show(source.replace(/\n$/, ''), isOwn ? OWN : FROM_LINK);
-    created.text.subscribe(
-      (text) =>
-        created.origin.peek().kind === 'own' && text !== source.slice(0, -1) && draft.set(`${text}\n`),
-    );
+    void created.keep();
     setCell(created);
     return followStory(created, page, name);
   }, []);
+  useLayoutEffect(() => cell && offerOwnProgram(cell, name), [cell]);
   return (
     <div ref={element} class="program">
       <one-pod-cell>

@@ -1,8 +1,9 @@
 /** A switch that adds one of the reader's programs to the cluster. The program's card loads when it's opened. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { storyFileOf } from '../../state/saved-work/mirrors.ts';
 import type { SwitchName } from './examples.ts';
-import type { PageProps } from './page.ts';
+import { type PageProps, showLinked } from './page.ts';
 import { ProblemNote } from './words.tsx';
 
 const labels: Readonly<Record<SwitchName, string>> = {
@@ -17,11 +18,21 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
   const [cards, setCards] = useState<Cards | 'missing' | undefined>(undefined);
   const isOpen = typeof cards === 'object';
   const running = (telling.pending.value ?? telling.premise.value).programs[name];
-  const source = running ?? page.drafts[name].text.value;
+  const draft = page.drafts[name];
+  const source = running ?? storyFileOf(draft.text.value);
   const error = !isOpen && telling.errors.value.find(({ program }) => program === name);
   const open = (): void => {
     page.warmUp();
     import('./program-card.tsx').then(setCards, () => setCards('missing'));
+  };
+  const toggle = (input: HTMLInputElement): void => {
+    // Someone else's code is shown first, and waits for the card's Run button.
+    if (input.checked && draft.origin.peek().waitsForRun) {
+      input.checked = false;
+      return open();
+    }
+    if (!input.checked) showLinked(draft, undefined);
+    void telling.setProgram(name, input.checked ? storyFileOf(draft.text.peek()) : undefined);
   };
   return (
     <div class="switch" data-tone="reader">
@@ -31,9 +42,7 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
           role="switch"
           aria-checked={running !== undefined}
           checked={running !== undefined}
-          onChange={({ currentTarget }) =>
-            telling.setProgram(name, currentTarget.checked ? source : undefined)
-          }
+          onChange={({ currentTarget }) => toggle(currentTarget)}
         />
         {source === telling.originals[name] ? labels[name] : `Add the edited ${name}`}
       </label>
@@ -45,7 +54,7 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
       >
         {isOpen ? 'Hide code' : 'Edit code'}
       </button>
-      {isOpen && <cards.ProgramCard page={page} name={name} source={source} />}
+      {isOpen && <cards.ProgramCard page={page} name={name} />}
       <ProblemNote
         problem={
           error

@@ -10,7 +10,7 @@ import { Dialogs, runFiles } from './dialogs.tsx';
 import { takeEarlyInput } from './early-input.ts';
 import { Poster, Unreached } from './ending.tsx';
 import { FirstScreen } from './first-screen.tsx';
-import { follow, pageOf, type StoryPage } from './page.ts';
+import { follow, openDrafts, pageOf, type StoryPage } from './page.ts';
 import { RunNote } from './run-note.tsx';
 import { SceneScroller } from './scroll.ts';
 import { Ruler, Stage, step } from './stage.tsx';
@@ -74,6 +74,7 @@ export class StoryElement extends HTMLElement {
     );
     this.#listen(page, signal);
     repeatInput();
+    openDrafts(page).catch(console.warn);
     void openLink(page);
   }
 

@@ -127,6 +127,7 @@ export async function connectResults(element: CellElement): Promise<void> {
           clock={clock}
           original={source.original}
           program={state.program.value}
+          controlled={state.controlled.value}
           label={state.label.value}
           isOld={isOld}
           isFrozen={failed.value !== undefined}

@@ -23,6 +23,8 @@ import { busyDayIn } from './words.ts';
 
 interface Props extends FrameProps {
   readonly workbench: Workbench;
+  /** The text whose settings the controls show. It differs from `program` while it waits for Run. */
+  readonly controlled?: string;
   /** Takes the finding's place, once the reader has stopped typing. */
   readonly trouble?: { readonly headline: string; readonly caveat?: string } | undefined;
   /** The editor's code has failed, so the scene is from the last run that worked. */
@@ -71,7 +73,7 @@ export function Findings(props: Props): VNode {
         inert={hasDays && (props.isFrozen || props.waitsForRun)}
         data-waiting={isWaiting || isOld || props.waitsForRun || undefined}
       >
-        <WithSettings closeUp={closeUp} program={program} set={actions?.set}>
+        <WithSettings closeUp={closeUp} program={props.controlled ?? program} set={actions?.set}>
           <Stage closeUp={closeUp} scene={scene} clock={clock} pick={actions?.pick}>
             {hasDays && (
               <DaysPicture
@@ -145,7 +147,7 @@ function Paste({ workbench: { kind }, onEdit }: Props): VNode {
   );
 }
 
-function Options({ closeUp, scene, clock, program, label, actions }: Props): VNode {
+function Options({ closeUp, scene, clock, program, controlled = program, label, actions }: Props): VNode {
   const { day, report, table } = busyDayIn(scene);
   const dots = (
     <svg viewBox="0 0 16 16" role="img" aria-label="Options">
@@ -154,7 +156,7 @@ function Options({ closeUp, scene, clock, program, label, actions }: Props): VNo
   );
   return (
     <Dropdown class="result-options" label={dots}>
-      <Controls closeUp={closeUp} program={program} set={actions?.set} isElsewhere={label?.isElsewhere} />
+      <Controls closeUp={closeUp} program={controlled} set={actions?.set} isElsewhere={label?.isElsewhere} />
       {scene.facts !== undefined && !table && <ClockBar clock={clock} />}
       {day && report && <DaysOptions day={day} report={report} pick={actions?.pick} />}
     </Dropdown>

@@ -2,11 +2,12 @@
 import type { VNode } from 'preact';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { counted } from '../../base/words/count-words.ts';
+import { hasNoCard } from '../../state/saved-work/all-work.ts';
 import { CLUSTER_NOTES } from '../../state/saved-work/cluster-notes.ts';
 import { atHome } from '../../state/saved-work/home.ts';
-import { isLooseFile } from '../../state/saved-work/loose-files.ts';
 import { isPassedText } from '../../state/saved-work/passed-texts.ts';
 import type { Revision } from '../../state/saved-work/revision.ts';
+import { isTerminalFile } from '../../state/saved-work/terminal-files.ts';
 import type { Contents } from '../../state/saved-work/work.ts';
 
 /** Where each program is in the book, by its key. */
@@ -33,15 +34,17 @@ export function WorkList({ contents, places, onRestore }: WorkListProps): VNode 
         const newest = versions.at(-1);
         const place = Object.hasOwn(places, cell) ? places[cell] : undefined;
         const details = [
-          newest && `${counted(versions.length, 'version')}, last changed ${timeOf(newest.at)}`,
+          newest &&
+            !isTerminalFile(cell) &&
+            `${counted(versions.length, 'version')}, last changed ${timeOf(newest.at)}`,
           solved.some((one) => one.cell === cell) && 'solved',
         ];
         return (
           <li key={cell}>
             <code>{cell}</code> {place && <a href={place.href}>{place.title}</a>}
             <small>{details.filter(Boolean).join('; ')}</small>
-            {/* The Lab and the terminal have no history, so their older versions are restored here. */}
-            {isLooseFile(cell) &&
+            {/* Only a card has a History button, so other texts are restored here. */}
+            {hasNoCard(cell) &&
               otherTexts(versions).map(([text, at]) => (
                 <button key={text} type="button" class="plain-button" onClick={() => onRestore(cell, text)}>
                   Restore the version from {timeOf(at)}

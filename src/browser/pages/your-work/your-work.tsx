@@ -6,8 +6,7 @@ import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { hasClass } from '../../state/class/has-class.ts';
-import { writeLooseFile } from '../../state/saved-work/loose-files.ts';
-import { deleteAttempts } from '../../state/saved-work/mystery-attempts.ts';
+import { deleteWork, exportWork, importWork, restoreText } from '../../state/saved-work/all-work.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import type { Contents } from '../../state/saved-work/work.ts';
 import { type CellPlaces, WorkList } from './work-list.tsx';
@@ -27,7 +26,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
   const act = async (action: () => Promise<string> | string): Promise<void> => {
     try {
       const message = await action();
-      setContents(await (await pageWork()).contents());
+      setContents(await exportWork(await pageWork()));
       setStatus(message);
     } catch (error) {
       setStatus((error as Error).message);
@@ -36,7 +35,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
 
   useEffect(() => {
     void pageWork().then(async (work) => {
-      const saved = await work.contents();
+      const saved = await exportWork(work);
       const isEmpty = saved.revisions.length + saved.solved.length === 0;
       setContents(saved);
       setStatus(
@@ -53,7 +52,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
     input.value = '';
   };
   const restore = (cell: string, text: string): Promise<void> =>
-    act(() => (writeLooseFile(cell, text) ? 'Restored.' : 'Your browser couldn’t save it.'));
+    act(async () => (await restoreText(await pageWork(), cell, text)) ?? 'Restored.');
 
   return (
     <>
@@ -97,28 +96,22 @@ async function saveFile(): Promise<string> {
     pageWork(),
     import('../../widgets/cell/save-work-file.ts'),
   ]);
-  const contents = await work.contents();
-  saveWorkFile(contents);
+  const contents = await saveWorkFile(work);
   return `Saved: ${sizeOf(contents)}.`;
 }
 
 async function addFile(file: File): Promise<string> {
   const [work, { openWorkFile }] = await Promise.all([pageWork(), workFile()]);
   const contents = await openWorkFile(file);
-  await work.merge({
-    ...contents,
-    revisions: contents.revisions.map((revision) => ({
-      ...revision,
-      isFromOutside: true,
-      waitsForRun: true,
-    })),
-  });
-  return work.trouble ?? `Added ${sizeOf(contents)}. Your work in this browser is still here, too.`;
+  const notes = await importWork(work, contents);
+  return (
+    work.trouble ??
+    [`Added ${sizeOf(contents)}. Your work in this browser is still here, too.`, ...notes].join(' ')
+  );
 }
 
 async function deleteAll(): Promise<string> {
-  deleteAttempts();
-  await (await pageWork()).deleteAll();
+  await deleteWork(await pageWork());
   return 'Deleted.';
 }
 

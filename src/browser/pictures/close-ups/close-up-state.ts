@@ -22,6 +22,8 @@ export interface StepProgram {
   readonly original: string;
   /** While this is false, the picture leaves out what the reader's commands did. */
   readonly showsCommands?: ReadonlySignal<boolean>;
+  /** Someone else's text, while it waits for Run. The controls edit it, but don't run it. */
+  readonly waitingText?: ReadonlySignal<string | undefined>;
   /** @param shown the text that the controls showed before this change */
   change(change: (text: string) => string, reason: Reason, shown: string): Promise<void>;
   /** Runs it through the store. */
@@ -121,11 +123,16 @@ export class CloseUpState {
   /** False while the scene is the one from the build. */
   readonly hasRun: ReadonlySignal<boolean> = computed(() => this.#run.value !== undefined);
 
-  /** The text whose settings the controls show. */
+  /** The text of the run that the picture shows, or is about to show. */
   readonly program: ReadonlySignal<string> = computed(() => {
     if (this.#runs.isBusy.value) return this.#wanted.value;
     return this.#without.value ? this.original : (this.#run.value?.cell?.code ?? this.original);
   });
+
+  /** The text whose settings the controls show. Unlike `program`, it may be a text that mustn't run yet. */
+  readonly controlled: ReadonlySignal<string> = computed(
+    () => this.#program.waitingText?.value ?? this.program.value,
+  );
 
   readonly label: ReadonlySignal<Label | undefined> = computed(() => {
     const [run, latest] = [this.#run.value, this.#store.latest.value];
@@ -203,7 +210,13 @@ export class CloseUpState {
     if (!this.#run.peek()) void this.run();
   }
 
-  #change(change: (text: string) => string, reason: Reason): Promise<void> {
+  async #change(change: (text: string) => string, reason: Reason): Promise<void> {
+    const waiting = this.#program.waitingText?.peek();
+    if (waiting !== undefined) {
+      await this.#program.change(change, reason, waiting);
+      // The change may have brought back a text that needn't wait, such as the book's.
+      if (this.#program.waitingText?.peek() !== undefined) return;
+    }
     const shown = this.program.peek();
     return batch(() => {
       this.#wanted.value = change(shown);

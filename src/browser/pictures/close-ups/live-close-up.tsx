@@ -38,7 +38,7 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
         top={live.top?.(actions)}
         usedSettings={live.usedSettings?.value}
         original={state.original}
-        program={state.program.value}
+        program={state.controlled.value}
         label={state.label.value}
         isElsewhere={state.label.value?.isElsewhere}
         stop={state.isFillingIn.value ? () => state.stop() : undefined}

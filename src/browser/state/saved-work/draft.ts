@@ -3,7 +3,8 @@
  * is saved, and the text that it replaces stays in the history. If two tabs edit a draft, the later edit shows.
  */
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
-import { FileOrigins, marksOf, savedOrigins, strictest } from './file-origins.ts';
+import { FileOrigins, marksOf, mirroredOrigin, savedOrigins, strictest } from './file-origins.ts';
+import { type Mirror, mirrorOf } from './mirrors.ts';
 import { afterRun, FROM_OUTSIDE, isForeign, type Origin, OWN } from './origin.ts';
 import type { PageWork } from './page-work.ts';
 import {
@@ -13,6 +14,7 @@ import {
   type Reason,
   type Revision,
   revise,
+  savedTextOf,
 } from './revision.ts';
 
 export interface DraftSource {
@@ -32,10 +34,14 @@ interface Conflict {
   readonly theirs: Revision;
 }
 
+export type DraftStorage = Pick<PageWork, 'history' | 'keep' | 'tab'> & Partial<Pick<PageWork, 'trouble'>>;
+
 type Change = Pick<Revision, 'text' | 'reason'> & Marks;
 
 /** These put one text in the place of another, and one press takes them back. */
 const replacing: readonly Reason[] = ['reset', 'solution', 'restored', 'link'];
+
+const NOT_SAVED = 'Couldn’t save your changes in this browser.';
 
 export class Draft {
   readonly #source: DraftSource;
@@ -45,9 +51,12 @@ export class Draft {
   readonly #history = signal<readonly Revision[]>([]);
   readonly #trouble = signal<string | undefined>(undefined);
   readonly #conflict = signal<Conflict | undefined>(undefined);
-  readonly #work = signal<PageWork | undefined>(undefined);
+  readonly #work = signal<DraftStorage | undefined>(undefined);
   /** The changes that were made before the database was open. */
   readonly #early: Change[] = [];
+  readonly #mirror: Mirror | undefined;
+  /** What the mirror held when this draft last looked, and whether the browser refused the last text for it. */
+  #mirrored: { readonly text: string | undefined; readonly isRefused?: boolean } | undefined;
   #opening: Promise<void> | undefined;
 
   readonly text: ReadonlySignal<string> = this.#text;
@@ -61,10 +70,25 @@ export class Draft {
   constructor(source: DraftSource) {
     const { original, bookTexts = [original], isFromOutside } = source;
     this.#source = source;
-    this.#origins = new FileOrigins(isFromOutside ? [] : bookTexts);
-    this.#text.value = original;
+    this.#mirror = mirrorOf(source.key);
+    this.#origins = new FileOrigins(isFromOutside ? [] : bookTexts, this.#mirror !== undefined);
+    this.#text.value = this.savedText ?? original;
+    // Only the history can say where this text came from.
+    if (this.#text.peek() !== original && !this.#mirror?.isTrusted) this.distrust();
     if (isFromOutside) this.#origin.value = afterRun(FROM_OUTSIDE);
     this.#origin.subscribe(() => this.#saveThatItRan());
+  }
+
+  /** Saves a text from another draft, along with its origin. */
+  static async saveCopy(
+    work: DraftStorage,
+    source: DraftSource,
+    { text, reason, origin }: Pick<Revision, 'text' | 'reason'> & { readonly origin: Origin },
+  ): Promise<void> {
+    const draft = new Draft(source);
+    await draft.read(work);
+    draft.expect(text, origin);
+    draft.write(text, reason, origin);
   }
 
   get isOpen(): boolean {
@@ -73,8 +97,12 @@ export class Draft {
 
   /** The reader's saved text, or undefined if they have the book's. */
   get savedText(): string | undefined {
-    const newest = this.#history.value.at(-1);
-    return newest && newest.reason !== 'reset' ? newest.text : undefined;
+    return this.isOpen ? savedTextOf(this.#history.value.at(-1)) : this.#mirror?.read();
+  }
+
+  /** Like `savedText`, but it skips the texts that have someone else's code. */
+  get ownText(): string | undefined {
+    return savedTextOf(this.#history.value.findLast(({ isFromOutside }) => !isFromOutside));
   }
 
   /** The reason of the last change, if one press can take it back. */
@@ -86,7 +114,7 @@ export class Draft {
   get replacedText(): string {
     const earlier = this.#history.value.slice(0, -1);
     const replaced = earlier.findLast(({ reason }) => reason !== 'solution' || this.undoable !== 'solution');
-    return replaced?.text ?? this.#source.original;
+    return savedTextOf(replaced) ?? this.#source.original;
   }
 
   /** Shows the saved text, and follows other tabs' edits from then on. */
@@ -114,12 +142,13 @@ export class Draft {
   }
 
   /** Like `open`, for a draft that's only needed for a moment. It doesn't follow other tabs. */
-  async read(work: PageWork): Promise<void> {
+  async read(work: DraftStorage): Promise<void> {
     const revisions = await work.history(this.#source.key);
     batch(() => {
       this.#work.value = work;
       this.#trouble.value = work.trouble;
       this.#merge(revisions);
+      this.#merge(this.#keepMirrorEdit(work));
       for (const change of this.#early.splice(0)) this.#save(change);
     });
   }
@@ -190,9 +219,46 @@ export class Draft {
 
   #save(change: Change): void {
     const work = this.#work.peek();
-    if (!work) return void this.#early.push(change);
+    if (!work) {
+      this.#early.push(change);
+      // Any other change would replace a text that the history may not have yet.
+      if (change.reason === 'typed' && !change.isFromOutside) this.#mirror?.write(change.text);
+      return;
+    }
+    this.#addToHistory(this.#keepMirrorEdit(work));
     const newest = this.#history.peek().at(-1);
     this.#keep(revise(newest, { ...change, cell: this.#source.key, tab: work.tab }, Date.now()));
+    if (!this.#mirror || (this.#mirror.isTrusted && change.isFromOutside)) return;
+    const isRefused = !this.#mirror.write(savedTextOf(change));
+    this.#mirrored = { text: this.#mirror.read(), isRefused };
+  }
+
+  /** If an older copy of the book has changed the mirror, this saves that edit, and returns its revision. */
+  #keepMirrorEdit(work: DraftStorage): Revision[] {
+    const seen = this.#mirrored;
+    const text = this.#mirror?.read();
+    if (!this.#mirror || (seen && seen.text === text)) return [];
+    this.#mirrored = { text };
+    const { isTrusted } = this.#mirror;
+    if (text === (isTrusted ? this.ownText : this.savedText)) return [];
+    const history = this.#history.peek();
+    // The revision that marks this text may be unreadable, or still on its way from another tab.
+    const mayLackMarks = work.trouble || (seen && history.at(-1)?.isFromOutside);
+    const origin =
+      isTrusted || text === undefined
+        ? OWN
+        : (mirroredOrigin(history, text) ?? (mayLackMarks ? FROM_OUTSIDE : OWN));
+    const change: Change =
+      text === undefined ? { text: this.#source.original, reason: 'reset' } : { text, reason: 'typed' };
+    // With this tab's name, the next key would change this revision instead of following it.
+    const tab = `${work.tab} mirror`;
+    const revision = revise(
+      history.at(-1),
+      { ...change, ...marksOf(origin), cell: this.#source.key, tab },
+      Date.now(),
+    );
+    void work.keep(revision);
+    return [revision];
   }
 
   #saveThatItRan(): void {
@@ -206,17 +272,28 @@ export class Draft {
   #keep(revision: Revision): void {
     const work = this.#work.peek();
     this.#history.value = mergeHistories(this.#history.peek(), [revision]);
-    void work?.keep(revision).then(() => (this.#trouble.value = work.trouble));
+    void work?.keep(revision).then(() => {
+      this.#trouble.value = work.trouble ?? (this.#mirrored?.isRefused ? NOT_SAVED : undefined);
+    });
+  }
+
+  #addToHistory(revisions: readonly Revision[]): void {
+    if (revisions.length === 0) return;
+    const history = (this.#history.value = mergeHistories(this.#history.peek(), revisions));
+    const origins = savedOrigins(history, this.#source.original);
+    for (const [index, revision] of history.entries()) {
+      if (!revisions.includes(revision)) continue;
+      const isUnmarked = this.#mirror && revision.waitsForRun === undefined;
+      const origin = isUnmarked ? mirroredOrigin(history, revision.text) : origins[index];
+      this.#origins.remember(revision.text, origin ?? FROM_OUTSIDE);
+    }
   }
 
   /** Adds revisions from the database or from another tab, and shows the newest. */
   #merge(revisions: readonly Revision[]): void {
     const before = this.#history.peek().at(-1);
-    const history = (this.#history.value = mergeHistories(this.#history.peek(), revisions));
-    const origins = savedOrigins(history, this.#source.original);
-    for (const [index, revision] of history.entries())
-      if (revisions.includes(revision)) this.#origins.remember(revision.text, origins[index] ?? FROM_OUTSIDE);
-    const newest = history.at(-1);
+    this.#addToHistory(revisions);
+    const newest = this.#history.peek().at(-1);
     if (!newest || (before && compareRevisions(newest, before) <= 0)) return;
     if (isForeign(this.#origin.peek()) || this.#early.length > 0) return;
     this.showSaved();

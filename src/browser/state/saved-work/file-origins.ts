@@ -4,7 +4,7 @@
  */
 import { isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
-import { type Origin, OWN } from './origin.ts';
+import { FROM_OUTSIDE, type Origin, OWN } from './origin.ts';
 import { outsideTexts } from './outside-text.ts';
 import type { Marks, Revision } from './revision.ts';
 
@@ -16,6 +16,12 @@ export const savedOrigins = (history: readonly Revision[], original?: string): O
   outsideTexts(history, original).map((isOutside, index) =>
     isOutside ? { kind: 'outside', waitsForRun: history[index]?.waitsForRun ?? true } : OWN,
   );
+
+/** The same for a text in a mirror. Older copies save such a text again without its marks, so its first revision counts. */
+export function mirroredOrigin(history: readonly Revision[], text: string): Origin | undefined {
+  const first = history.find((revision) => revision.text === text);
+  return first && (first.isFromOutside ? FROM_OUTSIDE : OWN);
+}
 
 /** The origin of a saved text that has parts from all of these. */
 export function strictest(...origins: readonly Origin[]): Origin {
@@ -37,11 +43,16 @@ function filesOf(text: string): [name: string, content: string][] {
 
 export class FileOrigins {
   readonly #books: readonly string[];
+  readonly #filesOf: typeof filesOf;
   readonly #byFile = new Map<string, Origin>();
 
-  /** @param books the book's texts, whose files are always trusted */
-  constructor(books: readonly string[]) {
-    this.#books = books.flatMap(filesOf).map(([, content]) => content);
+  /**
+   * @param books the book's texts, whose files are always trusted
+   * @param isOneFile a line that looks like the start of another file is only a comment
+   */
+  constructor(books: readonly string[], isOneFile: boolean) {
+    this.#filesOf = isOneFile ? (text) => [['', text]] : filesOf;
+    this.#books = books.flatMap(this.#filesOf).map(([, content]) => content);
   }
 
   /** A file keeps what it was allowed before. */
@@ -62,7 +73,7 @@ export class FileOrigins {
   }
 
   #keysOf(text: string): string[] {
-    return filesOf(text)
+    return this.#filesOf(text)
       .filter(([, content]) => !this.#books.includes(content))
       .map(
         ([name, content]) =>

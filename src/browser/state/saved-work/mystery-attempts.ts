@@ -47,6 +47,16 @@ export const variantFor = ({ withoutKubeSystem }: Attempt, variant: Variant): Va
 export const filesPrefix = (key: string, seed: number, { round }: Attempt): string =>
   `${PREFIX}${key}/${seed}${FILES}${round}/`;
 
+/** Each mystery's key and seed for which the terminal has saved a file. */
+export function variantsWithFiles(): string[] {
+  const names = savedNames().filter((name) => name.includes(FILES));
+  return [...new Set(names.map((name) => name.slice(PREFIX.length, name.indexOf(FILES))))];
+}
+
+/** Like `filesPrefix`, for the current round. `variant` is a mystery's key, a slash and a seed. */
+export const currentFilesPrefix = (variant: string): string =>
+  `${PREFIX}${variant}${FILES}${read(PREFIX + variant)?.round ?? 0}/`;
+
 /** Returns whether the browser has saved it. */
 export function saveAttempt(key: string, seed: number, attempt: Attempt): boolean {
   const storage = browserStorage();

@@ -1,21 +1,7 @@
-/** The file that an instructor is writing. The browser keeps it, and it's part of their saved work. */
-import { browserStorage } from '../../base/dom/browser-storage.ts';
+/** Hands the mystery that an instructor is writing to the page that plays it. */
+import { MYSTERY_KEY, mirrorOf } from './mirrors.ts';
 
 const KEY = 'one-pod.own-mystery';
-
-export const readDraft = (): string | undefined => browserStorage()?.getItem(KEY) ?? undefined;
-
-/** Returns whether the browser has saved it. */
-export function saveDraft(text: string): boolean {
-  try {
-    browserStorage()?.setItem(KEY, text);
-    return readDraft() === text;
-  } catch {
-    return false;
-  }
-}
-
-export const deleteDraft = (): void => browserStorage()?.removeItem(KEY);
 
 /** Keeps the text for "Try it" in this tab. The text may be the unchanged example, which isn't saved. */
 export function keepToTry(text: string): void {
@@ -28,7 +14,7 @@ export function keepToTry(text: string): void {
 
 export function draftToTry(): string | undefined {
   try {
-    return sessionStorage.getItem(KEY) ?? readDraft();
+    return sessionStorage.getItem(KEY) ?? mirrorOf(MYSTERY_KEY)?.read();
   } catch {
     return undefined;
   }

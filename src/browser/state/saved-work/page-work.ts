@@ -1,6 +1,5 @@
 /** Reads and writes the reader's work. Each write goes to the database, to the other tabs, and to the marker. */
 
-import { addLooseFiles, changedLooseFiles, deleteLooseFiles } from './loose-files.ts';
 import { readMarker } from './marker.ts';
 import { rememberPort } from './other-port.ts';
 import { askToKeep } from './persistence.ts';
@@ -38,7 +37,7 @@ export class PageWork {
   }
 
   async contents(): Promise<Contents> {
-    const { revisions, solved, read } = await this.#work.contents();
+    const { solved, read } = await this.#work.contents();
     // A page that was left in a hurry has only written the marker.
     const [marker, at] = [readMarker(), Date.now()];
     await this.store({
@@ -49,7 +48,6 @@ export class PageWork {
         .filter((step) => !read.some((one) => one.step === step))
         .map((step) => ({ step, at })),
     });
-    await Promise.all(changedLooseFiles(revisions, this.tab).map((revision) => this.#work.keep(revision)));
     return this.#work.contents();
   }
 
@@ -88,13 +86,11 @@ export class PageWork {
 
   async merge(more: Contents): Promise<void> {
     await this.#work.merge(more);
-    addLooseFiles(more.revisions);
     void askToKeep();
     await this.#replaced();
   }
 
   async deleteAll(): Promise<void> {
-    deleteLooseFiles();
     saveUsedSolutions([]);
     updateMarker({ texts: [], solved: {}, read: [] });
     await this.#work.deleteAll();

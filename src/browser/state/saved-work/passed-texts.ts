@@ -2,8 +2,11 @@
  * The last text with which the reader passed an exercise of "Build your own", for its download. The exercise's history
  * can't tell, because typing on changes its newest revision. So these texts have a key of their own.
  */
+
+import { Draft } from './draft.ts';
+import type { Origin } from './origin.ts';
 import type { PageWork } from './page-work.ts';
-import { type Revision, revise } from './revision.ts';
+import type { Revision } from './revision.ts';
 
 const PREFIX = 'Passed: ';
 
@@ -13,13 +16,11 @@ export async function keepPassedText(
   work: PageWork,
   exercise: string,
   text: string,
-  isFromOutside = false,
+  origin: Origin,
 ): Promise<void> {
-  const cell = PREFIX + exercise;
-  const last = (await work.history(cell)).at(-1);
-  const marks = { waitsForRun: false, ...(isFromOutside && { isFromOutside }) };
+  const last = await passedRevision(work, exercise);
   if (last?.text !== text || last.waitsForRun)
-    await work.keep(revise(last, { cell, tab: work.tab, reason: 'typed', text, ...marks }, Date.now()));
+    await Draft.saveCopy(work, { key: PREFIX + exercise, original: '' }, { text, reason: 'typed', origin });
 }
 
 export const passedRevision = async (

@@ -41,6 +41,10 @@ export function compareRevisions(a: Revision, b: Revision): number {
 /** What tells revisions apart. */
 export const keyOf = ({ cell, began, tab }: Revision): string => `${cell}\n${began}\n${tab}`;
 
+/** The reader's text in a revision, or undefined if they have the book's. */
+export const savedTextOf = (revision: Pick<Revision, 'reason' | 'text'> | undefined): string | undefined =>
+  revision?.reason === 'reset' ? undefined : revision?.text;
+
 /** The revision that `text` makes: the newest one with its text changed, or one that follows it. */
 export function revise(
   newest: Revision | undefined,

@@ -6,8 +6,8 @@ const keptNames = (storage: Storage | undefined, prefix = PREFIX): string[] =>
     .filter((key) => key.startsWith(prefix))
     .map((key) => key.slice(prefix.length));
 
-export const keptFiles = (storage: Storage | undefined): Record<string, string> =>
-  Object.fromEntries(keptNames(storage).map((name) => [name, storage?.getItem(PREFIX + name) ?? '']));
+export const keptFiles = (storage: Storage | undefined, prefix = PREFIX): Record<string, string> =>
+  Object.fromEntries(keptNames(storage, prefix).map((name) => [name, storage?.getItem(prefix + name) ?? '']));
 
 export function deleteKeptFiles(storage: Storage | undefined): void {
   for (const name of keptNames(storage)) storage?.removeItem(PREFIX + name);

@@ -10,8 +10,9 @@ import { fileNameOf } from './source.ts';
 export async function showDropped(cell: Cell, text: string, tab: string): Promise<void> {
   cell.notices.show('drop', undefined);
   cell.tabs.picked.value = fileNameOf(tab);
-  // Like pasted code, it runs at once. It doesn't get a network, because the reader may not have seen it.
-  await cell.write(text, 'restored', afterRun(FROM_OUTSIDE));
+  // The file doesn't get a network, because the reader may not have seen it.
+  const origin = cell.extensions.get('dropsWaitForRun') ? FROM_OUTSIDE : afterRun(FROM_OUTSIDE);
+  await cell.write(text, 'restored', origin);
   await cell.editors.open();
 }
 

@@ -102,7 +102,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const isOwnEdit =
     run.trigger !== 'control' && code !== cell.source.original && !isForeign(cell.origin.peek());
   const isWorthSaving = isOwnEdit && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
-  if (isWorthSaving)
+  if (isWorthSaving && cell.draft.isOpen)
     void cell
       .keep()
       .then((work) => work?.keepRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs }))

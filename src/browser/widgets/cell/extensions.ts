@@ -34,6 +34,8 @@ export interface Extension {
   /** Handlers for pasted text and dropped files. If one returns true, the card ignores that input. */
   readonly takeText?: (text: string) => boolean;
   readonly takeFiles?: (files: readonly File[]) => Promise<boolean>;
+  /** By default, a dropped file runs at once, as pasted code does. */
+  readonly dropsWaitForRun?: boolean;
   /** Reads more saved work once the card's draft is open. Links and handouts wait for this. */
   readonly readWork?: (work: PageWork) => Promise<void>;
 

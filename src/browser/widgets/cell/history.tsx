@@ -22,9 +22,9 @@ export function History({ cell }: { readonly cell: Cell }): VNode | null {
   if (!cell.draft.isOpen) return null;
   if (revisions.length === 0)
     return <p>You haven’t changed this program yet. When you do, every version is saved here.</p>;
-  const restore = async ({ text, at }: Revision): Promise<void> => {
+  const restore = async ({ text, reason, at }: Revision): Promise<void> => {
     setCompared(undefined);
-    await cell.write(text, 'restored');
+    await cell.write(reason === 'reset' ? cell.source.original : text, 'restored');
     cell.say(`Restored the version from ${timeOf(at)}`, 'done');
   };
   return (

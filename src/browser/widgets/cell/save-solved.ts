@@ -13,7 +13,7 @@ export async function saveSolved(cell: Cell, text: string): Promise<void> {
   const { key, driver } = cell.source;
   const work = await cell.keep();
   if (!work) return;
-  if (driver) await keepPassedText(work, key, text, cell.draft.originOf(text).kind !== 'own');
+  if (driver) await keepPassedText(work, key, text, cell.draft.originOf(text));
   // Only programs count, and not goals or questions.
   const before = Object.keys(readMarker().solved).filter((each) => each.endsWith('.ts'));
   await work.solve({ cell: key, at: Date.now(), step: cell.step });
@@ -23,8 +23,7 @@ export async function saveSolved(cell: Cell, text: string): Promise<void> {
 
 async function suggestBackup(cell: Cell, work: PageWork): Promise<void> {
   if (await askToKeep()) return;
-  const save = async (): Promise<void> =>
-    (await import('./save-work-file.ts')).saveWorkFile(await work.contents());
+  const save = async () => (await import('./save-work-file.ts')).saveWorkFile(work);
   cell.notices.show('backup', {
     tone: 'plain',
     words:

@@ -26,6 +26,8 @@ function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): Label | und
   const { original } = cell.source;
   const origin = cell.origin.value;
   const action = isForeign(origin) ? undefined : resetActionOf(cell);
+  if (drawn !== original && origin.waitsForRun)
+    return { words: 'Showing an earlier run. Press Run to see the card’s.' };
   if (drawn !== original)
     return { words: isForeign(origin) ? 'Showing the code in the card.' : 'Showing your changes.', action };
   if (cell.text.value !== original && origin.waitsForRun)

@@ -97,7 +97,7 @@ export function showTasks(
   const set = (setting: string, value: Setting): void =>
     void card.set({ [setting]: value }).then(playback.finish);
   const CardControls = (): VNode => (
-    <Controls closeUp={closeUp} program={isNarrow.value ? card.program.value : card.original} set={set} />
+    <Controls closeUp={closeUp} program={isNarrow.value ? card.controlled.value : card.original} set={set} />
   );
   takeOver(<CardControls />, host.querySelector('.card-controls') as HTMLElement);
 }

@@ -30,14 +30,14 @@ async function workWith(texts: Record<string, string | undefined>, marks: Marks 
 }
 
 test.for([
-  ['nothing has passed', undefined, undefined, undefined, BOOK, 'the book’s', false],
-  ['the first answer', 'one', undefined, undefined, 'one', 'your answer', false],
-  ['a newer answer for an untouched tab', 'two', 'one', 'one', 'two', 'your answer', false],
+  ['nothing has passed', undefined, undefined, undefined, BOOK, 'book', false],
+  ['the first answer', 'one', undefined, undefined, 'one', 'answer', false],
+  ['a newer answer for an untouched tab', 'two', 'one', 'one', 'two', 'answer', false],
   ['an edited answer', 'one', 'one', 'edit', 'edit', 'edited', false],
   ['a newer answer for an edited tab', 'two', 'one', 'edit', 'edit', 'edited', true],
   ['a tab that was edited before the exercise', 'one', undefined, 'edit', 'edit', 'edited', true],
-  ['a handout with the book’s text', 'one', 'one', BOOK, BOOK, 'the book’s', true],
-  ['the book’s solution as an answer', BOOK, undefined, undefined, BOOK, 'the book’s', false],
+  ['a handout with the book’s text', 'one', 'one', BOOK, BOOK, 'book', true],
+  ['the book’s solution as an answer', BOOK, undefined, undefined, BOOK, 'book', false],
 ] as const)('%s', async ([, passed, taken, saved, text, owner, isOffered]) => {
   const { work } = await workWith({
     'small/schedule.ts': 'a later attempt',
@@ -57,8 +57,7 @@ test('taking an offered answer keeps the edit in the history, even if the notes 
     'Notes: small/cluster.ts': '{"tak',
     'small/cluster.ts': clusterWith('edit'),
   });
-  work.takeAnswer(TAB);
-  await work.read();
+  await work.takeAnswer(TAB);
   expect((await history('small/cluster.ts')).map(({ text }) => tabsIn(text)[TAB])).toEqual(['edit', 'one']);
   expect(work.notes.taken).toEqual({ [TAB]: 'one' });
 });

@@ -1,0 +1,84 @@
+/**
+ * A mirror is a draft's current text in localStorage. The story's programs, the Lab's programs and the reader's own
+ * mystery have one, because older copies of the book read and write those texts there. Only `Draft` saves to a mirror.
+ */
+import { joinFiles, splitFiles } from '../../../runtime/card-text.ts';
+import { browserStorage } from '../../base/dom/browser-storage.ts';
+
+export interface Mirror {
+  /** Older copies run this text without asking, so it must be the reader's own. */
+  readonly isTrusted: boolean;
+  /** Undefined stands for the book's text. */
+  read(): string | undefined;
+  /** Returns whether the browser has saved the text. */
+  write(text: string | undefined): boolean;
+}
+
+const STORY_PROGRAMS = ['webhook', 'plugin'];
+const LAB_PREFIX = 'Lab: ';
+const LAB_ITEM = 'one-pod.lab.programs';
+
+export const storyKey = (name: string): string => `story/${name}.ts`;
+export const labKey = (file: string): string => LAB_PREFIX + file;
+export const MYSTERY_KEY = 'Mystery: your own';
+
+/** A story's program is one file that ends with a line break. Its draft is a card's text (card-text.ts). */
+export const textOfStoryFile = (file: string): string =>
+  joinFiles({ first: file.replace(/\n$/, ''), others: {} });
+export const storyFileOf = (text: string): string => `${splitFiles(text).first}\n`;
+
+export function mirrorOf(key: string): Mirror | undefined {
+  if (key === MYSTERY_KEY) return item('one-pod.own-mystery');
+  if (key.startsWith(LAB_PREFIX)) return labMirror(key.slice(LAB_PREFIX.length));
+  const name = STORY_PROGRAMS.find((each) => storyKey(each) === key);
+  return name === undefined ? undefined : storyMirror(name);
+}
+
+/** The keys of the drafts whose mirrors may have a text. */
+export const mirroredKeys = (): string[] => [
+  ...STORY_PROGRAMS.map(storyKey),
+  ...[...labPrograms().keys()].map(labKey),
+  MYSTERY_KEY,
+];
+
+function storyMirror(name: string): Mirror {
+  const { read, write } = item(`one-pod.story.${name}`);
+  return {
+    isTrusted: true,
+    read() {
+      const file = read();
+      return file ? textOfStoryFile(file) : undefined;
+    },
+    write: (text) => write(text === undefined ? undefined : storyFileOf(text)),
+  };
+}
+
+const labMirror = (file: string): Mirror => ({
+  isTrusted: false,
+  read: () => labPrograms().get(file),
+  write: (text) =>
+    item(LAB_ITEM).write(JSON.stringify({ ...Object.fromEntries(labPrograms()), [file]: text })),
+});
+
+function labPrograms(): Map<string, string> {
+  try {
+    const entries = Object.entries<string>(JSON.parse(item(LAB_ITEM).read() ?? '{}'));
+    return new Map(entries.filter(([, text]) => typeof text === 'string'));
+  } catch {
+    return new Map(); // The item isn't a JSON object.
+  }
+}
+
+const item = (name: string): Mirror => ({
+  isTrusted: false,
+  read: () => browserStorage()?.getItem(name) ?? undefined,
+  write(text) {
+    try {
+      if (text === undefined) localStorage.removeItem(name);
+      else localStorage.setItem(name, text);
+      return true;
+    } catch {
+      return false;
+    }
+  },
+});

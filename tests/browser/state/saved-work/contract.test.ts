@@ -1,0 +1,250 @@
+/** The contract for every place that saves a reader's code or YAML. If you add such a place, add it to `places`. */
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { LabSession } from '../../../../src/browser/pages/lab/lab-session.ts';
+import { OwnMystery } from '../../../../src/browser/pages/mysteries/own-mystery.ts';
+import { pageOf, type StoryPage } from '../../../../src/browser/pages/story/page.ts';
+import type { Telling } from '../../../../src/browser/pages/story/telling.ts';
+import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
+import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
+import { deleteWork } from '../../../../src/browser/state/saved-work/all-work.ts';
+import { Draft } from '../../../../src/browser/state/saved-work/draft.ts';
+import { filesPrefix, newAttempt } from '../../../../src/browser/state/saved-work/mystery-attempts.ts';
+import { FROM_LINK, FROM_OUTSIDE, OWN, SUBMITTED } from '../../../../src/browser/state/saved-work/origin.ts';
+import { keepPassedText, passedRevision } from '../../../../src/browser/state/saved-work/passed-texts.ts';
+import { keepForRehearsal } from '../../../../src/browser/state/saved-work/rehearsed-manifest.ts';
+import { readWorkFile, writeWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
+import { PageFiles } from '../../../../src/browser/state/terminal/page-files.ts';
+import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
+import { YOUR_CLUSTER } from '../../../../src/explain/course.ts';
+import { allSaved, openBrowser, openFile, openTab, saveAsFile } from './fake-browser.ts';
+
+interface Place {
+  read(): string | undefined;
+  type(text: string): unknown;
+}
+
+const MINE = '// mine';
+const THEIRS = '// theirs';
+
+async function openCard(key: string): Promise<Draft> {
+  const cell = new Cell(
+    { key, original: '// book' },
+    new PageStore(new Runtimes(async () => '')),
+    async () => {},
+  );
+  await cell.keep();
+  return cell.draft;
+}
+
+const storyPage = (): StoryPage =>
+  pageOf({ originals: { webhook: '// book\n', plugin: '// book\n' } } as Telling, {} as StoryPage);
+
+/** Each page's own way to get its draft. */
+const drafts = {
+  'a step’s card': () => openCard('steps/score.ts'),
+  'a workbench': () => openCard('workbench/mutate.ts'),
+  'a card of the course': () => openCard('small/loop.ts'),
+  '“Your cluster”': () => openCard(YOUR_CLUSTER.key),
+  'the story’s webhook': () => storyPage().drafts.webhook,
+  'the story’s plugin': () => storyPage().drafts.plugin,
+  'the Lab': () => new LabSession().drafts.get('cluster.ts') as Draft,
+  'a mystery’s editor': () => new OwnMystery('# book').draft,
+};
+const draftNames = Object.keys(drafts) as (keyof typeof drafts)[];
+
+async function openDraft(name: keyof typeof drafts): Promise<Draft> {
+  const work = await openTab();
+  const draft = await drafts[name]();
+  await draft.open(work);
+  return draft;
+}
+
+const draftPlace = (draft: Draft): Place => ({
+  read: () => draft.text.value,
+  type: (text) => draft.write(text, 'typed'),
+});
+const filePlace = (files: PageFiles): Place => ({
+  read: () => files.read('web.yaml'),
+  type: (text) => files.write('web.yaml', text),
+});
+
+/** Each opens its place in a new tab. */
+const places: Record<string, () => Promise<Place>> = {
+  ...Object.fromEntries(draftNames.map((name) => [name, async () => draftPlace(await openDraft(name))])),
+  'a passing answer': async () => {
+    const work = await openTab();
+    const passed = await passedRevision(work, 'small/schedule.ts');
+    return { read: () => passed?.text, type: (text) => keepPassedText(work, 'small/schedule.ts', text, OWN) };
+  },
+  'the terminal and the Playground': async () => filePlace(new PageFiles(localStorage)),
+  'a mystery’s terminal': async () =>
+    filePlace(new PageFiles(localStorage, filesPrefix('mystery/typo', 2, newAttempt))),
+};
+
+beforeEach(openBrowser);
+afterEach(async () => {
+  await allSaved();
+  vi.unstubAllGlobals();
+});
+
+describe.each(Object.entries(places))('%s', (_, open) => {
+  beforeEach(async () => {
+    await (await open()).type(MINE);
+    await allSaved();
+  });
+
+  test('the text survives a reload', async () => {
+    expect((await open()).read()).toBe(MINE);
+  });
+
+  test('the work file takes the text to another browser', async () => {
+    const file = await saveAsFile();
+    openBrowser();
+    await openFile(file);
+    expect((await open()).read()).toBe(MINE);
+  });
+
+  test('“Delete all” removes the text', async () => {
+    await deleteWork(await openTab());
+    expect((await open()).read()).not.toBe(MINE);
+    expect(JSON.stringify(localStorage) + (await saveAsFile())).not.toContain(MINE);
+  });
+
+  test('an import keeps both texts, even if the file has a later state of the same revision', async () => {
+    const contents = readWorkFile(await saveAsFile());
+    const revisions = contents.revisions.map((each) => ({ ...each, text: THEIRS, at: each.at + 60_000 }));
+    await openFile(writeWorkFile({ ...contents, revisions }));
+    const file = await saveAsFile();
+    expect(file).toContain(MINE);
+    expect(file).toContain(THEIRS);
+  });
+
+  test('a second tab goes on from the text', async () => {
+    const second = await open();
+    await second.type(`${second.read()}!`);
+    expect((await open()).read()).toBe(`${MINE}!`);
+  });
+});
+
+const textsOf = (draft: Draft): string[] => draft.history.value.map(({ text }) => text);
+
+describe.each(draftNames)('the history of %s', (name) => {
+  let draft: Draft;
+  beforeEach(async () => {
+    draft = await openDraft(name);
+    draft.write(MINE, 'typed');
+    await allSaved();
+  });
+
+  test.each([
+    ['link', () => draft.show(THEIRS, FROM_LINK)],
+    ['handout', () => draft.write(THEIRS, 'restored', FROM_OUTSIDE)],
+  ])('an edited %s waits for Run, and the reader’s text can come back', async (_, bring) => {
+    bring();
+    draft.write(`${THEIRS} `, 'typed');
+    const again = await openDraft(name);
+    expect([again.text.value, again.origin.value.waitsForRun, again.ownText]).toEqual([
+      `${THEIRS} `,
+      true,
+      MINE,
+    ]);
+    again.write(MINE, 'restored');
+    expect(again.origin.value).toEqual(OWN);
+  });
+
+  test('an imported text waits for Run, and its permission to use the network isn’t saved', async () => {
+    const file = await saveAsFile();
+    openBrowser();
+    await openFile(file);
+    const imported = await openDraft(name);
+    expect(imported.origin.value).toEqual({ kind: 'outside', waitsForRun: true, mayUseNetwork: false });
+    imported.allowRuns();
+    imported.allowNetwork();
+    imported.write(`${MINE} `, 'typed');
+    expect((await openDraft(name)).origin.value).toEqual({
+      kind: 'outside',
+      waitsForRun: false,
+      mayUseNetwork: false,
+    });
+    expect(Object.keys(localStorage).join()).not.toContain('one-pod.story.');
+  });
+
+  test('a submission is never saved', async () => {
+    draft.show(THEIRS, SUBMITTED);
+    draft.allowRuns();
+    draft.write(`${THEIRS} `, 'typed');
+    expect(JSON.stringify(localStorage) + (await saveAsFile())).not.toContain(THEIRS);
+  });
+
+  test('a tab that has missed another tab’s edit doesn’t overwrite it', async () => {
+    (await openDraft(name)).write('// second', 'typed');
+    draft.write('// first', 'typed');
+    expect(textsOf(await openDraft(name))).toEqual(expect.arrayContaining(['// first', '// second']));
+  });
+
+  test('keys that come before the database has opened are saved, next to the older text', async () => {
+    const work = await openTab();
+    const early = new Draft({ key: draft.history.value[0]?.cell ?? '', original: '' });
+    early.write('// early', 'typed');
+    await early.open(work);
+    expect(early.text.value).toBe('// early');
+    expect(new Set(textsOf(await openDraft(name)))).toEqual(new Set([MINE, '// early']));
+  });
+});
+
+describe.each([
+  ['the story’s webhook', 'one-pod.story.webhook', (text: string) => `${text}\n`],
+  ['the Lab', 'one-pod.lab.programs', (text: string) => JSON.stringify({ 'cluster.ts': text })],
+  ['a mystery’s editor', 'one-pod.own-mystery', (text: string) => text],
+] as const)('%s, next to a copy of 990543a0', (name, item, valueFor) => {
+  test('each copy gets the other’s edits, and the history has them all', async () => {
+    localStorage.setItem(item, valueFor('// old 1'));
+    const draft = await openDraft(name);
+    expect([draft.text.value, draft.origin.value]).toEqual(['// old 1', OWN]);
+    draft.write('// new 1', 'typed');
+    expect(localStorage.getItem(item)).toBe(valueFor('// new 1'));
+    localStorage.setItem(item, valueFor('// old 2'));
+    draft.write('// new 2', 'typed');
+    expect(textsOf(await openDraft(name))).toEqual(['// old 1', '// new 1', '// old 2', '// new 2']);
+  });
+
+  test('a Reset in the older copy can be undone', async () => {
+    (await openDraft(name)).write(MINE, 'typed');
+    localStorage.removeItem(item);
+    const draft = await openDraft(name);
+    expect([draft.savedText, draft.replacedText]).toEqual([undefined, MINE]);
+  });
+
+  test('the work file has a text that only the older copy has seen', async () => {
+    localStorage.setItem(item, valueFor(MINE));
+    expect(await saveAsFile()).toContain(MINE);
+  });
+});
+
+test('a Lab program that 990543a0 imported, and then saved again without its marks, gets no network', async () => {
+  const work = await openTab();
+  const revision = { cell: 'Lab: cluster.ts', tab: 'old', reason: 'restored', text: THEIRS } as const;
+  await work.keep({ ...revision, began: 1, at: 1, isFromOutside: true, waitsForRun: true });
+  await work.keep({ ...revision, began: 2, at: 2, text: MINE });
+  await work.keep({ ...revision, began: 3, at: 3 });
+  localStorage.setItem('one-pod.lab.programs', JSON.stringify({ 'cluster.ts': THEIRS }));
+  const draft = await openDraft('the Lab');
+  expect([draft.origin.value.mayUseNetwork, draft.originOf(MINE)]).toEqual([false, OWN]);
+});
+
+test('the terminal’s files get no history, and an imported one gets a free name', async () => {
+  const files = new PageFiles(localStorage);
+  files.write('web.yaml', 'first');
+  const file = await saveAsFile();
+  files.write('web.yaml', 'second');
+  expect(await openFile(file)).toEqual([expect.stringContaining('called web-2.yaml')]);
+  expect([files.read('web.yaml'), files.read('web-2.yaml')]).toEqual(['second', 'first']);
+  expect((await (await openTab()).contents()).revisions).toEqual([]);
+});
+
+test('texts that only last as long as the tab stay out of the work file', async () => {
+  storyPage().manifest.set('hunter2');
+  keepForRehearsal('hunter2');
+  new PageFiles(localStorage).write('~/.kube/config', 'hunter2');
+  expect(JSON.stringify(localStorage) + (await saveAsFile())).not.toContain('hunter2');
+});

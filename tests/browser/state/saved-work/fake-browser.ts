@@ -1,0 +1,47 @@
+/** A browser's storage and tabs, in Node.js. */
+import 'fake-indexeddb/auto';
+import { IDBFactory } from 'fake-indexeddb';
+import { vi } from 'vitest';
+import { exportWork, importWork } from '../../../../src/browser/state/saved-work/all-work.ts';
+import { readJournal } from '../../../../src/browser/state/saved-work/journal.ts';
+import { type PageWork, pageWork } from '../../../../src/browser/state/saved-work/page-work.ts';
+import { readWorkFile, writeWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
+
+/** Its items are its own properties, as in a browser. */
+const createStorage = (): Storage =>
+  Object.create({
+    getItem(this: Record<string, string>, key: string) {
+      return this[key] ?? null;
+    },
+    setItem(this: Record<string, string>, key: string, value: string) {
+      this[key] = value;
+    },
+    removeItem(this: Record<string, string>, key: string) {
+      delete this[key];
+    },
+  });
+
+/** Starts with empty storage. */
+export function openBrowser(): void {
+  vi.stubGlobal('indexedDB', new IDBFactory());
+  vi.stubGlobal('localStorage', createStorage());
+  vi.stubGlobal('sessionStorage', createStorage());
+  vi.stubGlobal('location', {});
+  vi.stubGlobal('addEventListener', () => {});
+  // Without a BroadcastChannel, each tab is like one that's asleep, and misses the others' edits.
+  vi.stubGlobal('window', {});
+}
+
+/** Opens another tab, which is also what a reload looks like. */
+export function openTab(): Promise<PageWork> {
+  vi.stubGlobal('document', { addEventListener() {} });
+  return pageWork();
+}
+
+/** Resolves when the database has every edit. */
+export const allSaved = (): Promise<unknown> =>
+  vi.waitUntil(() => readJournal().length === 0, { interval: 1, timeout: 30_000 });
+
+export const saveAsFile = async (): Promise<string> => writeWorkFile(await exportWork(await openTab()));
+export const openFile = async (file: string): Promise<string[]> =>
+  importWork(await openTab(), readWorkFile(file));
