@@ -45,7 +45,7 @@ export interface CloseUp<Facts = unknown> {
   /** A sentence that says why the Pod never went through this step. */
   skipped?(run: Run, subject: string): string | undefined;
   /** The color behind the drawing, which says where in the cluster it is. */
-  readonly ground: Tone;
+  readonly ground: Tone | 'land';
   /** What the drawing looks like, for someone who can't see it. */
   readonly description: string;
   /** Follows the description, with what this run's drawing shows and no caption says. */

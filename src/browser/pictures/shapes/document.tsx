@@ -5,7 +5,7 @@ import { rounded } from './projection.ts';
 import type { Tone } from './tone.ts';
 
 export const DOCUMENT_HEIGHT = 52;
-const SHEET = 'M-19-52H9L19-42V0H-19Z';
+export const SHEET = 'M-19-52H9L19-42V0H-19Z';
 const BAR_LENGTHS = [12, 19, 15, 22, 16, 20, 13, 21, 17, 22, 15];
 
 /** An object. Each bar is a few lines, in the tone of their author. A copy has a dashed edge. */

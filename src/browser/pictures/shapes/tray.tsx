@@ -5,7 +5,7 @@ import { memo } from './memo.tsx';
 import { type Footprint, LEFT, lidOf, RIGHT, rimOf, wallOf } from './outline.ts';
 import { facing, type Point } from './projection.ts';
 
-interface TrayArea {
+export interface TrayArea {
   readonly at: Point;
   readonly width: number;
   readonly depth: number;

@@ -26,9 +26,9 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   tells: ({ failure }) => failure !== undefined,
-  ground: 'runtime',
+  ground: 'land',
   description:
-    'A cable hangs between two trays: the node’s network and the Pod’s. The Pod’s end has the address, and a packet travels through the cable.',
+    'A cable runs across the node to a tray, the Pod’s network. The Pod’s end gets an address from the node’s range. Later, a packet travels through the cable.',
   details: ({ status }) => `kubectl shows ${status}.`,
   Controls: () => (
     <>

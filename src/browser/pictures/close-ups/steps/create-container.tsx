@@ -26,7 +26,7 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   reason,
-  ground: 'runtime',
+  ground: 'land',
   description:
     'Each word of the command line is a chip. The image’s chips drop into two slots, the Pod’s chips knock them out, and containerd prints what’s left into config.json.',
   Controls: () => (

@@ -27,9 +27,9 @@ export const closeUp: CloseUp<Facts> = {
   tells: (_, { kind }) => kind === 'no image',
   reason: ({ isMadeUp }) =>
     isMadeUp ? ['Our simulated registry accepts most names, so a real pull might fail.'] : undefined,
-  ground: 'runtime',
+  ground: 'land',
   description:
-    'The image’s name grows to its full length. A question goes from the node to the registry, and the image’s layers come back one by one.',
+    'The image’s name grows to its full length. A question goes from containerd to the registry, and the image’s layers come back to the node one by one.',
   details: ({ waits }) =>
     waits.length > 0 ? `The kubelet tries again after ${waits.join(', ')} seconds.` : '',
   Controls: () => (

@@ -26,9 +26,9 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   tells: ({ lives }, failure) => lives.some(({ exit }) => exit) && isPlainExit(failure),
-  ground: 'kubelet',
+  ground: 'land',
   description:
-    'The kubelet puts one container after another into the Pod, and asks containerd about them. Each one that dies falls onto a time axis, where arches show the waits between them.',
+    'The kubelet gets a list from containerd, and compares it with the last one. A container that exits leaves an empty place in the sandbox. On a time axis, arches show the waits before each restart.',
   Controls: () => (
     <>
       <Choice setting="script" label="nginx" options={scripts} />

@@ -15,9 +15,9 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   tells: ({ previous }, { kind }) => kind === 'exited' && previous !== undefined,
-  ground: 'runtime',
+  ground: 'land',
   description:
-    'The sandbox is a stack of trays, one for each Linux namespace that the Pod shares. pause sleeps in them, and the containers sit next to it.',
+    'On the node, the sandbox is a stack of trays, one for each Linux namespace that the Pod shares. pause sleeps in them, and the containers sit next to it.',
   Controls: () => (
     <>
       <Choice setting="victim" label="kill" options={victims} />

@@ -44,9 +44,9 @@ export const closeUp: CloseUp<Facts> = {
     const others = differencesOf(facts).slice(1).join(' ');
     return others && !failure && exitCode === undefined ? [others] : undefined;
   },
-  ground: 'runtime',
+  ground: 'land',
   description:
-    'A process is put into a glass, its cgroup. The glass stands on the image, in two trays: its own Linux namespaces, and the Pod’s. A list ticks off its limits, view, files and privileges, and then the process becomes nginx.',
+    'A process gets a glass, its cgroup. It moves into the Pod’s trays, and gets walls, its own Linux namespaces. The image slides under it, and it gives up most of its keys, which are root’s privileges. Then it becomes nginx.',
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

@@ -25,9 +25,9 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   tells: ({ mountError, isHeard }, { kind }) => mountError !== undefined || !isHeard || kind === 'no image',
-  ground: 'kubelet',
+  ground: 'land',
   description:
-    'On the left is a list of what the kubelet wants, and on the right is what the node has. For each missing thing, a call goes to containerd. A bar shows how long it takes.',
+    'The kubelet works through a list of what the Pod needs. It mounts the volume itself, and asks containerd for the rest. Each thing fills its outline on the node, and a bar shows how long that takes.',
   details: ({ phases }) =>
     phases.map(({ name, millis }) => `${stopNames[name]}: ${timeOf(millis)}.`).join(' '),
   Controls: () => (

@@ -4,6 +4,7 @@ import { between } from '../../clock/motion.ts';
 import { Block, Line, repeated, Shadow } from '../../shapes/block.tsx';
 import { ServerTower } from '../../shapes/buildings.tsx';
 import { memo } from '../../shapes/memo.tsx';
+import { KEY_SIGN } from '../../shapes/node-parts.tsx';
 import { facing, onFront, onGround, type Point, pathThrough } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
 import { DECK, GATES, TOWER, TOWER_RADIUS } from '../layout.ts';
@@ -27,7 +28,7 @@ export const WEBHOOK: Point = [GATES[2] + 7, 104, 0];
 /** A person, a key, a pencil, a magnifying glass and a shield. */
 export const gateSigns = [
   'M0-6.2a3.2 3.2 0 1 0 .1 0M-6 6.5Q-6 1.5 0 1.5T6 6.5Z',
-  'M-3.8-4a4 4 0 1 0 3.9 5H2.5V3.5h2V1h1.5V4.5h2V-1H.1A4 4 0 0 0-3.8-4m0 2a2 2 0 1 1-.1 0',
+  KEY_SIGN,
   'M-6 6-5 1.8 2.8-6 6-2.8-1.8 5Z',
   'M-1.3-6.5a5.2 5.2 0 1 0 2.8 9.6L5.2 6.8 6.8 5.2 3.1 1.5A5.2 5.2 0 0 0-1.3-6.5m0 2a3.2 3.2 0 1 1-.1 0',
   'M0-7 5.8-4.8V0Q5.8 4.8 0 7.2-5.8 4.8-5.8 0V-4.8Z',

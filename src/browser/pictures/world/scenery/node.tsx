@@ -1,17 +1,17 @@
 /** A node is a machine with a kubelet. Its case lifts off when it gets a Pod. Many nodes share a plot, as tiles. */
 import type { ComponentChildren } from 'preact';
 import { ease, mix } from '../../clock/motion.ts';
-import { Block, Drum, Fade, Line, repeated, Shadow } from '../../shapes/block.tsx';
+import { Block, Fade, Line, repeated, Shadow } from '../../shapes/block.tsx';
 import { Cordon } from '../../shapes/cordon.tsx';
 import { Layers } from '../../shapes/layer.tsx';
 import { memo } from '../../shapes/memo.tsx';
+import { RuntimeBox, VolumeDrum } from '../../shapes/node-parts.tsx';
 import { lidOf } from '../../shapes/outline.ts';
-import { facing, onFront, onGround, onLeft, pathThrough, rounded, shifted } from '../../shapes/projection.ts';
+import { facing, onFront, onGround, onLeft, pathThrough, shifted } from '../../shapes/projection.ts';
 import { Watcher } from '../../shapes/watcher.tsx';
 import { type Area, CONTAINERD, floorOf, imageAt, placeOf, sandboxArea, volumeAt } from '../floor-plan.ts';
 import { FLOOR, NODE_SIZE, type Plot } from '../layout.ts';
 import type { NodeState } from '../state.ts';
-import { gateSigns } from './api-server.tsx';
 import { Missing, Pod, Sandbox } from './sandbox.tsx';
 
 export const CASE_HEIGHT = 46;
@@ -115,7 +115,7 @@ function blade(index: number): string {
   return `M0 0Q${at(23, -0.27)} ${at(33, 0.24)}Q${at(34, 0.7)} ${at(32, 0.96)}Q${at(21, 0.5)} 0 0`;
 }
 
-/** The back walls, the images, and containerd. It has no eye, because the kubelet calls it. */
+/** The back walls, the images, and containerd. */
 function Inside({ state, wall }: { state: NodeState; wall: number }): ComponentChildren {
   const [width, depth] = NODE_SIZE;
 
@@ -138,16 +138,7 @@ function Inside({ state, wall }: { state: NodeState; wall: number }): ComponentC
           stroke-dasharray="4 4"
         />
         {image && <Layers at={imageAt(0)} count={image.layers} tone={image.tone} />}
-        <Containerd />
-        <g
-          transform={`${onGround(shifted(CONTAINERD, 28, 25, 36))} rotate(${rounded((state.turns ?? 0) * 240)})`}
-          fill="none"
-          stroke="var(--body-left)"
-          stroke-width="7"
-        >
-          <circle r="14" stroke-dasharray="5.5 5.5" />
-          <circle r="9" />
-        </g>
+        <RuntimeBox at={CONTAINERD} turns={state.turns ?? 0} />
       </g>
       <g data-tone={state.isDown ? 'quiet' : 'kubelet'}>
         <Line
@@ -162,19 +153,6 @@ function Inside({ state, wall }: { state: NodeState; wall: number }): ComponentC
     </>
   );
 }
-
-const Containerd = memo<object>(() => (
-  <>
-    <Shadow at={CONTAINERD} of={[56, 50, 8]} length={12} />
-    <Block at={CONTAINERD} size={[56, 50, 36]} radius={7} />
-    <Line
-      transform={onFront(shifted(CONTAINERD, 11, 50, 25))}
-      d={repeated(5, (slit) => `M${rounded(slit * 8.4)} 0v15`)}
-      color="var(--body-left)"
-      width={4}
-    />
-  </>
-));
 
 /** What the kubelet has built for its Pods. */
 function Workload({ plot, node, state }: { plot: Plot; node: string; state: NodeState }): ComponentChildren {
@@ -210,13 +188,7 @@ const Volume = memo<{ index: number } & NonNullable<NodeState['volumes']>[number
     return (
       <Fade to={mounted}>
         <g data-tone="kubelet" transform={facing(shifted(volumeAt(index), 0, 0, 20 * (1 - ease(mounted))))}>
-          <Drum at={[0, 0, 0]} radius={11} height={9} />
-          <path
-            transform={onGround([0, 0, 9])}
-            d={isToken ? gateSigns[1] : 'M-6-5h5l2 2h5v8H-6Z'}
-            fill="var(--deep)"
-            fill-rule="evenodd"
-          />
+          <VolumeDrum isToken={isToken} />
         </g>
       </Fade>
     );

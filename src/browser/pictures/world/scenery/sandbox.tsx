@@ -4,9 +4,10 @@ import { ease, pop } from '../../clock/motion.ts';
 import { Block, Fade, Line } from '../../shapes/block.tsx';
 import { Layers } from '../../shapes/layer.tsx';
 import { memo } from '../../shapes/memo.tsx';
-import { type Footprint, LEFT, lidOf, RIGHT, rimOf, wallOf } from '../../shapes/outline.ts';
+import { Cord, Walls } from '../../shapes/node-parts.tsx';
+import { lidOf } from '../../shapes/outline.ts';
 import { Cgroup, Process } from '../../shapes/process.tsx';
-import { facing, onFront, type Point, pathThrough, shifted } from '../../shapes/projection.ts';
+import { facing, onFront, pathThrough, shifted } from '../../shapes/projection.ts';
 import { footprintOf, TrayHalf } from '../../shapes/tray.tsx';
 import { type Area, cableTo, imageAt, middleOf, type Spot, spotsIn } from '../floor-plan.ts';
 import type { ContainerState, SandboxState, SmallPod } from '../state.ts';
@@ -14,11 +15,9 @@ import { pathAlong, wayThrough } from '../way.ts';
 
 const Cable = memo<{ area: Area; share: number }>(({ area, share }) => {
   const way = wayThrough(cableTo(area), 16);
-  const d = pathAlong(way, share);
   return (
     <g data-tone="runtime">
-      <Line d={d} color="var(--accent)" width={5} />
-      <Line d={d} color="var(--paper)" width={1.6} dashes=".1 7" />
+      <Cord d={pathAlong(way, share)} />
       {share >= 1 && <Block at={shifted(way.at(1), -7, -1, -5)} size={[14, 6, 10]} radius={2} />}
       <g data-tone="quiet">
         <Block at={shifted(way.at(0), -8, -4, -4)} size={[16, 9, 9]} radius={2} />
@@ -26,23 +25,6 @@ const Cable = memo<{ area: Area; share: number }>(({ area, share }) => {
     </g>
   );
 });
-
-/** The walls that stand for a container's Linux namespaces. The front ones are low, so that the process shows. */
-const Walls = memo<{ at: Point; side: number; grown: number; isFront?: boolean }>(
-  ({ at, side, grown, isFront }) => {
-    const footprint: Footprint = [side, side, 3];
-    const height = side * (isFront ? 0.2 : 0.62) * ease(grown);
-    const [from, to] = isFront ? [RIGHT, LEFT] : [LEFT, RIGHT + 4];
-    return (
-      <Fade to={grown}>
-        <g data-tone="kubectl" transform={facing(shifted(at, -side / 2, -side / 2))}>
-          <path d={wallOf(footprint, height, from, to)} fill="var(--body-front)" fill-opacity=".55" />
-          <Line d={rimOf(footprint, height, from, to)} color="var(--solid)" width={1.6} />
-        </g>
-      </Fade>
-    );
-  },
-);
 
 /** The small program that sets a container up, and then exits. */
 export const Runc = memo<object>(() => (

@@ -12,6 +12,7 @@ import {
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { type Backdrop, backdropOf } from '../node/backdrop.ts';
 import { untilDeleted } from '../node/deletion.ts';
 
 export interface Packet {
@@ -24,17 +25,23 @@ export interface Packet {
 }
 
 export interface Facts {
+  readonly backdrop: Backdrop;
   readonly node: string;
   /** The Pod was deleted after everything that's drawn. */
   readonly isDeleted: boolean;
   /** Undefined if the Pod uses the node's network, or a plugin failed. */
   readonly cable?: Cable | undefined;
+  /** The addresses that the plugins could pick from, such as `10.244.1.x`. */
+  readonly range?: string | undefined;
   readonly failure?: { readonly plugin: string; readonly message: string } | undefined;
   /** The last packet that the Pod's own node sent to its address. */
   readonly packet?: Packet | undefined;
   /** What was running when that packet was sent, or at the end of the run. */
   readonly hasPause: boolean;
+  readonly running: readonly string[];
+  /** The first of the running containers. */
   readonly container?: string | undefined;
+  readonly hasImage: boolean;
   /** What kubectl shows at the end, such as `1/1 Running`. */
   readonly status: string;
 }
@@ -46,6 +53,11 @@ function missingFor(
   if (!interfaces) return undefined;
   if (nodeEnds.some((name) => !interfaces.includes(name))) return 'cable';
   return link && nodeEnds.includes(link.name) ? undefined : 'route';
+}
+
+function rangeOf(events: readonly TraceEvent[]): string | undefined {
+  const configurations = JSON.stringify(ofKind(events, 'cni.called').map(({ data }) => data.stdin));
+  return /"subnet":"([^"]+)"/.exec(configurations)?.[1]?.replace(/\.0\/24$/, '.x');
 }
 
 export function read(whole: Run, pod: string): Facts | undefined {
@@ -63,13 +75,17 @@ export function read(whole: Run, pod: string): Facts | undefined {
     (event) => event.id > call.called.id && nodeOf(event) === node && event.data.to === cable?.address,
   );
   const isRunning = (id: string): boolean => containerStateOf(run, id, sent?.id)?.state === 'running';
+  const created = containersOf(run, pod);
+  const running = created.filter(({ data }) => isRunning(data.id)).map(({ data }) => data.container);
   const stored = writesOf(run, pod).at(-1);
   const columns = stored && columnsOf(stored.data.value as Pod, stored.at);
   return {
+    backdrop: backdropOf(run, pod),
     node,
     status: columns ? `${columns.ready} ${columns.status}` : '',
     isDeleted: run !== whole,
     cable,
+    range: rangeOf(call.events),
     failure: failed && { plugin: failed.plugin, message: failed.error ?? '' },
     packet: sent && {
       port: sent.data.port,
@@ -78,6 +94,8 @@ export function read(whole: Run, pod: string): Facts | undefined {
       missing: cable && missingFor(sent, cable),
     },
     hasPause: ofKind(call.events, 'container.state').some(({ data }) => isRunning(data.id)),
-    container: containersOf(run, pod).find(({ data }) => isRunning(data.id))?.data.container,
+    running,
+    container: running[0],
+    hasImage: created.length > 0,
   };
 }

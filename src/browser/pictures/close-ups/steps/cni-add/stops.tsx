@@ -3,12 +3,12 @@ import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { Facts, Packet } from './facts.ts';
 
-export function stops({ cable, failure, packet, hasPause, container, isDeleted }: Facts): Stop[] {
+export function stops({ cable, failure, packet, hasPause, container, running, isDeleted }: Facts): Stop[] {
   const empty: Stop = { name: 'Empty', caption: 'The Pod’s new network is empty, and cut off.' };
   const start: Stop = {
     name: 'Start',
     caption: container
-      ? `Only now do pause and ${container} start.${isDeleted ? ' Deleting the Pod later removes all this.' : ''}`
+      ? `Only later do pause and ${running.length > 1 ? 'the containers' : container} start.${isDeleted ? ' Deleting the Pod later removes all this.' : ''}`
       : `${hasPause ? 'Only pause runs, without the Pod’s container' : 'No process is running in it'}.`,
     shows: container,
     seconds: 1.3,
@@ -38,7 +38,7 @@ export function stops({ cable, failure, packet, hasPause, container, isDeleted }
       seconds: 2,
     },
     start,
-    ...(packet ? packetStops(packet, container) : []),
+    ...(packet ? packetStops(packet, running.length > 1 ? undefined : container) : []),
   ];
 }
 

@@ -72,6 +72,13 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   return (
     <>
       <Hopper slots={columns} width={width} facts={facts} printed={eased(written, 0, 1)} />
+      {columns.map((column, index) => (
+        <At key={column.podField} spot={[column.x, SLOT_MIDDLE]} opacity={emptinessOf(column, defaults, pod)}>
+          <Text width={column.room} lines={2}>
+            {defaults < 1 ? `the command line’s ${index === 0 ? 'start' : 'end'}` : 'nothing'}
+          </Text>
+        </At>
+      ))}
       <At spot={[0, mix(-SOURCE_HEIGHT, POD_Y, arrived)]} opacity={arrived}>
         <At spot={[MARGIN, 0]}>
           <Sheet width={inner} height={SOURCE_HEIGHT} isCopy />
@@ -134,10 +141,18 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
+/** From 1 while a slot has no chips to 0 once it has some. */
+function emptinessOf({ fromImage, fromPod, isReplaced }: Column, defaults: number, pod: number): number {
+  const ofImage =
+    fromImage.length > 0 ? between(defaults, 0, 0.3) - (isReplaced ? between(pod, 0.7, 1) : 0) : 0;
+  return 1 - Math.max(ofImage, fromPod.length > 0 ? between(pod, 0.2, 0.4) : 0);
+}
+
 /** The place for a chip, in a field that isn't set. */
 const Unset = ({ shown }: { shown: number }): ComponentChildren => (
   <At spot={[0, CHIPS_Y]} scale={pop(shown)}>
-    <Box width={56} height={23} radius={6} tone="quiet" fill="var(--card)" stroke="var(--solid)" isDashed />
+    <Box width={64} height={23} radius={6} tone="quiet" fill="var(--card)" stroke="var(--mid)" />
+    <Text>not set</Text>
   </At>
 );
 

@@ -66,6 +66,7 @@ export function Hopper({
           <At key={x} spot={[x, TOP]}>
             <path
               d={`M${-side - 4} 0l4 12V${SLOT_DEPTH - 10}q0 10 10 10H${side - 10}q10 0 10-10V12l4-12Z`}
+              data-tone="land"
               fill="var(--wash)"
             />
           </At>

@@ -1,211 +1,220 @@
-/** Step 19's drawing: a question passes the kubelet's barrier on its way to the registry, and layers fly back. */
+/** Step 19's drawing: the image's name grows, containerd sends a question to the registry, and layers fly back. */
 import type { ComponentChildren } from 'preact';
-import { between, eased, mix, pop } from '../../../clock/motion.ts';
-import { Block, Line } from '../../../shapes/block.tsx';
-import { facing } from '../../../shapes/projection.ts';
-import type { Tone } from '../../../shapes/tone.ts';
-import type { DrawingProps } from '../../close-up.ts';
-import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
-import { PassOrFail, Reason, Tag } from '../../kit/things.tsx';
+import { counted } from '../../../../base/words/count-words.ts';
+import { between, eased } from '../../../clock/motion.ts';
+import { Block } from '../../../shapes/block.tsx';
+import { memo } from '../../../shapes/memo.tsx';
+import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { fitted, Text } from '../../kit/text.tsx';
+import { Reason, reasonHeight } from '../../kit/things.tsx';
+import { type Camera, GEAR, IMAGE, KUBELET_ROOF, seen, squareAround } from '../node/floor-plan.ts';
+import { EDGE, Label, LeftOut, Plate } from '../node/labels.tsx';
+import {
+  BuiltSandbox,
+  blockOutline,
+  Filling,
+  Kubelet,
+  MountedVolumes,
+  NodeStage,
+  Pale,
+  Runtime,
+  StoredImage,
+} from '../node/stage.tsx';
 import type { Facts, Layer } from './facts.ts';
 import { FullName } from './full-name.tsx';
+import { Stack } from './stack.tsx';
+import { Tries } from './tries.tsx';
 
-const GROUND = 262;
-const ROAD_Y = GROUND + 12;
-const SLAB_SIDE = 78;
-const TALLEST_STACK = 92;
-const MAX_LAYERS = 12;
+const wide: Camera = { origin: [-24, 316], zoom: 1.15 };
+const narrow: Camera = { origin: [-46, 300], zoom: 0.95 };
+const QUESTION_Y = 86;
+const ANSWER_Y = 114;
 
-export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
-  const { name, server, node, version, policy, requests, digest, layers, error } = facts;
-  const [named, decided, asking] = [progress('Name'), progress('Policy'), progress('Ask')];
-  const [registryX, nodeX] = [width * 0.2, width * 0.8];
-  const middle = width / 2;
+export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
+  const { backdrop, server, policy, requests, digest, layers, error } = facts;
+  const camera = width === WIDE ? wide : narrow;
+  const store = seen(camera, IMAGE);
+  const registry: Spot = [width - 54 * camera.zoom, 212];
+  const named = eased(progress('Name'), 0.7, 1);
+  const downloading = progress('Download');
   const asks = requests > 0 || (error !== undefined && policy !== 'Never');
   const downloads = layers.filter(({ fate }) => fate !== 'already there');
-  const lastMove = downloads.length > 0 ? progress('Unpack') : asks ? asking : decided;
-  const ended = between(lastMove, 0.85, 1);
-  const [there, back] = [eased(asking, 0, 0.4), eased(asking, 0.55, 0.9)];
-  const hasAnswer = asking > 0.48;
-  const answer = digest ? digest.replace('sha256:', 'digest ') : error ? 'error' : 'known digest';
-  const [answered, tagged]: [Spot, Spot] = [
-    [nodeX, 104],
-    [registryX, 104],
-  ];
-
+  const ended = between(progress(downloads.length > 0 ? 'Unpack' : asks ? 'Ask' : 'Policy'), 0.85, 1);
+  const isFailed = error !== undefined && ended > 0;
+  const hasImage = error ? backdrop.isCached : downloads.length === 0 || ended > 0;
+  const hasLayers = downloads.length < layers.length || downloading > 0.4;
+  const triesLeft = seen(camera, GEAR)[0] + 44;
+  const reasonWidth = width - EDGE - seen(camera, GEAR, 14)[0];
+  const spotOf = (layer: Layer, index: number): Spot | undefined => {
+    if (layer.fate === 'already there') return store;
+    const turn = downloads.indexOf(layer) / downloads.length;
+    const flown = eased(downloading, 0.6 * turn, 0.6 * turn + 0.4);
+    const loose = error ? 1 : 1 - eased(progress('Unpack'), 0.6 * turn, 0.6 * turn + 0.25);
+    const above: Spot = [store[0] + loose * (index % 2 ? 7 : -7), store[1] - loose * 16 * turn];
+    return flown > 0 ? thrown(registry, above, flown, 14) : undefined;
+  };
   return (
     <>
-      <At spot={[middle, mix(130, 30, eased(named, 0.65, 0.9))]}>
-        <FullName name={name} width={width - 24} completed={between(named, 0, 0.65)} />
+      <NodeStage camera={camera}>
+        {!hasLayers && <StoredImage made={Number(hasImage)} isFailed={isFailed} />}
+        <Runtime turns={time} />
+        <Pale>
+          <Kubelet />
+        </Pale>
+        <BuiltSandbox backdrop={backdrop} />
+        <MountedVolumes backdrop={backdrop} />
+      </NodeStage>
+      <At spot={registry} scale={camera.zoom}>
+        <Filling outline={blockOutline(squareAround([0, 0, -8], 66), 8)} made={named}>
+          <g data-tone="quiet">
+            <Block material="base" at={[-33, -33, -8]} size={[66, 66, 8]} />
+          </g>
+          <Stack
+            layers={error && !digest ? [] : layers}
+            tone="quiet"
+            zoom={1}
+            spots={layers.map(() => [0, 0])}
+          />
+        </Filling>
       </At>
+      <Question
+        facts={facts}
+        from={seen(camera, GEAR, 6, -26)}
+        registryX={registry[0]}
+        asking={progress('Ask')}
+        isFailed={isFailed}
+      />
       <Wire
         way={[
-          [nodeX, ROAD_Y],
-          [registryX, ROAD_Y],
+          [registry[0] - 46 * camera.zoom, 204],
+          [store[0] + 42 * camera.zoom, 204],
         ]}
-        tone="quiet"
-        width={10}
-        isPale
-        drawn={eased(named, 0.7, 1)}
+        tone="runtime"
+        width={4}
+        drawn={between(downloading, 0, 0.4)}
+        hasArrow
       />
-      <Platform x={nodeX} label={node} />
-      <At opacity={eased(named, 0.8, 1)}>
-        <Platform x={registryX} label={server} />
-        <Stack layers={error && !digest ? [] : layers} tone="quiet" spotOf={() => [registryX, GROUND]} />
-      </At>
       <Stack
         layers={layers}
-        tone={error && ended > 0 ? 'bad' : 'runtime'}
-        spotOf={(layer, index) => {
-          if (layer.fate === 'already there') return [nodeX, GROUND];
-          const turn = downloads.indexOf(layer) / downloads.length;
-          const flown = eased(progress('Download'), 0.6 * turn, 0.6 * turn + 0.4);
-          const loose = error ? 1 : 1 - eased(progress('Unpack'), 0.6 * turn, 0.6 * turn + 0.25);
-          const above: Spot = [nodeX + loose * (index % 2 ? 9 : -9), GROUND - loose * (10 + 24 * turn)];
-          return flown > 0 ? thrown([registryX, GROUND], above, flown, 36) : undefined;
-        }}
+        tone={isFailed ? 'bad' : 'runtime'}
+        zoom={camera.zoom}
+        spots={layers.map(spotOf)}
       />
-      <At spot={[middle, ROAD_Y]} opacity={eased(decided, 0, 0.3)}>
-        <Barrier raised={asks ? eased(decided, 0.45, 1) : 0} />
-        <Text y={24} tone="kubelet">
-          pull policy
-        </Text>
-        <Text y={40} tone="kubelet" isBold>
-          {policy}
-        </Text>
+
+      <At spot={[EDGE, EDGE]}>
+        <Plate width={width - 2 * EDGE} height={62} />
       </At>
-      <At
-        spot={along([[nodeX, ROAD_Y - 10], [registryX, ROAD_Y - 10], tagged], there)}
-        scale={pop(between(asking, 0, 0.12))}
-        opacity={error ? 1 - ended : 1}
-      >
-        <Tag tone="kubelet" width={130}>{`${version}${hasAnswer ? '' : '?'}`}</Tag>
+      <At spot={[width / 2, 24]}>
+        <FullName name={facts.name} width={width - 28} completed={between(progress('Name'), 0, 0.8)} />
       </At>
-      {hasAnswer && (
-        <At opacity={error ? 1 - ended : 1}>
-          <At opacity={between(back, 0.8, 1)}>
-            <Wire
-              way={[
-                [registryX + 42, tagged[1]],
-                [nodeX - 62, tagged[1]],
-              ]}
-              tone="runtime"
-              hasArrow
-            />
-          </At>
-          <At spot={thrown(tagged, answered, back)} scale={pop(between(asking, 0.48, 0.6))}>
-            <Tag tone={error && !digest ? 'bad' : 'runtime'}>{answer}</Tag>
-          </At>
-        </At>
+      <Label
+        at={[EDGE, 186]}
+        anchor="start"
+        to={seen(camera, KUBELET_ROOF)}
+        title={policy}
+        note="pull policy"
+        tone="kubelet"
+        opacity={eased(progress('Policy'), 0, 0.8)}
+      />
+      <Label at={seen(camera, GEAR, -4, 68)} title="containerd" />
+      <Label
+        at={[store[0] + 20, 272]}
+        to={seen(camera, IMAGE, 0, 18)}
+        title={hasLayers && !hasImage ? 'layers' : 'the image'}
+        note={hasImage || hasLayers ? `on ${facts.node}` : 'not pulled'}
+        tone={isFailed ? 'bad' : hasImage ? 'good' : 'quiet'}
+        maxWidth={92}
+      />
+      <Label
+        at={[width - EDGE - 4, 272]}
+        anchor="end"
+        to={[registry[0], 240]}
+        title={named > 0 ? server : 'Which server?'}
+        note={named > 0 ? (server === 'docker.io' ? 'Docker Hub' : 'a registry') : undefined}
+        tone={named > 0 ? 'runtime' : 'quiet'}
+        maxWidth={width === WIDE ? 220 : 116}
+        isMain={named > 0 && asks}
+      />
+      <Label
+        at={[(store[0] + registry[0]) / 2, 174]}
+        title={counted(downloads.length, 'layer')}
+        note={sizeOf(downloads)}
+        opacity={eased(downloading, 0.85, 1)}
+      />
+      {facts.isMadeUp && downloading === 1 && (
+        <Text x={(store[0] + registry[0]) / 2} y={143}>
+          (made up)
+        </Text>
       )}
-      <At spot={[middle, 176]} opacity={eased(progress('Download'), 0.85, 1)}>
-        <Text tone="runtime" size={16} isBold>
-          {sizeOf(downloads)}
-        </Text>
-        {facts.isMadeUp && <Text y={18}>(made up)</Text>}
-      </At>
-      <At spot={[nodeX + 48, GROUND + 22]}>
-        <PassOrFail isGood={!error} shown={ended} />
-      </At>
+      <LeftOut at={[EDGE, 92]} anchor="start" backdrop={backdrop} drawn={backdrop.containers.slice(0, 1)} />
       {error && (
-        <At spot={[middle, 160]} opacity={ended}>
-          <Reason width={width - 24}>{error}</Reason>
+        <At
+          spot={[width - EDGE - reasonWidth / 2, ANSWER_Y - 10 + reasonHeight(error, reasonWidth)]}
+          opacity={ended}
+        >
+          <Reason width={reasonWidth}>{error}</Reason>
         </At>
       )}
       {facts.waits.length > 0 && (
-        <At spot={[middle, 100]} opacity={ended}>
-          <Tries waits={facts.waits} width={Math.min(300, width - 120)} />
+        <At spot={[triesLeft, 297]} opacity={ended}>
+          <Tries waits={facts.waits} width={width - EDGE - triesLeft} />
         </At>
       )}
     </>
   );
 }
 
-/** A cross for each try, and the waits between them. It's centered on the origin. */
-function Tries({ waits, width }: { waits: readonly number[]; width: number }): ComponentChildren {
-  const times = [0, ...waits].map((_, index) => waits.slice(0, index).reduce((sum, wait) => sum + wait, 0));
-  const xs = times.map((time) => width * (time / (times.at(-1) || 1) - 0.5));
-  return (
-    <>
-      <Text x={-width / 2 - 18} anchor="end" tone="kubelet" isBold>
-        tries
-      </Text>
-      <Wire
-        way={[
-          [-width / 2, 0],
-          [width / 2 + 44, 0],
-        ]}
-        tone="kubelet"
-        isDashed
-        hasArrow
-      />
-      {xs.map((x, index) => (
-        <At key={index} spot={[x, 0]}>
-          <PassOrFail isGood={false} />
-          {index > 0 && (
-            <Text x={((xs[index - 1] ?? x) - x) / 2} y={-13} tone="kubelet">{`${waits[index - 1]} s`}</Text>
-          )}
-        </At>
-      ))}
-    </>
-  );
+interface QuestionProps {
+  readonly facts: Facts;
+  readonly from: Spot;
+  readonly registryX: number;
+  readonly asking: number;
+  /** The error takes the answer's place. */
+  readonly isFailed: boolean;
 }
+
+/** containerd's request for the digest, and the registry's answer. */
+const Question = memo<QuestionProps>(
+  ({ facts: { version, digest, error }, from: [x, y], registryX, asking, isFailed }) => {
+    const arch = (top: number, inset: number): Spot[] => [
+      [x + inset, y],
+      [x + inset, top],
+      [registryX + 10 - inset, top],
+      [registryX + 10 - inset, isFailed && !digest ? 184 : 132],
+    ];
+    const middle = (x + registryX + 10) / 2;
+    const name = fitted(version, registryX - x - 110);
+    return (
+      <>
+        <Wire way={arch(QUESTION_Y, 0)} tone="runtime" drawn={eased(asking, 0, 0.45)} hasArrow />
+        <Label
+          at={[middle, QUESTION_Y]}
+          title={`Which is “${name}”?`}
+          maxWidth={registryX - x}
+          opacity={between(asking, 0.15, 0.3)}
+        />
+        {!isFailed && (digest || !error) && (
+          <>
+            <Wire
+              way={arch(ANSWER_Y, 14).reverse()}
+              tone="runtime"
+              drawn={eased(asking, 0.5, 0.95)}
+              hasArrow
+            />
+            <Label
+              at={[middle, ANSWER_Y]}
+              title={digest?.replace('sha256:', 'digest ') ?? 'known digest'}
+              opacity={between(asking, 0.6, 0.75)}
+            />
+          </>
+        )}
+      </>
+    );
+  },
+);
 
 function sizeOf(layers: readonly Layer[]): string {
   const bytes = layers.reduce((sum, layer) => sum + layer.bytes, 0);
   return bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
 }
-
-function Platform({ x, label }: { x: number; label: string }): ComponentChildren {
-  const side = SLAB_SIDE + 22;
-  return (
-    <At spot={[x, GROUND]}>
-      <g data-tone="quiet">
-        <Block material="base" at={[-side / 2, -side / 2, -10]} size={[side, side, 10]} radius={12} />
-      </g>
-      <Text y={62} color="var(--ink)" width={140} isBold>
-        {label}
-      </Text>
-    </At>
-  );
-}
-
-interface StackProps {
-  readonly layers: readonly Layer[];
-  readonly tone: Tone;
-  /** The bottom of the stack that the layer would be part of. Undefined hides the layer. */
-  spotOf(layer: Layer, index: number): Spot | undefined;
-}
-
-/** A larger layer is thicker, but one of 200 bytes can still be seen. */
-function Stack({ layers, tone, spotOf }: StackProps): ComponentChildren {
-  const drawn = layers.slice(0, MAX_LAYERS);
-  const weights = drawn.map(({ bytes }) => Math.log2(2 + bytes / 1e5));
-  const sumOf = (count: number): number => weights.slice(0, count).reduce((sum, weight) => sum + weight, 0);
-  const scale = Math.min(6, TALLEST_STACK / sumOf(drawn.length));
-  return drawn.map((layer, index) => {
-    const spot = spotOf(layer, index);
-    const thickness = Math.max(1, (weights[index] ?? 0) * scale - 2.5);
-    return (
-      spot && (
-        <At key={index} spot={spot}>
-          <g data-tone={tone} transform={facing([-SLAB_SIDE / 2, -SLAB_SIDE / 2, sumOf(index) * scale])}>
-            <Block at={[0, 0, 0]} size={[SLAB_SIDE, SLAB_SIDE, thickness]} />
-          </g>
-        </At>
-      )
-    );
-  });
-}
-
-/** The pull policy, as a barrier on the road to the registry. */
-const Barrier = ({ raised }: { raised: number }): ComponentChildren => (
-  <g data-tone="kubelet">
-    <Line d="M-24 8V-16" color="var(--accent)" width={7} />
-    <At spot={[-24, -14]} turn={-80 * raised}>
-      <Line d="M0 0H50" color="var(--solid)" width={8} />
-      <path d="M8 0H50" stroke="var(--card)" stroke-width="5" stroke-dasharray="7 8" />
-    </At>
-  </g>
-);

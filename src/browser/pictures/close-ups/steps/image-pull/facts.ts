@@ -5,6 +5,7 @@ import { type CriCall, containersOf, criCallsFor } from '../../../../../explain/
 import { waitingMessage } from '../../../../../explain/questions/pod-state.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { type Backdrop, backdropOf } from '../node/backdrop.ts';
 
 export interface NamePart {
   readonly role: 'server' | 'folder' | 'name' | 'tag' | 'digest';
@@ -18,6 +19,7 @@ export interface Layer {
 }
 
 export interface Facts {
+  readonly backdrop: Backdrop;
   readonly node: string;
   readonly name: readonly NamePart[];
   readonly server: string;
@@ -53,6 +55,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const requests = ofKind(pull?.events ?? [], 'registry.requested');
   const { registry, tag } = parseReference(image);
   return {
+    backdrop: backdropOf(run, pod),
     node: stored?.spec.nodeName ?? '',
     name: partsOf(image),
     server: registry,

@@ -22,7 +22,7 @@ interface FullNameProps {
   readonly completed: number;
 }
 
-/** Its middle is the origin. */
+/** Draws the image's full name, centered on the origin. */
 export function FullName({ name, width, completed }: FullNameProps): ComponentChildren {
   const parts = byAuthor(name);
   const whole = parts.map(({ text }) => text).join('');
@@ -41,11 +41,14 @@ export function FullName({ name, width, completed }: FullNameProps): ComponentCh
     some.reduce((sum, { length, joined }) => sum + length * joined, 0);
   const typed = lengthOf(shown.filter(({ author }) => author === 'you'));
   return (
-    <At scale={mix(clamp(width / typed, 1, 2.4), 1, eased(completed, 0, 0.3))}>
+    <At
+      spot={[0, 10 * (1 - eased(completed, 0, 0.3))]}
+      scale={mix(clamp(width / typed, 1, 1.6), 1, eased(completed, 0, 0.3))}
+    >
       {shown.map(({ text, author, joined, length }, index) => {
         const middle = lengthOf(shown.slice(0, index)) + (length * joined - lengthOf(shown)) / 2;
         return (
-          <At key={index} spot={[middle, 34 * (joined - 1)]} opacity={joined}>
+          <At key={index} spot={[middle, 14 * (joined - 1)]} opacity={joined}>
             <g data-tone={tones[author]}>
               <Text {...face} tone={tones[author]} isBold>
                 {text}
@@ -56,7 +59,7 @@ export function FullName({ name, width, completed }: FullNameProps): ComponentCh
                   color="var(--solid)"
                   width={4}
                 />
-                <Text y={32} tone={tones[author]}>
+                <Text y={31} tone={tones[author]}>
                   {`by ${author}`}
                 </Text>
               </At>

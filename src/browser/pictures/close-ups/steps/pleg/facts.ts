@@ -5,9 +5,11 @@ import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { isReady } from '../../../../../explain/questions/pod-state.ts';
 import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { type Backdrop, backdropOf } from '../node/backdrop.ts';
 import { wasDeleted } from '../node/deletion.ts';
 import { type Attempt, changesOf, type Probe, probesOf, visitsTo } from '../pod-status/attempts.ts';
 import { msOf } from '../pod-status/spans.ts';
+import { type Interval, type Outage, outagesOf, sandboxesOf } from './intervals.ts';
 
 /** The times are missing if the news never got that far. */
 export interface Exit {
@@ -42,6 +44,7 @@ export interface Report {
 }
 
 export interface Facts {
+  readonly backdrop: Backdrop;
   readonly container: string;
   readonly restartPolicy: string | undefined;
   /** Of several probes, the one that matters most in this run. */
@@ -50,6 +53,8 @@ export interface Facts {
   readonly seenAt: number | undefined;
   readonly lives: readonly Life[];
   readonly reports: readonly Report[];
+  readonly sandboxes: readonly Interval[];
+  readonly outages: readonly Outage[];
   readonly isDeleted: boolean;
   readonly end: number;
 }
@@ -94,13 +99,16 @@ export function read(run: Run, pod: string): Facts | undefined {
     };
   });
   const reports = writes
-    .map((write) => reportOf(write, spec.name))
+    .map(reportOf)
     .filter((report, index, all) => report.at <= end && columnsIn(report) !== columnsIn(all[index - 1]))
     .slice(0, MAX_REPORTS);
   const seen = ofKind(run.events, 'pleg.event').find(
     ({ data }) => data.container === first.data.id && data.type === 'ContainerStarted',
   );
   return {
+    backdrop: backdropOf(run, pod),
+    sandboxes: sandboxesOf(run, pod),
+    outages: outagesOf(run, stored?.spec.nodeName ?? ''),
     isDeleted: wasDeleted(run, pod),
     seenAt: seen && msOf(seen),
     container: spec.name,
@@ -163,18 +171,20 @@ const withoutRepeats = (probes: readonly Attempt[]): Attempt[] =>
     )
     .map(({ at, works }) => ({ at, works }));
 
-function reportOf(write: TraceEvent<'etcd.put'>, container: string): Report {
+function reportOf(write: TraceEvent<'etcd.put'>): Report {
   const pod = write.data.value as Pod;
   const { containerStatuses = [] } = pod.status;
   return {
     at: msOf(write),
     ...columnsOf(pod, write.at),
-    restarts: containerStatuses.find(({ name }) => name === container)?.restartCount ?? 0,
+    restarts: containerStatuses.reduce((sum, { restartCount }) => sum + restartCount, 0),
     isReady: isReady(pod),
   };
 }
 
 const columnsIn = (report: Report | undefined): string => JSON.stringify({ ...report, at: 0 });
+
+export const isSuccess = ({ code, wasStopped }: Exit): boolean => code === 0 && !wasStopped;
 
 /** For how long kubectl showed the first dead container as running. Undefined if it never found out. */
 export function wrongFor({ lives }: Facts): number | undefined {

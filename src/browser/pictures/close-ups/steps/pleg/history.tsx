@@ -1,22 +1,27 @@
 /** The time axis below step 22's drawing: a bar for each container, a cross for each failed probe, and an arch for each wait. */
+
 import type { ComponentChildren } from 'preact';
 import { between, mix } from '../../../clock/motion.ts';
-import { Line } from '../../../shapes/block.tsx';
+import { Line, repeated } from '../../../shapes/block.tsx';
+import { Process } from '../../../shapes/process.tsx';
 import { rounded } from '../../../shapes/projection.ts';
+import { HEIGHT } from '../../close-up.ts';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
+import { EDGE, Plate } from '../node/labels.tsx';
 import { spansOf } from '../pod-status/spans.ts';
-import type { Facts, Life } from './facts.ts';
+import { type Facts, isSuccess, type Life } from './facts.ts';
+import { CHECK_PERIOD_MILLIS } from './moment.ts';
 
-export const AXIS = 308;
-const SHORTEST_AXIS_MS = 105_000;
-const MARGIN = 16;
+const TOP = 270;
+const AXIS = 308;
+const SHORTEST_AXIS_MS = 65_000;
+const MARGIN = 20;
+/** With more checks than this, their marks would run together. */
+const MAX_CHECKS = 120;
 
-const lengthOf = ({ end }: Facts): number => Math.max(SHORTEST_AXIS_MS, end);
-
-/** Where a time is on the axis. */
-export const placeOf = (facts: Facts, width: number, at: number): number =>
-  mix(MARGIN, width - MARGIN, at / lengthOf(facts));
+const lengthOf = (facts: Facts): number =>
+  Math.max(SHORTEST_AXIS_MS, endOfWait(facts, facts.lives.length - 1));
 
 interface HistoryProps {
   readonly facts: Facts;
@@ -25,20 +30,39 @@ interface HistoryProps {
 }
 
 export function History({ facts, now, width }: HistoryProps): ComponentChildren {
-  const x = (at: number): number => rounded(placeOf(facts, width, at));
+  const x = (at: number): number => rounded(mix(MARGIN, width - MARGIN, at / lengthOf(facts)));
   const minutes = Math.ceil(lengthOf(facts) / 180_000);
   const ticks = [0, 1, 2]
     .map((tick) => tick * minutes)
-    .filter((tick) => tick * 60_000 < 0.9 * lengthOf(facts));
+    .filter((tick) => tick * 60_000 < 0.96 * lengthOf(facts));
+  const { seenAt = facts.end, outages, lives, probe } = facts;
+  const isUneventful = !probe && !lives[0]?.exit && outages.length === 0;
+  const hasChecks = isUneventful && facts.end <= MAX_CHECKS * CHECK_PERIOD_MILLIS && now >= seenAt;
+  const mark = (check: number): string => `M${x(seenAt + check * CHECK_PERIOD_MILLIS)} ${AXIS - 15}v6`;
   return (
     <g data-tone="quiet">
+      <At spot={[EDGE, TOP]}>
+        <Plate width={width - 2 * EDGE} height={HEIGHT - EDGE - TOP} />
+      </At>
+      {hasChecks && (
+        <g data-tone="kubelet">
+          <Text x={MARGIN} y={TOP + 12} anchor="start" tone="kubelet">
+            each mark is a check
+          </Text>
+          <Line
+            d={repeated(1 + Math.floor((now - seenAt) / CHECK_PERIOD_MILLIS), mark)}
+            color="var(--solid)"
+            width={1.5}
+          />
+        </g>
+      )}
       <Line
-        d={`M${MARGIN} ${AXIS}H${width - MARGIN}${ticks.map((tick) => `M${x(tick * 60_000)} ${AXIS}v11`).join('')}`}
+        d={`M${MARGIN} ${AXIS}H${width - MARGIN}${ticks.map((tick) => `M${x(tick * 60_000)} ${AXIS}v9`).join('')}`}
         color="var(--solid)"
         width={1.2}
       />
       {ticks.map((tick) => (
-        <Text key={tick} x={x(tick * 60_000)} y={AXIS + 21}>
+        <Text key={tick} x={x(tick * 60_000)} y={AXIS + 17}>
           {tick === 0 ? '0' : `${tick} min`}
         </Text>
       ))}
@@ -78,6 +102,19 @@ export function History({ facts, now, width }: HistoryProps): ComponentChildren 
         );
       })}
       <circle cx={x(now)} cy={AXIS} r="3.5" fill="var(--ink)" />
+      {lives.map(
+        ({ exit }) =>
+          exit &&
+          now >= exit.at && (
+            <At key={exit.at} spot={[x(exit.at), AXIS + 7]}>
+              <Process
+                tone={isSuccess(exit) ? 'quiet' : 'bad'}
+                radius={7}
+                mark={isSuccess(exit) ? 'tick' : 'cross'}
+              />
+            </At>
+          ),
+      )}
     </g>
   );
 }
@@ -107,7 +144,7 @@ interface ArchProps {
 
 function Arch({ from, to, drawn, label }: ArchProps): ComponentChildren {
   const half = Math.max(1, (to - from) / 2);
-  const height = Math.min(68, 10 + 0.58 * half);
+  const height = half > 28 ? Math.min(33, 20 + 0.14 * half) : 14;
   const [x, y]: Spot = [mix(from, to, drawn), AXIS - height * Math.sqrt(1 - (2 * drawn - 1) ** 2)];
   const curve = `M${from} ${AXIS}A${rounded(half)} ${rounded(height)} 0 0 1 ${rounded(x)} ${rounded(y)}`;
   return (
@@ -115,11 +152,11 @@ function Arch({ from, to, drawn, label }: ArchProps): ComponentChildren {
       <path d={`${curve}V${AXIS}Z`} fill="var(--solid)" fill-opacity=".16" />
       <Line d={curve} color="var(--solid)" width={2.5} />
       <At
-        spot={[from + half, half > 30 ? AXIS - height / 2 + 3 : AXIS - height - 11]}
+        spot={[from + half, half > 28 ? AXIS - height / 2 + 3 : AXIS - height - 11]}
         opacity={between(drawn, 0.4, 0.6)}
       >
         {half > 9 && (
-          <Text tone="kubelet" size={half > 55 ? 20 : 15} isBold>
+          <Text tone="kubelet" size={half > 55 ? 17 : 15} isBold>
             {label}
           </Text>
         )}

@@ -1,47 +1,60 @@
 /** The two lists that PLEG compares, and what it makes of them. */
 import type { ComponentChildren } from 'preact';
-import { At } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
-import { Sheet, Tag } from '../../kit/things.tsx';
+import { Line } from '../../../shapes/block.tsx';
+import { memo } from '../../../shapes/memo.tsx';
+import { At, type Spot } from '../../kit/place.tsx';
+import { fitted, Text } from '../../kit/text.tsx';
+import { Sheet } from '../../kit/things.tsx';
+import { EDGE, Label } from '../node/labels.tsx';
+import { Outline } from '../node/stage.tsx';
 
-/** The container in the last list and in the new one, and the difference. */
+/** The container in the last list and in the new one, and the difference. `*` stands for the container's name. */
 const findings = {
-  started: [undefined, 'running', 'ContainerStarted'],
-  same: ['running', 'running', 'no difference'],
-  died: ['running', 'exited', 'ContainerDied'],
+  unchecked: ['no *', undefined, undefined],
+  started: ['no *', '* running', 'ContainerStarted'],
+  restarted: ['no new *', '* running', 'ContainerStarted'],
+  running: ['* running', '* running', 'no difference'],
+  died: ['* running', '* exited', 'ContainerDied'],
+  exited: ['* exited', '* exited', 'no difference'],
 } as const;
 
-const [WIDTH, HEIGHT, GAP] = [106, 44, 6];
+export type Finding = keyof typeof findings;
 
-/** The origin is the middle of its top edge. */
-export function Lists({
-  container,
-  found,
-}: {
-  container: string;
-  found: keyof typeof findings;
-}): ComponentChildren {
-  const [before, now, difference] = findings[found];
-  const lists = [
-    ['last list', before],
-    ['new list', now],
-  ] as const;
-  return (
-    <>
-      {lists.map(([title, state], index) => (
-        <At key={title} spot={[index * (WIDTH + GAP) - 174, 0]}>
-          <Sheet width={WIDTH} height={HEIGHT} />
-          <Text x={7} y={13} anchor="start" tone="kubelet" isBold>
-            {title}
-          </Text>
-          <Text x={7} y={31} anchor="start" color="var(--ink)" width={WIDTH - 10}>
-            {state ? `${container} ${state}` : `no ${container}`}
-          </Text>
-        </At>
-      ))}
-      <At spot={[114, HEIGHT / 2]}>
-        <Tag tone={found === 'same' ? 'quiet' : 'kubelet'}>{difference}</Tag>
+/** A wide drawing has the lists in a column at its left, and a narrow one has them in a row. */
+export const Lists = memo<{ container: string; found: Finding; isWide: boolean }>(
+  ({ container, found, isWide }) => {
+    const [before, now, difference] = findings[found];
+    const isSame = before === now;
+    const width = isWide ? 124 : 102;
+    const list = (title: string, entry: string | undefined, spot: Spot): ComponentChildren => (
+      <At spot={spot}>
+        {entry ? <Sheet width={width} height={44} /> : <Outline d={`M0 0h${width}v44H0Z`} />}
+        <Text x={6} y={13} anchor="start" tone="kubelet" isBold>
+          {title}
+        </Text>
+        <Text x={6} y={31} anchor="start" color={entry && 'var(--ink)'}>
+          {entry?.replace('*', fitted(container, width - 60)) ?? 'not here yet'}
+        </Text>
       </At>
-    </>
-  );
-}
+    );
+    return (
+      <>
+        {list('last list', before, isWide ? [10, 84] : [EDGE, 220])}
+        {list('new list', now, isWide ? [10, 152] : [124, 220])}
+        {difference && (
+          <>
+            <Label
+              at={isWide ? [72, 220] : [294, 242]}
+              title={difference}
+              tone={isSame ? 'quiet' : 'kubelet'}
+              isMain={!isSame}
+            />
+            <At spot={isWide ? [72, 141] : [115, 242]}>
+              <Line d={`M-5-3H5M-5 3H5${isSame ? '' : 'M3-7-3 7'}`} color="var(--ink)" width={2} />
+            </At>
+          </>
+        )}
+      </>
+    );
+  },
+);

@@ -107,10 +107,25 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
   return scenesOf(beats, cuts);
 }
 
-function outcome({ container, restartPolicy, probe, lives, reports, isDeleted }: Facts): ComponentChildren {
+function outcome({
+  container,
+  restartPolicy,
+  probe,
+  lives,
+  reports,
+  outages,
+  isDeleted,
+}: Facts): ComponentChildren {
   if (isDeleted) return 'The Pod was deleted, so the kubelet starts no new container.';
   const { exit, answers = [], probes = [] } = lives.at(-1) ?? {};
   const failedProbe = lives[0]?.exit?.failedProbe;
+  const hasHung = lives[0]?.answers.slice(1).at(-1)?.works === false;
+  if (failedProbe && lives[1]?.exit && hasHung)
+    return (
+      <>
+        Each time {container} hangs, the <Name tone="good">{failedProbe} probe</Name> gets it restarted.
+      </>
+    );
   if (failedProbe && lives[1]?.exit)
     return (
       <>
@@ -129,6 +144,9 @@ function outcome({ container, restartPolicy, probe, lives, reports, isDeleted }:
   if (exit && (restartPolicy === 'Never' || (restartPolicy === 'OnFailure' && exit.code === 0)))
     return `${container} has exited with ${exit.code}, and with ${restartPolicy}, the kubelet starts no new container.`;
   if (exit) return `${container} has exited, and hasn’t been restarted.`;
+  const outage = outages.find(({ to }) => to === undefined);
+  if (outage)
+    return `PLEG can’t check on ${container} while ${outage.component === 'kubelet' ? 'the kubelet' : outage.component} is down.`;
   if (probe === 'readiness' && probes.at(-1)?.works === false)
     return 'A readiness probe never restarts anything.';
   if (answers.at(-1)?.works === false)

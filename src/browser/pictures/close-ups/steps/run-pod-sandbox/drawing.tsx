@@ -1,84 +1,198 @@
-/** Step 17's drawing: the kubelet asks, and containerd builds a sandbox below. If pause ends, containerd builds another. */
+/** Step 17's drawing: the sandbox's trays rise, and pause drops in. If pause ends, containerd builds new trays. */
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
+import { Fade } from '../../../shapes/block.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
-import { At, Wire } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
-import { Tag, Tower } from '../../kit/things.tsx';
-import { Containerd, Floor, Missing } from '../node/scenery.tsx';
-import type { Facts } from './facts.ts';
-import { SandboxTrays } from './sandbox.tsx';
+import type { Spot } from '../../kit/place.tsx';
+import type { Backdrop } from '../node/backdrop.ts';
+import { type Camera, GEAR, KUBELET, PAUSE_SEAT, seatAt, seen } from '../node/floor-plan.ts';
+import { CallArrow, EDGE, Label, LeftOut } from '../node/labels.tsx';
+import { Seat } from '../node/seat.tsx';
+import { Kubelet, MountedVolumes, NodeStage, Pale, Runtime, StoredImage, Trays } from '../node/stage.tsx';
+import { type Facts, hasExited, hasOwnNetwork, type Sandbox, typesOf } from './facts.ts';
+import { TrayNames } from './tray-names.tsx';
 
-const FLOOR = 300;
-const BUILDERS = 84;
+const wide: Camera = { origin: [8, 152], zoom: 1.2 };
+const narrow: Camera = { origin: [-16, 126], zoom: 1 };
 
-export function Drawing({
-  facts: { sandbox, previous },
-  time,
-  progress,
-  width,
-}: DrawingProps<Facts>): ComponentChildren {
-  const [again, network] = [progress('Again'), progress('Network')];
-  const [trayWidth, reach] = width === WIDE ? [340, 160] : [290, 128];
+/** The sandbox that's on the node at a moment of the animation. Each number goes from 0 to 1. */
+interface Moment {
+  readonly sandbox: Sandbox;
+  readonly isSecond: boolean;
+  readonly network: number;
+  readonly pause: number;
+  readonly joined: number;
+  /** The processes that end in this run do so. */
+  readonly exited: number;
+  /** New containers take their places. */
+  readonly restarted: number;
+}
+
+function momentOf({ facts: { sandbox, previous }, progress }: DrawingProps<Facts>): Moment {
+  const again = progress('Again');
+  if (previous && again > 0)
+    return {
+      sandbox,
+      isSecond: true,
+      network: between(again, 0.1, 0.4),
+      pause: between(again, 0.4, 0.75),
+      joined: between(again, 0.75, 1),
+      exited: 0,
+      restarted: 0,
+    };
+  return {
+    sandbox: previous ?? sandbox,
+    isSecond: false,
+    network: progress('Network'),
+    pause: progress('pause'),
+    joined: progress('Join'),
+    exited: progress('Exit'),
+    restarted: again,
+  };
+}
+
+export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
+  const { facts, time, progress, width } = props;
+  const { backdrop, isDeleted } = facts;
+  const camera = width === WIDE ? wide : narrow;
+  const moment = momentOf(props);
+  const { sandbox, network, pause, joined, exited, restarted } = moment;
+  const closed = sandbox.isReady ? 0 : eased(exited, 0.5, 1);
+  const grown = typesOf(sandbox, 'pod').map((type, level) =>
+    type === 'network' ? between(network, 0, 0.8) : between(pause, 0.1 * level, 0.1 * level + 0.3),
+  );
+  const trays = grown.reduce((sum, share) => sum + share, 0);
+  const seat = (index: number): Spot => seen(camera, seatAt(index, trays));
+  const radius = 27 * camera.zoom;
+  const names = namesToDraw(sandbox, backdrop);
+  const pauseEnded = sandbox.isReady ? 0 : between(exited, 0, 0.4);
+  const isCalling = exited === 0 || restarted > 0;
+  const holder = holderOf(moment, pauseEnded > 0);
   return (
     <>
-      <Floor width={width} y={FLOOR} />
-      <At spot={[width / 2, BUILDERS]}>
-        <Wire
-          way={[
-            [38 - reach, -16],
-            [reach - 42, -16],
-          ]}
+      <NodeStage camera={camera}>
+        <Pale>
+          <StoredImage made={backdrop.isCached ? 1 : between(progress('Join'), 0, 0.3)} />
+        </Pale>
+        <Runtime turns={time} />
+        <Kubelet />
+        <Fade to={1 - 0.75 * closed}>
+          <Trays grown={grown} />
+        </Fade>
+        <MountedVolumes backdrop={backdrop} />
+      </NodeStage>
+      <Fade to={Number(isCalling)}>
+        <CallArrow camera={camera} drawn={1} />
+        <Label
+          at={seen(camera, GEAR, -10, -40)}
+          anchor="end"
+          title={joined > 0 && !moment.isSecond ? 'StartContainer' : 'RunPodSandbox'}
           tone="kubelet"
-          width={3}
-          hasArrow
         />
-        <At spot={[-4, -16]}>
-          <Tag tone="kubelet">
-            {progress('Join') > 0 && !(previous && again > 0) ? 'StartContainer' : 'RunPodSandbox'}
-          </Tag>
-        </At>
-        <At spot={[-reach, 0]} scale={0.75}>
-          <Tower tone="kubelet" />
-        </At>
-        <Text x={-reach} y={30} tone="kubelet">
-          kubelet
-        </Text>
-        <At spot={[reach, 0]} scale={0.85}>
-          <Containerd turns={time} />
-        </At>
-        <Text x={reach} y={30} tone="runtime">
-          containerd
-        </Text>
-      </At>
-      <At spot={[width / 2, FLOOR]} scale={1.15}>
-        <At opacity={1 - eased(network, 0, 0.4)}>
-          <Missing d={`M${-trayWidth / 2}-112V-2h${trayWidth}V-112`} />
-          <Text y={-56}>no sandbox yet</Text>
-        </At>
-        <At opacity={previous ? 1 - eased(again, 0, 0.2) : 1}>
-          <SandboxTrays
-            title="sandbox"
-            sandbox={previous ?? sandbox}
-            width={trayWidth}
-            network={network}
-            pause={progress('pause')}
-            joined={progress('Join')}
-            exited={progress('Exit')}
-            restarted={again}
-          />
-        </At>
-        {previous && (
-          <SandboxTrays
-            title="new sandbox"
-            sandbox={sandbox}
-            width={trayWidth}
-            network={between(again, 0.2, 0.45)}
-            pause={between(again, 0.45, 0.8)}
-            joined={between(again, 0.8, 1)}
-          />
-        )}
-      </At>
+      </Fade>
+      <Label at={seen(camera, KUBELET, 24, 44)} title="kubelet" tone="kubelet" />
+      <Label
+        at={seen(camera, GEAR, -4, -40)}
+        anchor="start"
+        to={seen(camera, GEAR, 6, -18)}
+        title="containerd"
+      />
+      {names.map((name, index) => (
+        <Resident
+          key={name}
+          name={name}
+          spot={seat(index)}
+          radius={radius}
+          moment={moment}
+          isDeleted={isDeleted}
+        />
+      ))}
+      <Seat
+        spot={seat(PAUSE_SEAT)}
+        radius={radius}
+        name="pause"
+        note={pause <= 0.4 ? 'not yet' : undefined}
+        tone="quiet"
+        started={between(pause, 0.4, 1)}
+        ended={pauseEnded}
+        isFailed={pauseEnded > 0 && !isDeleted}
+      />
+      {holder && (
+        <Label
+          {...holder}
+          at={[width === WIDE ? 40 : EDGE, 310]}
+          anchor="start"
+          to={seen(camera, seatAt(PAUSE_SEAT, trays), pause > 0.5 ? -18 : -40, -8)}
+          isMain
+        />
+      )}
+      <TrayNames
+        title={
+          network === 0
+            ? 'no sandbox yet'
+            : closed > 0.5
+              ? 'stopped sandbox'
+              : moment.isSecond
+                ? 'new sandbox'
+                : 'sandbox'
+        }
+        sandbox={sandbox}
+        camera={camera}
+        width={width}
+        hasNetwork={network > 0.6}
+        hasOthers={pause > 0.5}
+      />
+      <LeftOut at={[width - EDGE, 24]} anchor="end" backdrop={backdrop} drawn={names} />
     </>
+  );
+}
+
+/** The sandbox's containers, and as many of those that haven't started as there are seats for. */
+function namesToDraw(sandbox: Sandbox, { containers }: Backdrop): string[] {
+  const names = new Set([...sandbox.containers.map(({ name }) => name), ...containers]);
+  return [...names].slice(0, PAUSE_SEAT).sort((a, b) => containers.indexOf(a) - containers.indexOf(b));
+}
+
+/** Says what keeps the namespaces open. */
+function holderOf(
+  { sandbox, network, pause }: Moment,
+  hasEnded: boolean,
+): { title: string; note: string } | undefined {
+  if (hasEnded) return { title: 'pause has ended', note: 'with its sandbox' };
+  if (pause > 0.5)
+    return {
+      title: 'pause sleeps',
+      note: typesOf(sandbox, 'pod').length > 0 ? 'to hold the sandbox' : 'with nothing to hold',
+    };
+  return network > 0.6 && hasOwnNetwork(sandbox)
+    ? { title: 'a Linux namespace', note: 'kept open by a file' }
+    : undefined;
+}
+
+interface ResidentProps {
+  readonly name: string;
+  readonly spot: Spot;
+  readonly radius: number;
+  readonly moment: Moment;
+  readonly isDeleted: boolean;
+}
+
+/** A container's process, which may end and be replaced. */
+function Resident({ moment, isDeleted, ...seat }: ResidentProps): ComponentChildren {
+  const { sandbox, joined, exited, restarted } = moment;
+  const container = sandbox.containers.find(({ name }) => name === seat.name);
+  if (!container || joined === 0) return <Seat {...seat} started={0} note="not yet" />;
+  if (container.isFinishedInit) return <Seat {...seat} started={0} note="done" />;
+  if (container.isRunning && container.isReplacement && restarted > 0)
+    return <Seat {...seat} started={restarted} note="new" />;
+  const ended = hasExited(container) ? between(exited, 0.3, 0.9) : 0;
+  return (
+    <Seat
+      {...seat}
+      started={joined}
+      ended={ended}
+      note={ended > 0 ? 'ended' : undefined}
+      isFailed={ended > 0 && !isDeleted}
+    />
   );
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../../../explain/questions/containers.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { type Backdrop, backdropOf } from '../node/backdrop.ts';
 import { wasDeleted } from '../node/deletion.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
@@ -22,6 +23,8 @@ export interface Process {
   readonly isRunning: boolean;
   /** An earlier container of the Pod had the same name. */
   readonly isReplacement: boolean;
+  /** It's an init container that has done its job. */
+  readonly isFinishedInit: boolean;
 }
 
 export interface Sandbox {
@@ -35,6 +38,7 @@ export interface Sandbox {
 }
 
 export interface Facts {
+  readonly backdrop: Backdrop;
   /** The newest sandbox, and the one that it replaced. */
   readonly sandbox: Sandbox;
   readonly previous?: Sandbox;
@@ -51,23 +55,35 @@ export function read(run: Run, pod: string): Facts | undefined {
   const calls = made.filter((_, index) => uids[index] === uids.at(-1)).slice(-2);
   const [sandbox, previous] = calls.flatMap((call) => sandboxOf(run, pod, call) ?? []).reverse();
   if (!sandbox) return undefined;
-  return { sandbox, isDeleted: wasDeleted(run, pod), ...(previous && { previous }) };
+  return {
+    backdrop: backdropOf(run, pod),
+    sandbox,
+    isDeleted: wasDeleted(run, pod),
+    ...(previous && { previous }),
+  };
 }
 
 function sandboxOf(run: Run, pod: string, call: CriCall): Sandbox | undefined {
   const id = ofKind(call.events, 'container.state').at(-1)?.data.id ?? '';
   const pause = specOf(run, id);
   if (!pause) return undefined;
+  const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
   const all = containersOf(run, pod);
   const containers = all.flatMap(({ data }, index) => {
     const spec = specOf(run, data.id);
     if (spec?.annotations['io.kubernetes.cri.sandbox-id'] !== id) return [];
     const isReplacement = all.findIndex((each) => each.data.container === data.container) < index;
-    const isRunning = containerStateOf(run, data.id)?.state === 'running';
-    return [{ spec, process: { name: data.container, isRunning, isReplacement } }];
+    const { state, exitCode } = containerStateOf(run, data.id) ?? {};
+    const init = stored?.spec.initContainers?.find(({ name }) => name === data.container);
+    const isFinishedInit = init !== undefined && !init.restartPolicy && exitCode === 0;
+    return [
+      {
+        spec,
+        process: { name: data.container, isRunning: state === 'running', isReplacement, isFinishedInit },
+      },
+    ];
   });
   const processes = containers.map(({ process }) => process);
-  const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
   return {
     isReady: containerStateOf(run, id)?.state === 'running',
     address: cableOf(call)?.address ?? stored?.status.hostIP ?? '',
@@ -96,4 +112,5 @@ export const typesOf = ({ namespaces }: Sandbox, owner: Owner): NamespaceType[] 
 
 export const hasOwnNetwork = (sandbox: Sandbox): boolean => typesOf(sandbox, 'pod').includes('network');
 
-export const hasExited = ({ isRunning, isReplacement }: Process): boolean => isReplacement || !isRunning;
+export const hasExited = ({ isRunning, isReplacement, isFinishedInit }: Process): boolean =>
+  !isFinishedInit && (isReplacement || !isRunning);

@@ -1,13 +1,15 @@
 /** Step 17's stops: the sandbox is built, and then a process may end and be replaced. */
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, hasExited, hasOwnNetwork } from './facts.ts';
+import { type Facts, hasExited, hasOwnNetwork, typesOf } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
   const first = facts.previous ?? facts.sandbox;
   const { containers, namespaces } = first;
   const joiners =
-    containers.length === 1 ? `${containers[0]?.name} joins` : `${containers.length} containers join`;
+    containers.length === 1
+      ? `${containers[0]?.name} joins`
+      : `${containers.length + first.moreContainers} containers join`;
   return [
     {
       name: 'Request',
@@ -35,7 +37,9 @@ export function stops(facts: Facts): Stop[] {
       name: 'Join',
       caption: hasOwnNetwork(first)
         ? `Later, ${joiners} the namespaces that containerd’s pause keeps open.`
-        : `Later, ${joiners} pause’s namespaces, but the network is the node’s own.`,
+        : typesOf(first, 'pod').length === 0
+          ? `Later, ${joiners} pause in the node’s own namespaces.`
+          : `Later, ${joiners} pause’s namespaces, but the network is the node’s own.`,
       shows: containers.map(({ name }) => name),
       isMissed: containers.length === 0,
       seconds: 1.2,

@@ -1,32 +1,40 @@
 /** The four things that runc changes about a process, each as it was before, or as it is afterward. */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
-import { At } from '../../kit/place.tsx';
+import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail } from '../../kit/things.tsx';
+import { PassOrFail } from '../../kit/things.tsx';
+import { Leader, Plate } from '../node/labels.tsx';
 import { ALL_CAPABILITIES, keepsAllPrivileges, limitsOf } from './differences.ts';
 import type { Facts, Stage } from './facts.ts';
+import { KeyBoard } from './keys.tsx';
 import { shortName } from './stops.tsx';
 
-const PITCH = 43;
+const TOP = 48;
+const PITCH = 45;
+
+type Change = Extract<Stage, 'cgroup' | 'namespaces' | 'root' | 'privileges'>;
 
 interface ChangesProps {
   readonly facts: Facts;
+  readonly left: number;
   readonly width: number;
+  /** How many capabilities the process has at this moment. */
+  readonly kept: number;
+  /** The part that each card points to. */
+  readonly targets: Readonly<Record<Change, Spot>>;
   built(stage: Stage): number;
 }
 
-/** The middle of its top edge is the origin. */
-export function Changes({ facts, width, built }: ChangesProps): ComponentChildren {
+export function Changes({ facts, left, width, kept, targets, built }: ChangesProps): ComponentChildren {
   const { processes, image, capabilities, uid } = facts;
-  const limit = limitsOf(facts).join(', ') || 'no limits set';
   const isUnchanged: Partial<Record<Stage, boolean>> = {
     namespaces: processes === 'the node’s',
     privileges: keepsAllPrivileges(facts),
   };
-  const rows: [stage: Stage, title: string, before: string, after: string][] = [
-    ['cgroup', 'Limits', 'none of its own', limit],
-    ['namespaces', 'View', 'the whole node', `${processes} processes`],
+  const rows: [stage: Change, title: string, before: string, after: string][] = [
+    ['cgroup', 'Limits: cgroup', 'none of its own', limitsOf(facts).join(', ') || 'no limits set'],
+    ['namespaces', 'View: namespaces', 'the whole node', `${processes} processes`],
     ['root', 'Files', 'the node’s', `the ${shortName(image).replace(/:latest$/, '')} image`],
     [
       'privileges',
@@ -38,27 +46,35 @@ export function Changes({ facts, width, built }: ChangesProps): ComponentChildre
   return rows.map(([stage, title, before, after], row) => {
     const isDone = built(stage) > 0.7;
     const tone = !isDone ? 'quiet' : isUnchanged[stage] ? 'reader' : 'runtime';
+    const hasKeys = stage === 'privileges';
+    const top = TOP + row * PITCH;
+    const target = targets[stage];
+    // The last line passes below the others, so that none of them cross.
+    const way: Spot[] = hasKeys
+      ? [[left, top + 70], [target[0], top + 70], target]
+      : [[left, top + 20], target];
     return (
-      <At key={stage} spot={[0, (row + 0.5) * PITCH]}>
-        <Box
-          tone={tone}
-          width={width}
-          height={PITCH - 4}
-          radius={8}
-          fill={isDone ? 'var(--card)' : 'none'}
-          stroke="var(--mid)"
-          isDashed={!isDone}
-        />
-        <Text x={8 - width / 2} y={-8} anchor="start" tone={tone} isBold>
-          {title}
-        </Text>
-        <Text x={8 - width / 2} y={9} anchor="start" width={width - 10}>
-          {isDone ? after : before}
-        </Text>
-        <At spot={[width / 2 - 14, -7]} scale={isUnchanged[stage] ? 0 : 0.75}>
-          <PassOrFail isGood shown={between(built(stage), 0.7, 1)} />
+      <g key={stage}>
+        {isDone && (!hasKeys || kept > 0) && <Leader way={way} tone={tone} />}
+        <At spot={[left, top]}>
+          <Plate width={width} height={hasKeys ? 92 : PITCH - 5} />
+          <Text x={8} y={12} anchor="start" tone={tone} isBold>
+            {title}
+          </Text>
+          <Text x={8} y={29} anchor="start" width={width - 10}>
+            {isDone ? after : before}
+          </Text>
+          <At spot={[width - 13, 13]} scale={isUnchanged[stage] ? 0 : 0.75}>
+            <circle r="10" class="upcoming" />
+            <PassOrFail isGood shown={between(built(stage), 0.7, 1)} />
+          </At>
+          {hasKeys && (
+            <At spot={[6, 42]}>
+              <KeyBoard kept={kept} width={width - 12} />
+            </At>
+          )}
         </At>
-      </At>
+      </g>
     );
   });
 }

@@ -1,181 +1,219 @@
-/** Step 21's drawing: a process gets a glass, trays and an image to stand on, and then becomes the Pod's program. */
-
+/** Step 21's drawing: a process gets a glass, walls and an image, gives up its keys, and becomes the Pod's program. */
 import type { ComponentChildren } from 'preact';
-import { between, clamp, eased, mix, pulse } from '../../../clock/motion.ts';
-import { Line } from '../../../shapes/block.tsx';
-import { rounded } from '../../../shapes/projection.ts';
+import { between, clamp, ease, eased, mix, pulse } from '../../../clock/motion.ts';
+import { Fade } from '../../../shapes/block.tsx';
+import { LAYER_PITCH, Layers } from '../../../shapes/layer.tsx';
+import { memo } from '../../../shapes/memo.tsx';
+import { Walls } from '../../../shapes/node-parts.tsx';
+import { lidOf, silhouetteOf } from '../../../shapes/outline.ts';
+import { Badge, Cgroup } from '../../../shapes/process.tsx';
+import { mixPoints, type Point, project, shifted } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { type DrawingProps, WIDE } from '../../close-up.ts';
-import { Ball, Glass, Slabs, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
-import { At, type Spot, Wire } from '../../kit/place.tsx';
+import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { Ball } from '../../kit/linux.tsx';
+import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail, Reason, Station, Tag } from '../../kit/things.tsx';
-import { FLOOR, Floor } from '../node/scenery.tsx';
+import { PassOrFail, Reason } from '../../kit/things.tsx';
+import { type Camera, IMAGE, onTray, seatAt, seen, squareAround } from '../node/floor-plan.ts';
+import { EDGE, Label, LeftOut, Plate } from '../node/labels.tsx';
+import {
+  BuiltSandbox,
+  blockOutline,
+  NodeStage,
+  Outline,
+  Pale,
+  Runtime,
+  StoredImage,
+} from '../node/stage.tsx';
 import { Changes } from './changes.tsx';
 import { ALL_CAPABILITIES, limitsOf } from './differences.ts';
 import type { Facts, Stage } from './facts.ts';
+import { KeyBunch } from './keys.tsx';
 import { SEARCH_WIDTH, Search } from './search.tsx';
 import { programNameOf, shortName, stopNames } from './stops.tsx';
 
-const IMAGE_HEIGHT = 34;
-const GLASS_HEIGHT = 164;
-const RADIUS = 42;
-const CALLS = 22;
-const LIST_TOP = 48;
+const wide: Camera = { origin: [-256, 218], zoom: 1.65 };
+const narrow: Camera = { origin: [-326, 218], zoom: 1.45 };
+/** Where the process stands until it joins the Pod's namespaces. */
+const OUTSIDE: Point = [224, 248, 0];
+const GLASS_RADIUS = 28;
+const WALL_SIDE = 80;
+const FILES_HEIGHT = 3 * LAYER_PITCH;
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
-  const { created, failure, program, exitCode, done } = facts;
+  const { backdrop, created, failure, program, exitCode, done } = facts;
   /** How far a stage has come. One that fails builds nothing. */
   const built = (stage: Stage): number => (done.includes(stage) ? progress(stopNames[stage]) : 0);
-  const [x, listWidth, margin] = width === WIDE ? [176, 180, 36] : [112, 146, 4];
-  const listX = width - margin - listWidth / 2;
-  const [shared, own] = [eased(built('namespaces'), 0, 0.5), eased(built('namespaces'), 0.5, 1)];
-  const rooted = eased(built('root'), 0, 1);
-  const ownFloor = FLOOR - shared * TRAY_FLOOR;
-  const imageFloor = ownFloor - own * TRAY_FLOOR - 2;
-  const glassFloor = imageFloor - rooted * IMAGE_HEIGHT;
-  const sharedWidth = mix(listWidth + 14, width - 2 * margin, shared);
-  const [search, waits, starts] = [progress(stopNames.search), built('wait'), built('execve')];
+  const camera = width === WIDE ? wide : narrow;
+  const listWidth = width === WIDE ? 176 : 150;
+  const seat = seatAt(0, backdrop.trays);
+  const joined = eased(built('namespaces'), 0, 0.55);
+  const walled = between(built('namespaces'), 0.55, 1);
+  const rooted = ease(built('root'));
+  const foot = shifted(mixPoints(OUTSIDE, seat, joined), 0, 0, 30 * pulse(joined) + FILES_HEIGHT * rooted);
+  const kept = Math.round(
+    mix(ALL_CAPABILITIES, facts.uid === 0 ? facts.capabilities : 0, built('privileges')),
+  );
+  const search = progress(stopNames.search);
+  const waits = built('wait');
+  const starts = built('execve');
   const failed = failure ? eased(progress(stopNames[failure.stage]), 0.8, 1) : 0;
-  const error = eased(progress('Error'), 0, 1);
-  const searching = eased(search, 0, 0.15) - eased(waits, 0, 0.3) - error;
-  const isListing = facts.folders.length > 0;
+  const error = ease(progress('Error'));
+  const searching = eased(search, 0, 0.5) - eased(waits, 0, 0.6) - error;
+  const listing = facts.folders.length > 0 ? clamp(3 * searching) : 0;
   const hasBecome = starts > 0.6;
   const hasEnded = hasBecome && exitCode !== undefined;
   const tone: Tone = failed > 0 || (hasEnded && exitCode) ? 'bad' : hasBecome ? 'good' : 'runtime';
-  const pid = own > 0.5 && created.includes('pid') ? 'PID 1' : undefined;
-  const note = hasEnded
-    ? `exit ${exitCode}`
-    : error > 0
-      ? 'ended'
-      : waits > 0.5 && !hasBecome
-        ? 'waiting'
-        : pid;
-  const callWay = (side: number): Spot[] => [
-    [x + 40 * side, CALLS + 14],
-    [x + 40 * side, glassFloor - 124],
-  ];
+  const noteOf = (): string | undefined => {
+    if (hasEnded) return `exit ${exitCode}`;
+    if (error > 0) return 'ended';
+    if (waits > 0.5 && !hasBecome) return 'waiting';
+    return walled > 0.5 && created.includes('pid') ? 'PID 1' : undefined;
+  };
+  const corner: Spot = [width - EDGE, 312];
 
   return (
     <>
-      <Floor width={width} />
-      <At spot={[width - margin - sharedWidth / 2, FLOOR]}>
-        <Tray name={error > 0.5 ? undefined : 'Pod’s namespaces'} width={sharedWidth} height={64} isPale />
-      </At>
-      <At spot={[listX - 7, FLOOR - TRAY_FLOOR]}>
-        <Ball tone="quiet" radius={23} name="pause" />
-      </At>
-      <At spot={[x, ownFloor]} opacity={own}>
-        <Tray
-          name={own === 1 && error <= 0.5 ? 'its own namespaces' : undefined}
-          width={172}
-          height={own * 64}
+      <NodeStage camera={camera}>
+        <Pale>
+          <StoredImage made={1} />
+          <Runtime />
+        </Pale>
+        <BuiltSandbox backdrop={backdrop} />
+        {walled < 1 && <Outline d={blockOutline(squareAround(seat, WALL_SIDE, 3), 16)} />}
+        <Walls at={seat} side={WALL_SIDE} grown={walled} />
+        <At spot={project(mixPoints(IMAGE, seat, rooted))} opacity={between(rooted, 0, 0.2)}>
+          <Layers at={[0, 0, 2]} count={3} width={62} />
+        </At>
+        <Walls at={seat} side={WALL_SIDE} grown={walled} isFront />
+        <At spot={project(foot)}>
+          <Limits grown={built('cgroup')} hasLid={limitsOf(facts).length > 0} />
+        </At>
+      </NodeStage>
+      <At spot={seen(camera, foot, 0, 4)} scale={1 + 0.12 * pulse(eased(starts, 0.1, 0.9))}>
+        <Ball
+          tone={tone}
+          radius={23 * camera.zoom}
+          name={hasBecome ? programNameOf(facts) : 'runc'}
+          note={noteOf()}
         />
       </At>
-      <At spot={[x - (1 - rooted) * 120, imageFloor]} opacity={rooted}>
-        <Slabs layerBytes={facts.layerBytes} width={128} height={IMAGE_HEIGHT - 2} />
-        <At spot={[0, 1 - IMAGE_HEIGHT / 2]}>
-          <Tag tone="runtime">image</Tag>
-        </At>
+      <At spot={seen(camera, foot, 0, 4)}>
+        <KeyBunch kept={kept} />
       </At>
-      <At spot={[x, glassFloor]} opacity={eased(built('cgroup'), 0, 0.3)}>
-        <Glass
-          width={130}
-          height={eased(built('cgroup'), 0, 1) * GLASS_HEIGHT}
-          hasLid={limitsOf(facts).length > 0}
+      {backdrop.trays > 0 && (
+        <Label
+          at={[EDGE, 312]}
+          anchor="start"
+          to={seen(camera, onTray(backdrop.trays - 1, 160))}
+          title="the Pod’s"
+          note="namespaces"
+          tone="quiet"
+          opacity={1 - error}
         />
-        <At opacity={eased(built('cgroup'), 0.8, 1)}>
-          <Text y={14 - GLASS_HEIGHT} tone="runtime" isBold>
-            cgroup
-          </Text>
-        </At>
-      </At>
-      <Wire way={callWay(-1)} tone="runtime" drawn={1 - eased(waits, 0, 1) - failed} hasArrow />
-      <Wire way={callWay(1)} tone="runtime" drawn={eased(starts, 0, 0.5) - eased(starts, 0.8, 1)} hasArrow />
-      <At spot={[x, glassFloor - 77]} scale={1 + 0.12 * pulse(eased(starts, 0.4, 0.9))}>
-        <Capabilities kept={facts.uid === 0 ? facts.capabilities : 0} dropped={built('privileges')} />
-        <Text y={RADIUS + 24} tone="runtime">
-          privileges
-        </Text>
-        <At spot={[0, RADIUS]}>
-          <Ball tone={tone} radius={RADIUS} name={hasBecome ? programNameOf(facts) : 'runc'} note={note} />
-        </At>
-      </At>
+      )}
 
-      <At spot={[listX, LIST_TOP]} opacity={isListing ? 1 - searching : 1}>
-        <Changes facts={facts} width={listWidth} built={built} />
+      <Fade to={1 - listing}>
+        <Changes
+          facts={facts}
+          left={width - EDGE - listWidth}
+          width={listWidth}
+          kept={kept}
+          built={built}
+          targets={{
+            cgroup: seen(camera, foot, GLASS_RADIUS - 2, -58),
+            namespaces: seen(camera, seat, 48, -36),
+            root: seen(camera, seat, 35, -14),
+            privileges: seen(camera, foot, 0, 14),
+          }}
+        />
+      </Fade>
+      <At spot={[width - EDGE - SEARCH_WIDTH / 2, 48]} opacity={listing}>
+        <Search facts={facts} searched={between(search, 0.2, 0.8)} />
       </At>
-      {isListing ? (
-        <At spot={[width - margin - SEARCH_WIDTH / 2, LIST_TOP]} opacity={searching}>
-          <Search facts={facts} searched={between(search, 0.2, 0.8)} />
-        </At>
-      ) : (
-        <At
-          spot={[x, mix(glassFloor - 30, glassFloor + IMAGE_HEIGHT / 2, eased(search, 0, 0.8))]}
+      <Label
+        at={corner}
+        anchor="end"
+        to={seen(camera, foot, 22, -12)}
+        title="an ordinary process"
+        note={`on ${facts.node}`}
+        maxWidth={150}
+        opacity={1 - between(progress(stopNames.cgroup), 0, 0.3)}
+        isMain
+      />
+      {facts.folders.length === 0 && (
+        <Label
+          at={corner}
+          anchor="end"
+          title={shortName(program)}
+          note={search < 0.8 ? 'Is it there?' : failure ? 'can’t be run' : 'found in its files'}
+          tone={search < 0.8 ? 'runtime' : failure ? 'bad' : 'good'}
           opacity={searching}
-        >
-          <Tag tone={search < 0.8 ? 'runtime' : failure ? 'bad' : 'good'} width={180}>
-            {shortName(program)}
-          </Tag>
-        </At>
+        />
       )}
+      {!hasEnded && (
+        <Label
+          at={corner}
+          anchor="end"
+          title="a container"
+          note="is still just a process"
+          tone="good"
+          opacity={between(starts, 0.8, 1)}
+          isMain
+        />
+      )}
+      <LeftOut at={[width - EDGE, 24]} anchor="end" backdrop={backdrop} drawn={[facts.container]} />
       {failure && (
-        <At spot={[width / 2, FLOOR + 6]} opacity={error}>
-          <Reason width={width - 2 * margin}>{failure.message}</Reason>
+        <At spot={[width / 2, HEIGHT - EDGE]} opacity={error}>
+          <Reason width={width - 2 * EDGE}>{failure.message}</Reason>
         </At>
       )}
-
-      <Call
-        name="runc create"
-        spot={[x - 54, CALLS]}
-        isBusy={waits < 0.8 && failed === 0}
-        ended={failed + eased(waits, 0.8, 1)}
-        isGood={!failure}
-      />
-      <Call
-        name="runc start"
-        spot={[x + 54, CALLS]}
-        isBusy={starts > 0 && starts < 0.8}
-        ended={eased(starts, 0.8, 1)}
-        isGood
-      />
+      <Command name="runc create" x={EDGE} hasBegun ended={failed + eased(waits, 0.7, 1)} isGood={!failure} />
+      <Command name="runc start" x={EDGE + 114} hasBegun={starts > 0} ended={eased(starts, 0.8, 1)} isGood />
     </>
   );
 }
 
-interface CallProps {
+/** The cgroup's glass, standing on the origin. With a limit, it has a lid. */
+const Limits = memo<{ grown: number; hasLid: boolean }>(({ grown, hasLid }) => {
+  const footprint = squareAround([0, 0, 0], 2 * GLASS_RADIUS, GLASS_RADIUS);
+  const height = 2.3 * GLASS_RADIUS * ease(grown);
+  return (
+    <g data-tone="runtime">
+      {grown > 0 && (
+        <path
+          d={silhouetteOf(footprint, height)}
+          fill="var(--card)"
+          fill-opacity=".75"
+          stroke="var(--solid)"
+        />
+      )}
+      <Cgroup at={[0, 0, 0]} radius={GLASS_RADIUS} grown={grown}>
+        {null}
+      </Cgroup>
+      {hasLid && grown > 0 && <path d={lidOf(footprint, height)} fill="var(--body-front)" />}
+    </g>
+  );
+});
+
+interface CommandProps {
   readonly name: string;
-  readonly spot: Spot;
-  readonly isBusy: boolean;
+  readonly x: number;
+  readonly hasBegun: boolean;
   readonly ended: number;
   readonly isGood: boolean;
 }
 
-const Call = ({ name, spot, isBusy, ended, isGood }: CallProps): ComponentChildren => (
-  <At spot={spot}>
-    <Station
-      title={name}
-      tone={ended === 0 ? 'runtime' : isGood ? 'good' : 'bad'}
-      width={92}
-      height={30}
-      isBusy={isBusy}
-      isOff={!isBusy && ended === 0}
-    />
-    <At spot={[45, -11]} scale={0.75}>
+/** One of runc's two commands, with a mark that says whether it's still to come, at work, or done. */
+const Command = memo<CommandProps>(({ name, x, hasBegun, ended, isGood }) => (
+  <At spot={[x, EDGE]}>
+    <Plate width={108} height={28} />
+    <Text x={29} y={14} anchor="start" tone={hasBegun ? 'runtime' : undefined} isBold={hasBegun}>
+      {name}
+    </Text>
+    <At spot={[15, 14]} scale={0.8}>
+      {hasBegun ? <Badge tone="runtime" mark="waiting" /> : <circle r="10" class="upcoming" />}
       <PassOrFail isGood={isGood} shown={ended} />
     </At>
   </At>
-);
-
-/** A ray for each of root's capabilities. The ones that the process gives up fly off, one after the other. */
-function Capabilities({ kept, dropped }: { kept: number; dropped: number }): ComponentChildren {
-  return Array.from({ length: ALL_CAPABILITIES }, (_, ray) => {
-    const isKept = (ray * kept) % ALL_CAPABILITIES < kept;
-    const off = isKept ? 0 : clamp(dropped * 2 - ray / ALL_CAPABILITIES);
-    return (
-      <At key={ray} turn={(360 * ray) / ALL_CAPABILITIES} opacity={1 - off}>
-        <Line d={`M0 ${rounded(-48 - 24 * off)}v-9`} color="var(--accent)" width={3.2} />
-      </At>
-    );
-  });
-}
+));

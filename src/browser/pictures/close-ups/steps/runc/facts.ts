@@ -9,6 +9,7 @@ import {
 } from '../../../../../explain/questions/containers.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { type Backdrop, backdropOf } from '../node/backdrop.ts';
 import { untilDeleted } from '../node/deletion.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
@@ -27,10 +28,11 @@ const proofs: Readonly<Record<Stage, RegExp>> = {
 };
 
 export interface Facts {
+  readonly backdrop: Backdrop;
+  readonly container: string;
   readonly pod: string;
   readonly node: string;
   readonly image: string;
-  readonly layerBytes: readonly number[];
   readonly program: string;
   /** The folders in `$PATH`. There's no search if the program is given with its path. */
   readonly folders: readonly string[];
@@ -63,7 +65,7 @@ export function read(whole: Run, pod: string): Facts | undefined {
   const answerFor = (id: string) => answers.find(({ data }) => data.container === id);
   const container = containersOf(run, pod).findLast(({ data }) => answerFor(data.id));
   if (!container) return undefined;
-  const { id, image } = container.data;
+  const { id } = container.data;
   const [spec, answer] = [specOf(run, id), answerFor(id)];
   if (!spec || !answer) return undefined;
   const calls = ofKind(run.events, 'runc.syscall').filter(({ data }) => data.container === id);
@@ -77,10 +79,11 @@ export function read(whole: Run, pod: string): Facts | undefined {
   const path = process.env.findLast((line) => line.startsWith('PATH='))?.slice('PATH='.length);
   const folders = path && !program.includes('/') ? path.split(':') : [];
   return {
+    backdrop: backdropOf(run, pod),
+    container: container.data.container,
     pod: nameOf(pod),
     node: nodeOf(container),
     image: annotations['io.kubernetes.cri.image-name'] ?? '',
-    layerBytes: image?.layerBytes ?? [],
     program,
     folders,
     foundIn: folders.find((folder) =>

@@ -1,134 +1,152 @@
-/** Step 16's drawing: what the kubelet wants on the left, what the node has on the right, and the calls between them. */
+/** Step 16's drawing: the kubelet works through a list, and each row fills an outline on the node. */
 import type { ComponentChildren } from 'preact';
-import { between, eased } from '../../../clock/motion.ts';
-import { Document } from '../../../shapes/document.tsx';
+import { between } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { POD_BARS } from '../../kit/components.tsx';
-import { At, along, type Spot, slot, Wire } from '../../kit/place.tsx';
+import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Sheet, Tower } from '../../kit/things.tsx';
-import { Containerd } from '../node/scenery.tsx';
-import { type Facts, millisIn, needsOf } from './facts.ts';
-import { millisOf } from './phases.ts';
-import { CALL, type Columns, Row, toneOf } from './row.tsx';
+import { Reason, reasonHeight } from '../../kit/things.tsx';
+import {
+  type Camera,
+  GEAR,
+  IMAGE,
+  KUBELET,
+  KUBELET_ROOF,
+  onTray,
+  PAUSE_SEAT,
+  seatAt,
+  seen,
+  volumeAt,
+} from '../node/floor-plan.ts';
+import { CallArrow, EDGE, Label } from '../node/labels.tsx';
+import { Checklist } from './checklist.tsx';
+import { type Facts, gapOf, isToken, needsOf } from './facts.ts';
+import { type Need, needAt } from './needs.ts';
+import { DESCRIPTION, Parts, shownOf } from './parts.tsx';
 import { stopNames, timeOf } from './stops.tsx';
-import { Stopwatch } from './stopwatch.tsx';
 
-const [TOP, BOTTOM] = [86, HEIGHT - 8];
-/** The bars keep their scale unless one takes longer than this, and so does the dial. */
-const [BAR_MILLIS, DIAL_MILLIS] = [350, 1000];
-
-const wide: Columns = { wants: [12, 132], containerd: [330, 416], has: [444, 530] };
-const narrow: Columns = { wants: [2, 110], containerd: [248, 284], has: [300, 357] };
-
-export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
-  const columns = width === WIDE ? wide : narrow;
-  const { wants, containerd, has } = columns;
-  const arrived = facts.isHeard ? progress('Pod') : 0;
-  const rows = needsOf(facts).map((name) => {
-    const move = progress(stopNames[name]);
-    return { name, move, millis: millisIn(facts, name) * between(move, 0, CALL) };
-  });
-  const height = (BOTTOM - TOP) / rows.length;
-  const elapsed = rows.reduce((sum, { millis }) => sum + millis, 0);
-  const dialMillis = Math.max(DIAL_MILLIS, millisOf(facts.phases));
-  const turns = rows.slice(1).reduce((sum, { move }) => sum + eased(move, 0.2, CALL), 0);
-  const middle = ([left, right]: readonly [number, number]): number => (left + right) / 2;
-
-  return (
-    <>
-      <At spot={[wants[0], TOP]}>
-        <Sheet width={wants[1] - wants[0]} height={BOTTOM - TOP} />
-      </At>
-      <Kubelet facts={facts} spot={[wants[0] + 28, TOP - 15]} arrived={arrived} />
-
-      <At spot={[width === WIDE ? 250 : 182, 44]} opacity={between(arrived, 0.5, 0.8)}>
-        <Stopwatch
-          slices={rows.map(({ name, millis }) => ({ turns: millis / dialMillis, tone: toneOf(name) }))}
-        />
-        <Text x={26} anchor="start" color="var(--ink)" size={20} isBold>
-          {timeOf(Math.round(elapsed))}
-        </Text>
-      </At>
-
-      <At spot={[middle(containerd), (TOP + height + BOTTOM) / 2]}>
-        <Box
-          tone="runtime"
-          width={containerd[1] - containerd[0]}
-          height={BOTTOM - TOP - height}
-          stroke="var(--mid)"
-        />
-        <At spot={[0, width === WIDE ? 4 : -46]} scale={width === WIDE ? 0.9 : 0.44}>
-          <Containerd turns={turns} />
-        </At>
-        <At spot={[0, width === WIDE ? 40 : 14]} turn={width === WIDE ? 0 : -90}>
-          <Text tone="runtime" isBold>
-            containerd
-          </Text>
-        </At>
-      </At>
-
-      <At spot={[middle(has), (TOP + BOTTOM) / 2]}>
-        <Box
-          tone="quiet"
-          width={has[1] - has[0]}
-          height={BOTTOM - TOP + 4}
-          radius={7}
-          fill="var(--card)"
-          stroke="var(--solid)"
-        />
-      </At>
-      <Text x={middle(has)} y={TOP - 32} color="var(--ink)" width={2 * (width - middle(has))} isBold>
-        {facts.node}
-      </Text>
-      <Text x={middle(has)} y={TOP - 15}>
-        has
-      </Text>
-
-      {rows.map(({ name, move }, index) => (
-        <At key={name} spot={[0, slot(index, rows.length, TOP, BOTTOM)]}>
-          <Row
-            facts={facts}
-            name={name}
-            columns={columns}
-            height={height}
-            listed={eased(arrived, 0.5 + index * 0.07, 0.65 + index * 0.07)}
-            move={move}
-            fullMillis={Math.max(BAR_MILLIS, ...facts.phases.map(({ millis }) => millis))}
-          />
-        </At>
-      ))}
-    </>
-  );
+interface Layout {
+  readonly camera: Camera;
+  readonly labels: Readonly<Record<Need['name'] | 'kubelet' | 'containerd' | 'total', Spot>>;
 }
 
-/** The tower, and the pipe that brings it a copy of the Pod. */
-function Kubelet({ facts, spot, arrived }: { facts: Facts; spot: Spot; arrived: number }): ComponentChildren {
-  const [x, y] = spot;
-  const pipe: Spot[] = [
-    [-90, 14],
-    [x, 14],
-    [x, y - 38],
-  ];
-  const carried = eased(arrived, 0, 0.5);
+const wide: Layout = {
+  camera: { origin: [188, 180], zoom: 0.865 },
+  labels: {
+    kubelet: [224, 74],
+    containerd: [266, 46],
+    volumes: [242, 276],
+    sandbox: [486, 232],
+    init: [372, 284],
+    image: [462, 66],
+    container: [366, 46],
+    process: [488, 100],
+    total: [534, 282],
+  },
+};
+const narrow: Layout = {
+  camera: { origin: [36, 126], zoom: 0.7 },
+  labels: {
+    kubelet: [37, 47],
+    containerd: [52, 18],
+    volumes: [46, 190],
+    sandbox: [316, 156],
+    init: [200, 192],
+    image: [252, 46],
+    container: [152, 18],
+    process: [305, 82],
+    total: [354, 200],
+  },
+};
+
+export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
+  const isWide = width === WIDE;
+  const { camera, labels } = isWide ? wide : narrow;
+  const arrived = facts.isHeard ? progress('Pod') : 0;
+  const needs = needsOf(facts).map((name) => needAt(facts, name, progress(stopNames[name])));
+  const current = needs.findLast(({ called }) => called > 0);
+  const elapsed = needs.reduce((sum, { millis }) => sum + millis, 0);
+  const isOver = current?.name === (gapOf(facts) ?? 'process') && current.answered > 0;
+  const isFailed = current?.isFailed === true;
+  const error = isFailed ? facts.mountError : undefined;
+  const report = facts.reports.findLast(({ millis }, index) => isOver || index === 0 || millis <= elapsed);
+  const status = (arrived > 0.7 && report?.status) || 'Pending';
+  const calling = current && !current.isIdle ? between(current.called, 0, 0.4) : 0;
+  const trays = facts.backdrop.trays * (needs[1]?.made ?? 0);
+  const targets: Record<Need['name'], Spot | undefined> = {
+    volumes: facts.volumes.length > 0 ? seen(camera, volumeAt(0), -10, 6) : undefined,
+    sandbox: seen(camera, onTray(0, 240)),
+    init: seen(camera, seatAt(PAUSE_SEAT, trays), 18, -6),
+    image: seen(camera, IMAGE, 20, -30),
+    container: seen(camera, DESCRIPTION, -4, -41),
+    process: seen(camera, seatAt(0, trays), 20, -48),
+  };
   return (
     <>
-      <Wire way={pipe} tone="server" width={9} isPale />
-      <Wire way={pipe} tone="server" width={1.5} isDashed />
-      <At spot={spot} scale={0.55}>
-        <Tower tone="kubelet" awake={eased(arrived, 0.3, 0.5)} isStopped={!facts.nodeExists} />
+      <At opacity={facts.nodeExists ? 1 : 0.3}>
+        <Parts facts={facts} camera={camera} needs={needs} arrived={arrived} />
       </At>
-      <Text x={x + 30} y={TOP - 32} anchor="start" tone="kubelet" isBold>
-        kubelet
-      </Text>
-      <Text x={x + 30} y={TOP - 15} anchor="start">
-        wants
-      </Text>
-      <At spot={along(pipe, carried)} opacity={between(arrived, 0, 0.1)}>
-        <At spot={[0, 14 * (1 - eased(arrived, 0.35, 0.5))]} scale={0.52}>
-          <Document bars={[...POD_BARS, 'scheduler']} isCopy />
+      {current?.name === 'volumes' ? (
+        <Wire
+          way={[
+            seen(camera, KUBELET, 16, 24),
+            seen(camera, volumeAt(0), -48, -4),
+            seen(camera, volumeAt(0), -22, -4),
+          ]}
+          tone="kubelet"
+          width={3}
+          drawn={calling}
+          hasArrow
+        />
+      ) : (
+        <CallArrow camera={camera} drawn={calling} />
+      )}
+      <Label at={labels.kubelet} to={seen(camera, KUBELET_ROOF, -28, 0)} title="kubelet" tone="kubelet" />
+      <Label at={labels.containerd} to={seen(camera, GEAR, -26, 4)} title="containerd" />
+      {needs.map(({ name, title, tone }) => (
+        <Label
+          key={name}
+          at={labels[name]}
+          to={targets[name]}
+          title={title}
+          tone={tone}
+          isMain={name === current?.name && !isFailed}
+          note={
+            shownOf(facts, name) ??
+            (name === 'volumes' && isWide && facts.volumes.length === 1 && facts.volumes.every(isToken)
+              ? 'for the token'
+              : undefined)
+          }
+        />
+      ))}
+      {isWide && (
+        <Text x={196} y={18} anchor="start" width={90} isBold>
+          {facts.nodeExists ? facts.node : `no ${facts.node}`}
+        </Text>
+      )}
+      <Label
+        at={[width - EDGE, 18]}
+        anchor="end"
+        title={isWide ? `STATUS: ${status}` : status}
+        maxWidth={isWide ? 250 : 148}
+        tone={isFailed ? 'bad' : 'kubectl'}
+        isMain={isFailed}
+      />
+      <Checklist facts={facts} needs={error && !isWide ? needs.slice(0, 1) : needs} isWide={isWide} />
+      {current && (
+        <At spot={labels.total}>
+          <Text
+            anchor="end"
+            color="var(--ink)"
+            size={15}
+            isBold
+          >{`${timeOf(Math.round(elapsed))} ${isOver && !gapOf(facts) ? 'in all' : 'so far'}`}</Text>
         </At>
-      </At>
+      )}
+      {error && (
+        <At spot={isWide ? [364, HEIGHT - 3] : [width / 2, 284 + reasonHeight(error, 332) / 2]}>
+          <Reason width={332}>{error}</Reason>
+        </At>
+      )}
     </>
   );
 }

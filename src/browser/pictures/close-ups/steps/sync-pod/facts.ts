@@ -1,10 +1,11 @@
 /** What the trace says about the kubelet's sync: who heard of the Pod, what it should have, and what it has. */
 
 import type { Container, KubeObject, Node, Pod, TraceEvent } from '#engine';
-import { criCallsFor } from '../../../../../explain/questions/containers.ts';
+import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { waitingOf } from '../../../../../explain/questions/pod-state.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
+import { type Backdrop, backdropOf, hasDownloaded, isTokenVolume } from '../node/backdrop.ts';
 import { untilDeleted } from '../node/deletion.ts';
 import { type Phase, phaseNames, phasesOf } from './phases.ts';
 
@@ -16,12 +17,15 @@ export interface Part {
 }
 
 export interface Facts {
+  readonly backdrop: Backdrop;
   readonly pod: string;
   readonly node: string;
   readonly nodeExists: boolean;
   readonly isHeard: boolean;
   /** Why a container is waiting, or else the Pod's phase. */
   readonly status: string;
+  /** What kubectl shows under STATUS, by the milliseconds since the kubelet got the Pod. */
+  readonly reports: readonly { readonly millis: number; readonly status: string }[];
   readonly volumes: readonly Part[];
   /** Milliseconds from getting the Pod to mounting its last volume. */
   readonly mountedAfter?: number | undefined;
@@ -56,11 +60,13 @@ export function read(whole: Run, key: string): Facts | undefined {
   const volumes = volumesOf(pod, events, failures);
   const mounted = ofKind(events, 'volume.mounted').at(-1);
   return {
+    backdrop: backdropOf(run, key),
     pod: nameOf(key),
     node,
     nodeExists: objectsOf<Node>(run, 'Node').some(({ metadata }) => metadata.name === node),
     isHeard: heard !== undefined,
     status: waiting?.reason ?? phase,
+    reports: heard ? reportsOf(writes, heard) : [],
     volumes,
     mountedAfter: heard && mounted && Math.round((mounted.at - heard.at) / 1000),
     ...runtimeOf(pod, events),
@@ -70,13 +76,20 @@ export function read(whole: Run, key: string): Facts | undefined {
       ({ persistentVolumeClaim }, index) => persistentVolumeClaim && volumes[index]?.state === 'unused',
     )?.name,
     phases: heard ? phasesOf(run, pod, heard) : [],
-    hasDownloaded: criCallsFor(run, key, 'PullImage').some(
-      (pull) => ofKind(pull.events, 'layer.unpacked').length > 0,
-    ),
+    hasDownloaded: hasDownloaded(run, key),
   };
 }
 
-export const isToken = ({ name }: Part): boolean => name.startsWith('kube-api-access-');
+const reportsOf = (writes: readonly TraceEvent<'etcd.put'>[], heard: TraceEvent): Facts['reports'] =>
+  writes
+    .filter(({ id }) => id > heard.id)
+    .map(({ at, data }) => ({
+      millis: Math.round((at - heard.at) / 1000),
+      status: columnsOf(data.value as Pod, at).status,
+    }))
+    .filter(({ status }, index, all) => status !== all[index - 1]?.status);
+
+export const isToken = ({ name }: Part): boolean => isTokenVolume(name);
 
 export const isLacking = ({ state }: Part): boolean => state === 'missing' || state === 'failed';
 

@@ -1,77 +1,104 @@
-/** What each phase of the kubelet's work makes, and its outline while it's missing. Each stands on the origin. */
+/** The node in step 16, where each thing that the kubelet gets fills its outline. */
 import type { ComponentChildren } from 'preact';
-import { Drum, Line } from '../../../shapes/block.tsx';
-import { Document } from '../../../shapes/document.tsx';
-import { Process } from '../../../shapes/process.tsx';
-import { Slabs, Tray } from '../../kit/linux.tsx';
-import { At } from '../../kit/place.tsx';
-import { ballOutline, Missing } from '../node/scenery.tsx';
-import { type Facts, isLacking, isToken, type Part } from './facts.ts';
-import type { Phase } from './phases.ts';
+import { between, eased } from '../../../clock/motion.ts';
+import { Document, SHEET } from '../../../shapes/document.tsx';
+import { facing, type Point, project, shifted } from '../../../shapes/projection.ts';
+import { POD_BARS } from '../../kit/components.tsx';
+import { At, thrown } from '../../kit/place.tsx';
+import { PassOrFail } from '../../kit/things.tsx';
+import {
+  type Camera,
+  GEAR,
+  KUBELET_ROOF,
+  MAX_VOLUMES,
+  PAUSE_SEAT,
+  seatAt,
+  seen,
+} from '../node/floor-plan.ts';
+import { Seat } from '../node/seat.tsx';
+import { Filling, Kubelet, NodeStage, Runtime, StoredImage, Trays, Volume } from '../node/stage.tsx';
+import { type Facts, gapOf, isLacking, type Part } from './facts.ts';
+import { type Need, needAt } from './needs.ts';
 
-const MAX_PARTS = 3;
-const KEY = 'M-2-13a5 4 0 1 0 0 .1H12v4m-5-4v3';
-
-const outlines: Readonly<Record<Phase['name'], string>> = {
-  volumes: 'M-19-26a19 13 0 1 0 0-.1V-13a19 13 0 0 0 38 0V-26',
-  sandbox: 'M-32-34V-10q0 10 10 10H22q10 0 10-10V-34',
-  init: ballOutline(20),
-  image: 'M-27 0V-36H27V0ZM-27-12H27M-27-24H27',
-  container: 'M-15-41H7l8 8V0H-15Z',
-  process: ballOutline(20),
-};
-
-const whole: Partial<Record<Phase['name'], ComponentChildren>> = {
-  sandbox: <Tray width={66} height={34} />,
-  image: <Slabs layerBytes={[1, 1, 1]} width={54} height={36} />,
-  container: (
-    <At scale={0.8}>
-      <Document bars={['runtime', 'runtime', 'runtime', 'runtime', 'runtime']} />
-    </At>
-  ),
-};
+/** A container that hasn't started is only a description, which containerd keeps. */
+export const DESCRIPTION: Point = shifted(GEAR, 14, -19);
 
 interface PartsProps {
   readonly facts: Facts;
-  readonly phase: Phase['name'];
-  /** The phase is over. Until then, there are only outlines. */
-  readonly isMade: boolean;
-  readonly isFault?: boolean;
+  readonly camera: Camera;
+  readonly needs: readonly Need[];
+  /** How far the Pod's copy has come on its way to the kubelet, from 0 to 1. */
+  readonly arrived: number;
 }
 
-export function Parts({ facts, phase, isMade, isFault }: PartsProps): ComponentChildren {
-  if (whole[phase])
-    return isMade && !isFault ? whole[phase] : <Missing d={outlines[phase]} isFault={isFault} />;
-  const all =
-    phase === 'volumes' ? facts.volumes : phase === 'init' ? facts.initContainers : facts.containers;
-  const isWrong = (part: Part): boolean => isLacking(part) || part.name === facts.unusedClaim;
-  const isThere = ({ state }: Part): boolean =>
-    phase === 'volumes' ? state === 'there' : state !== 'missing';
-  const parts = [...all.filter(isWrong), ...all.filter((part) => !isWrong(part))].slice(0, MAX_PARTS);
-  const scale = Math.min(1, 1.8 / parts.length);
-  return parts.map((part, index) => (
-    <At key={part.name} spot={[(index - (parts.length - 1) / 2) * 42 * scale, 0]} scale={scale}>
-      {isMade && isThere(part) ? (
-        <Made part={part} isVolume={phase === 'volumes'} />
-      ) : (
-        <Missing d={outlines[phase]} isFault={isMade && isWrong(part)} />
+/** As many parts as there's room for. The ones that hold up the Pod come first. */
+const firstOf = (parts: readonly Part[], count: number): Part[] =>
+  parts.toSorted((a, b) => Number(isLacking(b)) - Number(isLacking(a))).slice(0, count);
+
+export function Parts({ facts, camera, needs, arrived }: PartsProps): ComponentChildren {
+  const { trays, isCached } = facts.backdrop;
+  const needOf = (name: Need['name']): Need =>
+    needs.find((each) => each.name === name) ?? needAt(facts, name, 0);
+  const volumes = needOf('volumes');
+  const sandbox = needOf('sandbox');
+  const image = needOf('image');
+  const container = needOf('container');
+  const seat = ({ name, state }: Part, index: number, { answered, isFailed }: Need): ComponentChildren => (
+    <At key={name} spot={seen(camera, seatAt(index, trays * sandbox.made))}>
+      <Seat
+        spot={[0, 0]}
+        radius={30 * camera.zoom}
+        name={name}
+        started={state === 'there' ? answered : 0}
+        isFailed={isFailed && isLacking({ name, state })}
+      />
+      {state === 'done' && (
+        <At scale={0.75}>
+          <PassOrFail isGood shown={answered} />
+        </At>
       )}
     </At>
-  ));
+  );
+  return (
+    <>
+      <NodeStage camera={camera}>
+        <StoredImage made={isCached && gapOf(facts) !== 'image' ? 1 : image.made} isFailed={image.isFailed} />
+        <Runtime turns={needs.slice(1).reduce((sum, { called }) => sum + called, 0)} />
+        <g transform={facing(DESCRIPTION, 0.8)}>
+          <Filling outline={SHEET} made={container.made} isFailed={container.isFailed}>
+            <Document bars={Array(6).fill('runtime')} />
+          </Filling>
+        </g>
+        <Kubelet awake={eased(arrived, 0.3, 0.6)} isStopped={!facts.nodeExists} />
+        <At
+          spot={thrown([20, -170], project(KUBELET_ROOF), eased(arrived, 0, 0.7))}
+          scale={0.85}
+          opacity={between(arrived, 0, 0.2)}
+        >
+          <Document bars={[...POD_BARS, 'scheduler']} isCopy />
+        </At>
+        <Trays grown={Array(trays).fill(sandbox.made)} isFailed={sandbox.isFailed} />
+        {firstOf(facts.volumes, MAX_VOLUMES).map(({ name, state }, index) => (
+          <Volume
+            key={name}
+            name={name}
+            index={index}
+            made={state === 'there' ? volumes.answered : 0}
+            isFailed={volumes.answered > 0 && (state === 'failed' || name === facts.unusedClaim)}
+          />
+        ))}
+      </NodeStage>
+      {firstOf(facts.containers, PAUSE_SEAT).map((part, index) => seat(part, index, needOf('process')))}
+      {firstOf(facts.initContainers, 1).map((part) => seat(part, PAUSE_SEAT, needOf('init')))}
+    </>
+  );
 }
 
-function Made({ part, isVolume }: { part: Part; isVolume: boolean }): ComponentChildren {
-  if (isVolume)
-    return (
-      <g data-tone="kubelet" transform="translate(0 -13)">
-        <Drum at={[0, 0, 0]} radius={19} height={16} />
-        {isToken(part) && <Line d={KEY} color="var(--deep)" width={2.5} />}
-      </g>
-    );
-  if (part.state === 'failed') return <Process tone="bad" radius={20} mark="cross" />;
-  return part.state === 'done' ? (
-    <Process tone="quiet" radius={20} mark="tick" />
-  ) : (
-    <Process tone="good" radius={20} letter={part.name.charAt(0)} />
-  );
+/** Such as "2 shown", if the node has no room for all the things of one kind. */
+export function shownOf(facts: Facts, name: Need['name']): string | undefined {
+  const note = ({ length }: readonly unknown[], most: number): string | undefined =>
+    length > most ? `${most} shown` : undefined;
+  if (name === 'volumes') return note(facts.volumes, MAX_VOLUMES);
+  if (name === 'init') return note(facts.initContainers, 1);
+  return name === 'process' ? note(facts.containers, PAUSE_SEAT) : undefined;
 }

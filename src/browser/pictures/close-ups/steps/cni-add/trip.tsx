@@ -1,0 +1,69 @@
+/** A packet's trip from the node to the Pod's address, and back. */
+import type { ComponentChildren } from 'preact';
+import { between, eased, pop } from '../../../clock/motion.ts';
+import { Envelope } from '../../../shapes/document.tsx';
+import { type Point, shifted } from '../../../shapes/projection.ts';
+import { Ball } from '../../kit/linux.tsx';
+import { At, along } from '../../kit/place.tsx';
+import { PassOrFail } from '../../kit/things.tsx';
+import { CABLE, type Camera, onTray, seen } from '../node/floor-plan.ts';
+import { Label } from '../node/labels.tsx';
+import type { Packet } from './facts.ts';
+
+/** Where the node's own processes stand: first the plugin, and later curl or ping. */
+export const ON_NODE: Point = [14, 218, 0];
+
+interface TripProps {
+  readonly packet: Packet;
+  readonly camera: Camera;
+  /** Where the packet ends up if a program listens for it. Otherwise, Linux answers at the cable's end. */
+  readonly listener: Point;
+  readonly sent: number;
+  readonly answered: number;
+}
+
+export function Trip({ packet, camera, listener, sent, answered }: TripProps): ComponentChildren {
+  const { port, outcome, isPluggedIn, missing } = packet;
+  const entersCable = isPluggedIn && !missing;
+  const isGood = outcome === 'answered';
+  const reachesProgram = isGood && port !== undefined;
+  const points = entersCable
+    ? [
+        CABLE.at(0.14),
+        ...CABLE.upTo(1).slice(1),
+        reachesProgram ? shifted(listener, 0, 0, -8) : onTray(1, 176),
+      ]
+    : [ON_NODE, shifted(CABLE.at(0), 0, 0, 26)];
+  const way = points.map((point) => seen(camera, point));
+  return (
+    <>
+      <At spot={seen(camera, ON_NODE)} scale={pop(between(sent, 0, 0.2))}>
+        <Ball tone="kubectl" radius={22} name={port === undefined ? 'ping' : 'curl'} />
+      </At>
+      <At
+        spot={along(way, eased(sent, 0.2, 0.95) - eased(answered, 0.1, 0.85))}
+        opacity={between(sent, 0.1, 0.2)}
+      >
+        <At spot={[0, 12]}>
+          <Envelope tone={answered < 0.05 ? 'kubectl' : isGood ? 'good' : 'bad'} />
+        </At>
+        <At spot={[18, -12]} scale={0.85}>
+          <PassOrFail
+            isGood={isGood}
+            shown={outcome === 'lost' ? between(sent, 0.85, 1) : between(answered, 0.8, 1)}
+          />
+        </At>
+      </At>
+      {outcome !== 'lost' && !reachesProgram && (
+        <Label
+          at={seen(camera, CABLE.at(1), -8, -28)}
+          anchor="start"
+          to={seen(camera, CABLE.at(1), 0, -6)}
+          title={isGood ? 'Linux answers' : 'Linux refuses'}
+          tone={isGood ? 'good' : 'bad'}
+          opacity={between(answered, 0, 0.2)}
+        />
+      )}
+    </>
+  );
+}

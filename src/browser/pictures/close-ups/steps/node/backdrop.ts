@@ -1,0 +1,49 @@
+/** What the trace says about the parts of a Pod that a step only shows in the background. */
+import type { Node, Pod } from '#engine';
+import { parseReference } from '../../../../../engine/api/image-reference.ts';
+import { containersOf, criCallsFor } from '../../../../../explain/questions/containers.ts';
+import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
+
+export interface Backdrop {
+  readonly node: string;
+  /** The names of the mounted volumes. */
+  readonly volumes: readonly string[];
+  /** How many of the namespaces for the network, the hostname, shared memory and process IDs belong to the Pod. */
+  readonly trays: number;
+  readonly hasCable: boolean;
+  /** The node had the Pod's images from the start. */
+  readonly isCached: boolean;
+  /** The names of the Pod's containers, with the init containers last. */
+  readonly containers: readonly string[];
+}
+
+export function backdropOf(run: Run, pod: string): Backdrop {
+  const spec = (writesOf(run, pod).at(-1)?.data.value as Pod | undefined)?.spec;
+  const { nodeName = '', volumes = [], containers = [], initContainers = [] } = spec ?? {};
+  const mounted = ofKind(aboutPod(run, pod), 'volume.mounted').map(({ data }) => data.volume);
+  return {
+    node: nodeName,
+    volumes: volumes.map(({ name }) => name).filter((name) => mounted.includes(name)),
+    // A Pod that uses the node's network also uses the node's hostname.
+    trays: (spec?.hostNetwork ? 0 : 2) + (spec?.hostIPC ? 0 : 1) + (spec?.shareProcessNamespace ? 1 : 0),
+    hasCable: !spec?.hostNetwork,
+    isCached:
+      (containersOf(run, pod).length > 0 || listsImage(run, nodeName, containers[0]?.image ?? '')) &&
+      !hasDownloaded(run, pod),
+    containers: [...containers, ...initContainers].map(({ name }) => name),
+  };
+}
+
+function listsImage(run: Run, nodeName: string, image: string): boolean {
+  const { registry, repository, tag } = parseReference(image);
+  const node = objectsOf<Node>(run, 'Node').find(({ metadata }) => metadata.name === nodeName);
+  return (
+    node?.status.images?.some(({ names }) => names?.includes(`${registry}/${repository}:${tag}`)) ?? false
+  );
+}
+
+export const hasDownloaded = (run: Run, pod: string): boolean =>
+  criCallsFor(run, pod, 'PullImage').some(({ events }) => ofKind(events, 'layer.unpacked').length > 0);
+
+export const isTokenVolume = (name: string): boolean => name.startsWith('kube-api-access-');

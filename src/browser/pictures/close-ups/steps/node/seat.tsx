@@ -1,0 +1,47 @@
+import { between } from '../../../clock/motion.ts';
+import { memo } from '../../../shapes/memo.tsx';
+import type { Tone } from '../../../shapes/tone.ts';
+import { Ball } from '../../kit/linux.tsx';
+import { At, type Spot } from '../../kit/place.tsx';
+import { fitted, Text } from '../../kit/text.tsx';
+import { ballOutline, dropped } from './scenery.tsx';
+import { Outline } from './stage.tsx';
+
+interface SeatProps {
+  readonly spot: Spot;
+  readonly radius: number;
+  readonly name: string;
+  readonly note?: string | undefined;
+  readonly tone?: Tone;
+  /** How far the process has dropped in, from 0 to 1. */
+  readonly started: number;
+  /** How far the process has faded after its exit. */
+  readonly ended?: number;
+  readonly isFailed?: boolean | undefined;
+}
+
+/** A process's place on the node. It has an outline before the process starts, and after it ends. */
+export const Seat = memo<SeatProps>(
+  ({ spot, radius, name, note, tone = 'good', started, ended = 0, isFailed }) => {
+    const presence = between(started, 0, 0.3) * (1 - ended);
+    const textTone = isFailed ? 'bad' : undefined;
+    return (
+      <At spot={spot}>
+        {(started < 1 || ended > 0) && <Outline d={ballOutline(radius)} isFailed={isFailed} />}
+        <At spot={[0, -radius]} opacity={1 - presence}>
+          <Text y={note ? -9 : 0} tone={textTone} width={2 * radius - 2} isBold>
+            {name}
+          </Text>
+          {note && (
+            <Text y={9} tone={textTone}>
+              {note}
+            </Text>
+          )}
+        </At>
+        <At spot={[0, -40 * (1 - dropped(started))]} opacity={presence}>
+          <Ball tone={tone} radius={radius} name={fitted(name, 2 * radius - 3)} note={note} />
+        </At>
+      </At>
+    );
+  },
+);

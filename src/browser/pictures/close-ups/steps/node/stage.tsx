@@ -1,0 +1,189 @@
+/** The node that steps 16 to 22 share. What earlier steps built is pale, and what's still missing is an outline. */
+import type { ComponentChildren } from 'preact';
+import { between, ease } from '../../../clock/motion.ts';
+import { Block, Fade, Line, Shadow } from '../../../shapes/block.tsx';
+import { Layers } from '../../../shapes/layer.tsx';
+import { memo } from '../../../shapes/memo.tsx';
+import { Cord, RuntimeBox, VolumeDrum } from '../../../shapes/node-parts.tsx';
+import { type Footprint, rimOf, silhouetteOf } from '../../../shapes/outline.ts';
+import { Process } from '../../../shapes/process.tsx';
+import { facing, pathThrough, shifted } from '../../../shapes/projection.ts';
+import { TrayHalf } from '../../../shapes/tray.tsx';
+import { Watcher } from '../../../shapes/watcher.tsx';
+import { pathAlong } from '../../../world/way.ts';
+import { At } from '../../kit/place.tsx';
+import { type Backdrop, isTokenVolume } from './backdrop.ts';
+import {
+  CABLE,
+  type Camera,
+  CONTAINERD,
+  IMAGE,
+  IMAGE_SIDE,
+  KUBELET,
+  MAX_VOLUMES,
+  PAUSE_SEAT,
+  seatAt,
+  squareAround,
+  trayAt,
+  volumeAt,
+} from './floor-plan.ts';
+
+const WIDTH = 300;
+const DEPTH = 272;
+
+/** Draws the node's floor, with its children on it. List them from the back to the front. */
+export const NodeStage = ({
+  camera,
+  children,
+}: {
+  camera: Camera;
+  children: ComponentChildren;
+}): ComponentChildren => (
+  <At spot={camera.origin} scale={camera.zoom}>
+    <NodeFloor />
+    {children}
+  </At>
+);
+
+const NodeFloor = memo<object>(() => (
+  <g data-tone="land">
+    <Shadow at={[0, 0, -10]} of={[WIDTH, DEPTH, 10]} length={10} />
+    <Block material="base" at={[0, 0, -10]} size={[WIDTH, DEPTH, 10]} radius={6} />
+    <Block material="base" at={[WIDTH - 7, 0, 0]} size={[7, DEPTH, 20]} radius={3} />
+    <Block material="base" at={[0, 0, 0]} size={[WIDTH - 4, 7, 20]} radius={3} />
+  </g>
+));
+
+export const Pale = ({ children }: { children: ComponentChildren }): ComponentChildren => (
+  <g class="built-earlier">{children}</g>
+);
+
+/** The outline of a missing part. It's red if the part has failed. */
+export const Outline = ({ d, isFailed }: { d: string; isFailed?: boolean | undefined }): ComponentChildren =>
+  isFailed ? (
+    <path data-tone="bad" d={d} fill="var(--tint)" stroke="var(--solid)" stroke-width="1.8" />
+  ) : (
+    <g data-tone="runtime">
+      <path d={d} fill="var(--card)" fill-opacity=".7" />
+      <path d={d} class="upcoming" />
+    </g>
+  );
+
+export const blockOutline = (footprint: Footprint, height: number): string =>
+  silhouetteOf(footprint, height) + rimOf(footprint, height);
+
+interface Making {
+  /** How far the part has replaced its outline, from 0 to 1. */
+  readonly made: number;
+  readonly isFailed?: boolean | undefined;
+}
+
+/** A part that sinks into its outline. */
+export const Filling = ({
+  outline,
+  made,
+  isFailed,
+  children,
+}: Making & { outline: string; children: ComponentChildren }): ComponentChildren => (
+  <>
+    {made < 1 && <Outline d={outline} isFailed={isFailed} />}
+    <At spot={[0, -16 * (1 - ease(made))]} opacity={made}>
+      {children}
+    </At>
+  </>
+);
+
+export const Kubelet = memo<{ awake?: number; isStopped?: boolean | undefined }>(
+  ({ awake = 0, isStopped }) => (
+    <g data-tone="kubelet">
+      <Line
+        d={pathThrough([shifted(KUBELET, 58, 40, 14), shifted(CONTAINERD, 0, 36, 14)])}
+        color="var(--solid)"
+        width={5}
+      />
+      <Watcher at={KUBELET} tone="kubelet" awake={awake} isStopped={isStopped} />
+    </g>
+  ),
+);
+
+export const Runtime = ({ turns = 0 }: { turns?: number }): ComponentChildren => (
+  <g data-tone="runtime">
+    <RuntimeBox at={CONTAINERD} turns={turns} />
+  </g>
+);
+
+export const StoredImage = memo<Making>((making) => (
+  <Filling {...making} outline={blockOutline(squareAround(IMAGE, IMAGE_SIDE), 32)}>
+    <Layers at={IMAGE} count={5} width={IMAGE_SIDE} />
+  </Filling>
+));
+
+export const Volume = memo<Making & { name: string; index: number }>(({ name, index, ...making }) => (
+  <Filling {...making} outline={blockOutline(squareAround(volumeAt(index), 33, 17), 13)}>
+    <g data-tone="kubelet" transform={facing(volumeAt(index), 1.5)}>
+      <VolumeDrum isToken={isTokenVolume(name)} />
+    </g>
+  </Filling>
+));
+
+export const MountedVolumes = memo<{ backdrop: Backdrop }>(({ backdrop }) => (
+  <Pale>
+    {backdrop.volumes.slice(0, MAX_VOLUMES).map((name, index) => (
+      <Volume key={name} name={name} index={index} made={1} />
+    ))}
+  </Pale>
+));
+
+/** The sandbox's Linux namespaces. `grown` says how far each tray has risen, from the lowest tray up. */
+export const Trays = memo<{ grown: readonly number[]; isFailed?: boolean | undefined }>(
+  ({ grown, isFailed }) => {
+    const { at, width, depth } = trayAt(0);
+    const halves = (isFront: boolean): ComponentChildren[] =>
+      grown.map((share, level) => (
+        <TrayHalf key={level} area={trayAt(level)} grown={share} isFront={isFront} />
+      ));
+    return (
+      <>
+        {(grown[0] ?? 1) < 1 && <Outline d={blockOutline([width, depth, 12, at], 15)} isFailed={isFailed} />}
+        {halves(false)}
+        {halves(true).reverse()}
+      </>
+    );
+  },
+);
+
+/** The veth pair. `unplugged` pulls the cable away from the node's end. */
+export const VethPair = memo<{ laid: number; unplugged?: number }>(({ laid, unplugged = 0 }) => {
+  const start = shifted(CABLE.at(0), 34 * unplugged, 10 * unplugged);
+  return (
+    <g data-tone="runtime">
+      {laid < 1 ? (
+        <path class="upcoming" d={pathAlong(CABLE)} />
+      ) : (
+        <Block at={shifted(CABLE.at(1), -9, -3, -6)} size={[18, 9, 12]} radius={2} />
+      )}
+      <Fade to={between(laid, 0, 0.1)}>
+        <Cord d={pathThrough(CABLE.upTo(0.955 * laid).with(0, start))} />
+        <g data-tone={unplugged > 0.5 ? 'bad' : 'quiet'}>
+          <Block at={shifted(CABLE.at(0), -10, -9, -4)} size={[12, 18, 12]} radius={2} />
+        </g>
+      </Fade>
+    </g>
+  );
+});
+
+/** The sandbox as steps 17 and 18 leave it, or its outline once it has stopped. */
+export const BuiltSandbox = memo<{ backdrop: Backdrop; isStopped?: boolean }>(
+  ({ backdrop: { trays, hasCable }, isStopped }) =>
+    isStopped ? (
+      <Trays grown={[0]} />
+    ) : (
+      <Pale>
+        <Trays grown={Array(trays).fill(1)} />
+        <g transform={facing(seatAt(PAUSE_SEAT, trays))}>
+          <Process tone="quiet" radius={15} mark="asleep" />
+        </g>
+        {hasCable && <VethPair laid={1} />}
+      </Pale>
+    ),
+);

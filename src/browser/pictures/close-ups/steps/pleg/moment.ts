@@ -1,0 +1,50 @@
+/** What's true of the newest container at a moment of step 22's animation. */
+import { only, type Played } from '../pod-status/beats.ts';
+import type { Facts } from './facts.ts';
+import type { Finding } from './lists.tsx';
+import type { Happening } from './stops.tsx';
+
+export const CHECK_PERIOD_MILLIS = 1000;
+
+export interface Moment {
+  /** The container's position in `lives`. */
+  readonly life: number;
+  /** How far each of these has been shown, from 0 to 1. */
+  readonly started: number;
+  readonly checked: number;
+  readonly exited: number;
+  readonly noticed: number;
+  readonly waiting: number;
+  readonly isAnswering: boolean;
+  readonly found: Finding;
+}
+
+export function momentOf(
+  { lives, seenAt = 0 }: Facts,
+  played: readonly Played<Happening>[],
+  now: number,
+): Moment {
+  const life = only(played, 'start').length - 1;
+  const own = played.filter((beat) => 'life' in beat && beat.life === life);
+  const shareOf = (kind: Happening['kind']): number => only(own, kind)[0]?.share ?? 0;
+  const { startedAt = 0, answers = [], exit } = lives[life] ?? {};
+  const checked = only(played, 'check')[0]?.share ?? 0;
+  const isNews = (at: number): boolean => now < at + CHECK_PERIOD_MILLIS;
+  const finding = (): Finding => {
+    if (exit?.noticedAt && (now > exit.noticedAt || shareOf('notice') > 0.8))
+      return isNews(exit.noticedAt) ? 'died' : 'exited';
+    if (life > 0) return isNews(startedAt) ? 'restarted' : 'running';
+    if (checked <= 0.8) return 'unchecked';
+    return isNews(seenAt) ? 'started' : 'running';
+  };
+  return {
+    life,
+    started: shareOf('start'),
+    checked,
+    exited: shareOf('exit'),
+    noticed: shareOf('notice'),
+    waiting: shareOf('wait'),
+    isAnswering: (only(own, 'answer').findLast(({ share }) => share > 0.5) ?? answers[0])?.works ?? true,
+    found: finding(),
+  };
+}

@@ -1,0 +1,79 @@
+/** The node that steps 16 to 22 share shows the reader's run, even in its background. */
+import { expect, test } from 'vitest';
+import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { closeUp as cniAdd } from '../../../../src/browser/pictures/close-ups/steps/cni-add.tsx';
+import { closeUp as imagePull } from '../../../../src/browser/pictures/close-ups/steps/image-pull.tsx';
+import { closeUp as pleg } from '../../../../src/browser/pictures/close-ups/steps/pleg.tsx';
+import { typesOf } from '../../../../src/browser/pictures/close-ups/steps/run-pod-sandbox/facts.ts';
+import { closeUp as sandbox } from '../../../../src/browser/pictures/close-ups/steps/run-pod-sandbox.tsx';
+import { closeUp as runc } from '../../../../src/browser/pictures/close-ups/steps/runc.tsx';
+import { closeUp as syncPod } from '../../../../src/browser/pictures/close-ups/steps/sync-pod.tsx';
+import { draw, play, programOf, runText } from './play.ts';
+
+const withSpec =
+  (line: string) =>
+  (text: string): string =>
+    text.replace('spec:', `spec:\n  ${line}`);
+const sleeper = (name: string): string => `\n    - { name: ${name}, image: busybox, args: [sleep, 1h] }`;
+const hanging = 'nginx; sleep 5; nginx -s stop; sleep 1h';
+
+test.each([
+  [16, '3 processes 2 shown', syncPod],
+  [17, 'not shown proxy', sandbox],
+  [18, 'not shown proxy', cniAdd],
+  [19, 'not shown 2 containers', imagePull],
+  [21, 'not shown 2 containers', runc],
+  [22, 'not shown 2 containers', pleg],
+] as [number, string, CloseUp][])('with three containers, step %i says "%s"', async (_, words, closeUp) => {
+  const program = programOf(sandbox).replace('image: nginx', `$&${sleeper('logger')}${sleeper('proxy')}`);
+  expect(draw(closeUp, await runText(program)).text).toContain(words);
+});
+
+test.each(['hostNetwork', 'hostIPC', 'shareProcessNamespace'])(
+  'with %s, the background has the trays that step 17 builds',
+  async (field) => {
+    const { facts } = await play(sandbox, withSpec(`${field}: true`));
+    expect(facts.backdrop.trays).toBe(typesOf(facts.sandbox, 'pod').length);
+    expect(facts.backdrop.hasCable).toBe(field !== 'hostNetwork');
+  },
+);
+
+test('step 16 shows the status at each stop', async () => {
+  const { at, text } = await play(syncPod);
+  expect(at('Watch').text).toContain('STATUS: Pending');
+  expect(at('Image').text).toContain('STATUS: ContainerCreating');
+  expect(text).toContain('STATUS: Running');
+});
+
+test('a missing ConfigMap keeps the Pod in ContainerCreating, even with a cached image', async () => {
+  const { text, facts } = await play(syncPod, { volume: 'configMap', cached: ['nginx'] });
+  expect(text).toMatch(/STATUS: ContainerCreating .* Not asked for yet .* configmap "pages" not found/);
+  expect(facts.backdrop.isCached).toBe(true);
+});
+
+test('step 17 doesn’t show a finished init container as a failure', async () => {
+  const { stops, text } = await play(sandbox, withSpec('initContainers: [{ name: setup, image: busybox }]'));
+  expect(stops.at(-1)).toBe('Join');
+  expect(text).toContain('setup done');
+});
+
+test('step 18 takes the address from the node’s range before nginx runs', async () => {
+  const { at, text } = await play(cniAdd);
+  expect(at('Address').text).toMatch(/nginx not yet .* 10\.244\.1\.x node-1’s range/);
+  expect(text).toContain('Later kubectl: 1/1 Running');
+});
+
+test('step 22 shows a Service once there’s a probe, and doesn’t blame a probe that helps', async () => {
+  expect((await play(pleg)).text).not.toContain('Service');
+  const { at, caption } = await play(pleg, { script: hanging, probe: true });
+  expect(at('Probes').text).toContain('a Service’s requests arrive, and fail');
+  expect(caption).toBe('Each time nginx hangs, the liveness probe gets it restarted.');
+});
+
+test('a stopped kubelet gets no lists', async () => {
+  const { text } = await play(pleg, (program) =>
+    program.replace('settled: true });', "$& await cluster.stop('kubelet/node-1');"),
+  );
+  expect(text).toContain('kubelet is down');
+  expect(text).not.toContain('new list');
+});
