@@ -10,8 +10,8 @@ import { TimedStep, type Timing, type Visit } from './timed-step.ts';
 
 const QUICK_STEP = 14;
 const STEP_WITH_MOST_PARTS = 27;
-/** The steps with a workbench, and the slowest ones. */
-const DEFAULT_STEPS = [7, 9, 13, 14, 22, 26, 27, 28];
+/** The steps with a workbench, the slowest ones, and those with the most shapes. */
+const DEFAULT_STEPS = [7, 9, 13, 14, 17, 21, 22, 26, 27, 28];
 /** A median of fewer moves differs by a third from one run to the next. */
 const TURNS = 6;
 const CHANGES_PER_TURN = 5;
@@ -119,7 +119,7 @@ async function takeTurns(steps: readonly TimedStep[], turns: number, change: Cha
   return books.map(({ timings }) => timings);
 }
 
-/** Such as `48 ms (page CPU 21), against 96 ms (page CPU 50): 2.0 times as fast`. */
+/** Such as `48 ms (page CPU 21), against 96 ms (page CPU 50): 2.00 times as fast`. */
 function comparison(books: readonly Timing[][]): string {
   const [own, other] = books.map((timings) => {
     const [ms, cpu] = [
@@ -129,5 +129,5 @@ function comparison(books: readonly Timing[][]): string {
     return { ms, words: `${Math.round(ms)} ms (page CPU ${Math.round(cpu)})` };
   });
   if (!own || !other) return own?.words ?? '';
-  return `${own.words}, against ${other.words}: ${(other.ms / own.ms).toFixed(1)} times as fast`;
+  return `${own.words}, against ${other.words}: ${(other.ms / own.ms).toFixed(2)} times as fast`;
 }

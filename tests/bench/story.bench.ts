@@ -4,6 +4,7 @@
  */
 import type { Browser, Page } from '@playwright/test';
 import type { Bench, Measures } from './bench.ts';
+import { FRAME_MS, fixClock, frameFigures } from './frames.ts';
 
 const DEVICES = {
   normal: { viewport: { width: 1440, height: 900 }, rate: 1, goalMs: 20 },
@@ -11,7 +12,6 @@ const DEVICES = {
 };
 /** These three play for 20 seconds, and each begins with a long zoom. `STORY_SCENES=send,check` picks others. */
 const SCENES = (process.env['STORY_SCENES'] ?? 'schedule,bind,sandbox').split(',');
-const FRAME_MS = 1000 / 60;
 const GLIDE_MS = 950;
 
 type Device = (typeof DEVICES)[keyof typeof DEVICES];
@@ -49,14 +49,10 @@ export const bench: Bench = {
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 function figuresOf(samples: readonly Sample[], { rate, goalMs }: Device): Record<string, number> {
-  const frames = samples.flatMap((sample) => sample.frames).sort((a, b) => a - b);
-  const late = frames.filter((ms) => ms >= goalMs);
-  const figures: Record<string, number> = {
-    PercentInTime: 100 - (100 * late.length) / frames.length,
-    P95Ms: frames[Math.floor(frames.length * 0.95)] ?? Number.NaN,
-    // A long stall is only one late frame, but counts here with its whole length.
-    LateMs: sum(late.map((ms) => ms - goalMs)),
-  };
+  const figures = frameFigures(
+    samples.flatMap(({ frames }) => frames),
+    goalMs,
+  );
   // Chromium slows a thread down by keeping it busy, which would count as CPU time.
   if (rate > 1) return figures;
   for (const phase of ['Glide', 'Rest']) {
@@ -123,18 +119,6 @@ async function openSceneBefore(page: Page, url: string, scene: string): Promise<
   await page.locator(`.world-box[data-scene="${before}"] .world`).waitFor();
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.waitForTimeout(400);
-}
-
-/** Runs in the page. Each frame moves the story on by the same time, so a busy computer draws the same frames. */
-function fixClock(frameMs: number): void {
-  const request = requestAnimationFrame;
-  let [real, fixed] = [0, 0];
-  window.requestAnimationFrame = (draw) =>
-    request((now) => {
-      if (now !== real) fixed += frameMs;
-      real = now;
-      draw(fixed);
-    });
 }
 
 /** Runs in the page, and returns the real time between its frames. */

@@ -1,0 +1,71 @@
+/**
+ * The frames of a step's close-up on a laptop, from Play to the last stop, and then during the step's first what-if.
+ * They're measured like the story's frames. The goal is that 95% of them take less than 20 ms.
+ */
+import type { Browser } from '@playwright/test';
+import { bookSteps } from '../../src/build/book/steps.ts';
+import { whatIfsIn } from '../../src/build/book/what-ifs.ts';
+import type { Bench, Measures } from './bench.ts';
+import { FRAME_MS, fixClock, frameFigures } from './frames.ts';
+
+const DEFAULT_STEPS = [17, 21, 22];
+const GOAL_MS = 20;
+
+export const bench: Bench = {
+  name: 'step-frames',
+  async run({ steps = DEFAULT_STEPS, books, browser }) {
+    const measures: Measures = { percentInTimeGoal: 95, goalMs: GOAL_MS };
+    for (const { number, path, text } of bookSteps().filter((step) => steps.includes(step.number)))
+      for (const book of await books()) {
+        const frames = await playStep(
+          await browser(),
+          new URL(path, book.url).href,
+          whatIfsIn(text)[0]?.button,
+        );
+        for (const [name, value] of Object.entries({
+          Frames: frames.length,
+          ...frameFigures(frames, GOAL_MS),
+        }))
+          measures[`${book.name}.step${number}${name}`] = Math.round(value * 10) / 10;
+      }
+    return measures;
+  },
+};
+
+async function playStep(browser: Browser, address: string, whatIf: string | undefined): Promise<number[]> {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
+  await page.addInitScript(fixClock, FRAME_MS);
+  // The engine isn't loaded, because a reader only waits for that once.
+  await page.route('**/runtime/**', () => {});
+  await page.goto(address);
+  await page.keyboard.press('Shift');
+  const play = page.locator('one-pod-close-up[data-ready] .clock-play');
+  await play.waitFor();
+  await page.waitForTimeout(400);
+  const frames = await play.evaluate(playToEnd);
+  const button = page.locator('main').getByText(whatIf ?? '', { exact: true });
+  if (whatIf && (await button.isVisible())) {
+    await button.click();
+    await page.waitForTimeout(400);
+    frames.push(...(await play.evaluate(playToEnd)));
+  }
+  await page.close();
+  return frames;
+}
+
+/** Runs in the page, and returns the real time between its frames. */
+async function playToEnd(play: HTMLElement): Promise<number[]> {
+  const isPlaying = (): boolean => play.textContent === 'Pause';
+  const frames: number[] = [];
+  await new Promise(requestAnimationFrame);
+  let last = Number(document.timeline.currentTime);
+  if (!isPlaying()) play.click();
+  do {
+    await new Promise(requestAnimationFrame);
+    const now = Number(document.timeline.currentTime);
+    frames.push(now - last);
+    last = now;
+  } while (isPlaying());
+  if (frames.length === 1) throw new Error('The close-up didn’t play.');
+  return frames;
+}
