@@ -28,7 +28,7 @@ import { endOfWait, History } from './history.tsx';
 import { Hourglass } from './hourglass.tsx';
 import { isWithin } from './intervals.ts';
 import { Lists } from './lists.tsx';
-import { type Moment, momentOf } from './moment.ts';
+import { type LifeMoment, momentOf } from './moment.ts';
 import { type Happening, stops } from './stops.tsx';
 
 const wide: Camera = { origin: [128, 178], zoom: 0.93 };
@@ -118,7 +118,15 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
   );
 }
 
-function Container({ facts, moment, spot }: { facts: Facts; moment: Moment; spot: Spot }): ComponentChildren {
+function Container({
+  facts,
+  moment,
+  spot,
+}: {
+  facts: Facts;
+  moment: LifeMoment;
+  spot: Spot;
+}): ComponentChildren {
   const { exit, answers } = facts.lives[moment.life] ?? {};
   const seat = { spot, radius: RADIUS, name: facts.container, started: moment.started };
   if (exit && moment.exited > 0)

@@ -6,7 +6,7 @@ import type { Happening } from './stops.tsx';
 
 export const CHECK_PERIOD_MILLIS = 1000;
 
-export interface Moment {
+export interface LifeMoment {
   /** The container's position in `lives`. */
   readonly life: number;
   /** How far each of these has been shown, from 0 to 1. */
@@ -23,7 +23,7 @@ export function momentOf(
   { lives, seenAt = 0 }: Facts,
   played: readonly Played<Happening>[],
   now: number,
-): Moment {
+): LifeMoment {
   const life = only(played, 'start').length - 1;
   const own = played.filter((beat) => 'life' in beat && beat.life === life);
   const shareOf = (kind: Happening['kind']): number => only(own, kind)[0]?.share ?? 0;

@@ -16,7 +16,7 @@ const wide: Camera = { origin: [8, 152], zoom: 1.2 };
 const narrow: Camera = { origin: [-16, 126], zoom: 1 };
 
 /** The sandbox that's on the node at a moment of the animation. Each number goes from 0 to 1. */
-interface Moment {
+interface SandboxMoment {
   readonly sandbox: Sandbox;
   readonly isSecond: boolean;
   readonly network: number;
@@ -28,7 +28,7 @@ interface Moment {
   readonly restarted: number;
 }
 
-function momentOf({ facts: { sandbox, previous }, progress }: DrawingProps<Facts>): Moment {
+function momentOf({ facts: { sandbox, previous }, progress }: DrawingProps<Facts>): SandboxMoment {
   const again = progress('Again');
   if (previous && again > 0)
     return {
@@ -155,7 +155,7 @@ function namesToDraw(sandbox: Sandbox, { containers }: Backdrop): string[] {
 
 /** Says what keeps the namespaces open. */
 function holderOf(
-  { sandbox, network, pause }: Moment,
+  { sandbox, network, pause }: SandboxMoment,
   hasEnded: boolean,
 ): { title: string; note: string } | undefined {
   if (hasEnded) return { title: 'pause has ended', note: 'with its sandbox' };
@@ -173,7 +173,7 @@ interface ResidentProps {
   readonly name: string;
   readonly spot: Spot;
   readonly radius: number;
-  readonly moment: Moment;
+  readonly moment: SandboxMoment;
   readonly isDeleted: boolean;
 }
 
