@@ -1,6 +1,6 @@
 /** Step 18's drawing: a plugin lays a cable to the Pod's network, and gives it an address. Later, a packet uses both. */
 import type { ComponentChildren } from 'preact';
-import { between, eased, mix, pop } from '../../../clock/motion.ts';
+import { between, eased, pop } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Ball } from '../../kit/linux.tsx';
 import { At, Wire } from '../../kit/place.tsx';
@@ -169,9 +169,6 @@ function CableLabels({ facts, progress, width, camera, isChanged }: CableLabelsP
         note={isDown ? 'down, and no route' : route}
         tone={isCut ? 'bad' : 'quiet'}
       />
-      {addressing > 0 && addressing <= 0.6 && (
-        <Label at={[x, mix(253, 187, eased(addressing, 0, 0.6))]} title={cable.address} isMain />
-      )}
     </>
   );
 }

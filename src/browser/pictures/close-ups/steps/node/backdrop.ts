@@ -1,6 +1,6 @@
 /** What the trace says about the parts of a Pod that a step only shows in the background. */
 import type { Node, Pod } from '#engine';
-import { parseReference } from '../../../../../engine/api/image-reference.ts';
+import { fullImageName } from '../../../../../engine/api/image-reference.ts';
 import { containersOf, criCallsFor } from '../../../../../explain/questions/containers.ts';
 import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
@@ -36,11 +36,8 @@ export function backdropOf(run: Run, pod: string): Backdrop {
 }
 
 function listsImage(run: Run, nodeName: string, image: string): boolean {
-  const { registry, repository, tag } = parseReference(image);
   const node = objectsOf<Node>(run, 'Node').find(({ metadata }) => metadata.name === nodeName);
-  return (
-    node?.status.images?.some(({ names }) => names?.includes(`${registry}/${repository}:${tag}`)) ?? false
-  );
+  return node?.status.images?.some(({ names }) => names?.includes(fullImageName(image))) ?? false;
 }
 
 export const hasDownloaded = (run: Run, pod: string): boolean =>
