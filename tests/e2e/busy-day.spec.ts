@@ -40,11 +40,13 @@ test('a picked day survives an edit, and the keyboard leads into one of its Pods
   await expect(closeUp).toContainText('a node’s memory');
   const pod = closeUp.getByRole('button', { name: /^web-1:/ });
   await pod.press('Enter');
-  await expect(card.locator('.calls')).toContainText('web-1, node-');
   await expect(closeUp.getByRole('button', { name: 'All Pods' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(pod).toBeFocused();
   await expect(closeUp).toContainText('Day 7:');
+  await pod.press('Enter');
+  await card.getByRole('button', { name: 'Calls and logs' }).click();
+  await expect(page.locator('.opened-call h2')).toContainText('for web-1.');
 });
 
 test('a pasted export is cut down before it’s saved, and Copy link says that it’s included', async ({

@@ -101,6 +101,11 @@ test('step 14: Run moves to the container, but typing and links don’t, and its
   await rewrite(card, favorNode2);
   await secondRunIsTheSame(card);
 
+  const fromContainer = await card.evaluate(({ cell: { store } }: CellElement) =>
+    store.realmOf(store.run.peek()?.id)?.ask({ from: 0, to: 0, call: { index: 1 } }),
+  );
+  expect(fromContainer?.call).toMatchObject({ details: { returned: { root: '100' } } });
+
   const inThePast = await card.evaluate(({ cell: { store } }: CellElement) => {
     const position = store.run.peek()?.events.findIndex(({ step }) => step === 14) ?? 0;
     store.moment.value = { position, time: 'step 14', words: '' };

@@ -9,6 +9,8 @@ import { type ValueTable, valueTableOf } from './value-table.ts';
 export const callLimits = {
   perCluster: 2_000,
   perDay: 600,
+  /** For the later days of a cluster that's too large for that. */
+  perLargeDay: 300,
   /** Calls that fail are kept after those limits, too. */
   failures: 20,
   logCharsPerCall: 50_000,
@@ -70,7 +72,8 @@ export class Recorder implements CallRecorder {
     this.#waiting.clear();
     if (day === undefined) return;
     if (day <= 1) this.#lists = [];
-    const limit = day ? callLimits.perDay : callLimits.perCluster;
+    const perDay = this.#lists[1]?.omitted ? callLimits.perLargeDay : callLimits.perDay;
+    const limit = day ? perDay : callLimits.perCluster;
     this.#list = this.#lists[day] = { calls: [], limit, omitted: 0, logChars: 0 };
   }
 

@@ -17,10 +17,11 @@ export interface ValueTable {
 }
 
 const TEXT_CHARS_MAX = 2_000;
+const NO_OBJECTS: readonly TableObject[] = Object.freeze([]);
 
 /** Lists outer objects first, so that the limit only cuts off the deepest fields. */
 export function valueTableOf(value: unknown, fieldsMax: number, { readsGetters = false } = {}): ValueTable {
-  if (!hasFields(value)) return { root: textOf(value), objects: [] };
+  if (!hasFields(value)) return { root: textOf(value), objects: NO_OBJECTS };
   const indexes = new Map<object, number>([[value, 0]]);
   const refer = (inner: unknown): TableValue => {
     if (!hasFields(inner)) return textOf(inner);

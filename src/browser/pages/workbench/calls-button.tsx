@@ -7,7 +7,7 @@ export function CallsButton({ cell }: { readonly cell: Cell }): VNode {
   const toggle = async (button: HTMLElement): Promise<void> => {
     if (showsCall.peek()) showsCall.value = false;
     else
-      (await cell.load('the calls', () => import('../../widgets/call/open-call.tsx')))?.openCall(
+      (await cell.load('the calls', () => import('../../widgets/cell/call/open-call.tsx')))?.openCall(
         cell,
         undefined,
         button,

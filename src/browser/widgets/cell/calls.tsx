@@ -66,7 +66,7 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
     canOpen(call) ? isSameCall(call, openedCall.value) : call === open;
   const toggle = async (call: Call, button: HTMLElement): Promise<void> => {
     if (!canOpen(call)) return setOpened(isOpen(call) ? -1 : call.id);
-    const part = await cell.load('the call', () => import('../call/open-call.tsx'));
+    const part = await cell.load('the call', () => import('./call/open-call.tsx'));
     part?.openCall(cell, call.result === 'failed' ? undefined : call, button);
   };
   const isOld = (failedRun?.code ?? cell.playback.callsOf.value) !== cell.text.value;

@@ -27,7 +27,7 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
     calls: isInTrace ? undefined : round.slice(-CALLS_BEFORE - 1).map(listed),
   };
   if (run.trigger === 'button' && run.cell?.original)
-    (await cell.load('the call', () => import('../call/open-call.tsx')))?.openCall(cell);
+    (await cell.load('the call', () => import('./call/open-call.tsx')))?.openCall(cell);
 }
 
 function listed({ method, position, ...call }: KeptCall, id: number): Call {

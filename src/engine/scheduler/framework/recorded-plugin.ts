@@ -59,7 +59,9 @@ export function recordedPlugin(plugin: AnyPlugin, recorder: CallRecorder): AnyPl
 class ArgumentCopies {
   /** Most calls get a node that hasn't changed since the last Pod, so they share its copy. */
   readonly #nodes = new WeakMap<NodeInfo, NodeInfo>();
-  #handle: object | undefined;
+  /** Many nodes have the same amounts, and a Pod's calls have the same state. */
+  readonly #amounts = new Map<number, Resource>();
+  #state: CycleState | undefined;
 
   byName(names: readonly string[], values: readonly unknown[]): object {
     const copy: Record<string, unknown> = {};
@@ -69,20 +71,40 @@ class ArgumentCopies {
 
   #of(value: unknown): unknown {
     if (value instanceof NodeInfo) return this.#ofNode(value);
-    if (value instanceof CycleState) {
-      this.#handle ??= outlineOf(value.handle);
-      return Object.assign({ podRequests: value.podRequests, handle: this.#handle }, value);
-    }
+    if (value instanceof CycleState) return this.#ofState(value);
     if (Array.isArray(value)) return value.map((each) => this.#of(each));
     // `normalizeScore` changes its entries. Pods are frozen.
     return typeof value === 'object' && value && 'score' in value ? { ...value } : value;
+  }
+
+  #ofState(state: CycleState): object {
+    const last = this.#state;
+    const { podRequests } = state;
+    const isSame =
+      last?.podRequests === podRequests &&
+      Object.entries(state).every(([name, value]) => Reflect.get(last, name) === value);
+    if (isSame) return last;
+    return (this.#state = Object.assign(
+      { podRequests, handle: last?.handle ?? outlineOf(state.handle) },
+      state,
+    ));
+  }
+
+  #ofAmount(amount: Resource): Resource {
+    const key = amount.milliCpu + amount.memory;
+    const known = this.#amounts.get(key);
+    const copy = known && isSameAmount(known, amount) ? known : amount.clone();
+    this.#amounts.set(key, copy);
+    return copy;
   }
 
   #ofNode(node: NodeInfo): NodeInfo {
     const known = this.#nodes.get(node);
     if (known && isSameNode(known, node)) return known;
     const copy = node.clone();
-    copy.allocatable = node.allocatable.clone();
+    copy.allocatable = this.#ofAmount(node.allocatable);
+    copy.requested = this.#ofAmount(node.requested);
+    copy.nonZeroRequested = this.#ofAmount(node.nonZeroRequested);
     copy.labels = node.labels;
     copy.taints = node.taints;
     // Plugins don't have this field in their types.
@@ -108,6 +130,7 @@ const isSameAmount = (a: Resource, b: Resource): boolean =>
   a.memory === b.memory &&
   a.ephemeralStorage === b.ephemeralStorage &&
   a.allowedPodNumber === b.allowedPodNumber &&
+  a.scalar.size === b.scalar.size &&
   (b.scalar.size === 0 || [...b.scalar].every(([name, amount]) => a.scalar.get(name) === amount));
 
 const emptyMethod = (): void => {};

@@ -1,6 +1,6 @@
 /** Sorts a run's calls into rounds, and finds a call again after an edit. */
-import type { Call } from '../../../explain/questions/calls.ts';
-import type { KeptCall } from '../../../runtime/protocol.ts';
+import type { Call } from '../../../../explain/questions/calls.ts';
+import type { KeptCall } from '../../../../runtime/protocol.ts';
 
 export interface NumberedCall extends KeptCall {
   /** Its place in the realm's list. */

@@ -2,17 +2,17 @@
  * Finds the realm that has a card's calls. The book's own run was made by the build, and another card's run may have
  * replaced this card's. In both cases, the program runs again in the sandbox, without changing the page.
  */
-import { receivedCalls } from '../../../runtime/calls/received-calls.ts';
-import { needsNode } from '../../../runtime/needs-node.ts';
+import { receivedCalls } from '../../../../runtime/calls/received-calls.ts';
+import { needsNode } from '../../../../runtime/needs-node.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
   type CallAnswer,
   type CallQuestion,
   type RunningProgram,
-} from '../../../runtime/protocol.ts';
-import { withSeed } from '../../../runtime/replay/seed.ts';
-import type { Cell } from '../cell/cell.ts';
-import { programWith } from '../cell/source.ts';
+} from '../../../../runtime/protocol.ts';
+import { withSeed } from '../../../../runtime/replay/seed.ts';
+import type { Cell } from '../cell.ts';
+import { programWith } from '../source.ts';
 
 export class CallSource {
   readonly #cell: Cell;

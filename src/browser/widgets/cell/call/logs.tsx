@@ -1,9 +1,9 @@
 /** What a program logged. A plugin can log a hundred thousand lines, so they're drawn a part at a time. */
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { count } from '../../../explain/words.ts';
-import type { Output as ProgramOutput } from '../../../runtime/protocol.ts';
-import { Output } from '../../pictures/output/output.tsx';
+import { count } from '../../../../explain/words.ts';
+import type { Output as ProgramOutput } from '../../../../runtime/protocol.ts';
+import { Output } from '../../../pictures/output/output.tsx';
 
 const MORE_LINES = 500;
 

@@ -3,10 +3,10 @@
  * the code. It stays until `playback.showsCall` is false.
  */
 import { batch, effect } from '@preact/signals';
-import { mount } from '../../base/dom/mount.ts';
-import { narrow } from '../../base/dom/narrow.ts';
-import type { Cell } from '../cell/cell.ts';
-import { isStepProgram } from '../cell/source.ts';
+import { mount } from '../../../base/dom/mount.ts';
+import { narrow } from '../../../base/dom/narrow.ts';
+import type { Cell } from '../cell.ts';
+import { isStepProgram } from '../source.ts';
 import { CallPanel } from './call-panel.tsx';
 import { OpenedCall } from './opened-call.ts';
 import type { Wanted } from './rounds.ts';

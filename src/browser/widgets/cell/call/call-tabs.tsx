@@ -1,15 +1,15 @@
 /** The ways to another call: a tab for each call of the round, and menus for the day and the round. */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { ApiServer } from '../../pictures/close-ups/kit/components.tsx';
-import { Tower } from '../../pictures/close-ups/kit/things.tsx';
+import { ApiServer } from '../../../pictures/close-ups/kit/components.tsx';
+import { Tower } from '../../../pictures/close-ups/kit/things.tsx';
 import type { OpenedCall, ShownCall } from './opened-call.ts';
 import { hasFailed, isPerNode, type NumberedCall, type Round } from './rounds.ts';
 
 /** More tabs than this have to scroll, so they also get a menu. */
 const TABS_IN_VIEW = 6;
 
-const nameOf = (call: NumberedCall): string =>
+const tabTitleOf = (call: NumberedCall): string =>
   call.turn > 1 && !isPerNode(call) ? `${call.input} (${call.turn})` : call.input;
 
 interface TabsProps {
@@ -56,7 +56,7 @@ export function CallTabs({ id, opened, rounds, call }: TabsProps): VNode {
             onClick={() => (opened.wanted.value = each)}
             onKeyDown={(event) => move(event, at)}
           >
-            <b translate={false}>{nameOf(each)}</b>{' '}
+            <b translate={false}>{tabTitleOf(each)}</b>{' '}
             {Number.isNaN(Number(each.result)) ? each.result : `returned ${each.result}`}
           </button>
         ))}
@@ -97,7 +97,7 @@ export function CallPickers({
       {call && calls.length > TABS_IN_VIEW && (
         <Picker
           label={isPerNode(call) ? 'Node' : 'Object'}
-          names={calls.map((each) => `${nameOf(each)} → ${each.result}`)}
+          names={calls.map((each) => `${tabTitleOf(each)} → ${each.result}`)}
           picked={calls.indexOf(call)}
           pick={(index) => (opened.wanted.value = calls[index])}
         />

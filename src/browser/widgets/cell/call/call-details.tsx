@@ -1,11 +1,11 @@
 /** What one call returned, what it logged, and what it was given. */
 import type { VNode } from 'preact';
-import { count } from '../../../explain/words.ts';
-import { placeReaderCode } from '../../../runtime/errors/reader-code-place.ts';
-import type { CallDetails, CellError } from '../../../runtime/protocol.ts';
-import type { Cell } from '../cell/cell.ts';
-import { editedResult } from '../cell/explain.ts';
-import { programWith } from '../cell/source.ts';
+import { count } from '../../../../explain/words.ts';
+import { placeReaderCode } from '../../../../runtime/errors/reader-code-place.ts';
+import type { CallDetails, CellError } from '../../../../runtime/protocol.ts';
+import type { Cell } from '../cell.ts';
+import { explainMistakes } from '../mistakes.ts';
+import { programWith } from '../source.ts';
 import { LogLines } from './logs.tsx';
 import type { NumberedCall } from './rounds.ts';
 import { ValueTree } from './value-tree.tsx';
@@ -85,7 +85,7 @@ function explained({ source, runs, places }: Cell, code: string, error: CellErro
     (each) =>
       each.kind === 'error' && each.error.line === placed.line && each.error.message.endsWith(error.message),
   );
-  const output = known ?? editedResult.value?.explainMistakes(source, code, run, places).outputs[0];
+  const output = known ?? explainMistakes(source, code, run, places).outputs[0];
   return output?.kind === 'error' ? { ...output.error, message: error.message } : placed;
 }
 

@@ -1,8 +1,8 @@
 /** The state of an opened call. It asks for the call again whenever the card has a new run, so it follows the edits. */
 import { effect, signal, untracked } from '@preact/signals';
-import { OTHER_WEBHOOK } from '../../../explain/questions/calls.ts';
-import type { CallDetails, KeptCalls } from '../../../runtime/protocol.ts';
-import type { Cell } from '../cell/cell.ts';
+import { OTHER_WEBHOOK } from '../../../../explain/questions/calls.ts';
+import type { CallDetails, KeptCalls } from '../../../../runtime/protocol.ts';
+import type { Cell } from '../cell.ts';
 import { CallSource } from './call-source.ts';
 import { findCall, hasFailed, type NumberedCall, type Round, roundsOf, type Wanted } from './rounds.ts';
 

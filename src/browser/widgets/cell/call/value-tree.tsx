@@ -1,8 +1,8 @@
 /** An object's fields as a folding tree, with the keys of ARIA's tree pattern. What's unfolded stays so for the next value. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { count } from '../../../explain/words.ts';
-import type { TableValue, ValueTable } from '../../../runtime/calls/value-table.ts';
+import { count } from '../../../../explain/words.ts';
+import type { TableValue, ValueTable } from '../../../../runtime/calls/value-table.ts';
 
 interface Props {
   readonly label: string;

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
-import { CallSource } from '../../../../src/browser/widgets/call/call-source.ts';
+import { CallSource } from '../../../../src/browser/widgets/cell/call/call-source.ts';
 import type { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 
 const BOOK = 'console.log(1);';

@@ -1,9 +1,9 @@
 /** An opened call: a headline, a tab for each call of its round, and its details. A workbench also has the whole output. */
 import type { VNode } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { count } from '../../../explain/words.ts';
-import { useLasting } from '../../base/dom/use-lasting.ts';
-import type { Cell } from '../cell/cell.ts';
+import { count } from '../../../../explain/words.ts';
+import { useLasting } from '../../../base/dom/use-lasting.ts';
+import type { Cell } from '../cell.ts';
 // With a plain import, the build would link the styles from every page.
 import styles from './call.css?inline';
 import { CallDetailsView } from './call-details.tsx';
