@@ -73,6 +73,9 @@ test('a hook that keeps Pods from running gets the kubelet’s reason, until it�
   );
   await expect(closeUp).toContainText('a node with the label pool=apps');
   await expect(closeUp).not.toContainText('Won’t run');
+  await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'metadata.labels.tier.trim();'));
+  await expect(headline).toHaveText('Your hook fails on 10 of 11 objects.');
+  await expect(closeUp).toContainText('read the label tier, which no Pod here has');
 });
 
 test('the card explains a patch without a parent, and a webhook that uses the cluster', async ({ page }) => {

@@ -84,7 +84,7 @@ test('kubectl talks to the run, and a policy runs alone', async ({ page }) => {
   await expect(card).toContainText('We switched off our sample webhook');
   await openOptions(page);
   await expect(closeUp.getByRole('switch', { name: 'webhook', exact: true })).not.toBeChecked();
-  await expect(headline).toHaveText('Your rule ran on none of the requests.');
+  await expect(headline).toHaveText('Your policy ran on none of the objects.');
   await openKubectl(page);
   await kubectl(page, 'get pods');
   await expect(lastAnswer(page)).toContainText('has-sidecar');

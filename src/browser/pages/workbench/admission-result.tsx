@@ -58,8 +58,15 @@ function progressOf(table: Table, startups: Startups): ComponentChildren {
     <>
       {status === 'failed'
         ? 'Couldn’t check whether the Pods still run.'
-        : `We only tried to run ${results.size} of the ${total}.`}{' '}
-      <button type="button" onClick={checkAll}>
+        : `We only checked ${results.size} of the ${total} for problems at startup.`}{' '}
+      <button
+        type="button"
+        onClick={({ currentTarget }) => {
+          // The button goes away.
+          currentTarget.closest<HTMLElement>('#picture')?.focus({ preventScroll: true });
+          checkAll();
+        }}
+      >
         {status === 'failed' ? 'Try again' : 'Check all'}
       </button>
     </>

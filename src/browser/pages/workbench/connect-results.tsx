@@ -28,6 +28,7 @@ import { warmProgram } from '../../widgets/close-up/warm-program.ts';
 import { withReport } from './days/with-report.ts';
 import { Findings } from './findings.tsx';
 import { goodScene } from './good-scene.ts';
+import { hookFailureIn } from './hook-failure.ts';
 import { withOwnFigure } from './own-figure.ts';
 import { offerPastedCluster } from './pasted-cluster.ts';
 import { keepCursorInView, problemsOf } from './problems.tsx';
@@ -103,6 +104,8 @@ export async function connectResults(element: CellElement): Promise<void> {
     const { day, report } = failed.value && !isSetAside.value ? busyDayIn(failed.value) : {};
     // A plugin can also fail by returning an error's Status, which the card doesn't list.
     const isListed = firstError(store.run.value) !== undefined;
+    if (trouble.value && workbench.kind !== 'scheduling')
+      return hookFailureIn(store.latest.peek()) ?? trouble.value;
     if (!report || (isListed && !trouble.value)) return trouble.value;
     return {
       headline: report.headline,

@@ -21,7 +21,7 @@ export function goodScene(
   return computed(() => {
     if (state.isFillingIn.value && !isSlow.value) return last;
     const { day, table } = busyDayIn(state.scene.value);
-    if (day ? !day.error : table || !hasError()) last = state.scene.value;
+    if (day ? !day.error : (table && !table.failure) || !hasError()) last = state.scene.value;
     return last;
   });
 }

@@ -68,6 +68,17 @@ test('only the reader’s own denials are red', async () => {
   ]);
 });
 
+test('messages that only differ in an object’s name share a group', async () => {
+  const { rows } = await reviewed(({ name, object }) => ({
+    allowed: false,
+    status: { message: `Pod ${name}: ${object.spec.hostPID ? 'no hostPID' : 'no team'}.` },
+  }));
+  expect(answerGroups(rows, new Map())).toMatchObject([
+    { rows: [{ name: 'a' }, { name: 'b' }], isExample: true },
+    { rows: [{ name: 'c' }], isExample: false },
+  ]);
+});
+
 test('a group folds after ten rows', async () => {
   const objects = fileOf(...Array.from({ length: 12 }, (_, index) => pod(`p${index}`)));
   const { text } = await play(mutate, (card) => withFile(card, 'objects.yaml', objects));

@@ -19,6 +19,12 @@ export interface AnswerGroup {
   readonly startups: readonly Startup[];
   /** The reader's rule got these objects rejected, or keeps them from running. */
   readonly isHarm: boolean;
+  /** Other Pods have been checked, but these haven't. */
+  readonly isUnchecked: boolean;
+  /** The messages quote different names, and `answers` has those of the first row. */
+  readonly isExample?: boolean;
+  /** The kinds that get in although their Pods are refused. Only the first such group has them. */
+  readonly owners?: readonly string[];
 }
 
 /** Pods that won't run come first. */
@@ -26,34 +32,55 @@ export function answerGroups(
   rows: readonly ObjectRow[],
   results: ReadonlyMap<string, Startup>,
 ): AnswerGroup[] {
-  const singles = rows.map((row): AnswerGroup => {
-    const { answers } = row.dependents?.[row.decidedBy] ?? row;
-    const startup = results.get(row.title);
-    const isChanged = answers.some(({ result }) => result === 'changed');
-    const isOwn = (answer: RowAnswer): boolean => isRules(answer) || (isChanged && answer.by === API_SERVER);
-    return {
-      result: row.result,
-      rows: [row],
-      answers: answers.filter(isNotable).flatMap((answer) => {
-        if (answer.result !== 'changed') return answer;
-        return answer.unless ? { ...answer, words: '' } : [];
-      }),
-      startups: startup && startup.kind !== 'quiet' ? [startup] : [],
-      isHarm: startup?.kind === 'fails' || answers.filter(isRefusal).some(isOwn),
-    };
-  });
-  return groupsOf(singles, ({ result, answers, startups }) => [
-    result,
-    answers,
-    { ...startups[0], container: '', why: '' },
-  ])
-    .map((same) => ({
-      ...same[0],
-      rows: same.flatMap(({ rows }) => rows),
-      startups: same.flatMap(({ startups }) => startups),
-    }))
+  const singles = rows.map((row) => groupOf(row, results));
+  const equal = groupsOf(singles, (group) => keyOf(group, [])).map(joined);
+  const groups = groupsOf(equal, (group) => keyOf(group, group.rows[0]?.names ?? []))
+    .map((similar) => ({ ...joined(similar), isExample: similar.length > 1 }))
     .sort((a, b) => urgencyOf(b) - urgencyOf(a));
+  const isOwner = (row: ObjectRow): boolean => isRefusal(row) && row.ending === 'accepted';
+  const owners = [...new Set(rows.filter(isOwner).map(({ kind }) => kind))];
+  const first = groups.find((group) => group.rows.some(isOwner));
+  return groups.map((group) => (group === first ? { ...group, owners } : group));
 }
+
+function groupOf(row: ObjectRow, results: ReadonlyMap<string, Startup>): AnswerGroup {
+  const { answers } = row.dependents?.[row.decidedBy] ?? row;
+  const startup = results.get(row.title);
+  const isChanged = answers.some(({ result }) => result === 'changed');
+  const isOwn = (answer: RowAnswer): boolean => isRules(answer) || (isChanged && answer.by === API_SERVER);
+  return {
+    result: row.result,
+    rows: [row],
+    answers: answers.filter(isNotable).flatMap((answer) => {
+      if (answer.result === 'changed') return answer.unless ? { ...answer, words: '' } : [];
+      // An open row has the details that PodSecurity puts in parentheses.
+      return answer.by === 'PodSecurity'
+        ? { ...answer, words: answer.words.replace(/ \(.*?\)/g, '') }
+        : answer;
+    }),
+    startups: startup && startup.kind !== 'quiet' ? [startup] : [],
+    isHarm: startup?.kind === 'fails' || answers.filter(isRefusal).some(isOwn),
+    isUnchecked: row.result === 'changed' && row.pod !== undefined && !startup && results.size > 0,
+  };
+}
+
+/** Matches a word, a name or an image, without the punctuation after it. */
+const WORD = /[\w./:@-]*[\w-]/g;
+
+/** @param ignored the words in a message that make no difference */
+function keyOf({ result, answers, startups, isUnchecked }: AnswerGroup, ignored: readonly string[]): unknown {
+  const reasons = answers.map((answer) => ({
+    ...answer,
+    words: answer.words.replace(WORD, (word) => (ignored.includes(word) ? '' : word)),
+  }));
+  return [result, reasons, isUnchecked, { ...startups[0], container: '', why: '' }];
+}
+
+const joined = (groups: readonly [AnswerGroup, ...AnswerGroup[]]): AnswerGroup => ({
+  ...groups[0],
+  rows: groups.flatMap(({ rows }) => rows),
+  startups: groups.flatMap(({ startups }) => startups),
+});
 
 function urgencyOf({ startups: [startup], result }: AnswerGroup): number {
   if (startup?.kind === 'fails') return 3;

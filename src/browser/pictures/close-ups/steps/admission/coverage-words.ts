@@ -12,10 +12,6 @@ const commands: Readonly<Record<string, string>> = {
 export const requestWord = (request: string): string =>
   (Object.hasOwn(commands, request) && commands[request]) || request;
 
-/** If the rules only match one kind of request, there's nothing to list. */
-export const hasSeveralRequests = ({ tried, untried }: Coverage): boolean =>
-  tried.length + untried.length > 1;
-
 export const triedWords = ({ tried, untried }: Coverage): string =>
   Object.entries({ Tried: tried, 'Not tried': untried })
     .flatMap(([label, requests]) =>

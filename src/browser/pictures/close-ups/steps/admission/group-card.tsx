@@ -1,7 +1,7 @@
 /** One group of the table: its objects, and next to them, the reason for their answer. */
 import { type ComponentChildren, Fragment } from 'preact';
 import { useContext, useId } from 'preact/hooks';
-import { isRefusal, type Result } from '../../../../../explain/questions/rule-verdicts.ts';
+import { isRefusal } from '../../../../../explain/questions/rule-verdicts.ts';
 import { capitalized, series } from '../../../../../explain/words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { BUSY_DAY } from '../../close-up.ts';
@@ -17,7 +17,7 @@ import { StartupReason } from './startup-reason.tsx';
 const ROWS_IN_VIEW = 10;
 
 export function GroupCard({ group, table }: { group: AnswerGroup; table: Table }): ComponentChildren {
-  const { rows, answers, startups } = group;
+  const { rows, answers, startups, isExample, owners } = group;
   const { open, details } = table;
   const pick = useContext(PickContext);
   const id = useId();
@@ -32,11 +32,16 @@ export function GroupCard({ group, table }: { group: AnswerGroup; table: Table }
           {answers.map((answer, index) => (
             <Reason key={index} {...answer} />
           ))}
-          <OwnerWords {...group} />
+          {isExample && <p class="request-label">The others get this message with their own names.</p>}
+          {owners && (
+            <p class="request-label">
+              kubectl shows no error for a {series(owners, 'or')}, because that object itself gets in.
+            </p>
+          )}
         </div>
       ) : (
         <p id={id} class="request-heading">
-          {headingOf(group.result, table)}
+          {headingOf(group, table)}
         </p>
       )}
       {shown.map(({ title, subject, name }, index) => (
@@ -63,8 +68,12 @@ export function GroupCard({ group, table }: { group: AnswerGroup; table: Table }
   );
 }
 
-function headingOf(result: Result, { outcome: { canMutate, ruleNoun } }: Table): string {
-  if (result === 'not matched') return `Not matched by your ${ruleNoun}`;
+function headingOf(
+  { result, isUnchecked }: AnswerGroup,
+  { outcome: { canMutate, ruleNoun } }: Table,
+): string {
+  if (isUnchecked) return 'Changed, but not checked yet';
+  if (result === 'not matched') return `Skipped (not matched by your ${ruleNoun})`;
   return result === 'allowed' && canMutate ? 'Allowed without a change' : capitalized(result);
 }
 
@@ -84,14 +93,3 @@ const Reason = (answer: RowAnswer): ComponentChildren => (
     <Message text={answer.words} />
   </div>
 );
-
-/** A workload gets in even if its Pods don't, which is easy to miss on a real cluster. */
-function OwnerWords({ result, rows }: AnswerGroup): ComponentChildren {
-  const kinds = [...new Set(rows.filter(({ ending }) => ending === 'accepted').map(({ kind }) => kind))];
-  if (!isRefusal({ result }) || kinds.length === 0) return null;
-  return (
-    <p class="request-label">
-      kubectl shows no error for a {series(kinds, 'or')}, because that object itself gets in.
-    </p>
-  );
-}

@@ -9,6 +9,7 @@ import {
   type Provided,
   providedIn,
 } from '../../../../../explain/admission/startup/changed-pods.ts';
+import { templateOf } from '../../../../../explain/manifest/workloads.ts';
 import { type Admission, deciding } from '../../../../../explain/questions/admission.ts';
 import {
   authorOf,
@@ -56,6 +57,8 @@ export interface ObjectRow extends Row {
   readonly subject: string;
   /** The rest of the title, such as `shop (update)`. */
   readonly name: string;
+  /** The object's name, and its containers' names and images, which a message may quote. */
+  readonly names: readonly string[];
   /** Missing unless a rule changed the `spec` of its Pod. */
   readonly pod?: ChangedPod | undefined;
 }
@@ -225,8 +228,17 @@ function objectRowOf(title: string, admission: Admission): ObjectRow {
     decidedBy: dependents.indexOf(decided),
     subject: decided.kind === kind ? kind : `${pluralOf(decided.kind)} of ${kind}`,
     name: title.slice(kind.length + 1),
+    names: namesIn(decided),
     pod: changedPodOf(admission),
   };
+}
+
+function namesIn({ name, object }: Admission): string[] {
+  const { initContainers, containers } = templateOf(Object(object))?.spec ?? {};
+  const parts = [initContainers, containers].flat().flatMap((each) => [each?.name, each?.image]);
+  return [name, object?.metadata?.name, object?.metadata?.generateName, ...parts].filter(
+    (each) => typeof each === 'string',
+  );
 }
 
 function rowOf(title: string, admission: Admission): Row {

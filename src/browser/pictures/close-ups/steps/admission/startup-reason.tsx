@@ -50,7 +50,7 @@ export function StartupReason({ startups }: { startups: readonly Startup[] }): C
     first && (
       <div>
         <p>
-          <b>Changed, but not checked.</b>
+          <b>Changed, but we can’t check {isOne ? 'it' : 'them'}.</b>
         </p>
         <p class="request-label">
           Whether {isOne ? 'it runs' : 'they run'} depends on {[...causes].join(', or on ')}.

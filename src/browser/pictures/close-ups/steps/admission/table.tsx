@@ -7,7 +7,7 @@ import { Note } from './answer.tsx';
 import { type AnswerGroup, answerGroups } from './answer-groups.ts';
 import { filledWords } from './caveat-words.ts';
 import { ChangeList } from './change-list.tsx';
-import { busyWarnings, hasSeveralRequests, triedWords } from './coverage-words.ts';
+import { busyWarnings, triedWords } from './coverage-words.ts';
 import { useFold } from './fold.tsx';
 import { GroupCard } from './group-card.tsx';
 import { groupsOf } from './groups.ts';
@@ -37,7 +37,7 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
     <div class="close-up-panel requests" data-waits={(time === 0 && !open) || undefined}>
       {failure && <Note text={failure.words} tone="bad" />}
       <SendControls rules={rules} />
-      {coverage && hasSeveralRequests(coverage) && <Note tone="quiet" text={triedWords(coverage)} />}
+      {coverage && coverage.untried.length > 0 && <Note tone="quiet" text={triedWords(coverage)} />}
       {warnings.shown.map((note) => (
         <Note key={note} text={note} />
       ))}
