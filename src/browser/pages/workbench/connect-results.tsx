@@ -98,9 +98,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   const failed = computed(() =>
     state.isFillingIn.value || state.scene.value === playback.scene.value ? undefined : state.scene.value,
   );
-  const failure = computed(() => {
-    if (state.isFillingIn.value && busyDayIn(playback.scene.value).day?.repeats === undefined)
-      return undefined;
+  const failureOfRun = computed(() => {
     const { day, report } = failed.value && !isSetAside.value ? busyDayIn(failed.value) : {};
     // A plugin can also fail by returning an error's Status, which the card doesn't list.
     const isListed = firstError(store.run.value) !== undefined;
@@ -111,6 +109,13 @@ export async function connectResults(element: CellElement): Promise<void> {
       headline: report.headline,
       caveat: [...(isListed ? [] : [day?.error]), ...report.caveats].join(' '),
     };
+  });
+  // The words stay until the next run has something to draw.
+  let lastFailure = failureOfRun.peek();
+  const failure = computed(() => {
+    if (!state.isFillingIn.value) lastFailure = failureOfRun.value;
+    else if (busyDayIn(playback.scene.value).day?.repeats === undefined) lastFailure = undefined;
+    return lastFailure;
   });
   const startups = checkStartups(
     computed(() => busyDayIn(playback.scene.value).table),
