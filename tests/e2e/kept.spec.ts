@@ -51,7 +51,7 @@ test('a page where nothing was written loads nothing that keeps', async ({ page 
   const scripts: string[] = [];
   page.on('response', (response) => scripts.push(response.url()));
   await page.goto(handoff, { waitUntil: 'networkidle' });
-  expect(scripts.filter((url) => /saved-text|idb/.test(url))).toEqual([]);
+  expect(scripts.filter((url) => /open-draft|page-work|idb/.test(url))).toEqual([]);
 });
 
 test('a reset is undone after a reload too', async ({ page }) => {
