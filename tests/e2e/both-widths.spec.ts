@@ -44,7 +44,7 @@ for (const [name, options] of widths)
         await expect(resultOf(page)).toContainText('This program has no output.');
         await rewrite(card, (source) => withScore(source, 500));
         await run(card);
-        await resultOf(page).getByRole('button', { name: 'Line 5', exact: true }).click();
+        await card.locator('.opened-call').getByRole('button', { name: 'Line 5', exact: true }).click();
         const marked = card.locator('.editor .wrong', { hasText: '500' });
         await expect(marked).toHaveCount(1);
         await rewrite(card, (source) => withScore(source, 50));

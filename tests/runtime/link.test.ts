@@ -197,3 +197,8 @@ test('a module becomes a script that parses and does nothing', () => {
   expect(script.split('\n')).toHaveLength(js.split('\n').length + 1);
   expect(script.slice(prefixLength).split('\n')[5]).toBe(';var $$value=  1;');
 });
+
+test('a namespace is refused in the middle of a line, and not in a string', () => {
+  const source = "const a = 'namespace S {';\nconst b = 1; namespace N { export const c = 2; }";
+  expect(errorOf({ 'cell.ts': source })).toMatchObject({ name: 'SyntaxError', line: 2 });
+});

@@ -181,7 +181,9 @@ function isWatched(result: HTMLElement): boolean {
 
 /** Scrolls as little as possible. If the result doesn't fit, its start wins, unless there's an error further down. */
 function bringIntoView(result: HTMLElement, cell: Cell): void {
-  const [start, error] = ['.sentence', '.error[role="alert"]'].map((part) => result.querySelector(part));
+  const start = result.querySelector('.sentence');
+  const failedCall = result.closest('one-pod-cell')?.querySelector('.call-result[data-failed]');
+  const error = failedCall ?? result.querySelector('.error[role="alert"]');
   for (const part of [result, runButtonOf(result), start, suggestedLine(cell), error])
     part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
 }
