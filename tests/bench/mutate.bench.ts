@@ -5,17 +5,15 @@
 import type { Browser, Page } from '@playwright/test';
 import { type Bench, median } from './bench.ts';
 
-const VISITS = 2;
-const KEYS = 'abcdefg';
+const KEYS = 'abcdefghi';
 const PAUSE_MS = 300;
 
 export const bench: Bench = {
   name: 'mutate',
   async run({ books, browser }) {
-    const all = (await books()).map(({ url }) => ({ url, times: [] as number[] }));
-    for (let count = 0; count < VISITS; count++)
-      for (const { url, times } of all) times.push(...(await visit(await browser(), url)));
-    const [own = Number.NaN, other] = all.map(({ times }) => Math.round(median(times)));
+    const medians: number[] = [];
+    for (const { url } of await books()) medians.push(Math.round(median(await visit(await browser(), url))));
+    const [own = Number.NaN, other] = medians;
     return { table: `${own} ms${other ? `, against ${other} ms: ${Math.round((100 * own) / other)}%` : ''}` };
   },
 };
