@@ -13,12 +13,10 @@ import { closeUpOf, recordedProgram, releases } from '../released/recordings.ts'
 import { fewThenSlow } from '../soak.ts';
 import { programOf, runText } from './run-cell.ts';
 
-/** Today's card with a recorded text's policy and objects. Old work keeps those, unless the starter replaces them. */
-function withYamlOf(recorded: string, card: string, starter?: Starter): string {
-  return ['policy.yaml', 'objects.yaml'].reduce((text, name) => {
-    const old = fileIn(recorded, name);
-    return old === undefined || starter?.files[name] !== undefined ? text : withFile(text, name, old);
-  }, card);
+/** Today's card with a recorded text's policy.yaml, whose comments differ. Old work keeps its YAML. */
+function withPolicyOf(recorded: string, card: string): string {
+  const policy = fileIn(recorded, 'policy.yaml');
+  return policy === undefined ? card : withFile(card, 'policy.yaml', policy);
 }
 
 async function open(key: string) {
@@ -41,7 +39,7 @@ describe.each(workbenches.map(workbenchKey))('%s', async (key) => {
       expect(splitFiles(text).others).toMatchObject(starter.files);
       for (const other of starters) expect(choose(choose(original, other), starter)).toBe(text);
       for (const old of releases.slice(3).map((release) => recordedProgram(key, release)))
-        expect(choose(old, starter)).toBe(withYamlOf(old, text, starter));
+        expect(choose(old, starter)).toBe('policy.yaml' in starter.files ? text : withPolicyOf(old, text));
       const oneDay = text.replace('  figures,', '$& days: 1,');
       expect(await runText(oneDay)).toMatchObject({ error: undefined, readerErrors: [], notes: [] });
     });
@@ -89,6 +87,12 @@ test('objects, the request and its user stay', async () => {
     );
   for (const text of [original, recordedProgram('workbench/mutate.ts', releases[4])])
     expect(choose(edit(text), 'Add a sidecar')).toBe(
-      edit(withYamlOf(text, choose(original, 'Add a sidecar'))),
+      edit(
+        withFile(
+          withPolicyOf(text, choose(original, 'Add a sidecar')),
+          'objects.yaml',
+          `${fileIn(text, 'objects.yaml')}`,
+        ),
+      ),
     );
 });

@@ -66,14 +66,17 @@ test('a hook that keeps Pods from running gets the kubelet’s reason, until it�
   await rewrite(card, (text) =>
     text.replace(/metadata.labels = .*/, 'spec.securityContext = { runAsNonRoot: true };'),
   );
+  await run(card);
   await expect(headline).toHaveText('With your hook, 7 Pods won’t run.');
   await expect(closeUp.getByText('image will run as root')).toHaveCount(1);
   await rewrite(card, (text) =>
     text.replace(/metadata.labels = .*/, "spec.nodeSelector = { pool: 'apps' };"),
   );
+  await run(card);
   await expect(closeUp).toContainText('a node with the label pool=apps');
   await expect(closeUp).not.toContainText('Won’t run');
   await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'metadata.labels.tier.trim();'));
+  await run(card);
   await expect(headline).toHaveText('Your hook fails on 10 of 11 objects.');
   await expect(closeUp).toContainText('read the label tier, which no Pod here has');
 });

@@ -9,8 +9,10 @@ const checksums: Readonly<Record<number, number>> = {
   199: 218214737,
   213: 2458203671,
   2218: 1778056048,
+  2219: 2273674432,
   2472: 1868775736,
   2818: 1844488229,
+  2819: 2629943669,
 };
 
 export const isFormerBookFile = (text = ''): boolean =>
