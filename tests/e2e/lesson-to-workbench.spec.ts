@@ -83,7 +83,9 @@ test('plugin.ts goes from step 14 through the workbench to one-pod extender, and
   await expect(noticeOf(page, 'lesson')).toContainText('Your plugin.ts from step 14 came along.');
   const filled = withFile(readCardText(WORKBENCH), 'plugin.ts', PLUGIN);
   expect(await codeOf(workbench)).toBe(filled);
-  await expect(page.locator('.report')).toContainText('node-2 → 100');
+  await expect(page.locator('#picture')).toContainText('meet the goal');
+  await workbench.getByRole('button', { name: 'Calls and logs' }).click();
+  await expect(page.getByRole('region', { name: 'Calls and logs' })).toContainText(/node-2\s*returned 100/);
   const [file = ''] = await download(page, 'plugin.ts');
   expect(file).toBe(PLUGIN);
   const NodeNames = ['node-1', 'node-2'];

@@ -98,7 +98,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   const failed = computed(() =>
     state.isFillingIn.value || state.scene.value === playback.scene.value ? undefined : state.scene.value,
   );
-  const failureOfRun = computed(() => {
+  const failureOfRun = computed((): { headline: string; clues?: string } | undefined => {
     const { day, report } = failed.value && !isSetAside.value ? busyDayIn(failed.value) : {};
     // A plugin can also fail by returning an error's Status, which the card doesn't list.
     const isListed = firstError(store.run.value) !== undefined;
@@ -107,7 +107,7 @@ export async function connectResults(element: CellElement): Promise<void> {
     if (!report || (isListed && !trouble.value)) return trouble.value;
     return {
       headline: report.headline,
-      caveat: [...(isListed ? [] : [day?.error]), ...report.caveats].join(' '),
+      clues: [...(isListed ? [] : [day?.error]), ...report.caveats].join(' '),
     };
   });
   // The words stay until the next run has something to draw.
@@ -159,7 +159,7 @@ export async function connectResults(element: CellElement): Promise<void> {
       </StartupsContext.Provider>
     );
   }
-  const LiveReport = (): VNode | undefined => problemsOf(cell, trouble.value !== undefined, edit);
+  const LiveReport = (): VNode | undefined => problemsOf(cell, failure.value !== undefined, edit, failure.value?.clues);
 
   // A table has no clock, and the first picture is the build's result.
   clock.seek(clock.end.peek());

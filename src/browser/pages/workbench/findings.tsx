@@ -26,7 +26,7 @@ interface Props extends FrameProps {
   /** The text whose settings the controls show. It differs from `program` while it waits for Run. */
   readonly controlled?: string;
   /** Takes the finding's place, once the reader has stopped typing. */
-  readonly trouble?: { readonly headline: string; readonly caveat?: string } | undefined;
+  readonly trouble?: { readonly headline: string } | undefined;
   /** The editor's code has failed, so the scene is from the last run that worked. */
   readonly isOld?: boolean;
   /** Only the scene is left of that run, so no other day can be drawn. */
@@ -129,7 +129,7 @@ function Words(props: Props): VNode {
     return (
       <Finding
         headline={trouble.headline}
-        caveat={trouble.caveat || (props.isOld && day?.hasMovedPods && `Before that: ${report?.headline}`)}
+        caveat={props.isOld && day?.hasMovedPods && `Before that: ${report?.headline}`}
       />
     );
   if (table) return <AdmissionFinding table={table} paste={<Paste {...props} />} />;

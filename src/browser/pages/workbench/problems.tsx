@@ -11,11 +11,13 @@ const LAST_LINES = 3;
 /**
  * Undefined if there are none.
  * @param hasFailed the headline is red, so this may be too
+ * @param clues what a failed plugin read. They go here, because an opened call hides the result.
  */
 export function problemsOf(
   cell: Cell,
   hasFailed: boolean,
   onLine: (line: number, column: number, file?: string) => void,
+  clues?: string,
 ): VNode | undefined {
   const {
     outputs = [],
@@ -33,7 +35,7 @@ export function problemsOf(
     ...(typeProblem && !isSyntax ? [{ ...typeProblem, message: typeProblem.message + ending }] : []),
     ...problems,
   ];
-  if (errors.length + listed.length === 0 && !advice) return undefined;
+  if (errors.length + listed.length === 0 && !advice && !clues) return undefined;
   // While the reader types, the result has the error first, and then only what was logged before it.
   const errorAt = outputs.findIndex(({ kind }) => kind === 'error');
   const before = wasAskedFor ? outputs.slice(0, errorAt) : outputs;
@@ -58,6 +60,7 @@ export function problemsOf(
         onLine={onLine}
         onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
       />
+      {clues && <p>{withCode(clues)}</p>}
       {advice && <p class="advice">{withCode(advice)}</p>}
       {lastLines.length > 0 && (
         <div class="last-logs">

@@ -134,7 +134,7 @@ function lesserEffects(
   const isOwn = measure.figure === 'own';
   return [
     ...(isOwn ? [] : [`All Pods fit on ${fitInWords(measure).join('')}`]),
-    ...(isOwn || missesTheProblem(measure) ? ['Our other main figures didn’t clearly change.'] : []),
+    ...(isOwn || missesTheProblem(measure) ? ['The main figures didn’t clearly change.'] : []),
     ...(comparison.changesPreemption ? [preemptionsOf(comparison.days)] : []),
     ...(lesser && !isChange(measure) ? [`${movementOf(lesser, shift)}.`] : []),
   ];
