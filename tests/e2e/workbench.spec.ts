@@ -53,7 +53,8 @@ test('at 1024 px, a new figure leads, an error keeps the old result, and state g
   await page.locator('#use-it-on-your-cluster summary').click();
   await expect(page.locator('#use-it-on-your-cluster')).toContainText('extender plugin.ts --weight 3 --name');
   await page.keyboard.press('Escape');
-  const byAge = "const now = Date.now();\nexport const plugin = { name: 'Yours', score: (_, { labels }) => now - labels.born };";
+  const byAge =
+    "const now = Date.now();\nexport const plugin = { name: 'Yours', score: (_, { labels }) => now - labels.born };";
   await rewrite(card, (text) => withFile(text, 'plugin.ts', byAge));
   await run(card);
   await expect(card.getByText(/label born, which no node has.*November 23, 2026/)).toBeVisible();

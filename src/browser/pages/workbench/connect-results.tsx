@@ -159,7 +159,8 @@ export async function connectResults(element: CellElement): Promise<void> {
       </StartupsContext.Provider>
     );
   }
-  const LiveReport = (): VNode | undefined => problemsOf(cell, failure.value !== undefined, edit, failure.value?.clues);
+  const LiveReport = (): VNode | undefined =>
+    problemsOf(cell, failure.value !== undefined, edit, failure.value?.clues);
 
   // A table has no clock, and the first picture is the build's result.
   clock.seek(clock.end.peek());

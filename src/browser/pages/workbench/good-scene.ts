@@ -4,7 +4,7 @@ import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { busyDayIn } from './words.ts';
 
-export const SLOW_DAYS_MS = 1_000;
+export const SLOW_DAYS_MS = 2_000;
 
 /** @param hasError whether the run in the state's scene has an error */
 export function goodScene(

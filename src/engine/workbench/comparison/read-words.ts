@@ -27,7 +27,7 @@ function needsExplaining({ days }: Comparison, { outcome }: ComparisonResult): b
 function absentInWords({ absent = [] }: Comparison): string[] {
   const telling = absent.filter(({ path, key }) => key !== undefined || ON_EVERY_NODE.test(path));
   const clauses = (['Pod', 'Node'] as const).flatMap((kind) => {
-    const names = (telling.length > 0 ? telling : absent).filter((read) => read.kind === kind).map(nameOf);
+    const names = (telling.length > 0 ? telling : absent).filter((read) => read.kind === kind).map(fieldInWords);
     if (names.length === 0) return [];
     return `${listed([...new Set(names)], NAMES_MAX)}, which no ${kind === 'Node' ? 'node' : kind} has`;
   });
@@ -43,7 +43,7 @@ const entryNames: Readonly<Record<string, string>> = {
   limits: 'a limit for',
 };
 
-function nameOf({ path, key }: AbsentRead): string {
+function fieldInWords({ path, key }: AbsentRead): string {
   if (key === undefined) return `\`${path}\``;
   const entry = entryNames[path.replace(/.*\./, '')];
   return entry ? `${entry} \`${key}\`` : `\`${key}\` in \`${path}\``;

@@ -32,7 +32,7 @@ function valuesOn(measure: Measure, number: number): string {
   if (measure.figure === 'nodes') return `it uses ${counted(Number(after), 'node')} ${other}`;
   if (measure.figure !== 'pending') return `“${measure.name}” is ${after} ${other}`;
   if (after === '0') return before === after ? 'every Pod fits either way' : 'every Pod now fits';
-  return `${after === '1' ? '1 Pod gets' : `${after} Pods get`} no node${before === after ? '' : ','} ${other}`;
+  return `${after === '1' ? 'one Pod gets' : `${after} Pods get`} no node${before === after ? '' : ','} ${other}`;
 }
 
 /** The worst thing that happens with the rule on this day, or else without it. */
