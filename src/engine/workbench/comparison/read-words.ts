@@ -27,7 +27,9 @@ function needsExplaining({ days }: Comparison, { outcome }: ComparisonResult): b
 function absentInWords({ absent = [] }: Comparison): string[] {
   const telling = absent.filter(({ path, key }) => key !== undefined || ON_EVERY_NODE.test(path));
   const clauses = (['Pod', 'Node'] as const).flatMap((kind) => {
-    const names = (telling.length > 0 ? telling : absent).filter((read) => read.kind === kind).map(fieldInWords);
+    const names = (telling.length > 0 ? telling : absent)
+      .filter((read) => read.kind === kind)
+      .map(fieldInWords);
     if (names.length === 0) return [];
     return `${listed([...new Set(names)], NAMES_MAX)}, which no ${kind === 'Node' ? 'node' : kind} has`;
   });

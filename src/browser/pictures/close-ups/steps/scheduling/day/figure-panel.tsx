@@ -103,7 +103,11 @@ function Members({ day, open }: Props): ComponentChildren {
           <span translate={false}>{member.name}</span>
           <span>{shownNumber(open, member.without)}</span>
           <span>{shownNumber(open, member.with)}</span>
-          {member.note && <small translate={false}>{member.note}</small>}
+          {member.note && (
+            <span class="reason" translate={false}>
+              {member.note}
+            </span>
+          )}
         </div>
       ))}
     </>
