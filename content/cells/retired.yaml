@@ -45,7 +45,6 @@ tcp-and-tls:
   source-code-how-a-certificate-is-checked: how-we-know
 
 post:
-  what-if-you-send-the-same-pod-again: text
   client/two-commands.ts: { subject: '*' }
   client/post.ts: {}
   client/apply-twice.ts: {}

@@ -45,6 +45,5 @@ waived:
   said again:
     - Yet you can apply
   direction:
-    - Before you send it
     - Try it with web.yaml
     - kubectl proxy adds

@@ -139,7 +139,10 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
       const cues = [...part.matchAll(/<Cue stop="([^"]+)"/g)].map(([, stop]) => stop);
       const { stops } = await play(closeUp, whatIfsIn(text)[index - 1]?.set);
       if (index === 0) expect(cues.length).toBeGreaterThan(1);
-      expect(cues).toEqual(stops.filter((stop) => cues.includes(stop)));
+      // After an experiment, the text may return to the stop that it left.
+      expect(cues.filter((cue, at) => cue !== cues[at - 1])).toEqual(
+        stops.filter((stop) => cues.includes(stop)),
+      );
     }
   });
 
