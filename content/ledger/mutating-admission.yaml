@@ -70,3 +70,4 @@ claims:
 waived:
   direction:
     - As an experiment
+    - To try that
