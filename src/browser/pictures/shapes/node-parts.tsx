@@ -1,10 +1,8 @@
 /** The parts of a node that both the story and the steps draw. */
 import type { ComponentChildren } from 'preact';
-import { ease } from '../clock/motion.ts';
-import { Block, Drum, Fade, Line, repeated, Shadow } from './block.tsx';
+import { Block, Drum, Line, repeated, Shadow } from './block.tsx';
 import { memo } from './memo.tsx';
-import { type Footprint, LEFT, RIGHT, rimOf, wallOf } from './outline.ts';
-import { facing, onFront, onGround, type Point, rounded, shifted } from './projection.ts';
+import { onFront, onGround, type Point, rounded, shifted } from './projection.ts';
 
 export const KEY_SIGN =
   'M-3.8-4a4 4 0 1 0 3.9 5H2.5V3.5h2V1h1.5V4.5h2V-1H.1A4 4 0 0 0-3.8-4m0 2a2 2 0 1 1-.1 0';
@@ -52,21 +50,4 @@ export const Cord = ({ d }: { d: string }): ComponentChildren => (
     <Line d={d} color="var(--accent)" width={5} />
     <Line d={d} color="var(--paper)" width={1.6} dashes=".1 7" />
   </>
-);
-
-/** The walls that stand for a container's Linux namespaces. The front ones are low, so that the process shows. */
-export const Walls = memo<{ at: Point; side: number; grown: number; isFront?: boolean }>(
-  ({ at, side, grown, isFront }) => {
-    const footprint: Footprint = [side, side, 3];
-    const height = side * (isFront ? 0.2 : 0.62) * ease(grown);
-    const [from, to] = isFront ? [RIGHT, LEFT] : [LEFT, RIGHT + 4];
-    return (
-      <Fade to={grown}>
-        <g data-tone="kubectl" transform={facing(shifted(at, -side / 2, -side / 2))}>
-          <path d={wallOf(footprint, height, from, to)} fill="var(--body-front)" fill-opacity=".55" />
-          <Line d={rimOf(footprint, height, from, to)} color="var(--solid)" width={1.6} />
-        </g>
-      </Fade>
-    );
-  },
 );

@@ -4,6 +4,7 @@ import { Fade, Line } from './block.tsx';
 import { memo } from './memo.tsx';
 import { type Footprint, LEFT, lidOf, RIGHT, rimOf, wallOf } from './outline.ts';
 import { facing, type Point } from './projection.ts';
+import type { Tone } from './tone.ts';
 
 export interface TrayArea {
   readonly at: Point;
@@ -19,14 +20,14 @@ export const footprintOf = ({ width, depth, isRound }: TrayArea): Footprint => [
 ];
 
 /** What stands in a tray is drawn between its back and its front. */
-export const TrayHalf = memo<{ area: TrayArea; grown: number; isFront?: boolean }>(
-  ({ area, grown, isFront }) => {
+export const TrayHalf = memo<{ area: TrayArea; grown: number; isFront?: boolean; tone?: Tone }>(
+  ({ area, grown, isFront, tone = 'runtime' }) => {
     const footprint = footprintOf(area);
     const height = Math.min(15, area.depth / 5) * ease(grown);
     const [from, to] = isFront ? [RIGHT, LEFT] : [LEFT, RIGHT + 4];
     return (
       <Fade to={grown}>
-        <g data-tone="runtime" transform={facing(area.at)}>
+        <g data-tone={tone} transform={facing(area.at)}>
           {!isFront && <path d={lidOf(footprint, 0)} fill="var(--base-top)" />}
           <path
             d={wallOf(footprint, height, from, to)}

@@ -51,6 +51,21 @@ test('a missing ConfigMap keeps the Pod in ContainerCreating, even with a cached
   expect(facts.backdrop.isCached).toBe(true);
 });
 
+const withField =
+  (line: string) =>
+  (text: string): string =>
+    text.replace('image: nginx', `$&\n      ${line}`);
+
+test('a missing Secret stops the kubelet before it calls CreateContainer', async () => {
+  const { text } = await play(syncPod, withField('envFrom: [{ secretRef: { name: login } }]'));
+  expect(text).toMatch(/container no call .* secret "login" not found/);
+});
+
+test('a user other than root keeps none of root’s privileges', async () => {
+  const { at } = await play(runc, withField('securityContext: { runAsUser: 1000 }'));
+  expect(at('Privileges').caption).toBe('It becomes user 1000, who has none of root’s privileges.');
+});
+
 test('step 17 doesn’t show a finished init container as a failure', async () => {
   const { stops, text } = await play(sandbox, withSpec('initContainers: [{ name: setup, image: busybox }]'));
   expect(stops.at(-1)).toBe('Join');
@@ -66,7 +81,7 @@ test('step 18 takes the address from the node’s range before nginx runs', asyn
 test('step 22 shows a Service once there’s a probe, and doesn’t blame a probe that helps', async () => {
   expect((await play(pleg)).text).not.toContain('Service');
   const { at, caption } = await play(pleg, { script: hanging, probe: true });
-  expect(at('Probes').text).toContain('a Service’s requests arrive, and fail');
+  expect(at('Probes').text).toContain('with a Service requests would fail');
   expect(caption).toBe('Each time nginx hangs, the liveness probe gets it restarted.');
 });
 

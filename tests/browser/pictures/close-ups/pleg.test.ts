@@ -17,7 +17,7 @@ test('the first restart comes right away, and then the waits double', async () =
   const { facts, stops, at } = await play(closeUp, crashing);
   expect(stops).toEqual(['Running', 'Check', 'Crash', 'Notice', 'Restart', 'Wait', 'Loop']);
   expect(facts.lives[0]?.exit).toMatchObject({ code: 1, wasStopped: false });
-  expect(at('Loop').text).toContain('waits 40 s to restart nginx exit 1');
+  expect(at('Loop').text).toContain('kubelet waits 40 s nginx exit 1');
   expect(facts.lives.map(({ wait }) => wait?.seconds)).toEqual([undefined, 10, 20, 40]);
   expect(at('Crash').text).toContain('READY 1/1 STATUS Running RESTARTS 0');
   expect(at('Notice').text).toContain('READY 0/1 STATUS Error RESTARTS 0');
@@ -80,5 +80,6 @@ test('the picture has the two lists that PLEG compares', async () => {
   expect(book.at('Check').text).toContain('last list no nginx new list nginx running ContainerStarted');
   expect(book.text).toContain('last list nginx running new list nginx running no difference');
   const crash = await play(closeUp, { script: 'nginx; sleep 5; exit 1' });
+  expect(crash.at('Crash').text).toContain('last list nginx running new list not here yet');
   expect(crash.at('Notice').text).toContain('new list nginx exited ContainerDied');
 });

@@ -18,11 +18,11 @@ test('the sandbox outlives nginx, but not pause', async () => {
   expect(restarted.caption).toBe(
     'A new nginx joins the same namespaces. containerd started pause to keep them open.',
   );
-  expect(restarted.at('Exit').text).toContain('sandbox shared memory hostname network');
+  expect(restarted.at('Exit').text).toContain('hostname shared memory');
   const { facts, isGoalMet, at } = await play(closeUp, { victim: 'pause' }, 1);
   expect(at('Exit').text).toContain('10.244.1.2');
   expect(at('Exit').text).not.toContain('10.244.1.3');
-  expect(at('Again').text).toContain('new sandbox shared memory hostname network 10.244.1.3');
+  expect(at('Again').text).toContain('new sandbox 10.244.1.3');
   expect([facts.previous?.address, facts.sandbox.address]).toEqual(['10.244.1.2', '10.244.1.3']);
   expect(isGoalMet).toBe(false);
 });

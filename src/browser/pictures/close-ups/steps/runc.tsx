@@ -46,7 +46,7 @@ export const closeUp: CloseUp<Facts> = {
   },
   ground: 'land',
   description:
-    'A process gets a glass, its cgroup. It moves into the Pod’s trays, and gets walls, its own Linux namespaces. The image slides under it, and it gives up most of its keys, which are root’s privileges. Then it becomes nginx.',
+    'A process gets a glass, its cgroup. It moves into the Pod’s trays, and gets a tray for its own Linux namespaces. The image slides under it, and it gives up most of its keys, which are root’s privileges. Then it becomes nginx.',
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

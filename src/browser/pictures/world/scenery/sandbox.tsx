@@ -4,10 +4,10 @@ import { ease, pop } from '../../clock/motion.ts';
 import { Block, Fade, Line } from '../../shapes/block.tsx';
 import { Layers } from '../../shapes/layer.tsx';
 import { memo } from '../../shapes/memo.tsx';
-import { Cord, Walls } from '../../shapes/node-parts.tsx';
-import { lidOf } from '../../shapes/outline.ts';
+import { Cord } from '../../shapes/node-parts.tsx';
+import { type Footprint, LEFT, lidOf, RIGHT, rimOf, wallOf } from '../../shapes/outline.ts';
 import { Cgroup, Process } from '../../shapes/process.tsx';
-import { facing, onFront, pathThrough, shifted } from '../../shapes/projection.ts';
+import { facing, onFront, type Point, pathThrough, shifted } from '../../shapes/projection.ts';
 import { footprintOf, TrayHalf } from '../../shapes/tray.tsx';
 import { type Area, cableTo, imageAt, middleOf, type Spot, spotsIn } from '../floor-plan.ts';
 import type { ContainerState, SandboxState, SmallPod } from '../state.ts';
@@ -25,6 +25,23 @@ const Cable = memo<{ area: Area; share: number }>(({ area, share }) => {
     </g>
   );
 });
+
+/** The walls that stand for a container's Linux namespaces. The front ones are low, so that the process shows. */
+const Walls = memo<{ at: Point; side: number; grown: number; isFront?: boolean }>(
+  ({ at, side, grown, isFront }) => {
+    const footprint: Footprint = [side, side, 3];
+    const height = side * (isFront ? 0.2 : 0.62) * ease(grown);
+    const [from, to] = isFront ? [RIGHT, LEFT] : [LEFT, RIGHT + 4];
+    return (
+      <Fade to={grown}>
+        <g data-tone="kubectl" transform={facing(shifted(at, -side / 2, -side / 2))}>
+          <path d={wallOf(footprint, height, from, to)} fill="var(--body-front)" fill-opacity=".55" />
+          <Line d={rimOf(footprint, height, from, to)} color="var(--solid)" width={1.6} />
+        </g>
+      </Fade>
+    );
+  },
+);
 
 /** The small program that sets a container up, and then exits. */
 export const Runc = memo<object>(() => (

@@ -1,19 +1,20 @@
 /** Step 18's drawing: a plugin lays a cable to the Pod's network, and gives it an address. Later, a packet uses both. */
 import type { ComponentChildren } from 'preact';
 import { between, eased, pop } from '../../../clock/motion.ts';
+import { type TrayArea, TrayHalf } from '../../../shapes/tray.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Ball } from '../../kit/linux.tsx';
 import { At, Wire } from '../../kit/place.tsx';
 import { fitted } from '../../kit/text.tsx';
 import { Reason } from '../../kit/things.tsx';
-import { CABLE, type Camera, PAUSE_SEAT, seatAt, seen } from '../node/floor-plan.ts';
+import { CABLE, type Camera, PAUSE_SEAT, seatAt, seen, trayAt } from '../node/floor-plan.ts';
 import { EDGE, Label, LeftOut } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
 import {
+  Faint,
   Kubelet,
   MountedVolumes,
   NodeStage,
-  Pale,
   Runtime,
   StoredImage,
   Trays,
@@ -23,7 +24,8 @@ import type { Facts } from './facts.ts';
 import { ON_NODE, Trip } from './trip.tsx';
 
 const wide: Camera = { origin: [-36, 122], zoom: 1.3 };
-const narrow: Camera = { origin: [-112, 122], zoom: 1.1 };
+const narrow: Camera = { origin: [-108, 122], zoom: 1.1 };
+const NODE_NETWORK: TrayArea = { at: [2, 178, 0], width: 54, depth: 92 };
 
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const { facts, progress, width } = props;
@@ -38,12 +40,13 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   return (
     <>
       <NodeStage camera={camera}>
-        <Pale>
+        <Faint>
           <StoredImage made={backdrop.isCached ? 1 : facts.hasImage ? between(started, 0.3, 0.5) : 0} />
           <Runtime />
           <Kubelet />
-        </Pale>
+        </Faint>
         {hasNetwork && <Trays grown={[1]} />}
+        <NodeNetwork area={hasNetwork ? NODE_NETWORK : trayAt(0)} />
         <MountedVolumes backdrop={backdrop} />
         {hasNetwork && (
           <VethPair
@@ -112,6 +115,14 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   );
 }
 
+/** The node has a network namespace, too. */
+const NodeNetwork = ({ area }: { area: TrayArea }): ComponentChildren => (
+  <>
+    <TrayHalf area={area} grown={1} tone="quiet" />
+    <TrayHalf area={area} grown={1} tone="quiet" isFront />
+  </>
+);
+
 interface CableLabelsProps extends DrawingProps<Facts> {
   readonly camera: Camera;
   /** The program has made its changes to the cable and the route, if it makes any. */
@@ -130,6 +141,7 @@ function CableLabels({ facts, progress, width, camera, isChanged }: CableLabelsP
   const hasCable = progress('Cable') > 0.9 && !isGone;
   const hasAddress = addressing > 0.6 && !isGone;
   const x = width === WIDE ? 456 : 290;
+  const cableNote = hasCable ? 'a virtual cable' : isGone ? 'deleted' : 'not yet';
   const route = addressing > 0.75 && !isCut ? `route: ${cable.address}` : 'no route';
   return (
     <>
@@ -158,15 +170,15 @@ function CableLabels({ facts, progress, width, camera, isChanged }: CableLabelsP
       <Label
         at={[width === WIDE ? 316 : 206, 312]}
         to={seen(camera, CABLE.at(0.6))}
-        title={hasCable ? 'veth pair' : 'no cable'}
-        note={hasCable ? 'a virtual cable' : undefined}
-        tone={isGone ? 'bad' : hasCable ? 'runtime' : 'quiet'}
+        title="veth pair"
+        note={isDown && !isGone ? 'unplugged' : cableNote}
+        tone={isGone || isDown ? 'bad' : hasCable ? 'runtime' : 'quiet'}
       />
       <Label
         at={[width === WIDE ? 100 : 74, 312]}
-        to={seen(camera, CABLE.at(0), -6, 4)}
-        title={`${fitted(node, 56)}’s ${hasCable ? 'end' : 'network'}`}
-        note={isDown ? 'down, and no route' : route}
+        to={seen(camera, [2, 236, 6])}
+        title={`${fitted(node, 56)}’s network`}
+        note={route}
         tone={isCut ? 'bad' : 'quiet'}
       />
     </>

@@ -11,7 +11,7 @@ import { Label } from '../node/labels.tsx';
 import type { Packet } from './facts.ts';
 
 /** Where the node's own processes stand: first the plugin, and later curl or ping. */
-export const ON_NODE: Point = [14, 218, 0];
+export const ON_NODE: Point = [24, 212, 0];
 
 interface TripProps {
   readonly packet: Packet;

@@ -13,6 +13,7 @@ import { EDGE, Label, LeftOut, Plate } from '../node/labels.tsx';
 import {
   BuiltSandbox,
   blockOutline,
+  Faint,
   Filling,
   Kubelet,
   MountedVolumes,
@@ -45,7 +46,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
   const hasImage = error ? backdrop.isCached : downloads.length === 0 || ended > 0;
   const hasLayers = downloads.length < layers.length || downloading > 0.4;
   const triesLeft = seen(camera, GEAR)[0] + 44;
-  const reasonWidth = width - EDGE - seen(camera, GEAR, 14)[0];
+  const reasonWidth = registry[0] - 10 - (width === WIDE ? seen(camera, GEAR, 26)[0] : 102);
   const spotOf = (layer: Layer, index: number): Spot | undefined => {
     if (layer.fate === 'already there') return store;
     const turn = downloads.indexOf(layer) / downloads.length;
@@ -62,7 +63,9 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
         <Pale>
           <Kubelet />
         </Pale>
-        <BuiltSandbox backdrop={backdrop} />
+        <Faint>
+          <BuiltSandbox backdrop={backdrop} />
+        </Faint>
         <MountedVolumes backdrop={backdrop} />
       </NodeStage>
       <At spot={registry} scale={camera.zoom}>
@@ -117,7 +120,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
         tone="kubelet"
         opacity={eased(progress('Policy'), 0, 0.8)}
       />
-      <Label at={seen(camera, GEAR, -4, 68)} title="containerd" />
+      <Label at={seen(camera, GEAR, -10, 72)} to={seen(camera, GEAR, -4, 44)} title="containerd" />
       <Label
         at={[store[0] + 20, 272]}
         to={seen(camera, IMAGE, 0, 18)}
@@ -150,7 +153,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
       <LeftOut at={[EDGE, 92]} anchor="start" backdrop={backdrop} drawn={backdrop.containers.slice(0, 1)} />
       {error && (
         <At
-          spot={[width - EDGE - reasonWidth / 2, ANSWER_Y - 10 + reasonHeight(error, reasonWidth)]}
+          spot={[registry[0] - 10 - reasonWidth / 2, ANSWER_Y - 10 + reasonHeight(error, reasonWidth)]}
           opacity={ended}
         >
           <Reason width={reasonWidth}>{error}</Reason>
@@ -181,7 +184,7 @@ const Question = memo<QuestionProps>(
       [x + inset, y],
       [x + inset, top],
       [registryX + 10 - inset, top],
-      [registryX + 10 - inset, isFailed && !digest ? 184 : 132],
+      [registryX + 10 - inset, 132],
     ];
     const middle = (x + registryX + 10) / 2;
     const name = fitted(version, registryX - x - 110);
@@ -194,20 +197,18 @@ const Question = memo<QuestionProps>(
           maxWidth={registryX - x}
           opacity={between(asking, 0.15, 0.3)}
         />
+        <Wire
+          way={arch(ANSWER_Y, 14).reverse()}
+          tone={error && !digest ? 'bad' : 'runtime'}
+          drawn={eased(asking, 0.5, 0.95)}
+          hasArrow
+        />
         {!isFailed && (digest || !error) && (
-          <>
-            <Wire
-              way={arch(ANSWER_Y, 14).reverse()}
-              tone="runtime"
-              drawn={eased(asking, 0.5, 0.95)}
-              hasArrow
-            />
-            <Label
-              at={[middle, ANSWER_Y]}
-              title={digest?.replace('sha256:', 'digest ') ?? 'known digest'}
-              opacity={between(asking, 0.6, 0.75)}
-            />
-          </>
+          <Label
+            at={[middle, ANSWER_Y]}
+            title={digest?.replace('sha256:', 'digest ') ?? 'known digest'}
+            opacity={between(asking, 0.6, 0.75)}
+          />
         )}
       </>
     );

@@ -39,7 +39,7 @@ export const Seat = memo<SeatProps>(
           )}
         </At>
         <At spot={[0, -40 * (1 - dropped(started))]} opacity={presence}>
-          <Ball tone={tone} radius={radius} name={fitted(name, 2 * radius - 3)} note={note} />
+          <Ball tone={tone} radius={radius} name={fitted(name, 1.86 * radius)} note={note} />
         </At>
       </At>
     );

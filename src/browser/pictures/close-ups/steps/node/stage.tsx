@@ -58,6 +58,13 @@ export const Pale = ({ children }: { children: ComponentChildren }): ComponentCh
   <g class="built-earlier">{children}</g>
 );
 
+/** For parts that the step isn't about, and that would compete with its labels. */
+export const Faint = ({ children }: { children: ComponentChildren }): ComponentChildren => (
+  <g class="built-earlier" opacity=".3">
+    {children}
+  </g>
+);
+
 /** The outline of a missing part. It's red if the part has failed. */
 export const Outline = ({ d, isFailed }: { d: string; isFailed?: boolean | undefined }): ComponentChildren =>
   isFailed ? (
@@ -127,11 +134,11 @@ export const Volume = memo<Making & { name: string; index: number }>(({ name, in
 ));
 
 export const MountedVolumes = memo<{ backdrop: Backdrop }>(({ backdrop }) => (
-  <Pale>
+  <Faint>
     {backdrop.volumes.slice(0, MAX_VOLUMES).map((name, index) => (
       <Volume key={name} name={name} index={index} made={1} />
     ))}
-  </Pale>
+  </Faint>
 ));
 
 /** The sandbox's Linux namespaces. `grown` says how far each tray has risen, from the lowest tray up. */
@@ -183,7 +190,11 @@ export const BuiltSandbox = memo<{ backdrop: Backdrop; isStopped?: boolean }>(
         <g transform={facing(seatAt(PAUSE_SEAT, trays))}>
           <Process tone="quiet" radius={15} mark="asleep" />
         </g>
-        {hasCable && <VethPair laid={1} />}
+        {hasCable && (
+          <Faint>
+            <VethPair laid={1} />
+          </Faint>
+        )}
       </Pale>
     ),
 );

@@ -13,15 +13,7 @@ import { PassOrFail } from '../../kit/things.tsx';
 import { type Camera, GEAR, KUBELET, KUBELET_ROOF, seatAt, seen } from '../node/floor-plan.ts';
 import { CallArrow, EDGE, Label, Leader, LeftOut, Plate } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
-import {
-  BuiltSandbox,
-  Kubelet,
-  MountedVolumes,
-  NodeStage,
-  Pale,
-  Runtime,
-  StoredImage,
-} from '../node/stage.tsx';
+import { BuiltSandbox, Faint, Kubelet, NodeStage, Runtime, StoredImage } from '../node/stage.tsx';
 import { only, type Played, playedAt } from '../pod-status/beats.ts';
 import { type Facts, isSuccess, STRIKES } from './facts.ts';
 import { endOfWait, History } from './history.tsx';
@@ -52,28 +44,30 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
   const roof = seen(camera, KUBELET_ROOF);
   const seat = seen(camera, seatAt(0, backdrop.trays), -4, 12);
   const isWaiting = wait !== undefined && moment.waiting > 0;
+  const isBetweenChecks = moment.found === 'unnoticed' && moment.noticed === 0 && !exit?.wasStopped;
   const activityOf = (): string => {
     if (outage) return `${outage.component} is down`;
-    if (isWaiting) return `waits ${wait.seconds} s to restart`;
-    return exit?.wasStopped && moment.exited > 0 && now === exit.at
-      ? 'StopContainer'
-      : 'PLEG: What’s running?';
+    if (isWaiting) return `kubelet waits ${wait.seconds} s`;
+    if (exit?.wasStopped && moment.exited > 0 && now === exit.at) return 'StopContainer';
+    return isBetweenChecks ? 'PLEG: between checks' : 'PLEG: What’s running?';
   };
   return (
     <>
       <NodeStage camera={camera}>
-        <Pale>
+        <Faint>
           <StoredImage made={1} />
-        </Pale>
+        </Faint>
         <Runtime turns={1.5 * fetched} />
         <Kubelet isStopped={outage && outage.component !== 'containerd'} />
         <BuiltSandbox backdrop={backdrop} isStopped={!hasSandbox} />
-        {hasSandbox && <MountedVolumes backdrop={backdrop} />}
       </NodeStage>
       <Label at={seen(camera, KUBELET, width === WIDE ? 26 : 36, 46)} title="kubelet" tone="kubelet" />
-      <Label at={seen(camera, GEAR, 4, 64)} title="containerd" />
+      <Label at={seen(camera, GEAR, -4, 68)} to={seen(camera, GEAR, -4, 40)} title="containerd" />
       <Fade to={time > 0 ? 1 : 0}>
-        <CallArrow camera={camera} drawn={isWaiting || outage ? 0 : between(time, 0, 0.3)} />
+        <CallArrow
+          camera={camera}
+          drawn={isWaiting || isBetweenChecks || outage ? 0 : between(time, 0, 0.3)}
+        />
         <Label
           at={[roof[0] + (isWaiting ? 24 : -24), 70]}
           anchor="start"
@@ -239,13 +233,13 @@ function Service({
   isReady: boolean;
   works: boolean;
 }): ComponentChildren {
-  const label = { at, anchor: 'end', title: 'a Service’s requests' } as const;
-  if (!isReady) return <Label {...label} note="stay away: not ready" tone="quiet" />;
+  const label = { at, anchor: 'end', title: 'with a Service' } as const;
+  if (!isReady) return <Label {...label} note="it would get no requests" tone="quiet" />;
   return (
     <Label
       {...label}
       to={target}
-      note={works ? 'get answers' : 'arrive, and fail'}
+      note={works ? 'requests would work' : 'requests would fail'}
       tone={works ? 'good' : 'bad'}
     />
   );

@@ -35,8 +35,10 @@ export function History({ facts, now, width }: HistoryProps): ComponentChildren 
   const ticks = [0, 1, 2]
     .map((tick) => tick * minutes)
     .filter((tick) => tick * 60_000 < 0.96 * lengthOf(facts));
-  const { seenAt = facts.end, outages, lives, probe } = facts;
-  const isUneventful = !probe && !lives[0]?.exit && outages.length === 0;
+  const { seenAt = facts.end, outages, lives } = facts;
+  // Arches and crosses need the room above the axis.
+  const isUneventful =
+    lives.every(({ wait, probes }) => !wait && probes.every(({ works }) => works)) && outages.length === 0;
   const hasChecks = isUneventful && facts.end <= MAX_CHECKS * CHECK_PERIOD_MILLIS && now >= seenAt;
   const mark = (check: number): string => `M${x(seenAt + check * CHECK_PERIOD_MILLIS)} ${AXIS - 15}v6`;
   return (

@@ -14,6 +14,7 @@ const findings = {
   started: ['no *', '* running', 'ContainerStarted'],
   restarted: ['no new *', '* running', 'ContainerStarted'],
   running: ['* running', '* running', 'no difference'],
+  unnoticed: ['* running', undefined, undefined],
   died: ['* running', '* exited', 'ContainerDied'],
   exited: ['* exited', '* exited', 'no difference'],
 } as const;

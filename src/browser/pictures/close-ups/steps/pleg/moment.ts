@@ -33,6 +33,7 @@ export function momentOf(
   const finding = (): Finding => {
     if (exit?.noticedAt && (now > exit.noticedAt || shareOf('notice') > 0.8))
       return isNews(exit.noticedAt) ? 'died' : 'exited';
+    if (shareOf('exit') > 0) return 'unnoticed';
     if (life > 0) return isNews(startedAt) ? 'restarted' : 'running';
     if (checked <= 0.8) return 'unchecked';
     return isNews(seenAt) ? 'started' : 'running';

@@ -52,7 +52,7 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
     {
       name: 'Running',
       last: start,
-      caption: `${container} is running${lives[0]?.answers[0]?.works === false ? ', but can’t answer yet' : ', but the kubelet hasn’t seen that yet'}.`,
+      caption: `${container} is running${lives[0]?.answers[0]?.works === false ? ', but doesn’t answer web requests' : ', but the kubelet hasn’t seen that yet'}.`,
     },
     {
       name: 'Check',

@@ -1,17 +1,18 @@
 /** Step 17's drawing: the sandbox's trays rise, and pause drops in. If pause ends, containerd builds new trays. */
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
-import { Fade } from '../../../shapes/block.tsx';
+import { Fade, Line } from '../../../shapes/block.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
-import type { Spot } from '../../kit/place.tsx';
+import { At, type Spot, Wire } from '../../kit/place.tsx';
 import type { Backdrop } from '../node/backdrop.ts';
-import { type Camera, GEAR, KUBELET, PAUSE_SEAT, seatAt, seen } from '../node/floor-plan.ts';
-import { CallArrow, EDGE, Label, LeftOut } from '../node/labels.tsx';
+import { type Camera, GEAR, KUBELET_ROOF, onTray, PAUSE_SEAT, seatAt, seen } from '../node/floor-plan.ts';
+import { EDGE, Label, LeftOut } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
-import { Kubelet, MountedVolumes, NodeStage, Pale, Runtime, StoredImage, Trays } from '../node/stage.tsx';
+import { Faint, Kubelet, MountedVolumes, NodeStage, Runtime, StoredImage, Trays } from '../node/stage.tsx';
 import { type Facts, hasExited, hasOwnNetwork, type Sandbox, typesOf } from './facts.ts';
 import { TrayNames } from './tray-names.tsx';
 
+const SNORE = 'M0 0h7l-7 8h7m5-20h10l-10 11h10';
 const wide: Camera = { origin: [8, 152], zoom: 1.2 };
 const narrow: Camera = { origin: [-16, 126], zoom: 1 };
 
@@ -67,13 +68,14 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const names = namesToDraw(sandbox, backdrop);
   const pauseEnded = sandbox.isReady ? 0 : between(exited, 0, 0.4);
   const isCalling = exited === 0 || restarted > 0;
+  const callLeft = width === WIDE ? 30 : EDGE;
   const holder = holderOf(moment, pauseEnded > 0);
   return (
     <>
       <NodeStage camera={camera}>
-        <Pale>
+        <Faint>
           <StoredImage made={backdrop.isCached ? 1 : between(progress('Join'), 0, 0.3)} />
-        </Pale>
+        </Faint>
         <Runtime turns={time} />
         <Kubelet />
         <Fade to={1 - 0.75 * closed}>
@@ -82,21 +84,29 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         <MountedVolumes backdrop={backdrop} />
       </NodeStage>
       <Fade to={Number(isCalling)}>
-        <CallArrow camera={camera} drawn={1} />
+        <Wire
+          way={[
+            [callLeft + 60, 18],
+            [callLeft + 228, 18],
+          ]}
+          tone="kubelet"
+          width={3}
+          hasArrow
+        />
         <Label
-          at={seen(camera, GEAR, -10, -40)}
-          anchor="end"
+          at={[callLeft + 144, 18]}
           title={joined > 0 && !moment.isSecond ? 'StartContainer' : 'RunPodSandbox'}
           tone="kubelet"
         />
       </Fade>
-      <Label at={seen(camera, KUBELET, 24, 44)} title="kubelet" tone="kubelet" />
       <Label
-        at={seen(camera, GEAR, -4, -40)}
+        at={[callLeft, 18]}
         anchor="start"
-        to={seen(camera, GEAR, 6, -18)}
-        title="containerd"
+        to={seen(camera, KUBELET_ROOF, -10)}
+        title="kubelet"
+        tone="kubelet"
       />
+      <Label at={[callLeft + 232, 18]} anchor="start" to={seen(camera, GEAR, 26, -2)} title="containerd" />
       {names.map((name, index) => (
         <Resident
           key={name}
@@ -117,6 +127,12 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         ended={pauseEnded}
         isFailed={pauseEnded > 0 && !isDeleted}
       />
+      <At
+        spot={seen(camera, seatAt(PAUSE_SEAT, trays), 2, -66)}
+        opacity={between(pause, 0.9, 1) - pauseEnded}
+      >
+        <Line d={SNORE} color="var(--ink)" width={1.8} />
+      </At>
       {holder && (
         <Label
           {...holder}
@@ -126,9 +142,14 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
           isMain
         />
       )}
-      <TrayNames
+      <Label
+        at={[width - EDGE, 310]}
+        anchor="end"
+        tone={trays === 0 ? 'quiet' : 'runtime'}
+        note={network > 0.6 ? sandbox.address : undefined}
+        to={network === 0 ? seen(camera, onTray(0, 200)) : undefined}
         title={
-          network === 0
+          trays === 0 && pause === 0
             ? 'no sandbox yet'
             : closed > 0.5
               ? 'stopped sandbox'
@@ -136,13 +157,15 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
                 ? 'new sandbox'
                 : 'sandbox'
         }
+      />
+      <TrayNames
         sandbox={sandbox}
         camera={camera}
         width={width}
         hasNetwork={network > 0.6}
         hasOthers={pause > 0.5}
       />
-      <LeftOut at={[width - EDGE, 24]} anchor="end" backdrop={backdrop} drawn={names} />
+      <LeftOut at={[EDGE, 250]} anchor="start" backdrop={backdrop} drawn={names} />
     </>
   );
 }
@@ -153,7 +176,7 @@ function namesToDraw(sandbox: Sandbox, { containers }: Backdrop): string[] {
   return [...names].slice(0, PAUSE_SEAT).sort((a, b) => containers.indexOf(a) - containers.indexOf(b));
 }
 
-/** Says what keeps the namespaces open. */
+/** The words that point to pause, or to its empty seat. */
 function holderOf(
   { sandbox, network, pause }: SandboxMoment,
   hasEnded: boolean,
@@ -165,7 +188,7 @@ function holderOf(
       note: typesOf(sandbox, 'pod').length > 0 ? 'to hold the sandbox' : 'with nothing to hold',
     };
   return network > 0.6 && hasOwnNetwork(sandbox)
-    ? { title: 'a Linux namespace', note: 'kept open by a file' }
+    ? { title: 'a Linux namespace', note: 'with no process yet' }
     : undefined;
 }
 

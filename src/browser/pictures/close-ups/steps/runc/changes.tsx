@@ -22,7 +22,7 @@ interface ChangesProps {
   /** How many capabilities the process has at this moment. */
   readonly kept: number;
   /** The part that each card points to. */
-  readonly targets: Readonly<Record<Change, Spot>>;
+  readonly targets: Readonly<Partial<Record<Change, Spot>>>;
   built(stage: Stage): number;
 }
 
@@ -33,8 +33,8 @@ export function Changes({ facts, left, width, kept, targets, built }: ChangesPro
     privileges: keepsAllPrivileges(facts),
   };
   const rows: [stage: Change, title: string, before: string, after: string][] = [
-    ['cgroup', 'Limits: cgroup', 'none of its own', limitsOf(facts).join(', ') || 'no limits set'],
-    ['namespaces', 'View: namespaces', 'the whole node', `${processes} processes`],
+    ['cgroup', 'Limits', 'none of its own', limitsOf(facts).join(', ') || 'no limits set'],
+    ['namespaces', 'View', 'the whole node', `${processes} processes`],
     ['root', 'Files', 'the node’s', `the ${shortName(image).replace(/:latest$/, '')} image`],
     [
       'privileges',
@@ -49,13 +49,9 @@ export function Changes({ facts, left, width, kept, targets, built }: ChangesPro
     const hasKeys = stage === 'privileges';
     const top = TOP + row * PITCH;
     const target = targets[stage];
-    // The last line passes below the others, so that none of them cross.
-    const way: Spot[] = hasKeys
-      ? [[left, top + 70], [target[0], top + 70], target]
-      : [[left, top + 20], target];
     return (
       <g key={stage}>
-        {isDone && (!hasKeys || kept > 0) && <Leader way={way} tone={tone} />}
+        {isDone && !isUnchanged[stage] && target && <Leader way={[[left, top + 20], target]} tone={tone} />}
         <At spot={[left, top]}>
           <Plate width={width} height={hasKeys ? 92 : PITCH - 5} />
           <Text x={8} y={12} anchor="start" tone={tone} isBold>

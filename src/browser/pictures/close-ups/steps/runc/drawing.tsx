@@ -1,11 +1,10 @@
-/** Step 21's drawing: a process gets a glass, walls and an image, gives up its keys, and becomes the Pod's program. */
+/** Step 21's drawing: a process gets a glass, a tray and an image, gives up its keys, and becomes the Pod's program. */
 import type { ComponentChildren } from 'preact';
 import { between, clamp, ease, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Fade } from '../../../shapes/block.tsx';
 import { LAYER_PITCH, Layers } from '../../../shapes/layer.tsx';
 import { memo } from '../../../shapes/memo.tsx';
-import { Walls } from '../../../shapes/node-parts.tsx';
-import { lidOf, silhouetteOf } from '../../../shapes/outline.ts';
+import { lidOf, silhouetteOf, wallOf } from '../../../shapes/outline.ts';
 import { Badge, Cgroup } from '../../../shapes/process.tsx';
 import { mixPoints, type Point, project, shifted } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -19,25 +18,26 @@ import { EDGE, Label, LeftOut, Plate } from '../node/labels.tsx';
 import {
   BuiltSandbox,
   blockOutline,
+  Faint,
   NodeStage,
   Outline,
-  Pale,
   Runtime,
   StoredImage,
 } from '../node/stage.tsx';
 import { Changes } from './changes.tsx';
 import { ALL_CAPABILITIES, limitsOf } from './differences.ts';
 import type { Facts, Stage } from './facts.ts';
-import { KeyBunch } from './keys.tsx';
+import { KeyCount } from './keys.tsx';
 import { SEARCH_WIDTH, Search } from './search.tsx';
 import { programNameOf, shortName, stopNames } from './stops.tsx';
 
 const wide: Camera = { origin: [-256, 218], zoom: 1.65 };
-const narrow: Camera = { origin: [-326, 218], zoom: 1.45 };
+const narrow: Camera = { origin: [-318, 218], zoom: 1.45 };
 /** Where the process stands until it joins the Pod's namespaces. */
 const OUTSIDE: Point = [224, 248, 0];
 const GLASS_RADIUS = 28;
-const WALL_SIDE = 80;
+const TRAY_SIDE = 80;
+const TRAY_HEIGHT = 11;
 const FILES_HEIGHT = 3 * LAYER_PITCH;
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
@@ -48,7 +48,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const listWidth = width === WIDE ? 176 : 150;
   const seat = seatAt(0, backdrop.trays);
   const joined = eased(built('namespaces'), 0, 0.55);
-  const walled = between(built('namespaces'), 0.55, 1);
+  const unshared = between(built('namespaces'), 0.55, 1);
+  const tray = squareAround(seat, TRAY_SIDE, 9);
+  const rim = TRAY_HEIGHT * ease(unshared);
   const rooted = ease(built('root'));
   const foot = shifted(mixPoints(OUTSIDE, seat, joined), 0, 0, 30 * pulse(joined) + FILES_HEIGHT * rooted);
   const kept = Math.round(
@@ -68,24 +70,33 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     if (hasEnded) return `exit ${exitCode}`;
     if (error > 0) return 'ended';
     if (waits > 0.5 && !hasBecome) return 'waiting';
-    return walled > 0.5 && created.includes('pid') ? 'PID 1' : undefined;
+    return unshared > 0.5 && created.includes('pid') ? 'PID 1' : undefined;
   };
   const corner: Spot = [width - EDGE, 312];
 
   return (
     <>
       <NodeStage camera={camera}>
-        <Pale>
+        <Faint>
           <StoredImage made={1} />
           <Runtime />
-        </Pale>
+        </Faint>
         <BuiltSandbox backdrop={backdrop} />
-        {walled < 1 && <Outline d={blockOutline(squareAround(seat, WALL_SIDE, 3), 16)} />}
-        <Walls at={seat} side={WALL_SIDE} grown={walled} />
+        {unshared < 1 && <Outline d={blockOutline(tray, TRAY_HEIGHT)} />}
+        <Fade to={unshared}>
+          <path data-tone="runtime" d={silhouetteOf(tray, rim)} fill="var(--deep)" stroke="var(--solid)" />
+        </Fade>
         <At spot={project(mixPoints(IMAGE, seat, rooted))} opacity={between(rooted, 0, 0.2)}>
           <Layers at={[0, 0, 2]} count={3} width={62} />
         </At>
-        <Walls at={seat} side={WALL_SIDE} grown={walled} isFront />
+        <Fade to={unshared}>
+          <path
+            data-tone="runtime"
+            d={wallOf(tray, rim)}
+            fill="var(--body-left)"
+            stroke="var(--body-front)"
+          />
+        </Fade>
         <At spot={project(foot)}>
           <Limits grown={built('cgroup')} hasLid={limitsOf(facts).length > 0} />
         </At>
@@ -99,15 +110,31 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         />
       </At>
       <At spot={seen(camera, foot, 0, 4)}>
-        <KeyBunch kept={kept} />
+        <KeyCount kept={kept} />
       </At>
+      <At spot={seen(camera, foot, 0, -56)} opacity={between(built('cgroup'), 0.8, 1)}>
+        <Text color="var(--ink)" isBold>
+          cgroup
+        </Text>
+      </At>
+      <Label
+        at={seen(camera, seat, -48, -44)}
+        to={seen(camera, seat, -34, -10)}
+        title="image"
+        opacity={between(rooted, 0.8, 1)}
+      />
+      <Label
+        at={seen(camera, seat, 4, 45)}
+        to={seen(camera, seat, -6, 31)}
+        title="its own namespaces"
+        opacity={unshared - error}
+      />
       {backdrop.trays > 0 && (
         <Label
-          at={[EDGE, 312]}
+          at={[EDGE, 322]}
           anchor="start"
-          to={seen(camera, onTray(backdrop.trays - 1, 160))}
-          title="the Pod’s"
-          note="namespaces"
+          to={seen(camera, onTray(backdrop.trays - 1, width === WIDE ? 124 : 138))}
+          title="the Pod’s namespaces"
           tone="quiet"
           opacity={1 - error}
         />
@@ -122,9 +149,8 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           built={built}
           targets={{
             cgroup: seen(camera, foot, GLASS_RADIUS - 2, -58),
-            namespaces: seen(camera, seat, 48, -36),
-            root: seen(camera, seat, 35, -14),
-            privileges: seen(camera, foot, 0, 14),
+            namespaces: seen(camera, seat, 49, -14),
+            root: seen(camera, seat, 24, -2),
           }}
         />
       </Fade>
@@ -191,7 +217,7 @@ const Limits = memo<{ grown: number; hasLid: boolean }>(({ grown, hasLid }) => {
       <Cgroup at={[0, 0, 0]} radius={GLASS_RADIUS} grown={grown}>
         {null}
       </Cgroup>
-      {hasLid && grown > 0 && <path d={lidOf(footprint, height)} fill="var(--body-front)" />}
+      {hasLid && grown > 0 && <path d={lidOf(footprint, height)} fill="var(--mid)" />}
     </g>
   );
 });

@@ -4,10 +4,11 @@ import { Line, repeated } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import { slot } from '../../kit/place.tsx';
+import { Text } from '../../kit/text.tsx';
+import { Box } from '../../kit/things.tsx';
 import { ALL_CAPABILITIES } from './differences.ts';
 
 const KEYS_PER_ROW = 14;
-const KEYS_IN_BUNCH = 6;
 
 const keyAt = (x: number, y: number): string => `M${rounded(x)} ${y}a2.3 2.3 0 1 0-.1 0v7h3m-3-3h2`;
 
@@ -27,14 +28,13 @@ export const KeyBoard = memo<{ kept: number; width: number }>(({ kept, width }) 
   );
 });
 
-/** The keys that the process carries, which get fewer with its capabilities. They hang in a row below the origin. */
-export const KeyBunch = memo<{ kept: number }>(({ kept }) => {
-  const count = Math.max(Math.sign(kept), Math.round((KEYS_IN_BUNCH * kept) / ALL_CAPABILITIES));
-  const d = repeated(count, (index) => keyAt(9 * (index - (count - 1) / 2), 0));
-  return (
-    <g data-tone="runtime" transform="scale(1.4)">
-      <Line d={d} color="var(--card)" width={5} />
-      <Line d={d} color="var(--accent)" width={1.6} />
-    </g>
-  );
-});
+/** The tag on the process that counts its keys. It's centered on the origin. */
+export const KeyCount = memo<{ kept: number }>(({ kept }) => (
+  <g data-tone="runtime">
+    <Box width={42} height={20} fill="var(--card)" stroke="var(--solid)" />
+    <Line d={keyAt(-11, -1)} color="var(--accent)" width={1.6} />
+    <Text x={6} tone="runtime" isBold>
+      {String(kept)}
+    </Text>
+  </g>
+));

@@ -1,5 +1,6 @@
 /** Step 21's stops: one for each thing that runc does to the process. */
 import type { ComponentChildren } from 'preact';
+import { counted } from '../../../../base/words/count-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { ALL_CAPABILITIES, differencesOf, limitsOf } from './differences.ts';
@@ -27,6 +28,7 @@ export function stops(facts: Facts): Stop[] {
   const limits = limitsOf(facts).join(' and ');
   const [difference = 'The four changes stay.'] = differencesOf(facts);
   const name = <code>{shortName(program)}</code>;
+  const shared = facts.backdrop.trays + Number(joined.includes('user'));
   const told: Record<Stage, [caption: ComponentChildren, shows: unknown]> = {
     cgroup: [
       limits
@@ -35,11 +37,16 @@ export function stops(facts: Facts): Stop[] {
       limits,
     ],
     namespaces: [
-      `It shares ${joined.length} of pause’s namespaces, and gets ${created.length} new ones.`,
+      `It joins ${shared} of the Pod’s namespaces, and gets ${counted(created.length, 'new one')}.`,
       [joined, created],
     ],
     root: ['Now it sees the image’s files instead of the node’s.', image],
-    privileges: [privilegesCaption(capabilities), capabilities],
+    privileges: [
+      facts.uid === 0
+        ? privilegesCaption(capabilities)
+        : `It becomes user ${facts.uid}, who has none of root’s privileges.`,
+      [capabilities, facts.uid],
+    ],
     search: [<>It looks for {name} in the container’s files, and finds it.</>, program],
     wait: ['runc create exits, and the process waits.', undefined],
     execve: [

@@ -23,6 +23,7 @@ interface ChecklistProps {
 
 export function Checklist({ facts, needs, isWide }: ChecklistProps): ComponentChildren {
   const fullMillis = Math.max(BAR_MILLIS, ...facts.phases.map(({ millis }) => millis));
+  const current = needs.findLast(({ called }) => called > 0);
   const count = needsOf(facts).length;
   const yOf = (row: number): number => {
     if (!isWide) return slot(row, count, 4, 116);
@@ -43,6 +44,17 @@ export function Checklist({ facts, needs, isWide }: ChecklistProps): ComponentCh
       )}
       {needs.map((need, row) => (
         <At key={need.name} spot={[0, yOf(row)]}>
+          {need === current && (
+            <rect
+              data-tone={need.tone}
+              x="3"
+              y={isWide ? -11 : -10}
+              width={isWide ? 174 : 342}
+              height={isWide ? 46 : 20}
+              rx="5"
+              fill="var(--wash)"
+            />
+          )}
           <Row
             need={need}
             isWide={isWide}

@@ -21,7 +21,7 @@ import { CallArrow, EDGE, Label } from '../node/labels.tsx';
 import { Checklist } from './checklist.tsx';
 import { type Facts, gapOf, isToken, needsOf } from './facts.ts';
 import { type Need, needAt } from './needs.ts';
-import { DESCRIPTION, Parts, shownOf } from './parts.tsx';
+import { descriptionAt, Parts, shownOf } from './parts.tsx';
 import { stopNames, timeOf } from './stops.tsx';
 
 interface Layout {
@@ -33,27 +33,27 @@ const wide: Layout = {
   camera: { origin: [188, 180], zoom: 0.865 },
   labels: {
     kubelet: [224, 74],
-    containerd: [266, 46],
-    volumes: [242, 276],
-    sandbox: [486, 232],
-    init: [372, 284],
-    image: [462, 66],
-    container: [366, 46],
+    containerd: [310, 74],
+    volumes: [242, 266],
+    sandbox: [432, 256],
+    init: [372, 290],
+    image: [440, 64],
+    container: [484, 222],
     process: [488, 100],
-    total: [534, 282],
+    total: [532, 40],
   },
 };
 const narrow: Layout = {
   camera: { origin: [36, 126], zoom: 0.7 },
   labels: {
-    kubelet: [37, 47],
-    containerd: [52, 18],
+    kubelet: [38, 30],
+    containerd: [122, 30],
     volumes: [46, 190],
-    sandbox: [316, 156],
-    init: [200, 192],
-    image: [252, 46],
-    container: [152, 18],
-    process: [305, 82],
+    sandbox: [262, 175],
+    init: [166, 198],
+    image: [252, 43],
+    container: [304, 148],
+    process: [305, 76],
     total: [354, 200],
   },
 };
@@ -67,17 +67,17 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const elapsed = needs.reduce((sum, { millis }) => sum + millis, 0);
   const isOver = current?.name === (gapOf(facts) ?? 'process') && current.answered > 0;
   const isFailed = current?.isFailed === true;
-  const error = isFailed ? facts.mountError : undefined;
+  const error = isFailed ? (facts.mountError ?? facts.configError) : undefined;
   const report = facts.reports.findLast(({ millis }, index) => isOver || index === 0 || millis <= elapsed);
   const status = (arrived > 0.7 && report?.status) || 'Pending';
   const calling = current && !current.isIdle ? between(current.called, 0, 0.4) : 0;
   const trays = facts.backdrop.trays * (needs[1]?.made ?? 0);
   const targets: Record<Need['name'], Spot | undefined> = {
     volumes: facts.volumes.length > 0 ? seen(camera, volumeAt(0), -10, 6) : undefined,
-    sandbox: seen(camera, onTray(0, 240)),
+    sandbox: seen(camera, onTray(0, 170)),
     init: seen(camera, seatAt(PAUSE_SEAT, trays), 18, -6),
     image: seen(camera, IMAGE, 20, -30),
-    container: seen(camera, DESCRIPTION, -4, -41),
+    container: seen(camera, descriptionAt(trays), 6, 0),
     process: seen(camera, seatAt(0, trays), 20, -48),
   };
   return (
@@ -85,23 +85,21 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       <At opacity={facts.nodeExists ? 1 : 0.3}>
         <Parts facts={facts} camera={camera} needs={needs} arrived={arrived} />
       </At>
-      {current?.name === 'volumes' ? (
-        <Wire
-          way={[
-            seen(camera, KUBELET, 16, 24),
-            seen(camera, volumeAt(0), -48, -4),
-            seen(camera, volumeAt(0), -22, -4),
-          ]}
-          tone="kubelet"
-          width={3}
-          drawn={calling}
-          hasArrow
-        />
-      ) : (
-        <CallArrow camera={camera} drawn={calling} />
-      )}
+
+      <Wire
+        way={[
+          seen(camera, KUBELET, 16, 24),
+          seen(camera, volumeAt(0), -48, -4),
+          seen(camera, volumeAt(0), -22, -4),
+        ]}
+        tone="kubelet"
+        width={3}
+        drawn={needs[0]?.isIdle ? 0 : between(needs[0]?.called ?? 0, 0, 0.4)}
+        hasArrow
+      />
+      {current?.name !== 'volumes' && <CallArrow camera={camera} drawn={calling} />}
       <Label at={labels.kubelet} to={seen(camera, KUBELET_ROOF, -28, 0)} title="kubelet" tone="kubelet" />
-      <Label at={labels.containerd} to={seen(camera, GEAR, -26, 4)} title="containerd" />
+      <Label at={labels.containerd} to={seen(camera, GEAR, -4, -18)} title="containerd" />
       {needs.map(({ name, title, tone }) => (
         <Label
           key={name}
@@ -112,14 +110,18 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           isMain={name === current?.name && !isFailed}
           note={
             shownOf(facts, name) ??
-            (name === 'volumes' && isWide && facts.volumes.length === 1 && facts.volumes.every(isToken)
+            (name === 'volumes' &&
+            !error &&
+            isWide &&
+            facts.volumes.length === 1 &&
+            facts.volumes.every(isToken)
               ? 'for the token'
               : undefined)
           }
         />
       ))}
       {isWide && (
-        <Text x={196} y={18} anchor="start" width={90} isBold>
+        <Text x={196} y={18} anchor="start" width={status.length > 20 ? 56 : 90} isBold>
           {facts.nodeExists ? facts.node : `no ${facts.node}`}
         </Text>
       )}
@@ -127,11 +129,15 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         at={[width - EDGE, 18]}
         anchor="end"
         title={isWide ? `STATUS: ${status}` : status}
-        maxWidth={isWide ? 250 : 148}
+        maxWidth={isWide ? 280 : 184}
         tone={isFailed ? 'bad' : 'kubectl'}
         isMain={isFailed}
       />
-      <Checklist facts={facts} needs={error && !isWide ? needs.slice(0, 1) : needs} isWide={isWide} />
+      <Checklist
+        facts={facts}
+        needs={error && !isWide ? needs.filter((need) => need.isFailed) : needs}
+        isWide={isWide}
+      />
       {current && (
         <At spot={labels.total}>
           <Text

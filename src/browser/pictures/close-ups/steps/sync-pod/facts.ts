@@ -36,6 +36,8 @@ export interface Facts {
   readonly images: readonly string[];
   /** Why a volume can't be mounted. */
   readonly mountError?: string | undefined;
+  /** Why the kubelet can't prepare a container. It then doesn't call CreateContainer. */
+  readonly configError?: string | undefined;
   /** A volume with a PersistentVolumeClaim that no container mounts. */
   readonly unusedClaim?: string | undefined;
   readonly phases: readonly Phase[];
@@ -72,6 +74,7 @@ export function read(whole: Run, key: string): Facts | undefined {
     ...runtimeOf(pod, events),
     images: [...new Set(pod.spec.containers.map(({ image = '' }) => image))],
     mountError: failures.get(volumes.find(({ state }) => state === 'failed')?.name ?? ''),
+    configError: waiting?.reason === 'CreateContainerConfigError' ? waiting.message : undefined,
     unusedClaim: pod.spec.volumes?.find(
       ({ persistentVolumeClaim }, index) => persistentVolumeClaim && volumes[index]?.state === 'unused',
     )?.name,

@@ -14,7 +14,7 @@ export interface Need {
   readonly title: string;
   /** How the kubelet gets it. */
   readonly call: string;
-  /** The kubelet has nothing to do for it. */
+  /** The kubelet mounts nothing, or makes no call. */
   readonly isIdle: boolean;
   /** How far the call has come, and how far its result has appeared, from 0 to 1. */
   readonly called: number;
@@ -34,13 +34,13 @@ export function needAt(facts: Facts, name: Phase['name'], move: number): Need {
   const isIdle =
     name === 'volumes'
       ? usedVolumes(facts).length === 0
-      : name === 'image' && move > 0 && millisIn(facts, name) === 0;
+      : move > 0 && facts.phases.every((phase) => phase.name !== name);
   const [title, call] = wordsOf(facts, name, isIdle);
   const maker = name === 'volumes' ? 'kubelet' : 'runtime';
   return {
     name,
     title,
-    call,
+    call: isIdle && name !== 'volumes' ? 'no call' : call,
     isIdle,
     called,
     answered,
@@ -66,7 +66,7 @@ function wordsOf(facts: Facts, name: Phase['name'], isIdle: boolean): [title: st
     case 'init':
       return [some(facts.initContainers, 'init container'), 'pull, create, start'];
     case 'image':
-      return [some(facts.images, 'image'), isIdle ? 'no call' : 'PullImage'];
+      return [some(facts.images, 'image'), 'PullImage'];
     case 'container':
       return [some(facts.containers, 'container'), 'CreateContainer'];
     case 'process':

@@ -6,22 +6,14 @@ import { facing, type Point, project, shifted } from '../../../shapes/projection
 import { POD_BARS } from '../../kit/components.tsx';
 import { At, thrown } from '../../kit/place.tsx';
 import { PassOrFail } from '../../kit/things.tsx';
-import {
-  type Camera,
-  GEAR,
-  KUBELET_ROOF,
-  MAX_VOLUMES,
-  PAUSE_SEAT,
-  seatAt,
-  seen,
-} from '../node/floor-plan.ts';
+import { type Camera, KUBELET_ROOF, MAX_VOLUMES, PAUSE_SEAT, seatAt, seen } from '../node/floor-plan.ts';
 import { Seat } from '../node/seat.tsx';
 import { Filling, Kubelet, NodeStage, Runtime, StoredImage, Trays, Volume } from '../node/stage.tsx';
 import { type Facts, gapOf, isLacking, type Part } from './facts.ts';
 import { type Need, needAt } from './needs.ts';
 
-/** A container that hasn't started is only a description, which containerd keeps. */
-export const DESCRIPTION: Point = shifted(GEAR, 14, -19);
+/** A container that hasn't started is only a description. It stands next to its process's seat. */
+export const descriptionAt = (trays: number): Point => shifted(seatAt(0, trays), 32, 34);
 
 interface PartsProps {
   readonly facts: Facts;
@@ -63,12 +55,7 @@ export function Parts({ facts, camera, needs, arrived }: PartsProps): ComponentC
     <>
       <NodeStage camera={camera}>
         <StoredImage made={isCached && gapOf(facts) !== 'image' ? 1 : image.made} isFailed={image.isFailed} />
-        <Runtime turns={needs.slice(1).reduce((sum, { called }) => sum + called, 0)} />
-        <g transform={facing(DESCRIPTION, 0.8)}>
-          <Filling outline={SHEET} made={container.made} isFailed={container.isFailed}>
-            <Document bars={Array(6).fill('runtime')} />
-          </Filling>
-        </g>
+        <Runtime turns={needs.slice(1).reduce((sum, { called, isIdle }) => sum + (isIdle ? 0 : called), 0)} />
         <Kubelet awake={eased(arrived, 0.3, 0.6)} isStopped={!facts.nodeExists} />
         <At
           spot={thrown([20, -170], project(KUBELET_ROOF), eased(arrived, 0, 0.7))}
@@ -78,6 +65,11 @@ export function Parts({ facts, camera, needs, arrived }: PartsProps): ComponentC
           <Document bars={[...POD_BARS, 'scheduler']} isCopy />
         </At>
         <Trays grown={Array(trays).fill(sandbox.made)} isFailed={sandbox.isFailed} />
+        <g transform={facing(descriptionAt(trays * sandbox.made), 0.8)}>
+          <Filling outline={SHEET} made={container.made} isFailed={container.isFailed}>
+            <Document bars={Array(6).fill('runtime')} />
+          </Filling>
+        </g>
         {firstOf(facts.volumes, MAX_VOLUMES).map(({ name, state }, index) => (
           <Volume
             key={name}
