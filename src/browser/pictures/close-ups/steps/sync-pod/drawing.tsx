@@ -72,6 +72,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const status = (arrived > 0.7 && report?.status) || 'Pending';
   const calling = current && !current.isIdle ? between(current.called, 0, 0.4) : 0;
   const trays = facts.backdrop.trays * (needs[1]?.made ?? 0);
+  // While the kubelet works, only the thing that it's getting has a label.
+  const othersNamed =
+    between(arrived, 0.6, 1) - between(progress(stopNames.volumes), 0, 0.2) + (needs.at(-1)?.made ?? 0);
   const targets: Record<Need['name'], Spot | undefined> = {
     volumes: facts.volumes.length > 0 ? seen(camera, volumeAt(0), -10, 6) : undefined,
     sandbox: seen(camera, onTray(0, 170)),
@@ -103,6 +106,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       {needs.map(({ name, title, tone }) => (
         <Label
           key={name}
+          opacity={name === current?.name ? 1 : othersNamed}
           at={labels[name]}
           to={targets[name]}
           title={title}
