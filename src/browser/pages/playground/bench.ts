@@ -1,11 +1,8 @@
 /** The Playground's YAML, and what its buttons do. Everything goes through the terminal, where the reader can see it. */
 import { effect, type Signal, signal } from '@preact/signals';
-import type { KubeObject } from '#engine';
-import { objectsAt } from '../../../engine/history/history.ts';
-import { type Fleet, fleetsAt } from '../../../explain/questions/fleet.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
-import { commandsFor, deploymentIn, type Experiment } from './experiments.ts';
+import type { Experiment } from './experiments.ts';
 import { firstManifest, MANIFEST_NAME } from './manifest.ts';
 
 /** The cluster's clock keeps running this long after a command, so that a rollout or a crash loop plays out. */
@@ -63,13 +60,19 @@ export class Bench {
     const { store, login } = this.#terminal;
     this.problem.value = '';
     if (login.value) await this.#terminal.submit('exit');
+    const experiments = await import('./experiments.ts').catch(console.warn);
+    if (!experiments) {
+      this.problem.value = "Couldn't load the experiments. Check your connection and reload.";
+      return;
+    }
+    const { commandsFor, deploymentIn, shownCluster } = experiments;
     await store.open();
-    if (this.text.value !== this.#applied || !deploymentIn(this.#shown().objects)) {
+    if (this.text.value !== this.#applied || !deploymentIn(shownCluster(store).objects)) {
       await this.apply();
       if (this.problem.value) return;
       await this.#terminal.submit('sleep 10s');
     }
-    const { objects, fleet } = this.#shown();
+    const { objects, fleet } = shownCluster(store);
     const commands = commandsFor(experiment, objects, fleet);
     if (commands.length === 0) this.problem.value = 'Add a Deployment to your YAML to try that.';
     else await this.#terminal.submit(commands.join('\n'));
@@ -78,14 +81,5 @@ export class Bench {
   async startOver(run: RunRequest): Promise<void> {
     this.problem.value = '';
     await this.#terminal.store.start(run);
-  }
-
-  /** The cluster at the moment on the screen. */
-  #shown(): { objects: KubeObject[]; fleet: Fleet } {
-    const { run, moment } = this.#terminal.store;
-    const shown = run.value ?? { events: [], untraced: [] };
-    const position = moment.value?.position ?? shown.events.length;
-    const [fleet] = fleetsAt(shown, [position]);
-    return { objects: [...objectsAt(shown, position).values()], fleet: fleet as Fleet };
   }
 }

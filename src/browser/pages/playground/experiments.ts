@@ -2,8 +2,10 @@
 
 import type { KubeObject } from '#engine';
 import type { Deployment } from '../../../engine/api/types/apps-v1.ts';
-import { type Fleet, workloadKey } from '../../../explain/questions/fleet.ts';
+import { objectsAt } from '../../../engine/history/history.ts';
+import { type Fleet, fleetsAt, workloadKey } from '../../../explain/questions/fleet.ts';
 import { drainTurn, nodeLossCommand, rolloutCommand, targetOf } from '../../../explain/rehearsal/commands.ts';
+import type { PageStore } from '../../state/run/page-store.ts';
 
 export const experiments = {
   scale: 'Scale',
@@ -73,4 +75,15 @@ function repairs({ nodes }: Fleet, objects: readonly KubeObject[]): string[] {
     ...nodes.flatMap(({ name, isCordoned }) => (isCordoned ? drainTurn(name).reopen : [])),
     ...(starts.length > 0 ? [...starts, 'sleep 15s'] : []),
   ];
+}
+
+/** The cluster at the moment on the screen. */
+export function shownCluster({ run, moment }: Pick<PageStore, 'run' | 'moment'>): {
+  objects: KubeObject[];
+  fleet: Fleet;
+} {
+  const shown = run.value ?? { events: [], untraced: [] };
+  const position = moment.value?.position ?? shown.events.length;
+  const [fleet] = fleetsAt(shown, [position]);
+  return { objects: [...objectsAt(shown, position).values()], fleet: fleet as Fleet };
 }
