@@ -78,7 +78,7 @@ test('a hook that keeps Pods from running gets the kubeletâ€™s reason, until itâ
   await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'metadata.labels.tier.trim();'));
   await run(card);
   await expect(headline).toHaveText('Your hook fails on 10 of 11 objects.');
-  await expect(closeUp).toContainText('read the label tier, which no Pod here has');
+  await expect(page.locator('.problems')).toContainText('read the label tier, which no Pod here has');
 });
 
 test('the card explains a patch without a parent, and a webhook that uses the cluster', async ({ page }) => {

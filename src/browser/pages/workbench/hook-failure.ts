@@ -7,8 +7,8 @@ import { byTitle, tableOf } from '../../pictures/close-ups/steps/admission/rows.
 import type { PageRun } from '../../state/run/run.ts';
 
 /** Undefined if the program itself failed, or if no hook did. */
-export function hookFailureIn(run: PageRun | undefined): { headline: string; caveat: string } | undefined {
+export function hookFailureIn(run: PageRun | undefined): { headline: string; clues: string } | undefined {
   if (run?.status !== 'done' || ofKind(run.events, 'admission.failed').length === 0) return undefined;
   const { outcome, reads } = tableOf(run, byTitle(admissionsOf(run, isBooksObject)), '');
-  return { headline: headlineFor(outcome), caveat: reads.join(' ') };
+  return { headline: headlineFor(outcome), clues: reads.join(' ') };
 }

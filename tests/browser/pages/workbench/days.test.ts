@@ -58,7 +58,7 @@ test('if no figure changed, that comes before a lesser effect', async () => {
   const { headline, sentences } = await resultOf(
     "score: (pod, { name }) => (name === 'node-2' && pod.metadata.name < 'web-3' && pod.metadata.name > 'w' ? 100 : 0)",
   );
-  expect(headline).toMatch(/^No more Pods fit|no figure clearly changed/);
+  expect(headline).toMatch(/doesn’t help more|could be chance|no figure clearly changed/);
   expect(sentences[0]).toMatch(/^All Pods fit on .* rises? from/);
 });
 

@@ -283,7 +283,7 @@ spec:
   - patchType: JSONPatch
     jsonPatch: { expression: '[JSONPatch{op: "add", path: "/metadata/labels/team", value: "web"}]' }
 `);
-  expect(text).toContain('Failed in p: add /metadata/labels/team with the value "web"');
+  expect(text).toContain('Rejected after an error in p: add /metadata/labels/team with the value "web"');
 });
 
 describe('a webhook', { tags: ['slow'] }, () => {

@@ -51,7 +51,14 @@ export function tellingDay(comparison: Comparison, measure: Measure): number {
     return measure.countsDays && before > 0 && after > 0 ? 0 : direction * (after - before);
   });
   const best = ranks.flatMap((rank, day) => (rank === Math.max(...ranks) ? day : []));
-  // Among equals, a day on which every Pod fits distracts least.
+  // Among equals, the two charts should differ, and a day on which every Pod fits distracts least.
+  const moved = best.filter((day) => {
+    const sides = comparison.days[day];
+    return sides?.with.places.some(
+      (place, pod) => typeof place === 'number' && place !== sides.without.places[pod],
+    );
+  });
+  const choices = moved.length > 0 ? moved : best;
   const unplaced = unplacedOf(comparison).with;
-  return (best.find((day) => unplaced[day] === 0) ?? best[0] ?? 0) + 1;
+  return (choices.find((day) => unplaced[day] === 0) ?? choices[0] ?? 0) + 1;
 }

@@ -84,7 +84,9 @@ export const ruleOf = (comparison: Comparison): string => ruleNameOf(comparison)
 function headlineOf(rule: string, measure: Measure, { hasMovedPods }: ComparisonResult): string {
   const subject = capitalized(rule);
   if (measure.figure === 'own') return ownInWords(measure);
-  if (missesTheProblem(measure)) return `No more Pods fit with ${rule}.`;
+  if (missesTheProblem(measure))
+    return `${subject} ${hasMovedPods ? 'moves Pods, but doesn’t help more of them' : 'doesn’t help more Pods'} fit.`;
+  if (mayGain(measure)) return `${subject} may help, but the gain could be chance.`;
   if (!isChange(measure))
     return hasMovedPods
       ? `${subject} moves Pods, but no figure clearly changed.`
@@ -105,11 +107,16 @@ const missesTheProblem = (unplaced: Measure): boolean =>
   fittingDays(unplaced.with) <= fittingDays(unplaced.without) &&
   Math.round(changeOf(unplaced)) >= 0;
 
+/** Whether all Pods fit on more days, but not on enough of them to rule out chance. */
+const mayGain = (unplaced: Measure): boolean =>
+  !isChange(unplaced) && fittingDays(unplaced.with) > fittingDays(unplaced.without);
+
 function fitInWords(unplaced: Measure): [days: string, rest: string] {
   const before = fittingDays(unplaced.without);
   const after = fittingDays(unplaced.with);
   const rest = after === before ? ' either way' : `, ${after > before ? 'up' : 'down'} from ${before}`;
-  const doubt = after === before || isChange(unplaced) ? '' : ', which could be chance';
+  // The headline already doubts a gain.
+  const doubt = after >= before || isChange(unplaced) ? '' : ', which could be chance';
   return [`${after} of ${inDays(unplaced.with.length)}`, `${rest}${doubt}.`];
 }
 

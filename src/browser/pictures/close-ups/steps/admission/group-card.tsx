@@ -87,7 +87,12 @@ function toneOf({ isHarm, startups, result }: AnswerGroup): Tone {
 const Reason = (answer: RowAnswer): ComponentChildren => (
   <div>
     <p>
-      <b>{capitalized(wordsOf(answer.result))}</b> <Source {...answer} />
+      <b>
+        {answer.result === 'failed' && !answer.about
+          ? 'Rejected after an error'
+          : capitalized(wordsOf(answer.result))}
+      </b>{' '}
+      <Source {...answer} />
       {answer.words && ':'}
     </p>
     <Message text={answer.words} />

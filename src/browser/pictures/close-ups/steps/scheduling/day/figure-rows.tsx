@@ -25,7 +25,7 @@ const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
   worse: ['bad', 'Worse, by more than chance explains'],
   rises: ['reader', 'Rises, by more than chance explains'],
   falls: ['reader', 'Falls, by more than chance explains'],
-  same: ['quiet', 'The same on every day'],
+  same: ['quiet', 'No difference on any day'],
   'could be chance': ['quiet', 'Chance could explain this difference'],
   'fewer Pods': ['quiet', 'Lower, but fewer Pods got a node'],
   'not tested': ['quiet', 'This says nothing about your rule'],
