@@ -10,14 +10,14 @@
  * An `exceptions.json` beside recordings names cases that differ, with the reason. They don't count, and one that's
  * equal after all has to leave the list. Cases that only differ where we use our own words are listed (own-words.ts).
  */
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { parseAllDocuments } from 'yaml';
 import { type Adapter, type Comparison, type GoldenCase, NotRecorded } from './adapter.ts';
 import { adapters } from './adapters/index.ts';
 import { firstDifference, printDifference } from './difference.ts';
 import { factsOf, ownWords } from './own-words.ts';
+import { readRecording } from './read-recording.ts';
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -160,19 +160,22 @@ function confirm(event: string, golden: string): void {
   confirmed.set(event, cases.add(golden));
 }
 
-/** JSON, or YAML of one document; other YAML, such as manifests that a recording was made with, is none of a known form. */
 function parsed(file: string): unknown {
-  const text = readFileSync(file, 'utf8');
-  if (file.endsWith('.json')) return JSON.parse(text);
-  const documents = parseAllDocuments(text);
-  const [first] = documents;
-  return documents.length === 1 && first && 'errors' in first && first.errors.length === 0
-    ? (first.toJS() ?? {})
-    : {};
+  try {
+    return readRecording(file);
+  } catch (error) {
+    return cannotRead(file, error);
+  }
+}
+
+function cannotRead(path: string, error: unknown): never {
+  console.error(`Couldn't read ${path}: ${error instanceof Error ? error.message : error}`);
+  process.exit(2);
 }
 
 /** A folder's JSON and YAML files, below it too, in a fixed order; or the file itself. */
 function recordingFiles(path: string): string[] {
+  if (!existsSync(path)) cannotRead(path, 'no such file or folder');
   if (statSync(path).isFile()) return [path];
   return readdirSync(path, { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(json|yaml)$/.test(name))
