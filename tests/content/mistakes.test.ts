@@ -137,3 +137,15 @@ test("an error in another file of the small control plane names that file, and m
     },
   ]);
 });
+
+test.for([
+  ['Buffer.concat(chunks);', 'chunks.join'],
+  ["Buffer.from('a').toString('base64');", 'btoa'],
+] as const)('the hint for %s suggests %s', ([code, hint]) => {
+  const error = { name: 'ReferenceError', message: 'Buffer is not defined' };
+  const { outputs } = explainMistakes({ key: 'server.ts', original: code }, code, {
+    outputs: [{ kind: 'error', error }],
+    events: [],
+  });
+  expect(outputs).toMatchObject([{ error: { hint: expect.stringContaining(hint) } }]);
+});

@@ -38,6 +38,33 @@ test.each(
       response.end(() => {});
     },
     'has no content': (_, response) => response.writeHead(204).end('a'),
+    'promises too few bytes': (_, response) =>
+      response.writeHead(200, { 'Content-Length': body.length }).end(body),
+    'promises too many bytes': (_, response) => response.setHeader('Content-Length', 99).end(body),
+    'counts its bytes': (_, response) => response.writeHead(200, 'OK', ['Content-Length', '2']).end('é'),
+    'waits until it can read'(request, response) {
+      let text = '';
+      request.on('readable', () => {
+        for (let chunk = request.read(); chunk !== null; chunk = request.read()) text += chunk;
+      });
+      request.on('end', () => response.end(text));
+    },
+    'makes mistakes in the head'(_, response) {
+      const errors: string[] = [];
+      for (const mistake of [
+        () => response.writeHead(42),
+        () => response.setHeader('a', undefined as never),
+        () => response.setHeader('a b', 'c'),
+        () => response.setHeader('a', '\n'),
+        () => response.writeHead(200, { a: undefined }),
+      ])
+        try {
+          mistake();
+        } catch (error) {
+          errors.push((error as Error).message);
+        }
+      response.end(errors.join());
+    },
     'hangs up': (_, response) => response.destroy(),
   }),
 )('a handler that %s answers as in Node.js', async (_, handler) => {

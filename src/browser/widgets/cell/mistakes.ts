@@ -30,6 +30,9 @@ const NODE_GLOBAL = /\b(?:Buffer|process)\b/;
 const NODE_GLOBAL_HINT =
   'The sandbox doesn’t have `Buffer` or `process`, which belong to Node.js. For base64, use `btoa` and `atob`.';
 
+const CONCAT_HINT =
+  'The sandbox doesn’t have `Buffer`. A request’s chunks are strings here, so use `chunks.join("")`.';
+
 const NO_CLUSTER = /\bcluster is not defined|variable: cluster$/;
 const NO_CLUSTER_HINT =
   'This file also runs outside the book, so it has no `cluster`. A webhook gets its request, and a plugin has `state.handle`.';
@@ -57,6 +60,9 @@ export function explainMistakes(
     ...(error.name === 'TypeError' && FROZEN.test(error.message) && { hint: frozenHint }),
     ...(isRule(fileNameOf(error.file ?? '')) && NO_CLUSTER.test(error.message) && { hint: NO_CLUSTER_HINT }),
     ...(error.name === 'ReferenceError' && NODE_GLOBAL.test(error.message) && { hint: NODE_GLOBAL_HINT }),
+    ...(error.name === 'ReferenceError' &&
+      /\bBuffer\b/.test(error.message) &&
+      code.includes('Buffer.concat') && { hint: CONCAT_HINT }),
     ...(error.name === 'TypeError' && nodeFieldHint(code, error)),
     ...error,
     ...(ruleFileOf(code) ? placeInRule : placeInView)(source, code, error, settings),

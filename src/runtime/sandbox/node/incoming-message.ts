@@ -24,12 +24,12 @@ export class IncomingMessage extends EventEmitter {
   }
 
   override on(name: string | symbol, listener: (...values: unknown[]) => void): this {
-    if (name === 'data') this.resume();
+    this.#startReading(name);
     return super.on(name, listener);
   }
 
   override once(name: string | symbol, listener: (...values: unknown[]) => void): this {
-    if (name === 'data') this.resume();
+    this.#startReading(name);
     return super.once(name, listener);
   }
 
@@ -39,6 +39,18 @@ export class IncomingMessage extends EventEmitter {
 
   setEncoding(): this {
     return this;
+  }
+
+  #startReading(event: string | symbol): void {
+    if (event === 'data') this.resume();
+    if (event === 'readable' && this.#body !== undefined) emitLater(this, 'readable');
+  }
+
+  /** Returns the whole body, and null after that. */
+  read(): string | null {
+    const body = this.#body;
+    this.resume();
+    return body ?? null;
   }
 
   resume(): this {
@@ -60,5 +72,5 @@ export class IncomingMessage extends EventEmitter {
 markMissing(
   IncomingMessage.prototype,
   'request',
-  'complete connection destroy headersDistinct pause pipe rawHeaders read setTimeout socket toArray trailers',
+  'complete connection destroy headersDistinct pause pipe rawHeaders setTimeout socket toArray trailers',
 );

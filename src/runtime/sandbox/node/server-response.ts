@@ -5,6 +5,8 @@ import { EventEmitter, emitLater } from './events.ts';
 import { markMissing } from './missing.ts';
 
 const WITHOUT_BODY = [204, 304];
+const HEADER_NAME = /^[\w!#$%&'*+.^`|~-]+$/;
+const HEADER_VALUE = /^[\t -~\x80-\xff]*$/;
 
 export class ServerResponse extends EventEmitter {
   statusCode = 200;
@@ -29,13 +31,22 @@ export class ServerResponse extends EventEmitter {
 
   setHeader(name: string, value: unknown): this {
     this.#refuseLateHeaders();
+    if (typeof name !== 'string' || !HEADER_NAME.test(name))
+      throw new TypeError(`Header name must be a valid HTTP token ["${name}"]`);
+    if (value === undefined) throw new TypeError(`Invalid value "undefined" for header "${name}"`);
+    if (!HEADER_VALUE.test(String(value)))
+      throw new TypeError(`Invalid character in header content ["${name}"]`);
     this.#headers.set(name.toLowerCase(), value);
     return this;
   }
 
-  writeHead(status: number): this {
+  /** A status message may come before the headers. */
+  writeHead(status: number, ...others: unknown[]): this {
     this.#refuseLateHeaders();
-    this.#sentStatus = this.statusCode = status;
+    const code = status | 0;
+    if (code < 100 || code > 999) throw new RangeError(`Invalid status code: ${status}`);
+    for (const [name, value] of headerPairs(others.at(-1))) this.setHeader(name, value);
+    this.#sentStatus = this.statusCode = code;
     return this;
   }
 
@@ -44,7 +55,7 @@ export class ServerResponse extends EventEmitter {
     if (typeof chunk !== 'string' && !(chunk instanceof Uint8Array))
       throw new TypeError('A response takes a string or bytes. For other values, use `JSON.stringify`.');
     if (this.writableEnded) throw new Error('This response has already ended.');
-    this.#sentStatus ??= this.statusCode;
+    if (!this.headersSent) this.writeHead(this.statusCode);
     this.#chunks.push(chunk);
     const done = others.at(-1);
     if (typeof done === 'function') void Promise.resolve().then(() => done());
@@ -55,11 +66,11 @@ export class ServerResponse extends EventEmitter {
     if (typeof values.at(-1) === 'function') this.once('finish', values.pop() as () => void);
     if (values[0]) this.write(values[0]);
     if (this.writableEnded) return this;
+    const status = this.#sentStatus ?? this.writeHead(this.statusCode).statusCode;
     this.writableEnded = true;
-    const status = (this.#sentStatus ??= this.statusCode);
     emitLater(this, 'finish');
     emitLater(this, 'close');
-    this.#answer({ status, body: WITHOUT_BODY.includes(status) ? '' : joinChunks(this.#chunks) });
+    this.#answer(this.#received(status));
     return this;
   }
 
@@ -68,9 +79,28 @@ export class ServerResponse extends EventEmitter {
     return this;
   }
 
+  /** Node's client gives up on a body whose length isn't its Content-Length. */
+  #received(status: number): HttpAnswer {
+    if (WITHOUT_BODY.includes(status)) return { status, body: '' };
+    const encoder = new TextEncoder();
+    const bytes = this.#chunks.reduce(
+      (sum, chunk) => sum + (typeof chunk === 'string' ? encoder.encode(chunk) : chunk).length,
+      0,
+    );
+    const isComplete = Number(this.getHeader('content-length') ?? bytes) === bytes;
+    return isComplete ? { status, body: joinChunks(this.#chunks) } : { failure: 'closed' };
+  }
+
   #refuseLateHeaders(): void {
     if (this.headersSent) throw new Error('This response has already sent its headers.');
   }
+}
+
+/** Headers come as an object, a list of pairs, or a list in which names and values alternate. */
+function headerPairs(headers: unknown): [string, unknown][] {
+  if (!Array.isArray(headers)) return typeof headers === 'object' ? Object.entries(headers ?? {}) : [];
+  if (Array.isArray(headers[0])) return headers;
+  return headers.flatMap((name, at): [string, unknown][] => (at % 2 === 0 ? [[name, headers[at + 1]]] : []));
 }
 
 markMissing(
