@@ -2,7 +2,9 @@
  * Parses a CronJob's schedule: `minute hour day month weekday`, or a name such as `@daily`. The error messages match
  * the library that Kubernetes uses. Source: github.com/robfig/cron/v3 `ParseStandard`.
  */
+
 import { civilDate } from '../sim/civil-date.ts';
+import { goDuration } from './encoding/go-duration.ts';
 import { type TimeZone, timeZoneNamed, utc, weekdayOf } from './time-zones.ts';
 
 /** The values that each field allows. */
@@ -67,20 +69,10 @@ function parseTimes(schedule: string): CronSchedule {
   return { ...parseFields('* * * * *'), everySeconds: Math.max(1, Math.floor(secondsOf(schedule))) };
 }
 
-/** Source: Go's time.ParseDuration. */
 function secondsOf(schedule: string): number {
-  const text = schedule.slice('@every '.length);
-  const units: Readonly<Record<string, number>> = { h: 3_600, m: 60, s: 1, ms: 0.001, us: 1e-6, ns: 1e-9 };
-  if (!/^([\d.]+(h|m|s|ms|us|ns))+$/.test(text)) {
-    const unit = text.split(/[\d.]+/).find((each, i) => i > 0 && !Object.hasOwn(units, each));
-    const unitError = unit ? `unknown unit ${JSON.stringify(unit)} in` : 'missing unit in';
-    const why = /^[\d.]/.test(text) ? unitError : 'invalid';
-    throw new Error(`failed to parse duration ${schedule}: time: ${why} duration ${JSON.stringify(text)}`);
-  }
-  let seconds = 0;
-  for (const [, count, unit = 's'] of text.matchAll(/([\d.]+)(h|ms|us|ns|m|s)/g))
-    seconds += Number(count) * (units[unit] as number);
-  return seconds;
+  const nanos = goDuration(schedule.slice('@every '.length));
+  if (typeof nanos === 'string') throw new Error(`failed to parse duration ${schedule}: ${nanos}`);
+  return Number(nanos) / 1e9;
 }
 
 function parseFields(text: string): CronSchedule {

@@ -12,15 +12,34 @@ export const micros = (count: number): Micros => Math.round(count) as Micros;
 export const millis = (count: number): Micros => micros(count * 1_000);
 export const seconds = (count: number): Micros => micros(count * 1_000_000);
 
-const unitMicros: Readonly<Record<string, number>> = {
-  ns: 0.001,
-  us: 1,
-  µs: 1,
-  ms: 1_000,
-  s: 1_000_000,
-  m: 60_000_000,
-  h: 3_600_000_000,
+/** Go accepts both the micro sign and the Greek letter mu. */
+const unitNanos: Readonly<Record<string, number>> = {
+  ns: 1,
+  us: 1e3,
+  µs: 1e3,
+  μs: 1e3,
+  ms: 1e6,
+  s: 1e9,
+  m: 6e10,
+  h: 36e11,
 };
+
+/** Reads a duration in Go's syntax, as nanoseconds. If it's invalid, returns the text from the first bad part on. */
+export function scanDuration(text: string): bigint | string {
+  let rest = text.replace(/^[+-]/, '');
+  if (rest === '0') return 0n;
+  let nanos = 0n;
+  do {
+    const [part, whole, fraction = '', unit = ''] =
+      /^(?=\.?\d)(\d*)(?:\.(\d*))?([nuµμm]?s|m|h)(?![^\d.])/.exec(rest) ?? [];
+    if (!part) return rest;
+    nanos +=
+      (BigInt(whole + fraction) * BigInt(unitNanos[unit] as number)) /
+      BigInt(`1${'0'.repeat(fraction.length)}`);
+    rest = rest.slice(part.length);
+  } while (rest);
+  return text.startsWith('-') ? -nanos : nanos;
+}
 
 /** Parses a duration such as `1m30s` or `1.5h`, as Go does. Throws an Error if it's invalid. */
 export function parseDuration(duration: Duration): Micros {
@@ -28,22 +47,12 @@ export function parseDuration(duration: Duration): Micros {
 }
 
 const lengthOf = memoized((duration): Micros => {
-  const sign = duration.startsWith('-') ? -1 : 1;
-  let rest = duration.replace(/^[+-]/, '');
-  if (rest === '0') return 0 as Micros;
-  let total = 0;
-  do {
-    const [part, count, unit = ''] = /^(\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h)/.exec(rest) ?? [];
-    const unitSpan = unitMicros[unit];
-    if (part === undefined || unitSpan === undefined) {
-      throw new Error(
-        `'${duration}' isn't a duration. Use a number with a unit, such as '500ms', '2s' or '1m30s'.`,
-      );
-    }
-    total += Number(count) * unitSpan;
-    rest = rest.slice(part.length);
-  } while (rest !== '');
-  return micros(sign * total);
+  const nanos = scanDuration(duration);
+  if (typeof nanos === 'string')
+    throw new Error(
+      `'${duration}' isn't a duration. Use a number with a unit, such as '500ms', '2s' or '1m30s'.`,
+    );
+  return micros(Number(nanos) / 1_000);
 });
 
 /** Formats a length of time as Go does: `315ms`, `1.5s`, `1m30s`, `2h0m0s`. */

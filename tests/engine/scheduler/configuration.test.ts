@@ -185,8 +185,14 @@ test.for([
   expect(config.leaderElection).toMatchObject({ leaseDuration: read });
 });
 
-test.for(['10m0', '10 m', 'm', '1d'])('the duration "%s" is refused', (given) => {
+test.for([
+  ['10m0', 'missing unit in'],
+  ['10 m', 'unknown unit " m" in'],
+  ['m', 'invalid'],
+  ['1d', 'unknown unit "d" in'],
+  ['9999999h', 'invalid'],
+])('the duration "%s" is refused', ([given, why]) => {
   expect(() => loadConfigurationText(`${header}leaderElection: { leaseDuration: "${given}" }`)).toThrow(
-    `time: invalid duration "${given}"`,
+    `time: ${why} duration "${given}"`,
   );
 });

@@ -1,5 +1,6 @@
 /** Times and durations. Source: common/types/{timestamp,duration}.go, cel-go 0.26.0. */
 
+import { goDuration } from '../../api/encoding/go-duration.ts';
 import { goQuote } from '../../api/encoding/go-quote.ts';
 import { timeZoneNamed } from '../../api/time-zones.ts';
 import { type CivilDate, civilDate, daysSince1970 } from '../../sim/civil-date.ts';
@@ -56,32 +57,10 @@ export function printDuration({ nanos }: Duration): string {
   return `${nanos < 0n ? '-' : ''}${size / SECOND}${printFraction(size % SECOND)}s`;
 }
 
-const units: Readonly<Record<string, bigint>> = {
-  ns: 1n,
-  us: 1000n,
-  µs: 1000n,
-  μs: 1000n,
-  ms: 1_000_000n,
-  s: SECOND,
-  m: 60n * SECOND,
-  h: 3600n * SECOND,
-};
-
 /** `1h30m`. Undefined for another text. Source: Go's time.ParseDuration. */
 export function parseDuration(text: string): Duration | undefined {
-  const unsigned = text.replace(/^[+-]/, '');
-  if (unsigned === '0') return new Duration(0n);
-  if (!/^((\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+$/.test(unsigned)) return undefined;
-  let nanos = 0n;
-  for (const [, whole = '', fraction = '', unit = ''] of unsigned.matchAll(
-    /(\d*)\.?(\d*)(ns|us|µs|μs|ms|s|m|h)/g,
-  )) {
-    const scale = units[unit] as bigint;
-    nanos += BigInt(whole || 0) * scale;
-    if (fraction) nanos += (BigInt(fraction) * scale) / BigInt(`1${'0'.repeat(fraction.length)}`);
-  }
-  if (!isInt(nanos)) return undefined;
-  return new Duration(text.startsWith('-') ? -nanos : nanos);
+  const nanos = goDuration(text);
+  return typeof nanos === 'string' ? undefined : new Duration(nanos);
 }
 
 /** The number of days in a month. */

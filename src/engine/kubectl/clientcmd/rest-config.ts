@@ -1,6 +1,7 @@
 /** Builds the connection settings from kubeconfig files and flags. Source: k8s.io/client-go/tools/clientcmd, `ClientConfig`. */
 
-import { type Micros, parseDuration } from '../../sim/time.ts';
+import { goDuration } from '../../api/encoding/go-duration.ts';
+import { type Micros, micros } from '../../sim/time.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { verbose } from '../errors/klog.ts';
@@ -90,13 +91,12 @@ function missingByName(session: Session, config: Config): CommandError | undefin
 }
 
 function timeoutOf(text: string): Micros {
-  try {
-    return parseDuration(/^[-+]?\d*$/.test(text) ? `${text || 0}s` : text);
-  } catch {
+  const nanos = goDuration(/^[-+]?\d*$/.test(text) ? `${text || 0}s` : text);
+  if (typeof nanos === 'string')
     throw new CommandError(
       'Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
     );
-  }
+  return micros(Number(nanos) / 1_000);
 }
 
 /** The server's URL. The scheme defaults to http. */

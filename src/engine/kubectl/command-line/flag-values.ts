@@ -1,5 +1,6 @@
 /** Parses flag values such as numbers and durations, the way Go does. */
-import { parseDuration } from '../../sim/time.ts';
+
+import { durationError } from '../../api/encoding/go-duration.ts';
 import { boolOf, quote, type ValueReader } from './flags.ts';
 
 export const readValue: ValueReader = (kind, value, flag) => {
@@ -30,18 +31,6 @@ function intError(value: string, number: bigint | undefined): string | undefined
   return BigInt.asIntN(64, number) === number
     ? undefined
     : `strconv.ParseInt: parsing ${quote(value)}: value out of range`;
-}
-
-function durationError(value: string): string | undefined {
-  try {
-    parseDuration(value);
-    return undefined;
-  } catch {
-    const [, unit] =
-      /^[-+]?(?:(?:\d+\.?\d*|\.\d+)(?:[nuµm]?s|m|h)(?=[\d.]))*(?:\d+\.?\d*|\.\d+)([^\d.]*)/.exec(value) ?? [];
-    const why = unit === undefined ? 'invalid' : unit ? `unknown unit ${quote(unit)} in` : 'missing unit in';
-    return `time: ${why} duration ${quote(value)}`;
-  }
 }
 
 const modulesError = (value: string): string | undefined =>

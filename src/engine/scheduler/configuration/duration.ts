@@ -1,28 +1,20 @@
 /** Durations as Go reads and prints them: `15s`, `1h30m`, `10m0s`. Source: Go's time package, `ParseDuration` and `Duration.String`. */
 
+import { scanDuration } from '../../sim/time.ts';
+
 const NANOS_PER_SECOND = 1_000_000_000;
 
 const nanosByUnit: Readonly<Record<string, number>> = {
   ns: 1,
-  us: 1_000,
   µs: 1_000,
   ms: 1_000_000,
   s: NANOS_PER_SECOND,
-  m: 60 * NANOS_PER_SECOND,
-  h: 3_600 * NANOS_PER_SECOND,
 };
 
-const parts = /(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)/g;
-
-export const isDuration = (text: string): boolean =>
-  text === '0' || /^[+-]?(?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|ms|s|m|h))+$/.test(text);
-
-/** In nanoseconds. */
+/** In nanoseconds. The decoder has already refused an invalid duration. */
 export function durationNanos(text: string): number {
-  let nanos = 0;
-  for (const [, number, unit = ''] of text.matchAll(parts))
-    nanos += Number(number) * (nanosByUnit[unit] ?? 0);
-  return text.startsWith('-') ? -nanos : nanos;
+  const nanos = scanDuration(text);
+  return typeof nanos === 'string' ? 0 : Number(nanos);
 }
 
 export function printDuration(nanos: number): string {

@@ -2,7 +2,8 @@
  * Checks JSON values as Kubernetes's strict decoder does, for wrong types and unknown fields.
  * Source: sigs.k8s.io/json and k8s.io/apimachinery/pkg/runtime/serializer, 1.36.4.
  */
-import { isDuration } from './duration.ts';
+
+import { durationError } from '../../api/encoding/go-duration.ts';
 import { type FieldType, type Json, structs } from './schema.ts';
 
 /** Reports all unknown fields in one message. */
@@ -46,8 +47,8 @@ function checkValue(value: unknown, type: FieldType, place: Place): string[] {
     );
   };
   if (typeof type === 'string') {
-    if (type === 'duration' && typeof value === 'string' && !isDuration(value))
-      throw new Error(`time: invalid duration ${JSON.stringify(value)}`);
+    const error = type === 'duration' && typeof value === 'string' && durationError(value);
+    if (error) throw new Error(error);
     return hasType(value, type) ? [] : mismatch();
   }
   if ('list' in type) {
