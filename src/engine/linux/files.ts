@@ -26,6 +26,8 @@ export interface RegularFile extends Inode {
   zeros?: number;
   /** Only hostPath volumes tell a socket from a file. */
   readonly isSocket?: boolean;
+  /** Whether /proc refuses to open it, whatever its mode is. */
+  readonly isDenied?: boolean;
   /**
    * Handles a write to a file whose text is computed on each read (see `liveFile`), such as a file in /sys.
    */
@@ -46,6 +48,8 @@ export interface Directory extends Inode {
 export interface SymbolicLink extends Inode {
   readonly kind: 'link';
   readonly target: string;
+  /** A link in /proc can lead straight into another container's files, or refuse to be followed. */
+  readonly leadsTo?: FileNode | Errno['code'];
 }
 
 /** A device such as `/dev/null`. Its content is generated when it's opened. */
@@ -172,12 +176,18 @@ function walk(root: Directory, path: string, { follow = true }: FindOptions = {}
     if (found.node.kind !== 'directory') return 'ENOTDIR';
     const node = found.node.entries.get(name);
     if (!node) return 'ENOENT';
-    if (node.kind !== 'link' || (rest.length === 0 && !follow)) {
-      found = { path: `${found.path === '/' ? '' : found.path}/${name}`, node };
+    const next = node.kind === 'link' && (rest.length > 0 || follow) ? node.leadsTo : node;
+    if (typeof next === 'string') return next;
+    if (next) {
+      found = { path: `${found.path === '/' ? '' : found.path}/${name}`, node: next };
       continue;
     }
     if (++links > LINKS_MAX) return 'ELOOP';
-    rest.unshift(...absolutePath(node.target, found.path).split('/').filter(Boolean));
+    rest.unshift(
+      ...absolutePath((node as SymbolicLink).target, found.path)
+        .split('/')
+        .filter(Boolean),
+    );
     found = { path: '/', node: root };
   }
   return found;

@@ -6,6 +6,7 @@ import { ROOT_DISK } from './devices.ts';
 import { countWrite } from './disk-space.ts';
 import { Errno, errnoOf } from './errno.ts';
 import {
+  absolutePath,
   baseName,
   bytesIn,
   type Device,
@@ -19,6 +20,7 @@ import {
   parentOf,
   place,
   SETGID,
+  type SymbolicLink,
   writeText,
   ZEROS,
 } from './files.ts';
@@ -31,6 +33,11 @@ export interface Mount {
   readonly readOnly: boolean;
   /** What was at the path before. */
   readonly hidden?: FileNode | undefined;
+}
+
+/** /proc/PID/root or /proc/PID/cwd. Its target is a path in that process's `files`. */
+export interface ProcessLink extends SymbolicLink {
+  readonly files?: MountNamespace;
 }
 
 const READ = 4;
@@ -169,7 +176,7 @@ export class MountNamespace {
   /** Puts a new node at a path, as its user's. */
   add(path: string, user: User, node: FileNode): void {
     const parent = this.#parent(path, user);
-    if (this.mountOf(path).type === 'proc') throw new Errno('ENOENT');
+    if (this.mountOf(this.find(parentOf(path)).path).type === 'proc') throw new Errno('ENOENT');
     if (parent.remove) throw new Errno('EACCES');
     // In a folder with the setgid bit, what's new belongs to the folder's group.
     const inherits = (parent.mode & SETGID) !== 0;
@@ -226,7 +233,7 @@ export class MountNamespace {
   #readable(path: string, user: User): FileNode {
     const { node } = this.find(path);
     if (node.kind === 'directory') throw new Errno('EISDIR');
-    if (!allowed(node, user, READ)) throw new Errno('EACCES');
+    if (!allowed(node, user, READ) || (node.kind === 'file' && node.isDenied)) throw new Errno('EACCES');
     return node;
   }
 
@@ -253,6 +260,13 @@ export class MountNamespace {
 
   /** The mount that a file is in: the newest mount with the longest matching path. */
   mountOf(path: string): Mount {
+    const [, process, name, rest = ''] = /^(\/proc\/\d+)\/(root|cwd)(\/.*)?$/.exec(path) ?? [];
+    const node = process ? nodeAt(this.root, `${process}/${name}`, { follow: false }) : undefined;
+    const link: ProcessLink | undefined = node?.kind === 'link' ? node : undefined;
+    if (link?.files) {
+      const mount = link.files.mountOf(absolutePath(link.target + rest));
+      return { ...mount, path: absolutePath(`${process}/root${mount.path}`) };
+    }
     return this.#mounts
       .filter((mount) => mount.path === '/' || `${path}/`.startsWith(`${mount.path}/`))
       .reduce((longest, mount) => (mount.path.length >= longest.path.length ? mount : longest));

@@ -1,6 +1,6 @@
 /** The files in /proc, as a group of processes sees them. Source: proc(5), proc_pid_status(5). */
 
-import { everyCapability } from './credentials.ts';
+import { everyCapability, isCapable } from './credentials.ts';
 import { device } from './devices.ts';
 import {
   type Directory,
@@ -10,9 +10,10 @@ import {
   link,
   liveDirectory,
   liveFile,
+  nodeAt,
   place,
 } from './files.ts';
-import type { Mount } from './mounts.ts';
+import type { Mount, ProcessLink } from './mounts.ts';
 import type { LinuxProcess, ProcessGroup } from './process.ts';
 
 const fixed: Readonly<Record<string, string>> = {
@@ -30,7 +31,11 @@ export function procOf(viewer: ProcessGroup, masked: readonly string[] = []): Di
     const [self = 1] = processes.findLast(([, { group }]) => group === viewer) ?? [];
     return [
       ...processes.map(
-        ([pid, process]) => [String(pid), liveDirectory(() => filesOf(process, viewer))] as const,
+        ([pid, process]) =>
+          [
+            String(pid),
+            liveDirectory(() => filesOf(process, viewer, pid === self || mayInspect(viewer, process))),
+          ] as const,
       ),
       ...Object.entries(fixed).map(([name, text]) => [name, liveFile(() => text)] as const),
       ...masked
@@ -54,7 +59,31 @@ function sysctlFiles({ network }: ProcessGroup): Directory {
   return root;
 }
 
-function filesOf(process: LinuxProcess, viewer: ProcessGroup): (readonly [string, FileNode])[] {
+/** Without SYS_PTRACE, it takes the same user and group, and all of the process's capabilities. Source: ptrace(2). */
+function mayInspect({ main }: ProcessGroup, { user }: LinuxProcess): boolean {
+  if (!main || isCapable(main.user, 'SYS_PTRACE')) return true;
+  const { uid, gid, hostId, capabilities } = main.user;
+  const isSameUser = uid === user.uid && gid === user.gid && hostId === user.hostId;
+  return isSameUser && user.capabilities.every((name) => capabilities.includes(name));
+}
+
+const deniedLink = (): FileNode => ({ ...link(''), leadsTo: 'EACCES' });
+
+const withDeniedLinks = ({ entries }: Directory): Directory =>
+  directory([...entries.keys()].map((name) => [name, deniedLink()]));
+
+function linkInto({ files }: LinuxProcess, path: string, viewer: ProcessGroup): ProcessLink {
+  if (files === viewer.files) return link(path);
+  // Looking up a path in /proc would lead back here.
+  const node = /^\/proc\b/.test(path) ? undefined : nodeAt(files.root, path);
+  return { ...link(path), files, leadsTo: node ?? 'ENOENT' };
+}
+
+function filesOf(
+  process: LinuxProcess,
+  viewer: ProcessGroup,
+  isAllowed: boolean,
+): (readonly [string, FileNode])[] {
   const { argv, environment, group, user, input, output, errors } = process;
   const range = user.hostId === undefined ? [0, 0, 4_294_967_295] : [0, user.hostId, 65_536];
   const idMap = `${range.map((id) => String(id).padStart(10)).join(' ')}\n`;
@@ -67,17 +96,22 @@ function filesOf(process: LinuxProcess, viewer: ProcessGroup): (readonly [string
     cgroup: `0::${cgroupPath(group, viewer)}\n`,
     cmdline: `${argv.join('\0')}\0`,
     comm: `${process.command}\n`,
-    environ: [...environment].map((pair) => `${pair.join('=')}\0`).join(''),
     gid_map: idMap,
     mounts: group.files.mounts.map(mountLine).join(''),
     oom_score_adj: `${group.oomScoreAdj}\n`,
     status: status(process, viewer),
     uid_map: idMap,
   };
+  const environ = (): string => [...environment].map((pair) => `${pair.join('=')}\0`).join('');
+  const fd = directory(descriptors.map((each, number) => [String(number), each]));
+  const ns = namespaceLinks(group);
   return [
     ...Object.entries(texts).map(([name, text]) => [name, liveFile(() => text)] as const),
-    ['fd', directory(descriptors.map((each, number) => [String(number), each]))],
-    ['ns', namespaceLinks(group)],
+    ['cwd', isAllowed ? linkInto(process, process.cwd, viewer) : deniedLink()],
+    ['environ', isAllowed ? liveFile(environ) : { ...liveFile(() => ''), isDenied: true }],
+    ['fd', isAllowed ? fd : { ...withDeniedLinks(fd), mode: 0o500, uid: process.seenBy(viewer).uid }],
+    ['ns', isAllowed ? ns : withDeniedLinks(ns)],
+    ['root', isAllowed ? linkInto(process, '/', viewer) : deniedLink()],
   ];
 }
 

@@ -22,7 +22,7 @@ export const ls: Program = async (process, args) => {
   const { files } = process;
   const sorted = operands.toSorted();
   const line = (name: string, node: FileNode): string => {
-    const target = node.kind === 'link' && flags.has('l') ? ` -> ${node.target}` : '';
+    const target = node.kind === 'link' && node.target && flags.has('l') ? ` -> ${node.target}` : '';
     return flags.has('l') ? `${longEntry(node, flags.has('h'), process.sim.now)} ${name}${target}` : name;
   };
   const show = async (path: string): Promise<void> => {
@@ -332,6 +332,7 @@ const resolve =
   async (process, args) =>
     forEachOperand(process, readOptions(args, 'fen').operands, async (_, path) => {
       const { path: real, node } = process.files.find(path, { follow: follow || args.includes('-f') });
+      if (node.kind === 'link' && node.leadsTo === 'EACCES') throw new Errno('EACCES');
       await process.print(`${node.kind === 'link' ? node.target : real}\n`);
     });
 

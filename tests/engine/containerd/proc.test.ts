@@ -1,0 +1,57 @@
+/** What /proc/PID shows of another container. */
+import { beforeAll, expect, test } from 'vitest';
+import { Cluster } from '#engine';
+
+const POD = `apiVersion: v1
+kind: Pod
+metadata: {name: app}
+spec:
+  shareProcessNamespace: true
+  volumes: [{name: data, emptyDir: {}}]
+  containers:
+  - name: target
+    image: busybox
+    workingDir: /data
+    command: [sh, -c, 'echo hi > note; echo $$$$ > /dev/shm/pid; sleep 999']
+    securityContext: {readOnlyRootFilesystem: true}
+    volumeMounts: [{name: data, mountPath: /data}]
+  - {name: root, image: busybox, command: [sleep, '999']}
+  - {name: user, image: busybox, command: [sleep, '999'], securityContext: {runAsUser: 1000}}
+  - {name: weaker, image: busybox, command: [sleep, '999'], securityContext: {capabilities: {drop: [KILL]}}}
+  - {name: tracer, image: busybox, command: [sleep, '999'], securityContext: {capabilities: {add: [SYS_PTRACE]}}}
+`;
+const DENIED = /Permission denied/;
+
+const cluster = new Cluster({ nodes: 1 });
+
+beforeAll(async () => {
+  await cluster.kubectl('apply -f -', { stdin: POD });
+  await cluster.until({ pod: 'app', condition: 'Ready' });
+});
+
+test.each([
+  ['root', 'cat $target/root/data/note $target/cwd/note', /^hi\nhi\n$/],
+  ['root', 'readlink $target/root $target/cwd', /^\/\n\/data\n$/],
+  ['root', 'cd $target/root/data; echo new > $target/cwd/new; cat new', /^new\n$/],
+  ['root', 'touch $target/root/etc/new', /Read-only file system/],
+  ['root', 'echo own > /proc/self/root/tmp/own; cat /tmp/own', /^own\n$/],
+  ['root', 'find $target -name note; echo done', /^done\n$/],
+  ['root', 'cat /proc/1/comm', /^pause\n$/],
+  ['root', 'echo hi > /proc/1/fd/1', DENIED],
+  ['root', 'cat /proc/1/environ', DENIED],
+  ['root', 'ls /proc/1/root/', DENIED],
+  ['root', 'readlink /proc/1/ns/net || echo failed', /^failed/],
+  ['user', 'ls $target/fd', DENIED],
+  ['user', 'echo hi > /dev/stdout', /^hi\n$/],
+  ['weaker', 'cat $target/root/data/note', DENIED],
+  ['tracer', 'echo hi > /proc/1/fd/1', /^$/],
+])('in the container %s: %s', async (container, line, expected) => {
+  const { stdout, stderr } = await cluster.kubectl(
+    `exec app -c ${container} -- sh -c 'target=/proc/$(cat /dev/shm/pid); ${line}'`,
+  );
+  expect(stdout + stderr).toMatch(expected);
+});
+
+test('a node sees the files of its containers', async () => {
+  expect((await cluster.ssh('node-1', 'cat /proc/*/root/data/note')).stdout).toContain('hi\n');
+});
