@@ -1,7 +1,7 @@
 /** The network of the machine in front of the cluster: its own ports, and what the nodes let in from outside. */
 import { localPorts } from '../kubectl/terminal/local-ports.ts';
 import { type ClusterNetwork, clusterNetwork } from '../linux/cluster-network.ts';
-import { ConnectionError, type HttpRequest, type NetworkNamespace } from '../linux/network.ts';
+import { ConnectionError, type HttpRequest, type Listener, type NetworkNamespace } from '../linux/network.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { seconds } from '../sim/time.ts';
 
@@ -15,7 +15,16 @@ export function clusterNetworkOf(sim: Simulation): Promise<ClusterNetwork> {
   return load();
 }
 
-export function workstationNetwork(sim: Simulation): NetworkNamespace {
+/** kubectl accepts a connection before it knows whether the Pod will, so all it can do then is hang up. */
+const hangsUp: Listener = {
+  tls: 'either',
+  http: () => {
+    throw new ConnectionError('reset');
+  },
+};
+
+/** @param complain shows the errors of a port-forward that runs in the background */
+export function workstationNetwork(sim: Simulation, complain?: (text: string) => void): NetworkNamespace {
   const ports = localPorts(sim);
   const isOwn = (address: string): boolean => address === ADDRESS || address.startsWith('127.');
   return {
@@ -28,7 +37,13 @@ export function workstationNetwork(sim: Simulation): NetworkNamespace {
       return address === undefined ? undefined : { name, addresses: [address] };
     },
     connect: async (address, port, wait) => {
-      const own = isOwn(address) ? await ports.get(port)?.() : undefined;
+      const accept = isOwn(address) ? ports.get(port) : undefined;
+      let isReset = false;
+      const own = await accept?.(({ stderr, wasAccepted }) => {
+        if (stderr) complain?.(stderr);
+        isReset = wasAccepted;
+      });
+      if (isReset) return hangsUp;
       const http = own?.http;
       // At the other end of a port-forward, a connection comes from the Pod itself.
       const fromHere = (request: HttpRequest): HttpRequest => ({ ...request, client: '127.0.0.1' });

@@ -106,7 +106,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   const group = new ProcessGroup({
     sim,
     files: new MountNamespace(sim, root, false),
-    network: workstationNetwork(sim),
+    network: workstationNetwork(sim, (text) => errors.write(text)),
     // Its programs are those of busybox.
     image: { repository: 'library/busybox', tag: 'latest' },
     // Scripts name interpreters such as /usr/bin/env, and all programs are in /bin here.
@@ -175,7 +175,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   history(sim).last = { exitCode, commandId: lastCommand()?.id };
   const after = filesAtHome(root);
   const written = Object.entries(after).filter(([name, text]) => files[name] !== text);
-  const removed = namesBefore.filter((name) => !(name in after));
+  const removed = namesBefore.filter((name) => !Object.hasOwn(after, name));
   // To kubectl, an empty variable is the same as one that `unset` has removed.
   for (const name of Object.keys(env)) if (runner.get(name) === undefined) environmentVariables.set(name, '');
   const set = [...environmentVariables, ...runner.variables].filter(

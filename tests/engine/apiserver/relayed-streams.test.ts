@@ -54,6 +54,16 @@ test.each([
   });
 });
 
+test('a stream outlasts its time limit if the silent node comes back before then', async () => {
+  const cluster = await running('nginx');
+  const command = cluster.kubectl("exec app -- sh -c 'sleep 90; echo done'");
+  await cluster.sleep('1s');
+  await cluster.setFaults([{ node: 'node-1' }]);
+  await cluster.sleep('5s');
+  await cluster.setFaults([]);
+  expect(await command).toMatchObject({ stdout: 'done\n', exitCode: 0 });
+});
+
 test('an idle server’s first lines survive a power failure, and a stopped containerd', async () => {
   for (const part of ['node-1', 'containerd/node-1']) {
     const cluster = await running('nginx');

@@ -20,7 +20,34 @@ test('curl reaches a Pod through port-forward, until the Pod is gone', async () 
   expect(await said('curl -s localhost:8080;')).toContain('Welcome to nginx!');
   expect(await said('logs web --tail 1')).toMatch(/^127\.0\.0\.1 .*"GET \/ /);
   await said('delete pod web');
+  expect(await said('curl -sS localhost:8080;')).toMatch(/sandbox.*lost connection to pod\ncurl: \(52\)/s);
   expect((await cluster.kubectl('curl localhost:8080;')).exitCode).toBe(7);
+});
+
+const REFUSED = /forwarding 9000 -> 8080: .*connection refused.*\nerror: lost connection to pod\n/;
+
+test('a port-forward to the wrong port shows its error once, and closes all its ports', async () => {
+  await said('port-forward web 9000:8080 9001:80');
+  expect(await cluster.kubectl('curl -s localhost:9000;')).toMatchObject({
+    exitCode: 52,
+    stderr: expect.stringMatching(REFUSED),
+  });
+  expect(await cluster.kubectl('curl -s localhost:9001;')).toMatchObject({ exitCode: 7, stderr: '' });
+});
+
+test('a port-forward in the foreground ends with the error', async () => {
+  const command = cluster.kubectl('port-forward web 9000:8080', { interruptAfter: '1m' });
+  await cluster.sleep('1s');
+  expect(await cluster.kubectl('curl -s localhost:9000;')).toMatchObject({ exitCode: 52, stderr: '' });
+  expect(await command).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(REFUSED) });
+});
+
+test('cp suggests tar for the first link that it skips', async () => {
+  const { stderr } = await cluster.kubectl('cp web:/var/log/nginx logs');
+  expect(stderr.trimEnd().split('\n')).toEqual([
+    'warning: skipping symlink: "logs/access.log" -> "/dev/stdout" (consider using "kubectl exec -n "" "web" -- tar cf - "/var/log/nginx" | tar xf -")',
+    'warning: skipping symlink: "logs/error.log" -> "/dev/stderr"',
+  ]);
 });
 
 test("port-forward follows a Service's port to its target", async () => {

@@ -76,11 +76,15 @@ async function download(session: Session, from: Place, path: string): Promise<vo
   const entries = unpackTar(stdout);
   if (!entries) throw new CommandError('unexpected EOF');
   const prefix = absolute(from.path, '').replace(/\/$/, '');
+  let advice = ` (consider using "kubectl exec -n ${quote(from.namespace ?? '')} ${quote(from.pod ?? '')} -- tar cf - ${quote(from.path)} | tar xf -")`;
   for (const { name, kind, text } of entries) {
     const inside = absolute(name, '');
     if (!`${inside}/`.startsWith(`${prefix}/`)) throw new CommandError('tar contents corrupted');
     const target = path + inside.slice(prefix.length);
-    if (kind === 'link') session.stderr += `warning: skipping symlink: ${quote(target)} -> ${quote(text)}\n`;
+    if (kind === 'link') {
+      session.stderr += `warning: skipping symlink: ${quote(target)} -> ${quote(text)}${advice}\n`;
+      advice = '';
+    }
     if (kind !== 'file') continue;
     if (target === '.' || filesAt(session, target).some(([rest]) => rest))
       throw new CommandError(`open ${target}: is a directory`);

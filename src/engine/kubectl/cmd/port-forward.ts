@@ -6,6 +6,7 @@ import type { Pod, Service } from '../../api/generated/core-v1.ts';
 import { Channel } from '../../sim/channel.ts';
 import { type FlagSpecs, type Flags, quote } from '../command-line/flags.ts';
 import { CommandError, usageError } from '../errors/errors.ts';
+import { klogText } from '../errors/klog.ts';
 import { wrapped } from '../errors/printed-error.ts';
 import { objectNamed, podsOf } from '../resource/pod-targets.ts';
 import { accept } from '../rest/media-types.ts';
@@ -13,6 +14,8 @@ import { upgrade } from '../rest/upgrade.ts';
 import type { Session } from '../session.ts';
 import { type LocalServer, listen, PORT_MAX } from '../terminal/local-ports.ts';
 import { showStream } from '../terminal/streaming.ts';
+
+const LOST = 'lost connection to pod';
 
 export const portForwardFlags: FlagSpecs = {
   address: { kind: 'strings', initial: 'localhost' },
@@ -47,13 +50,32 @@ export async function portForward(session: Session): Promise<void> {
   let isLost = false;
   const output = new Channel<OutputPiece>(sim, 'a connection to forward');
   const stays = !isProcess && interruptAfter !== undefined;
+  /** What the command has printed since it went into the background. */
+  let unseen = '';
+  const lose = (logged = ''): void => {
+    if (isLost) return;
+    isLost = true;
+    if (stays) session.stderr += logged;
+    else unseen = `${logged}error: ${LOST}\n`;
+    output.close();
+  };
   for (const { local, remote } of pairs) {
-    const port: number = listen(sim, local, async () => {
+    const port: number = listen(sim, local, async (onFailure) => {
       if (stays && !output.closed)
         output.send({ stream: 'stdout', text: `Handling connection for ${port}\n` });
       const connection = isLost ? undefined : await forwarder.connect(remote);
       if (connection && 'listener' in connection) return connection.listener;
-      isLost = true;
+      if (connection) {
+        const err = quote(`an error occurred forwarding ${port} -> ${remote}: ${connection.error}`);
+        lose(
+          connection.error === LOST
+            ? ''
+            : klogText(session, 'E', 'portforward.go:522', `"Unhandled Error" err=${err}`),
+        );
+        forwarder.close?.();
+      }
+      onFailure?.({ stderr: unseen, wasAccepted: connection !== undefined });
+      unseen = '';
       return undefined;
     });
     for (const host of hosts) session.stdout += `Forwarding from ${host}:${port} -> ${remote}\n`;
@@ -64,16 +86,13 @@ export async function portForward(session: Session): Promise<void> {
     isLost = true;
     output.close();
   };
-  forwarder.onLost = () => {
-    isLost = true;
-    output.close();
-  };
+  forwarder.onLost = () => lose();
   if (stays)
     await showStream(session, { output, close }, (text) => {
       session.stdout += text;
     });
   else if (!isProcess) session.stderr += "The port stays open, so you don't need a second terminal.\n";
-  if (isLost && !session.interrupted) throw new CommandError('lost connection to pod');
+  if (isLost && !session.interrupted) throw new CommandError(LOST);
 }
 
 function hostsOf(flags: Flags): string[] {

@@ -7,8 +7,12 @@ type Severity = 'I' | 'W' | 'E' | 'F';
 
 /** Writes to stderr like klog, Kubernetes' logger. `place` is a file and line in the real kubectl's source. */
 export function klog(session: Session, severity: Severity, place: string, message: string): void {
+  session.stderr += klogText(session, severity, place, message);
+}
+
+export function klogText(session: Session, severity: Severity, place: string, message: string): string {
   const now = rfc3339Micro(session.environment.sim.now);
-  session.stderr += `${severity}${now.slice(5, 7)}${now.slice(8, 10)} ${now.slice(11, 26)}       1 ${place}] ${message}\n`;
+  return `${severity}${now.slice(5, 7)}${now.slice(8, 10)} ${now.slice(11, 26)}       1 ${place}] ${message}\n`;
 }
 
 /** Logs if `-v` is at least `level`. */

@@ -11,8 +11,16 @@ export interface LocalServer {
   readonly http?: (request: TextRequest, wait?: Wait) => TextResponse | Promise<TextResponse>;
 }
 
+/** Why a connection through a port-forward got no answer. */
+interface Failure {
+  /** What kubectl has printed in the background, for the terminal to show. */
+  readonly stderr: string;
+  /** Whether kubectl was still listening, so that the client could connect. */
+  readonly wasAccepted: boolean;
+}
+
 /** Makes a connection. Resolves with undefined if nothing answers. */
-type Accept = () => Promise<LocalServer | undefined>;
+type Accept = (onFailure?: (failure: Failure) => void) => Promise<LocalServer | undefined>;
 
 export const PORT_MAX = 65_535;
 /** Where Linux begins when a program asks for any port. */
