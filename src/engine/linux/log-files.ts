@@ -18,12 +18,28 @@ export function missingLogError(disk: Directory, path: string): string {
 
 export interface LogLine {
   readonly time: string;
+  readonly stream: string;
   /** Without its line break. */
   readonly text: string;
+  /** Whether the container printed no line break after it. */
+  readonly isPartial: boolean;
 }
 
 export const logLinesIn = (log: string): LogLine[] =>
-  Array.from(log.matchAll(/^(\S+) std(?:out|err) F (.*)$/gm), ([, time = '', text = '']) => ({ time, text }));
+  Array.from(
+    log.matchAll(/^(\S+) (stdout|stderr) ([FP]) ([^\n]*)/gm),
+    ([, time = '', stream = '', tag, text = '']) => ({ time, stream, text, isPartial: tag === 'P' }),
+  );
+
+/** Returns a function that formats a log's lines, in order. Only the first part of a split line gets a timestamp. */
+export function logFormatter(hasTimestamps: boolean): (line: LogLine) => string {
+  let isNewLine = true;
+  return ({ time, text, isPartial }) => {
+    const prefix = hasTimestamps && isNewLine ? `${time} ` : '';
+    isNewLine = !isPartial;
+    return `${prefix}${text}${isPartial ? '' : '\n'}`;
+  };
+}
 
 /** What the trace keeps of a log file. */
 export interface LogSummary {

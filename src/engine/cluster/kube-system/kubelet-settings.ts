@@ -34,7 +34,7 @@ const simulatedFlags = [
   ...'bootstrap-kubeconfig cluster-dns config kubeconfig maximum-dead-containers-per-container'.split(' '),
 ];
 const SIMULATED_SETTING =
-  /^(clusterDNS\.\d+|containerRuntimeEndpoint|singleProcessOOMKill|staticPodPath|authentication\.x509\.clientCAFile)$/;
+  /^(clusterDNS\.\d+|containerLogMax(Files|Size)|containerRuntimeEndpoint|singleProcessOOMKill|staticPodPath|authentication\.x509\.clientCAFile)$/;
 
 /** Throws a StartError if the kubelet would exit. */
 export function readSettings(kubelet: Kubelet, args: readonly string[], layout: Layout): KubeletSettings {

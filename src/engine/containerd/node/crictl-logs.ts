@@ -1,8 +1,7 @@
 /** `crictl logs`, which reads a container's log file from the node's disk. */
-import { missingLogError } from '../../linux/log-files.ts';
+import { type LogLine, logFileAt, logFormatter, logLinesIn, missingLogError } from '../../linux/log-files.ts';
 import { type Micros, micros, parseDuration, parseRfc3339, rfc3339 } from '../../sim/time.ts';
 import { UsageError } from '../../userland/options.ts';
-import { linesOf } from '../../userland/program.ts';
 import { logPathOf } from '../tasks/container-log.ts';
 import { type Command, withId } from './crictl-command.ts';
 import { countIn, lastOf } from './tool-flags.ts';
@@ -19,23 +18,29 @@ export const logs: Command = {
       throw new UsageError(`previous terminated container ${name} not found`);
     if (task.log && !files.exists(path)) throw new UsageError(missingLogError(files.root, path));
     const since = timeIn(flags.get('since') ?? '', node.sim.now);
-    const read = (): string[] => (files.exists(path) ? linesOf(files.read(path, user)) : []);
-    const print = async (lines: readonly string[]): Promise<void> => {
+    const read = (): LogLine[] => logLinesIn(files.exists(path) ? files.read(path, user) : '');
+    const format = logFormatter(flags.has('timestamps'));
+    const print = async (lines: readonly LogLine[]): Promise<void> => {
       for (const line of lines) {
-        const [, time = '', stream, text = ''] = /^(\S+) (\w+) \w (.*)/s.exec(line) ?? [];
-        if (time < since) continue;
-        const shown = flags.has('timestamps') ? `${time} ${text}` : text;
-        await (stream === 'stderr' ? process.complain(shown) : process.print(`${shown}\n`));
+        if (line.time < since) continue;
+        const text = format(line);
+        await (line.stream === 'stderr' ? process.errors.write(text, process.wait) : process.print(text));
       }
     };
     const tail = countIn(flags.get('tail') ?? '-1');
+    let file = logFileAt(files.root, path);
     let known = read();
     await print(tail < 0 ? known : lastOf(known, tail));
     while (flags.has('follow') && !isPrevious && task.state === 'CONTAINER_RUNNING') {
       await process.sleep('1s');
       const { length } = known;
-      known = read();
+      known = logLinesIn(file?.text ?? '');
       await print(known.slice(length));
+      const reopened = logFileAt(files.root, path);
+      if (!reopened || reopened === file) continue;
+      file = reopened;
+      known = read();
+      await print(known);
     }
     return '';
   },

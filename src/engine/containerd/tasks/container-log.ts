@@ -2,16 +2,23 @@
  * A container's log on the node's disk: each line with its time and stream. The kubelet reads it.
  * Source: kubernetes/design-proposals, kubelet-cri-logging; containerd 2.1, internal/cri/io/logger.go.
  */
+
+import { firstBytes, isLongerThan } from '../../api/encoding/utf8-length.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import { file, place, type RegularFile, writeText } from '../../linux/files.ts';
 import { logFileAt, loggedContainers } from '../../linux/log-files.ts';
 import { diskOf } from '../../linux/machine.ts';
 import type { Output } from '../../linux/streams.ts';
+import { notesOf, notSimulated } from '../../sim/notes.ts';
 import { type Micros, rfc3339Micro } from '../../sim/time.ts';
 import { type Node, nodeNameOf, type Task } from './task.ts';
 
-/** The kubelet rotates a log that's longer (`containerLogMaxSize`). */
-const LENGTH_MAX = 10 * 1_048_576;
+/** Protects the page's memory from a log that grows faster than the kubelet rotates it. */
+const LENGTH_MAX = 32 * 1_048_576;
+/** A longer line is split (`max_container_log_line_size`). */
+const LINE_BYTES_MAX = 16_384;
+/** containerd only measures an unfinished line when its read buffer is full. */
+const BUFFER_BYTES = 4_096;
 /** What fits into the two pipes between a container and containerd. */
 const UNREAD_LENGTH_MAX = 2 * 65_536;
 
@@ -67,8 +74,11 @@ export class ContainerLog {
       return;
     }
     const lines = (this.#rest[stream] + text).split('\n');
-    this.#rest[stream] = lines.pop() ?? '';
-    this.#add(stream, lines);
+    const unfinished = lines.pop() ?? '';
+    const entries = lines.flatMap((line) => entriesOf(line.replace(/\r$/, ''), 'F'));
+    const { parts, rest } = splitLine(unfinished, LINE_BYTES_MAX + BUFFER_BYTES - 1);
+    this.#rest[stream] = rest;
+    this.#add(stream, [...entries, ...parts]);
   }
 
   /** containerd is back. The lines that have waited for it get the current time. */
@@ -89,18 +99,40 @@ export class ContainerLog {
   /** Writes out any unfinished last lines. */
   end(): void {
     for (const stream of ['stdout', 'stderr'] as const) {
-      if (this.#rest[stream]) this.#add(stream, [this.#rest[stream]]);
+      if (this.#rest[stream]) this.#add(stream, entriesOf(this.#rest[stream], 'P'));
       this.#rest[stream] = '';
     }
   }
 
-  #add(stream: string, lines: readonly string[]): void {
-    if (lines.length === 0) return;
+  #add(stream: string, entries: readonly string[]): void {
+    if (entries.length === 0) return;
     const now = this.#now();
     const time = rfc3339Micro(now).replace('Z', '000Z');
-    const text = lines.map((line) => `${time} ${stream} F ${line}\n`).join('');
-    if (this.#file.text.length > LENGTH_MAX)
-      this.#file.text = this.#file.text.slice(-LENGTH_MAX / 2).replace(/^.*\n/, '');
+    const text = entries.map((entry) => `${time} ${stream} ${entry}\n`).join('');
+    if (this.#file.text.length > LENGTH_MAX) {
+      this.#file.text = this.#file.text.slice(-LENGTH_MAX / 2).replace(/^[^\n]*\n/, '');
+      notesOf(this.#node.sim).add(
+        notSimulated('log files of more than 32 MiB', 'Their oldest lines are dropped here.'),
+      );
+    }
     writeText(this.#file, text, now);
   }
+}
+
+/** An entry's tag is F if a line break follows it, and P (partial) otherwise. */
+function entriesOf(line: string, lastTag: 'F' | 'P'): string[] {
+  const { parts, rest } = splitLine(line, LINE_BYTES_MAX);
+  return [...parts, `${lastTag} ${rest}`];
+}
+
+/** Takes partial entries from the start of a line, until the rest is short enough. */
+function splitLine(line: string, restBytesMax: number): { parts: string[]; rest: string } {
+  const parts: string[] = [];
+  let rest = line;
+  while (isLongerThan(rest, restBytesMax)) {
+    const part = firstBytes(rest, LINE_BYTES_MAX);
+    parts.push(`P ${part}`);
+    rest = rest.slice(part.length);
+  }
+  return { parts, rest };
 }

@@ -176,8 +176,12 @@ async function follow(session: Session, log: Log, query: StringMap): Promise<voi
 async function print(session: Session, { pod, container }: Log, query: StringMap): Promise<void> {
   const { flags } = session;
   const prefix = flags.on('prefix') || flags.on('all-pods') ? `[pod/${pod.metadata.name}/${container}] ` : '';
+  let isNewLine = true;
   const show = (text: string): void => {
-    session.stdout += prefix ? text.replace(/[^\n]*\n|[^\n]+$/g, (line) => prefix + line) : text;
+    session.stdout += prefix
+      ? text.replace(/[^\n]*\n|[^\n]+$/g, (line, at) => (at > 0 || isNewLine ? prefix + line : line))
+      : text;
+    if (text) isNewLine = text.endsWith('\n');
   };
   try {
     const options = { query: { container, ...query }, client: 'stream' } as const;

@@ -51,7 +51,7 @@ function shareOf(pod: ReadonlyPod | undefined): number {
 const lastLines = (log: string): string =>
   (log.match(/[^\n]*\n/g) ?? [])
     .slice(-LOG_LINES_MAX)
-    .map((line) => line.replace(/^\S+ \S+ F /, ''))
+    .map((line) => line.replace(/^\S+ \S+ (?:F |P ([^\n]*)\n)/, '$1'))
     .join('');
 
 /** Returns one character for each byte of the text's UTF-8. */

@@ -33,7 +33,9 @@ export async function removeContainers(
   for (const { id, logPath } of containers)
     await attempt(async () => {
       await context.sim.inStep(21, () => context.cri.call('RemoveContainer', { containerId: id }));
-      removeFromDisk(context, logPath);
+      const { entries } = makeDirectories(context.disk, parentOf(logPath));
+      // The names of rotated logs start with the log's name.
+      for (const name of entries.keys()) if (name.startsWith(baseName(logPath))) entries.delete(name);
     });
 }
 

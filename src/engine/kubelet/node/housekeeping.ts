@@ -9,7 +9,7 @@ import { reportDisksInUse } from '../volumes/attached-disks.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { evictionManager } from './eviction.ts';
 import { collectGarbage } from './garbage-collection.ts';
-import { reopenMissingLogs } from './log-manager.ts';
+import { rotateLogs } from './log-manager.ts';
 import { heartbeat } from './node-lease.ts';
 import { checkNetwork } from './node-status.ts';
 
@@ -38,7 +38,7 @@ export function keepHouse(context: WorkerContext): void {
       if (worker.allocation.canGoOn) worker.update('sync');
       await rotateToken(context, worker.pod);
     }
-    await reopenMissingLogs(context);
+    await rotateLogs(context);
   });
 }
 

@@ -1,8 +1,11 @@
 /** Reads a container's log file, as `kubectl logs` asks. Source: k8s.io/cri-client/pkg/logs/logs.go, 1.36.4. */
+
 import type { OutputPiece, OutputStream } from '../../api/client/pod-streams.ts';
+import { firstBytes, utf8Length } from '../../api/encoding/utf8-length.ts';
 import {
   type LogLine,
   logFileAt,
+  logFormatter,
   loggedContainers,
   logLinesIn,
   missingLogError,
@@ -35,16 +38,35 @@ export function readLog(
     emit('log.read', { ...source, sent: 0 });
     return missingLogError(disk, source.path);
   }
-  const show = ({ time, text }: LogLine): string =>
-    `${query.timestamps === 'true' ? `${time} ` : ''}${text}\n`;
+  const writer = new LogWriter(query);
   const all = logLinesIn(file?.text ?? '');
-  const lines = chosen(all, sim, query);
-  const text = lines
-    .map(show)
-    .join('')
-    .slice(0, Number(query.limitBytes ?? Number.POSITIVE_INFINITY));
-  emit('log.read', { ...source, log: summaryOf(all), sent: text.match(/.*\n|.+/g)?.length ?? 0 });
-  return query.follow === 'true' ? follow(kubelet, source.path, lines, show, isRunning) : text;
+  const pieces = chosen(all, sim, query)
+    .map((line) => writer.format(line))
+    .filter(Boolean);
+  emit('log.read', { ...source, log: summaryOf(all), sent: pieces.length });
+  return query.follow === 'true' ? follow(kubelet, source.path, pieces, writer, isRunning) : pieces.join('');
+}
+
+/** Formats the lines of one response, up to its `limitBytes`. */
+class LogWriter {
+  readonly #format: (line: LogLine) => string;
+  #bytesLeft: number;
+
+  constructor({ timestamps, limitBytes }: Query) {
+    this.#format = logFormatter(timestamps === 'true');
+    this.#bytesLeft = Number(limitBytes ?? Number.POSITIVE_INFINITY);
+  }
+
+  get isFull(): boolean {
+    return this.#bytesLeft <= 0;
+  }
+
+  format(line: LogLine): string {
+    const text = this.#format(line);
+    const allowed = firstBytes(text, this.#bytesLeft);
+    this.#bytesLeft -= utf8Length(text);
+    return allowed;
+  }
 }
 
 // region: chosen-lines
@@ -65,13 +87,14 @@ const STATE_CHECK = '1s';
 function follow(
   { sim, disk }: KubeletCore,
   path: string,
-  first: readonly LogLine[],
-  show: (line: LogLine) => string,
+  first: readonly string[],
+  writer: LogWriter,
   isRunning: () => Promise<boolean>,
 ): OutputStream {
   const output = new Channel<OutputPiece>(sim, 'lines of a log');
-  const send = (line: LogLine): void => output.send({ stream: 'stdout', text: show(line) });
-  for (const line of first) send(line);
+  const send = (text: string): void => output.send({ stream: 'stdout', text });
+  for (const text of first) send(text);
+  if (writer.isFull) output.close();
   let log = logFileAt(disk, path);
   let read = log?.text.length ?? 0;
   const more = (): void => {
@@ -79,7 +102,10 @@ function follow(
     if (log.text.length < read) read = 0;
     const text = log.text.slice(read);
     read = log.text.length;
-    for (const line of logLinesIn(text)) send(line);
+    for (const line of logLinesIn(text)) {
+      send(writer.format(line));
+      if (writer.isFull) close();
+    }
   };
   const close = (): void => {
     log?.readers?.delete(more);
