@@ -1,4 +1,6 @@
 /** `test` and `[`. Source: POSIX.1-2024, XCU test. */
+
+import { ownValue } from '../api/own-value.ts';
 import { type FileNode, nodeAt, sizeOf } from '../linux/files.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 
@@ -38,7 +40,7 @@ function not(process: LinuxProcess, rest: string[]): boolean {
     rest.shift();
     return !not(process, rest);
   }
-  const compare = binary[rest[1] ?? ''];
+  const compare = ownValue(binary, rest[1] ?? '');
   if (compare && rest.length > 2) {
     const [left = '', , right = ''] = rest.splice(0, 3);
     return compare(left, right);
@@ -53,7 +55,7 @@ function not(process: LinuxProcess, rest: string[]): boolean {
   const node = nodeAt(process.files.root, process.path(operand), {
     follow: first !== '-L' && first !== '-h',
   });
-  return node !== undefined && (unary[first]?.(node) ?? true);
+  return node !== undefined && (ownValue(unary, first)?.(node) ?? true);
 }
 
 function number(text: string): number {

@@ -41,7 +41,7 @@ export async function jq(process: LinuxProcess): Promise<number> {
         await process.complain('jq: invalid JSON text passed to --argjson');
         return 2;
       }
-    } else if (long[word]) letters.add(long[word]);
+    } else if (Object.hasOwn(long, word) && long[word]) letters.add(long[word]);
     else if (/^-[a-zA-Z]+$/.test(word)) for (const letter of word.slice(1)) letters.add(letter);
     else operands.push(word);
   }

@@ -10,6 +10,7 @@ import { entriesOf, NumberText } from '../../api/go-json/json-values.ts';
 import { type GoType, packageOf } from '../../api/go-types/go-types.ts';
 import { groupVersion } from '../../api/group-version.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { badRequest, type StatusError } from '../../api/status.ts';
 import type { ExpectedKind, Fail } from './codec.ts';
 
@@ -55,7 +56,7 @@ const schemes: Readonly<Record<string, string>> = {
 };
 
 export const unregistered = (actual: ExpectedKind, { group }: ExpectedKind): string =>
-  `no kind "${actual.kind}" is registered for version "${groupVersion(actual)}" in scheme "${schemes[group] ?? 'pkg/api/legacyscheme/scheme.go:30'}"`;
+  `no kind "${actual.kind}" is registered for version "${groupVersion(actual)}" in scheme "${ownValue(schemes, group) ?? 'pkg/api/legacyscheme/scheme.go:30'}"`;
 
 export function unconvertible({ name }: GoType, { group, version, kind }: ExpectedKind): string {
   return `converting (${name}) to (${packageOf(group, version) ?? group}.${kind}): unknown conversion`;

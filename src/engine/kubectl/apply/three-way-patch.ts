@@ -17,7 +17,7 @@ export function threeWayPatch(original: unknown, modified: unknown, current: unk
 
 function patchOf(original: Json, modified: Json, current: Json, schema: PatchSchema): Json {
   const patch: Record<string, unknown> = {};
-  for (const key of Object.keys(original)) if (!(key in modified)) patch[key] = null;
+  for (const key of Object.keys(original)) if (!Object.hasOwn(modified, key)) patch[key] = null;
   for (const [key, wanted] of Object.entries(modified)) {
     const [before, now] = [original[key], current[key]];
     if (isJsonObject(wanted) && isJsonObject(now)) {
@@ -41,7 +41,8 @@ const unions = ['strategy', 'volumes', 'resourceClaims'];
 
 function withRetainKeys(key: string, patch: Json, modified: Json, current: Json, schema: PatchSchema): Json {
   const kept = Object.keys(modified).filter((name) => modified[name] !== null);
-  const matters = Object.keys(patch).length > 0 || Object.keys(current).some((name) => !(name in modified));
+  const matters =
+    Object.keys(patch).length > 0 || Object.keys(current).some((name) => !Object.hasOwn(modified, name));
   return unions.includes(key) && schema.isTyped && kept.length > 0 && matters
     ? { $retainKeys: kept.sort(), ...patch }
     : patch;
@@ -104,7 +105,7 @@ function patchList(
 export function patchesConflict(left: unknown, right: unknown, schema: PatchSchema): boolean {
   if (!isJsonObject(left) || !isJsonObject(right)) return !deepEqual(left, right);
   return Object.keys(left).some((key) => {
-    if (!(key in right) || key.startsWith('$')) return false;
+    if (!Object.hasOwn(right, key) || key.startsWith('$')) return false;
     const [ours, theirs, mergeKey] = [left[key], right[key], schema.mergeKey(key)];
     const differ = (a: unknown, b: unknown): boolean => patchesConflict(a, b, schema.below(key));
     if (!mergeKey || !Array.isArray(ours) || !Array.isArray(theirs)) return differ(ours, theirs);

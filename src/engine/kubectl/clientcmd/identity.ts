@@ -3,6 +3,7 @@
 import { TransportError } from '../../api/client/transport-error.ts';
 import { base64 } from '../../api/encoding/base64.ts';
 import { fromBase64, textOrBytes } from '../../api/encoding/base64-text.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { klog, verbose } from '../errors/klog.ts';
@@ -113,7 +114,7 @@ const removedProviders: Readonly<Record<string, { readonly plugin: string; reado
 };
 
 function providedToken({ name = '', config }: NonNullable<AuthInfo['auth-provider']>): string {
-  const { plugin, page } = removedProviders[name] ?? {};
+  const { plugin, page } = ownValue(removedProviders, name) ?? {};
   if (plugin)
     throw new CommandError(
       `The ${name} auth plugin has been removed.\nPlease use the ${plugin} kubectl/client-go credential plugin instead.\nSee ${page} for further details`,

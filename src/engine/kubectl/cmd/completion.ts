@@ -7,6 +7,7 @@
 import type { ObjectLister } from '../../api/client/object-lister.ts';
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { kubeconfig } from '../clientcmd/kubeconfig.ts';
 import { type FlagHelp, flagsOf } from '../help/flag-help.ts';
 import { subcommands } from '../help/help.ts';
@@ -169,7 +170,7 @@ function valuesOf(flag: string, asked: CompletionRequest): readonly Completion[]
   if (flag === '--container') return containersOf(asked);
   if (flag === '--output')
     return outputFormats.filter((name) => line.command === 'get' || !/^custom|wide/.test(name)).map(plain);
-  return (fixedValues[flag] ?? []).map(plain);
+  return (ownValue(fixedValues, flag) ?? []).map(plain);
 }
 
 const plain = (text: string): Completion => ({ text });
@@ -208,7 +209,7 @@ function argumentsOf(asked: CompletionRequest): readonly Completion[] {
   }
   if (/^config (use|set|rename|delete)-context$/.test(command))
     return args.length === 0 ? [plain(kubeconfig.context)] : [];
-  const own = ofSomeKinds[command.replace(/^rollout .*/, 'rollout …')];
+  const own = ownValue(ofSomeKinds, command.replace(/^rollout .*/, 'rollout …'));
   if (own && args.length === 0)
     return typed.includes('/') ? slashed(asked) : own.map((word) => asKind(findType(word)));
   if (command === 'taint' && args.length === 0) return [plain('nodes')];

@@ -72,7 +72,7 @@ async function change(session: Session, field: Field): Promise<void> {
     const before = info.object.metadata[field] ?? {};
     const writes = dryRun !== 'client' && !flags.on('list') && !flags.on('local');
     for (const key of field === 'labels' && writes ? wanted.removed : []) {
-      if (!(key in before)) session.stdout += `label ${quote(key)} not found.\n`;
+      if (!Object.hasOwn(before, key)) session.stdout += `label ${quote(key)} not found.\n`;
     }
     if (!flags.on('overwrite')) refuseOverwrites(before, wanted.changes, field);
     const changes = differencesOf(before, wanted);
@@ -97,7 +97,7 @@ async function change(session: Session, field: Field): Promise<void> {
 /** Source: `updateDataChangeMsg`. A label counts as added if it wasn't there or had another value. */
 function outcomeOf(before: StringMap, { changes, removed }: Pairs): string {
   const adds = Object.keys(changes).some((key) => before[key] !== changes[key]);
-  const removes = removed.some((key) => key in before);
+  const removes = removed.some((key) => Object.hasOwn(before, key));
   if (adds) return removes ? 'modified' : 'labeled';
   return removes ? 'unlabeled' : 'not labeled';
 }
@@ -122,14 +122,14 @@ function labelPairs(words: readonly string[]): Pairs {
     if (errors.length > 0) throw new CommandError(`invalid label value: ${quote(word)}: ${errors.join(';')}`);
     changes[key] = value;
   }
-  if (removed.some((key) => key in changes))
+  if (removed.some((key) => Object.hasOwn(changes, key)))
     throw new CommandError('can not both modify and remove a label in the same command');
   return { changes, removed };
 }
 
 function annotationPairs(words: readonly string[]): Pairs {
   const pairs = parsePairs(words, 'annotation', true);
-  const both = pairs.removed.filter((key) => key in pairs.changes);
+  const both = pairs.removed.filter((key) => Object.hasOwn(pairs.changes, key));
   if (both.length > 0)
     throw new CommandError(
       `can not both modify and remove the following annotation(s) in the same command: ${both.join(', ')}`,
@@ -139,7 +139,7 @@ function annotationPairs(words: readonly string[]): Pairs {
 
 function refuseOverwrites(before: StringMap, changes: StringMap, field: Field): void {
   const clashes = Object.keys(changes).filter(
-    (key) => key in before && before[key] !== changes[key] && key !== CHANGE_CAUSE,
+    (key) => Object.hasOwn(before, key) && before[key] !== changes[key] && key !== CHANGE_CAUSE,
   );
   if (clashes.length === 0) return;
   const texts = clashes.map((key) => `'${key}' already has a value (${before[key]})`);
@@ -154,7 +154,7 @@ function refuseOverwrites(before: StringMap, changes: StringMap, field: Field): 
 function differencesOf(before: StringMap, { changes, removed }: Pairs): Record<string, string | null> {
   const entries = [
     ...Object.entries(changes).filter(([key, value]) => before[key] !== value),
-    ...removed.filter((key) => key in before).map((key): [string, null] => [key, null]),
+    ...removed.filter((key) => Object.hasOwn(before, key)).map((key): [string, null] => [key, null]),
   ];
   return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
 }

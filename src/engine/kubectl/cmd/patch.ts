@@ -2,6 +2,7 @@
 
 import { jsonIfValid } from '../../api/encoding/json-if-valid.ts';
 import { deepEqual, type KubeObject } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { applyMergePatch } from '../../api/patch/json-patch.ts';
 import { PatchError } from '../../api/patch/patch-error.ts';
 import { applyStrategicMergePatch } from '../../api/patch/strategic-merge.ts';
@@ -43,7 +44,7 @@ export async function patch(session: Session): Promise<void> {
   if (!text && !file)
     throw new CommandError('must specify --patch or --patch-file containing the contents of the patch');
   const type = flags.get('type').toLowerCase();
-  const contentType = contentTypes[type];
+  const contentType = ownValue(contentTypes, type);
   if (!contentType)
     throw new CommandError(`--type must be one of [json merge strategic], not ${quote(flags.get('type'))}`);
   const given = file ? textOf(session, file) : text;

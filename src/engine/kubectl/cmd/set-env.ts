@@ -3,6 +3,7 @@
 import { fromBase64, textOrBytes } from '../../api/encoding/base64-text.ts';
 import type { ConfigMap, EnvVar } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { invalidVariableName } from '../create/data-sources.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -163,7 +164,7 @@ async function resolve(session: Session, { metadata }: KubeObject, from: NonNull
   if (!reference) return field && metadata[field];
   const path = `/api/v1/namespaces/${metadata.namespace}/${secretKeyRef ? 'secrets' : 'configmaps'}/${reference.name}`;
   const { data } = await sendGet<ConfigMap>(session, path, { accept: accept.protobuf });
-  const value = data?.[reference.key];
+  const value = ownValue(data ?? {}, reference.key);
   return value && secretKeyRef ? textOrBytes(fromBase64(value)) : value;
 }
 

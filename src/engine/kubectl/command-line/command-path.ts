@@ -1,5 +1,6 @@
 /** Finds the command, such as `rollout status`, in a command line. Source: spf13/cobra, `Find`. */
 
+import { ownValue } from '../../api/own-value.ts';
 import { creatable } from '../create/creatable.ts';
 import { bareOf, type FlagSpecs } from './flags.ts';
 import { globalFlags } from './global-flags.ts';
@@ -45,7 +46,7 @@ export function verbIndex(words: readonly string[], globals: FlagSpecs): number 
     if (!word.startsWith('-') || word === '-') return at;
     if (word.includes('=')) continue;
     const spec = word.startsWith('--')
-      ? globals[word.slice(2)]
+      ? ownValue(globals, word.slice(2))
       : Object.values(globals).find((candidate) => candidate.short === word[1]);
     const takesNext = word.startsWith('--') || word.length === 2;
     if (takesNext && (!spec || bareOf(spec) === undefined)) at++;

@@ -1,4 +1,6 @@
 /** `kubectl create role`, `clusterrole` and their bindings. Source: k8s.io/kubectl/pkg/cmd/create/create_{role,clusterrole,rolebinding,clusterrolebinding}.go. */
+
+import { ownValue } from '../../api/own-value.ts';
 import type { Subject } from '../../api/types/rbac-v1.ts';
 import type { Json } from '../cmd/records.ts';
 import { listFlag } from '../cmd/shared-flags.ts';
@@ -144,12 +146,12 @@ const specialVerbs: Readonly<Record<string, readonly string[]>> = {
 };
 
 function resourceOf(word: string, verbs: readonly string[], types: readonly ResourceType[]) {
-  const isSpecial = verbs.some((verb) => specialVerbs[verb]?.includes(word));
+  const isSpecial = verbs.some((verb) => ownValue(specialVerbs, verb)?.includes(word));
   const [plural = '', group = ''] = word.split(/\.(.*)/s);
   if (plural === '*') return { group, plural };
   const found = isSpecial ? { group, plural } : findType(word, types);
   const full = found.group ? `${found.plural}.${found.group}` : found.plural;
-  const wrong = verbs.find((verb) => specialVerbs[verb]?.includes(full) === false);
+  const wrong = verbs.find((verb) => ownValue(specialVerbs, verb)?.includes(full) === false);
   if (wrong)
     throw new CommandError(`can not perform '${wrong}' on '${found.plural}' in group '${found.group}'`);
   return found;

@@ -3,6 +3,7 @@
  * Source: k8s.io/kubectl/pkg/explain/v2/templates/plaintext.tmpl.
  */
 
+import { ownValue } from '../../api/own-value.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 
@@ -111,7 +112,7 @@ class Reader {
     if (name === undefined) return schema;
     const resolved = this.#resolved(schema);
     if (above.includes(resolved)) return undefined;
-    const property = resolved.properties?.[name];
+    const property = ownValue(resolved.properties ?? {}, name);
     if (property) return this.#field(property, rest);
     for (const inner of this.#inner(resolved)) {
       const found = this.#field(inner, path, [...above, resolved]);

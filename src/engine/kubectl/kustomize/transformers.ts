@@ -1,6 +1,7 @@
 /** What a kustomization changes in all its objects. Source: sigs.k8s.io/kustomize/api/internal/builtins. */
 
 import { isJsonObject } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { CommandError } from '../errors/errors.ts';
 import { changeStrings, mapsAt } from './field-paths.ts';
 import type { Kustomization } from './kustomization.ts';
@@ -48,7 +49,7 @@ export function addLabels(
     if (!includeSelectors) continue;
     if (kind === 'Service' || kind === 'ReplicationController') add(pairs, ['spec'], 'selector');
     else if ([...scalable, 'DaemonSet'].includes(kind)) add(pairs, ['spec/selector'], 'matchLabels');
-    add(pairs, optionalSelectors[kind] ?? [], 'matchLabels', false);
+    add(pairs, ownValue(optionalSelectors, kind) ?? [], 'matchLabels', false);
   }
   add(commonAnnotations ?? {}, ['', ...templatesOf(kind)], 'metadata/annotations');
 }

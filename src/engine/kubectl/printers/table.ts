@@ -84,7 +84,7 @@ export function tableLines(table: Table, options: TableOptions): string[][] {
         (index) =>
           (table.columnDefinitions[index]?.format === 'name' ? options.prefix : '') + cellText(cells[index]),
       ),
-      ...options.labelColumns.map((label) => labels[label] ?? ''),
+      ...options.labelColumns.map((label) => (Object.hasOwn(labels, label) && labels[label]) || ''),
       ...(options.showLabels ? [labelsText(labels)] : []),
     ];
   });

@@ -2,6 +2,8 @@
  * How nginx answers a request. It picks a `server` and a `location`, and then returns a text, asks another server, or
  * reads a file. Source: nginx 1.30, ngx_http_core_module.
  */
+
+import { ownValue } from '../../api/own-value.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import { absolutePath } from '../../linux/files.ts';
 import type { HttpRequest, HttpResponse } from '../../linux/network.ts';
@@ -249,7 +251,7 @@ function fileAt(scope: Scope, uri: string): LocationResponse | string {
       status: error.code === 'EACCES' ? 403 : 404,
       error: `open() "${file}" failed (${error.number}: ${error.message})`,
     };
-  const type = types[file.split('.').pop() ?? ''] ?? defaultType(scope);
+  const type = ownValue(types, file.split('.').pop() ?? '') ?? defaultType(scope);
   return { status: 200, body: read(), headers: { 'Content-Type': type, 'Accept-Ranges': 'bytes' } };
 }
 

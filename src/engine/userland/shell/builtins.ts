@@ -1,5 +1,6 @@
 /** The shell's own commands: those that change the shell, or need to know it. Source: POSIX.1-2024, XCU 2.15. */
 
+import { ownValue } from '../../api/own-value.ts';
 import { Errno, nodeAt } from '../../linux/files.ts';
 import { Interrupted } from '../../linux/process.ts';
 import { SIG_IGN, SIGTERM, signalNames, signalNumber } from '../../linux/signals.ts';
@@ -160,7 +161,7 @@ function set(shell: ShellState, args: readonly string[]): number {
     const [sign, ...letters] = rest.shift() as string;
     for (const letter of letters) {
       const name = letter === 'o' ? (rest.shift() ?? '') : letter;
-      shell.options[sign === '-' ? 'add' : 'delete'](optionLetters[name] ?? name);
+      shell.options[sign === '-' ? 'add' : 'delete'](ownValue(optionLetters, name) ?? name);
     }
   }
   if (rest.length > 0) shell.positional = rest.slice(Number(rest[0] === '--'));
@@ -253,7 +254,7 @@ async function wait(shell: ShellState, [pid]: readonly string[]): Promise<number
 async function which(shell: ShellState, names: readonly string[]): Promise<number> {
   let status = 0;
   for (const name of names) {
-    if (builtins[name] || shell.functions.has(name)) await shell.process.print(`${name}\n`);
+    if (ownValue(builtins, name) || shell.functions.has(name)) await shell.process.print(`${name}\n`);
     else status ||= await shell.runProgram(shell.process.fork({ argv: ['which', name] }));
   }
   return status;
