@@ -229,6 +229,7 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     expect(docker.containers()).toHaveLength(11);
 
     const { port: PORT } = new URL(url);
+    expect(server.output()).toContain(`In kubeconfig.yaml, change 8080 to ${PORT}.`);
     const env = { ...options.env, PORT };
     const second = await runToEnd(process.execPath, [join(options.folder, 'serve.ts'), '--docker'], { env });
     expect(second).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('set PORT to another') });

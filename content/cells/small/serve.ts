@@ -92,6 +92,8 @@ process.on('unhandledRejection', (error) =>
 );
 
 console.log(`Listening at http://${HOST}:${port}`);
+if (port !== 8080)
+  console.log(`In kubeconfig.yaml, change 8080 to ${port}.`);
 console.log(HOW_TO_USE);
 startParts(
   store,
