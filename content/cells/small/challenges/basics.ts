@@ -15,12 +15,14 @@ export const needsGpu = {
 
 /** This comes before each stage's own judge, which relies on it. */
 export const misplaced: Judge = ({ writes }) => {
-  for (const { before, after, objects } of writes) {
+  for (const { before, after, objects, revision } of writes) {
     const node = ofKind('Node', objects).find((each) => nameOf(each) === nodeOf(after));
     if (!after || !node || nodeOf(before)) continue;
     const went = `${nameOf(after)} went to ${nameOf(node)}`;
-    if (roomOn(node, ofKind('Pod', objects)) <= 0) return `${went}, which was full. A node still needs room.`;
-    if (!hasLabels(node, after.spec?.nodeSelector)) return `${went}, which its nodeSelector rules out.`;
+    if (roomOn(node, ofKind('Pod', objects)) <= 0)
+      return { revision, words: `${went}, which was full. A node still needs room.` };
+    if (!hasLabels(node, after.spec?.nodeSelector))
+      return { revision, words: `${went}, which its nodeSelector rules out.` };
   }
   return undefined;
 };

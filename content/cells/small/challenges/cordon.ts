@@ -1,26 +1,26 @@
 import type { Scenario } from '../driver/play.ts';
-import { namesOf, ofKind, type Seen } from '../driver/seen.ts';
-import { hasLabels, type KubeObject } from '../objects.ts';
+import { type Finding, namesOf, ofKind, type Seen } from '../driver/seen.ts';
+import { hasLabels } from '../objects.ts';
 import { roomOn } from '../scheduling.ts';
 import { needsGpu } from './basics.ts';
-import { BEFORE_THE_CHALLENGE, isRunning, nameOf, nodeOf, removedIn } from './pods.ts';
+import { BEFORE_THE_CHALLENGE, isRunning, nameOf, nodeOf, removalsIn } from './pods.ts';
 
 const NODES = ['node-1', 'node-2'];
 
 const run = (number: number): string => `kubectl run nginx-${number} --image nginx`;
 
-const boundIn = ({ writes }: Seen): KubeObject[] =>
-  writes.flatMap(({ before, after }) => (after && nodeOf(after) && !nodeOf(before) ? [after] : []));
-
-function brokenCordon(seen: Seen, cordoned: string[]): string | undefined {
+function brokenCordon(seen: Seen, cordoned: string[]): Finding {
+  const removed = (name: string): string =>
+    `Your cluster removed ${name}. A cordon only keeps new Pods off a node.`;
+  const [removal] = removalsIn(seen);
+  if (removal) return { revision: removal.revision, words: removed(nameOf(removal.pod)) };
   const nodes = namesOf(ofKind('Node', seen.objects));
-  const [removed] = [...namesOf(removedIn(seen)), ...NODES.filter((node) => !nodes.includes(node))];
-  if (removed) return `Your cluster removed ${removed}. A cordon only keeps new Pods off a node.`;
-  const stray = boundIn(seen).find((pod) => cordoned.includes(nodeOf(pod)));
-  return (
-    stray &&
-    `${nameOf(stray)} landed on ${nodeOf(stray)}, which is cordoned. If no other node has room, a Pod should wait.`
-  );
+  const missing = NODES.find((node) => !nodes.includes(node));
+  if (missing) return removed(missing);
+  for (const { before, after: pod, revision } of seen.writes)
+    if (pod && !nodeOf(before) && cordoned.includes(nodeOf(pod)))
+      return { revision, words: `${nameOf(pod)} landed on ${nodeOf(pod)}, which is cordoned.` };
+  return undefined;
 }
 
 function needlessWait({ pods, objects }: Seen, cordoned: string[]): string | undefined {
@@ -29,13 +29,12 @@ function needlessWait({ pods, objects }: Seen, cordoned: string[]): string | und
   );
   for (const pod of pods.filter((each) => !nodeOf(each))) {
     const node = open.find((each) => hasLabels(each, pod.spec?.nodeSelector));
-    if (node)
-      return `${nameOf(pod)} still waits, although ${nameOf(node)} isn’t cordoned, and has room. Pick the best of the nodes that a Pod can use.`;
+    if (node) return `${nameOf(pod)} still waits, although ${nameOf(node)} isn’t cordoned, and has room.`;
   }
   return undefined;
 }
 
-const judge = (seen: Seen, cordoned: string[]): string | undefined =>
+const judge = (seen: Seen, cordoned: string[]): Finding =>
   brokenCordon(seen, cordoned) ?? needlessWait(seen, cordoned);
 
 export function cordon(): Scenario {

@@ -10,10 +10,18 @@ export const isWeb = (pod: KubeObject): boolean => pod.kind === 'Pod' && hasLabe
 export const hasEnded = (pod: KubeObject): boolean =>
   ['Failed', 'Succeeded'].includes(pod.status?.phase ?? '');
 
-/** The Pods that the cluster deleted or ended, as they were before that write. */
-export const removedIn = ({ writes }: Seen): KubeObject[] =>
-  writes.flatMap(({ sender, before, after }) =>
-    sender !== 'kubectl' && before?.kind === 'Pod' && (!after || hasEnded(after)) ? [before] : [],
+interface Removal {
+  /** As it was before the write. */
+  readonly pod: KubeObject;
+  readonly revision: number;
+}
+
+/** The writes in which the cluster deleted or ended a Pod. */
+export const removalsIn = ({ writes }: Seen): Removal[] =>
+  writes.flatMap(({ sender, before, after, revision }) =>
+    sender !== 'kubectl' && before?.kind === 'Pod' && (!after || hasEnded(after))
+      ? [{ pod: before, revision }]
+      : [],
   );
 
 /** Says so unless the ReplicaSet web has that many Running Pods. */

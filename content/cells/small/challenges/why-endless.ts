@@ -8,7 +8,8 @@ import { nameOf, nodeOf } from './pods.ts';
 const isSame = (a: KubeObject | undefined, b: KubeObject | undefined): boolean =>
   a !== undefined && b !== undefined && changesBetween(a, b) === '';
 
-export function whyEndless(entries: Entry[]): string | undefined {
+/** @param rule says which Pods to delete */
+export function whyEndless(entries: Entry[], rule = ''): string | undefined {
   const stop = entries.findIndex((entry) => entry.kind === 'error');
   const error = entries[stop];
   if (error?.kind !== 'error' || !/^Stopped after \d+ writes/.test(error.bug.message)) return undefined;
@@ -25,5 +26,5 @@ export function whyEndless(entries: Entry[]): string | undefined {
   const file = PARTS.find(({ title }) => title === sender)?.file;
   if (!file || !pod || deletions.length < 5) return undefined;
   const where = nodeOf(pod) ? `on ${nodeOf(pod)}` : 'without a node';
-  return `${file} keeps deleting new Pods, so your cluster never comes to rest. The last one was ${nameOf(pod)}, with the image ${pod.spec?.containers?.[0]?.image}, ${where}. Its replacement would be no different, so keep such a Pod.`;
+  return `${file} keeps deleting new Pods, so your cluster never comes to rest. The last one was ${nameOf(pod)}, with the image ${pod.spec?.containers?.[0]?.image}, ${where}. Its replacement would be no different. ${rule}`.trim();
 }

@@ -16,14 +16,18 @@ const CHARS_MAX = 400_000;
 
 /** The parts, in the order in which a Pod meets them. */
 export const PARTS: readonly Column[] = [
-  { title: 'controller', tone: 'server', file: 'reconcile.ts' },
+  {
+    title: 'controller',
+    tone: 'scheduler',
+    file: 'reconcile.ts',
+  },
   {
     title: 'scheduler',
     tone: 'scheduler',
     file: 'schedule.ts',
   },
   { title: 'kubelets', tone: 'kubelet' },
-  { title: 'custom', tone: 'server', file: 'custom.ts' },
+  { title: 'custom', tone: 'scheduler', file: 'custom.ts' },
 ];
 
 export function logOf(terminal: Terminal): StoreLog {

@@ -6,7 +6,11 @@ import {
   RANDOM_COMMANDS,
   type RandomRuns,
 } from './random-runs.ts';
-import { type Judge, tryCommands } from './seen.ts';
+import {
+  type Judge,
+  type Problem,
+  tryCommands,
+} from './seen.ts';
 import type { Check } from './store-log.ts';
 import { type Options, Terminal } from './terminal.ts';
 
@@ -57,14 +61,16 @@ export async function play(scenario: Scenario): Promise<void> {
     const batches = judgesEach
       ? lines.map((line) => [line])
       : [lines];
-    let problem: string | undefined;
+    let problem: Problem | undefined;
     for (const batch of batches)
       problem ??= await tryCommands(terminal, batch, judge);
     if (!problem) continue;
     const words =
-      scenario.explain?.(problem, entries()) ?? problem;
+      scenario.explain?.(problem.words, entries()) ??
+      problem.words;
     return terminal.show({
       folded,
+      wrongRevision: problem.revision,
       ...verdict(scenario, at, words),
     });
   }
@@ -76,7 +82,8 @@ export async function play(scenario: Scenario): Promise<void> {
       folded: random.setup.filter((line) =>
         line.startsWith('start'),
       ).length,
-      ...verdict(scenario, stages.length, failed.problem),
+      wrongRevision: failed.problem.revision,
+      ...verdict(scenario, stages.length, failed.problem.words),
     });
   // A short run that went well is shown whole.
   if (entries().length <= 12) folded = 0;

@@ -1,6 +1,10 @@
 /** Looks for a short run in which an answer breaks a rule. */
 import type { KubeObject } from '../objects.ts';
-import { type Judge, tryCommands } from './seen.ts';
+import {
+  type Judge,
+  type Problem,
+  tryCommands,
+} from './seen.ts';
 import { type Options, Terminal } from './terminal.ts';
 
 const RUNS = 4;
@@ -19,7 +23,7 @@ export interface RandomRuns {
 
 export interface FailedRun {
   terminal: Terminal;
-  problem: string;
+  problem: Problem;
   /** One for each command, up to the one that went wrong. */
   seeds: number[];
 }

@@ -19,8 +19,16 @@ export interface Seen {
   history: Typed[];
 }
 
-/** Says what's wrong, if anything is. */
-export type Judge = (seen: Seen) => string | undefined;
+export interface Problem {
+  words: string;
+  /** The write that broke a rule. The log marks its row. */
+  revision?: number;
+}
+
+/** What's wrong, if anything is. */
+export type Finding = Problem | string | undefined;
+
+export type Judge = (seen: Seen) => Finding;
 
 export const ofKind = (
   kind: string,
@@ -36,14 +44,14 @@ export async function tryCommands(
   terminal: Terminal,
   commands: string[],
   judge: Judge,
-): Promise<string | undefined> {
+): Promise<Problem | undefined> {
   let objects = terminal.store.list();
   const writes: SeenWrite[] = [];
   const refusals: Refusal[] = [];
   for (const command of commands) {
     const [line = '', by] = command.split('$ ').reverse();
     const { entries } = await terminal.type(line, by);
-    if (terminal.bug) return bugWords(terminal.bug);
+    if (terminal.bug) return { words: bugWords(terminal.bug) };
     for (const entry of entries) {
       if (entry.kind === 'refusal') refusals.push(entry);
       if (entry.kind !== 'write') continue;
@@ -54,11 +62,13 @@ export async function tryCommands(
     }
   }
   const pods = terminal.objects('Pod');
-  return judge({
+  const found = judge({
     writes,
     refusals,
     objects,
     pods,
     history: terminal.typed,
   });
+  if (!found) return undefined;
+  return typeof found === 'string' ? { words: found } : found;
 }

@@ -86,6 +86,8 @@ export interface StoreLog {
   folded: number;
   /** What went wrong at the last command. */
   problem?: string | undefined;
+  /** The write that the problem is about. */
+  wrongRevision?: number | undefined;
   nodes: ShownNode[];
   /** The Pods that are on none of those nodes. */
   waiting: ShownPod[];

@@ -1,7 +1,7 @@
 import { node } from '../driver/manifests.ts';
 import { play } from '../driver/play.ts';
 import type { Choose } from '../driver/random-runs.ts';
-import { namesOf, ofKind, type Seen } from '../driver/seen.ts';
+import { type Finding, namesOf, ofKind, type Seen } from '../driver/seen.ts';
 import { hasLabels, type KubeObject, type Labels } from '../objects.ts';
 import { roomOn } from '../scheduling.ts';
 
@@ -23,18 +23,25 @@ const fitting = (pod: KubeObject, objects: KubeObject[]) =>
     .filter(({ room }) => room > 0)
     .sort((a, b) => b.room - a.room);
 
-function brokenRule({ writes, refusals, pods, objects }: Seen): string | undefined {
-  for (const { sender, before, after: pod, objects: earlier } of writes) {
+function brokenRule({ writes, refusals, pods, objects }: Seen): Finding {
+  for (const { sender, revision, before, after: pod, objects: earlier } of writes) {
     if (sender !== 'scheduler') continue;
-    if (!before || !pod) return 'Your scheduler created or deleted a Pod. It may only bind them.';
+    if (!before || !pod)
+      return { revision, words: 'Your scheduler created or deleted a Pod. It may only bind them.' };
     const went = `${pod.metadata.name} went to ${pod.spec?.nodeName}`;
     const nodes = fitting(pod, earlier);
     const [best] = nodes;
     const picked = nodes.find(({ name }) => name === pod.spec?.nodeName);
     if (!picked || !best)
-      return `${went}, where it doesn't fit. A node needs room, and every label in the Pod's nodeSelector.`;
+      return {
+        revision,
+        words: `${went}, where it doesn't fit. A node needs room, and every label in the Pod's nodeSelector.`,
+      };
     if (picked.room < best.room)
-      return `${went}, which had room for ${picked.room}, while ${best.name} had room for ${best.room}. Compare the candidates by their room.`;
+      return {
+        revision,
+        words: `${went}, which had room for ${picked.room}, while ${best.name} had room for ${best.room}. Compare the candidates by their room.`,
+      };
   }
   if (refusals.some(({ sender }) => sender === 'scheduler'))
     return 'Your scheduler bound a Pod that already had a node. Call api.bind once, for the best node.';

@@ -36,8 +36,7 @@ export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onD
   const verdict = outcome && challengeVerdict(outcome);
   const isOld = sheet.kind === 'check' && sheet.text !== cell.text.value;
   const scroller = useRef<HTMLElement>(null);
-  // A check goes wrong at its last command.
-  useLayoutEffect(() => void scroller.current?.scrollTo(0, scroller.current.scrollHeight), [outcome]);
+  useLayoutEffect(() => showProblem(scroller.current), [outcome]);
   let headline = sheet.kind === 'check' ? 'Checking…' : `Our solution changes ${challenge.solutionFile}.`;
   if (sheet.kind === 'ending') headline = 'You’ve solved all three challenges.';
   let footer =
@@ -89,6 +88,13 @@ export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onD
       </footer>
     </>
   );
+}
+
+/** Scrolls to the write that failed the check, or else to the last command. */
+function showProblem(log: HTMLElement | null): void {
+  if (!log) return;
+  const row = log.querySelector('[data-wrong]')?.getBoundingClientRect();
+  log.scrollBy(0, row ? row.top - log.getBoundingClientRect().top - log.clientHeight / 2 : log.scrollHeight);
 }
 
 /** The build has colored the solution, in a template. */

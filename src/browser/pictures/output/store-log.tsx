@@ -112,6 +112,7 @@ function CommandRows({ log, before, command, at, onRemove, onLine, drawNote }: C
           row={brief(row)}
           writer={log.columns[row.column]}
           isNew={isNew(row)}
+          isWrong={row.revision !== undefined && row.revision === log.wrongRevision}
           onLine={onLine}
         />
       ))}
@@ -125,11 +126,12 @@ interface RowProps extends Pick<ErrorActions, 'onLine'> {
   readonly row: Row;
   readonly writer: Column | undefined;
   readonly isNew: boolean;
+  readonly isWrong: boolean;
 }
 
 const signs = { refusal: '✗', log: '›', error: '!' } as const;
 
-function LogRow({ row, writer, isNew, onLine }: RowProps): VNode {
+function LogRow({ row, writer, isNew, isWrong, onLine }: RowProps): VNode {
   const { kind, revision, column, words, object, detail, admission, file, line, tone = writer?.tone } = row;
   // In the browser, the objects of a long log would slow down every key.
   const [hasObject, setHasObject] = useState(typeof document === 'undefined');
@@ -144,6 +146,7 @@ function LogRow({ row, writer, isNew, onLine }: RowProps): VNode {
           {words}
         </span>
         {isNew && <span class="visually-hidden"> (new with your edit)</span>}
+        {isWrong && <span class="visually-hidden"> (the check fails here)</span>}
         {admission && (
           <small class="admission">
             {' '}
@@ -170,7 +173,9 @@ function LogRow({ row, writer, isNew, onLine }: RowProps): VNode {
   if (!useContext(RowsCanOpen) || !object) return <div class={classes}>{cells}</div>;
   return (
     <details onToggle={() => setHasObject(true)}>
-      <summary class={classes}>{cells}</summary>
+      <summary class={classes} data-wrong={isWrong || undefined}>
+        {cells}
+      </summary>
       {hasObject && <pre>{toYaml(object)}</pre>}
     </details>
   );
