@@ -1,5 +1,5 @@
 /** Says which tests belong to a source file, a step or a program, for `npm test -- PATH`. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { escaped, root } from './counts.ts';
 import { namedAfter, nearestTests } from './mirror.ts';
@@ -58,9 +58,33 @@ export function belongingTo(path: string, testFiles: readonly string[]): Belongi
   if (/^(?:content|docs)\b|\.md$/.test(path)) return ofContent(path, testFiles);
   if (!/^(?:src|scripts|tests)\b(?!\/e2e)/.test(path)) return undefined;
   const own = /\.\w+$/.test(path) ? namedAfter(path, testFiles) : [];
-  const near = testFiles.filter((file) => file.endsWith('.test.ts') && imports(file, path));
-  if (own.length === 0) near.push(...nearestTests(path, testFiles));
-  return { own, near };
+  const near = [...testsAround(path, testFiles), ...testsOfImporters(path, testFiles)];
+  return { own, near: [...new Set(near)].filter((file) => !own.includes(file)) };
+}
+
+/** The tests that import a path, and those that are named after it or its folder. */
+const testsAround = (path: string, testFiles: readonly string[]): string[] => [
+  ...testFiles.filter((file) => file.endsWith('.test.ts') && imports(file, path)),
+  ...nearestTests(path, testFiles),
+];
+
+/** With more files than this, a selection is no longer quick. */
+const INDIRECT_TESTS_MAX = 50;
+
+/** Many files are only tested through a file that imports them. The importers with the fewest tests come first. */
+function testsOfImporters(path: string, testFiles: readonly string[]): string[] {
+  if (namedAfter(path, testFiles).length > 0) return [];
+  const groups = globSync('{src,scripts}/**/*.{ts,tsx}', { cwd: root })
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => imports(file, path))
+    .map((importer) => testsAround(importer, testFiles))
+    .sort((a, b) => a.length - b.length);
+  let found: string[] = [];
+  for (const group of groups) {
+    const more = [...new Set([...found, ...group])];
+    if (more.length <= INDIRECT_TESTS_MAX) found = more;
+  }
+  return found;
 }
 
 function ofStep(step: string, path: string, testFiles: readonly string[]): Belonging {
@@ -96,7 +120,7 @@ function ofContent(path: string, testFiles: readonly string[]): Belonging {
   };
 }
 
-function imports(testFile: string, path: string): boolean {
-  const specifier = posix.relative(posix.dirname(testFile), path);
-  return read(testFile).includes(specifier.startsWith('.') ? `'${specifier}'` : `'./${specifier}'`);
+function imports(importer: string, path: string): boolean {
+  const specifier = posix.relative(posix.dirname(importer), path);
+  return read(importer).includes(specifier.startsWith('.') ? `'${specifier}'` : `'./${specifier}'`);
 }

@@ -92,6 +92,10 @@ function selectedPlan(command: Command, selection: Selection, hasBrowser: boolea
     all('sweeps'),
     name === undefined ? cases : `^(?=.*(?:${cases})).*(?:${name})`,
   );
+  if (sources.length > 0)
+    left.push(
+      'This was a selection of tests, and others may also use your file. To run them all: npm test, and npm run test:slow.',
+    );
   if (isQuick) left.push('Left for npm run test:slow with the same path: the nearby tests tagged "slow".');
   for (const step of all('step'))
     left.push(`To build the book and try the step in a browser: npm test -- each-step -t '\\(${step}\\)'`);

@@ -8,6 +8,8 @@ const files = testFiles();
 test.each([
   ['src/engine/kubectl/run.ts', 'near', 'engine/kubectl/kubectl'],
   ['src/engine/kubectl', 'near', 'engine/kubectl/kubectl'],
+  ['src/engine/apiserver/decoding/timeout.ts', 'near', 'engine/apiserver/request-deadline'],
+  ['src/runtime/sandbox/node/server.ts', 'near', 'runtime/simulated-node'],
   ['scripts/up-to-date.ts', 'own', 'scripts/up-to-date'],
   ['tests/content/up-front.ts', 'near', 'content/cells'],
   ['content/steps/score.mdx', 'own', 'browser/pictures/close-ups/score'],
