@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { satteri } from '@astrojs/markdown-satteri';
 import mdx from '@astrojs/mdx';
 import sitemap from '@astrojs/sitemap';
@@ -73,11 +72,6 @@ export default defineConfig({
   devToolbar: { enabled: false },
   vite: {
     plugins: [shortPreloads, noLazyStyles],
-    define: {
-      'import.meta.env.WEBCONTAINERS_UNTRIED': /^Never run\.\r?$/m.test(
-        readFileSync('docs/runtimes.md', 'utf8'),
-      ),
-    },
     build: {
       // light-dark() came with Safari 17.5: for these, the style sheets get another way to say the same.
       cssTarget: buildTargets,

@@ -1,7 +1,8 @@
 /**
  * `npm run smoke:webcontainer [-- ADDRESS]`: runs the checks of the book's page /check-webcontainers/ on the real service,
  * which no test can reach. ADDRESS is a published site, or a local server that's running; without it, the book is built
- * and served. The result goes into docs/runtimes.md. Exits with 0 only if every check passed.
+ * and served. The report goes into docs/runtimes.md, and the outcome into smoke-result.json, which the book reads.
+ * Exits with 0 only if every check passed.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -53,6 +54,8 @@ async function main(): Promise<void> {
   const { report, hasPassed } = await smokeTest(await browser.newPage(), site);
   const file = resolve(root, 'docs/runtimes.md');
   writeFileSync(file, withSmokeResult(readFileSync(file, 'utf8'), report));
+  const outcome = hasPassed ? 'passed' : 'failed';
+  writeFileSync(resolve(root, 'src/runtime/webcontainer/smoke-result.json'), `{ "outcome": "${outcome}" }\n`);
   console.log(report);
   await browser.close();
   await server?.close();

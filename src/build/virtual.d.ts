@@ -27,8 +27,6 @@ declare module 'sucrase/dist/parser/tokenizer/types.js' {
 
 interface ImportMetaEnv {
   readonly PUBLIC_WEBCONTAINER_KEY?: string;
-  /** From astro.config.mjs. */
-  readonly WEBCONTAINERS_UNTRIED?: boolean;
   readonly PUBLIC_DEFAULT_RUNTIME?: string;
 }
 

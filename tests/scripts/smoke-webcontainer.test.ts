@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { siteAt, withSmokeResult } from '../../scripts/smoke-webcontainer.ts';
+import { noteFor } from '../../src/runtime/webcontainer/untried-note.ts';
 
 const docs = readFileSync(resolve(import.meta.dirname, '../../docs/runtimes.md'), 'utf8');
 
@@ -23,4 +24,10 @@ test.each([
   ['example.org/playground', 'https://example.org/'],
 ])('the address %s', (address, site) => {
   expect(siteAt(address)).toBe(site);
+});
+
+test('the book only drops its warning after a test that passed', () => {
+  expect(noteFor('untried')).toContain('haven’t tried');
+  expect(noteFor('failed')).toContain('failed');
+  expect(noteFor('passed')).toBe('');
 });
