@@ -89,6 +89,8 @@ async function mount(
   await container.mount(fileTree(texts));
   if (part !== 'commands') return;
   // Mounted files have no mode of their own. If they don't need one, the command may fail.
-  const marked = await container.spawn('chmod', ['+x', ...commands.map((command) => `bin/${command}`)]);
-  await marked.exit;
+  await container
+    .spawn('chmod', ['+x', ...commands.map((command) => `bin/${command}`)])
+    .then(({ exit }) => exit)
+    .catch(() => {});
 }

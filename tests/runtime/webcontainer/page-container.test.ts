@@ -67,3 +67,12 @@ test('an internal error is told, and a restart brings a new container', async ()
   expect(await again).toBe(client.booted[1]);
   expect(states.at(-1)).toEqual({ kind: 'running' });
 });
+
+test('the commands are mounted even if chmod can’t be spawned', async () => {
+  const { projectContainer } = await import('../../../src/runtime/webcontainer/project.ts');
+  const mounting = projectContainer({ load: async () => '' }, ['commands']);
+  const spawn = vi.fn().mockRejectedValue(new Error('no such command'));
+  await client.answer((container) => Object.assign(container, { spawn }));
+  expect(await mounting).toBe(client.booted[0]);
+  expect(spawn).toHaveBeenCalledWith('chmod', expect.anything());
+});
