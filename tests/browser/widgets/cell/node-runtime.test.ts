@@ -115,3 +115,18 @@ test('typing follows Run into the container, but installs nothing', async () => 
   await type("import 'yam'; // A closed notice stays closed.");
   expect(wordsOf()).toBeUndefined();
 });
+
+test('while a shell is open, typing runs in the sandbox, and Run closes the shell', async () => {
+  const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
+  const runtimeOf = async (isPressed: boolean): Promise<string> =>
+    (await prepareNode(cell, wanted.signal, () => {}, isPressed))?.runtime?.kind ?? 'sandbox';
+  const started = start('node:os');
+  await client.answer();
+  await started;
+  const shell = new AbortController();
+  cell.store.runtimes.shell = shell;
+  expect(await runtimeOf(false)).toBe('sandbox');
+  expect(await runtimeOf(true)).toBe('webcontainer');
+  expect(shell.signal.aborted).toBe(true);
+  expect(await runtimeOf(false)).toBe('webcontainer');
+});
