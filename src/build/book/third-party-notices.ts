@@ -73,7 +73,8 @@ const opening = `This book contains the following works of others, under their l
 /** The folders of the packages that these modules belong to, by name. A package within another's folder is its own. */
 export function packagesOf(modules: Iterable<string>): string[] {
   const folders = [...modules].flatMap(
-    (id) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(id.replace(/^\0/, '')) ?? [],
+    (id) =>
+      /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(id.replace(/^\0/, '').replaceAll('\\', '/')) ?? [],
   );
   return [...new Set(folders)].sort((a, b) => (packageNameOf(a) < packageNameOf(b) ? -1 : 1));
 }

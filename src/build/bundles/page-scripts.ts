@@ -110,5 +110,8 @@ const LIBRARIES = /preload-helper|node_modules\/@?preact\//;
 
 export const scriptGroups: CodeSplittingGroup[] = Object.entries(filesByGroup).map(([name, files]) => ({
   name,
-  test: (id) => LIBRARIES.test(id) || files.some((file) => id.endsWith(`/src/${file}`)),
+  test(id) {
+    const path = id.replaceAll('\\', '/');
+    return LIBRARIES.test(path) || files.some((file) => path.endsWith(`/src/${file}`));
+  },
 }));

@@ -21,3 +21,12 @@ test('a notice has name, version and the text of the license', () => {
     /^idb \d+\.\d+\.\d+ \(ISC\)\n\nISC License[\s\S]+Permission to use/,
   );
 });
+
+test('packages are found in Windows paths, with either kind of slash', () => {
+  const modules = [
+    'C:\\a\\node_modules\\@preact\\signals\\index.js',
+    'C:\\a\\node_modules\\idb\\index.js',
+    'C:/a/node_modules/idb/util.js',
+  ];
+  expect(packagesOf(modules)).toEqual(['C:/a/node_modules/@preact/signals', 'C:/a/node_modules/idb']);
+});

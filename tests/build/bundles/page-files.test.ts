@@ -10,7 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { filesByGroup } from '../../../src/build/bundles/page-scripts.ts';
+import { filesByGroup, scriptGroups } from '../../../src/build/bundles/page-scripts.ts';
 import { PageStyles } from '../../../src/build/bundles/page-styles.ts';
 import { Preloads } from '../../../src/build/bundles/preloads.ts';
 
@@ -76,4 +76,11 @@ test('every file that a group of scripts names exists', () => {
       .flat()
       .filter((file) => !existsSync(join('src', file))),
   ).toEqual([]);
+});
+
+test.each([
+  ['C:\\book\\node_modules\\preact\\dist\\preact.js', 'base'],
+  ['C:\\book\\src\\browser\\state\\saved-work\\draft.ts', 'draft'],
+])('the Windows path %s is in the group %s', (id, name) => {
+  expect(scriptGroups.find((group) => typeof group.test === 'function' && group.test(id))?.name).toBe(name);
 });
