@@ -11,7 +11,8 @@ permissions:
 
 jobs:
   compare:
-    runs-on: ubuntu-latest
+    # The sysctl below is for this version.
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
@@ -28,5 +29,8 @@ jobs:
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci
       - run: npm run record -- tests/golden/recordings/api tests/golden/recordings/scheduler
+      - name: Pull the image for the Docker test, which is skipped without it
+        if: ${{ !cancelled() }}
+        run: docker pull nginx
       - if: ${{ !cancelled() }}
         run: npm run interop

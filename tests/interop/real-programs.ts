@@ -1,29 +1,20 @@
 /** Finds and runs the real programs of Kubernetes. programs/build.ts builds them. */
 import { execFile, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { cacheFolder } from './programs/cache.ts';
 
-const programFolders = (root: string | undefined): string[] =>
-  root ? [join(root, 'kube/bin'), join(root, 'sid/usr/bin')] : [];
+const programFolders = (root: string | undefined): string[] => (root ? [join(root, 'kube/bin')] : []);
 
 const findIn = (folders: readonly string[], name: string): string | undefined =>
   folders.map((folder) => join(folder, name)).find((path) => existsSync(path));
 
-/** A program in $ORACLE_DIR, or else one that we've built. */
+/** A program in $ORACLE_DIR/kube/bin, or else one that we've built. */
 export const preferredPathOf = (name: string): string | undefined =>
   findIn([...programFolders(process.env['ORACLE_DIR']), cacheFolder('bin')], name);
 
 export const pathOf = (name: string): string | undefined =>
-  preferredPathOf(name) ??
-  findIn(
-    [
-      ...programFolders(join(homedir(), '.cache/one-pod-oracle')),
-      ...(process.env['PATH'] ?? '').split(delimiter),
-    ],
-    name,
-  );
+  preferredPathOf(name) ?? findIn((process.env['PATH'] ?? '').split(delimiter), name);
 
 /** Why these programs can't be used, or undefined if they can. */
 export function whyUnavailable(...names: readonly string[]): string | undefined {

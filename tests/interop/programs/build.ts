@@ -1,5 +1,5 @@
 /** Builds the real programs, and our Go programs that import Kubernetes, unless they're in the cache. */
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, renameSync } from 'node:fs';
@@ -10,6 +10,7 @@ import { cacheFolder, wantedVersion } from './cache.ts';
 import { kubernetesSource } from './source.ts';
 
 const PROGRESS_MS = 20_000;
+const OLDEST_GO_MINOR = 26;
 
 /** A Go module doesn't name its commit. kubectl needs the release's, because its User-Agent is in the recordings. */
 const COMMITS: Readonly<Record<string, string>> = {
@@ -19,9 +20,11 @@ const COMMITS: Readonly<Record<string, string>> = {
 /** What this machine lacks for a build, or undefined if it lacks nothing. */
 export function whyCannotBuild(): string | undefined {
   if (process.platform !== 'linux') return 'Building Kubernetes needs Linux. A virtual machine will do.';
-  if (!pathOf('go'))
-    return 'Building Kubernetes needs Go 1.26 or later on the PATH. Get it at https://go.dev/dl/.';
-  return undefined;
+  const { stdout } = spawnSync('go', ['version'], { encoding: 'utf8' });
+  const minor = /\bgo1\.(\d+)/.exec(stdout ?? '')?.[1];
+  if (Number(minor) >= OLDEST_GO_MINOR) return undefined;
+  const found = minor ? `, and you have 1.${minor}` : '';
+  return `Building Kubernetes needs Go 1.${OLDEST_GO_MINOR} or later on the PATH${found}. Get it at https://go.dev/dl/.`;
 }
 
 /** Makes sure that `pathOf` finds these programs. If one can't be built, an installed one will do. */
