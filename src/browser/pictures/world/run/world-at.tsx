@@ -35,12 +35,14 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
   // The board takes the empty corner at the top. If that's too small for its most rows, the world moves down.
   const board = heightOf(Math.max(...film.stops.map((stop) => rowsOf(stop.census).length)));
   const top = Math.max(20, board - Math.max(0, (width * 0.56 - BOARD.width) * 0.5));
-  const { plots } = film.layout;
+  const { plots, end } = film.layout;
   const shot = [
     ...clusterShot(film.layout),
     [-310, -50, 0] as const,
     ...plots.map(({ at, depth }) => shifted(at, 60, depth + 50, -20)),
   ];
+  // A small map has no room for the edges of the land.
+  if (!isSmall) shot.push([-326, -78, 0], [end[0] - 24, end[1] - 24, 0], [-20, end[1] - 23, -24]);
   const camera = cameraOn(shot, {
     left: 4,
     top: Math.min(top, height / 3),
