@@ -9,8 +9,8 @@ export function showWhereWorkIs(port: string): void {
   };
   const remove = mount(
     <p class="other-port" role="status">
-      Missing your work? Your browser saved it for port {port}, and this book is on port {location.port}. To
-      get it back, ask your instructor to restart the server with --port {port}.{' '}
+      Missing your work? Your browser saved it for port {port}, and this book is on port {location.port}. It
+      comes back when the book’s server is restarted with --port {port}.{' '}
       <button type="button" onClick={close}>
         Close
       </button>
