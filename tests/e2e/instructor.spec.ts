@@ -11,6 +11,7 @@ test('the instructor’s pages are reached from the foot of a page, and lead to 
   await page.goto('');
   await page.getByRole('contentinfo').getByRole('link', { name: 'For instructors' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Teaching this book');
+  await expect(page.locator('main > nav [aria-current]')).toHaveText('Goals and agendas');
   const others = page.getByRole('navigation', { name: 'Instructor’s pages' });
   for (const name of ['Talking points', 'Questions', 'Bad networks', 'Solutions']) {
     await others.getByRole('link', { name }).click();
