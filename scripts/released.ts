@@ -10,6 +10,7 @@ import { basename, join } from 'node:path';
 import { builtIns } from '../src/build/book/built-ins.ts';
 import { fileOfCell } from '../src/build/book/card-files.ts';
 import { chapterSlugs } from '../src/build/book/chapters.ts';
+import { guides } from '../src/build/book/guides.ts';
 import { movedSources } from '../src/build/book/moved-sources.ts';
 import { publicSurface } from '../src/build/book/public-surface.ts';
 import { retiredPrograms } from '../src/build/book/retired.ts';
@@ -53,6 +54,7 @@ function pages(): string[] {
     ...chapterSlugs().map((name) => `${name}/`),
     ...[...coursePages, ...bookSteps()].map(({ path }) => path),
     ...textsIn('content/workshop').map((name) => (name === 'agenda' ? 'workshop/' : `workshop/${name}/`)),
+    ...guides.map(({ name }) => `guides/${name}/`),
     'source/',
     ...sources.map((path) => `source/${path}/`),
   ].map((path) => path.replace(/(^|\/)index\/$/, '$1'));

@@ -1,6 +1,7 @@
 import { defineCollection } from 'astro:content';
 import { glob } from 'astro/loaders';
 import { z } from 'astro/zod';
+import { guides } from './book/guides.ts';
 import { openingFrontmatter } from './book/openings.ts';
 
 /** A chapter's frontmatter. Which steps belong to it, the engine's list of steps says. */
@@ -32,6 +33,9 @@ export const collections = {
   course: defineCollection({
     loader: glob({ pattern: '*.mdx', base: 'content/course' }),
     schema: chapter.pick({ summary: true, needsEvidence: true }),
+  }),
+  guides: defineCollection({
+    loader: glob({ pattern: guides.map(({ name }) => `${name}.md`), base: 'docs' }),
   }),
   workbenches: defineCollection({
     loader: glob({ pattern: '*.mdx', base: 'content/workbenches' }),

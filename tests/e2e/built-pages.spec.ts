@@ -2,6 +2,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { guidePath, guides } from '../../src/build/book/guides.ts';
 import { builtPack, PACK_BYTES_MAX } from '../../src/build/workshop-pack/pack.ts';
 import { stepTitles } from '../../src/explain/step-titles.ts';
 import { lookups, pages, readersWay, stepPages } from './fixtures.ts';
@@ -85,6 +86,7 @@ test('every link within the book arrives', () => {
     'workshop/',
     'workshop/steps/',
     'workshop/questions/',
+    ...guides.map(({ name }) => guidePath(name)),
   ];
   const arrives = ({ pathname, hash }: URL): boolean =>
     existsSync(fileOf(pathname)) &&
@@ -101,6 +103,24 @@ test('every link within the book arrives', () => {
   expect(links.length).toBeGreaterThan(1_000);
   const broken = links.filter(({ to }) => !arrives(to));
   expect(broken.map(({ from, to }) => `${to.pathname}${to.hash}, linked from /${from}`)).toEqual([]);
+});
+
+test('each tool links to its guide', () => {
+  const guideByTool = {
+    'workbench/score/': 'scheduling',
+    'workbench/mutate/': 'admission',
+    'rehearsal/': 'rehearsal',
+    'why/': 'why',
+    'playground/': 'serve',
+    '8-small/your-cluster/': 'build-your-own',
+    'class/': 'class',
+    'mysteries/own/': 'mysteries',
+    'check-webcontainers/': 'deploy',
+  };
+  const unlinked = Object.entries(guideByTool).filter(
+    ([tool, name]) => !textOf(tool).includes(`../${guidePath(name)}`),
+  );
+  expect(unlinked).toEqual([]);
 });
 
 test('every released link to a part of a page still arrives', () => {

@@ -57,6 +57,8 @@ export const lookups = [
   'about/',
   'extras/',
   'glossary/',
+  'guides/',
+  'guides/cli/',
   'reference/',
   'reference/controllers/',
   'engine-tour/',

@@ -97,7 +97,7 @@ test('a step, the other pages and the footer have the same menu, which leads to 
     for (const place of [page.getByRole('contentinfo'), await openContents(page)])
       menus.push(await place.locator('.uses > div').allTextContents());
   }
-  const uses = [/^\s*Read/, /^\s*Try your own code/, /^\s*More/];
+  const uses = [/^\s*Read/, /^\s*Try your own code/, /^\s*Look up/, /^\s*More/];
   expect(menus[0]).toEqual(uses.map((use) => expect.stringMatching(use)));
   expect(menus).toEqual(Array(4).fill(menus[0]));
   await (await openContents(page)).getByRole('link', { name: /^Extras/ }).click();

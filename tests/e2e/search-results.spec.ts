@@ -42,6 +42,9 @@ const firsts: Readonly<Record<string, string>> = {
   'how is this different from docker run': '/glossary/#docker-run',
   'fix my pod': '/errors/',
   print: '/book/',
+  'offline copy': '/offline/',
+  'one-pod serve': '/guides/serve/',
+  'How do I write a mystery?': '/guides/mysteries/',
 };
 
 /** One of the first three results. */
@@ -70,6 +73,14 @@ test('each question finds the page that answers it', async ({ baseURL }) => {
     expect.soft((await search(question))[0], question).toBe(address);
   for (const [question, address] of Object.entries(earlies))
     expect.soft((await search(question)).slice(0, 3), question).toContain(address);
+});
+
+test('a Kubernetes term finds the guides, but never first', async ({ baseURL }) => {
+  const search = await searchAt(baseURL);
+  for (const term of ['webhook', 'extender', 'sandbox', 'preemption', 'failurePolicy']) {
+    const place = (await search(term)).findIndex((address) => address.startsWith('/guides/'));
+    expect.soft(place, term).toBeGreaterThan(0);
+  }
 });
 
 test('the reference comes last, and its list of types isn’t searched', async ({ baseURL }) => {

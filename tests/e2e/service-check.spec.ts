@@ -51,7 +51,7 @@ test('without the headers, the rest is skipped', async ({ page }) => {
     strictPort: false,
   });
   const { report } = await smokeTest(page, bare.url);
-  expect(report).toMatch(/two headers that this server doesn’t send.*\n.*docs\/deploy\.md/);
+  expect(report).toMatch(/two headers that this server doesn’t send.*\n.*the guide “Publish the book”/);
   expect(report.match(/^- skipped: /gm)).toHaveLength(11);
   await bare.close();
 });

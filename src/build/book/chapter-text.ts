@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import { coursePages } from '../../explain/course.ts';
 import { workbenches, workbenchPath } from '../../explain/workbenches.ts';
+import { guides } from './guides.ts';
 
 const sourceTag = /<EngineSource\s+path="([^"]*)"/g;
 const pageLink = /\]\((\/[^)]*|\.\.?\/[^)]*)\)/g;
@@ -44,6 +45,8 @@ function mistakeInLink(link: string, exists: (path: string) => boolean): string 
   if (!chapter) return `${link} isn't a page; write /3-handoff/score/ or /glossary/`;
   if (workbenches.some((each) => workbenchPath(each) === `${chapter}/${step}/`)) return undefined;
   if (coursePages.some(({ path }) => path === `${chapter}/${step}/`)) return undefined;
+  if (chapter === 'guides' && step)
+    return guides.some(({ name }) => name === step) ? undefined : `there's no page ${link}`;
   const file =
     step && /^\d+-/.test(chapter) ? `content/steps/${step}.mdx` : `content/chapters/${chapter}.mdx`;
   const files = [file, `src/build/pages/${chapter}.astro`, `src/build/pages/${chapter}/index.astro`];

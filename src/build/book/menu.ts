@@ -23,10 +23,19 @@ export const menu: readonly Use[] = [
     ],
   },
   {
+    title: 'Look up',
+    places: [
+      { path: 'guides/', name: 'Guides' },
+      { path: 'glossary/', name: 'Glossary' },
+      { path: 'errors/', name: 'Error messages' },
+    ],
+  },
+  {
     title: 'More',
     places: [
       { path: 'extras/', name: 'Extras', note: 'Tools and practice' },
       { path: 'your-work/', name: 'Your work' },
+      { path: 'offline/', name: 'Reading offline' },
       { path: 'workshop/', name: 'For instructors' },
     ],
   },

@@ -9,6 +9,7 @@ import type { AstroIntegration } from 'astro';
 import { close, createIndex } from 'pagefind';
 import { TEXT_BEGINS } from '../../browser/widgets/search/excerpt.ts';
 import { type Kind, normalizedName, unescaped } from '../../browser/widgets/search/ranking.ts';
+import { guidePath, guides } from '../book/guides.ts';
 import { type Entry, entriesIn } from '../book/search-entries.ts';
 
 /** Pages that repeat others or have wrong answers, what instructors say about them, and the engine's source: the reference finds that by its names. */
@@ -66,6 +67,7 @@ export async function writeIndex(root: string): Promise<number> {
 
 function kindOf(file: string, { anchor, title, page, searches }: Entry): Kind {
   if (references.test(file)) return 'reference';
+  if (guides.some(({ name }) => file.startsWith(guidePath(name)))) return 'guide';
   if (anchor === '') return /^Step \d+, /.test(title) ? 'step' : 'page';
   if (searches.length > 0 && /^Step \d+, /.test(page)) return 'step';
   if (file.startsWith('errors/')) return 'error';
@@ -74,9 +76,9 @@ function kindOf(file: string, { anchor, title, page, searches }: Entry): Kind {
 
 /** An entry as a page for pagefind. The search filters by its kind and its names. */
 function documentOf({ title, page, html, searches }: Entry, kind: Kind): string {
-  const names = new Set(
-    [title, ...searches].map((phrase) => normalizedName(unescaped(phrase))).filter(Boolean),
-  );
+  // A guide's heading, such as "webhook", must not come before the step about that term.
+  const phrases = kind === 'guide' && page ? [] : [title, ...searches];
+  const names = new Set(phrases.map((phrase) => normalizedName(unescaped(phrase))).filter(Boolean));
   return `<html lang="en"><body data-pagefind-meta="kind:${kind}" data-pagefind-filter="kind:${kind}">
     ${[...names].map((name) => `<i data-pagefind-filter="name:${name}"></i>`).join('')}
     <h1 data-pagefind-weight="${kind === 'step' ? 10 : 2}">${title}</h1>

@@ -8,7 +8,7 @@ const things = placedThings();
 
 test('the agendas add up, and all that the instructor’s pages name is in the book', () => {
   const read = (name: string) => readFileSync(`content/workshop/${name}.mdx`, 'utf8');
-  for (const name of ['agenda', 'class', 'steps', 'questions', 'network'])
+  for (const name of ['agenda', 'steps', 'questions', 'network'])
     expect(mistakesInWorkshop(`${name}.mdx`, read(name), things)).toEqual([]);
   expect([...read('agenda').matchAll(/<Agenda minutes=\{(\d+)\}/g)].map(([, minutes]) => minutes)).toEqual([
     '90',

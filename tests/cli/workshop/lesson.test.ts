@@ -15,8 +15,7 @@ const shop = exampleIn('docs/class.md');
 const titled = (title: string): string => shop.replace('The shop never starts', title);
 const broken = shop.replace('ready: 1', 'ready: soon');
 
-test('both guides have the same example, which starts unsolved and is solved by its fix', async () => {
-  expect(exampleIn('content/workshop/class.mdx')).toBe(shop);
+test('the guide’s example starts unsolved and is solved by its fix', async () => {
   const parsed = parseMystery(shop);
   if ('problems' in parsed) throw new Error(JSON.stringify(parsed.problems));
   expect((await rehearse(variantOf(parsed.mystery, 1))).flaws).toEqual([]);

@@ -56,14 +56,14 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
         return byWorker ? 'added by the service worker' : undefined;
       },
       advice:
-        'Serve the book over HTTPS, with the headers in docs/deploy.md. If your host can’t send them, open the Lab, add them with the service worker, and come back.',
+        'Serve the book over HTTPS, with the headers in the guide “Publish the book”. If your host can’t send them, open the Lab, add them with the service worker, and come back.',
       isNeeded: true,
     },
     {
       name: 'A WebContainer starts',
       run: async () => void (await pageContainer()),
       advice:
-        'If the message names your key, follow “WebContainers” in docs/deploy.md. Otherwise, turn off content blockers, and look for errors from stackblitz.com in your browser’s console.',
+        'If the message names your key, follow “WebContainers” in the guide “Publish the book”. Otherwise, turn off content blockers, and look for errors from stackblitz.com in your browser’s console.',
       isNeeded: true,
     },
     {

@@ -83,7 +83,8 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
           <a href="../one-pod.zip" download="one-pod.zip">
             download the book
           </a>
-          . Unzip it, run <code>node serve.mjs</code>, and open your file under “Your work”.
+          . Unzip it, run <code>node serve.mjs</code> with Node.js 22.18 or later, and open your file under
+          “Your work”.
         </p>
       )}
       {contents && <WorkList contents={contents} places={places} onRestore={restore} />}

@@ -19,7 +19,7 @@ export interface Pagefind {
     options: { filters: Filters },
   ): Promise<{ results: { data(): Promise<Result> }[] }>;
 }
-type Filters = { name: string } | { kind: Kind | { not: Kind } };
+type Filters = { name: string } | { kind: Kind | { none: Kind[] } };
 interface Result {
   url: string;
   content: string;
@@ -29,6 +29,9 @@ interface Result {
 const SHOWN_MAX = 12;
 /** How many of those places are kept for the reference. */
 const REFERENCE_PLACES = 2;
+/** The guides use Kubernetes' terms without teaching them, so they come after this many of the book's own results. */
+const BEFORE_GUIDES = 3;
+const GUIDE_PLACES = 3;
 const address = new URL(/* @vite-ignore */ '../pagefind/pagefind.js', import.meta.url).href;
 /** Steps are long and reference entries are short, so length hardly counts. Whole words count far more than parts. */
 const ranking = { pageLength: 0.1, termSimilarity: 5 };
@@ -77,11 +80,15 @@ export async function find(index: Pagefind, question: string): Promise<Found[]> 
 
 /** Finds the entries with all the words, and then those that lack one of them. */
 async function inBook(index: Pagefind, words: readonly string[]): Promise<Result[]> {
-  const found = new Map<string, Result>();
+  const withoutGuides: Filters = { kind: { none: ['guide', 'reference'] } };
+  const book = await withWords(index, words, withoutGuides);
+  const guides = await withWords(index, words, { kind: 'guide' });
+  const best = [...book.slice(0, BEFORE_GUIDES), ...guides.slice(0, GUIDE_PLACES)];
+  const found = new Map([...best, ...book, ...guides].map((result) => [result.url, result]));
   const fewer = words.length > 1 ? words.map((word) => words.filter((each) => each !== word)) : [];
-  for (const question of [words, ...fewer]) {
+  for (const question of fewer) {
     if (found.size >= SHOWN_MAX) break;
-    for (const result of await withWords(index, question, { kind: { not: 'reference' } }))
+    for (const result of await withWords(index, question, withoutGuides))
       if (!found.has(result.url)) found.set(result.url, result);
   }
   return [...found.values()];

@@ -1,7 +1,7 @@
 /** What the build and the search agree on, so that the right result comes first. */
 
 /** Results that are asked for by name come in this order. The reference always comes last. */
-export const kinds = ['error', 'step', 'glossary', 'page', 'reference'] as const;
+export const kinds = ['error', 'step', 'glossary', 'page', 'guide', 'reference'] as const;
 
 export type Kind = (typeof kinds)[number];
 

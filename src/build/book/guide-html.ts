@@ -1,0 +1,42 @@
+/**
+ * Adapts a rendered guide to the site. This isn't a Markdown plugin, because Astro caches rendered Markdown, and the
+ * links depend on the build's settings.
+ */
+import { posix } from 'node:path';
+import { guideFile, guidePath, guides } from './guides.ts';
+import { fileAddress } from './site.ts';
+
+interface Addresses {
+  /** The path of the book's title page. */
+  readonly base: string;
+  readonly repository?: string | undefined;
+}
+
+const fileLinks = /<a href="(?![a-z]+:|\/)([^"#]+)(#[^"]*)?"[^>]*>(.*?)<\/a>/gs;
+/** A page's path as inline code, such as `/why/`. Links match too, so that no link gets another inside it. */
+const pagePaths = /<a\b.*?<\/a>|<code>\/((?:[\w-]+\/)+)<\/code>/gs;
+
+/** Links to guides stay on the site. Links to other files lead to the repository, or become plain text without one. */
+export function withSiteLinks(html: string, { base, repository }: Addresses): string {
+  return html
+    .replace(fileLinks, (_link, target: string, hash: string | undefined, words: string) => {
+      const file = posix.join('docs', target);
+      const guide = guides.find(({ name }) => guideFile(name) === file);
+      const address = guide ? base + guidePath(guide.name) : repository && fileAddress(repository, file);
+      return address ? `<a href="${address}${hash ?? ''}">${words}</a>` : words;
+    })
+    .replace(pagePaths, (whole, path?: string) => (path ? `<a href="${base}${path}">${whole}</a>` : whole));
+}
+
+/**
+ * Leaves out the title, and wraps each `h2` and its text in a section, which the search lists as a result of its own.
+ * `oldAnchors` gives a section's second anchor by its first.
+ */
+export function inSections(html: string, oldAnchors: Readonly<Record<string, string>> = {}): string {
+  return html
+    .replace(/<h1\b.*?<\/h1>/s, '')
+    .replace(/<h2 id="([^"]+)">(.*?)(?=<h2 |$)/gs, (_part, id: string, rest: string) => {
+      const heading = Object.hasOwn(oldAnchors, id) ? `<h2 id="${oldAnchors[id]}">` : '<h2>';
+      return `<section id="${id}">${heading}${rest}</section>`;
+    });
+}
