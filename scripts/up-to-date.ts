@@ -2,12 +2,15 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { guideFile, guides } from '../src/build/book/guides.ts';
+import { packedPages } from '../src/build/workshop-pack/packed-docs.ts';
 
 /** Folders that a build doesn't read. All others count, so a new one does too. */
-const unread =
-  /^(?:\.astro|\.cache|\.ci|\.git|dist|docs\/(?!(?:mysteries|runtimes)\.md$).*|lib|node_modules|test-results|tests\/(?!golden$)[^/]*)$/;
+const unread = /^(?:\.astro|\.cache|\.ci|\.git|dist|lib|node_modules|test-results|tests\/(?!golden$)[^/]*)$/;
+/** The docs that are on the site or in the workshop pack. */
+const builtDocs = new Set([...guides.map(({ name }) => guideFile(name)), ...packedPages]);
 /** Files that a build reads beside the folders; a log that's written there changes nothing. */
-const configuration = /^(?:astro\.config|package|tsconfig|\.env)/;
+const configuration = /^(?:astro\.config|package|tsconfig|\.env|LICENSE$)/;
 /** Settings that a build takes from its surroundings. */
 const settings = /^(?:ONE_POD|PUBLIC)_/;
 const record = '.cache/built.json';
@@ -27,6 +30,7 @@ export function hashOfInputs(root: string, environment: NodeJS.ProcessEnv = proc
     for (const entry of entriesOf(join(root, folder))) {
       const path = folder ? `${folder}/${entry.name}` : entry.name;
       if (unread.test(path) || (!folder && entry.isFile() && !configuration.test(path))) continue;
+      if (folder === 'docs' && !builtDocs.has(path)) continue;
       if (entry.isDirectory()) read(path);
       else if (entry.isFile()) hash.update(`\0${path}\0`).update(readFileSync(join(root, path)));
     }

@@ -41,6 +41,14 @@ test('a build is up to date until something that it reads changes', () => {
   expect(isCurrent()).toBe(false);
 });
 
+test.each(['docs/serve.md', 'docs/kubelet.md', 'LICENSE'])(
+  'a change to %s, which is published, needs a new build',
+  (file) => {
+    write(file, 'another sentence');
+    expect(isCurrent()).toBe(false);
+  },
+);
+
 test('a build is out of date when one of its files is gone or changed, and not for one beside them', () => {
   write('dist/from-file/page.js', 'made later');
   expect(isCurrent()).toBe(true);

@@ -3,17 +3,19 @@ import { readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { readText } from '../book/read-text.ts';
 
-const pages = ['class', 'mysteries', 'kubectl', 'kubelet', 'kube-system'].map((name) => `docs/${name}.md`);
+export const packedPages = ['class', 'mysteries', 'kubectl', 'kubelet', 'kube-system'].map(
+  (name) => `docs/${name}.md`,
+);
 const EXAMPLES = 'content/mysteries';
 const localLinks = /\[([^\]]*)\]\((?![a-z]+:)([^)#\s]+)[^)]*\)/g;
 
 /** Text by path. A link to a file that isn't in the zip becomes plain text. */
 export function packedDocs(root: string): Record<string, string> {
-  const paths = [...pages, ...readdirSync(join(root, EXAMPLES)).map((name) => `${EXAMPLES}/${name}`)];
+  const paths = [...packedPages, ...readdirSync(join(root, EXAMPLES)).map((name) => `${EXAMPLES}/${name}`)];
   const isPacked = (path: string): boolean => path === EXAMPLES || paths.includes(path);
   const textOf = (path: string): string => {
     const text = readText(join(root, path));
-    if (!pages.includes(path)) return text;
+    if (!packedPages.includes(path)) return text;
     return text.replace(localLinks, (link, words: string, target: string) =>
       isPacked(posix.join('docs', target)) ? link : words,
     );
