@@ -33,7 +33,7 @@ export const menu: readonly Use[] = [
   {
     title: 'More',
     places: [
-      { path: 'extras/', name: 'Extras', note: 'Tools and practice' },
+      { path: 'extras/', name: 'Extras', note: 'Mysteries and tools' },
       { path: 'your-work/', name: 'Your work' },
       { path: 'offline/', name: 'Reading offline' },
       { path: 'workshop/', name: 'For instructors' },
