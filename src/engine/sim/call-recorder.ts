@@ -17,6 +17,8 @@ export interface CallRecorder {
    * @param copyArguments returns the arguments by name, in a form that won't change. It only runs if the call is kept.
    */
   record<T>(label: CallLabel, copyArguments: () => object, call: () => T): T;
+  /** Returns a scheduler plugin that acts like this one, and records its calls. */
+  wrapPlugin<Plugin extends { readonly name: string }>(plugin: Plugin): Plugin;
   /** Says which call the next `host.readerError` is about, if that may not be the last one. */
   blame(callee: string, input: string): void;
   /** The next calls belong to this day of a comparison, counted from 1. Without a day, they aren't kept. */

@@ -2,8 +2,10 @@
  * Keeps the calls of a program's plugins and hooks next to the program, until the page asks for one. The calls belong
  * to the last cluster, or to a day of the last comparison.
  */
+import type { AnyPlugin } from '../../engine/plugin-api/scheduling/framework.ts';
 import type { CallLabel, CallRecorder } from '../../engine/sim/call-recorder.ts';
 import type { CallAnswer, CallQuestion, CellError } from '../protocol.ts';
+import { recordedPlugin } from './recorded-plugin.ts';
 import { type ValueTable, valueTableOf } from './value-table.ts';
 
 export const callLimits = {
@@ -75,6 +77,10 @@ export class Recorder implements CallRecorder {
     const perDay = this.#lists[1]?.omitted ? callLimits.perLargeDay : callLimits.perDay;
     const limit = day ? perDay : callLimits.perCluster;
     this.#list = this.#lists[day] = { calls: [], limit, omitted: 0, logChars: 0 };
+  }
+
+  wrapPlugin<Plugin extends AnyPlugin>(plugin: Plugin): Plugin {
+    return recordedPlugin(plugin, this) as Plugin;
   }
 
   record<T>(label: CallLabel, copyArguments: () => object, run: () => T): T {

@@ -1,11 +1,8 @@
 /** Inside a Pod, kubectl connects with the Pod's service account token. Source: rest.InClusterConfig. */
 
-import { verbose } from '../errors/klog.ts';
 import type { Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
-import type { Kubeconfig } from './kubeconfig.ts';
-
-export const SERVICE_ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
+import { type Kubeconfig, SERVICE_ACCOUNT } from './kubeconfig.ts';
 
 export function inCluster(
   { environment: { env = {} }, flags }: Session,
@@ -30,7 +27,3 @@ export function inCluster(
   };
   // endregion
 }
-
-/** Logs that kubectl is running inside a Pod and using that Pod's service account. */
-export const logInCluster = (session: Session): void =>
-  verbose(session, 4, 'merged_client_builder.go:122', 'Using in-cluster configuration');

@@ -67,3 +67,6 @@ export const kubeconfig: Kubeconfig & { readonly certificate: ClientCertificate 
   namespace: 'default',
   certificate: { commonName: 'kubernetes-admin', organizations: ['system:masters'] },
 };
+
+/** Inside a Pod, this folder takes the place of a kubeconfig file. */
+export const SERVICE_ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';

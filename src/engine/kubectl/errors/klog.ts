@@ -25,3 +25,7 @@ export function verbose(session: Session, level: number, place: string, message:
  */
 export const logged = (text: string): string =>
   text.includes('\n') ? `<\n\t${text.replace(/\n$/, '').replaceAll('\n', '\n\t')}\n >` : quote(text);
+
+/** Logs that kubectl is running inside a Pod and using that Pod's service account. */
+export const logInCluster = (session: Session): void =>
+  verbose(session, 4, 'merged_client_builder.go:122', 'Using in-cluster configuration');

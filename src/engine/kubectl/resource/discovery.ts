@@ -5,9 +5,9 @@
  */
 
 import { ifFound } from '../../api/status.ts';
-import { logInCluster, SERVICE_ACCOUNT } from '../clientcmd/in-cluster.ts';
+import { SERVICE_ACCOUNT } from '../clientcmd/kubeconfig.ts';
 import { quote } from '../command-line/flags.ts';
-import { klog, logged, verbose } from '../errors/klog.ts';
+import { klog, logged, logInCluster, verbose } from '../errors/klog.ts';
 import { isFailure, PrintedError } from '../errors/printed-error.ts';
 import { cacheKey, cacheOf } from '../rest/local-machine.ts';
 import type { Session } from '../session.ts';

@@ -34,7 +34,6 @@ import {
   wrongScore,
   wrongStatus,
 } from './plugin-errors.ts';
-import { recordedPlugin } from './recorded-plugin.ts';
 import { type PluginScores, type ScoreTable, scoreColumn, scoreTable } from './score-table.ts';
 import { followsSharedRule } from './shared-rules.ts';
 
@@ -114,7 +113,7 @@ export class Framework {
       const { name } = each.plugin;
       // A framework without a snapshot only answers a question, such as `whatIf`.
       const recorder = !each.builtIn && this.#snapshot && host.calls;
-      this.#byName.set(name, recorder ? { ...each, plugin: recordedPlugin(each.plugin, recorder) } : each);
+      this.#byName.set(name, recorder ? { ...each, plugin: recorder.wrapPlugin(each.plugin) } : each);
       if (!each.builtIn) this.#readers.add(name);
     }
     this.#filters = this.#at('filter').map((plugin) => ({ plugin, known: undefined }));

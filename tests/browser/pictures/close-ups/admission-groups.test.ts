@@ -95,7 +95,7 @@ test.for<[string, (pod: Pod) => unknown, string?]>([
     ({ spec }) => spec.hostname ?? Object(spec).container[0],
     'read `spec.container`,',
   ],
-  ['the clock', () => new Date().getUTCDay(), 'got Monday, November 23, 2026'],
+  ['the clock', () => new Date().toISOString(), 'got Monday, November 23, 2026'],
   ['a date of its own', () => new Date(0)],
 ])('a hook reads %s', async ([, edit, words]) => {
   expect((await edited(edit)).reads).toEqual(words ? [expect.stringContaining(words)] : []);

@@ -1,9 +1,9 @@
-/** Reports a custom plugin's calls to the host, with copies of the arguments that can change afterward. */
-import { type AnyPlugin, CycleState, type Handle } from '../../plugin-api/scheduling/framework.ts';
-import { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
-import type { Resource } from '../../plugin-api/scheduling/pod-requests.ts';
-import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
-import type { CallRecorder } from '../../sim/call-recorder.ts';
+/** Reports a custom plugin's calls to the recorder, with copies of the arguments that can change afterward. */
+import type { AnyPlugin, CycleState, Handle } from '../../engine/plugin-api/scheduling/framework.ts';
+import type { NodeInfo } from '../../engine/plugin-api/scheduling/node-info.ts';
+import type { Resource } from '../../engine/plugin-api/scheduling/pod-requests.ts';
+import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { CallRecorder } from '../../engine/sim/call-recorder.ts';
 
 type Method = Exclude<keyof AnyPlugin, 'name'>;
 
@@ -65,16 +65,18 @@ class ArgumentCopies {
 
   byName(names: readonly string[], values: readonly unknown[]): object {
     const copy: Record<string, unknown> = {};
-    for (const [at, name] of names.entries()) copy[name] = this.#of(values[at]);
+    for (const [at, name] of names.entries())
+      copy[name] = name === 'state' ? this.#ofState(values[at] as CycleState) : this.#of(values[at]);
     return copy;
   }
 
   #of(value: unknown): unknown {
-    if (value instanceof NodeInfo) return this.#ofNode(value);
-    if (value instanceof CycleState) return this.#ofState(value);
     if (Array.isArray(value)) return value.map((each) => this.#of(each));
+    if (typeof value !== 'object' || !value) return value;
+    // The engine is another bundle, so `instanceof` wouldn't know its classes.
+    if ('nonZeroRequested' in value) return this.#ofNode(value as NodeInfo);
     // `normalizeScore` changes its entries. Pods are frozen.
-    return typeof value === 'object' && value && 'score' in value ? { ...value } : value;
+    return 'score' in value ? { ...value } : value;
   }
 
   #ofState(state: CycleState): object {
