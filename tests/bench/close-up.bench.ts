@@ -57,7 +57,7 @@ async function measureStep(
   report('control', await takeTurns(steps, TURNS, move));
   if (number === QUICK_STEP) {
     for (const step of steps) await step.openEditor();
-    report('typing', await takeTurns(steps, 2, type));
+    report('typing', await takeTurns(steps, TURNS, type));
   }
   for (const { page } of steps) await page.close();
   if (number !== STEP_WITH_MOST_PARTS) return;
