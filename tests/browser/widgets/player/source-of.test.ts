@@ -302,9 +302,9 @@ async function ownRules(): Promise<void> {
   const hook: MutatingHook = {
     name: 'own.example.com',
     rules: [{ operations: ['CREATE'], resources: ['secrets'] }],
-    review: () => ({
+    review: ({ object }) => ({
       allowed: true,
-      warnings: ['a'],
+      warnings: [object.metadata.labels?.['absent'] ?? 'a'],
       auditAnnotations: { b: 'c' },
       patch: [{ op: 'remove', path: '/d' }],
     }),
