@@ -82,6 +82,23 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
     await expect(card.locator('.peekview-widget')).toBeHidden();
   });
 
+  await test.step('closing a definition while it’s still loading logs no error', async () => {
+    const watched = await card.evaluateHandle((element) => ({
+      closed: new Promise<void>((resolve) => {
+        new MutationObserver((_, observer) => {
+          if (!element.querySelector('.peekview-widget .monaco-list-row')) return;
+          element.querySelector<HTMLElement>('.peekview-widget .codicon-close')?.click();
+          observer.disconnect();
+          resolve();
+        }).observe(element, { subtree: true, childList: true });
+      }),
+    }));
+    await card.locator('.view-line', { hasText: 'const favorite' }).click({ position: { x: 80, y: 8 } });
+    await page.keyboard.press('F12');
+    await watched.evaluate(({ closed }) => closed);
+    await expect(card.locator('.peekview-widget')).toBeHidden();
+  });
+
   await test.step('a type error in the other tab leads there, and a missing weight is none', async () => {
     await rewrite(card, (text) =>
       text.replace('export const weight = 3;', '').replace('const taint', 'display(plugin.nam);\n$&'),

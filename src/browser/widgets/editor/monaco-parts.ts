@@ -1,4 +1,5 @@
 /** The entry of Monaco's own bundle (src/build/bundles/build-monaco.ts). Each part brings its style sheets. */
+import './monaco-cancellations.ts';
 import type { Files } from '../../../runtime/card-text.ts';
 import type { DiffModule, EditorModule } from './editor.ts';
 
