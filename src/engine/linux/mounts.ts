@@ -1,5 +1,6 @@
 /** The files as the processes of a container see them: its root file system, what's mounted into it, and permissions. */
 
+import { notesOf, notSimulated } from '../sim/notes.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { isCapable, permit, type User } from './credentials.ts';
 import { ROOT_DISK } from './devices.ts';
@@ -39,6 +40,10 @@ export interface Mount {
 export interface ProcessLink extends SymbolicLink {
   readonly files?: MountNamespace;
 }
+
+/** Well-known files that a real /proc has, and ours doesn't. */
+const MISSING_IN_PROC =
+  /^(\/proc(?:\/\d+|\/self)?)\/(exe|fdinfo|io|limits|loadavg|maps|mountinfo|net|oom_score|smaps|stack|statm?|task|uptime|vmstat)(?:\/|$)/;
 
 const READ = 4;
 const WRITE = 2;
@@ -102,6 +107,9 @@ export class MountNamespace {
   }
 
   find(path: string, options?: { readonly follow?: boolean }): Found {
+    const [, folder, name] = MISSING_IN_PROC.exec(path) ?? [];
+    if (folder && this.exists(folder))
+      notesOf(this.#sim).add(notSimulated(`${folder}/${name}`, "It's missing here."), `/proc/${name}`);
     return find(this.root, path, options);
   }
 

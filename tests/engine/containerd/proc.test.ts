@@ -41,6 +41,7 @@ test.each([
   ['root', 'cat /proc/1/environ', DENIED],
   ['root', 'ls /proc/1/root/', DENIED],
   ['root', 'readlink /proc/1/ns/net || echo failed', /^failed/],
+  ['root', 'readlink $target/comm || echo failed', /^failed/],
   ['user', 'ls $target/fd', DENIED],
   ['user', 'echo hi > /dev/stdout', /^hi\n$/],
   ['weaker', 'cat $target/root/data/note', DENIED],
@@ -55,3 +56,13 @@ test.each([
 test('a node sees the files of its containers', async () => {
   expect((await cluster.ssh('node-1', 'cat /proc/*/root/data/note')).stdout).toContain('hi\n');
 });
+
+test.each(['/proc/self/exe', '/proc/1/limits', '/proc/net/tcp', '/proc/self/fd/1'])(
+  'a note says that %s differs',
+  async (path) => {
+    const line = `exec app -c root -- readlink ${path}`;
+    expect(await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')).toMatchObject({
+      stderr: expect.stringContaining("doesn't simulate"),
+    });
+  },
+);

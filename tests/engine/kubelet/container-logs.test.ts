@@ -55,3 +55,13 @@ test('the kubelet keeps five files, and a followed log misses nothing', async ()
   await cluster.sleep('5s');
   expect((await cluster.ssh('node-1', 'ls -R /var/log/pods')).stdout).not.toContain('0.log');
 });
+
+test('a note says when --limit-bytes splits a character', async () => {
+  const { cluster } = await logging('echo éé');
+  const typed = (line: string) => cluster.prompt({ kind: 'kubectl', line }, async () => 'go on');
+  expect(await typed('logs app --limit-bytes 2')).toMatchObject({ stdout: 'é', stderr: '' });
+  expect(await typed('logs app --limit-bytes 3')).toMatchObject({
+    stdout: 'é',
+    stderr: expect.stringContaining('splits a character'),
+  });
+});

@@ -12,6 +12,7 @@ import {
   summaryOf,
 } from '../../linux/log-files.ts';
 import { Channel } from '../../sim/channel.ts';
+import { type Notes, notesOf, notSimulated } from '../../sim/notes.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { EPOCH_SECONDS, parseRfc3339 } from '../../sim/time.ts';
 import type { KubeletCore } from '../kubelet-core.ts';
@@ -38,7 +39,7 @@ export function readLog(
     emit('log.read', { ...source, sent: 0 });
     return missingLogError(disk, source.path);
   }
-  const writer = new LogWriter(query);
+  const writer = new LogWriter(query, notesOf(sim));
   const all = logLinesIn(file?.text ?? '');
   const pieces = chosen(all, sim, query)
     .map((line) => writer.format(line))
@@ -50,9 +51,11 @@ export function readLog(
 /** Formats the lines of one response, up to its `limitBytes`. */
 class LogWriter {
   readonly #format: (line: LogLine) => string;
+  readonly #notes: Notes;
   #bytesLeft: number;
 
-  constructor({ timestamps, limitBytes }: Query) {
+  constructor({ timestamps, limitBytes }: Query, notes: Notes) {
+    this.#notes = notes;
     this.#format = logFormatter(timestamps === 'true');
     this.#bytesLeft = Number(limitBytes ?? Number.POSITIVE_INFINITY);
   }
@@ -64,6 +67,10 @@ class LogWriter {
   format(line: LogLine): string {
     const text = this.#format(line);
     const allowed = firstBytes(text, this.#bytesLeft);
+    if (allowed !== text && utf8Length(allowed) < this.#bytesLeft)
+      this.#notes.add(
+        notSimulated('a byte limit that splits a character', 'The whole character is left out here.'),
+      );
     this.#bytesLeft -= utf8Length(text);
     return allowed;
   }

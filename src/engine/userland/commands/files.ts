@@ -329,12 +329,20 @@ export const du: Program = async (process, args) => {
 
 const resolve =
   (follow: boolean): Program =>
-  async (process, args) =>
-    forEachOperand(process, readOptions(args, 'fen').operands, async (_, path) => {
-      const { path: real, node } = process.files.find(path, { follow: follow || args.includes('-f') });
+  async (process, args) => {
+    const { flags, operands } = readOptions(args, 'fen');
+    const follows = follow || flags.has('f') || flags.has('e');
+    let lacksLink = false;
+    const status = await forEachOperand(process, operands, async (_, path) => {
+      const { path: real, node } = process.files.find(path, { follow: follows });
       if (node.kind === 'link' && node.leadsTo === 'EACCES') throw new Errno('EACCES');
-      await process.print(`${node.kind === 'link' ? node.target : real}\n`);
+      if (node.kind === 'device' && /\/fd\/\d$|^\/dev\/std/.test(real))
+        process.notSimulated("the links to a process's open files", "They're devices here.");
+      if (node.kind !== 'link' && !follows) lacksLink = true;
+      else await process.print(`${node.kind === 'link' ? node.target : real}${flags.has('n') ? '' : '\n'}`);
     });
+    return lacksLink ? 1 : status;
+  };
 
 export const readlink: Program = resolve(false);
 export const realpath: Program = resolve(true);
