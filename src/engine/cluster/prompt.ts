@@ -2,6 +2,7 @@
 
 import type { Completions } from '../kubectl/cmd/completion.ts';
 import type { CommandResult } from '../kubectl/kubectl.ts';
+import { backgroundErrors } from '../kubectl/terminal/local-ports.ts';
 import type { CommandOptions, CommandProgress, Terminal } from '../kubectl/terminal/terminal.ts';
 import { componentPrograms } from '../linux/component-programs.ts';
 import { notesOf } from '../sim/notes.ts';
@@ -122,7 +123,8 @@ export async function answerPrompt(
           ...(missesOwnWebhook(line, result, trace) ? [OWN_WEBHOOK] : []),
         ]
       : gaps;
-  const notes = sentences.map((note) => `${note}\n`).join('');
+  const background = backgroundErrors(completed.sim).splice(0).join('');
+  const notes = background + sentences.map((note) => `${note}\n`).join('');
   const screen = intro + (result.screen ?? result.stdout + result.stderr) + notes;
   return {
     ...result,

@@ -2,6 +2,7 @@
  * The cluster's network: CoreDNS for names, kube-proxy's rules for Services, and an agent for NetworkPolicies. Their
  * start isn't traced, as if they had always been running. This file loads with the first connection.
  */
+
 import { ApiClient } from '../api/client/client.ts';
 import { sendText } from '../api/client/http-text.ts';
 import { Informer } from '../api/client/informer.ts';
@@ -11,9 +12,10 @@ import type { EndpointSlice } from '../api/generated/discovery-v1.ts';
 import type { NetworkPolicy } from '../api/generated/networking-v1.ts';
 import type { KubeObject } from '../api/object.ts';
 import { isAllowed, type PolicyTables } from '../cni/network-policies.ts';
+import { forwardedPort } from '../cni/node-network.ts';
 import { sandboxAt } from '../containerd/node/pod-network.ts';
 import { nodesOf } from '../containerd/node/routing.ts';
-import { portForward } from '../containerd/tasks/exec.ts';
+import { connectInside, portForward } from '../containerd/tasks/exec.ts';
 import { nodeNameOf, podKey, runtimes, systemd } from '../containerd/tasks/task.ts';
 import { type DnsRecords, lookUp } from '../coredns/names.ts';
 import { iptablesOf } from '../kube-proxy/iptables.ts';
@@ -94,7 +96,14 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
     const pod = found && pods.get(podKey(found.sandbox.config));
     return pod ? [{ ...pod, status: { podIP } }] : [];
   };
-  const connect: ClusterNetwork['connect'] = async ({ address, port }) => {
+  const behindHostPort = (address: string, port = 0): ReturnType<typeof forwardedPort> => {
+    const node = nodesOf(sim).get(address);
+    return node && forwardedPort(node.cni, port);
+  };
+  const connect: ClusterNetwork['connect'] = async (target) => {
+    const { address, port } = behindHostPort(target.address, target.port) ?? target;
+    const node = nodesOf(sim).get(address);
+    if (node && !sim.outages.has(node.name)) return connectInside(node, undefined, port, true);
     const found = sandboxAt(sim, address);
     if (!found) throw new ConnectionError('unreachable');
     const { url } = portForward(found.node, found.sandbox);
@@ -135,12 +144,14 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
     allows: (connection) => {
       const toApiServer = API_SERVERS.includes(`${connection.to}:${connection.port}`);
       if (policies.policies.size === 0) return true;
+      const mapped = behindHostPort(connection.to, connection.port);
+      const arriving = mapped ? { ...connection, to: mapped.address, port: mapped.port } : connection;
       return isAllowed(
         {
           ...policies,
-          pods: [coreDns, ...podAt(connection.from), ...podAt(connection.to), ...pods.values()],
+          pods: [coreDns, ...podAt(connection.from), ...podAt(arriving.to), ...pods.values()],
         },
-        toApiServer ? { ...connection, ...API_SERVER } : connection,
+        toApiServer ? { ...connection, ...API_SERVER } : arriving,
       );
     },
     nodes: addresses,

@@ -1,5 +1,5 @@
 /** The network of the machine in front of the cluster: its own ports, and what the nodes let in from outside. */
-import { localPorts } from '../kubectl/terminal/local-ports.ts';
+import { backgroundErrors, localPorts } from '../kubectl/terminal/local-ports.ts';
 import { type ClusterNetwork, clusterNetwork } from '../linux/cluster-network.ts';
 import { ConnectionError, type HttpRequest, type Listener, type NetworkNamespace } from '../linux/network.ts';
 import type { Simulation } from '../sim/simulation.ts';
@@ -39,10 +39,10 @@ export function workstationNetwork(sim: Simulation, complain?: (text: string) =>
     connect: async (address, port, wait) => {
       const accept = isOwn(address) ? ports.get(port) : undefined;
       let isReset = false;
-      const own = await accept?.(({ stderr, wasAccepted }) => {
-        if (stderr) complain?.(stderr);
-        isReset = wasAccepted;
+      const own = await accept?.(() => {
+        isReset = true;
       });
+      for (const text of backgroundErrors(sim).splice(0)) complain?.(text);
       if (isReset) return hangsUp;
       const http = own?.http;
       // At the other end of a port-forward, a connection comes from the Pod itself.
@@ -55,15 +55,17 @@ export function workstationNetwork(sim: Simulation, complain?: (text: string) =>
       const apiServer = isInside ? undefined : network.apiServerAt(address, port);
       if (apiServer) return apiServer;
       const route = isInside ? undefined : network.route(address, port, { address: ADDRESS });
-      const endpoint = route?.endpoint;
-      if (!endpoint && !route?.drops && (route || network.nodes().includes(address)))
-        throw new ConnectionError('refused');
+      // A Pod with `hostNetwork` or a `hostPort` answers at its node's address.
+      const isDirect = !route && network.nodes().includes(address);
+      const endpoint = isDirect ? { address, port } : route?.endpoint;
+      if (route && !endpoint && !route.drops) throw new ConnectionError('refused');
       // The node usually replaces the client's address with its own, so that the answer comes back through it.
-      const client = route?.keepsSource ? ADDRESS : address;
+      const client = isDirect || route?.keepsSource ? ADDRESS : address;
       if (!endpoint || !network.allows({ from: client, to: endpoint.address, port: endpoint.port })) {
         await wait<void>('an answer', (end) => sim.after(TIMEOUT_MICROS, () => end(undefined)));
         throw new ConnectionError('timeout');
       }
+      if (isDirect) return network.connect(endpoint);
       return { http: (request, wait) => network.request(endpoint, { ...request, client }, wait) };
     },
     isReachable: async (address) => isOwn(address) || (await clusterNetworkOf(sim)).nodes().includes(address),

@@ -24,7 +24,8 @@ test('curl reaches a Pod through port-forward, until the Pod is gone', async () 
   expect((await cluster.kubectl('curl localhost:8080;')).exitCode).toBe(7);
 });
 
-const REFUSED = /forwarding 9000 -> 8080: .*connection refused.*\nerror: lost connection to pod\n/;
+const REFUSED =
+  /forwarding 9000 -> 8080: .*netns\/cni-.*connection refused.*\nerror: lost connection to pod\n/;
 
 test('a port-forward to the wrong port shows its error once, and closes all its ports', async () => {
   await said('port-forward web 9000:8080 9001:80');
@@ -42,8 +43,16 @@ test('a port-forward in the foreground ends with the error', async () => {
   expect(await command).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(REFUSED) });
 });
 
+test('the prompt shows that a port-forward has ended, without a new connection', async () => {
+  await said('port-forward web 9000:80');
+  await cluster.stop('kube-apiserver');
+  const sleep = () => cluster.prompt({ kind: 'sleep', span: '1s' }, async () => 'go on');
+  expect(await sleep()).toMatchObject({ stderr: 'error: lost connection to pod\n' });
+  expect(await sleep()).toMatchObject({ stderr: '' });
+});
+
 test('cp suggests tar for the first link that it skips', async () => {
-  const { stderr } = await cluster.kubectl('cp web:/var/log/nginx logs');
+  const { stderr } = await cluster.kubectl('cp web:/var/log/nginx ./logs');
   expect(stderr.trimEnd().split('\n')).toEqual([
     'warning: skipping symlink: "logs/access.log" -> "/dev/stdout" (consider using "kubectl exec -n "" "web" -- tar cf - "/var/log/nginx" | tar xf -")',
     'warning: skipping symlink: "logs/error.log" -> "/dev/stderr"',

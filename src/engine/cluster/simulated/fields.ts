@@ -32,6 +32,7 @@ const noSeLinux = "The nodes don't have SELinux.";
 const noWindows = "It's only for Windows nodes.";
 const noBalancer = "The cluster has no load balancer, so a Service's external address stays pending.";
 const toThePod: Gap = { instead: "The kubelet connects to the Pod's own address." };
+const probesThePod: Gap = { instead: `${toThePod.instead} With hostNetwork, 127.0.0.1 works too.` };
 const notMounted: Gap = {
   instead: "The volume can't be mounted. Use a claim with the default StorageClass.",
 };
@@ -58,8 +59,8 @@ const probe: FieldGroup = {
   simulated:
     'exec httpGet.path httpGet.port httpGet.scheme httpGet.httpHeaders tcpSocket.port grpc.port initialDelaySeconds timeoutSeconds periodSeconds successThreshold failureThreshold terminationGracePeriodSeconds',
   notSimulated: {
-    'httpGet.host': toThePod,
-    'tcpSocket.host': toThePod,
+    'httpGet.host': probesThePod,
+    'tcpSocket.host': probesThePod,
     'grpc.service': { instead: 'The probe checks the whole server.', except: [''] },
   },
 };

@@ -7,7 +7,7 @@ import { type OutputPiece, type ProcessStream, streamUrls } from '../../api/clie
 import { CriError, type CriRequest, type CriResponse } from '../../api/types/cri-v1.ts';
 import { ClientInput } from '../../linux/client-input.ts';
 import { type LogSummary, logLinesIn, summaryOf } from '../../linux/log-files.ts';
-import { LOOPBACK, portForwardUrls } from '../../linux/network.ts';
+import { ConnectionError, type Listener, LOOPBACK, portForwardUrls } from '../../linux/network.ts';
 import { LinuxProcess, type ProcessOptions } from '../../linux/process.ts';
 import { Collected, type Output } from '../../linux/streams.ts';
 import { exec as runcExec } from '../../runc/rare-commands.ts';
@@ -109,13 +109,35 @@ export async function attach(node: Node, task: Task): Promise<CriResponse<'Attac
 export function portForward(node: Node, sandbox: Sandbox): CriResponse<'PortForward'> {
   return offer(portForwardUrls(node.sim), node, 'portforward', async (port, fromNode) => {
     await node.sim.sleep(CONNECT_MICROS);
-    if (fromNode) checkCable(node, sandbox);
-    runPrograms(node, sandbox);
-    // A program that starts now has listened for as long as its container has run.
-    await node.sim.settled();
-    return acceptAt(stackOf(node, sandbox), fromNode ? addressOf(node, sandbox) : LOOPBACK, port);
+    try {
+      return await connectInside(node, sandbox, port, fromNode);
+    } catch (error) {
+      if (error instanceof ConnectionError && !fromNode) error.message = forwardingError(sandbox, port);
+      throw error;
+    }
   });
 }
+
+/** Connects to a port in a sandbox's network namespace or, without a sandbox, in the node's own. */
+export async function connectInside(
+  node: Node,
+  sandbox: Sandbox | undefined,
+  port: number,
+  fromNode: boolean,
+): Promise<Listener> {
+  if (sandbox && fromNode) checkCable(node, sandbox);
+  // All Pods with `hostNetwork` share the node's ports.
+  const sharers = sandbox?.network
+    ? [sandbox]
+    : [...node.sandboxes.values()].filter(({ network }) => !network);
+  for (const each of sharers) runPrograms(node, each);
+  // A program that starts now has listened for as long as its container has run.
+  await node.sim.settled();
+  return acceptAt(stackOf(node, sandbox), fromNode ? addressOf(node, sandbox) : LOOPBACK, port);
+}
+
+const forwardingError = ({ id, network }: Sandbox, port: number): string =>
+  `failed to execute portforward in network namespace "${network?.netns ?? 'host'}": failed to connect to localhost:${port} inside namespace "${id}", IPv4: dial tcp4 127.0.0.1:${port}: connect: connection refused IPv6 dial tcp6 [::1]:${port}: connect: connection refused `;
 
 /** Registers a stream under a new URL of containerd's streaming server. The kubelet then connects to that URL. */
 function offer<T>(urls: Map<string, T>, node: Node, action: string, connect: NoInfer<T>): { url: string } {

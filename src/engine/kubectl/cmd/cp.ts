@@ -80,7 +80,7 @@ async function download(session: Session, from: Place, path: string): Promise<vo
   for (const { name, kind, text } of entries) {
     const inside = absolute(name, '');
     if (!`${inside}/`.startsWith(`${prefix}/`)) throw new CommandError('tar contents corrupted');
-    const target = path + inside.slice(prefix.length);
+    const target = (path + inside.slice(prefix.length)).replace(/^\.\//, '');
     if (kind === 'link') {
       session.stderr += `warning: skipping symlink: ${quote(target)} -> ${quote(text)}${advice}\n`;
       advice = '';
@@ -88,7 +88,7 @@ async function download(session: Session, from: Place, path: string): Promise<vo
     if (kind !== 'file') continue;
     if (target === '.' || filesAt(session, target).some(([rest]) => rest))
       throw new CommandError(`open ${target}: is a directory`);
-    session.files = { ...session.files, [target.replace(/^\.\//, '')]: text };
+    session.files = { ...session.files, [target]: text };
   }
 }
 

@@ -12,7 +12,7 @@ import { objectNamed, podsOf } from '../resource/pod-targets.ts';
 import { accept } from '../rest/media-types.ts';
 import { upgrade } from '../rest/upgrade.ts';
 import type { Session } from '../session.ts';
-import { type LocalServer, listen, PORT_MAX } from '../terminal/local-ports.ts';
+import { backgroundErrors, type LocalServer, listen, PORT_MAX } from '../terminal/local-ports.ts';
 import { showStream } from '../terminal/streaming.ts';
 
 const LOST = 'lost connection to pod';
@@ -50,17 +50,15 @@ export async function portForward(session: Session): Promise<void> {
   let isLost = false;
   const output = new Channel<OutputPiece>(sim, 'a connection to forward');
   const stays = !isProcess && interruptAfter !== undefined;
-  /** What the command has printed since it went into the background. */
-  let unseen = '';
   const lose = (logged = ''): void => {
     if (isLost) return;
     isLost = true;
     if (stays) session.stderr += logged;
-    else unseen = `${logged}error: ${LOST}\n`;
+    else backgroundErrors(sim).push(`${logged}error: ${LOST}\n`);
     output.close();
   };
   for (const { local, remote } of pairs) {
-    const port: number = listen(sim, local, async (onFailure) => {
+    const port: number = listen(sim, local, async (onHangUp) => {
       if (stays && !output.closed)
         output.send({ stream: 'stdout', text: `Handling connection for ${port}\n` });
       const connection = isLost ? undefined : await forwarder.connect(remote);
@@ -73,9 +71,8 @@ export async function portForward(session: Session): Promise<void> {
             : klogText(session, 'E', 'portforward.go:522', `"Unhandled Error" err=${err}`),
         );
         forwarder.close?.();
+        onHangUp?.();
       }
-      onFailure?.({ stderr: unseen, wasAccepted: connection !== undefined });
-      unseen = '';
       return undefined;
     });
     for (const host of hosts) session.stdout += `Forwarding from ${host}:${port} -> ${remote}\n`;

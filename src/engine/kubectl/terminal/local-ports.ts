@@ -11,16 +11,14 @@ export interface LocalServer {
   readonly http?: (request: TextRequest, wait?: Wait) => TextResponse | Promise<TextResponse>;
 }
 
-/** Why a connection through a port-forward got no answer. */
-interface Failure {
-  /** What kubectl has printed in the background, for the terminal to show. */
-  readonly stderr: string;
-  /** Whether kubectl was still listening, so that the client could connect. */
-  readonly wasAccepted: boolean;
-}
+/**
+ * Makes a connection. Resolves with undefined if nothing answers.
+ * @param onHangUp is called if kubectl accepted the connection, and the Pod then didn't
+ */
+type Accept = (onHangUp?: () => void) => Promise<LocalServer | undefined>;
 
-/** Makes a connection. Resolves with undefined if nothing answers. */
-type Accept = (onFailure?: (failure: Failure) => void) => Promise<LocalServer | undefined>;
+/** What port-forwards have printed in the background, until the terminal shows it. */
+export const backgroundErrors: PerSimulation<string[]> = perSimulation(() => []);
 
 export const PORT_MAX = 65_535;
 /** Where Linux begins when a program asks for any port. */

@@ -10,7 +10,7 @@ import { CriError } from '../../api/types/cri-v1.ts';
 import { ConnectionError } from '../../linux/network.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { seconds } from '../../sim/time.ts';
-import { connectToPort, dialError, orConnectionError, portNumber } from '../prober/probe.ts';
+import { clientAddress, connectToPort, dialError, orConnectionError, portNumber } from '../prober/probe.ts';
 import { formatUrl, probeUrl, requestPath } from '../prober/probe-url.ts';
 import { readySandbox } from '../status/status.ts';
 import type { WorkerContext } from '../worker-context.ts';
@@ -57,7 +57,7 @@ async function request(
   { port, path = '/' }: DeepReadonly<HTTPGetAction>,
 ): Promise<string | undefined> {
   const sandbox = readySandbox(context.pleg.status(pod.metadata.uid ?? ''));
-  const ip = sandbox?.network.ip ?? context.hostIP;
+  const ip = sandbox?.network.ip || context.hostIP;
   const number = portNumber(port, container) ?? 0;
   const host = `${ip}:${number}`;
   const url = probeUrl('http', ip, number, path);
@@ -70,7 +70,7 @@ async function request(
     path: requestPath(url),
     headers: { host, 'user-agent': 'kube-lifecycle/1.36' },
     body: '',
-    client: ip.replace(/\d+$/, '1'),
+    client: clientAddress(context, ip),
   };
   const response = await orConnectionError(() => http(sent));
   return response instanceof ConnectionError ? `Get "${formatUrl(url)}": EOF` : undefined;

@@ -8,7 +8,13 @@ import { goQuote } from '../../api/encoding/go-quote.ts';
 import type { HTTPGetAction, Probe } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
-import { ConnectionError, type HttpResponse, type Listener, portForwardUrls } from '../../linux/network.ts';
+import {
+  ConnectionError,
+  type HttpResponse,
+  type Listener,
+  LOOPBACK,
+  portForwardUrls,
+} from '../../linux/network.ts';
 import { waitUntil } from '../../linux/open-requests.ts';
 import type { ReadonlyContainer } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { formatDuration, type Micros, seconds } from '../../sim/time.ts';
@@ -47,7 +53,7 @@ export function runProbe(
   const attempt = { ...target, context, limit: seconds(probe.timeoutSeconds ?? 1) };
   if (probe.exec) return execProbe(attempt, probe.exec.command ?? []);
   if (probe.httpGet) return httpProbe(attempt, probe.httpGet);
-  if (probe.tcpSocket) return tcpProbe(attempt, probe.tcpSocket.port);
+  if (probe.tcpSocket) return tcpProbe(attempt, probe.tcpSocket.port, probe.tcpSocket.host);
   return grpcProbe(attempt, probe.grpc?.port ?? 0);
 }
 
@@ -104,7 +110,7 @@ async function get(
 ): Promise<HttpResponse | string> {
   const address = `${url.host}:${url.port}`;
   const tooLate = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
-  const listener = await dial(target, url.port);
+  const listener = await dial(target, url.host, url.port);
   if (isTimeout(listener)) return tooLate;
   if (listener instanceof ConnectionError || !listener.http) return dialError(address, listener);
   if (url.scheme === 'https' && !listener.tls) return 'http: server gave HTTP response to HTTPS client';
@@ -114,7 +120,7 @@ async function get(
     path: requestPath(url),
     headers: { host: url.authority, 'user-agent': 'kube-probe/1.36', accept: '*/*', ...headers },
     body: '',
-    client: target.podIP.replace(/\d+$/, '1'),
+    client: clientAddress(target.context, target.podIP, url.host),
   };
   const { http } = listener;
   const { sim } = target.context;
@@ -124,13 +130,11 @@ async function get(
   return response instanceof ConnectionError ? 'EOF' : response;
 }
 
-async function tcpProbe(target: Attempt, port: number | string): Promise<ProbeResult> {
+async function tcpProbe(target: Attempt, port: number | string, host = target.podIP): Promise<ProbeResult> {
   const number = portNumber(port, target.container);
   if (number === undefined) return noPort(port);
-  const listener = await dial(target, number);
-  return listener instanceof ConnectionError
-    ? failure(dialError(`${target.podIP}:${number}`, listener))
-    : success;
+  const listener = await dial(target, host, number);
+  return listener instanceof ConnectionError ? failure(dialError(`${host}:${number}`, listener)) : success;
 }
 
 async function grpcProbe(
@@ -166,10 +170,17 @@ export async function orConnectionError<T>(ask: () => T | Promise<T>): Promise<T
   }
 }
 
+/** Where a Pod sees the kubelet's requests come from. With `hostNetwork`, the two share their loopback address. */
+export function clientAddress({ hostIP }: WorkerContext, podIP: string, host = podIP): string {
+  if (podIP !== hostIP) return podIP.replace(/\d+$/, '1');
+  return host === LOOPBACK || host === 'localhost' ? LOOPBACK : hostIP;
+}
+
 /** Connects to a port of the Pod. If the packets get lost, it waits for the probe's timeout. */
-async function dial({ context, podSandboxId, limit }: Attempt, port: number) {
+async function dial({ context, podSandboxId, podIP, limit }: Attempt, host: string, port: number) {
+  const from = clientAddress(context, podIP, host) === LOOPBACK ? 'sandbox' : 'node';
   const outcome = podSandboxId
-    ? await connectToPort(context, podSandboxId, port)
+    ? await connectToPort(context, podSandboxId, port, from)
     : new ConnectionError('timeout');
   if (isTimeout(outcome)) await context.sim.sleep(limit);
   return outcome;

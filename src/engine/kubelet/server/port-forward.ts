@@ -31,14 +31,11 @@ export async function portForwarder(
           if (status.state !== 'SANDBOX_READY')
             return failure(`network namespace for sandbox "${id}" is closed`);
           const listener = await connectToPort(context, id, port, 'sandbox');
-          if (!(listener instanceof ConnectionError)) return { listener };
+          return listener instanceof ConnectionError ? failure(listener.message) : { listener };
         } catch (error) {
           if (!(error instanceof CriError)) throw error;
           return failure(`failed to find sandbox "${id}" in store: not found`);
         }
-        return failure(
-          `failed to connect to localhost:${port} inside namespace "${id}", IPv4: dial tcp4 127.0.0.1:${port}: connect: connection refused IPv6 dial tcp6 [::1]:${port}: connect: connection refused `,
-        );
       }),
   };
 }
