@@ -1,3 +1,3 @@
 /** Looks up a key that a reader has chosen. `table[key]` would also find what every object inherits, such as `constructor`. */
-export const ownValue = <T>(table: Readonly<Record<string, T>>, key: string): T | undefined =>
-  Object.hasOwn(table, key) ? table[key] : undefined;
+export const ownValue = <T>(table: Readonly<Record<string, T>> | undefined, key: string): T | undefined =>
+  table && Object.hasOwn(table, key) ? table[key] : undefined;

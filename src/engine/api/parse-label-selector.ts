@@ -1,5 +1,6 @@
 /** Parses label selectors, as written in a query or after `kubectl get -l`. */
 
+import { ownValue } from './own-value.ts';
 import { type Labels, requirementMatches, type Selector, SelectorError } from './selectors.ts';
 import { labelValueErrors, qualifiedNameErrors } from './validation/names.ts';
 
@@ -45,15 +46,15 @@ export function parseLabelSelector(text: string): Selector {
     if (!isIdentifier(key)) fail(`found '${key}', expected: identifier`);
     const error = qualifiedNameErrors(key).join('; ');
     if (error) fail(`<nil>: Invalid value: ${JSON.stringify(key)}: ${error}`);
-    if (negated) return (labels) => labelOf(labels, key) === undefined;
-    if (peek() === '' || peek() === ',') return (labels) => labelOf(labels, key) !== undefined;
+    if (negated) return (labels) => ownValue(labels, key) === undefined;
+    if (peek() === '' || peek() === ',') return (labels) => ownValue(labels, key) !== undefined;
     const operator = next();
     if (operator === '>' || operator === '<') {
       const bound = exactValue();
       const noInteger = `values[0]: Invalid value: ${JSON.stringify(bound)}: for 'Gt', 'Lt' operators, the value must be an integer`;
       checkValues(key, [bound], /^[+-]?\d+$/.test(bound) ? [] : [noInteger]);
       return (labels) => {
-        const value = labelOf(labels, key);
+        const value = ownValue(labels, key);
         if (value === undefined || !/^[+-]?\d+$/.test(value)) return false;
         return operator === '>' ? BigInt(value) > BigInt(bound) : BigInt(value) < BigInt(bound);
       };
@@ -62,7 +63,7 @@ export function parseLabelSelector(text: string): Selector {
     if (!operators.includes(operator)) fail(`found '${operator}', expected: ${operators.join(', ')}`);
     const values = operator === 'in' || operator === 'notin' ? list() : [exactValue()];
     checkValues(key, values);
-    return (labels) => requirementMatches(labelOf(labels, key), positive ? 'In' : 'NotIn', values);
+    return (labels) => requirementMatches(ownValue(labels, key), positive ? 'In' : 'NotIn', values);
   }
 
   function checkValues(key: string, values: readonly string[], earlier: readonly string[] = []): void {
@@ -106,7 +107,3 @@ export function parseLabelSelector(text: string): Selector {
     throw new SelectorError(`unable to parse requirement: ${message}`);
   }
 }
-
-/** Looks up a label, ignoring inherited properties such as `constructor`. */
-const labelOf = (labels: Labels | undefined, key: string): string | undefined =>
-  labels && Object.hasOwn(labels, key) ? labels[key] : undefined;

@@ -60,16 +60,9 @@ export function requirementMatches(
   operator: string,
   values: readonly string[],
 ): boolean {
-  switch (operator) {
-    case 'In':
-      return value !== undefined && values.includes(value);
-    case 'NotIn':
-      return value === undefined || !values.includes(value);
-    case 'Exists':
-      return value !== undefined;
-    default:
-      return value === undefined;
-  }
+  // For a key such as `constructor`, a missing label's value is an inherited function.
+  const isFound = typeof value === 'string' && (!operator.endsWith('In') || values.includes(value));
+  return isFound === (operator === 'In' || operator === 'Exists');
 }
 
 /** The error for an invalid selector, with the API server's message. */

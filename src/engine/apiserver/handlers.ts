@@ -6,6 +6,7 @@
 
 import type { ApiRequest, ApiResponse, Watch } from '../api/client/client.ts';
 import type { WatchEvent } from '../api/object.ts';
+import { ownValue } from '../api/own-value.ts';
 import { StatusError } from '../api/status.ts';
 import { Channel } from '../sim/channel.ts';
 import type { Step } from '../sim/step.ts';
@@ -237,7 +238,7 @@ async function route(
     throw noSuchPath();
   if (everyNamespace && info.verb !== 'list' && info.verb !== 'watch')
     throw info.name ? noSuchPath() : methodNotAllowed();
-  const named = resource.subresources?.[info.subresource];
+  const named = ownValue(resource.subresources, info.subresource);
   const subresource = named?.loadWhole ? await server.sim.load(named.loadWhole) : named;
   if (info.subresource && !subresource) throw noSuchPath();
   if (info.path.includes('%') || !info.path.endsWith(info.subresource))

@@ -1,5 +1,6 @@
 /** Finds the program that a process names, and runs it. */
 
+import { ownValue } from '../api/own-value.ts';
 import { componentPrograms } from '../linux/component-programs.ts';
 import { permit } from '../linux/credentials.ts';
 import { errnoOf } from '../linux/errno.ts';
@@ -125,7 +126,8 @@ export async function execute(process: LinuxProcess): Promise<number> {
   if (refused) throw new NotExecutable(refused.code, name);
   if (isScript(node)) return runScript(process, node.text, [name.includes('/') ? name : path, ...args]);
   const base = path.split('/').pop() ?? '';
-  const program = programs[base] ?? programs[real.split('/').pop() ?? ''] ?? databaseOf(base);
+  const program =
+    ownValue(programs, base) ?? ownValue(programs, real.split('/').pop() ?? '') ?? databaseOf(base);
   if (program) return attempt(process, program, args);
   return standIn(process, args, 'is');
 }

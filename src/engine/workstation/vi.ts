@@ -1,4 +1,6 @@
 /** `vi FILE` on a node opens the file in the terminal's editor. */
+
+import { ownValue } from '../api/own-value.ts';
 import type { CommandOptions } from '../kubectl/terminal/terminal.ts';
 import { errnoOf } from '../linux/errno.ts';
 import type { LinuxProcess } from '../linux/process.ts';
@@ -20,7 +22,7 @@ export async function vi(
   });
   if (unread && unread.code !== 'ENOENT') return process.fail(`${editor}: ${file}: ${unread.message}`);
 
-  let saved = files?.[name];
+  let saved = ownValue(files, name);
   if (terminal?.edits) {
     const progress = { now: sim.now, streams: false, stdout: '', stderr: '', opens: { name, text } };
     const answer = await sim.load(() => terminal.pace(progress));

@@ -2,6 +2,8 @@
  * Values at simple JSON paths, such as `.spec.replicas` or `.status.conditions[?(@.type=="Ready")].status`, which printer
  * columns, scales and selectable fields name. Source: k8s.io/client-go/util/jsonpath.
  */
+
+import { ownValue } from '../../api/own-value.ts';
 import { additionalOf, below, isObject, type Json, propertyOf, type Schema } from './schema.ts';
 
 /** Returns all values that the path matches, in order. */
@@ -10,7 +12,7 @@ export function valuesAt(value: unknown, path: string): unknown[] {
   for (const [, name, quoted, index, star, filter] of path.matchAll(step)) {
     const key = name ?? quoted?.replace(/\\(.)/g, '$1');
     found = found.flatMap((each) => {
-      if (key !== undefined) return isObject(each) && each[key] !== undefined ? [each[key]] : [];
+      if (key !== undefined) return isObject(each) && ownValue(each, key) !== undefined ? [each[key]] : [];
       if (star !== undefined) return isObject(each) ? Object.values(each) : Array.isArray(each) ? each : [];
       if (!Array.isArray(each)) return [];
       if (index !== undefined) return each.slice(Number(index)).slice(0, 1);

@@ -2,6 +2,7 @@
 
 import type { JSONSchemaProps } from '../../api/generated/apiextensions-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 
 export type Schema = DeepReadonly<JSONSchemaProps>;
 
@@ -64,7 +65,7 @@ export function childrenOf(value: unknown, schema: Schema, path: string, old?: u
       const property = propertyOf(schema, key);
       const own = property ?? additionalOf(schema);
       const at = property ? below(path, key) : `${path}[${key}]`;
-      const was = isObject(old) ? old[key] : undefined;
+      const was = isObject(old) ? ownValue(old, key) : undefined;
       return own ? { key, value: value[key], old: was, schema: own, path: at } : [];
     });
 }

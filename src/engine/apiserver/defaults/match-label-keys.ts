@@ -26,7 +26,7 @@ export function mergeMatchLabelKeys({ metadata, spec }: Pod): void {
       ...mismatchLabelKeys.map((key) => ({ key, operator: 'NotIn' })),
     ].flatMap(({ key, operator }) => {
       const value = metadata.labels?.[key];
-      return value === undefined ? [] : [{ key, operator, values: [value] }];
+      return typeof value === 'string' ? [{ key, operator, values: [value] }] : [];
     });
     if (requirements.length > 0) {
       labelSelector.matchExpressions = [...(labelSelector.matchExpressions ?? []), ...requirements];

@@ -3,6 +3,7 @@
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1.ts';
 import { groupVersion } from '../../api/group-version.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { notFound } from '../../api/status.ts';
 import { isTrue } from '../custom-resources/conditions.ts';
 import { convertingStorage } from '../custom-resources/converting-storage.ts';
@@ -26,7 +27,7 @@ export function findMore(context: RequestContext): Resource | undefined {
   const kinds = moreKinds(server);
   const found = kinds.find(info.group, info.resource, info.version);
   // A custom resource without this subresource answers as if the object were missing.
-  if (found?.goType && info.subresource && !found.subresources?.[info.subresource])
+  if (found?.goType && info.subresource && !ownValue(found.subresources, info.subresource))
     throw notFound(found, info.name);
   if (found?.deprecated) warnings.push(found.deprecated);
   if (found?.goType) context.storage = kinds.storageOf(found);

@@ -2,6 +2,7 @@
 
 import type { LimitRange, LimitRangeItem } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly, Quantity } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { compareQuantities, quantityMillis } from '../../api/quantities.ts';
 import type { ErrorList } from '../../api/validation/field-errors.ts';
 import { qualifiedNameErrors } from '../../api/validation/names.ts';
@@ -80,7 +81,7 @@ function validateOrder(
   errors: ErrorList,
 ): void {
   const bound = (name: Bound): Quantity | undefined =>
-    ofPod && name.startsWith('default') ? undefined : item[name]?.[resource];
+    ofPod && name.startsWith('default') ? undefined : ownValue(item[name], resource);
   for (const [lesser, greater, at, shown, lesserName, greaterName] of orders) {
     const [less, most] = [bound(lesser), bound(greater)];
     if (less === undefined || most === undefined || compareQuantities(less, most) <= 0) continue;
@@ -101,11 +102,11 @@ function validateRatio(
   field: string,
   errors: ErrorList,
 ): void {
-  const ratio = maxLimitRequestRatio?.[resource];
+  const ratio = ownValue(maxLimitRequestRatio, resource);
   if (ratio === undefined) return;
   const at = `${field}.maxLimitRequestRatio[${resource}]`;
   if (compareQuantities(ratio, '1') < 0) errors.invalid(at, ratio, `ratio ${ratio} is less than 1`);
-  const [least, most] = [min?.[resource], max?.[resource]];
+  const [least, most] = [ownValue(min, resource), ownValue(max, resource)];
   if (least === undefined || most === undefined) return;
   const limit = quantityMillis(most) / quantityMillis(least);
   if (quantityMillis(ratio) / 1000 > limit)

@@ -2,6 +2,7 @@
 
 import type { ResourceQuota, ResourceQuotaSpec } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly, Quantity } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { compareQuantities } from '../../api/quantities.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
 import type { Validate, ValidateUpdate, Warnings } from './checks.ts';
@@ -64,7 +65,7 @@ function validateSpec(spec: DeepReadonly<ResourceQuotaSpec>, errors: ErrorList):
   validateQuantities(spec.hard, 'spec.hard', errors);
   const { scopes = [], scopeSelector } = spec;
   for (const scope of scopes) {
-    if (!scopedResources[scope]) errors.invalid('spec.scopes', scopes, 'unsupported scope');
+    if (!ownValue(scopedResources, scope)) errors.invalid('spec.scopes', scopes, 'unsupported scope');
     validateScopeUse(scope, spec, 'spec.scopes', scopes, errors);
   }
   validatePairs(scopes, 'spec.scopes', scopes, errors);
@@ -79,7 +80,8 @@ function validateSpec(spec: DeepReadonly<ResourceQuotaSpec>, errors: ErrorList):
     })),
   };
   for (const { scopeName, operator, values = [] } of matchExpressions) {
-    if (!scopedResources[scopeName]) errors.invalid(`${field}.scopeName`, scopeName, 'unsupported scope');
+    if (!ownValue(scopedResources, scopeName))
+      errors.invalid(`${field}.scopeName`, scopeName, 'unsupported scope');
     validateScopeUse(scopeName, spec, field, shown, errors);
     if (existing.includes(scopeName) && operator !== 'Exists') {
       const why =
@@ -130,7 +132,7 @@ function validateScopeUse(
   errors: ErrorList,
 ): void {
   for (const name of Object.keys(hard).sort()) {
-    if (isQuotaResource(name) && scopedResources[scope]?.includes(name) === false)
+    if (isQuotaResource(name) && ownValue(scopedResources, scope)?.includes(name) === false)
       errors.invalid(field, shown, 'unsupported scope applied to resource');
   }
 }

@@ -1,4 +1,6 @@
 /** The `VOLUME` and `WORKDIR` lines of the official images. Source: their Dockerfiles (postgres 17, redis 7). */
+
+import { ownValue } from '../../api/own-value.ts';
 import type { RegistryImage } from './registry.ts';
 
 const volumes: Readonly<Record<string, readonly string[]>> = {
@@ -22,10 +24,10 @@ const workingDirectories: Readonly<Record<string, string>> = {
 
 /** The paths that the image's Dockerfile declares with `VOLUME`. Each path gets its own writable folder. */
 export const volumesOf = ({ reference }: RegistryImage): readonly string[] =>
-  volumes[reference.repository] ?? [];
+  ownValue(volumes, reference.repository) ?? [];
 
 export const workingDirectoryOf = ({ reference }: RegistryImage): string | undefined =>
-  workingDirectories[reference.repository];
+  ownValue(workingDirectories, reference.repository);
 
 /** The parent path of the folders that a Dockerfile declares with `VOLUME`. It's deleted with the container. */
 export const volumesDirectory = (containerId: string): string =>

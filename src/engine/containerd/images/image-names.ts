@@ -2,7 +2,9 @@
  * Decides which images exist in the simulated registry. We can't list every real image, so most names are
  * accepted. The main exceptions are names and tags that look like typos, and versions that are too high.
  */
+
 import type { ImageReference } from '../../api/image-reference.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { isInCatalog } from './registry.ts';
 import { typosOf } from './typos.ts';
 
@@ -81,7 +83,7 @@ export function exists(reference: ImageReference): boolean {
   if (/^kube-[a-z-]+$/.test(name) && reference.registry === 'registry.k8s.io')
     return /(apiserver|controller-manager|proxy|scheduler):v1\.([12]?\d|3[0-6])\./.test(`${name}:${tag}`);
   const officialName = repository.includes('library/') || name === 'pause' ? name : '';
-  return tags[repository]?.includes(tag) ?? hasTag(officialName, tag);
+  return ownValue(tags, repository)?.includes(tag) ?? hasTag(officialName, tag);
 }
 
 /**

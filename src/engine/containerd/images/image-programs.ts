@@ -87,7 +87,7 @@ export function isStandIn(image: string): boolean {
 
 /** Whether the engine knows the image's files, but can't run its own program. */
 export const hasStandInProgram = (reference: ImageReference): boolean =>
-  originalOf(reference).repository in standInPrograms;
+  Object.hasOwn(standInPrograms, originalOf(reference).repository);
 
 /** The name of the only file in an image that has nothing else. */
 export const onlyProgram = ({ reference }: RegistryImage): string | undefined =>

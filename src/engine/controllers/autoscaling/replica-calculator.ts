@@ -5,6 +5,7 @@
  */
 
 import type { Pod } from '../../api/generated/core-v1.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { quantityMillis } from '../../api/quantities.ts';
 import { type Micros, seconds } from '../../sim/time.ts';
 import { isReady, timeOf } from '../pod-state.ts';
@@ -92,7 +93,7 @@ function requestsOf(pods: readonly Pod[], { resource, container }: ResourceTarge
     pods.map(({ metadata: { name = '' }, spec }) => {
       const counted = spec.containers.filter((one) => container === undefined || one.name === container);
       const requests = counted.map((one) => {
-        const request = one.resources?.requests?.[resource];
+        const request = ownValue(one.resources?.requests, resource);
         if (request === undefined)
           throw new Error(`missing request for ${resource} in container ${one.name} of Pod ${name}`);
         return quantityMillis(request);

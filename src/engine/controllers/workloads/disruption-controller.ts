@@ -5,6 +5,7 @@
 
 import type { Condition, Pod } from '../../api/generated/core-v1.ts';
 import { deepEqual, type KubeObject, type OwnerReference, objectKey } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { selectorGoString } from '../../api/selector-text.ts';
 import { isNotFound } from '../../api/status.ts';
 import type { PodDisruptionBudget } from '../../api/types/policy-v1.ts';
@@ -67,7 +68,8 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     const { expected, desired } = await wanted(budget, covered);
     const disrupted = stillDisrupted(budget, covered);
     const healthy = covered.filter(
-      (pod) => !pod.metadata.deletionTimestamp && !((pod.metadata.name ?? '') in disrupted) && isReady(pod),
+      (pod) =>
+        !pod.metadata.deletionTimestamp && !Object.hasOwn(disrupted, pod.metadata.name ?? '') && isReady(pod),
     ).length;
     const counts = {
       ...(Object.keys(disrupted).length > 0 && { disruptedPods: disrupted }),
@@ -112,7 +114,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     const disrupted: Record<string, string> = {};
     for (const pod of covered) {
       const { name = '', deletionTimestamp } = pod.metadata;
-      const since = status?.disruptedPods?.[name];
+      const since = ownValue(status?.disruptedPods, name);
       if (!since || deletionTimestamp) continue;
       // Kubernetes also prints the namespace twice here, instead of the budget's name.
       const message = `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`;

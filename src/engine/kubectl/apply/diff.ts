@@ -6,6 +6,7 @@
 import { unifiedDiff } from '../../api/encoding/unified-diff.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { rfc3339Micro } from '../../sim/time.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { describeError } from '../errors/error-messages.ts';
@@ -105,7 +106,7 @@ type Secret = KubeObject & { readonly data?: Readonly<Record<string, string>> };
 function masked(live: Secret | undefined, merged: Secret | undefined): (KubeObject | undefined)[] {
   const hide = (own: Secret, other: Secret | undefined, word: string): Secret => {
     const entries = Object.entries(own.data ?? {}).map(([key, value]) => {
-      const changed = other?.data?.[key] !== undefined && other.data[key] !== value;
+      const changed = (ownValue(other?.data, key) ?? value) !== value;
       return [key, changed ? `*** (${word})` : '***'];
     });
     return own.data ? { ...own, data: Object.fromEntries(entries) } : own;

@@ -5,6 +5,7 @@
 
 import { goText } from '../../api/encoding/go-values.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { ifFound, isNotFound, notFound, StatusError } from '../../api/status.ts';
 import { millis } from '../../sim/time.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
@@ -225,7 +226,7 @@ function whyStillThere(object: KubeObject | undefined): string {
   if (object?.kind === 'Namespace' && left.length > 0) return `isn't empty. ${left.join('. ')}`;
   if (!deletionTimestamp || finalizers.length === 0) return 'is still there';
   const [first = ''] = finalizers;
-  if (users[first]) return `is still used by ${users[first]}`;
+  if (ownValue(users, first)) return `is still used by ${users[first]}`;
   return `still has the finalizer ${finalizers.join(', ')}. The program that set it has to remove it before the object can go`;
 }
 

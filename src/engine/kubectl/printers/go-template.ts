@@ -8,6 +8,7 @@ import { escapeQuery } from '../../api/client/request-text.ts';
 import { fromBase64, textOrBytes } from '../../api/encoding/base64-text.ts';
 import { goText, goType } from '../../api/encoding/go-values.ts';
 import { readBase64 } from '../../api/go-json/own-forms.ts';
+import { ownValue } from '../../api/own-value.ts';
 import {
   MAIN,
   type Node,
@@ -87,10 +88,12 @@ const htmlEscapes: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
+const fieldOf = (value: unknown, key: unknown): unknown => ownValue(Object(value), String(key));
+
 function itemAt(value: unknown, key: unknown): unknown {
   if (value === undefined || value === null) throw new Error('index of untyped nil');
   if (Array.isArray(value) && !(String(key) in value)) throw new Error(`index out of range: ${key}`);
-  return (value as Record<string, unknown>)[String(key)];
+  return fieldOf(value, key);
 }
 
 const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
@@ -107,9 +110,7 @@ const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   index: (value, ...keys) => keys.reduce(itemAt, value),
   html: (...args) => joined(args).replace(/[<>&"']/g, (char) => htmlEscapes[char] ?? char),
   urlquery: (...args) => escapeQuery(joined(args)),
-  exists: (value, ...keys) =>
-    keys.reduce((inner, key) => (inner as Record<string, unknown> | undefined)?.[String(key)], value) !==
-    undefined,
+  exists: (value, ...keys) => keys.reduce(fieldOf, value) !== undefined,
   print: sprint,
   println: (...args) => `${args.map(text).join(' ')}\n`,
   printf,
@@ -268,7 +269,7 @@ class TemplateCall {
     for (const field of fields) {
       if ((typeof value !== 'object' && value !== undefined) || Array.isArray(value))
         throw this.#errorAt(path, `can't evaluate field ${field} in type interface {}`);
-      value = (value as Readonly<Record<string, unknown>> | null | undefined)?.[field];
+      value = fieldOf(value, field);
       if (value === undefined && !this.#job.allowMissingKeys)
         throw this.#errorAt(path, `map has no entry for key ${JSON.stringify(field)}`);
     }

@@ -5,6 +5,7 @@
 
 import type { FileKeySelector, Node } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { StatusError } from '../../api/status.ts';
 import type { ContainerConfig } from '../../api/types/cri-v1.ts';
 import { nodeAt } from '../../linux/files.ts';
@@ -67,7 +68,7 @@ export async function ownEnvironment(
       if (inFile) values.set(name, inFile);
     } else if (!source) values.set(name, expanded(value, known()));
     if (!source) continue;
-    const found = (await read(kind, source))[source.key];
+    const found = ownValue(await read(kind, source), source.key);
     if (found !== undefined) values.set(name, found);
     else if (!source.optional)
       throw refused(`couldn't find key ${source.key} in ${kind} ${namespace}/${source.name}`);

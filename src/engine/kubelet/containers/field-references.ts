@@ -6,6 +6,7 @@
 
 import type { Node, ResourceFieldSelector } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { quantityMillis, quantityValue } from '../../api/quantities.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 
@@ -19,7 +20,7 @@ export interface Addresses {
 export function fieldValue(pod: ReadonlyPod, path: string, { podIP, hostIP }: Addresses): string {
   const { metadata, spec } = pod;
   const [, map = '', key = ''] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path) ?? [];
-  if (map) return metadata[map as 'labels' | 'annotations']?.[key] ?? '';
+  if (map) return ownValue(metadata[map as 'labels' | 'annotations'], key) ?? '';
   const values: Readonly<Record<string, string | undefined>> = {
     'metadata.name': metadata.name,
     'metadata.namespace': metadata.namespace,

@@ -10,6 +10,7 @@ import type {
   PodStatus,
 } from '../../api/generated/core-v1.ts';
 import { type DeepReadonly, deepCopy } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import type * as cri from '../../api/types/cri-v1.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { type Micros, rfc3339 } from '../../sim/time.ts';
@@ -245,7 +246,7 @@ export function podConditions(
 ): PodCondition[] {
   const verdicts = containerConditions(pod, status, previous);
   return (status.conditions ?? []).map((condition) => {
-    const verdict = verdicts[condition.type];
+    const verdict = ownValue(verdicts, condition.type);
     return verdict
       ? withTransition({ type: condition.type, ...observed(pod), ...verdict }, previous, now)
       : condition;

@@ -5,6 +5,7 @@
 
 import type { KeyToPath, Node, Volume, VolumeProjection } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { wholePodTotals } from '../../api/pod-totals.ts';
 import { quantityValue } from '../../api/quantities.ts';
 import { StatusError } from '../../api/status.ts';
@@ -149,7 +150,7 @@ function choose(
 ): void {
   if (!items) for (const [key, text] of Object.entries(data)) add(key, text);
   for (const { key, path, mode } of items ?? []) {
-    const text = data[key];
+    const text = ownValue(data, key);
     if (text !== undefined) add(path, text, mode);
     else if (!optional)
       throw new MountError(

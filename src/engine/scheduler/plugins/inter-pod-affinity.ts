@@ -94,7 +94,7 @@ function countAt(counts: Counts, key: string, node: NodeInfo): number {
 
 function bump(counts: Counts, { topologyKey }: AffinityTerm, node: NodeInfo, by: number): void {
   const value = node.labels[topologyKey];
-  if (value === undefined) return;
+  if (typeof value !== 'string') return;
   const values = counts.get(topologyKey) ?? new Map<string, number>();
   const count = (values.get(value) ?? 0) + by;
   if (count !== 0) values.set(value, count);
@@ -204,7 +204,7 @@ class Affinity {
     const { pod, near } = this.incoming;
     let all = true;
     for (const { topologyKey } of near) {
-      if (node.labels[topologyKey] === undefined) return false;
+      if (typeof node.labels[topologyKey] !== 'string') return false;
       if (countAt(this.matching, topologyKey, node) <= 0) all = false;
     }
     return all || (this.matching.size === 0 && matchesAll(near, pod));
@@ -259,7 +259,7 @@ function sumPreferences(pod: ReadonlyPod, args: InterPodAffinityArgs, handle: Ha
 function add(sums: Preferences, term: AffinityTerm, weight: number, node: NodeInfo, by: number): void {
   const { topologyKey } = term;
   const value = node.labels[topologyKey];
-  if (value === undefined) return;
+  if (typeof value !== 'string') return;
   const values = sums.get(topologyKey) ?? new Map<string, { weight: number; terms: number }>();
   const sum = values.get(value) ?? { weight: 0, terms: 0 };
   sum.weight += by * weight;

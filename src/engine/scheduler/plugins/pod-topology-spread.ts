@@ -131,7 +131,7 @@ function parsed(constraint: DeepReadonly<TopologySpreadConstraint>, pod: Readonl
   const { labelSelector: own, matchLabelKeys = [], nodeAffinityPolicy, nodeTaintsPolicy } = constraint;
   const labels = pod.metadata.labels ?? {};
   const keys = matchLabelKeys.flatMap((key) =>
-    labels[key] === undefined ? [] : [[key, labels[key]] as const],
+    typeof labels[key] !== 'string' ? [] : [[key, labels[key]] as const],
   );
   const selector = labelSelector(own);
   return {
@@ -201,7 +201,7 @@ function keyOf(pod: ReadonlyPod, what: string, handle: Handle): string {
 }
 
 const hasKeys = (node: NodeInfo, all: readonly Constraint[]): boolean =>
-  all.every(({ topologyKey }) => node.labels[topologyKey] !== undefined);
+  all.every(({ topologyKey }) => typeof node.labels[topologyKey] === 'string');
 
 /**
  * Whether to count the Pods on this node. The constraint's `nodeAffinityPolicy` and `nodeTaintsPolicy` can
@@ -262,7 +262,7 @@ class Spread {
   refusal(pod: ReadonlyPod, node: NodeInfo): Status | undefined {
     for (const [index, { topologyKey, selector, maxSkew, minDomains }] of this.constraints.entries()) {
       const domain = node.labels[topologyKey];
-      if (domain === undefined) return Status.unresolvable(reasonLabel);
+      if (typeof domain !== 'string') return Status.unresolvable(reasonLabel);
       const self = selector.matches(pod.metadata.labels) ? 1 : 0;
       const skew = (this.domains[index]?.get(domain) ?? 0) + self - this.#least(index, minDomains);
       if (skew > maxSkew) return Status.unschedulable(reasonConstraints);
@@ -355,7 +355,7 @@ function crowding(node: NodeInfo, state: CycleState): number {
   let score = 0;
   for (const [index, { topologyKey, maxSkew }] of soft.constraints.entries()) {
     const domain = node.labels[topologyKey];
-    if (domain === undefined) continue;
+    if (typeof domain !== 'string') continue;
     const count = soft.domains[index]?.get(topologyKey === HOSTNAME ? node.name : domain) ?? 0;
     score += count * (soft.weights[index] ?? 0) + (maxSkew - 1);
   }

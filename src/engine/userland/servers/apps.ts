@@ -3,6 +3,7 @@
  * kubernetes/kubernetes test/images/agnhost, GoogleCloudPlatform/kubernetes-engine-samples, hashicorp/http-echo.
  */
 
+import { ownValue } from '../../api/own-value.ts';
 import type { HttpRequest, HttpResponse, Listener } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { SERVER_STOP_SIGNALS } from '../../linux/signals.ts';
@@ -130,7 +131,7 @@ export const isApp = (repository: string): boolean => Object.hasOwn(apps, reposi
 export function appOf({ group, argv }: LinuxProcess): Program | undefined {
   const { repository } = group.image;
   const isLiveness = argv.includes('liveness') || (repository === 'liveness' && argv.includes('/server'));
-  const usual = argv.includes('serve-hostname') ? hostnameOnly(9376) : apps[repository];
+  const usual = argv.includes('serve-hostname') ? hostnameOnly(9376) : ownValue(apps, repository);
   const app = isLiveness || argv[0] === '/server' ? liveness : usual;
   return app && ((process, args) => serveApp(process, app, [...argv.slice(0, 1), ...args]));
 }

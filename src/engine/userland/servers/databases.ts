@@ -3,6 +3,7 @@
  * Source: docker-library's entrypoints, redis 8.
  */
 
+import { ownValue } from '../../api/own-value.ts';
 import { ConnectionError, type Listener } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind, serve } from '../../linux/sockets.ts';
@@ -66,7 +67,7 @@ const databases: Readonly<Record<string, Database>> = {
 
 /** A database by the name of its program, or undefined. */
 export function databaseOf(name: string): Program | undefined {
-  const database = databases[name];
+  const database = ownValue(databases, name);
   if (!database) return undefined;
   return (process, args) =>
     asksVersion(args) ? refuseVersion(process) : serveDatabase(process, database, args);

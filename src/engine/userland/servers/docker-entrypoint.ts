@@ -1,4 +1,6 @@
 /** The last line of the official images' `docker-entrypoint.sh`, which is `exec "$@"`. Source: their repositories. */
+
+import { ownValue } from '../../api/own-value.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { isBusybox, NotExecutable } from '../program.ts';
 
@@ -18,7 +20,7 @@ const LINE = 47;
 export async function execArguments(process: LinuxProcess, args: readonly string[]): Promise<number> {
   const [first] = args;
   if (first === undefined) return 0;
-  const server = servers[process.group.image.repository];
+  const server = ownValue(servers, process.group.image.repository);
   const [script, line] = server
     ? ['/usr/local/bin/docker-entrypoint.sh', 'exec']
     : ['/docker-entrypoint.sh', isBusybox(process) ? `exec: line ${LINE}` : `${LINE}: exec`];

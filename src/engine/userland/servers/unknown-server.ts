@@ -1,5 +1,6 @@
 /** Stands in for a program that the engine doesn't know. Unless it's told the ports, it answers on all of them. */
 
+import { ownValue } from '../../api/own-value.ts';
 import { ANY_PORT, type Listener } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { SERVER_STOP_SIGNALS } from '../../linux/signals.ts';
@@ -24,7 +25,7 @@ export const unknownServer: Program = async (process) => {
     return healthyServer(process, app.ports.length > 0 ? app.ports : [ANY_PORT]);
   }
   // The prompt has its own note about an image's own program.
-  if (process.name !== (standInPrograms[repository] ?? '/stand-in'))
+  if (process.name !== (ownValue(standInPrograms, repository) ?? '/stand-in'))
     process.notSimulated(
       `the program ${process.name}`,
       'A stand-in ignores its arguments, answers on every port, and exits on SIGTERM.',

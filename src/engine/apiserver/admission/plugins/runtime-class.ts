@@ -63,7 +63,7 @@ const MISMATCH = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defi
 function schedule(spec: PodSpec, { scheduling }: RuntimeClassObject, attributes: AdmissionAttributes): void {
   for (const [key, value] of Object.entries(scheduling?.nodeSelector ?? {})) {
     const own = spec.nodeSelector?.[key];
-    if (own !== undefined && own !== value) {
+    if (typeof own === 'string' && own !== value) {
       const wanted = `runtimeClass.scheduling.nodeSelector[${key}] = ${value}`;
       throw refused(attributes, `conflict: ${wanted}; pod.spec.nodeSelector[${key}] = ${own}`);
     }

@@ -10,6 +10,7 @@ import type {
   Volume,
 } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly, Quantity } from '../../../api/object.ts';
+import { ownValue } from '../../../api/own-value.ts';
 import { quantityMillis } from '../../../api/quantities.ts';
 import { labelValueErrors } from '../../../api/validation/names.ts';
 import { eachItem } from '../checks.ts';
@@ -96,7 +97,7 @@ export function warnOfNodeLabels(
   warn: Warn,
 ): void {
   for (const key of Object.keys(nodeSelector ?? {}))
-    if (deprecatedNodeLabels[key]) warn(`spec.nodeSelector[${key}]: ${deprecatedNodeLabels[key]}`);
+    if (ownValue(deprecatedNodeLabels, key)) warn(`spec.nodeSelector[${key}]: ${deprecatedNodeLabels[key]}`);
   const { nodeAffinity } = affinity ?? {};
   const terms = [
     ...(nodeAffinity?.[REQUIRED]?.nodeSelectorTerms ?? []).map((term, i) => ({
@@ -112,7 +113,7 @@ export function warnOfNodeLabels(
   ];
   for (const { term, at, checkValues } of terms) {
     eachItem(term?.matchExpressions, `${at}.matchExpressions`, ({ key = '', values = [] }, field) => {
-      if (deprecatedNodeLabels[key]) warn(`${field}.key: ${key} is ${deprecatedNodeLabels[key]}`);
+      if (ownValue(deprecatedNodeLabels, key)) warn(`${field}.key: ${key} is ${deprecatedNodeLabels[key]}`);
       if (!checkValues) return;
       eachItem(values, `${field}.values`, (value, at) => {
         for (const why of labelValueErrors(value)) warn(`${at}: ${value} is invalid, ${why}`);
@@ -121,7 +122,7 @@ export function warnOfNodeLabels(
   }
   topologySpreadConstraints?.forEach(({ topologyKey = '', labelSelector }, i) => {
     const field = `spec.topologySpreadConstraints[${i}]`;
-    if (deprecatedNodeLabels[topologyKey])
+    if (ownValue(deprecatedNodeLabels, topologyKey))
       warn(`${field}.topologyKey: ${topologyKey} is ${deprecatedNodeLabels[topologyKey]}`);
     if (!labelSelector) warn(`${field}.labelSelector: a null labelSelector results in matching no pod`);
   });

@@ -10,6 +10,7 @@ import type {
   ResourceRequirements,
 } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly, ObjectMeta, Quantity } from '../../../api/object.ts';
+import { ownValue } from '../../../api/own-value.ts';
 import { podTotals } from '../../../api/pod-totals.ts';
 import { compareQuantities, quantityMillis, quantityValue } from '../../../api/quantities.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
@@ -64,7 +65,7 @@ export function validateResources(
     const at = `${field}.requests[${name}]`;
     validateName(name, at, errors);
     validateQuantity(name, quantity, at, errors, () =>
-      validateWithinLimit(name, quantity, limits[name], field, errors),
+      validateWithinLimit(name, quantity, ownValue(limits, name), field, errors),
     );
   }
   const names = Object.keys({ ...limits, ...requests });
@@ -228,14 +229,14 @@ export function validatePodResources(
   });
   const { requests = {}, limits = {} } = resources;
   for (const [name, sum] of Object.entries(podTotals(spec, 'requests'))) {
-    const own = requests[name];
+    const own = ownValue(requests, name);
     if (own === undefined || quantityMillis(sum) <= quantityMillis(own)) continue;
     const why = `must be greater than or equal to aggregate container requests of ${sum}`;
     errors.invalid(`${field}.requests[${name}]`, own, why);
   }
   eachItem(spec.containers, `${field}.containers`, ({ resources: { limits: own = {} } = {} }, at) => {
     for (const [name, limit] of Object.entries(own)) {
-      const most = limits[name];
+      const most = ownValue(limits, name);
       if (most === undefined || quantityMillis(limit) <= quantityMillis(most)) continue;
       const why = `must be less than or equal to pod limits of ${most}`;
       errors.invalid(`${at}[${name}].limits`, limit, why);
