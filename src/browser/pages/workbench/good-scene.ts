@@ -21,7 +21,8 @@ export function goodScene(
   return computed(() => {
     if (state.isFillingIn.value && !isSlow.value) return last;
     const { day, table } = busyDayIn(state.scene.value);
-    if (day ? !day.error : (table && !table.failure) || !hasError()) last = state.scene.value;
+    const hasAnswers = table && !table.failure && table.rows.length > 0;
+    if (day ? !day.error : hasAnswers || !hasError()) last = state.scene.value;
     return last;
   });
 }

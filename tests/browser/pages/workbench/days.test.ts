@@ -97,3 +97,12 @@ test('a failed run keeps the last good scene, and so do a quick run’s first da
   vi.advanceTimersByTime(SLOW_DAYS_MS);
   expect(drawn.value).toBe(state.scene.value);
 });
+
+test('a run that fails before its first answer keeps the last table', () => {
+  const sceneWith = (rows: object[]): Scene => ({ subjects: [], facts: { table: { rows } } });
+  const first = sceneWith([{ title: 'Pod plain' }]);
+  const state = { scene: signal(first), isFillingIn: signal(false) };
+  const drawn = goodScene(state, () => true);
+  state.scene.value = sceneWith([]);
+  expect(drawn.value).toBe(first);
+});
