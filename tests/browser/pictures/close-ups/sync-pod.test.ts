@@ -57,6 +57,11 @@ test('a missing ConfigMap only matters if a container mounts it', async () => {
   });
 });
 
+test('a missing ConfigMap doesn’t fail the token’s volume', async () => {
+  const { text } = await play(version1, { configMap: 'mounted' });
+  expect(text).toMatch(/2 volumes.*1 failed/s);
+});
+
 test('no kubelet hears of a Pod on a node that doesn’t exist', async () => {
   const { facts, caption } = await play(version1, { nodeName: 'node-9' });
   expect(facts).toMatchObject({ status: 'Pending', isHeard: false, phases: [] });

@@ -94,7 +94,7 @@ const Row = memo<RowProps>(({ need, isWide, fullMillis, busyMillis }) => {
       {need.called > 0 && !need.isIdle && (
         <>
           <Text x={isWide ? 172 : 341} anchor="end" tone={tone}>
-            {isFailed ? 'failed' : timeOf(Math.round(millis))}
+            {isFailed ? need.failure : timeOf(Math.round(millis))}
           </Text>
           <At spot={isWide ? [30, 27] : [234, -3]}>
             <rect width={lengthOf(millis)} height="5" rx="2" fill="none" stroke="var(--solid)" />

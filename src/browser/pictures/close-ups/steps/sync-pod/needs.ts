@@ -2,7 +2,7 @@
 
 import { between } from '../../../clock/motion.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { type Facts, gapOf, isStuck, millisIn, type Part } from './facts.ts';
+import { type Facts, gapOf, isLacking, isStuck, millisIn, type Part } from './facts.ts';
 import type { Phase } from './phases.ts';
 
 /** The fraction of a move that's spent on the call. Then its result appears on the node. */
@@ -22,6 +22,8 @@ export interface Need {
   /** The same as `answered`, but it stays 0 if the thing is still missing. */
   readonly made: number;
   readonly isFailed: boolean;
+  /** What the list says if it has failed. */
+  readonly failure: string;
   readonly millis: number;
   readonly tone: Tone;
 }
@@ -45,6 +47,7 @@ export function needAt(facts: Facts, name: Phase['name'], move: number): Need {
     called,
     answered,
     isFailed,
+    failure: failureOf(facts, name),
     made: isGap ? 0 : answered,
     millis: millisIn(facts, name) * called,
     tone: isFailed ? 'bad' : move > 0 ? maker : 'quiet',
@@ -52,6 +55,13 @@ export function needAt(facts: Facts, name: Phase['name'], move: number): Need {
 }
 
 const usedVolumes = ({ volumes }: Facts): Part[] => volumes.filter(({ state }) => state !== 'unused');
+
+/** Counts the failures if a row stands for several things, and the others are fine. */
+function failureOf(facts: Facts, name: Phase['name']): string {
+  const parts = name === 'volumes' ? usedVolumes(facts) : name === 'process' ? facts.containers : [];
+  const failed = parts.filter(isLacking).length;
+  return failed > 0 && failed < parts.length ? `${failed} failed` : 'failed';
+}
 
 function wordsOf(facts: Facts, name: Phase['name'], isIdle: boolean): [title: string, call: string] {
   const some = ({ length }: readonly unknown[], one: string, many = `${one}s`): string =>
