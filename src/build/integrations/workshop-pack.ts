@@ -1,4 +1,4 @@
-/** Puts the workshop pack next to the book, and links to it from the page for instructors. */
+/** Puts the workshop pack next to the book, and links to it from the pages that offer it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -6,6 +6,8 @@ import type { AstroIntegration } from 'astro';
 import { PACK_FILE } from '../../cli/workshop/pack-zip.ts';
 import { addFromFile } from '../bundles/from-file.ts';
 import { pack } from '../workshop-pack/pack.ts';
+
+const OFFERING_PAGES = ['workshop/index.html', 'offline/index.html'];
 
 /** The pack contains the whole book and its service worker, so this integration runs after theirs. */
 export function workshopPack(): AstroIntegration {
@@ -21,23 +23,21 @@ export function workshopPack(): AstroIntegration {
   };
 }
 
-/** Says on the page for instructors where to get the pack, and makes it if it's included. Returns a line for the log. */
+/** Says where to get the pack, and makes it if it's included. Returns a line for the log. */
 export async function offerPack(folder: string, isIncluded: boolean): Promise<string> {
-  if (!isIncluded) {
-    replaceOffer(folder, 'To get the workshop pack, run <code>npm run pack</code> in the book’s source.');
-    return `${PACK_FILE} is left out`;
-  }
-  const size = `${((await pack(folder)) / 1_000_000).toFixed(1)} MB`;
-  replaceOffer(folder, `<a href="../${PACK_FILE}" download>Download the workshop pack</a> (${size}).`);
-  return `${PACK_FILE} has ${size}`;
+  const size = isIncluded && `${((await pack(folder)) / 1_000_000).toFixed(1)} MB`;
+  const sentence = size
+    ? `<a href="../${PACK_FILE}" download>Download the workshop pack</a> (${size}).`
+    : 'To get the workshop pack, run <code>npm run pack</code> in the book’s source.';
+  for (const page of OFFERING_PAGES) replaceOffer(join(folder, page), sentence);
+  return size ? `${PACK_FILE} has ${size}` : `${PACK_FILE} is left out`;
 }
 
 /**
  * In the pack, this paragraph says that the reader has it already (components/workshop/Pack.astro). The page keeps its
  * version, so one service worker fits both.
  */
-function replaceOffer(folder: string, sentence: string): void {
-  const file = join(folder, 'workshop/index.html');
+function replaceOffer(file: string, sentence: string): void {
   const html = readFileSync(file, 'utf8');
   const paragraph = /<p data-workshop-pack[^>]*>.*?<\/p>/s;
   if (!paragraph.test(html)) throw new Error(`${file} has no place for the download of the workshop's pack`);

@@ -44,6 +44,7 @@ export function ListView({ book, instructors = [], progressOf }: Props): Compone
           Surprise me
         </button>
         <a href="#symptoms">What should I run first?</a>
+        <a href="#your-own">Write your own</a>
         <span class="label">
           {progressOf && `You’ve solved ${all.filter(isSolved).length} of ${all.length}.`}
         </span>
