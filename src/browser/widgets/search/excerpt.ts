@@ -6,6 +6,8 @@ export const TEXT_BEGINS = '⁂';
 export const CODE_BEGINS = '⟦';
 export const CODE_ENDS = '⟧';
 const code = new RegExp(`${CODE_BEGINS}[^${CODE_ENDS}]*${CODE_ENDS}[\\s.]*`, 'g');
+/** Sentences often start with a name such as kubectl, but the segmenter expects a capital letter. */
+const beforeLowercase = /(?<=\w\w\.) (?=[a-z])/g;
 const LETTERS_MAX = 220;
 /** Code in a sentence. */
 const isCode = /[{};]|=>/;
@@ -19,7 +21,8 @@ export function excerptOf(content: string, words: readonly string[], isDefinitio
   const text = content
     .slice(content.indexOf(TEXT_BEGINS) + 1)
     .replace(code, '\n')
-    .replace(/^[\s.]+/, '');
+    .replace(/^[\s.]+/, '')
+    .replace(beforeLowercase, '\n');
   const marks = new RegExp(`(?<!\\w)(${words.map(beginningOf).join('|')})[\\w’'-]*`, 'gi');
   const sentences = [...new Intl.Segmenter('en', { granularity: 'sentence' }).segment(text)].map(
     ({ segment }) => segment.trim(),

@@ -23,6 +23,12 @@ test('other forms of a word count, and without any there is the first sentence',
   expect(excerptOf(text, ['zebra'])).toEqual(['The scheduler looks at four nodes.']);
 });
 
+test('a sentence can start with a lowercase name', () => {
+  const two = `${TEXT_BEGINS} The Pod is stored. kubectl prints one line.`;
+  expect(excerptOf(two, ['stored']).join('')).toBe('The Pod is stored.');
+  expect(excerptOf(two, ['line']).join('')).toBe('kubectl prints one line.');
+});
+
 test('a long sentence is cut between words, around what was found', () => {
   const long = `${TEXT_BEGINS} ${'one two three '.repeat(40)}pending ${'four five '.repeat(40)}.`;
   const parts = excerptOf(long, ['pending']);
