@@ -14,18 +14,21 @@ export function LogLines({
   readonly texts: readonly string[];
   readonly atFirst: number;
 }): VNode | null {
-  const [shown, setShown] = useState(atFirst);
+  const [wanted, setWanted] = useState(atFirst);
   const lines = useMemo(() => texts.flatMap((text) => text.split('\n')), [texts]);
+  // The button would take as much room as one more line.
+  const isFolded = lines.length > atFirst + 1;
+  const shown = isFolded ? wanted : lines.length;
   const more = Math.min(MORE_LINES, lines.length - shown);
   if (lines.length === 0) return null;
   return (
     <div class="call-logs">
       <pre translate={false}>{lines.slice(0, shown).join('\n')}</pre>
-      {lines.length > atFirst && (
+      {isFolded && (
         <button
           type="button"
           class="call-link"
-          onClick={() => setShown(more > 0 ? shown + MORE_LINES : atFirst)}
+          onClick={() => setWanted(more > 0 ? shown + MORE_LINES : atFirst)}
         >
           {more > 0 ? `Show ${count(more, 'more line')}` : 'Show less'}
         </button>
