@@ -6,6 +6,6 @@ waived:
     - The one-pod command runs
     - Replace MY_IP with
     - Use a test cluster
-    - scheduler.yaml adds a second scheduler
+    - second-scheduler.yaml adds a second scheduler
   said again:
     - So one-pod divides

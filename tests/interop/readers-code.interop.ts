@@ -164,7 +164,7 @@ async function followOn(
         }
         const outcome = await running;
         if (usesExtender(step) && line.includes('apply'))
-          scheduler = await runAsPod(cluster, readFileSync(join(folder, 'scheduler.yaml'), 'utf8'));
+          scheduler = await runAsPod(cluster, readFileSync(join(folder, 'second-scheduler.yaml'), 'utf8'));
         return sleep(TYPING_MS, outcome);
       },
     },

@@ -15,7 +15,7 @@ import { singleKubeconfig } from './kubeconfig.ts';
 import { SCHEDULER_IMAGE, schedulerManifests } from './manifests.ts';
 import type { PluginCall, PluginOptions, PluginProgram, VerbCall } from './thread.ts';
 
-export const help = `Usage: one-pod extender FILE [OPTIONS] > scheduler.yaml
+export const help = `Usage: one-pod extender FILE [OPTIONS] > config.yaml
 
 Serves a plugin.ts with its weight, or the plugins in a program, as an extender.
 Prints the configuration for a kube-scheduler that calls it. The log goes to
