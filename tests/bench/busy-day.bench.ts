@@ -37,6 +37,11 @@ export const bench: Bench = {
       1.1,
     );
     report(
+      'another weight on those, ms',
+      large.map(({ againMs }) => againMs),
+      1.1,
+    );
+    report(
       'their peak memory, MB',
       large.map(({ peakMegabytes }) => peakMegabytes),
       1.25,
@@ -68,12 +73,15 @@ async function takeTurns(
 
 interface LargeRun {
   readonly ms: number;
+  /** After a change, only the reader's scheduler runs again. */
+  readonly againMs: number;
   readonly peakMegabytes: number;
 }
 
 /** Memory is the resident size of the browser's renderers, which includes the sandbox's worker. It needs `ps`. */
 async function runLarge(browser: Browser, book: string): Promise<LargeRun> {
-  const { page } = await openPacking(browser, book);
+  const step = await openPacking(browser, book);
+  const { page } = step;
   const devtools = await browser.newBrowserCDPSession();
   await page.getByRole('tablist').evaluate(
     (tabs, yaml) => {
@@ -101,6 +109,8 @@ async function runLarge(browser: Browser, book: string): Promise<LargeRun> {
     );
   }
   const ms = performance.now() - start;
+  await setTimeout(REST_MS);
+  const againMs = (await step.move())?.ms ?? Number.NaN;
   await page.close();
-  return { ms, peakMegabytes: peakKilobytes / 1_024 };
+  return { ms, againMs, peakMegabytes: peakKilobytes / 1_024 };
 }
