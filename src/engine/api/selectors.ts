@@ -61,8 +61,10 @@ export function requirementMatches(
   values: readonly string[],
 ): boolean {
   // For a key such as `constructor`, a missing label's value is an inherited function.
-  const isFound = typeof value === 'string' && (!operator.endsWith('In') || values.includes(value));
-  return isFound === (operator === 'In' || operator === 'Exists');
+  const exists = typeof value === 'string';
+  if (operator === 'In') return exists && values.includes(value);
+  if (operator === 'NotIn') return !exists || !values.includes(value);
+  return operator === 'Exists' ? exists : !exists;
 }
 
 /** The error for an invalid selector, with the API server's message. */

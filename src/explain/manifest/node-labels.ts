@@ -60,7 +60,7 @@ function meets(labels: Labels, { key, operator, values = [] }: NodeSelectorRequi
     return values.some((each) => each === value) === (operator === 'In');
   if (operator === 'Gt') return Number(value) > Number(values[0]);
   if (operator === 'Lt') return Number(value) < Number(values[0]);
-  return (value !== undefined) === (operator === 'Exists');
+  return Object.hasOwn(labels, key) === (operator === 'Exists');
 }
 
 export const suits = (node: NodeOptions, terms: readonly Term[]): boolean =>

@@ -57,7 +57,7 @@ export function repellingPods({ run, pod, node }: Obstacle, hosts: readonly Node
     const repels = (terms: readonly AffinityTerm[], other: ReadonlyPod): boolean =>
       terms.some(
         (term) =>
-          term.topologyKey in node.labels &&
+          Object.hasOwn(node.labels, term.topologyKey) &&
           host.labels[term.topologyKey] === node.labels[term.topologyKey] &&
           termMatches(
             term,

@@ -71,7 +71,9 @@ const specifics: ByRefusal<Objection> = {
     claims: claimsOf(pod, run.cluster).flatMap(({ name, volume }) => (volume ? [] : name)),
   }),
   spreadLabel({ pod, node }) {
-    const missing = hardSpreadConstraints(pod).find(({ topologyKey }) => !(topologyKey in node.labels));
+    const missing = hardSpreadConstraints(pod).find(
+      ({ topologyKey }) => !Object.hasOwn(node.labels, topologyKey),
+    );
     return missing && { kind: 'spread label', label: missing.topologyKey };
   },
   spread({ pod }) {

@@ -1,6 +1,7 @@
 /** The kind of node that could run a Pod as it is. */
 
 import type { Node } from '../../../engine/api/generated/core-v1.ts';
+import { ownValue } from '../../../engine/api/own-value.ts';
 import type { Labels } from '../../../engine/api/selectors.ts';
 import { podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
@@ -114,7 +115,7 @@ function places(run: DryRun, pod: ReadonlyPod, obstacles: ReadonlyMap<string, re
   const keys = [...new Set(rules.map(({ topologyKey }) => topologyKey))].filter((key) => key !== HOSTNAME);
   if (keys.length === 0) return [{}];
   const placeIn = (labels: Labels): Labels =>
-    Object.fromEntries(keys.map((key) => [key, labels[key] ?? NEW]));
+    Object.fromEntries(keys.map((key) => [key, ownValue(labels, key) ?? NEW]));
   const brokenRules = (name: string): number =>
     (obstacles.get(name) ?? []).filter((reason) => podRules.includes(refusalOf(reason))).length;
   const best = run.nodes

@@ -132,7 +132,7 @@ function labelNode(obstacle: Obstacle): Fix[] {
   const canAdd = missing.every(
     ({ key, operator }) =>
       ['In', 'Exists'].includes(operator) &&
-      !(key in node.labels) &&
+      !Object.hasOwn(node.labels, key) &&
       !/(?<!node-role\.)kubernetes\.io\//.test(key),
   );
   if (missing.length === 0 || !canAdd) return [];
