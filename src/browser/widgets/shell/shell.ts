@@ -23,7 +23,10 @@ export async function openShell(
   const keepShell = async (): Promise<void> => {
     while (!signal.aborted) {
       try {
+        const early: string[] = [];
+        write = (text) => void early.push(text);
         const shell = await startShell(container, terminal.size, (text) => terminal.write(text));
+        for (const text of early) shell.type(text);
         write = shell.type;
         resize = shell.resize;
         const exitCode = await shell.exit;
