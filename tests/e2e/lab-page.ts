@@ -1,5 +1,5 @@
 /** The Lab as a reader uses it. */
-import type { Locator, Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 
 export class LabPage {
   readonly page: Page;
@@ -7,6 +7,7 @@ export class LabPage {
   readonly log: Locator;
   readonly terminal: Locator;
   readonly keyboard: Locator;
+  #clears = 0;
 
   constructor(page: Page) {
     this.page = page;
@@ -38,15 +39,18 @@ export class LabPage {
   }
 
   async type(line: string): Promise<void> {
+    // xterm doesn't draw while it's off the screen.
+    await this.terminal.scrollIntoViewIfNeeded();
     await this.keyboard.focus();
     await this.page.keyboard.type(line);
     await this.page.keyboard.press('Enter');
   }
 
-  /** Empties the terminal, so that what it says next can be told from what it said. */
+  /** Empties the terminal, so that what it says next can be told from what it said. An earlier prompt lacks the mark. */
   async clear(): Promise<void> {
-    await this.type("printf '\\033c'");
-    await this.line('❯').waitFor();
+    const mark = `cleared ${++this.#clears}`;
+    await this.type(`printf '\\033c${mark}\\n'`);
+    await expect(this.terminal).toHaveText(`${mark}❯`);
   }
 
   /** Chooses a program and puts another text in its place. */

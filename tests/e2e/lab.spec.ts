@@ -36,7 +36,10 @@ test.describe('started', () => {
     lab = new LabPage(page);
     await lab.start('lab/');
   });
-  test.beforeEach(() => lab.clear());
+  test.beforeEach(async () => {
+    await lab.page.setViewportSize(desktop);
+    await lab.clear();
+  });
   test.afterAll(async () => {
     await lab?.page.context().close();
     expect(errors).toEqual([]);
@@ -55,17 +58,23 @@ test.describe('started', () => {
     await expect(lab.terminal).toContainText('ended with 1');
   });
 
+  test('output and errors keep their order', async () => {
+    await lab.type('for n in 1 2 3 4; do printf o$n; printf e$n >&2; done');
+    await expect(lab.terminal).toContainText('o1e1o2e2o3e3o4e4❯');
+  });
+
   test('Tab belongs to the shell, and after Escape to the page; Ctrl-C stops a command', async () => {
     const { page } = lab;
     await lab.type('(echo asleep; exec sleep 60)');
     await expect(lab.line('asleep')).toBeVisible();
     await page.keyboard.press('Control+C');
+    await expect(lab.line('❯')).toBeVisible();
     await lab.type('echo back');
     await expect(lab.line('back')).toBeVisible();
     await page.keyboard.press('Tab');
     await expect(lab.keyboard).toBeFocused();
     await page.keyboard.press('Escape');
-    await page.keyboard.press('a');
+    await page.keyboard.press('Backspace');
     await page.keyboard.press('Tab');
     await expect(lab.keyboard).toBeFocused();
     await page.keyboard.press('Escape');
@@ -326,6 +335,19 @@ test.describe('on a host that cannot set headers', () => {
 
 test.describe('in a WebContainer with faults', () => {
   test.use({ bypassCSP: true }); // The policy of the pages knows the real one's address, not the stand-in's.
+  test('keys that come before the shell has started aren’t lost', async ({ page }) => {
+    const { promise: typed, resolve: release } = Promise.withResolvers<void>();
+    await page.route(/\/bridge\/run/, async (route, request) => {
+      if (request.postDataJSON().spec.command === 'jsh') await typed;
+      await route.continue();
+    });
+    const lab = new LabPage(page);
+    await lab.start('lab/');
+    await lab.type('echo early-$((6 * 7))');
+    release();
+    await expect(lab.terminal).toContainText('early-42');
+  });
+
   test('a WebSocket that fails leaves the cluster running', async ({ page }) => {
     const lab = new LabPage(page);
     await lab.start('lab/');

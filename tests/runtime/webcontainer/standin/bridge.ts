@@ -15,8 +15,8 @@ import { transform } from 'sucrase';
 import { signalGroup } from '../../../process-group.ts';
 import { createTerminal, type Terminal } from './terminal.ts';
 
-/** Without `raw mode`, a process that asks for it gets no error. Without `node`, a program can't be spawned. */
-export type Lack = 'threads' | 'raw mode' | 'node' | 'npm' | 'the same trace';
+/** Without `raw mode`, a process that asks for it gets no error. */
+export type Lack = 'threads' | 'raw mode' | 'npm' | 'the same trace';
 
 /** A directory, or a file with its contents, as the client sends them. `b` marks a binary file. */
 type Tree = { d: Record<string, Tree> } | { f: { c?: string; b?: boolean } };
@@ -180,10 +180,10 @@ function runProcess(
   const instead: Readonly<Record<string, readonly string[]>> = {
     jsh: ['sh', '-i'],
     npm: ['node', join(import.meta.dirname, 'npm.ts'), ...spec.args],
-    ...(lacks === 'node' && { node: ['no-node'] }),
   };
-  const [command = '', ...args] = instead[spec.command] ?? [spec.command, ...spec.args];
-  const child = spawn(command, args, {
+  const command = instead[spec.command] ?? [spec.command, ...spec.args];
+  // A terminal is one stream. With a pipe each, stderr and stdout could overtake each other.
+  const child = spawn('sh', ['-c', 'exec "$@" 2>&1', 'sh', ...command], {
     cwd: join(root, spec.cwd ?? ''),
     env: {
       PATH: path,
@@ -197,7 +197,7 @@ function runProcess(
     },
     detached: true,
     // Through the last one, a process sets its terminal's mode.
-    stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
+    stdio: ['pipe', 'pipe', 'ignore', 'pipe'],
   });
   const showText = (text: string) => say({ bytes: Buffer.from(text).toString('base64') });
   const show = (data: Buffer) => {
@@ -207,7 +207,6 @@ function runProcess(
   };
   const terminal = createTerminal(child, showText, { isShell: shell });
   child.stdout?.on('data', show);
-  child.stderr?.on('data', show);
   let lastHeard = Date.now();
   child.stdio[3]?.on('data', (lines: Buffer) => {
     lastHeard = Date.now();
