@@ -94,7 +94,7 @@ test('a reader’s plugin comes last, and isn’t asked about a node that’s ou
   const lastRow = answers.filter((_, index) => (index + 1) % facts.plugins.length === 0);
   expect(lastRow.slice(-4)).toEqual(['unasked', 'no', 'yes', 'no']);
   expect(at('Mine').caption).toBe('Mine stops 2 nodes: “<i>no</i>”');
-  expect(caption).toBe('Your plugin ruled out node-1 and node-3. 1 node could run nginx.');
+  expect(caption).toBe('Your plugin ruled out node-1 and node-3. That leaves 1 node for nginx.');
 });
 
 test('of 50 nodes, those that get equally far share a lane', async () => {
@@ -108,7 +108,7 @@ test('of 50 nodes, those that get equally far share a lane', async () => {
     ['5 nodes', 'passes'],
   ]);
   expect(at('Mine').caption).toBe('Mine stops 45 nodes: “had no 7”');
-  expect(caption).toBe('Your plugin ruled out 45 nodes. 5 nodes could run nginx.');
+  expect(caption).toBe('Your plugin ruled out 45 nodes. That leaves 5 nodes for nginx.');
 });
 
 test('a plugin that names its nodes in PreFilter comes first', async () => {

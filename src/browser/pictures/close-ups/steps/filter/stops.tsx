@@ -125,11 +125,12 @@ function resultOf(facts: Facts): ComponentChildren {
   const { ruledOut, pod } = facts;
   if (ruledOut) {
     const isIdle = ruledOut.length === 0;
-    const rest = left === 0 ? `No node is left for ${pod}.` : `${counted(left, 'node')} could run ${pod}.`;
+    const rest = left === 0 ? 'No node is left' : `That leaves ${counted(left, 'node')}`;
     return (
       <>
         <Name tone="reader">Your plugin</Name>{' '}
-        {isIdle ? 'let every node through' : `ruled out ${namedOrCounted(ruledOut, 'node')}`}. {rest}
+        {isIdle ? 'let every node through' : `ruled out ${namedOrCounted(ruledOut, 'node')}`}. {rest} for{' '}
+        {pod}.
       </>
     );
   }
