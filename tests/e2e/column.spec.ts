@@ -111,7 +111,7 @@ for (const viewport of [{ width: 1366, height: 768 }, smallest, phone])
     await page.goto('3-handoff/filter/');
     const card = cell(page, 'handoff/two-a-node.ts');
     await run(card);
-    await expect(card.locator('.close-up-caption')).toContainText('for pod-7');
+    await expect(card.locator('.close-up-caption')).toContainText('could run pod-7');
     await expect(answerOf(page)).toHaveText('Not solved yet. node-1 has 3 Pods.');
     await expect.poll(async () => (await look(page, answerOf(page))).hidden).toEqual([]);
     await expect(page.locator('#picture')).not.toBeInViewport();
