@@ -21,8 +21,10 @@ const handoff = pageOf('handoff/scores.ts');
 const file = 'handoff/scores.ts';
 const theirs = "console.log('theirs');\n";
 
+/** The code that opens a link arrives after the page has loaded, so this waits for the link's notice. */
 const openLink = async (page: Page, link: Link, path = handoff): Promise<void> => {
   await page.goto(`${path}${await encodeLink(link)}`);
+  await expect(cell(page, link.cell).locator('[data-notice="link"]')).toBeVisible();
 };
 
 /** The link that the cell's own button gives. */
@@ -80,7 +82,6 @@ const anotherRun = { digest: '00000000', engine: '0.0.9' };
 test('a link opens its moment if the program has ended before the map has loaded', async ({ page }) => {
   const release = await holdBack(page, /_astro\/show-player\./);
   await openLink(page, { cell: file, place: { ...binding, ...anotherRun } });
-  await expect(cell(page, file).locator('[data-notice="link"]')).toBeVisible();
   await run(cell(page, file));
   release();
   await expect(wordsOf(page)).toHaveText('nginx is bound to node-1');
