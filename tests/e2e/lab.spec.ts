@@ -336,7 +336,8 @@ test.describe('on a host that cannot set headers', () => {
 test.describe('in a WebContainer with faults', () => {
   test.use({ bypassCSP: true }); // The policy of the pages knows the real one's address, not the stand-in's.
   test('keys that come before the shell has started aren’t lost', async ({ page }) => {
-    const { promise: typed, resolve: release } = Promise.withResolvers<void>();
+    let release = (): void => {};
+    const typed = new Promise<void>((resolve) => (release = resolve));
     await page.route(/\/bridge\/run/, async (route, request) => {
       if (request.postDataJSON().spec.command === 'jsh') await typed;
       await route.continue();
