@@ -5,7 +5,7 @@ import { freePort } from '../../scripts/free-port.ts';
 import { serve } from '../../src/cli/workshop/site-server.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
-import { expect, overflow, smallest, test, violations } from './fixtures.ts';
+import { expect, overflow, smallest, test, violations, whenReady } from './fixtures.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 
 test.use({ bypassCSP: true });
@@ -73,8 +73,22 @@ test('the choice holds on the next page, and an internal error offers a restart'
 
 test('if StackBlitz can’t be reached, the card says so, and the program still runs', async ({ page }) => {
   await containersAt(page, `http://localhost:${await freePort()}`);
+  await page.clock.install();
   const card = await open(page);
-  await runBy(card, () => choose(card, 'WebContainer'));
+  const frame = await page.evaluateHandle(() => ({
+    loaded: new Promise<void>((resolve) => {
+      const onLoad = ({ target }: Event): void => {
+        if (target instanceof HTMLIFrameElement && target.src.includes('/headless')) resolve();
+      };
+      document.addEventListener('load', onLoad, true);
+    }),
+  }));
+  await runBy(card, async () => {
+    await choose(card, 'WebContainer');
+    await frame.evaluate(({ loaded }) => loaded);
+    // The page gives up on a frame that stays silent for this long.
+    await page.clock.fastForward(8_000);
+  });
   await expect(noticeOf(card)).toContainText(
     'StackBlitz didn’t answer, so the WebContainer hasn’t started. Your browser or your network may be blocking StackBlitz.',
   );
@@ -110,6 +124,7 @@ test.describe('on a host that can’t send the headers', () => {
     await expect(card.getByRole('button', { name: /^WebContainer/ })).toBeDisabled();
     await card.getByRole('button', { name: 'Add the headers with a service worker' }).click();
     await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+    await whenReady(page);
     await expect(card).toContainText('typeof process');
     await run(card);
     await expect(outputOf(card)).toHaveText('Node.js');

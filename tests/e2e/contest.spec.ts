@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
-import { listsNames, readsPrices, scoring } from '../browser/pages/class/plugins.ts';
+import { readsPrices, scoring } from '../browser/pages/class/plugins.ts';
 import { cell, codeOf, rewrite, run, statusOf } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
-import { desktop, overflow, phone, expect as quickExpect, test, violations } from './fixtures.ts';
+import { desktop, overflow, phone, expect as quickExpect, setRunLimit, violations } from './fixtures.ts';
+import { test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
 import { openWorkbench } from './workbench.ts';
@@ -13,177 +13,196 @@ import { openWorkbench } from './workbench.ts';
 /** Each page runs three clusters. The test waits for its bills, so that the pages don't compete for the processor. */
 const expect = quickExpect.configure({ timeout: 150_000 });
 
+// The tests are the parts of one lesson.
+test.describe.configure({ mode: 'serial' });
+
+const startersBills = ['$77.25', '$23.58', '$26.03', '$27.63'];
+const endlessLoop = scoring('while (true) {}');
+const needsNode = "import { tmpdir } from 'node:os';\nconsole.log(tmpdir());";
+const ranked = [/^1Sam.*the book’s solution/, /^2<b>Ada<\/b>/, /^The default scheduler/];
+
 let room: Room;
 let workshop: UnpackedWorkshop;
-test.beforeEach(async () => {
+let address: URL;
+let view: Page;
+let projector: Page;
+let ada: Page;
+let sam: Page;
+let starter: string;
+/** A participant's name for each request that had a plugin in it. */
+const sentCode: string[] = [];
+
+test.beforeAll(async () => {
   room = await Room.open();
   workshop = unpackWorkshop();
+  address = await room.startClass(workshop.folder);
+  view = await room.page({ baseURL: address.origin, viewport: { width: 1280, height: 720 } });
+  await view.goto(address.href);
 });
-test.afterEach(async () => {
+test.afterAll(async () => {
   await room.close();
   workshop.remove();
 });
 
+const rows = () => view.getByRole('table', { name: 'Ranking' }).locator('tbody tr');
 const cardOf = (page: Page) => cell(page, CONTEST_CELL);
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first().click();
 const billsOf = (page: Page) =>
   page.getByRole('region', { name: 'Your bills', includeHidden: true }).locator('b');
 
-async function submit(page: Page, text: string): Promise<void> {
-  await rewrite(cardOf(page), () => text);
+async function join(name: string, path: string, viewport = desktop): Promise<Page> {
+  const page = await room.page({ baseURL: `http://${ROOM_HOST}:${address.port}/`, viewport });
+  page.on('request', (request) => request.postData()?.includes('export const plugin') && sentCode.push(name));
+  await page.goto(path);
+  await page.getByRole('form', { name: 'Join the class' }).getByLabel('Name').fill(name);
+  await press(page, 'Join');
+  await expect(page.getByText('In the class as')).toBeAttached();
+  return page;
+}
+
+async function submit(page: Page, text?: string): Promise<void> {
+  if (text) await rewrite(cardOf(page), () => text);
   await press(page, 'Show the instructor');
   await expect(cardOf(page)).toContainText('Your instructor has this version');
 }
 
-test('a starter goes out, three plugins come back, and they’re ranked and projected', async () => {
-  test.setTimeout(600_000);
-  const serve = async (port: string): Promise<URL> => {
-    const words = [process.execPath, 'serve.mjs', '--port', port, '--class'];
-    const said = await room.start(words, /#key=[\w-]+\n/, { cwd: workshop.folder });
-    return new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
-  };
-  const address = await serve('0');
-  const browser = await room.browser();
-  const laptop = await browser.newContext({
-    baseURL: address.origin,
-    viewport: { width: 1280, height: 720 },
-    reducedMotion: 'reduce',
-  });
-  await chooseEditor(laptop, 'codemirror');
-  const view = await laptop.newPage();
-  await view.goto(address.href);
+async function csv(): Promise<string> {
+  const [download] = await Promise.all([view.waitForEvent('download'), press(view, 'Export as CSV')]);
+  return readFileSync(await download.path(), 'utf8');
+}
+
+test('a participant’s workbench opens with the default scheduler’s bills', async () => {
   await expect(view.getByText('No one has joined yet')).toBeVisible();
+  ada = await join('<b>Ada</b>', 'mysteries/', phone);
+  sam = await join('Sam', 'workbench/score/');
+  await expect(billsOf(sam)).toHaveText(['$124.80', '$42.40', '$41.40', '$41.00']);
+});
 
-  const sentCode: string[] = [];
-  const join = async (name: string, viewport = desktop): Promise<Page> => {
-    const page = await browser.newPage({
-      baseURL: `http://${ROOM_HOST}:${address.port}/`,
-      viewport,
-      reducedMotion: 'reduce',
-    });
-    await chooseEditor(page, 'codemirror');
-    page.on(
-      'request',
-      (request) => request.postData()?.includes('export const plugin') && sentCode.push(name),
-    );
-    await openWorkbench(page, 'score');
-    await page.getByRole('form', { name: 'Join the class' }).getByLabel('Name').fill(name);
-    await press(page, 'Join');
-    await expect(billsOf(page).first()).toHaveText('$124.80');
-    return page;
-  };
-  const [ada, kim, sam] = [await join('<b>Ada</b>'), await join('Kim', phone), await join('Sam')];
-  await rewrite(cardOf(ada), () => listsNames);
-  const adasOwn = await codeOf(cardOf(ada));
-
-  const step = await laptop.newPage();
-  const { closeUp } = await openWorkbench(step, 'score');
-  await expect(billsOf(step)).toHaveText(['$124.80', '$42.40', '$41.40', '$41.00']);
+test('the instructor tries a starter on the clusters, and hands it out', async () => {
+  await setRunLimit(sam, 1_000);
+  await rewrite(cardOf(sam), () => endlessLoop);
+  const page = await view.context().newPage();
+  const { closeUp } = await openWorkbench(page, 'score');
   await expect(closeUp.locator('.close-up-goal')).toBeHidden();
   await closeUp.getByRole('button', { name: 'Pack tightly' }).click();
-  const startersBills = ['$77.25', '$23.58', '$26.03', '$27.63'];
-  await expect(billsOf(step)).toHaveText(startersBills);
-  await step.getByRole('button', { name: 'One cheap zone' }).click();
-  await expect(closeUp.locator('.yours [data-column]')).toHaveCount(8);
-  await expect(billsOf(step)).toHaveText(startersBills);
-  await step.getByRole('button', { name: 'First cluster' }).click();
+  await expect(billsOf(page)).toHaveText(startersBills);
   await expect(closeUp.locator('.yours [data-column]')).toHaveCount(6);
-  expect(await violations(step, { part: '#picture' })).toEqual([]);
-  const starter = await codeOf(cardOf(step));
-  await press(step, 'Hand to the room');
+  expect(await violations(page, { part: '#picture' })).toEqual([]);
+  await page.getByRole('button', { name: 'One cheap zone' }).click();
+  await expect(closeUp.locator('.yours [data-column]')).toHaveCount(8);
+  await expect(billsOf(page)).toHaveText(startersBills);
+  await page.getByRole('button', { name: 'First cluster' }).click();
+  await expect(closeUp.locator('.yours [data-column]')).toHaveCount(6);
+  starter = await codeOf(cardOf(page));
+  await press(page, 'Hand to the room');
   await expect(view.getByText('you handed out')).toBeVisible();
-  await step.close();
+  await page.close();
+});
 
-  await expect(ada.getByRole('region', { name: 'Handout' })).toBeVisible();
-  expect(await codeOf(cardOf(ada))).toBe(adasOwn);
-  await kim.goto('mysteries/');
-  const handouts = kim.getByRole('list', { name: 'Handouts', includeHidden: true });
-  await expect(handouts).toHaveText('Step 14: Write a Score plugin');
+test('participants open the handout when they want to, and keep their own program', async () => {
+  await expect(sam.getByRole('region', { name: 'Handout' })).toBeVisible();
+  expect(await codeOf(cardOf(sam))).toBe(endlessLoop);
   await press(sam, 'Not now');
+  const handouts = ada.getByRole('list', { name: 'Handouts', includeHidden: true });
+  await expect(handouts).toHaveText('Step 14: Write a Score plugin');
   for (const [page, button] of [
-    [ada, 'Open'],
-    [kim, 'Open'],
     [sam, 'Open the handout'],
+    [ada, 'Open'],
   ] as const) {
     await press(page, button);
     await expect(cardOf(page)).toContainText('These are your instructor’s files');
     expect(await codeOf(cardOf(page))).toBe(starter);
-    await run(cardOf(page));
-    await expect(billsOf(page)).toHaveText(startersBills);
   }
-  await press(ada, 'Show my own program');
-  await expect.poll(() => codeOf(cardOf(ada))).toBe(adasOwn);
+  await rewrite(cardOf(ada), () => starter.replace('The fuller', 'Ada: the fuller'));
   await run(cardOf(ada));
-  await expect(billsOf(ada).first()).toHaveText(/^\$83\.5\d$/);
+  await expect(billsOf(ada)).toHaveText(startersBills);
+  await press(sam, 'Show my own program');
+  await expect.poll(() => codeOf(cardOf(sam))).toBe(endlessLoop);
   await expect(view.locator('one-pod-class [data-part="status"]')).toHaveText(
-    /^3 participants, nothing solved yet/,
+    /^2 participants, nothing solved yet/,
   );
+});
 
+test('code is only sent on request, and the instructor can read it before it runs', async () => {
+  await run(cardOf(sam));
   expect(sentCode).toEqual([]);
-  await submit(sam, scoring('while (true) {}'));
-  await submit(kim, starter);
-  await submit(ada, listsNames);
-  expect(sentCode).toHaveLength(3);
+  await submit(sam);
+  await submit(ada);
+  expect(sentCode).toHaveLength(2);
+  await setRunLimit(sam);
 
-  const rows = view.getByRole('table', { name: 'Ranking' }).locator('tbody tr');
-  await expect(rows).toHaveText(Array(4).fill(/Not run yet/));
+  await expect(rows()).toHaveText(Array(3).fill(/Not run yet/));
   expect(view.frames()).toHaveLength(1);
   await expect(view.locator('.verdict', { hasText: 'Sam' })).toContainText('1 participant: Error:');
-  await press(view, 'Read: Kim');
-  await expect(view.getByRole('dialog', { name: 'Kim' })).toContainText('const share = used');
+  await press(view, 'Read: <b>Ada</b>');
+  await expect(view.getByRole('dialog', { name: 'Ada' })).toContainText('const share = used');
   await view.keyboard.press('Escape');
+});
 
-  const opening = laptop.waitForEvent('page');
+test('practice ranks the plugins, and the projector doesn’t name the one with an endless loop', async () => {
+  const opening = view.context().waitForEvent('page');
   await view.getByRole('link', { name: 'Project the ranking' }).click();
-  const projector = await opening;
+  projector = await opening;
+  // A plugin still gets as long as the default scheduler has needed.
+  await setRunLimit(view, 1_000);
   await press(view, 'Run');
-  await expect(view.getByText('Ran 3 of 3 in practice')).toBeVisible();
-  await expect(rows).toHaveText([/^1Kim\$77\.25/, /^2<b>Ada<\/b>\$83/, /default/, /^SamIt took too long/]);
-  await expect(projector.getByRole('main')).toContainText('Kim');
+  await expect(view.getByText('Ran 2 of 2 in practice')).toBeVisible();
+  await setRunLimit(view);
+  await expect(rows()).toHaveText([/^1<b>Ada<\/b>\$77\.25/, /default/, /^SamIt took too long/]);
+  await expect(projector.getByRole('main')).toContainText('Ada');
   await expect(projector.getByRole('main')).not.toContainText('Sam');
+});
+
+test('the room’s code stays in the sandbox, which has no origin, no storage and no Node.js', async () => {
+  for (const [text, error] of [
+    ["throw new Error([origin, typeof localStorage].join(' and '));", /null and undefined/],
+    [needsNode, /node:os/],
+  ] as const) {
+    await submit(sam, text);
+    await expect(view.getByText('Ran 1 of 2')).toBeVisible();
+    await press(view, 'Run');
+    await expect(rows()).toHaveText([/Ada/, /default/, error]);
+  }
+});
+
+test('the finale is ranked on other days, and projected', async () => {
   await submit(sam, readsPrices);
-  await expect(view.getByText('Ran 2 of 3')).toBeVisible();
+  await expect(view.getByText('Ran 1 of 2')).toBeVisible();
   await press(view, 'Run the finale');
-  await expect(view.getByText('Ran 3 of 3 in the finale')).toBeVisible();
-  // Ada's plugin only lists the nodes' names, so it now pays what the default scheduler pays.
-  const ranked = [/^1Sam.*the book’s solution/, /^2Kim/, /^The default scheduler/, /^3<b>Ada<\/b>/];
-  await expect(rows).toHaveText(ranked);
+  await expect(view.getByText('Ran 2 of 2 in the finale')).toBeVisible();
+  await expect(rows()).toHaveText(ranked);
   await expect(projector.locator('tbody tr')).toHaveText(ranked);
-  await expect(projector.getByRole('row', { name: 'Kim' })).toContainText('$22.65$27.07$24.32$74.03');
-  const results = view.locator('[data-part="results"] tbody tr');
-  await expect(results).toHaveText([/\$127\.80$/, /\$74\.03$/, /\$43\.98 S$/]);
+  await expect(projector.getByRole('row', { name: 'Ada' })).toContainText('$22.65$27.07$24.32$74.03');
+  await expect(view.locator('[data-part="results"] tbody tr')).toHaveText([/\$74\.03$/, /\$43\.98 S$/]);
+});
+
+test('axe finds nothing in the rankings, and the class view fits a phone', async () => {
   expect(await violations(projector)).toEqual([]);
   expect(await violations(view)).toEqual([]);
   await view.setViewportSize(phone);
-  expect(await overflow(view)).toBe(0);
+  await expect.poll(() => overflow(view)).toBe(0);
+});
 
-  const csv = async (): Promise<string> => {
-    const [download] = await Promise.all([view.waitForEvent('download'), press(view, 'Export as CSV')]);
-    return readFileSync(await download.path(), 'utf8');
-  };
+test('the finale outlasts a newer plugin and a crash of the server', async () => {
   const finale = await csv();
-  expect(finale).toMatch(/,Kim,.*,finale,2,74\.03,/);
-
-  // Code that asks for Node.js stays in the sandbox, which has no storage and no origin.
-  await submit(kim, "throw new Error([origin, typeof localStorage].join(' and '));");
-  await submit(sam, "import { tmpdir } from 'node:os';\nconsole.log(tmpdir());");
-  await expect(view.getByText('The room has sent 2 newer plugins')).toBeVisible();
-  await press(view, 'Run');
-  await expect(rows).toHaveText([/Ada/, /default/, /null and undefined/, /node:os/]);
-
+  expect(finale).toMatch(/,<b>Ada<\/b>,.*,finale,2,74\.03,/);
+  await submit(sam, needsNode);
+  await expect(view.getByText('The room has sent 1 newer plugin')).toBeVisible();
   await room.crash();
-  await view.goto((await serve(address.port)).href);
-  await expect(view.getByText('Ran 3 of 3 in the finale')).toBeVisible();
-  await expect(rows).toHaveText(ranked);
+  await view.goto((await room.startClass(workshop.folder, address.port)).href);
+  await expect(view.getByText('Ran 2 of 2 in the finale')).toBeVisible();
+  await expect(rows()).toHaveText(ranked);
   expect(await csv()).toBe(finale);
+});
 
+test('the projector runs a participant’s code in the sandbox, and doesn’t save it', async () => {
   await view.getByRole('link', { name: 'Project: <b>Ada' }).click();
   const [bar, projected] = [projector.locator('.projector-bar'), cardOf(projector)];
   await expect(bar).toContainText('Code by <b>Ada</b>');
   await expect(statusOf(projected)).toHaveText('Not run yet');
   await run(projected);
   await expect(projector.locator('#picture [data-days="30"]').first()).toBeAttached();
-  for (const hasText of ['score(pod, node', 'return list?.some'])
+  for (const hasText of ['score(pod, node', 'return Math.min'])
     await expect(projected.locator('.line', { hasText })).toBeInViewport({ ratio: 0.9 });
 
   await view.getByLabel('Show practice').check();
@@ -197,8 +216,10 @@ test('a starter goes out, three plugins come back, and they’re ranked and proj
   await rewrite(projected, () => scoring('return 7;'));
   await projector.keyboard.press('Escape');
   await expect.poll(() => codeOf(projected)).toBe(starter);
+});
 
+test('“Delete all” empties the ranking', async () => {
   await press(view, 'Delete all');
   await view.locator('.confirm button').first().click();
-  await expect(rows).toHaveCount(0);
+  await expect(rows()).toHaveCount(0);
 });

@@ -1,133 +1,71 @@
-/** The same reader's journey through each kind of copy of the book. */
+/** The same reader's journey through the workshop pack, however it's opened. saved-book.spec.ts has a browser's copy. */
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, type Page, test } from '@playwright/test';
-import { NPX } from '../../src/build/book/site.ts';
 import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
-import { cell, codeOf, pageOf, run, solve, statusOf } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
+import { type Copy, testJourney } from './copy-journey.ts';
+import { expect } from './fixtures.ts';
+import { openPage, test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
-import { chooseStarter } from './workbench.ts';
 
-test.describe.configure({ mode: 'default', timeout: 400_000 });
+test.describe.configure({ mode: 'default' });
 
 let workshop: UnpackedWorkshop;
-let stop: (() => Promise<void>) | undefined;
+let copy: Copy;
 test.beforeAll(() => {
   workshop = unpackWorkshop();
 });
-test.afterEach(async () => {
-  await stop?.();
-  stop = undefined;
-});
 test.afterAll(() => workshop.remove());
 
-async function serveAtSubpath(folder: string): Promise<RunningServer> {
-  const server = await serve({
-    folder,
-    port: 0,
-    host: 'localhost',
-    base: '/team/book/',
-    isolation: false,
-    strictPort: true,
-  });
-  stop = server.close;
-  return server;
+async function servesTheCommand(): Promise<void> {
+  await copy.page.goto(`${copy.root}about/`);
+  const bytes = await copy.page.evaluate(async () => (await (await fetch('../one-pod.tgz')).blob()).size);
+  expect(bytes).toBe(statSync('dist/one-pod.tgz').size);
 }
 
-/** Each stop needs another part of the book that loads on demand. */
-async function journey(page: Page, root: string): Promise<void> {
-  await chooseEditor(page, 'codemirror');
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  const errors: string[] = [];
-  page.on('pageerror', (error) => errors.push(String(error)));
-  const open = (path: string, hash = '') =>
-    page.goto(`${root}${path}${root.startsWith('file:') ? 'index.html' : ''}${hash}`);
-
-  await open('', '#contents');
-  await page
-    .getByRole('main')
-    .getByRole('link', { name: /Why node-1/ })
-    .click();
-  await solve(cell(page, 'handoff/gather.ts'));
-
-  await open('workbench/score/');
-  await chooseStarter(page, 'Pack tightly');
-  await expect(page.locator('.finding h2')).toContainText('25 of 30 days');
-  await page.reload();
-  await expect.poll(() => codeOf(cell(page, 'workbench/score.ts'))).toContain('const share');
-
-  for (const file of ['steps/validating-admission.ts', 'steps/rollout.ts']) {
-    await open(pageOf(file));
-    await run(cell(page, file));
-    await expect(statusOf(cell(page, file))).toHaveText('Ran');
-  }
-
-  await open('8-small/your-cluster/');
-  await page.getByRole('button', { name: 'Check my cluster' }).click();
-  await expect(page.locator('.challenge-sheet header')).toContainText('landed on node-1');
-
-  await open('mysteries/play/', '#forbidden');
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'Start over' })).toBeVisible();
-
-  await open('search/');
-  await page.getByRole('searchbox').fill('score');
-  await expect(page.locator('.book-search a[href*="3-handoff/score/"]').first()).toBeVisible();
-
-  await open('rehearsal/');
-  await expect(page.locator('[data-event="rollout"]')).toContainText('The rollout never finishes.', {
-    timeout: 90_000,
+test.describe('opened from a file', () => {
+  test.beforeAll(async ({ browser }) => {
+    copy = { page: await openPage(browser), root: pathToFileURL(join(workshop.folder, 'book/')).href };
   });
-  await expect(page.locator('#terminal pre')).toContainText(`${root}one-pod.tgz`);
-  expect(errors).toEqual([]);
-}
+  test.afterAll(() => copy.page.context().close());
 
-test('the pack, opened from a file', ({ page }) =>
-  journey(page, pathToFileURL(join(workshop.folder, 'book/')).href));
-
-test('the pack at a subpath', async ({ page, request }) => {
-  const { url } = await serveAtSubpath(join(workshop.folder, 'book'));
-  await journey(page, url);
-  await expect(await request.get(`${url}one-pod.tgz`)).toBeOK();
+  testJourney(
+    () => copy,
+    ['an exercise', 'a workbench', 'a policy', 'the course', 'a mystery', 'the rehearsal', 'the search'],
+  );
 });
 
-test('the saved book without its server', async ({ browser }) => {
-  const server = await serveAtSubpath('dist');
-  const page = await browser.newPage({ serviceWorkers: 'allow' });
-  await page.goto(server.url + pageOf('steps/post.ts'));
-  await page.mouse.wheel(0, 100);
-  await expect(page.locator('[data-offline]')).toHaveText(/^Saved for offline, [\d.]+ MB$/, {
-    timeout: 150_000,
+test.describe('at a subpath', () => {
+  let server: RunningServer;
+  test.beforeAll(async ({ browser }) => {
+    const address = { port: 0, host: 'localhost', base: '/team/book/', strictPort: true };
+    server = await serve({ ...address, folder: join(workshop.folder, 'book'), isolation: false });
+    copy = { page: await openPage(browser), root: server.url };
   });
-  await server.close();
-  await journey(page, server.url);
-  await page.close();
+  test.afterAll(async () => {
+    await copy.page.context().close();
+    await server.close();
+  });
+
+  // The saved book is at a subpath too.
+  testJourney(() => copy, ['a policy']);
+  test('the command can be downloaded', servesTheCommand);
 });
 
-test('the class server over plain HTTP, which also serves the command', async () => {
-  const room = await Room.open();
-  stop = () => room.close();
-  const cwd = workshop.folder;
-  const said = await room.start([process.execPath, 'serve.mjs', '--port', '0', '--class'], /#key=/, { cwd });
-  const port = /localhost:(\d+)/.exec(said)?.[1];
-  const page = await (await room.browser()).newPage();
-  await page.goto(`http://${ROOM_HOST}:${port}/mysteries/`);
-  await page.getByRole('button', { name: 'Join' }).click();
-  await expect(page.getByText('In the class as')).toBeAttached();
-  await journey(page, `http://${ROOM_HOST}:${port}/`);
-  const env = {
-    ...process.env,
-    npm_config_local_prefix: undefined,
-    npm_config_cache: join(cwd, 'cache'),
-    npm_config_offline: 'false',
-    npm_config_audit: 'false',
-    npm_config_update_notifier: 'false',
-    npm_config_noproxy: 'localhost',
-  };
-  await room.start([...NPX.split(' '), `http://localhost:${port}/one-pod.tgz`, '--help'], /rehearse/, {
-    cwd,
-    env,
+test.describe('from the class server, over plain HTTP', () => {
+  let room: Room;
+  test.beforeAll(async () => {
+    room = await Room.open();
+    const { port } = await room.startClass(workshop.folder);
+    copy = { page: await room.page(), root: `http://${ROOM_HOST}:${port}/` };
+    await copy.page.goto(`${copy.root}mysteries/`);
+    await copy.page.getByRole('button', { name: 'Join' }).click();
+    await expect(copy.page.getByText('In the class as')).toBeAttached();
   });
+  test.afterAll(() => room.close());
+
+  // The other tests of a class use an exercise, a workbench and a mystery.
+  testJourney(() => copy, ['the course', 'the rehearsal', 'the search']);
+  test('the command can be downloaded', servesTheCommand);
 });

@@ -1,9 +1,11 @@
 /** The built book on hosts that aren't ours. */
 
 import { readdirSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { serve } from '../../src/cli/workshop/site-server.ts';
 import { cell, run } from './cell-card.ts';
+import { expect } from './fixtures.ts';
+import { test } from './own-pages.ts';
+import { closeAfterPage } from './runtime-menu.ts';
 
 test('without the final slash, a page has its styles, links and programs', async ({ page }) => {
   const host = await serve({
@@ -14,6 +16,7 @@ test('without the final slash, a page has its styles, links and programs', async
     isolation: false,
     strictPort: true,
   });
+  const runtime = page.waitForRequest(/first-run\.json/);
   for (const path of ['', '3-handoff/score/']) {
     const address = (host.url + path).slice(0, -1);
     await page.route(address, (route) => route.fulfill({ path: `dist/${path}index.html` }));
@@ -22,9 +25,10 @@ test('without the final slash, a page has its styles, links and programs', async
     await expect(page.locator('body')).toHaveCSS('font-family', /Literata/);
   }
   await run(cell(page, 'steps/score.ts'));
+  expect((await runtime).url(), 'no cached runtime of an older version is used').toMatch(/\?v=[\da-f]{8}$/);
   await page.locator('a[rel="next"]').last().click();
   await expect(page).toHaveURL(`${host.url}3-handoff/bind/`);
-  await host.close();
+  await closeAfterPage(page, host);
 });
 
 test('the notices include works that are inside other packages', async ({ request }) => {
@@ -36,13 +40,4 @@ test('the notices include works that are inside other packages', async ({ reques
 test('no file has two dots in a row in its name, which some hosts refuse', () => {
   const files = readdirSync('dist', { recursive: true, encoding: 'utf8' });
   expect(files.filter((file) => file.includes('..'))).toEqual([]);
-});
-
-test('a page asks for the runtime by its version, so a cached one from before an update isn’t used', async ({
-  page,
-}) => {
-  const asked = page.waitForRequest(/first-run\.json/);
-  await page.goto('3-handoff/score/');
-  await run(cell(page, 'steps/score.ts'));
-  expect((await asked).url()).toMatch(/first-run\.json\?v=[\da-f]{8}$/);
 });

@@ -9,6 +9,7 @@ import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/serv
 import { cell, codeOf, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { everythingFetched, expect, readThrough, test } from './fixtures.ts';
+import { openPage } from './own-pages.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 import { kubectl } from './terminal.ts';
 import { unpackWorkshop } from './unpacked-workshop.ts';
@@ -127,7 +128,7 @@ test('step 14: Run moves to the container, but typing and links don’t, and its
   await menuSays(card, 'has passed the test');
 
   await page.goto(page.url() + (await encodeLink({ cell: SCORE, code: 'console.log(1);' })));
-  await expect.poll(() => codeOf(card)).toContain('console.log(1);');
+  expect(await codeOf(card)).toContain('console.log(1);');
   await runsIn(card, 'Sandbox');
   await rewrite(card, () => 'console.log(2);');
   await runsIn(card, 'Sandbox');
@@ -150,8 +151,10 @@ test('step 7: Run moves to the container, and the terminal’s cluster outlives 
   const standIn = await serveStandIn();
   await containersAt(page, standIn.origin);
   const card = await open(page, 'steps/mutating-admission.ts');
+  await runsIn(card, 'Sandbox');
+  await menuSays(card, 'has passed the test');
   await rewrite(card, (text) => text.replace("team: 'web'", "team: 'night'"));
-  await secondRunIsTheSame(card);
+  await runsIn(card, 'WebContainer');
   await kubectl(page, 'label pod nginx shift=late');
   await expect(page.locator('#terminal')).toContainText('labeled');
   standIn.fail('The kernel is gone');
@@ -190,7 +193,7 @@ test('reading, another server, a phone and the pack make no request to another o
 }) => {
   const silent = await serveSilence();
   const { defaultBrowserType, ...pixel } = devices['Pixel 7'];
-  const phone = await browser.newPage(pixel);
+  const phone = await openPage(browser, pixel);
   const elsewhere: string[] = [];
   for (const each of [page, phone]) {
     await containersAt(each, silent.origin);
@@ -212,7 +215,7 @@ test('reading, another server, a phone and the pack make no request to another o
   // The browser still has the cookie of `npm start`.
   await staysHere(await open(page, SCORE, ''));
   await staysHere(await open(phone));
-  await phone.close();
+  await phone.context().close();
   // These headers allow as much as the site's key, which a pack may have.
   const workshop = unpackWorkshop();
   unpackParts(`${workshop.folder}/book/runtime`);

@@ -1,14 +1,15 @@
 /** The instructor's pages, each opened once, and the projector by keys alone. */
 import { site } from '../../src/explain/site.ts';
+import { isSoak, oneThenSoak } from '../soak.ts';
 import { codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
-import { desktop, expect, overflow, phone, test } from './fixtures.ts';
+import { desktop, expect, overflow, phone, test, whenReady } from './fixtures.ts';
 import { resultOf } from './run-column.ts';
 
 test('the instructor’s pages are reached from the foot of a page, and lead to each other', async ({
   page,
 }) => {
   await page.setViewportSize(phone);
-  await page.goto('');
+  await page.goto('about/');
   await page.getByRole('contentinfo').getByRole('link', { name: 'For instructors' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Teaching this book');
   await expect(page.locator('main > nav [aria-current]')).toHaveText('Goals and agendas');
@@ -16,6 +17,7 @@ test('the instructor’s pages are reached from the foot of a page, and lead to 
   for (const name of ['Talking points', 'Questions', 'Bad networks', 'Solutions']) {
     await others.getByRole('link', { name }).click();
     await expect(others.getByRole('link', { name })).toHaveAttribute('aria-current', 'page');
+    await whenReady(page);
     expect(await overflow(page), name).toBe(0);
   }
   const solution = page.locator('[data-task] pre').first();
@@ -30,7 +32,6 @@ test('the instructor’s pages are reached from the foot of a page, and lead to 
 test('the projector: next, previous, run, edit and leave by keys, at an address that can be kept', async ({
   page,
 }) => {
-  test.slow();
   await page.setViewportSize(desktop);
   await page.goto(`${pageOf('steps/score.ts')}#projector/steps/score.ts`);
   const shown = page.locator('one-pod-cell:visible');
@@ -48,14 +49,14 @@ test('the projector: next, previous, run, edit and leave by keys, at an address 
   await page.keyboard.press('PageUp');
   await isShown('steps/score.ts');
   await page.keyboard.press('Enter');
-  await expect(statusOf(shown)).toHaveText('Ran', { timeout: 20_000 });
+  await expect(statusOf(shown)).toHaveText('Ran');
   await expect(page.locator('#picture').getByText('node-1 wins by 3 points')).toBeInViewport({ ratio: 1 });
   await expect(resultOf(page).getByText('node-1 has the highest total')).toBeInViewport({ ratio: 1 });
 
   await page.keyboard.press('e');
-  await expect(editorOf(shown)).toBeVisible({ timeout: 20_000 });
+  await expect(editorOf(shown)).toBeVisible();
   await page.keyboard.type('// e');
-  expect(await codeOf(shown)).toContain('// e');
+  await expect.poll(() => codeOf(shown)).toContain('// e');
   for (const key of ['Escape', 'Tab']) await page.keyboard.press(key);
   await isShown('steps/score.ts');
   await page.keyboard.press('Escape');
@@ -63,8 +64,8 @@ test('the projector: next, previous, run, edit and leave by keys, at an address 
   await expect(page).toHaveURL(/3-handoff\/score\/$/);
 });
 
-for (const height of [720, 1080])
-  test(`at ${height}p, the projector opens on the whole function, which stays in view after a run`, async ({
+for (const [height, details] of oneThenSoak([720, 1080]))
+  test(`at ${height}p, the projector opens on the whole function, which stays in view after a run`, details, async ({
     page,
     context,
     baseURL,
@@ -76,9 +77,8 @@ for (const height of [720, 1080])
     );
     const shown = page.locator('one-pod-cell[data-projected]');
     const lines = shown.locator('.code .line:visible');
-    for (const step of ['mutating-admission', 'filter', 'score']) {
+    for (const step of isSoak ? ['mutating-admission', 'filter', 'score'] : ['score']) {
       await page.goto(`${pageOf(`steps/${step}.ts`)}#projector`);
-      await shown.waitFor();
       await page.keyboard.press('Enter');
       await expect(statusOf(shown)).toHaveText('Ran');
       await expect(shown.locator('.result')).toBeInViewport({ ratio: 0.99 });
@@ -96,7 +96,6 @@ for (const height of [720, 1080])
     await page.keyboard.press('w');
     await expect(page.locator('#picture pre')).toContainText("favorite = 'node-3'");
     await page.goto(`${pageOf('steps/validating-admission.ts')}#projector`);
-    await shown.waitFor();
     for (const file of ['risky.yaml', 'validating-admission.ts', 'policy.yaml']) {
       await page.keyboard.press('f');
       await expect(shown.getByRole('tab', { selected: true })).toHaveText(file);

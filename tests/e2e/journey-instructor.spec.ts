@@ -3,17 +3,14 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, openEditor, pageOf, run } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
-import { asReader, desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
+import { desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
 import { byMouse, doExercise, savedFile } from './hands.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
 
-test.use(asReader);
-
-const PEOPLE = isSoak ? 6 : 3;
+const PEOPLE = isSoak ? 6 : 2;
 const exercise = 'handoff/gather.ts';
-const names = ['Sam', 'Sam', ...Array.from({ length: PEOPLE - 3 }, (_, at) => `Reader ${at + 1}`)];
+const names = ['Kim', ...Array.from({ length: PEOPLE - 2 }, (_, at) => `Reader ${at + 1}`)];
 
 let room: Room;
 let workshop: UnpackedWorkshop | undefined;
@@ -26,27 +23,23 @@ test.afterEach(async () => {
 });
 
 for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop, phone })))
-  test(`${width}: from the download to the work that everyone takes home`, details, async ({ page }) => {
-    test.setTimeout(900_000);
+  test(`${width}: from the download to the work that a participant takes home`, details, async ({ page }) => {
+    test.slow();
     await page.setViewportSize(viewport);
     await page.goto('workshop/');
     const download = page.waitForEvent('download');
     await page.getByRole('link', { name: 'Download the workshop pack' }).click();
     workshop = unpackWorkshop(await (await download).path());
-    const command = [process.execPath, 'serve.mjs', '--port', '0', '--class'];
-    const said = await room.start(command, /#key=[\w-]+\n/, { cwd: workshop.folder });
-    const classView = new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
-    await expect(room.start(command, /#key=/, { cwd: workshop.folder })).rejects.toThrow(
+    const classView = await room.startClass(workshop.folder);
+    await expect(room.startClass(workshop.folder)).rejects.toThrow(
       `already running at ${classView.origin}`,
     );
 
-    const browser = await room.browser();
-    const projector = await browser.newPage({ viewport });
+    const projector = await room.page({ viewport });
     await projector.goto(classView.href);
     const status = projector.locator('one-pod-class [data-part="status"]');
     const join = async (name: string): Promise<Page> => {
-      const person = await browser.newPage({ viewport, baseURL: `http://${ROOM_HOST}:${classView.port}/` });
-      await chooseEditor(person, 'codemirror');
+      const person = await room.page({ viewport, baseURL: `http://${ROOM_HOST}:${classView.port}/` });
       await person.goto(pageOf(exercise));
       const invitation = person.getByRole('form', { name: 'Join the class' });
       await invitation.getByLabel('Name').fill(name);
@@ -67,14 +60,9 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
     await kim.clock.install();
 
     // Each of the others joins when those before them are already done.
-    const people = [kim];
-    for (const name of names) {
-      const person = await join(name);
-      await doExercise(cell(person, exercise), byMouse);
-      people.push(person);
-    }
-    await expect(status).toHaveText(`${PEOPLE} participants, ${PEOPLE - 1} exercises solved`);
-    await expect(projector.getByRole('rowheader', { name: 'Sam' })).toHaveText(['Sam (2)', 'Sam (3)']);
+    for (const name of names) await doExercise(cell(await join(name), exercise), byMouse);
+    await expect(status).toHaveText(new RegExp(`^${PEOPLE} participants, ${PEOPLE - 1} exercises? solved$`));
+    await expect(projector.getByRole('rowheader', { name: 'Kim' })).toHaveText(['Kim (1)', 'Kim (2)']);
 
     await kim.clock.fastForward('10:00');
     await kim.context().setOffline(false);
@@ -85,12 +73,9 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
     await projector.getByRole('button', { name: 'Download a backup' }).click();
     expect(readFileSync(await (await backup).path(), 'latin1')).toMatch(/^SQLite format 3.*Kim/s);
 
-    let file = '';
-    for (const person of people) {
-      await person.goto('your-work/');
-      file = await savedFile(person.locator('main'));
-      expect(JSON.parse(readFileSync(file, 'utf8')).solved).toMatchObject([{ cell: exercise }]);
-    }
+    await kim.goto('your-work/');
+    const file = await savedFile(kim.locator('main'));
+    expect(JSON.parse(readFileSync(file, 'utf8')).solved).toMatchObject([{ cell: exercise }]);
     // At home, in the published book.
     await page.goto('your-work/');
     await page.getByLabel('Open a file').setInputFiles(file);

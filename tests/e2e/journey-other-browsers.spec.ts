@@ -3,6 +3,7 @@ import { expect, test } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts';
 import { bookMystery } from '../../src/build/book/mysteries.ts';
 import { variantOf } from '../../src/explain/mystery/variant.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
 import { soakUnless } from '../soak.ts';
 import type { InteractivePage } from './browsers/driven-page.ts';
 import { Reader } from './browsers/reader.ts';
@@ -20,6 +21,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
     const browser = useBrowser(name);
     // Most stops are made in one of the two browsers, and a soak makes them all in both.
     const [inWebKit, inFirefox] = [soakUnless(name === 'WebKitGTK'), soakUnless(name === 'Firefox')];
+    const inSoak = soakUnless(false);
     let page: InteractivePage;
     let reader: Reader;
     test.beforeAll(async () => {
@@ -29,9 +31,11 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
 
     async function open(path: string): Promise<void> {
       await page.goto(`${test.info().project.use.baseURL}${path}`);
+      await page.evaluate((limit) => (document.runLimitMs = limit), BOOK_RUN_TIMEOUT_MS);
       expect(await page.evaluate(() => crossOriginIsolated, undefined)).toBe(true);
       // It's the editor that phones get.
       await page.evaluate(() => localStorage.setItem('one-pod.editor', 'codemirror'), undefined);
+      await reader.sees('html:not([data-opening]) h1');
     }
 
     test('a scene’s action changes the story', inWebKit, async () => {
@@ -69,16 +73,16 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('.close-up-caption', 'node-3');
     });
 
-    test('a webhook that’s typed into step 7 changes the picture', inFirefox, async () => {
+    test('a webhook that’s typed into step 7 changes the picture', inSoak, async () => {
       await open('2-gate/mutating-admission/');
       await reader.typeAfter('patched(object', " spec.hostname = 'typed';");
       await reader.sees('.close-up-stage', 'hostname');
     });
 
     for (const [path, typed, seen, where] of [
-      ['2-gate/defaulting-and-validation/', 'imagePullPolicy: Sometimes', 'Unsupported value', inWebKit],
+      ['2-gate/defaulting-and-validation/', 'imagePullPolicy: Sometimes', 'Unsupported value', inSoak],
       ['5-first-breath/runc/', 'command: [ngnix]', 'StartError', inFirefox],
-      ['7-life/rollout/', 'lifecycle: {preStop: {sleep: {seconds: 5}}}', 'Lost requests: 0', inFirefox],
+      ['7-life/rollout/', 'lifecycle: {preStop: {sleep: {seconds: 5}}}', 'Lost requests: 0', inSoak],
     ] as const)
       test(`YAML that’s typed into ${path} runs`, where, async () => {
         await open(path);
@@ -87,7 +91,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         await reader.sees('one-pod-cell[data-file^="steps/"] .result', seen);
       });
 
-    test('a page that’s left while it saves doesn’t block the next page’s editor', async () => {
+    test('a page that’s left while it saves doesn’t block the next page’s editor', inWebKit, async () => {
       await open('3-handoff/bind/');
       await reader.typeAfter('async function bind(', ' // typed');
       const saveOnLeaving = async (): Promise<void> => {
@@ -116,7 +120,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('#scene-store', 'pasted-shop');
     });
 
-    test('the rehearsal plays a rollout', inWebKit, async () => {
+    test('the rehearsal plays a rollout', inSoak, async () => {
       await open('rehearsal/');
       await reader.sees('[data-event="rollout"]', 'never finishes');
     });

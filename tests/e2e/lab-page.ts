@@ -1,6 +1,10 @@
 /** The Lab as a reader uses it. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
+export const oneNode = `import { Cluster } from '#engine';
+new Cluster({ nodes: [{ name: 'alone' }] });
+`;
+
 export class LabPage {
   readonly page: Page;
   readonly status: Locator;

@@ -1,15 +1,11 @@
-/** A thousand nodes in a cell: a rerun with a changed ScorePlugin over 200 Pods ends in time, and its table can be read. */
+/** Many nodes in a cell: the page loads a long run in parts, and only draws the visible rows of a long table. */
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { outputOf, pageOf, rewrite, run as runCard } from './cell-card.ts';
 import { closeUpOf, useMenu } from './close-up-controls.ts';
-import { asReader, expect, test } from './fixtures.ts';
+import { expect, test } from './fixtures.ts';
 import { manyNodesProgram } from './many-nodes-program.ts';
 import { button, eventsOf, playerOf, resultOf } from './run-column.ts';
-
-test.use(asReader);
-
-test.describe.configure({ mode: 'default' });
 
 const card = (page: Page) => page.locator('one-pod-cell[data-file="handoff/prefer-quiet-nodes.ts"]');
 
@@ -20,7 +16,7 @@ async function run(page: Page, program: string): Promise<string> {
   return (await outputOf(card(page)).locator('.title').first().textContent()) ?? '';
 }
 
-test('200 Pods on 1,000 nodes, again with another score', async ({ page }) => {
+test('200 Pods on 1,000 nodes, again with another score', { tag: '@soak' }, async ({ page }) => {
   await page.goto(pageOf('handoff/prefer-quiet-nodes.ts'));
   const quiet = await run(page, manyNodesProgram('Math.max(0, 100 - 10 * node.pods.length)'));
   expect(quiet).toContain('default/web-199: node-');
@@ -41,7 +37,7 @@ test('of a long run the page has the beginning, and gets more when asked, until 
   await runCard(card(page));
   const eventsOnPage = (): Promise<number | undefined> =>
     card(page).evaluate(({ cell }: CellElement) => cell.store.run.value?.events.length);
-  expect(await eventsOnPage()).toBe(20_000);
+  await expect.poll(eventsOnPage).toBe(20_000);
   await useMenu(await closeUpOf(page), 'Full map');
   const more = playerOf(page).getByRole('button', { name: 'Load more events' });
   await expect(more).toHaveText(/^Load more events \(\d+ left\)$/);
@@ -51,7 +47,7 @@ test('of a long run the page has the beginning, and gets more when asked, until 
     await more.click();
   }
   await expect(more).toBeHidden();
-  expect(await eventsOnPage()).toBe(20_000 + kept);
+  await expect.poll(eventsOnPage).toBe(20_000 + kept);
   await button(page, 'Details').click();
   await expect(eventsOf(page).first()).toBeVisible();
   expect(await eventsOf(page).count(), 'the list has one page').toBeLessThan(103);
@@ -59,7 +55,8 @@ test('of a long run the page has the beginning, and gets more when asked, until 
 
 test('of a long table the rows in view are drawn, and its columns keep their width', async ({ page }) => {
   await page.goto(pageOf('handoff/prefer-quiet-nodes.ts'));
-  await run(page, manyNodesProgram('node.pods.length'));
+  const title = await run(page, manyNodesProgram('node.pods.length', '', 2));
+  expect(title).toContain('default/web-1: node-');
   const result = resultOf(page);
   await expect(result.locator('table.scores tbody tr'), 'the best come first').toHaveCount(20);
   await result.getByText(/^All \d+ nodes$/).click();

@@ -52,7 +52,7 @@ const change = (card: Locator, text: string, replacement: string): Promise<void>
 
 const notice = (card: Locator) => card.locator('[data-part="notices"]');
 
-test('a webhook server runs in a WebContainer, and the page says why', async ({ page }) => {
+test('a webhook server runs in a WebContainer, next to a terminal with kubectl and curl', async ({ page }) => {
   const card = await openOnFreePort(page, webhook);
   const prerendered = await outputOf(card).textContent();
   expect(prerendered).toContain('AdmissionReview');
@@ -64,18 +64,32 @@ test('a webhook server runs in a WebContainer, and the page says why', async ({ 
   });
   await expect(notice(card)).not.toContainText('needs Node.js');
   await expect(statusOf(card)).toHaveText('Ran with your change');
-  expect(await outputOf(card).textContent()).toBe(prerendered);
-  // Its port is free again.
+  await expect.poll(() => outputOf(card).textContent()).toBe(prerendered);
+
+  await card.getByRole('button', { name: 'Open a terminal' }).click();
+  const screen = card.locator('.xterm-rows');
+  await expect(screen).toBeVisible();
+  const type = async (line: string) => {
+    await card.getByRole('textbox', { name: /^Terminal/ }).focus();
+    await page.keyboard.type(line);
+    await page.keyboard.press('Enter');
+  };
+  await type('kubectl run web --image nginx');
+  await expect(screen).toContainText('pod/web created');
+  await type('curl -s $KUBERNETES_MASTER/api/v1/namespaces/default/pods/web | grep team');
+  await expect(screen).toContainText('"team": "web"');
+
+  // The next run needs the ports, so it closes the terminal.
   await change(card, "'web'", "'database'");
   await run(card);
+  await expect(screen).toHaveCount(0);
   await expect(outputOf(card)).toContainText('team: database');
   await expect(answerOf(page)).toHaveText(
     'With your change, nginx has the label team=database instead of team=web.',
-    { timeout: 20_000 },
   );
 });
 
-test('a scheduler extender decides where the Pod goes', async ({ page }) => {
+test('a scheduler extender decides where the Pod goes', { tag: '@soak' }, async ({ page }) => {
   const card = await openOnFreePort(page, extender);
   await run(card);
   await expect(outputOf(card)).toContainText('node-2 ✓');
@@ -83,35 +97,21 @@ test('a scheduler extender decides where the Pod goes', async ({ page }) => {
   await change(card, 'weight: 1', 'weight: 4');
   await run(card);
   await expect(outputOf(card)).toContainText('node-3 ✓');
-  await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-2.', {
-    timeout: 20_000,
-  });
+  await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-2.');
 });
 
-test('a program that starts to import a Node module runs there, and the others stay in the sandbox', async ({
+test('a program leaves the sandbox for npm packages, the page says if they’re missing, and Stop ends the wait', async ({
   page,
 }) => {
-  await page.goto(pageOf('gate/add-team.ts'));
-  const card = cell(page, 'gate/add-team.ts');
+  const card = await open(page, 'prologue/first.ts');
+  const container = page.locator('iframe[src*="/headless"]');
+  await rewrite(card, () => 'console.log(1);');
   await run(card);
-  await expect(page.locator('iframe[src*="/headless"]')).toHaveCount(0);
-  await rewrite(
-    card,
-    (source) => `import { platform } from 'node:os';\n${source}\nconsole.log(typeof platform());`,
-  );
+  await expect(container).toHaveCount(0);
+  await rewrite(card, () => "import greeting from 'greeting';\nconsole.log(greeting.name);");
   await run(card);
-  await expect(outputOf(card)).toContainText('string');
-  await expect(page.locator('iframe[src*="/headless"]')).toHaveCount(1);
-});
-
-test('npm packages are installed first, the page says why if they can’t be, and Stop ends the wait', async ({
-  page,
-}) => {
-  await page.goto(pageOf('gate/add-team.ts'));
-  const card = cell(page, 'gate/add-team.ts');
-  await rewrite(card, (source) => `import greeting from 'greeting';\n${source}\nconsole.log(greeting.name);`);
-  await run(card);
-  await expect(outputOf(card)).toContainText('greeting');
+  await expect(outputOf(card)).toHaveText('greeting');
+  await expect(container).toHaveCount(1);
   await change(card, "from 'greeting'", "from 'no-such-package'");
   await card.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(card).toContainText('npm couldn’t install no-such-package: 404 Not Found.');
@@ -122,48 +122,14 @@ test('npm packages are installed first, the page says why if they can’t be, an
   await expect(statusOf(card)).toHaveText('Stopped');
 });
 
-test('a terminal next to the program has kubectl and curl', async ({ page }) => {
-  const card = await openOnFreePort(page, webhook);
+test('without an internet connection, the server is simulated, and the page says why', async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(Navigator.prototype, 'onLine', { value: false }));
+  const card = await open(page, webhook);
+  const prerendered = await outputOf(card).textContent();
   await run(card);
-  await card.getByRole('button', { name: 'Open a terminal' }).click();
-  const screen = card.locator('.xterm-rows');
-  await expect(screen).toBeVisible({ timeout: 60_000 });
-  const type = async (line: string) => {
-    await card.getByRole('textbox', { name: /^Terminal/ }).focus();
-    await page.keyboard.type(line);
-    await page.keyboard.press('Enter');
-  };
-  await type('kubectl run web --image nginx');
-  await expect(screen).toContainText('pod/web created');
-  await type('kubectl get pod web --show-labels');
-  await expect(screen).toContainText('team=web');
-  await type('curl -s $KUBERNETES_MASTER/api/v1/namespaces/default/pods/web | head -c 60');
-  await expect(screen).toContainText('"kind": "Pod"');
-  // The next run needs the ports.
-  await run(card);
-  await expect(screen).toHaveCount(0);
-  await expect(statusOf(card)).toHaveText('Ran with your change');
+  await expect(card.locator('.runtime-notice')).toContainText(/server is simulated.*You’re offline/);
+  await expect(statusOf(card)).toHaveText('Ran');
+  await expect.poll(() => outputOf(card).textContent()).toBe(prerendered);
+  await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).click());
+  await expect(card.locator('.result .sentence')).toContainText('rejects the Pod');
 });
-
-const missing: Record<string, [() => void, string]> = {
-  'a browser that supports it': [
-    () => Object.defineProperty(globalThis, 'crossOriginIsolated', { value: false }),
-    'This browser doesn’t support WebContainers.',
-  ],
-  'an internet connection': [
-    () => Object.defineProperty(Navigator.prototype, 'onLine', { value: false }),
-    'You’re offline',
-  ],
-};
-
-for (const [what, [take, words]] of Object.entries(missing)) {
-  test(`without ${what}, the server is simulated, and the page says what's missing`, async ({ page }) => {
-    await page.addInitScript(take);
-    const card = await open(page, webhook);
-    const prerendered = await outputOf(card).textContent();
-    await run(card);
-    await expect(card.locator('.runtime-notice')).toContainText(new RegExp(`server is simulated.*${words}`));
-    await expect(statusOf(card)).toHaveText('Ran');
-    expect(await outputOf(card).textContent()).toBe(prerendered);
-  });
-}

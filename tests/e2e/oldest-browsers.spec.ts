@@ -1,11 +1,12 @@
 /** The built book in the oldest browsers that the README names, and in older ones. */
 import { globSync, readdirSync, readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { test as plainTest } from '@playwright/test';
 import { transform } from 'sucrase';
 import { type TooNew, tooNewInBundle, tooNewInStyles } from '../../scripts/lint/browser-support.ts';
 import { FIRST_RUN, PARTS_BY_PROGRAM } from '../../src/runtime/assets.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
 import { cell, run } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
 
 const files = (): string[] =>
   readdirSync('dist', { recursive: true, encoding: 'utf8' }).map((file) => file.replaceAll('\\', '/'));
@@ -59,8 +60,8 @@ function unsupported(file: string, found: TooNew): string[] {
     .map(([name, reason]) => `${file}: ${name} needs ${reason}`);
 }
 
-test('the scripts use nothing that the oldest browsers lack', () => {
-  test.slow();
+plainTest('the scripts use nothing that the oldest browsers lack', () => {
+  plainTest.slow();
   const matching = (pattern: RegExp): Record<string, string> =>
     Object.fromEntries(
       files()
@@ -82,7 +83,7 @@ test('the scripts use nothing that the oldest browsers lack', () => {
   expect(found.flatMap(([file, names]) => unsupported(file, names))).toEqual([]);
 });
 
-test('the programs use nothing that the oldest browsers lack', () => {
+plainTest('the programs use nothing that the oldest browsers lack', () => {
   const programs = globSync('content/cells/**/*.ts').map(
     (file) => [file, readFileSync(file, 'utf8')] as const,
   );
@@ -95,7 +96,7 @@ test('the programs use nothing that the oldest browsers lack', () => {
   expect(found.flatMap(([file, names]) => unsupported(file, names))).toEqual([]);
 });
 
-test('the style sheets use nothing that the oldest browsers lack', () => {
+plainTest('the style sheets use nothing that the oldest browsers lack', () => {
   const sheets = files().filter((file) => file.endsWith('.css'));
   expect(sheets).not.toEqual([]);
   expect(sheets.flatMap((file) => unsupported(file, tooNewInStyles(read(file))))).toEqual([]);
@@ -103,12 +104,10 @@ test('the style sheets use nothing that the oldest browsers lack', () => {
 
 test('an older browser shows the text, and says why programs can’t run', async ({ page }) => {
   const notice = page.getByText('this browser is too old');
-  await page.goto('3-handoff/score/');
-  await expect(notice).toBeHidden();
   await page.addInitScript(() => {
     CSS.supports = () => false;
   });
-  await page.reload();
+  await page.goto('3-handoff/score/');
   await expect(notice).toBeInViewport();
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
   await expect(cell(page, 'steps/score.ts').locator('[data-action="run"]')).toBeHidden();
@@ -118,8 +117,6 @@ test.describe('on an iPhone with Safari 16.4', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
   test('the first tap on a glossary word explains it, and programs run', async ({ page }) => {
-    const errors: Error[] = [];
-    page.on('pageerror', (error) => errors.push(error));
     await page.addInitScript(() => {
       Reflect.deleteProperty(Element.prototype, 'checkVisibility');
       Reflect.deleteProperty(HTMLElement.prototype, 'showPopover');
@@ -131,10 +128,10 @@ test.describe('on an iPhone with Safari 16.4', () => {
       );
     });
     await page.goto('3-handoff/score/');
+    await expect(page.getByText('this browser is too old')).toBeHidden();
     await page.locator('main a[href*="glossary/#"]').first().tap();
     await expect(page.getByRole('tooltip')).toBeInViewport({ ratio: 1 });
     await expect(page).toHaveURL(/score\/$/);
     await run(cell(page, 'steps/score.ts'));
-    expect(errors).toEqual([]);
   });
 });

@@ -6,10 +6,10 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { programAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
-import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
+import { SEPARATE_PARTS } from '../../src/runtime/assets.ts';
 import { CHUNK_LOADER } from '../../src/runtime/sandbox/messages.ts';
 import { serveListener, type TestServer } from '../runtime/webcontainer/standin/servers.ts';
-import { soakUnless } from '../soak.ts';
+import { oneThenSoak, soakUnless } from '../soak.ts';
 import type { DrivenPage } from './browsers/driven-page.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { expectHarmless, prepare } from './hostile/attack.ts';
@@ -72,14 +72,11 @@ for (const { name, origin } of browsers) {
       });
       test.afterAll(() => site?.close());
 
-      for (const file of ['prologue/headline.ts', 'steps/score.ts', 'gate/add-team.ts']) {
-        test(`${file} shows and traces what Node did, byte for byte`, async () => {
+      for (const [file, details] of oneThenSoak(['steps/score.ts', 'prologue/headline.ts', 'gate/add-team.ts'])) {
+        test(`${file} shows and traces what Node did, byte for byte`, details, async () => {
           const entry = join(root, 'content/cells', file);
           const built = await runAtBuild(entry, { root });
-          const result = await run(page, {
-            ...(await programAt(root, entry)),
-            timeoutMs: BOOK_RUN_TIMEOUT_MS,
-          });
+          const result = await run(page, await programAt(root, entry));
           expect(outputs(result)).toEqual(built.outputs);
           expectSameBytes(lastTrace(result), built.trace);
         });
@@ -87,8 +84,8 @@ for (const { name, origin } of browsers) {
 
       test('every part of the engine loads', async () => {
         const { engine } = JSON.parse(readFileSync(join(root, 'dist/runtime/assets.json'), 'utf8'));
-        const source = `await Promise.all(${JSON.stringify([...engine, 'past.js'])}.map(${CHUNK_LOADER}));\nconsole.log('loaded');`;
-        const result = await run(page, { files: { 'cell.ts': source }, timeoutMs: BOOK_RUN_TIMEOUT_MS });
+        const source = `await Promise.all(${JSON.stringify([...engine, ...SEPARATE_PARTS, 'past.js'])}.map(${CHUNK_LOADER}));\nconsole.log('loaded');`;
+        const result = await run(page, { files: { 'cell.ts': source } });
         expect(outputs(result)).toMatchObject([{ text: 'loaded' }]);
       });
 

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import manifest from '../../package.json' with { type: 'json' };
 import { builtPack } from '../../src/build/workshop-pack/pack.ts';
@@ -17,7 +17,7 @@ import { kubectl } from './run-column.ts';
 
 const PACKAGE_BYTES_MAX = 10_000_000;
 
-test.describe.configure({ mode: 'default', timeout: 300_000 });
+test.describe.configure({ mode: 'default' });
 
 let folder: string;
 let room: Room;
@@ -44,7 +44,7 @@ test('the package is small, and serves the book to this computer only, without t
   const said = await book(/can’t open it/);
   expect(said).toContain('It listens on 127.0.0.1 only');
   const url = /http:\S+/.exec(said)?.[0] ?? '';
-  const page = await (await room.browser()).newPage({ baseURL: url });
+  const page = await room.page({ baseURL: url });
   await page.goto('workshop/');
   await expect(page.getByText('you already have it')).toBeVisible();
   await page.goto('search/');
@@ -72,11 +72,10 @@ test('a downloaded program runs with the installed package, and finds its YAML',
 test('the instructor adds a mystery and chooses steps, and sees who solved what, and how', async () => {
   const said = await book(/#key=[\w-]+\n/, '--class');
   const classView = new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
-  const browser = await room.browser();
-  const instructor = await (await browser.newContext()).newPage();
+  const instructor = await room.page();
   await instructor.goto(classView.href);
   const baseURL = `http://${ROOM_HOST}:${classView.port}/`;
-  const ada: Page = await (await browser.newContext({ baseURL })).newPage();
+  const ada = await room.page({ baseURL });
   const errors = [errorsOf(instructor), errorsOf(ada)];
   await ada.goto('mysteries/');
   await ada.getByLabel('Name').fill('Ada');
@@ -105,10 +104,11 @@ test('the instructor adds a mystery and chooses steps, and sees who solved what,
   await expect(hiddenCard).toBeHidden();
 
   await ada.getByRole('link', { name: title }).click();
+  await ada.waitForURL(/mysteries\/play\//);
   await ada.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect(ada.getByRole('button', { name: 'Start over' })).toBeVisible({ timeout: 60_000 });
+  await expect(ada.getByRole('button', { name: 'Start over' })).toBeVisible();
   await kubectl(ada, /kubectl set image.*/.exec(shop)?.[0] ?? '');
-  await expect(instructor.getByTitle(`Ada: ${title}`)).toHaveText('✓', { timeout: 60_000 });
+  await expect(instructor.getByTitle(`Ada: ${title}`)).toHaveText('✓');
 
   await ada.goto('mysteries/play/#not-ready');
   await ada.getByRole('button', { name: 'Start', exact: true }).click();

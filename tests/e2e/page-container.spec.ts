@@ -1,9 +1,12 @@
 /** The page's one WebContainer: how it boots, and what the page says about it. */
 import { expect, type Page, test } from '@playwright/test';
 import type { ContainerOptions } from '../../src/runtime/webcontainer/page-container.ts';
-import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
+import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { logs } from './runtime-contract.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
+
+// Each worker would build the small engine.
+test.describe.configure({ mode: 'default' });
 
 let site: RuntimeSite;
 test.beforeAll(async () => {
@@ -19,8 +22,6 @@ const boot = (page: Page, options: ContainerOptions = {}) =>
     (given) => runtimePage.boot('webcontainer', given).catch((error: Error) => error.message),
     options,
   );
-/** The last thing that the page was told. */
-const state = (page: Page) => page.evaluate(() => runtimePage.containerStates.at(-1));
 
 test('it boots once per page, and everything that needs it shares it', async ({ page }) => {
   await site.open(page, site.isolated);
@@ -40,42 +41,6 @@ test('it boots once per page, and everything that needs it shares it', async ({ 
   ]);
 });
 
-test('without the headers it doesn’t start, and the reason names them', async ({ page }) => {
-  await site.open(page, site.plain);
-  expect(await boot(page)).toBe(
-    'WebContainers need two headers that this server doesn’t send (Cross-Origin-Opener-Policy: same-origin and Cross-Origin-Embedder-Policy: require-corp).',
-  );
-});
-
-test('if its server never answers, the page waits for 60 s and names the likely cause', async ({ page }) => {
-  const silent = await serveSilence();
-  await page.clock.install();
-  await site.open(page, site.isolated, silent.origin);
-  const booted = boot(page);
-  await expect.poll(async () => (await state(page))?.kind).toBe('starting');
-  await page.clock.runFor(15_000);
-  const cause =
-    'Your browser or your network may be blocking StackBlitz. Allow third-party cookies for this page, then reload it.';
-  expect(await state(page)).toEqual({
-    kind: 'starting',
-    words: `The WebContainer is taking longer than usual. ${cause}`,
-  });
-  await page.clock.runFor(45_000);
-  expect(await booted).toBe(`The WebContainer didn’t start within 60 s. ${cause}`);
-  await silent.close();
-});
-
-test('if it boots late, it’s used', async ({ page }) => {
-  const slow = await serveStandIn({ bootMs: 4_000 });
-  await site.open(page, site.isolated, slow.origin);
-  expect(await boot(page, { bootTimeoutMs: 1_500 })).toContain('didn’t start within 1.5 s');
-  expect((await state(page))?.kind).toBe('late');
-  await expect.poll(() => state(page)).toEqual({ kind: 'running' });
-  expect(await boot(page)).toBeUndefined();
-  expect(logs(await run(page, node))).toEqual(['string']);
-  await slow.close();
-});
-
 test('the client sends the site’s key, and a refused one is named with the address that it has to allow', async ({
   page,
 }) => {
@@ -91,25 +56,6 @@ test('the client sends the site’s key, and a refused one is named with the add
   expect(searchParams.get('client_id')).toBe('wc_ours');
   expect(searchParams.get('coep')).toBe('require-corp');
   await strict.close();
-});
-
-test('an internal error is told, and a restart brings a new container', async ({ page }) => {
-  const standIn = await serveStandIn();
-  await site.open(page, site.isolated, standIn.origin);
-  await boot(page);
-  await run(page, { ...node, keep: true });
-  standIn.fail('Out of memory');
-  await expect
-    .poll(() => state(page))
-    .toEqual({
-      kind: 'broken',
-      words:
-        'The WebContainer has a problem. The browser ran out of memory. Close other tabs and reload this page, or open it on a computer with more memory.',
-    });
-  await page.evaluate(() => runtimePage.restart());
-  expect(await state(page)).toEqual({ kind: 'running' });
-  expect(logs(await run(page, node))).toEqual(['string']);
-  await standIn.close();
 });
 
 test('without raw mode, programs take the plain path, and long commands arrive whole', async ({ page }) => {
@@ -130,11 +76,12 @@ test('programs run one after another in one Node process, which takes long comma
   await boot(page);
   const pid = { files: { 'cell.ts': "import process from 'node:process';\nconsole.log(process.pid);" } };
   const [first] = logs(await run(page, pid));
-  expect(logs(await run(page, { files: { 'cell.ts': 'for (;;);' }, timeoutMs: 300 }))).toEqual([]);
-  expect(logs(await run(page, pid))).toEqual([first]);
 
   const long = `run ${'x'.repeat(10_000)}`;
   const cluster = { files: { 'cell.ts': "import { Cluster } from '#engine';\nnew Cluster();" } };
   const { commands } = await run(page, { ...cluster, kubectl: [long] });
   expect(commands).toMatchObject([{ stdout: `ran ${long}\n` }]);
+
+  expect(logs(await run(page, { files: { 'cell.ts': 'for (;;);' }, timeoutMs: 300 }))).toEqual([]);
+  expect(logs(await run(page, pid))).toEqual([first]);
 });

@@ -7,8 +7,10 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Browser, chromium } from '@playwright/test';
+import { type Browser, chromium, type Page } from '@playwright/test';
 import { installedChromium } from '../../scripts/chromium.ts';
+import { openPage, type PageOptions } from './own-pages.ts';
+import { steady } from './ready-pages.ts';
 
 /** Neither localhost nor https: a browser calls pages of it insecure. */
 export const ROOM_HOST = 'workshop.test';
@@ -32,6 +34,7 @@ export class Room {
   readonly #folder = mkdtempSync(join(tmpdir(), 'one-pod-room-'));
   readonly #ends: (() => unknown)[] = [];
   #lastStarted: ChildProcess | undefined;
+  #browser: Promise<Browser> | undefined;
 
   static async open(): Promise<Room> {
     const namespace = spawn('unshare', ['--net', 'sh', '-c', network], {
@@ -82,14 +85,26 @@ export class Room {
     });
   }
 
+  /** Starts the class server of an unpacked workshop, and returns the address of its class view. */
+  async startClass(folder: string, port = '0'): Promise<URL> {
+    const words = [process.execPath, 'serve.mjs', '--port', port, '--class'];
+    const said = await this.start(words, /#key=[\w-]+\n/, { cwd: folder });
+    return new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
+  }
+
   /** Ends the program that was started last, as `kill -9` does. */
   async crash(): Promise<void> {
     if (this.#lastStarted?.kill('SIGKILL')) await once(this.#lastStarted, 'exit');
   }
 
-  async browser(): Promise<Browser> {
+  /** Opens the page of another person in the room. */
+  async page(options?: PageOptions): Promise<Page> {
+    return openPage(await (this.#browser ??= this.#launch()), options);
+  }
+
+  async #launch(): Promise<Browser> {
     // Playwright speaks to a browser through pipes, which a namespace of networks lets through.
-    const wrapper = join(this.#folder, `chromium-${this.#ends.length}`);
+    const wrapper = join(this.#folder, 'chromium');
     const words = this.#inside([installedChromium()]).map((word) => `'${word}'`);
     writeFileSync(wrapper, `#!/bin/sh\nexec ${words.join(' ')} "$@"\n`, { mode: 0o755 });
     const target = this.address ?? '127.0.0.1';
@@ -101,7 +116,7 @@ export class Room {
       ],
     });
     this.#ends.push(() => browser.close());
-    return browser;
+    return steady(browser);
   }
 
   async close(): Promise<void> {

@@ -11,6 +11,8 @@ export interface ContractCase {
   request: RunRequest;
   /** A WebContainer has real timers and a network. */
   isSandboxOnly?: true;
+  /** It depends on how a runtime passes messages or stops a program, which each of them does in its own way. */
+  isAboutTransport?: true;
   check(result: RunResult, places?: Places): void;
 }
 
@@ -67,6 +69,7 @@ const untilTheClockIsSilent = { timeoutMs: 2_000, patienceMs: 60_000 };
 export const contract: ContractCase[] = [
   {
     name: 'shows what the program prints and displays, in order, and ends with 0',
+    isAboutTransport: true,
     request: cell(
       "import { Cluster, display, type ScorePlugin } from '#engine';",
       'const plugin: ScorePlugin = { name: "Quiet", score: () => 1 };',
@@ -100,6 +103,7 @@ export const contract: ContractCase[] = [
   },
   {
     name: 'answers the prompt after the program has ended, in order, and posts what it caused',
+    isAboutTransport: true,
     request: {
       ...cell("import { Cluster } from '#engine';", 'const cluster = new Cluster();'),
       kubectl: ['get pods', 'get nodes'],
@@ -235,6 +239,7 @@ export const contract: ContractCase[] = [
   ),
   {
     name: 'an unhandled rejection',
+    isAboutTransport: true,
     request: cell(
       'const late: Promise<void> = Promise.reject(new Error("late"));',
       "import { Cluster } from '#engine';",
@@ -359,6 +364,7 @@ export const contract: ContractCase[] = [
   ),
   {
     name: 'a command that never ends is stopped, and ends the run',
+    isAboutTransport: true,
     request: {
       ...cell(
         "import { Cluster } from '#engine';",
@@ -381,6 +387,7 @@ export const contract: ContractCase[] = [
   },
   {
     name: 'kill ends a loop, without waiting for its time limit',
+    isAboutTransport: true,
     request: {
       ...cell('console.log("on");', 'for (;;) {}'),
       killAfterOutputMs: 20,
@@ -395,6 +402,7 @@ export const contract: ContractCase[] = [
   },
   {
     name: 'ten megabytes of output are cut, and the rest still works',
+    isAboutTransport: true,
     request: cell(
       "import { display } from '#engine';",
       'console.log("x".repeat(1e7));',
@@ -411,6 +419,7 @@ export const contract: ContractCase[] = [
   },
   {
     name: 'a hundred thousand lines are cut and counted, and what is displayed after them still arrives',
+    isAboutTransport: true,
     request: cell(
       "import { display } from '#engine';\nfor (let i = 0; i < 1e5; i++) console.log(i);\ndisplay('after');",
     ),

@@ -5,13 +5,18 @@ import { describe } from '../../src/browser/base/words/event-words.ts';
 import { Output } from '../../src/browser/pictures/output/output.tsx';
 import { EventWords } from '../../src/browser/pictures/output/trace-list.tsx';
 import { fetchAssets } from '../../src/runtime/assets.ts';
-import type { CellRuntime, CommandResult, RunMessage, RunningProgram } from '../../src/runtime/protocol.ts';
+import {
+  BOOK_RUN_TIMEOUT_MS,
+  type CellRuntime,
+  type CommandResult,
+  type RunMessage,
+  type RunningProgram,
+} from '../../src/runtime/protocol.ts';
 import { createSandbox } from '../../src/runtime/sandbox/sandbox.ts';
 import {
   type ContainerOptions,
   type ContainerState,
   followContainer,
-  restartContainer,
 } from '../../src/runtime/webcontainer/page-container.ts';
 import { createWebContainer, type WebContainerRuntime } from '../../src/runtime/webcontainer/webcontainer.ts';
 
@@ -48,7 +53,6 @@ export interface RuntimePage {
   /** Why the WebContainer's programs take the plain path, if they do. */
   whyPlain(): string | undefined;
   dispose(): void;
-  restart(): Promise<void>;
   /** What the page was told of its WebContainer, in order. */
   readonly containerStates: readonly ContainerState[];
 }
@@ -82,7 +86,7 @@ globalThis.runtimePage = {
     files,
     entry = 'cell.ts',
     types = {},
-    timeoutMs = 5_000,
+    timeoutMs = BOOK_RUN_TIMEOUT_MS,
     patienceMs = 0,
     kubectl = [],
     killAfterOutputMs,
@@ -125,8 +129,4 @@ globalThis.runtimePage = {
   whyPlain: () => (runtime as WebContainerRuntime).whyPlain,
 
   dispose: () => runtime?.dispose(),
-
-  async restart() {
-    await restartContainer();
-  },
 };

@@ -2,6 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { freePort } from '../../scripts/free-port.ts';
 import { typesInText } from '../../src/runtime/link/types-in-text.ts';
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
+import { soakUnless } from '../soak.ts';
 import { contract, errors, logs } from './runtime-contract.ts';
 import type { RunRequest } from './runtime-page.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
@@ -16,6 +17,10 @@ test.beforeAll(async () => {
 test.afterAll(() => site?.close());
 
 const alive: RunRequest = { files: { 'cell.ts': "console.log('alive');" } };
+
+/** As in a real WebContainer, a thread in an endless loop keeps a core busy until the stand-in closes. */
+const loops = ({ files }: RunRequest): boolean => Object.values(files).join().includes('for (;;)');
+const loopsLast = contract.toSorted((a, b) => Number(loops(a.request)) - Number(loops(b.request)));
 
 for (const [place, kind, lacks] of [
   ['the sandbox', 'sandbox'],
@@ -40,11 +45,13 @@ for (const [place, kind, lacks] of [
       await standIn.close();
     });
 
-    for (const { name, request, check, isSandboxOnly } of contract) {
+    for (const { name, request, check, isSandboxOnly, isAboutTransport } of loopsLast) {
       if (isSandboxOnly && kind !== 'sandbox') continue;
-      test(name, async () => {
+      // A program has the same host with and without threads.
+      const isAlwaysRun = kind === 'sandbox' || isAboutTransport || (!lacks && !loops(request));
+      test(name, soakUnless(isAlwaysRun), async () => {
         check(await run(page, request));
-        expect(logs(await run(page, alive))).toEqual(['alive']);
+        if (request.timeoutMs) expect(logs(await run(page, alive)), 'after a stop').toEqual(['alive']);
       });
     }
 

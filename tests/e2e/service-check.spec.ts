@@ -21,7 +21,7 @@ test('every check passes on the plain path, and the result says why it was taken
   await closeAfterPage(page, standIn);
 });
 
-test('a failure says what to do, the other checks go on, and the result can be copied', async ({
+test('a failure says what to do, and the other checks go on, on the fast path', { tag: '@soak' }, async ({
   page,
   baseURL,
 }) => {
@@ -34,13 +34,10 @@ test('a failure says what to do, the other checks go on, and the result can be c
   expect(report.match(/^- works: /gm), report).toHaveLength(11);
   expect(report).toContain('on the fast path');
   expect(hasPassed).toBe(false);
-  await page.getByRole('button', { name: 'Copy the result' }).click();
-  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(report);
-  expect(await violations(page)).toEqual([]);
   await closeAfterPage(page, standIn);
 });
 
-test('without the headers, the rest is skipped', async ({ page }) => {
+test('without the headers, the rest is skipped, and the result can be copied', async ({ page }) => {
   const folder = resolve(import.meta.dirname, '../../dist');
   const bare = await serve({
     folder,
@@ -50,8 +47,12 @@ test('without the headers, the rest is skipped', async ({ page }) => {
     isolation: false,
     strictPort: false,
   });
-  const { report } = await smokeTest(page, bare.url);
+  const { report, hasPassed } = await smokeTest(page, bare.url);
   expect(report).toMatch(/two headers that this server doesn’t send.*\n.*the guide “Publish the book”/);
   expect(report.match(/^- skipped: /gm)).toHaveLength(11);
-  await bare.close();
+  expect(hasPassed).toBe(false);
+  await page.getByRole('button', { name: 'Copy the result' }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(report);
+  expect(await violations(page)).toEqual([]);
+  await closeAfterPage(page, bare);
 });

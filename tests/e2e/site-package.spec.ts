@@ -7,8 +7,8 @@ import { app } from '../explain/rehearsal/manifests.ts';
 import { expect, test } from './fixtures.ts';
 
 test('the page’s npx line runs the command from this site', async ({ page, baseURL }) => {
-  test.slow();
-  await page.goto('rehearsal/');
+  // The line doesn't have to wait for the page's own rehearsal.
+  await page.goto('rehearsal/', { waitUntil: 'load' });
   const line = page.locator('#terminal pre');
   await expect(line).toContainText(`${new URL('one-pod.tgz', baseURL)} rehearse`);
   const cwd = mkdtempSync(join(tmpdir(), 'npx-'));
@@ -23,8 +23,10 @@ test('the page’s npx line runs the command from this site', async ({ page, bas
     npm_config_update_notifier: 'false',
     npm_config_noproxy: new URL(page.url()).hostname,
   };
+  const command = `${await line.textContent()} --quick`;
+  await page.close();
   try {
-    const { stdout } = await promisify(exec)(`${await line.textContent()} --quick`, { cwd, env });
+    const { stdout } = await promisify(exec)(command, { cwd, env });
     expect(stdout).toContain('First start (ok)');
   } finally {
     rmSync(cwd, { recursive: true });

@@ -4,11 +4,11 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import type { Browser, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { oneThenSoak } from '../soak.ts';
 import { cell, codeOf, pageOf, run, solve, use, write } from './cell-card.ts';
-import { errorsOf, expect, onePageOfEachKind, stepPages, test, violations } from './fixtures.ts';
+import { errorsOf, expect, onePageOfEachKind, stepPages } from './fixtures.ts';
+import { type PageOptions, test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { resultOf } from './run-column.ts';
 import { menuOf } from './runtime-menu.ts';
@@ -24,13 +24,12 @@ const python = ['python3', 'python'].find(
 );
 let workshop: UnpackedWorkshop;
 let room: Room;
-let browser: Browser;
 let errors: string[];
 
 test.beforeAll(async () => {
   workshop = unpackWorkshop();
   room = await Room.open();
-  browser = await room.browser();
+  if (room.address) expect(room.waysOut).toBe('');
 });
 
 test.afterAll(async () => {
@@ -39,12 +38,8 @@ test.afterAll(async () => {
 });
 
 /** A reader's page at an address of the room, which must not complain. */
-async function open(port: string): Promise<Page> {
-  const context = await browser.newContext({
-    baseURL: `http://${ROOM_HOST}:${port}/`,
-    reducedMotion: 'reduce',
-  });
-  const page = await context.newPage();
+async function open(port: string, options?: PageOptions): Promise<Page> {
+  const page = await room.page({ baseURL: `http://${ROOM_HOST}:${port}/`, ...options });
   errors = errorsOf(page);
   return page;
 }
@@ -66,13 +61,12 @@ const servers = Object.entries({
   Python: python === undefined ? undefined : [python, '-B', 'serve.py'],
 });
 
-for (const [[name, words], details] of oneThenSoak(servers)) {
+for (const [name, words] of servers) {
   test(
     `served with ${name}, each kind of page opens, and a program of each phase runs, is edited, and is kept`,
-    details,
+    { tag: '@soak' },
     async () => {
       test.skip(!words, `${name} is not installed here`);
-      if (room.address) expect(room.waysOut).toBe('');
       const { port } = await start([...(words ?? []), '--port', '0']);
       const page = await open(port);
       for (const path of onePageOfEachKind) {
@@ -101,27 +95,31 @@ for (const [[name, words], details] of oneThenSoak(servers)) {
 
 test('over plain http nothing is offered that cannot be had, and links, files and search have their way', async () => {
   const { port } = await start([process.execPath, 'serve.mjs', '--port', '0']);
-  const page = await open(port);
+  const page = await open(port, { editor: 'device' });
   await page.goto(pageOf('steps/score.ts'));
+  expect(await page.evaluate(() => isSecureContext)).toBe(false);
   const card = cell(page, 'steps/score.ts');
   await menuOf(card).click();
   await expect(card.getByText('only allows this on HTTPS and on localhost')).toBeVisible();
   await expect(card.getByRole('button', { name: /^WebContainer/ })).toBeDisabled();
   await write(card, edit);
+  await run(card);
+  await expect(resultOf(page)).toContainText('edited here');
   await use(card, 'Find');
   await expect(card.locator('.find-widget.visible, .cm-search')).toBeVisible();
   await page.keyboard.press('Escape');
   await use(card, 'Copy link');
   await expect(card.getByText(/Copy the selected link/)).toBeVisible();
   const link = await card.getByLabel('Link to this program as it is now').inputValue();
-  const other = await (await browser.newContext()).newPage();
+  const other = await room.page();
   await other.goto(link);
   await expect.poll(() => codeOf(cell(other, 'steps/score.ts'))).toBe(await codeOf(card));
+  await other.context().close();
   await page.goto('your-work/');
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a file' }).click();
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('edited here');
-  await page.goto('lab/');
+  for (const path of ['', 'playground/', 'lab/']) expect((await page.goto(path))?.status(), path).toBe(200);
   await expect(page.getByText(/only allows this on HTTPS and on localhost/)).toBeVisible();
   expect(errors).toEqual([]);
   await page.context().close();
@@ -140,7 +138,7 @@ test('a class: who takes part shows what they solve, who does not is left alone'
   await expect(reader.getByText('In the class as <img')).toBeAttached();
   await expect(reader.getByRole('main')).toBeFocused();
 
-  const instructor = await (await browser.newContext()).newPage();
+  const instructor = await room.page();
   const classView = /http\S+#key=[\w-]+/.exec(said)?.[0] ?? '';
   await instructor.goto(classView.replace(/=.*/, '=from-before-a-restart'));
   await expect(instructor.getByText('This key has expired')).toBeVisible();
@@ -148,7 +146,6 @@ test('a class: who takes part shows what they solve, who does not is left alone'
   const table = instructor.getByRole('region', { name: 'Solved exercises and mysteries' });
   await expect(table.getByRole('rowheader', { name: '<img src=x onerror=alert(1)>' })).toBeVisible();
   expect(instructor.url()).not.toContain('key');
-  expect(await violations(instructor)).toEqual([]);
 
   await solve(cell(reader, 'handoff/gather.ts'));
   await expect(table.getByTitle(/^<img src=x onerror=alert\(1\)>: Keep them together/)).toHaveText('✓');

@@ -20,7 +20,6 @@ interface SpawnSpec {
 
 /** Put into the page by servers.ts. */
 declare const BRIDGE_TOKEN: string;
-declare const BOOT_MS: number;
 
 const call = async <Result>(method: string, ...args: unknown[]): Promise<Result> => {
   const response = await fetch(`/bridge?token=${BRIDGE_TOKEN}`, {
@@ -153,7 +152,6 @@ const server = {
   async build(options: { workdirName?: string }) {
     if (isBooted) throw new Error('Only a single WebContainer instance can be booted');
     isBooted = true;
-    await new Promise((resolve) => setTimeout(resolve, BOOT_MS));
     const { session, cwd, path } = await call<{ session: string; cwd: string; path: string }>(
       'open',
       options,

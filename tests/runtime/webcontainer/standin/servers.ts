@@ -50,8 +50,6 @@ export function servePage(options: {
 export interface StandInOptions {
   /** The only key that it accepts. Without it, a page needs none. */
   readonly key?: string;
-  /** How long a container takes to boot. */
-  readonly bootMs?: number;
   /** What doesn't work in its containers. */
   readonly lacks?: Lack | undefined;
 }
@@ -63,11 +61,11 @@ export interface StandIn extends TestServer {
 }
 
 /** Stands in for WebContainer's server: give its origin to the client as WEBCONTAINER_API_IFRAME_URL. */
-export async function serveStandIn({ key, bootMs = 0, lacks }: StandInOptions = {}): Promise<StandIn> {
+export async function serveStandIn({ key, lacks }: StandInOptions = {}): Promise<StandIn> {
   const token = crypto.randomUUID();
   const bridge = createBridge(token, lacks);
   const entry = join(import.meta.dirname, 'headless.ts');
-  const define = { BRIDGE_TOKEN: JSON.stringify(token), BOOT_MS: String(bootMs) };
+  const define = { BRIDGE_TOKEN: JSON.stringify(token) };
   const script = await bundled(entry, { format: 'esm', define });
   const headers = {
     'content-type': 'text/html',

@@ -1,0 +1,69 @@
+/** A reader's journey through a copy of the book. Each stop needs another part that loads on demand. */
+import { expect, type Page } from '@playwright/test';
+import { soakUnless } from '../soak.ts';
+import { cell, pageOf, run, solve, statusOf } from './cell-card.ts';
+import { test } from './own-pages.ts';
+import { chooseStarter } from './workbench.ts';
+
+export interface Copy {
+  readonly page: Page;
+  /** The address of the title page's folder. */
+  readonly root: string;
+}
+
+const addressIn = (root: string, path: string): string =>
+  `${root}${path}${root.startsWith('file:') ? 'index.html' : ''}`;
+
+async function runStep({ page, root }: Copy, file: string): Promise<void> {
+  await page.goto(addressIn(root, pageOf(file)));
+  await run(cell(page, file));
+  await expect(statusOf(cell(page, file))).toHaveText('Ran');
+}
+
+const stops = {
+  async 'an exercise'({ page, root }) {
+    await page.goto(addressIn(root, pageOf('handoff/gather.ts')));
+    await solve(cell(page, 'handoff/gather.ts'));
+  },
+  async 'a workbench'({ page, root }) {
+    await page.goto(addressIn(root, 'workbench/score/'));
+    await chooseStarter(page, 'Pack tightly');
+    await expect(page.locator('.finding h2')).toContainText('25 of 30 days');
+  },
+  'a policy': (copy) => runStep(copy, 'steps/validating-admission.ts'),
+  'a rollout': (copy) => runStep(copy, 'steps/rollout.ts'),
+  async 'the course'({ page, root }) {
+    await page.goto(addressIn(root, '8-small/your-cluster/'));
+    await page.getByRole('button', { name: 'Check my cluster' }).click();
+    await expect(page.locator('.challenge-sheet header')).toContainText('landed on node-1');
+  },
+  async 'a mystery'({ page, root }) {
+    await page.goto(`${addressIn(root, 'mysteries/play/')}#forbidden`);
+    await page.getByRole('button', { name: 'Start', exact: true }).click();
+    await expect(page.getByRole('button', { name: 'Start over' })).toBeVisible();
+  },
+  async 'the rehearsal'({ page, root }) {
+    // The first result is enough, and the page is only ready after the last one.
+    await page.goto(addressIn(root, 'rehearsal/'), { waitUntil: 'load' });
+    await expect(page.locator('[data-event="rollout"]')).toContainText('The rollout never finishes.', {
+      timeout: 90_000,
+    });
+    await expect(page.locator('#terminal pre')).toContainText(`${root}one-pod.tgz`);
+  },
+  async 'the search'({ page, root }) {
+    await page.goto(addressIn(root, 'search/'));
+    await page.getByRole('searchbox').fill('score');
+    await expect(page.locator('.book-search a[href*="3-handoff/score/"]').first()).toBeVisible();
+  },
+} satisfies Record<string, (copy: Copy) => Promise<void>>;
+
+/** Declares a test for each stop. Only a soak makes the stops that aren't in `always`. */
+export function testJourney(copy: () => Copy, always: readonly (keyof typeof stops)[]): void {
+  for (const [name, stop] of Object.entries(stops))
+    test(`${name} works`, soakUnless(always.some((each) => each === name)), async () => {
+      const errors: Error[] = [];
+      copy().page.on('pageerror', (error) => errors.push(error));
+      await stop(copy());
+      expect(errors).toEqual([]);
+    });
+}

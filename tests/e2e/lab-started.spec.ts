@@ -1,0 +1,164 @@
+/** The Lab, on the stand-in for WebContainer's server: its client, its page and the project in it are the real ones. */
+import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
+import { oneThenSoak } from '../soak.ts';
+import { desktop, errorsOf, expect, overflow, phone, violations } from './fixtures.ts';
+import { LabPage, oneNode } from './lab-page.ts';
+import { test } from './own-pages.ts';
+import { containersAt } from './runtime-menu.ts';
+
+// To start it takes longer than most of what is tried in it, so the tests share one page.
+test.describe.configure({ mode: 'default' });
+let standIn: StandIn;
+let lab: LabPage;
+let errors: string[];
+test.beforeAll(async ({ browser }) => {
+  standIn = await serveStandIn();
+  // The policy of the pages knows the real one's address, not the stand-in's.
+  const context = await browser.newContext({ bypassCSP: true });
+  const page = await context.newPage();
+  errors = errorsOf(page);
+  await containersAt(page, standIn.origin);
+  lab = new LabPage(page);
+  await lab.start('lab/');
+});
+test.beforeEach(async () => {
+  await lab.page.setViewportSize(desktop);
+  await lab.clear();
+});
+test.afterAll(async () => {
+  await lab?.page.context().close();
+  await standIn?.close();
+  expect(errors).toEqual([]);
+});
+
+test('the terminal has kubectl: its errors and exit codes reach the shell', async () => {
+  await expect(lab.log).toContainText('the API server listens on http://127.0.0.1:');
+  await lab.type('kubectl get pod absent; echo ended with $?');
+  await expect(lab.terminal).toContainText('Error from server (NotFound): pods "absent" not found');
+  await expect(lab.terminal).toContainText('ended with 1');
+});
+
+test('output and errors keep their order', async () => {
+  await lab.type('for n in 1 2 3 4; do printf o$n; printf e$n >&2; done');
+  await expect(lab.terminal).toContainText('o1e1o2e2o3e3o4e4❯');
+});
+
+test('Tab belongs to the shell, and after Escape to the page; Ctrl-C stops a command', async () => {
+  const { page } = lab;
+  await lab.type('(echo asleep; exec sleep 60)');
+  await expect(lab.line('asleep')).toBeVisible();
+  await page.keyboard.press('Control+C');
+  await expect(lab.line('❯')).toBeVisible();
+  await lab.type('echo back');
+  await expect(lab.line('back')).toBeVisible();
+  await page.keyboard.press('Tab');
+  await expect(lab.keyboard).toBeFocused();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.press('Tab');
+  await expect(lab.keyboard).toBeFocused();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Shift+Tab');
+  await expect(lab.keyboard).not.toBeFocused();
+  await expect(lab.log).toBeFocused();
+});
+
+for (const [[name, viewport, colorScheme], details] of oneThenSoak([
+  ['phone, dark', phone, 'dark'],
+  ['desktop, light', desktop, 'light'],
+] as const)) {
+  test(`axe finds nothing, and nothing is wider than the page: ${name}`, details, async () => {
+    const { page } = lab;
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme });
+    await expect(page.locator('one-pod-lab .monaco-editor')).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+    await expect.poll(() => overflow(page)).toBeLessThanOrEqual(0);
+    // axe does not see through to what is painted: nothing in the terminal may have a ground of its own.
+    const grounds = await page
+      .locator('.xterm-viewport, .xterm-scrollable-element, .xterm-screen')
+      .evaluateAll((all) => all.map((element) => getComputedStyle(element).backgroundColor));
+    expect(new Set(grounds)).toEqual(new Set(['rgba(0, 0, 0, 0)']));
+  });
+}
+
+test('another program is served, with its hook', async () => {
+  await lab.page.getByRole('button', { name: 'add-team.ts', exact: true }).click();
+  await lab.run('add-team.ts');
+  await lab.listens('add-team.ts');
+  await expect(lab.log).toContainText('add-team.example.com');
+  await lab.type('kubectl run shop --image nginx -o yaml | grep team');
+  await expect(lab.terminal).toContainText('team: web');
+});
+
+test('a program that is wrong says where, and serves no cluster', async () => {
+  await lab.rewrite('cluster.ts', "import { Clutser } from '#engine';\n");
+  await lab.run('cluster.ts');
+  await expect(lab.status).toContainText('cluster.ts exited with code 1. Its output says why.');
+  await expect(lab.log).toContainText("cluster.ts:1:10: ImportError: '#engine' doesn't export `Clutser`.");
+  await lab.type('kubectl get nodes');
+  await expect(lab.terminal).toContainText('was refused - did you specify the right host or port?');
+});
+
+test('npm install brings a package that a program imports', async () => {
+  await lab.type('mkdir names && echo \'export const name = "from-a-package";\' > names/index.js');
+  await lab.type(
+    'echo \'{ "name": "names", "version": "1.0.0", "type": "module", "exports": "./index.js" }\' > names/package.json',
+  );
+  await lab.type('npm install --offline --no-audit --no-fund ./names && echo installed');
+  await expect(lab.line('installed')).toBeVisible();
+  await lab.rewrite(
+    'cluster.ts',
+    "import { Cluster } from '#engine';\nimport { name } from 'names';\nnew Cluster({ nodes: [{ name }] });\n",
+  );
+  await lab.run('cluster.ts');
+  await lab.listens('cluster.ts');
+  await lab.type('kubectl get nodes -o name');
+  await expect(lab.terminal).toContainText('node/from-a-package');
+});
+
+test('an edited program runs after a reload, and Reset brings back the book’s', async () => {
+  await lab.rewrite('cluster.ts', oneNode);
+  // Who presses the name of the program that is open keeps its editor, and so what it can undo.
+  const editor = await lab.page.locator('one-pod-lab .monaco-editor').elementHandle();
+  await lab.page.getByRole('button', { name: 'cluster.ts', exact: true }).click();
+  expect(await editor?.evaluate((element) => element.isConnected)).toBe(true);
+  await lab.type('until grep -q alone cluster.ts; do sleep 0.1; done; echo written');
+  await expect(lab.line('written')).toBeVisible();
+
+  await lab.start('lab/');
+  await expect(lab.keyboard).toBeFocused();
+  await lab.type('kubectl get nodes -o name');
+  await expect(lab.terminal).toContainText('node/alone');
+  await lab.page.getByRole('button', { name: 'Reset', exact: true }).click();
+  await lab.type('while grep -q alone cluster.ts; do sleep 0.1; done; echo restored');
+  await expect(lab.line('restored')).toBeVisible();
+  await expect(lab.page.getByRole('button', { name: 'Reset', exact: true })).toBeHidden();
+});
+
+test('after an internal error of the container, a restart brings back the programs and the terminal', async () => {
+  standIn.fail('The kernel is gone');
+  await expect(lab.status).toContainText('The WebContainer has a problem.');
+  let startShell = (): void => {};
+  const typed = new Promise<void>((resolve) => (startShell = resolve));
+  await lab.page.route(/\/bridge\/run/, async (route, request) => {
+    if (request.postDataJSON().spec.command === 'jsh') await typed;
+    await route.continue();
+  });
+  await lab.page.getByRole('button', { name: 'Restart the Lab' }).click();
+  await lab.listens('cluster.ts');
+  await expect(lab.keyboard).toBeFocused();
+  await lab.type('echo early-$((6 * 7))');
+  startShell();
+  await expect(lab.terminal, 'keys from before the shell started').toContainText('early-42');
+});
+
+test('a WebSocket that fails leaves the cluster running', async () => {
+  await lab.type(
+    'touch no-websockets; kubectl run web --image nginx; kubectl wait --for=condition=Ready pod/web',
+  );
+  await expect(lab.terminal).toContainText('pod/web condition met');
+  await lab.type('kubectl exec web -- true; kubectl get nodes -o name');
+  await expect(lab.terminal).toContainText('node/node-1');
+  await expect(lab.terminal).toContainText('WebSockets');
+});

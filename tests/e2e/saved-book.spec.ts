@@ -1,0 +1,81 @@
+/** After a first visit, the whole book is saved, and works without its server. */
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
+import { cell, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
+import { chooseEditor } from './choose-editor.ts';
+import { testJourney } from './copy-journey.ts';
+import { errorsOf, expect } from './fixtures.ts';
+import { openPage, test } from './own-pages.ts';
+
+const BYTES_MAX = 10_500_000;
+
+// Saving takes over a thousand requests, so the tests share one saved book.
+test.describe.configure({ mode: 'default' });
+
+let server: RunningServer;
+let page: Page;
+test.beforeAll(async ({ browser }) => {
+  const address = { port: 0, host: 'localhost', base: '/team/book/', strictPort: true };
+  server = await serve({ ...address, folder: 'dist', isolation: false });
+  page = await openPage(browser, { serviceWorkers: 'allow', editor: 'device' });
+  await page.goto(server.url + pageOf('steps/post.ts'));
+  await page.mouse.wheel(0, 100);
+  await expect(page.locator('[data-offline]')).toHaveText(/^Saved for offline, \d\.\d MB$/, {
+    timeout: 150_000,
+  });
+  await server.close();
+});
+test.afterAll(() => page.context().close());
+
+test('it’s at most 10.5 MB, compressed', () => {
+  const [, bytes] = /^const bytes = (\d+);$/m.exec(readFileSync('dist/service-worker.js', 'utf8')) ?? [];
+  expect(Number(bytes)).toBeLessThanOrEqual(BYTES_MAX);
+});
+
+test('a step opens without its final slash, its program runs, and Monaco loads', async () => {
+  const errors = errorsOf(page);
+  await page.goto(`${server.url}${pageOf('steps/score.ts').replace(/\/$/, '')}`);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
+  const card = cell(page, 'steps/score.ts');
+  await run(card);
+  await expect(statusOf(card)).toHaveText('Ran');
+  await expect(outputOf(card)).toContainText('has the highest total');
+  await openEditor(card);
+  expect(errors).toEqual([]);
+});
+
+test('the title page tells the story of another command', async () => {
+  await page.goto(server.url);
+  await page.getByRole('button', { name: 'Try another command' }).click();
+  await page.getByRole('button', { name: 'A Deployment of 3' }).click();
+  await expect(page.locator('#scene-store')).toContainText('deployment.apps/nginx created');
+  await page.getByRole('textbox', { name: 'A kubectl run or create command' }).fill('run shop --image nginx');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('#scene-store')).toContainText('pod/shop created');
+});
+
+test.describe(() => {
+  test.beforeAll(() => chooseEditor(page, 'codemirror'));
+  testJourney(
+    () => ({ page, root: server.url }),
+    ['an exercise', 'a workbench', 'the course', 'a mystery', 'the rehearsal', 'the search'],
+  );
+});
+
+test('a page that isn’t saved says so', async () => {
+  await page.goto(`${server.url}source/cluster/cluster.ts/`);
+  await expect(page.getByText('this page isn’t saved')).toBeVisible();
+});
+
+test('the reader can remove it', async () => {
+  await page.goto(`${server.url}offline/`);
+  // The page's footer may just be asking for it to be saved.
+  await page.getByRole('button', { name: 'Remove the saved book' }).evaluate(async (button: HTMLElement) => {
+    navigator.serviceWorker.controller?.postMessage('save');
+    button.click();
+    await new Promise((resolve) => setTimeout(resolve, 1_000));
+  });
+  await expect(page.getByText('Not saved for offline.')).toBeVisible();
+  expect(await page.evaluate(() => caches.keys())).toEqual([]);
+});
