@@ -1,10 +1,15 @@
-/** A pasted policy on the workbench, and a handwritten patch in step 7: the table, an open row, and what the card says. */
-
-import { withFile } from '../../src/runtime/card-text.ts';
-import { recordedProgram, releases } from '../released/recordings.ts';
-import { cell, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
+/** The workbenches for admission. tests/browser/pictures/close-ups/admission-*.test.ts have the table's words. */
+import { Cluster } from '#engine';
+import { fileIn, withFile } from '../../src/runtime/card-text.ts';
+import { labeling } from '../engine/workbench/trial/trial.ts';
+import { codeOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
-import { openWorkbench } from './workbench.ts';
+import { kubectl, lastAnswer } from './terminal.ts';
+import { chooseStarter, download, openKubectl, openOptions, openWorkbench } from './workbench.ts';
+
+const laptop = { width: 1366, height: 768 };
+
+test.use({ viewport: laptop });
 
 const POLICY = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -18,83 +23,105 @@ spec:
     message: A NodePort opens a port on <b>every</b> node of the cluster, so use an Ingress instead.
   - expression: '!object.spec.?externalIps.hasValue()'`;
 
-for (const width of [1366, 390])
-  test(`${width} px: a pasted policy rejects a Service, and its row says why`, async ({ page }) => {
-    await page.setViewportSize({ width, height: 768 });
-    const { card, closeUp } = await openWorkbench(page, 'validate');
+test('a validating policy is pasted, tried and downloaded', async ({ page }) => {
+  const { card, closeUp } = await openWorkbench(page, 'validate');
+  const panel = closeUp.locator('.close-up-panel');
+  const hiddenPixels = (): Promise<number> => panel.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
+
+  await test.step('it rejects a Service, and its row says why', async () => {
     await rewrite(card, (text) => withFile(text, 'policy.yaml', POLICY));
-    await run(card);
-    await expect(card.getByRole('button', { name: 'policy.yaml, line 11' })).toBeVisible();
-    if (width === 390) await page.getByRole('button', { name: 'Result' }).click();
-    const panel = closeUp.locator('.close-up-panel');
-    await expect(panel).toContainText('has no binding, so we assumed one');
-    const row = panel.getByRole('button', { name: 'Service shop' });
-    await expect(row).toHaveAccessibleDescription(/Denied.*<b>every<\/b>.*Ingress instead/);
-    expect(await panel.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
-    await row.click();
-    await expect(panel).toContainText(/type: NodePortread.*was false:object.spec.type/);
-    await expect(panel.getByRole('button', { name: '(update)' })).toBeVisible();
-    await page.keyboard.press('Enter');
-    await expect(row).toHaveAttribute('aria-expanded', 'false');
-    await expect(row).toBeFocused();
-    await page.keyboard.press('ArrowDown');
-    await expect(panel.locator('.request').nth(1)).toBeFocused();
+      await run(card);
+      await expect(card.getByRole('button', { name: 'policy.yaml, line 11' })).toBeVisible();
+      await expect(panel).toContainText('has no binding, so we assumed one');
+      const row = panel.getByRole('button', { name: 'Service shop' });
+      await expect(row).toHaveAccessibleDescription(/Denied.*<b>every<\/b>.*Ingress instead/);
+      await expect.poll(hiddenPixels).toBe(0);
+      await row.click();
+      await expect(panel).toContainText(/type: NodePortread.*was false:object.spec.type/);
+      await expect(panel.getByRole('button', { name: '(update)' })).toBeVisible();
+      await page.keyboard.press('Enter');
+      await expect(row).toHaveAttribute('aria-expanded', 'false');
+      await expect(row).toBeFocused();
+      await page.keyboard.press('ArrowDown');
+      await expect(panel.locator('.request').nth(1)).toBeFocused();
   });
 
-test('a click sends the request that a policy is about', async ({ page }) => {
-  const { card, closeUp } = await openWorkbench(page, 'validate');
-  const policy = POLICY.replace('CREATE', 'DELETE').replace(
-    /object.spec.type[\s\S]*/,
-    "request.userInfo.username == 'jane'",
-  );
-  await rewrite(card, (text) => withFile(text, 'policy.yaml', policy));
-  await run(card);
-  const panel = closeUp.locator('.close-up-panel');
-  await panel.getByRole('button', { name: 'delete', exact: true }).click();
-  const row = panel.getByRole('button', { name: 'Service shop (delete)' });
-  await expect(row).toHaveAccessibleDescription(/^Denied/);
-  await panel.getByLabel('User').fill('jane');
-  await page.keyboard.press('Enter');
-  await expect(row).toHaveAccessibleDescription('Allowed');
-  expect(await codeOf(card)).toContain("user: 'jane'");
+  await test.step('the table fits a phone', async () => {
+    await page.setViewportSize({ width: 390, height: 768 });
+    await page.getByRole('button', { name: 'Result' }).click();
+    await expect(panel).toBeVisible();
+    await expect.poll(hiddenPixels).toBe(0);
+    await page.setViewportSize(laptop);
+  });
+
+  await test.step('a click sends the request that a policy is about', async () => {
+    const policy = POLICY.replace('CREATE', 'DELETE').replace(
+      /object.spec.type[\s\S]*/,
+      "request.userInfo.username == 'jane'",
+    );
+    await rewrite(card, (text) => withFile(text, 'policy.yaml', policy));
+    await run(card);
+    await panel.getByRole('button', { name: 'delete', exact: true }).click();
+    const row = panel.getByRole('button', { name: 'Service shop (delete)' });
+    await expect(row).toHaveAccessibleDescription(/^Denied/);
+    await panel.getByLabel('User').fill('jane');
+    await page.keyboard.press('Enter');
+    await expect(row).toHaveAccessibleDescription('Allowed');
+    expect(await codeOf(card)).toContain("user: 'jane'");
+  });
+
+  await test.step('the download works on another cluster, and a webhook next to it comes too', async () => {
+    await chooseStarter(page, 'Trust two registries');
+    await expect(card).toContainText('TRUSTED');
+    const started = await codeOf(card);
+    await rewrite(card, (book) =>
+      withFile(started, 'policy.yaml', fileIn(book, 'policy.yaml') ?? '').replace(
+        'No privileged containers.',
+        'Not here.',
+      ),
+    );
+    const [policy = '', webhook] = await download(page, 'policy.yaml', 'webhook.ts');
+    expect(webhook).toBe(fileIn(started, 'webhook.ts'));
+    const cluster = new Cluster();
+    await cluster.kubectl('apply -f policy.yaml', { files: { 'policy.yaml': policy } });
+    expect((await cluster.kubectl('run risky --image nginx --privileged')).stderr).toContain('Not here.');
+  });
 });
 
-test('a hook that keeps Pods from running gets the kubelet’s reason, until it’s changed', async ({
-  page,
-}) => {
+test('the mutating workbench says what a policy or a hook did', async ({ page }) => {
   const { card, closeUp, headline } = await openWorkbench(page, 'mutate');
-  await rewrite(card, (text) =>
-    text.replace(/metadata.labels = .*/, 'spec.securityContext = { runAsNonRoot: true };'),
-  );
-  await run(card);
-  await expect(headline).toHaveText('With your hook, 7 Pods won’t run.');
-  await expect(closeUp.getByText('image will run as root')).toHaveCount(1);
-  await rewrite(card, (text) =>
-    text.replace(/metadata.labels = .*/, "spec.nodeSelector = { pool: 'apps' };"),
-  );
-  await run(card);
-  await expect(closeUp).toContainText('a node with the label pool=apps');
-  await expect(closeUp).not.toContainText('Won’t run');
-  await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'metadata.labels.tier.trim();'));
-  await run(card);
-  await expect(headline).toHaveText('Your hook fails on 10 of 11 objects.');
-  await expect(page.locator('.problems')).toContainText('read the label tier, which no Pod here has');
-});
 
-test('the card explains a patch without a parent, and a webhook that uses the cluster', async ({ page }) => {
-  await page.goto(pageOf('steps/mutating-admission.ts'));
-  const card = cell(page, 'steps/mutating-admission.ts');
-  await rewrite(card, (text) =>
-    text.replace('true, patch', "$&: [{ op: 'add', path: '/metadata/annotations/a', value: 'b' }]"),
-  );
-  await run(card);
-  await expect(outputOf(card)).toContainText('doesn’t create a missing parent');
-  await rewrite(card, () =>
-    recordedProgram('steps/mutating-admission.ts', releases[3]).replace(
-      '  return {',
-      "cluster.pod('other');\n$&",
-    ),
-  );
-  await run(card);
-  await expect(outputOf(card)).toContainText('only works in the book');
+  await test.step('a pasted policy runs alone, and kubectl talks to its run', async () => {
+    await card.getByRole('tab', { name: 'policy.yaml' }).click();
+    await card.locator('.line', { hasText: 'Paste a' }).click();
+    await expect(card.locator('.cm-content')).toBeFocused();
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.insertText(
+      JSON.stringify(labeling("'a'", { matchConditions: [{ name: 'never', expression: 'false' }] })),
+    );
+    await expect(card).toContainText('We switched off our sample webhook');
+    await openOptions(page);
+    await expect(closeUp.getByRole('switch', { name: 'webhook', exact: true })).not.toBeChecked();
+    await expect(headline).toHaveText('Your policy ran on none of the objects.');
+    await openKubectl(page);
+    await kubectl(page, 'get pods');
+    await expect(lastAnswer(page)).toContainText('has-sidecar');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('a hook that keeps Pods from running gets the kubelet’s reason', async () => {
+    await rewrite(card, (text) =>
+      text.replace(/metadata.labels = .*/, 'spec.securityContext = { runAsNonRoot: true };'),
+    );
+    await run(card);
+    await expect(headline).toHaveText('With your hook, 7 Pods won’t run.');
+    await expect(closeUp.getByText('image will run as root')).toHaveCount(1);
+  });
+
+  await test.step('a hook that throws is told what it read', async () => {
+    await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'metadata.labels.tier.trim();'));
+    await run(card);
+    await expect(headline).toHaveText('Your hook fails on 10 of 11 objects.');
+    await expect(page.locator('.problems')).toContainText('read the label tier, which no Pod here has');
+  });
 });

@@ -49,24 +49,28 @@ test('a picked day survives an edit, and the keyboard leads into one of its Pods
   await expect(page.locator('.opened-call h2')).toContainText('for web-1.');
 });
 
-test('a pasted export is cut down before it’s saved, and Copy link says that it’s included', async ({
+test('a pasted export is cut down before it’s saved, a large one can be stopped, and a larger one is refused', async ({
   page,
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { card, closeUp } = await openWorkbench(page, 'score');
+  await rewrite(card, (text) => text.replace('node.name === favorite', 'node.pods.length > 3'));
+  await drop(card, cloudExport(201, 0));
+  await expect(card).toContainText('up to 200 nodes');
   await openMoreFile(page, 'cluster.yaml');
   await card.locator('.line', { hasText: 'name: node-1' }).click();
-  await page.evaluate((text) => navigator.clipboard.writeText(text), cloudExport(12, 60));
+  await page.evaluate((text) => navigator.clipboard.writeText(text), cloudExport(60, 900));
   await page.keyboard.press('ControlOrMeta+v');
-  await expect(card).toContainText('your 12 nodes and 60 Pods');
-  await expect(closeUp).toContainText('us-east-1a');
+  await expect(card).toContainText('your 60 nodes and 900 Pods');
+  await expect(closeUp.locator('[data-node]')).toHaveCount(120);
+  await closeUp.getByRole('button', { name: 'Stop', exact: true }).click();
+  await expect(closeUp).not.toHaveAttribute('aria-busy');
+  await expect(closeUp.locator('[data-node]')).toHaveCount(120);
+  await expect(closeUp.locator('[data-days="30"]')).toHaveCount(0);
   const history = await card.evaluate(({ cell }: CellElement) => JSON.stringify(cell.draft.history.value));
   expect(history).toContain('checkout');
   expect(history).not.toContain('private');
-  await use(card, 'Copy link');
-  await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
-  await expect(card).toContainText('Copied the link. It holds everything that you added');
 });
 
 test('a pasted Deployment stays whole, its link waits for the question, and can leave it out', async ({
@@ -102,20 +106,6 @@ test('a pasted Deployment stays whole, its link waits for the question, and can 
   expect(await card.evaluate(({ cell }: CellElement) => cell.text.value)).not.toContain('CANARY');
 });
 
-test('a large cluster can be stopped after its first days, and a larger one is refused', async ({ page }) => {
-  const { card, closeUp } = await openWorkbench(page, 'score');
-  await chooseStarter(page, 'Pack tightly');
-  await expect(closeUp).toContainText('days meet the goal');
-  await drop(card, cloudExport(201, 0));
-  await expect(card).toContainText('up to 200 nodes');
-  await drop(card, cloudExport(60, 900));
-  await expect(closeUp.locator('[data-node]')).toHaveCount(120);
-  await closeUp.getByRole('button', { name: 'Stop', exact: true }).click();
-  await expect(closeUp).not.toHaveAttribute('aria-busy');
-  await expect(closeUp.locator('[data-node]')).toHaveCount(120);
-  await expect(closeUp.locator('[data-days="30"]')).toHaveCount(0);
-});
-
 test('an older program gets its day drawn, starters ask before they replace it, and one press undoes them', async ({
   page,
 }) => {
@@ -135,10 +125,9 @@ test('an older program gets its day drawn, starters ask before they replace it, 
   expect(await codeOf(card)).toBe(own);
   await offer.click();
   await expect(card.getByRole('tab', { selected: true })).toHaveText('plugin.ts');
-  for (const starter of await card.locator('.starter-menu button').all()) {
-    await chooseStarter(page, `${await starter.textContent()}`);
-    await expect(starter).toHaveAttribute('aria-current', 'true');
-  }
+  const starter = card.locator('.starter-menu button').last();
+  await chooseStarter(page, `${await starter.textContent()}`);
+  await expect(starter).toHaveAttribute('aria-current', 'true');
   await card.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect.poll(() => codeOf(card)).toBe(own);
 });

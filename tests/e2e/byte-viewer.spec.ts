@@ -13,34 +13,31 @@ const litText = (viewer: Locator) => async () =>
 const chosenField = (viewer: Locator) =>
   viewer.getByRole('listbox', { name: 'Fields' }).getByRole('option', { selected: true });
 
-test('fields and bytes point at each other, with the mouse and with keys', async ({ page }) => {
-  await page.setViewportSize(desktop);
-  await page.goto(STEP);
-  await podMessage(page).press('Enter');
-  const viewer = viewerOf(page);
-  await expect.poll(litText(viewer)).toBe('"image":"nginx"');
-  await viewer.getByRole('option', { name: '"kind"' }).hover();
-  await expect.poll(litText(viewer)).toBe('"kind":"Pod"');
-  await viewer.locator('.digits span').nth(3).hover();
-  await expect(chosenField(viewer)).toHaveText('frame type DATA');
-  expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
-
-  await page.keyboard.press('ArrowUp');
-  await expect(chosenField(viewer)).toContainText(':path /api/v1/namespaces/default/pods');
-  for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
-  await expect(chosenField(viewer)).toContainText('encrypted data');
-  for (const key of ['Tab', 'Tab', 'Home', 'ArrowRight']) await page.keyboard.press(key);
-  await expect(chosenField(viewer)).toHaveText('legacy version TLS 1.2');
-  for (const key of ['Tab', 'End']) await page.keyboard.press(key);
-  await expect(viewer.locator('.digits .lit')).toHaveCount(16);
-  await page.keyboard.press('Escape');
-  await expect(podMessage(page)).toBeFocused();
-});
-
-test('the viewer follows the terminal', async ({ page }) => {
+test('the viewer shows the book’s connection, and follows the terminal', async ({ page }) => {
   await page.setViewportSize(desktop);
   await page.goto(STEP);
   const viewer = viewerOf(page);
+
+  await test.step('fields and bytes point at each other, with the mouse and with keys', async () => {
+    await podMessage(page).press('Enter');
+    await expect.poll(litText(viewer)).toBe('"image":"nginx"');
+    await viewer.getByRole('option', { name: '"kind"' }).hover();
+    await expect.poll(litText(viewer)).toBe('"kind":"Pod"');
+    await viewer.locator('.digits span').nth(3).hover();
+    await expect(chosenField(viewer)).toHaveText('frame type DATA');
+    expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
+  
+    await page.keyboard.press('ArrowUp');
+    await expect(chosenField(viewer)).toContainText(':path /api/v1/namespaces/default/pods');
+    for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+    await expect(chosenField(viewer)).toContainText('encrypted data');
+    for (const key of ['Tab', 'Tab', 'Home', 'ArrowRight']) await page.keyboard.press(key);
+    await expect(chosenField(viewer)).toHaveText('legacy version TLS 1.2');
+    for (const key of ['Tab', 'End']) await page.keyboard.press(key);
+    await expect(viewer.locator('.digits .lit')).toHaveCount(16);
+    await page.keyboard.press('Escape');
+    await expect(podMessage(page)).toBeFocused();
+  });
 
   await test.step("it shows the reader's own command as text, and the same bytes as the book and Node", async () => {
     const cluster = new Cluster();
@@ -73,6 +70,7 @@ test('the viewer follows the terminal', async ({ page }) => {
     await expect(await kubectl(page, 'wait pod/nginx --for=condition=Ready')).toContainText('condition met');
     await kubectl(page, 'echo hello | kubectl exec -i nginx -- wc -c');
     await expect(lastAnswer(page)).toHaveText('6');
+    await expect(page.locator('#terminal .command').last()).toHaveText(/^\$ echo hello/);
     await page.keyboard.press('Escape');
     await podMessage(page).click();
     const connections = viewer.getByRole('combobox', { name: 'Connection' });
@@ -98,6 +96,6 @@ test.describe('on a phone', () => {
     await viewer.locator('.digits span').nth(3).tap();
     await expect(chosenField(viewer)).toHaveText('frame type HEADERS');
     await expect(chosenField(viewer)).toBeInViewport();
-    expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
+    expect(await violations(page, { part: '.byte-viewer', again: true })).toEqual([]);
   });
 });

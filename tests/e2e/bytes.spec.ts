@@ -30,6 +30,7 @@ for (const path of [...pages, ...stepPages]) {
       await page.evaluate(() =>
         document.body.dispatchEvent(new PointerEvent('pointermove', { bubbles: true })),
       );
+      // Nothing should follow, so there's no event to wait for.
       await page.waitForTimeout(300);
       const loadedAt = await page.evaluate(
         () => (performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming).loadEventStart,
@@ -39,12 +40,6 @@ for (const path of [...pages, ...stepPages]) {
     },
   );
 }
-
-test('the engine downloads while the reader is still reading', async ({ page }) => {
-  const engine = page.waitForResponse(/first-run\.json/);
-  await page.goto('3-handoff/score/');
-  expect((await engine).ok()).toBe(true);
-});
 
 const FIRST_RUN_MAX = 235_000;
 
@@ -89,13 +84,15 @@ test('step 14 makes at most 70 requests, from opening it through a key press to 
   expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(70);
 });
 
-test('a step asks for its styles and scripts without waiting for its fonts', async ({ page }) => {
+test('a step asks for its styles and scripts without waiting for its fonts, and for the engine while it’s read', async ({ page }) => {
   const release = await holdBack(page, /_astro\/fonts\./);
   const answers = ['styles', 'base', 'card'].map((name) => page.waitForResponse(`**/_astro/${name}.*`));
   await page.goto('3-handoff/score/', { waitUntil: 'commit' });
   for (const answer of answers) expect((await answer).ok()).toBe(true);
+  const engine = page.waitForResponse(/first-run\.json/);
   release();
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+  expect((await engine).ok()).toBe(true);
 });
 
 const listed = (bytes: ReadonlyMap<string, number>) =>

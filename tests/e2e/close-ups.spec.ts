@@ -1,84 +1,107 @@
 /** The close-ups in a page. What each one draws is tested in tests/browser/pictures/close-ups. */
 import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
-import { workbenchOf } from '../../src/explain/workbenches.ts';
 import { soakUnless } from '../soak.ts';
-import { cell, codeOf, rewrite, run } from './cell-card.ts';
+import { cell, codeOf, outputOf, rewrite, run } from './cell-card.ts';
 import {
   clockOf,
   closeUpOf,
   goalOf,
+  type Hand,
   liveCloseUp,
   scrollToMiddle,
   setControl,
   showControls,
 } from './close-up-controls.ts';
 import { expect, overflow, test, violations } from './fixtures.ts';
-import { kubectl } from './terminal.ts';
+import { terminalOf } from './terminal.ts';
 
 const score = '3-handoff/score/';
 
-/** Between them, these steps have every kind of control. Node.js tests reach the goal of every step. */
-const everyKindOfControl = ['command-line', 'filter', 'score'];
+// Node.js tests reach the goals of every step, and each-step.spec.ts uses a control on each.
+for (const { name, path } of bookSteps().filter(({ name }) => name in solutions))
+  test(`${name}: the goal is reached by mouse, and by keyboard on a phone`, soakUnless(name === 'authorization'), async ({ page }) => {
+    // Some steps' programs take seconds, and this runs them up to ten times.
+    test.slow();
+    const [solution = {}, edit] = solutions[name] ?? [];
+    await page.goto(path);
+    const closeUp = await closeUpOf(page);
+    const [card, goal] = [cell(page, `steps/${name}.ts`), goalOf(page)];
+    const reachBy = async (hand: Hand): Promise<void> => {
+      for (const [setting, value] of Object.entries(solution)) await setControl(closeUp, setting, value, hand);
+      await expect(goal).toContainText('Done');
+      await expect.poll(() => overflow(page)).toBe(0);
+    };
+    await reachBy('mouse');
+    await card.getByRole('button', { name: 'Reset', exact: true }).click();
+    await expect(closeUp).toContainText('Showing the book’s program.');
+    await page.setViewportSize({ width: 390, height: 800 });
+    await reachBy('keyboard');
 
-for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)) {
-  const solution = Object.entries(solutions[name]?.[0] ?? {});
-
-  test(
-    `${name}: the goal is reached by mouse, and by keyboard on a phone`,
-    soakUnless(everyKindOfControl.includes(name)),
-    async ({ page }) => {
-      // It runs the step's program up to ten times.
-      test.slow();
-      await page.goto(path);
-      const closeUp = await closeUpOf(page);
-      const [card, goal] = [cell(page, `steps/${name}.ts`), goalOf(page)];
-      for (const hand of ['mouse', 'keyboard'] as const) {
-        for (const [setting, value] of solution) await setControl(closeUp, setting, value, hand);
+    if (typeof edit === 'function')
+      await test.step('the second goal is reached by writing code', async () => {
+        await page.getByRole('button', { name: 'Next: Goal 2' }).click();
+        await expect(goal).not.toContainText('Done');
+        const { settings } = await import(`../../src/browser/pictures/close-ups/steps/${name}/settings.ts`);
+        await rewrite(card, (text) => edit(text, settings));
+        await run(card);
         await expect(goal).toContainText('Done');
-        expect(await overflow(page)).toBe(0);
-        await card.getByRole('button', { name: 'Reset', exact: true }).click();
-        await expect(closeUp).toContainText('Showing the book’s program.');
-        await page.setViewportSize({ width: 390, height: 800 });
-      }
-    },
-  );
+      });
+  });
 
-  const edit = solutions[name]?.[1];
-  // A busy day's goal is on the workbench.
-  if (typeof edit === 'function' && !workbenchOf(`steps/${name}.ts`))
-    test(`${name}: the second goal is reached by writing code`, async ({ page }) => {
-      test.slow();
-      await page.goto(path);
-      const closeUp = await closeUpOf(page);
-      const goal = goalOf(page);
-      for (const [setting, value] of solution) await setControl(closeUp, setting, value, 'mouse');
-      await expect(goal).toContainText('Done');
-      await page.getByRole('button', { name: 'Next: Goal 2' }).click();
-      await expect(goal).toContainText('Goal');
-      const card = cell(page, `steps/${name}.ts`);
-      const { settings } = await import(`../../src/browser/pictures/close-ups/steps/${name}/settings.ts`);
-      await rewrite(card, (text) => edit(text, settings));
-      await run(card);
-      await expect(goal).toContainText('Done');
-    });
-}
-
-test('a control changes a line of the program, which is saved', async ({ page }) => {
+test('a control changes a line of the program, its output and its picture, and moves nothing', async ({ page }) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
   const slider = closeUp.getByRole('slider', { name: 'Taint' });
   const place = await slider.boundingBox();
+  const scrolled = await page.evaluate(() => scrollY);
   await setControl(closeUp, 'taintWeight', 1, 'keyboard');
   await expect(closeUp.locator('[data-node="node-1"]')).toContainText('197');
+  await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('197');
+  await expect(terminalOf(page).getByRole('button', { expanded: false })).toBeVisible();
+  expect(await page.evaluate(() => scrollY)).toBe(scrolled);
   await expect(slider).toBeFocused();
   expect(await slider.boundingBox()).toEqual(place);
   const line = cell(page, 'steps/score.ts').locator('.line.own');
   await expect(line).toContainText("'TaintToleration', weight: 1");
   expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
-  await page.reload();
-  await expect.poll(() => codeOf(cell(page, 'steps/score.ts'))).toContain("'TaintToleration', weight: 1");
-  await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
+
+  await test.step('the page has only loaded its own close-up, and prints it in the text', async () => {
+    const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+    expect(
+      Object.keys(solutions).filter((step) => loaded.some((url) => url.includes(`_astro/${step}.`))),
+    ).toEqual(['score']);
+    await page.emulateMedia({ media: 'print' });
+    await expect(page.locator('.close-up:visible [data-node="node-1"]')).toContainText('197');
+    await expect(page.locator('one-pod-close-up')).toHaveCSS('position', 'static');
+    await page.emulateMedia({ media: 'screen' });
+  });
+
+  await test.step('the change survives a reload', async () => {
+    await page.reload();
+    await expect.poll(() => codeOf(cell(page, 'steps/score.ts'))).toContain("'TaintToleration', weight: 1");
+    await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
+  });
+
+  await test.step('another program only prints, and one that names a subject has its own drawing', async () => {
+    await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
+    await expect(closeUp).not.toBeInViewport();
+    await expect(page.locator('.result-picture')).toHaveCount(0);
+  
+    const card = cell(page, 'handoff/scores.ts');
+    const heading = page.getByRole('heading', { name: /older program/ });
+    await expect(heading, 'a retired program only appears when a link names it').toHaveCount(0);
+    await page.goto(`${score}#handoff/scores.ts`);
+    await expect(card).toBeInViewport();
+    await expect(heading).toBeVisible();
+    await rewrite(card, (text) =>
+      text.replace('run nginx', 'run NGINX').replace(/await cluster\.until[\s\S]*/, ''),
+    );
+    await run(card);
+    await expect(card.locator('.result-picture')).toContainText('The API server rejected NGINX');
+    await scrollToMiddle(cell(page, 'steps/score.ts'));
+    await expect(closeUp.locator('[data-node="node-1"]')).toContainText('197');
+  });
 });
 
 test('the picture follows the paragraph at the top of the screen after Page Down', async ({ page }) => {
@@ -93,6 +116,20 @@ test('the picture follows the paragraph at the top of the screen after Page Down
     expect(await page.evaluate(() => scrollY)).toBeGreaterThan(400);
     expect(await clock.getAttribute('aria-valuetext')).toBe(await page.evaluate(stopAtTop));
   }).toPass();
+
+  await test.step('the text stays where it is when the focus moves through the picture', async () => {
+    await showControls(await liveCloseUp(page));
+    const places = await page
+      .locator('.close-up-place :is(a, button, input, [role="slider"]):visible')
+      .evaluateAll((controls) =>
+        controls.map((control) => {
+          scrollTo(0, 200);
+          control.focus();
+          return scrollY;
+        }),
+      );
+    expect(new Set(places)).toEqual(new Set([200]));
+  });
 });
 
 test.describe('with motion', () => {
@@ -109,7 +146,7 @@ test.describe('with motion', () => {
       return new Promise(requestAnimationFrame);
     });
     await expect(closeUp.getByRole('button', { name: 'Pause' })).toBeVisible();
-    await expect(closeUp.getByRole('button', { name: 'Replay' })).toBeVisible({ timeout: 30_000 });
+    await expect(closeUp.getByRole('button', { name: 'Replay' })).toBeVisible();
     await clock.press('Home');
     await expect(clock).toHaveAttribute('aria-valuetext', 'Nodes');
     await expect(closeUp.locator('[data-plugin]')).toHaveCount(0);
@@ -124,64 +161,10 @@ test.describe('with motion', () => {
   });
 });
 
-test('the text stays where it is when the focus moves through the picture', async ({ page }) => {
-  await page.goto(score);
-  await showControls(await liveCloseUp(page));
-  const places = await page
-    .locator('.close-up-place :is(a, button, input, [role="slider"]):visible')
-    .evaluateAll((controls) =>
-      controls.map((control) => {
-        scrollTo(0, 200);
-        control.focus();
-        return scrollY;
-      }),
-    );
-  expect(new Set(places)).toEqual(new Set([200]));
-});
-
-test('another program only prints, and one that names a subject has its own drawing', async ({ page }) => {
-  await page.goto(score);
-  const closeUp = await closeUpOf(page);
-  await setControl(closeUp, 'favorite', 'node-2', 'mouse');
-  await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
-  await expect(closeUp).not.toBeInViewport();
-  await expect(page.locator('.result-picture')).toHaveCount(0);
-
-  const card = cell(page, 'handoff/scores.ts');
-  await rewrite(card, (text) =>
-    text.replace('run nginx', 'run NGINX').replace(/await cluster\.until[\s\S]*/, ''),
-  );
-  await run(card);
-  await expect(card.locator('.result-picture')).toContainText('The API server rejected NGINX');
-  await scrollToMiddle(cell(page, 'steps/score.ts'));
-  await expect(closeUp).toContainText('node-2 beats node-1');
-});
-
-test('a page loads only its own close-up, and prints it in the text', async ({ page }) => {
-  await page.goto(score);
-  await setControl(await closeUpOf(page), 'taintWeight', 1, 'mouse');
-  const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-  expect(
-    Object.keys(solutions).filter((step) => loaded.some((url) => url.includes(`_astro/${step}.`))),
-  ).toEqual(['score']);
-  await page.emulateMedia({ media: 'print' });
-  await expect(page.locator('.close-up:visible [data-node="node-1"]')).toContainText('197');
-  await expect(page.locator('one-pod-close-up')).toHaveCSS('position', 'static');
-});
-
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
   test('it’s a still picture in the text', async ({ page }) => {
     await page.goto(score);
     await expect(page.locator('main .close-up [data-node="node-1"]:visible')).toContainText('397');
   });
-});
-
-test('a command at the prompt leaves a close-up of part two its picture and controls', async ({ page }) => {
-  await page.goto('7-life/rollout/');
-  const closeUp = await closeUpOf(page);
-  await kubectl(page, 'get pods');
-  await expect(page.locator('.answer[data-exit-code]')).toContainText('Running');
-  await expect(closeUp.locator('.close-up-name')).toHaveText('');
-  await expect(closeUp.locator('.close-up-controls :is(button, input)').first()).toBeEnabled();
 });

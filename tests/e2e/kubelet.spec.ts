@@ -1,6 +1,6 @@
 /**
  * What a reader can do to Pods and nodes at the prompt, and what the kubelet makes of it.
- * The engine's tests cover the same in Node.js, so only a soak tries more than one case.
+ * The engine's tests cover the same in Node.js, so only a soak repeats it in a browser.
  */
 import type { Page } from '@playwright/test';
 import { cell, run } from './cell-card.ts';
@@ -50,7 +50,7 @@ test('describe shows a typo in the command, the image or the name of a ConfigMap
   );
 });
 
-test('logs, exec, attach, cp and port-forward reach the container', async ({ page }) => {
+test('logs, exec, attach, cp and port-forward reach the container', { tag: '@soak' }, async ({ page }) => {
   const talker = runWith('talker', { command: ['sh', '-c', 'echo early; sleep 5; echo late'] });
   // Between two lines, the cluster's clock runs on, and the container could end before `attach`.
   const talk = [

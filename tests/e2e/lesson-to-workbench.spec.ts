@@ -5,11 +5,8 @@ import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { readCardText } from '../../src/build/book/card-files.ts';
 import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
-import { listedCluster, podOn } from '../cli/listed-cluster.ts';
-import { recorded } from '../cli/recorded.ts';
-import { objectsIn, startService } from '../cli/running-service.ts';
-import { releases } from '../released/recordings.ts';
-import { cell, codeOf, pageOf, rewrite, run, use } from './cell-card.ts';
+import { recordedProgram, releases } from '../released/recordings.ts';
+import { cell, codeOf, outputOf, pageOf, rewrite, run, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { download } from './workbench.ts';
 
@@ -22,6 +19,7 @@ const textsOf = (workFile: string): string[] =>
 const { workFile = '' } = releases.find(({ name }) => name === 'b203642b') ?? {};
 const [, , , withOwnCluster = '', onBusyDay = ''] = textsOf(workFile);
 
+/** tests/cli/rule-files.test.ts serves such files with `one-pod`. */
 const HELPERS = `enum Points { None, All = 100 }
 const table = new Map<string, Points>();
 fill();
@@ -48,11 +46,53 @@ export const webhook: MutatingHook = {
   }),
 };`;
 
-test('webhook.ts goes from step 7 through the workbench to one-pod webhook', async ({ page }) => {
+test.use({ viewport: { width: 1366, height: 768 } });
+
+/** After the suggested change, a lesson has its task, code and result on one screen. */
+async function expectOneScreen(page: Page, key: string): Promise<void> {
+  const card = cell(page, key);
+  await card.getByRole('button', { name: 'Make this change' }).click();
+  await expect(card.locator('.result')).toContainText('With your change,');
+  // Step 9 shows a whole policy with its binding, so only the rule shares the screen with its result.
+  if (key === 'steps/validating-admission.ts') {
+    await expect(card.locator('.line', { hasText: "c.image == 'nginx'" })).toBeInViewport({ ratio: 0.99 });
+    await expect(card.locator('.sentence')).toBeInViewport({ ratio: 0.99 });
+    return;
+  }
+  const header = await page.getByRole('banner').boundingBox();
+  const terminal = await page.locator('#terminal').boundingBox();
+  const room = (terminal?.y ?? 0) - (header?.height ?? 0);
+  await expect.poll(async () => (await card.boundingBox())?.height).toBeLessThan(room);
+}
+
+for (const key of workbenches.map(lessonKey))
+  test(`${key} fits a laptop’s screen`, { tag: '@soak' }, async ({ page }) => {
+    await page.goto(pageOf(key));
+    await expectOneScreen(page, key);
+  });
+
+test('webhook.ts goes from step 7 through the workbench into a download', async ({ page }) => {
   const key = 'steps/mutating-admission.ts';
   const [lesson, link] = [cell(page, key), page.locator('.to-workbench')];
   await page.goto(pageOf(key));
-  await expect.poll(() => codeOf(lesson)).toBe(readCardText(key));
+  await expectOneScreen(page, key);
+
+  await test.step('the card explains a patch without a parent, and a webhook that uses the cluster', async () => {
+    await rewrite(lesson, (text) =>
+      text.replace('true, patch', "$&: [{ op: 'add', path: '/metadata/annotations/a', value: 'b' }]"),
+    );
+    await run(lesson);
+    await expect(outputOf(lesson)).toContainText('doesn’t create a missing parent');
+    await rewrite(lesson, () =>
+      recordedProgram('steps/mutating-admission.ts', releases[3]).replace(
+        '  return {',
+        "cluster.pod('other');\n$&",
+      ),
+    );
+    await run(lesson);
+    await expect(outputOf(lesson)).toContainText('only works in the book');
+  });
+
   await rewrite(lesson, (text) => withFile(text, 'webhook.ts', WEBHOOK));
   await run(lesson);
   await expect(lesson.locator('.result')).toContainText('points: All');
@@ -61,19 +101,13 @@ test('webhook.ts goes from step 7 through the workbench to one-pod webhook', asy
   await expect(page.locator('#picture')).toContainText('points');
   const [file = ''] = await download(page, 'webhook.ts');
   expect(file).toBe(WEBHOOK);
-  const webhook = await startService('webhook webhook.ts', { 'webhook.ts': file });
-  const { response } = await webhook
-    .post('/mutate/mine.example.com', recorded('webhook')[0].request)
-    .finally(webhook.stop);
-  expect(atob(response.patch)).toMatch(/points.*"All"/);
 });
 
-test('plugin.ts goes from step 14 through the workbench to one-pod extender, and replaces no work unasked', async ({
+test('plugin.ts goes from step 14 through the workbench into a download, and replaces no work unasked', async ({
   page,
 }) => {
   const [lesson, workbench] = [cell(page, LESSON), cell(page, WORKBENCH)];
   await page.goto(pageOf(LESSON));
-  await expect.poll(() => codeOf(lesson)).toBe(readCardText(LESSON));
   await expect(page.getByRole('switch', { name: 'Busy day' })).toHaveCount(0);
   await rewrite(lesson, (text) => withFile(text, 'plugin.ts', PLUGIN));
   await run(lesson);
@@ -88,20 +122,6 @@ test('plugin.ts goes from step 14 through the workbench to one-pod extender, and
   await expect(page.getByRole('region', { name: 'Calls and logs' })).toContainText(/node-2\s*returned 100/);
   const [file = ''] = await download(page, 'plugin.ts');
   expect(file).toBe(PLUGIN);
-  const NodeNames = ['node-1', 'node-2'];
-  const { kubeconfig, close } = await listedCluster({
-    nodes: NodeNames.map((name) => ({ metadata: { name } })),
-  });
-  const extender = await startService('extender plugin.ts', { 'plugin.ts': file, kubeconfig });
-  const scores = await extender
-    .post('/prioritize', { Pod: podOn(undefined, 'web'), NodeNames })
-    .finally(extender.stop)
-    .finally(close);
-  expect(scores).toEqual([
-    { Host: 'node-1', Score: 0 },
-    { Host: 'node-2', Score: 10 },
-  ]);
-  expect(objectsIn(extender.printed)[0].extenders).toMatchObject([{ weight: 7 }]);
 
   await rewrite(workbench, (text) => text.replace(': 0;', ': 7;').replace('cpu: 8', 'cpu: 16'));
   await run(workbench);
@@ -123,6 +143,16 @@ test('plugin.ts goes from step 14 through the workbench to one-pod extender, and
   await page.goto('workbench/filter/');
   await noticeOf(page, 'other cluster').getByRole('button', { name: 'Use it here' }).click();
   await expect.poll(() => codeOf(cell(page, 'workbench/filter.ts'))).toContain('cpu: 16');
+
+  await test.step('a filter that rules out none of the book’s nodes is downloaded with the configuration', async () => {
+    const card = cell(page, 'workbench/filter.ts');
+    const configuration = 'kind: KubeSchedulerConfiguration\npercentageOfNodesToScore: 90';
+    await rewrite(card, (text) =>
+      withFile(text.replace("'broken'", "'tape'"), 'scheduler.yaml', configuration),
+    );
+    const [plugin] = await download(page, 'plugin.ts', 'scheduler-config.yaml');
+    expect(plugin).toContain("'tape'");
+  });
 });
 
 test('saved work with Busy day on is on the workbench, and the lesson says so', async ({ page }) => {
@@ -184,24 +214,4 @@ test('so do a handout and a submission', async ({ page, context, baseURL }) => {
     'download',
     'one-pod.zip',
   );
-});
-
-test('on a laptop, each lesson has its task, code and result on one screen', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  for (const key of workbenches.map(lessonKey)) {
-    await page.goto(pageOf(key));
-    const card = cell(page, key);
-    await card.getByRole('button', { name: 'Make this change' }).click();
-    await expect(card.locator('.result')).toContainText('With your change,');
-    // Step 9 shows a whole policy with its binding, so only the rule shares the screen with its result.
-    if (key === 'steps/validating-admission.ts') {
-      await expect(card.locator('.line', { hasText: "c.image == 'nginx'" })).toBeInViewport({ ratio: 0.99 });
-      await expect(card.locator('.sentence')).toBeInViewport({ ratio: 0.99 });
-      continue;
-    }
-    const header = await page.getByRole('banner').boundingBox();
-    const terminal = await page.locator('#terminal').boundingBox();
-    const room = (terminal?.y ?? 0) - (header?.height ?? 0);
-    expect((await card.boundingBox())?.height, key).toBeLessThan(room);
-  }
 });

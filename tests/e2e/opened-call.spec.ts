@@ -2,7 +2,8 @@
 import { cell, outputOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { score } from './run-column.ts';
-import { openWorkbench } from './workbench.ts';
+import { kubectl, lastAnswer } from './terminal.ts';
+import { openKubectl, openWorkbench } from './workbench.ts';
 
 const RETURN = 'return node.name === favorite ? 100 : 0;';
 
@@ -35,7 +36,7 @@ test('a step opens the book’s call, follows an edit, and says an error once', 
 
 test('a workbench has each day’s calls, and much output is no error', async ({ page }) => {
   const { card, problems } = await openWorkbench(page, 'score');
-  await rewrite(card, (text) => text.replace(RETURN, 'console.log(pod, node, state); return 0;'));
+  await rewrite(card, (text) => text.replace("'none'", "'node-2'").replace(RETURN, 'console.log(pod, node, state); $&'));
   await run(card);
   await expect(problems).toBeHidden();
   await card.getByRole('button', { name: 'Calls and logs' }).click();
@@ -47,4 +48,13 @@ test('a workbench has each day’s calls, and much output is no error', async ({
   await calls.getByRole('button', { name: 'All logs' }).click();
   await calls.getByRole('button', { name: 'Show 500 more lines' }).click();
   await expect(calls.locator('pre').first()).toHaveText(/^(?:.*\n){519}.*$/);
+
+  await test.step('kubectl says that it doesn’t reach the busy days, and its Pods call the plugin too', async () => {
+    await openKubectl(page);
+    await expect(page.getByRole('log')).toContainText('The busy days run in their own clusters');
+    await page.getByRole('button', { name: 'run nginx --image nginx' }).click();
+    await expect(lastAnswer(page)).toContainText('pod/nginx created');
+    await kubectl(page, 'get pods -o wide');
+    await expect(lastAnswer(page)).toContainText('node-2');
+  });
 });

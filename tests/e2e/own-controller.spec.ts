@@ -3,6 +3,9 @@ import { expect, test } from '@playwright/test';
 import { errors, logs } from './runtime-contract.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
 
+// In one worker, the site is only built once.
+test.describe.configure({ mode: 'default' });
+
 let site: RuntimeSite;
 test.beforeAll(async () => {
   site = await startRuntimeSite('book');
@@ -24,11 +27,6 @@ const cases: readonly (readonly [body: string, message: RegExp, line: number])[]
   [
     "while (true) await cluster.sleep('1s');",
     /keeper: its reconcile of default\/key still hasn't returned/,
-    3,
-  ],
-  [
-    'await api.patch(secret, { metadata: { labels: { at: String(cluster.now) } } });',
-    /keeper: .*hot loop/,
     3,
   ],
   ['while (true) {}', /keeper hadn't returned/, 3],

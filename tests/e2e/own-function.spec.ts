@@ -1,44 +1,10 @@
-/** A reader's own function in a step's card or on a workbench: its mistakes, and the file that they take to their cluster. */
-import { Cluster } from '#engine';
-import { fileIn, withFile } from '../../src/runtime/card-text.ts';
+/** A reader's own function in a step's card, edited with Monaco. */
+import { fileIn } from '../../src/runtime/card-text.ts';
 import { cell, codeOf, editorOf, openEditor, outputOf, rewrite, run, statusOf, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { score } from './run-column.ts';
-import { chooseStarter, download, openWorkbench } from './workbench.ts';
 
 test.use({ editor: 'device' });
-
-test('the downloaded policy works on another cluster, and a webhook next to it comes too', async ({
-  page,
-}) => {
-  const { card } = await openWorkbench(page, 'validate');
-  await chooseStarter(page, 'Trust two registries');
-  await expect(card).toContainText('TRUSTED');
-  const started = await codeOf(card);
-  await rewrite(card, (book) =>
-    withFile(started, 'policy.yaml', fileIn(book, 'policy.yaml') ?? '').replace(
-      'No privileged containers.',
-      'Not here.',
-    ),
-  );
-  const [policy = '', webhook] = await download(page, 'policy.yaml', 'webhook.ts');
-  expect(webhook).toBe(fileIn(started, 'webhook.ts'));
-  const cluster = new Cluster();
-  await cluster.kubectl('apply -f policy.yaml', { files: { 'policy.yaml': policy } });
-  expect((await cluster.kubectl('run risky --image nginx --privileged')).stderr).toContain('Not here.');
-});
-
-test('a filter that rules out none of the book’s nodes is downloaded with the configuration', async ({
-  page,
-}) => {
-  const { card } = await openWorkbench(page, 'filter');
-  const configuration = 'kind: KubeSchedulerConfiguration\npercentageOfNodesToScore: 90';
-  await rewrite(card, (text) =>
-    withFile(text.replace("'broken'", "'tape'"), 'scheduler.yaml', configuration),
-  );
-  const [plugin] = await download(page, 'plugin.ts', 'scheduler-config.yaml');
-  expect(plugin).toContain("'tape'");
-});
 
 test('completion, types and errors work across step 14’s tabs, and a screen reader gets the code', async ({
   page,
@@ -63,6 +29,7 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
     await page.keyboard.insertText(' node.');
     const error = outputOf(card).getByText('A name is missing');
     await expect(error).toBeAttached();
+    // The short timeout is how often to ask again while the compiler starts.
     await expect(async () => {
       await page.keyboard.press('Control+Space');
       await expect(card.locator('.suggest-widget')).toContainText('allocatable', { timeout: 5_000 });
@@ -142,12 +109,4 @@ test('Select All leaves the folded lines alone, but a pasted program replaces th
   await page.keyboard.press('ControlOrMeta+v');
   await expect(statusOf(card)).toHaveText('A request was rejected');
   expect(await codeOf(card)).toBe(program);
-});
-
-test('a retired program only appears when a link names it', async ({ page }) => {
-  await page.goto(score);
-  await expect(page.getByRole('heading', { name: /older program/ })).toHaveCount(0);
-  await page.goto(`${score}#handoff/scores.ts`);
-  await expect(cell(page, 'handoff/scores.ts')).toBeInViewport();
-  await expect(page.getByRole('heading', { name: /older program/ })).toBeVisible();
 });

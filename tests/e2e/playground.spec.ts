@@ -1,6 +1,7 @@
 /** The Playground's tabs and saved work. tests/browser/pages/playground.test.ts has what its buttons do. */
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { oneThenSoak } from '../soak.ts';
 import { cell, codeOf, run, write } from './cell-card.ts';
 import { desktop, expect, phone, test, violations } from './fixtures.ts';
 import { kubectl, playerOf, podsOf, scrubberOf } from './run-column.ts';
@@ -11,18 +12,8 @@ const editorOf = (page: Page): Locator => page.getByRole('textbox', { name: 'pla
 const pod =
   'apiVersion: v1\nkind: Pod\nmetadata: { name: mine }\nspec: { containers: [{ name: a, image: nginx }] }\n';
 
-test('the YAML is saved as it’s typed, and the cluster is on the map after a reload', async ({ page }) => {
-  await page.goto('playground/');
-  await replaceText(editorOf(page), pod);
-  await editorOf(page).press('Control+Enter');
-  await expect(podsOf(page)).toHaveCount(4);
-  await page.reload();
-  await expect(editorOf(page)).toContainText('name: mine');
-  await expect(podsOf(page)).toHaveCount(4);
-});
-
-for (const size of [desktop, phone])
-  test(`${size.width} px: an error is next to Apply, and the map is in view`, async ({ page }) => {
+for (const [size, details] of oneThenSoak([phone, desktop]))
+  test(`${size.width} px: the map is in view, an error is next to Apply, and the corrected YAML is saved`, details, async ({ page }) => {
     await page.setViewportSize(size);
     await page.goto('playground/');
     await expect(playerOf(page).getByRole('img').first()).toBeInViewport({ ratio: 1 });
@@ -31,6 +22,13 @@ for (const size of [desktop, phone])
     await page.getByRole('button', { name: 'Apply' }).click();
     await expect(page.getByRole('alert').filter({ hasText: 'unknown field' })).toBeVisible();
     expect(await violations(page)).toEqual([]);
+
+await replaceText(editorOf(page), pod);
+  await editorOf(page).press('Control+Enter');
+  await expect(podsOf(page)).toHaveCount(4);
+  await page.reload();
+  await expect(editorOf(page)).toContainText('name: mine');
+  await expect(podsOf(page)).toHaveCount(4);
   });
 
 test('a saved program and a link open the TypeScript tab', async ({ page }) => {
@@ -51,12 +49,12 @@ test('a saved program and a link open the TypeScript tab', async ({ page }) => {
   await expect(cell(page, own).locator('[data-notice="link"]')).toBeInViewport();
 });
 
-test('200 Pods on 50 nodes play, although the page only gets the first events by itself', async ({
+// tests/browser/widgets/player/playback.test.ts has the same with one Pod.
+test('200 Pods on 50 nodes play, although the page only gets the first events by itself', { tag: '@soak' }, async ({
   page,
 }) => {
   test.slow();
   await page.goto('playground/');
-  await editorOf(page).waitFor();
   // On a busy machine, one second of this cluster can take longer than the 5 s that an edited program has.
   await page.evaluate(async () => {
     const files = { 'a.ts': "import { Cluster } from '#engine';\nnew Cluster({ nodes: 50 });\n" };
@@ -69,6 +67,7 @@ test('200 Pods on 50 nodes play, although the page only gets the first events by
   });
   await expect(async () => {
     await scrubberOf(page).press('End');
+    // More events may arrive after the key press, so it's soon pressed again.
     await expect(playerOf(page)).toContainText('200 ready, wants 200', { timeout: 4_000 });
   }).toPass();
 });

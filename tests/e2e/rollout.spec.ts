@@ -1,8 +1,9 @@
 /** Step 27 in a page: the close-up's clock, and the map of several Pods. */
-import { cell, pageOf, run } from './cell-card.ts';
+import { pageOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { desktop, expect, test, violations } from './fixtures.ts';
 import { openMap, playerOf, podsOf, scrubberOf, wordsOf } from './run-column.ts';
+import { kubectl } from './terminal.ts';
 
 const program = 'steps/rollout.ts';
 
@@ -19,8 +20,16 @@ test('a rollout can be played in the close-up, and stepped through on the map', 
   await expect(drawing).not.toContainText(/new\s*(starting|listens)/);
   expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
 
-  await run(cell(page, program));
+  await test.step('a command leaves the close-up its picture and controls', async () => {
+    await kubectl(page, 'get pods');
+    await expect(page.locator('.answer[data-exit-code]')).toContainText('Running');
+    await expect(closeUp.locator('.close-up-name')).toHaveText('');
+    await expect(closeUp.locator('.close-up-controls :is(button, input)').first()).toBeEnabled();
+    await page.keyboard.press('Escape');
+  });
+
   await openMap(page);
+  await scrubberOf(page).press('End');
   await expect(playerOf(page)).toContainText(/Service web\s*\d+ answered, \d+ lost/);
   await expect(playerOf(page)).toContainText(/Deployment web\s*1 ready, wants 1/);
   expect(await violations(page, { part: 'one-pod-column' })).toEqual([]);

@@ -1,6 +1,6 @@
 /**
  * Readers change what a container may do, its memory and its network, and see what the kernel makes of it.
- * The engine's tests cover the same in Node.js, so only a soak tries more than one case.
+ * The engine's tests cover the same in Node.js, so only a soak repeats it in a browser.
  */
 import type { Locator, Page } from '@playwright/test';
 import { cell, outputOf, pageOf, rewrite, run } from './cell-card.ts';
@@ -51,7 +51,7 @@ test("a security context gets the kernel's errors, and a user namespace changes 
   await expect(processes.locator('tr', { hasText: 'sleep 1h' })).toContainText(['root', '65536']);
 });
 
-test('a container that exceeds its memory limit is killed, and the cgroup files say so', async ({ page }) => {
+test('a container that exceeds its memory limit is killed, and the cgroup files say so', { tag: '@soak' }, async ({ page }) => {
   const output = await changed(page, 'first-breath/out-of-memory.ts', '40m', '100m');
   await expect(output).toContainText('OOMKilled, exit code 137');
   await expect(output).toContainText(/oom_kill [1-9]/);

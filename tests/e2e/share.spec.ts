@@ -5,12 +5,48 @@ import type { AddressInfo } from 'node:net';
 import { clockOf, closeUpOf, setControl, useMenu } from './close-up-controls.ts';
 import { expect, test, violations } from './fixtures.ts';
 
-test('an embedded close-up works in a page from another origin, and uses no storage', async ({
+test('a close-up is saved as an image, and works without storage in a page from another origin', async ({
   page,
   context,
 }) => {
   await page.goto('3-handoff/score/');
   const inBook = await closeUpOf(page);
+
+  await test.step('an image shows the stop that’s on the screen, with its caption and a credit line', async () => {
+    const written: string[] = [];
+    await page.exposeFunction('noteText', (text: string) => written.push(text));
+    await page.evaluate(() => {
+      const { noteText } = window as unknown as { noteText(text: string): void };
+      const { fillText } = CanvasRenderingContext2D.prototype;
+      CanvasRenderingContext2D.prototype.fillText = function (...all) {
+        noteText(all[0]);
+        fillText.apply(this, all);
+      };
+    });
+    const save = async (): Promise<Buffer> => {
+      const saved = page.waitForEvent('download');
+      await useMenu(inBook, 'Save as image');
+      const image = readFileSync(await (await saved).path());
+      await page.keyboard.press('Escape');
+      return image;
+    };
+    await clockOf(inBook).press('End');
+    const last = await save();
+    await clockOf(inBook).press('Home');
+    await expect(clockOf(inBook)).toHaveAttribute('aria-valuetext', 'Nodes');
+    const first = await save();
+    const credit = 'One Pod, step 14: Score · CC BY 4.0';
+    expect(written).toEqual([
+      'node-1 wins by 3 points, because more of its CPU and memory stay free.',
+      credit,
+      '3 nodes could run nginx.',
+      credit,
+    ]);
+    expect(last.toString('latin1', 1, 4)).toBe('PNG');
+    expect(first.length, 'more than an empty picture').toBeGreaterThan(30_000);
+    expect(last.length, 'the bricks are there').toBeGreaterThan(1.1 * first.length);
+  });
+
   await setControl(inBook, 'taintWeight', 1, 'mouse');
   await useMenu(inBook, 'Embed');
   const iframe = await inBook.getByLabel('Code to embed').inputValue();
@@ -54,41 +90,4 @@ test('a version 1 embed has the program, the controls and the goal that it had',
   await expect(closeUp).toContainText('It’s 101 behind');
   await setControl(closeUp, 'taintWeight', 1, 'keyboard');
   await expect(closeUp.locator('.close-up-goal')).toContainText('Done');
-});
-
-test('an image shows the stop that’s on the screen, with its caption and a credit line', async ({ page }) => {
-  await page.goto('3-handoff/score/');
-  const closeUp = await closeUpOf(page);
-  const written: string[] = [];
-  await page.exposeFunction('noteText', (text: string) => written.push(text));
-  await page.evaluate(() => {
-    const { noteText } = window as unknown as { noteText(text: string): void };
-    const { fillText } = CanvasRenderingContext2D.prototype;
-    CanvasRenderingContext2D.prototype.fillText = function (...all) {
-      noteText(all[0]);
-      fillText.apply(this, all);
-    };
-  });
-  const save = async (): Promise<Buffer> => {
-    const saved = page.waitForEvent('download');
-    await useMenu(closeUp, 'Save as image');
-    const image = readFileSync(await (await saved).path());
-    await page.keyboard.press('Escape');
-    return image;
-  };
-  await clockOf(closeUp).press('End');
-  const last = await save();
-  await clockOf(closeUp).press('Home');
-  await expect(clockOf(closeUp)).toHaveAttribute('aria-valuetext', 'Nodes');
-  const first = await save();
-  const credit = 'One Pod, step 14: Score · CC BY 4.0';
-  expect(written).toEqual([
-    'node-1 wins by 3 points, because more of its CPU and memory stay free.',
-    credit,
-    '3 nodes could run nginx.',
-    credit,
-  ]);
-  expect(last.toString('latin1', 1, 4)).toBe('PNG');
-  expect(first.length, 'more than an empty picture').toBeGreaterThan(30_000);
-  expect(last.length, 'the bricks are there').toBeGreaterThan(1.1 * first.length);
 });

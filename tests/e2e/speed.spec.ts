@@ -87,17 +87,6 @@ const releaseRun = (page: Page): Promise<void> =>
     for (const deliver of held) deliver();
   });
 
-test('the terminal and the map follow a move', async ({ page }) => {
-  const closeUp = await openScore(page);
-  await setControl(closeUp, 'yourWeight', 4, 'mouse');
-  await kubectl(page, 'get pods -o wide');
-  await expect(lastAnswer(page)).toContainText('node-3');
-
-  await setControl(closeUp, 'favorite', 'node-2', 'keyboard');
-  await openMap(page);
-  await expect(playerOf(page)).toContainText('as ready');
-});
-
 test('during a slow run, the control moves in the next frame, and only the newest position runs', async ({
   page,
 }) => {
@@ -109,6 +98,15 @@ test('during a slow run, the control moves in the next frame, and only the newes
   const { programs } = await page.evaluate(() => window.sandboxPort);
   expect(programs.map((text) => /const weight = (\d)/.exec(text)?.[1])).toEqual(['2', '4']);
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-3');
+
+  await test.step('the terminal and the map follow a move', async () => {
+    await kubectl(page, 'get pods -o wide');
+    await expect(lastAnswer(page)).toContainText('node-3');
+  
+    await setControl(closeUp, 'favorite', 'node-2', 'keyboard');
+    await openMap(page);
+    await expect(playerOf(page)).toContainText('as ready');
+  });
 });
 
 test('after the control’s own layout, a move in the text takes one', async ({ page }) => {

@@ -1,18 +1,21 @@
 /** The workbench's page: what stays in view, and what it says about a mistake. */
 import { workbenches } from '../../src/explain/workbenches.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
-import { labeling } from '../engine/workbench/trial/trial.ts';
+import { soakUnless } from '../soak.ts';
 import { codeOf, editorOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
-import { kubectl, lastAnswer } from './terminal.ts';
-import { chooseStarter, openKubectl, openOptions, openWorkbench } from './workbench.ts';
+import { openWorkbench } from './workbench.ts';
 
 const RETURN = 'return node.name === favorite ? 100 : 0;';
+const COUNTING = `let calls = 0;
+export const plugin = { name: 'Yours', score: () => Math.min(100, calls++) };`;
+const BY_AGE = `const now = Date.now();
+export const plugin = { name: 'Yours', score: (_, { labels }) => now - labels.born };`;
 
-test.use({ editor: 'device', viewport: { width: 1366, height: 768 } });
+test.use({ viewport: { width: 1366, height: 768 } });
 
-test('each workbench has its code, its result and its goal on one screen', async ({ page }) => {
-  for (const { name } of workbenches) {
+for (const { name } of workbenches)
+  test(`${name}: the code, the result and the goal are on one screen`, soakUnless(['score', 'validate'].includes(name)), async ({ page }) => {
     const { card, closeUp, headline } = await openWorkbench(page, name);
     await expect(card.getByRole('link', { name: 'Reference' })).toHaveAttribute('href', /reference\/#\w+$/);
     for (const width of [1366, 1024, 820]) {
@@ -24,41 +27,61 @@ test('each workbench has its code, its result and its goal on one screen', async
       await expect(closeUp.locator('.close-up-stage')).toBeInViewport({ ratio: 0.99 });
       expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
     }
-  }
+  });
+
+test('the result follows a starter, a new figure, an error and a plugin with state', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const { card, closeUp, headline } = await openWorkbench(page, 'score');
+
+  await test.step('on a phone, the finding and Run stay in view on both tabs', async () => {
+    await closeUp.getByRole('button', { name: 'Pack tightly' }).click();
+    await expect.poll(() => codeOf(card)).toContain('const share');
+    await page.getByRole('button', { name: 'Result' }).click();
+    await closeUp.getByText('days meet the goal').scrollIntoViewIfNeeded();
+    for (const tab of ['Result', 'Code']) {
+      await page.getByRole('button', { name: tab, exact: true }).click();
+      await expect(headline).toBeInViewport({ ratio: 0.99 });
+      await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 0.99 });
+    }
+    await expect(card.locator('.code')).toBeInViewport();
+  });
+
+  await test.step('at 1024 px, a new figure leads', async () => {
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await expect(headline).toContainText('25 of 30 days');
+    await closeUp.getByRole('button', { name: 'All figures' }).click();
+    await closeUp.getByRole('button', { name: 'Add your own figure' }).click();
+    await expect(headline).toContainText('busy nodes');
+    await expect(card.getByRole('tab')).toHaveText(['plugin.ts', 'figures.ts']);
+    await expect(closeUp.locator('.figure-row summary').first()).toContainText('busy nodes');
+    await closeUp.getByRole('button', { name: 'Back' }).click();
+  });
+
+  await test.step('an error keeps the old result', async () => {
+    await rewrite(card, (text) => withFile(text, 'plugin.ts', 'export const ('));
+    await run(card);
+    await expect(closeUp).toContainText('Last result that worked');
+    await expect(closeUp).toContainText('Bars: busy nodes');
+  });
+
+  await test.step('state gets a caveat, and the extender’s command has the weight that the plugin lacks', async () => {
+    await rewrite(card, (text) => withFile(text.replace('  figures,', '$& days: 2,'), 'plugin.ts', COUNTING));
+    await run(card);
+    await expect(closeUp.locator('.caveat')).toContainText('We ran day 1 twice');
+    await page.locator('#use-it-on-your-cluster summary').click();
+    await expect(page.locator('#use-it-on-your-cluster')).toContainText('extender plugin.ts --weight 3 --name');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('a plugin that fails is told which label and date it read', async () => {
+    await rewrite(card, (text) => withFile(text, 'plugin.ts', BY_AGE));
+    await run(card);
+    await expect(card.getByText(/label born, which no node has.*November 23, 2026/)).toBeVisible();
+  });
 });
 
-test('at 1024 px, a new figure leads, an error keeps the old result, and state gets a caveat', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1024, height: 768 });
-  const { card, closeUp, headline } = await openWorkbench(page, 'score');
-  await chooseStarter(page, 'Pack tightly');
-  await expect(headline).toContainText('25 of 30 days');
-  await closeUp.getByRole('button', { name: 'All figures' }).click();
-  await closeUp.getByRole('button', { name: 'Add your own figure' }).click();
-  await expect(headline).toContainText('busy nodes');
-  await expect(card.getByRole('tab')).toHaveText(['plugin.ts', 'figures.ts']);
-  await expect(closeUp.locator('.figure-row summary').first()).toContainText('busy nodes');
-  await closeUp.getByRole('button', { name: 'Back' }).click();
-  await rewrite(card, (text) => withFile(text, 'plugin.ts', 'export const ('));
-  await run(card);
-  await expect(closeUp).toContainText('Last result that worked');
-  await expect(closeUp).toContainText('Bars: busy nodes');
-  const counting =
-    "let calls = 0;\nexport const plugin = { name: 'Yours', score: () => Math.min(100, calls++) };";
-  await rewrite(card, (text) => withFile(text, 'plugin.ts', counting));
-  await run(card);
-  await expect(closeUp.locator('.caveat')).toContainText('We ran day 1 twice');
-  // That plugin has no weight.
-  await page.locator('#use-it-on-your-cluster summary').click();
-  await expect(page.locator('#use-it-on-your-cluster')).toContainText('extender plugin.ts --weight 3 --name');
-  await page.keyboard.press('Escape');
-  const byAge =
-    "const now = Date.now();\nexport const plugin = { name: 'Yours', score: (_, { labels }) => now - labels.born };";
-  await rewrite(card, (text) => withFile(text, 'plugin.ts', byAge));
-  await run(card);
-  await expect(card.getByText(/label born, which no node has.*November 23, 2026/)).toBeVisible();
-});
+test.describe('with Monaco', () => {
+  test.use({ editor: 'device' });
 
 test('a wrong field leads to milliCpu and doesn’t move the code', async ({ page }) => {
   const { card, headline, problems } = await openWorkbench(page, 'score');
@@ -72,57 +95,9 @@ test('a wrong field leads to milliCpu and doesn’t move the code', async ({ pag
   await expect(headline).toHaveText('Your plugin failed on day 1.');
   await expect(problems).toContainText('NaN');
   await expect(problems).toContainText('requested.milliCpu');
-  await expect(problems).toContainText("plugin.ts, line 10 Property 'cpu' does not exist", {
-    timeout: 60_000,
-  });
+  await expect(problems).toContainText("plugin.ts, line 10 Property 'cpu' does not exist");
   expect((await editorOf(card).boundingBox())?.y).toBe(before?.y);
 });
-
-test('kubectl talks to the run, and a policy runs alone', async ({ page }) => {
-  const { card, closeUp, headline } = await openWorkbench(page, 'mutate');
-  await card.getByRole('tab', { name: 'policy.yaml' }).click();
-  await card.locator('.line', { hasText: 'Paste a' }).click();
-  await expect(card.locator('.cm-content')).toBeFocused();
-  await page.keyboard.press('ControlOrMeta+a');
-  await page.keyboard.insertText(
-    JSON.stringify(labeling("'a'", { matchConditions: [{ name: 'never', expression: 'false' }] })),
-  );
-  await expect(card).toContainText('We switched off our sample webhook');
-  await openOptions(page);
-  await expect(closeUp.getByRole('switch', { name: 'webhook', exact: true })).not.toBeChecked();
-  await expect(headline).toHaveText('Your policy ran on none of the objects.');
-  await openKubectl(page);
-  await kubectl(page, 'get pods');
-  await expect(lastAnswer(page)).toContainText('has-sidecar');
-});
-
-test('kubectl says that it doesn’t reach the busy days, and its Pods go through the plugin', async ({
-  page,
-}) => {
-  const { card } = await openWorkbench(page, 'score');
-  await rewrite(card, (code) => code.replace("'none'", "'node-2'"));
-  await run(card);
-  await openKubectl(page);
-  await expect(page.getByRole('log')).toContainText('The busy days run in their own clusters');
-  await page.getByRole('button', { name: 'run nginx --image nginx' }).click();
-  await expect(lastAnswer(page)).toContainText('pod/nginx created');
-  await kubectl(page, 'get pods -o wide');
-  await expect(lastAnswer(page)).toContainText('node-2');
-});
-
-test('on a phone, the finding and Run stay in view on both tabs', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  const { card, closeUp, headline } = await openWorkbench(page, 'score');
-  await closeUp.getByRole('button', { name: 'Pack tightly' }).click();
-  await expect.poll(() => codeOf(card)).toContain('const share');
-  await page.getByRole('button', { name: 'Result' }).click();
-  await closeUp.getByText('days meet the goal').scrollIntoViewIfNeeded();
-  for (const tab of ['Result', 'Code']) {
-    await page.getByRole('button', { name: tab, exact: true }).click();
-    await expect(headline).toBeInViewport({ ratio: 0.99 });
-    await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 0.99 });
-  }
-  await expect(card.locator('.code')).toBeInViewport();
 });
 
 test.describe('without JavaScript', () => {

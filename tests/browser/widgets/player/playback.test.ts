@@ -6,6 +6,7 @@ import type { PageStore } from '../../../../src/browser/state/run/page-store.ts'
 import type { PageRun } from '../../../../src/browser/state/run/run.ts';
 import { positionsMatching } from '../../../../src/browser/widgets/player/event-list.tsx';
 import { Playback } from '../../../../src/browser/widgets/player/playback.ts';
+import { EVENTS_UNASKED } from '../../../../src/runtime/host/trace-sender.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 
 const programOf = (name: string) => ({
@@ -174,4 +175,18 @@ test('a line with several commands is one film, even if its events arrive while 
   shown.value = { ...before, events };
   const nodes = playback.film.value.stops.flatMap(({ changes }) => changes.map(({ node }) => node));
   expect(nodes).toEqual(['node-1', 'node-2']);
+});
+
+test('a command’s Pod appears although the page only gets a long run’s first events by itself', async () => {
+  const { store } = nodeStore();
+  const playback = new Playback(store, undefined, display);
+  const text = `${programOf('mine').files['a.ts']}
+const [{ actor, kind, data }] = cluster.trace.ofKind('watch.sent');
+const emit = cluster.trace.emitter(actor, 'a.ts');
+for (let count = 0; count < ${EVENTS_UNASKED}; count++) emit(kind, data, { aside: true });`;
+  const program = { entry: 'a.ts', files: { 'a.ts': text } };
+  const { events } = await store.start({ program, trigger: 'button', title: 'a.ts' });
+  expect(events.length).toBe(EVENTS_UNASKED);
+  await store.command({ kind: 'kubectl', line: 'run late --image nginx' });
+  await expect.poll(() => podsOf(playback), { timeout: 30_000 }).toHaveLength(2);
 });
