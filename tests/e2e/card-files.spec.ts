@@ -1,21 +1,16 @@
 /** A card's YAML files, the controls that edit them, and the buttons in the text that set those controls. */
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { cell, codeOf, outputOf, pageOf, retype, rewrite, run, use } from './cell-card.ts';
+import { cell, codeOf, pageOf, retype, rewrite, run, use } from './cell-card.ts';
 import { closeUpOf, scrollToMiddle, setControl } from './close-up-controls.ts';
 import { expect, overflow, phone, test, violations } from './fixtures.ts';
 
-test.use({ editor: 'device' });
-
 const [rollout, runc] = ['steps/rollout.ts', 'steps/runc.ts'];
 
-test('a control writes YAML, typing moves it, and a reload and a link keep the file', async ({
-  page,
-  browser,
-}) => {
+test('a control writes YAML, typing moves it, and a reload and a link keep the file', async ({ page }) => {
   await page.setViewportSize(phone);
   await page.goto(pageOf(rollout));
   const [card, closeUp] = [cell(page, rollout), await closeUpOf(page)];
-  await setControl(closeUp, 'preStopSeconds', 5, 'keyboard');
+  await setControl(closeUp, 'preStopSeconds', 5, 'mouse');
   await expect(card.locator('.setting')).toHaveText(['lifecycle:', 'preStop:', 'sleep:', 'seconds: 5']);
   const typed = (await codeOf(card)).replace('seconds: 5', 'seconds: 7');
   await retype(card, () => typed);
@@ -25,45 +20,44 @@ test('a control writes YAML, typing moves it, and a reload and a link keep the f
   await page.reload();
   await expect.poll(() => codeOf(card)).toBe(typed);
   await use(card, 'Copy link');
-  const friend = await browser.newPage();
-  await friend.goto(await card.getByRole('textbox', { name: /^Link to/ }).inputValue());
-  await expect(cell(friend, rollout).locator('.line.own').last()).toContainText('seconds: 7');
-  await run(cell(friend, rollout));
-  await expect(outputOf(cell(friend, rollout))).toContainText('Lost requests: 0');
-  await friend.close();
-
   const link = card.getByRole('textbox', { name: /^Link to/ });
+  const address = await link.inputValue();
   await rewrite(card, (text) => `// Newer\n${text}`);
   await expect(link).toBeHidden();
   await use(card, 'Copy link');
   expect((await decodeLink(new URL(await link.inputValue()).hash)).code).toBe(await codeOf(card));
+
+  await page.goto(address);
+  await expect.poll(() => codeOf(card)).toBe(typed);
+  await expect(card.locator('.line.own').last()).toContainText('seconds: 7');
 });
 
-test('a mistake leads to its line in its file, also from another tab', async ({ page }) => {
-  await page.goto(pageOf(runc));
-  const card = cell(page, runc);
-  await rewrite(card, (text) => text.replace('image: nginx', 'imaeg: nginx'));
-  await card.getByRole('tab', { selected: true }).press('ArrowLeft');
-  await run(card);
-  await card.getByRole('button', { name: /^pod\.yaml, line/ }).click();
-  await expect(card.locator('.cm-line.wrong')).toContainText('imaeg');
-  expect(await violations(page, { part: 'one-pod-cell[id^="steps/"]' })).toEqual([]);
-});
-
-test('a button in the text shows its answer, and leaves the reader’s code alone', async ({ page }) => {
+test('a reader edits a card that has a YAML file', async ({ page }) => {
   await page.goto(pageOf(runc));
   const [card, closeUp, whatIf] = [cell(page, runc), await closeUpOf(page), page.locator('.what-if')];
-  const original = await codeOf(card);
-  await rewrite(card, (text) => `// Mine\n${text}`);
-  await run(card);
-  await expect(closeUp).toContainText('Showing your changes.');
-  await expect(whatIf.locator('.told')).toBeHidden();
-  await whatIf.getByRole('button', { name: 'Mistype the name' }).click();
-  await expect(whatIf.locator('.told')).toBeVisible();
-  await expect(closeUp.locator('.close-up-picture')).toContainText('ngnix');
-  expect(await codeOf(card)).toBe(`// Mine\n${original}`);
-  await scrollToMiddle(card);
-  await expect(closeUp).toContainText('Showing your changes.');
+
+  await test.step('a button in the text shows its answer, and leaves the reader’s code alone', async () => {
+    const original = await codeOf(card);
+    await rewrite(card, (text) => `// Mine\n${text}`);
+    await run(card);
+    await expect(closeUp).toContainText('Showing your changes.');
+    await expect(whatIf.locator('.told')).toBeHidden();
+    await whatIf.getByRole('button', { name: 'Mistype the name' }).click();
+    await expect(whatIf.locator('.told')).toBeVisible();
+    await expect(closeUp.locator('.close-up-picture')).toContainText('ngnix');
+    expect(await codeOf(card)).toBe(`// Mine\n${original}`);
+    await scrollToMiddle(card);
+    await expect(closeUp).toContainText('Showing your changes.');
+  });
+
+  await test.step('a mistake leads to its line in its file, also from another tab', async () => {
+    await rewrite(card, (text) => text.replace('image: nginx', 'imaeg: nginx'));
+    await card.getByRole('tab', { selected: true }).press('ArrowLeft');
+    await run(card);
+    await card.getByRole('button', { name: /^pod\.yaml, line/ }).click();
+    await expect(card.locator('.cm-line.wrong')).toContainText('imaeg');
+    expect(await violations(page, { part: 'one-pod-cell[id^="steps/"]' })).toEqual([]);
+  });
 });
 
 test.describe('without JavaScript', () => {

@@ -9,9 +9,8 @@ import { Reader } from './browsers/reader.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { codeOf, editorOf, openEditor } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { asReader, expect, holdBack, test } from './fixtures.ts';
-
-test.use(asReader);
+import { holdBackCompiler } from './editors.ts';
+import { expect, holdBack, test } from './fixtures.ts';
 
 const folder = process.env['SITE_FOLDER'] ?? 'dist';
 const STEP = '3-handoff/score/';
@@ -85,9 +84,9 @@ async function open(page: Page): Promise<Locator> {
 }
 
 /** The cursor has to be at the end of `lineOf`. */
-async function expectToTakeKeys(card: Locator): Promise<void> {
-  await card.page().keyboard.type(' // ok');
-  await expect(lineOf(card)).toContainText("'none'; // ok");
+async function expectToTakeKeys(card: Locator, key: string): Promise<void> {
+  await card.page().keyboard.type(key);
+  await expect(lineOf(card)).toHaveText(new RegExp(`'none';\\d*${key}\\s*$`));
   await expect(editorOf(card)).not.toBeAttached();
 }
 
@@ -96,6 +95,7 @@ const expectNotice = (card: Locator): Promise<void> =>
 
 test('Monaco tries its types again, and waits for its style sheets', async ({ page, consoleErrors }) => {
   await chooseEditor(page, 'monaco');
+  await holdBackCompiler(page);
   const release = await holdBack(page, STYLES);
   await page.route(TYPES, (route) => route.abort());
   const card = await open(page);
@@ -104,9 +104,9 @@ test('Monaco tries its types again, and waits for its style sheets', async ({ pa
   await page.unroute(TYPES);
   await Promise.all([page.waitForResponse(TYPES), lineOf(card).click()]);
   consoleErrors.length = 0;
-  await expectToTakeKeys(card);
+  await expectToTakeKeys(card, '1');
   release();
-  await expect(editorOf(card)).toContainText('// ok');
+  await expect(editorOf(card)).toContainText("'none';1");
 });
 
 test('Monaco doesn’t open without a style sheet that failed before the click', async ({
@@ -123,18 +123,14 @@ test('Monaco doesn’t open without a style sheet that failed before the click',
   await preload.evaluate(({ failed }) => failed);
   await lineOf(card).click();
   await expectNotice(card);
-  await expectToTakeKeys(card);
+  await expectToTakeKeys(card, '1');
   consoleErrors.length = 0;
 });
 
-for (const [when, method, selector] of [
-  ['it’s created', 'appendChild', '.editor > div'],
-  ['it takes the focus', 'focus', '.cm-content'],
-] as const)
-  test(`the code stays if the editor throws when ${when}, and a click tries again`, async ({ page }) => {
-    await chooseEditor(page, 'codemirror');
-    const card = await open(page);
-    const repair = await page.evaluateHandle(
+test('the code stays if the editor throws, and a click tries again', async ({ page }) => {
+  const card = await open(page);
+  const breakMethod = (method: 'appendChild' | 'focus', selector: string) =>
+    page.evaluateHandle(
       ([name, broken]) => {
         const original = HTMLElement.prototype[name];
         Reflect.set(HTMLElement.prototype, name, function (this: HTMLElement, ...given: unknown[]) {
@@ -145,10 +141,18 @@ for (const [when, method, selector] of [
       },
       [method, selector] as const,
     );
-    await lineOf(card).click();
-    await expectNotice(card);
-    await expectToTakeKeys(card);
-    await repair.evaluate((call) => call());
-    await openEditor(card);
-    expect(await codeOf(card)).toContain("'none'; // ok");
-  });
+  const faults = [
+    ['it’s created', await breakMethod('appendChild', '.editor > div')],
+    ['it takes the focus', await breakMethod('focus', '.cm-content')],
+  ] as const;
+  for (const [index, [when, repair]] of faults.entries())
+    await test.step(`it throws when ${when}`, async () => {
+      await lineOf(card).click();
+      await expectNotice(card);
+      await expectToTakeKeys(card, String(index));
+      await card.locator('[data-notice="load"]').getByRole('button', { name: 'Close' }).click();
+      await repair.evaluate((call) => call());
+    });
+  await openEditor(card);
+  expect(await codeOf(card)).toContain("'none';01");
+});

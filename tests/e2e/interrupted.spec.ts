@@ -1,93 +1,10 @@
 /** Programs that don't end, that print too much, or that lose the network. */
-import { oneThenSoak } from '../soak.ts';
-import { cell, outputOf, pageOf, retype, rewrite, run, statusOf } from './cell-card.ts';
-import { asReader, everythingFetched, expect, holdBack, test } from './fixtures.ts';
-import { kubectl } from './terminal.ts';
-
-test.use(asReader);
-
-const handoff = pageOf('steps/score.ts');
-
-test('a program that runs away is ended', async ({ page }) => {
-  await page.goto(handoff);
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-
-  await test.step('an endless loop is stopped after 5 s, and the page stays alive', async () => {
-    await rewrite(card, (source) =>
-      source.replace(/score: \(pod, node\) =>[^,]*,[^\n]*/, 'score: () => { for (;;); },'),
-    );
-    await card.getByRole('button', { name: 'Run', exact: true }).click();
-    await expect(statusOf(card)).toHaveText('Running…');
-    await page.getByRole('link', { name: 'Skip to the text' }).focus();
-    await expect(outputOf(card)).toContainText('Stopped after 5 s', { timeout: 12_000 });
-    await expect(outputOf(card)).toContainText('PreferQuietNodes');
-    await expect(page.getByRole('button', { name: 'Line 5', exact: true })).toBeVisible();
-    await run(cell(page, 'steps/score.ts'));
-    await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('397');
-  });
-
-  await test.step('a running cell can be stopped', async () => {
-    await rewrite(card, () => 'for (;;);');
-    await card.getByRole('button', { name: 'Run', exact: true }).click();
-    await card.getByRole('button', { name: 'Stop' }).click();
-    await expect(statusOf(card)).toHaveText('Stopped');
-  });
-
-  await test.step('a cell that is run ends the one that runs', async () => {
-    await card.getByRole('button', { name: 'Run', exact: true }).click();
-    await expect(statusOf(card)).toHaveText('Running…');
-    await run(cell(page, 'steps/score.ts'));
-    await expect(statusOf(card)).toHaveText('Stopped because you ran another program');
-    await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('397');
-  });
-
-  await test.step('10 MB of output is cut, and said so', async () => {
-    await rewrite(card, () => "for (let i = 0; i < 100; i++) console.log('x'.repeat(100_000));");
-    await run(card);
-    await expect(outputOf(card)).toContainText('… and 80 more messages');
-  });
-});
-
-test('an editor that cannot be loaded says so, and the cell still runs', async ({
-  page,
-  context,
-  consoleErrors,
-}) => {
-  await page.goto(handoff);
-  const card = cell(page, 'steps/score.ts');
-  await run(card);
-  await everythingFetched(page);
-  await context.setOffline(true);
-  await card.locator('.code').click();
-  await expect(card.locator('[data-notice="load"]')).toContainText("Couldn't load the editor.");
-  consoleErrors.length = 0;
-  await run(card);
-  await expect(outputOf(card)).toContainText('397');
-});
-
-test('an editor whose workers haven’t loaded when the network is cut goes on, and checks types once it’s back', async ({
-  page,
-  context,
-  consoleErrors,
-}) => {
-  const thrown: Error[] = [];
-  page.on('pageerror', (error) => thrown.push(error));
-  const release = await holdBack(page, /\.worker-/);
-  const asked = page.waitForRequest(/ts\.worker-/);
-  await page.goto(handoff);
-  const card = cell(page, 'steps/score.ts');
-  await retype(card, () => "const count: number = 'three';\n");
-  await asked;
-  await context.setOffline(true);
-  const failed = page.waitForEvent('requestfailed', (request) => request.url().includes('ts.worker-'));
-  release();
-  await failed;
-  await context.setOffline(false);
-  await expect(card.locator('.squiggly-error')).toBeVisible();
-  expect(thrown).toEqual([]);
-  // The browser itself logs each request that failed.
-  expect(consoleErrors.splice(0).filter((error) => !error.startsWith('Failed to load resource'))).toEqual([]);
-});
+import type { Locator } from '@playwright/test';
+import { isSoak } from '../soak.ts';
+import { cell, outputOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
+import { asReader, everythingFetched, expect, test } from './fixtures.ts';
+import { quietNodes, score } from './run-column.ts';
+import { kubectl, lastAnswer, lineOf } from './terminal.ts';
 
 const tenMegabytes = [
   ['a table', "Array.from({ length: 100_000 }, (_, row) => ({ row, text: 'x'.repeat(90) }))"],
@@ -97,77 +14,107 @@ const tenMegabytes = [
   ],
 ] as const;
 
-for (const [[what, value], details] of oneThenSoak(tenMegabytes)) {
-  test(`10 MB shown as ${what} are cut, and the page goes on`, details, async ({ page }) => {
-    await page.goto(handoff);
-    const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-    await rewrite(
-      card,
-      () => `import { display } from '#engine';\ndisplay(${value});\nconsole.log('behind it');`,
-    );
-    await run(card);
-    await expect(outputOf(card)).toContainText('behind it');
-    expect((await outputOf(card).innerHTML()).length).toBeLessThan(2_000_000);
-    await card.getByRole('button', { name: 'Reset' }).click();
-    await expect(card.getByRole('button', { name: 'Undo reset' })).toBeVisible();
-    await run(card);
-    await expect(outputOf(card)).toContainText('node-');
-  });
-}
+test('a program that runs away is ended or cut off', async ({ page }) => {
+  await page.goto(score);
+  const card = cell(page, quietNodes);
+  const runButton = card.getByRole('button', { name: 'Run', exact: true });
 
-test('a trace is the same whether a part that loads on demand was there before or not', async ({ page }) => {
-  const asked: string[] = [];
-  page.on('request', (request) => {
-    const { protocol, pathname } = new URL(request.url());
-    if (protocol !== 'blob:') asked.push(pathname);
+  await test.step('a long simulation says how far it has got, and can be stopped', async () => {
+    await rewrite(card, () => "import { Cluster } from '#engine';\nawait new Cluster().sleep('9999h');\n");
+    await runButton.click();
+    await expect(card.locator('.simulated')).toHaveText(/^\d+ h simulated$/);
+    await expect(card.locator('.simulated')).toBeInViewport({ ratio: 1 });
+    await card.getByRole('button', { name: 'Stop', exact: true }).click();
+    await expect(statusOf(card)).toHaveText('Stopped');
   });
-  await page.goto(handoff);
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await rewrite(card, () =>
-    [
-      "import { Cluster } from '#engine';",
-      'const cluster = new Cluster();',
-      "await cluster.kubectl('run nginx --image nginx');",
-      "await cluster.kubectl('get pods -o yaml');",
-      "await cluster.kubectl('describe pod nginx');",
-      "await cluster.kubectl('drain node-2');",
-      "await cluster.kubectl('delete pod nginx');",
-      'console.log(String(cluster.trace));',
-    ].join('\n'),
-  );
-  await run(card);
-  const first = await outputOf(card).textContent();
-  expect(
-    asked.some((path) => /runtime\/engine-drain-/.test(path)),
-    'the part came over the network',
-  ).toBe(true);
-  const before = asked.length;
-  await run(card);
-  expect(await outputOf(card).textContent()).toBe(first);
-  // What comes now is what the page fetches for later runs.
-  expect(asked.slice(before).filter((path) => asked.indexOf(path) < before)).toEqual([]);
-  expect(first).toContain('kubectl get pods -o yaml');
+
+  await test.step('another card’s run ends an endless loop', async () => {
+    await rewrite(card, () => 'for (;;);');
+    await runButton.click();
+    await expect(statusOf(card)).toHaveText('Running…');
+    await run(cell(page, 'steps/score.ts'));
+    await expect(statusOf(card)).toHaveText('Stopped because you ran another program');
+    await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('397');
+  });
+
+  for (const [what, value] of isSoak ? tenMegabytes : tenMegabytes.slice(0, 1))
+    await test.step(`10 MB shown as ${what} are cut, and the program goes on`, async () => {
+      await rewrite(card, () => `import { display } from '#engine';\ndisplay(${value});\nconsole.log('after ${what}');`);
+      await run(card);
+      await expect(outputOf(card)).toContainText(`after ${what}`);
+      expect((await outputOf(card).innerHTML()).length).toBeLessThan(2_000_000);
+    });
+
+  await test.step('10 MB of output is cut, and said so', async () => {
+    await rewrite(card, () => "for (let i = 0; i < 100; i++) console.log('x'.repeat(100_000));");
+    await run(card);
+    await expect(outputOf(card)).toContainText('… and 80 more messages');
+  });
 });
 
-test('everything works when the network is cut after the page has loaded', async ({ page, context }) => {
-  const languageService = page.waitForResponse(/ts\.worker/).then((response) => response.finished());
-  await page.goto(handoff);
-  await run(cell(page, 'steps/score.ts'));
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await retype(card, (source) => `${source}\n`);
-  await everythingFetched(page);
-  await languageService;
-  await context.setOffline(true);
-  await run(card);
-  await expect(outputOf(card)).toContainText('node-1');
-  await kubectl(page, 'get pods');
-  await expect(page.locator('#terminal .answer').last()).toContainText('nginx');
-  // Parts of the engine that no cell before has asked for.
-  await kubectl(page, 'get pod nginx -o yaml');
-  await expect(page.locator('#terminal .answer').last()).toContainText('apiVersion: v1');
-  await kubectl(page, 'version');
-  await expect(page.locator('#terminal .answer').last()).toContainText('v1.36.4');
-  const exercise = cell(page, 'handoff/gather.ts');
-  await run(exercise);
-  await expect(statusOf(exercise)).toHaveText('Not solved yet');
+test.describe('as a reader', () => {
+  test.use(asReader);
+
+  test('the network is cut after the first run', async ({ page, context, consoleErrors }) => {
+    const asked: string[] = [];
+    page.on('request', (request) => {
+      const { protocol, pathname } = new URL(request.url());
+      if (protocol !== 'blob:') asked.push(pathname);
+    });
+    await page.goto(score);
+    const card = cell(page, quietNodes);
+    // A mouse that passes over code would load the editor.
+    const runByKey = (which: Locator) => runBy(which, () => which.locator('[data-action="run"]').press('Enter'));
+    await rewrite(card, () =>
+      [
+        "import { Cluster } from '#engine';",
+        'const cluster = new Cluster();',
+        "await cluster.kubectl('run nginx --image nginx');",
+        "await cluster.kubectl('describe pod nginx');",
+        "await cluster.kubectl('drain node-2');",
+        'console.log(String(cluster.trace));',
+      ].join('\n'),
+    );
+    await runByKey(card);
+    const first = await outputOf(card).textContent();
+    expect(
+      asked.some((path) => /runtime\/engine-drain-/.test(path)),
+      'the part came over the network',
+    ).toBe(true);
+    await everythingFetched(page);
+    await context.setOffline(true);
+
+    await test.step('the trace is the same, now that the parts that load on demand are there', async () => {
+      const before = asked.length;
+      await runByKey(card);
+      expect(await outputOf(card).textContent()).toBe(first);
+      expect(asked.slice(before).filter((path) => asked.indexOf(path) < before)).toEqual([]);
+      expect(first).toContain('kubectl describe pod nginx');
+    });
+
+    await test.step('the terminal has the parts of the engine that no program has asked for', async () => {
+      for (const [line, answer] of [
+        ['get pod nginx -o yaml', 'apiVersion: v1'],
+        ['version', 'v1.36.4'],
+        ['drain --help', 'Cordon a node and evict its Pods.'],
+        ['get pods -w', 'RESTARTS'],
+      ] as const) {
+        await kubectl(page, line);
+        await expect(lastAnswer(page)).toContainText(answer);
+      }
+      await lineOf(page).press('Control+c');
+      await expect(lastAnswer(page)).toContainText('^C');
+      await lineOf(page).press('Escape');
+      expect(consoleErrors).toEqual([]);
+    });
+
+    await test.step('an editor that can’t be loaded says so, and its exercise still runs', async () => {
+      const exercise = cell(page, 'handoff/gather.ts');
+      await exercise.locator('.card .code textarea').press('Enter');
+      await expect(exercise.locator('[data-notice="load"]')).toContainText("Couldn't load the editor.");
+      await runByKey(exercise);
+      await expect(statusOf(exercise)).toHaveText('Not solved yet');
+      expect(consoleErrors.splice(0).filter((error) => !error.startsWith('Failed to load resource'))).toEqual([]);
+    });
+  });
 });

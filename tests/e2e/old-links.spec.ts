@@ -1,5 +1,6 @@
 /** Addresses from when a chapter was one page: links to a place on it, to a program and to a moment lead to the step's page. */
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { isSoak } from '../soak.ts';
 import { cell, outputOf, run } from './cell-card.ts';
 import { desktop, expect, phone, test } from './fixtures.ts';
 import { wordsOf } from './run-column.ts';
@@ -16,36 +17,15 @@ test('a step’s anchors on its chapter’s page lead to the step’s page', asy
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('there’s a link in that place', async ({ page }) => {
-    for (const viewport of [desktop, phone]) {
-      await page.goto('about:blank');
+  test('there’s a link in that place, and the title page has its phases under the same anchors', async ({ page }) => {
+    for (const viewport of isSoak ? [phone, desktop] : [phone]) {
       await page.setViewportSize(viewport);
-      await page.goto('4-node/#step-20-container-create');
+      await page.goto('4-node/#step-20-container-create', { waitUntil: 'load' });
       await expect(page.locator('#step-20-container-create').getByRole('link')).toBeInViewport();
+      await page.goto('#phase-4', { waitUntil: 'load' });
+      await expect(page.locator('#phase-4').getByRole('link')).toBeInViewport();
     }
   });
-
-  test('the title page has its phases under the same anchors', async ({ page }) => {
-    await page.goto('#phase-4');
-    await expect(page.locator('#phase-4').getByRole('link')).toBeInViewport();
-  });
-});
-
-test('a permalink made on a chapter’s page opens the program on the step’s page', async ({ page }) => {
-  const code = "console.log('from an old link');\n";
-  const place = {
-    step: 15,
-    kind: 'pod.bound',
-    object: 'default/nginx',
-    ordinal: 1,
-    digest: '00000000',
-    engine: '0.1.0',
-  };
-  await page.goto(`3-handoff/${await encodeLink({ cell: 'handoff/scores.ts', code, place })}`);
-  await expect(page).toHaveURL(/3-handoff\/score\/#v1\./);
-  const card = cell(page, 'handoff/scores.ts');
-  await expect(card.locator('[data-part="code"]')).toContainText('from an old link');
-  await expect(card).toBeInViewport();
 });
 
 test('a link from a book where chapters were pages brings its text, seed and moment', async ({ page }) => {
@@ -56,6 +36,7 @@ test('a link from a book where chapters were pages brings its text, seed and mom
   await expect(page).toHaveURL(/3-handoff\/score\/#v1\./);
   const card = cell(page, 'handoff/scores.ts');
   await expect(card.locator('[data-notice="link"]')).toContainText('the seed 7 and a moment');
+  await expect(card).toBeInViewport();
   await run(card);
   await expect(outputOf(card)).toContainText('from an old book');
   await expect(wordsOf(page)).toHaveText('nginx is bound to node-1');

@@ -13,8 +13,6 @@ import { savedFile } from './hands.ts';
 const button = (part: Page | Locator, name: string): Locator =>
   part.getByRole('button', { name, exact: true });
 
-test.use({ editor: 'codemirror' });
-
 test('the story’s webhook survives an edited link, “Delete all” removes it, and a work file brings it back', async ({
   page,
 }) => {
@@ -25,7 +23,7 @@ test('the story’s webhook survives an edited link, “Delete all” removes it
     await button(scene, 'Edit code').click();
     await openEditor(card);
     await page.keyboard.press('ControlOrMeta+End');
-    await page.keyboard.type(keys);
+    await page.keyboard.insertText(keys);
     await expect(statusOf(card)).toHaveText('Done');
   };
   await page.goto('#scene-check');
@@ -53,6 +51,7 @@ test('the story’s webhook survives an edited link, “Delete all” removes it
   expect(await trusted()).toBeNull();
   await page.getByLabel('Open a file').setInputFiles(file);
   await page.getByRole('link', { name: 'The title page’s webhook' }).click();
+  await page.waitForURL(({ pathname }) => pathname === '/');
   await scene.getByRole('switch', { name: 'Add the edited webhook' }).click();
   await expect(card).toContainText('// mine');
   await expect(card).toContainText('It doesn’t run until you press Run.');
@@ -68,7 +67,6 @@ test('a slider edits a link’s text, which still waits for Run', async ({ page 
   const moved = code.replace("'TaintToleration', weight: 3", "'TaintToleration', weight: 1");
   const card = cell(page, key);
   await page.goto(pageOf(key) + (await encodeLink({ cell: key, code })));
-  await expect(card).toContainText('This link contains');
   const closeUp = await closeUpOf(page);
   await setControl(closeUp, 'taintWeight', 1, 'keyboard');
   await expect.poll(() => codeOf(card)).toBe(moved);

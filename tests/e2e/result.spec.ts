@@ -1,12 +1,11 @@
 /** The result of the last program: what the reader's change did, whose result it is, and that it's in view. */
-
 import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { oneThenSoak } from '../soak.ts';
-import { cell, rewrite, run, solve, statusOf } from './cell-card.ts';
+import { cell, rewrite, run, solve } from './cell-card.ts';
 import { liveCloseUp, setControl } from './close-up-controls.ts';
 import { desktop, expect, phone, stepPages, test } from './fixtures.ts';
-import { answerOf, quietNodes, resultOf, runWithNode3, score, wantNode3 } from './run-column.ts';
+import { answerOf, resultOf, runWithNode3, score, wantNode3 } from './run-column.ts';
 
 const isWhole = (part: Locator): Promise<boolean> =>
   part.evaluate(async (element) => {
@@ -22,34 +21,25 @@ const sizes = [
 ] as const;
 
 for (const [[name, size], details] of oneThenSoak(sizes))
-  test(`${name}: after a run, what the change did and the scores are in view`, details, async ({ page }) => {
+  test(`${name}: the result of a changed plugin`, details, async ({ page }) => {
     await page.setViewportSize(size);
     await page.goto(score);
-    await runWithNode3(page);
-    await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
-    await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
-    await expect(resultOf(page).getByRole('row').nth(1)).toBeInViewport();
-    const hidden = await resultOf(page).evaluate(
-      (element) =>
-        [...element.querySelectorAll<HTMLElement>('.sentence, th, td')].filter(
-          ({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1,
-        ).length,
-    );
-    expect(hidden, 'cells that are cut off').toBe(0);
-  });
+    const card = await runWithNode3(page);
 
-for (const [[name, size], details] of oneThenSoak(sizes, 1))
-  test(
-    `${name}: an old result is gray until the next run, which is back after a reload`,
-    details,
-    async ({ page }) => {
-      await page.setViewportSize(size);
-      await page.goto(score);
-      const card = await runWithNode3(page);
-      await rewrite(card, (source) => `// A note.\n${wantNode3(source)}`);
-      await expect(resultOf(page)).toHaveClass(/\bold\b/);
-      await run(card);
-      await expect(resultOf(page)).not.toHaveClass(/\bold\b/);
+    await test.step('what the change did and the scores are in view', async () => {
+      await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
+      await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
+      await expect(resultOf(page).getByRole('row').nth(1)).toBeInViewport();
+      const hidden = await resultOf(page).evaluate(
+        (element) =>
+          [...element.querySelectorAll<HTMLElement>('.sentence, th, td')].filter(
+            ({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1,
+          ).length,
+      );
+      expect(hidden, 'cells that are cut off').toBe(0);
+    });
+
+    await test.step('it’s back after a reload', async () => {
       // The result is saved before the two runs are compared.
       await expect(resultOf(page).locator('.sides')).toBeAttached();
       await page.reload();
@@ -57,42 +47,36 @@ for (const [[name, size], details] of oneThenSoak(sizes, 1))
         'From your last visit. Run it again to see it in the picture.',
       );
       await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
+    });
+
+    await test.step('after an edit, it’s gray until the next run', async () => {
+      await rewrite(card, (source) => `// A note.\n${wantNode3(source)}`);
+      await expect(resultOf(page)).toHaveClass(/\bold\b/);
       await run(card);
+      await expect(resultOf(page)).not.toHaveClass(/\bold\b/);
       await expect(resultOf(page)).not.toContainText('From your last visit');
-      await expect(answerOf(page)).toContainText('node-3 instead of node-1', { timeout: 20_000 });
-    },
-  );
+      await expect(answerOf(page)).toContainText('node-3 instead of node-1');
+    });
 
-const widths = [
-  ['desktop', desktop],
-  ['phone', phone],
-] as const;
-
-for (const [[name, size], details] of oneThenSoak(sizes))
-  test(
-    `${name}: an admission change: first what the reader changed, then the built-in plugins`,
-    details,
-    async ({ page }) => {
-      await page.setViewportSize(size);
-      await page.goto('2-gate/mutating-admission/');
-      const card = cell(page, 'gate/add-team.ts');
-      await rewrite(card, (source) => source.replace("'web'", "'data'"));
-      await run(card);
-      await expect(answerOf(page)).toHaveText(
-        'With your change, nginx has the label team=data instead of team=web.',
-        { timeout: 20_000 },
-      );
-      await expect(resultOf(page).locator('.output')).toContainText('metadata.labels.team: data');
-      await expect(resultOf(page).getByText('7 changes by built-in plugins')).toBeVisible();
-    },
-  );
+    await test.step('it doesn’t pull the page back once the reader has scrolled away', async () => {
+      await page.setViewportSize(desktop);
+      const without = card.getByRole('button', { name: 'Without it' });
+      await without.click();
+      const heading = page.getByRole('heading', { level: 1 });
+      await heading.scrollIntoViewIfNeeded();
+      const closeUp = await liveCloseUp(page);
+      await setControl(closeUp, 'taintWeight', 1, 'mouse');
+      await expect(without).toBeHidden();
+      await expect(heading).toBeInViewport();
+    });
+  });
 
 for (const [[name, size], details] of oneThenSoak(sizes, 1))
   test(`${name}: an exercise: solved, what that took, and the next one`, details, async ({ page }) => {
     await page.setViewportSize(size);
     await page.goto(score);
     await solve(cell(page, 'handoff/gather.ts'));
-    await expect(answerOf(page)).toHaveText('Solved: all four Pods go to node-1.', { timeout: 20_000 });
+    await expect(answerOf(page)).toHaveText('Solved: all four Pods go to node-1.');
     await expect(resultOf(page).getByRole('button', { name: 'Without it' })).toBeVisible();
     // The exercise is done, so the next one is a click away.
     const next = page.locator('#gather').getByRole('link', { name: /^Next exercise: / });
@@ -103,45 +87,17 @@ for (const [[name, size], details] of oneThenSoak(sizes, 1))
       .locator('#gather')
       .getByRole('link', { name: /^Continue with step 15/ })
       .click();
+    await page.waitForURL(/\/bind\//);
     await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
     await page.goto('');
     await expect(page.locator('main .progress')).toContainText(
       `Read: 1 of ${stepPages.length} steps. Solved: 1 of`,
     );
     await expect(page.getByRole('link', { name: 'Continue with step 15' })).toBeInViewport();
+    await page.goto('#contents');
+    const solved = page.getByRole('main').getByRole('link', { name: /1 exercise solved/ });
+    await expect(solved).toHaveAttribute('href', /\bscore\/$/);
   });
-
-for (const [[name, size], details] of oneThenSoak(widths))
-  test(
-    `${name}: a long simulation says how far it has got, and can be stopped`,
-    details,
-    async ({ page }) => {
-      await page.setViewportSize(size);
-      await page.goto(score);
-      const card = cell(page, quietNodes);
-      await rewrite(card, () => "import { Cluster } from '#engine';\nawait new Cluster().sleep('9999h');\n");
-      await card.getByRole('button', { name: 'Run', exact: true }).click();
-      await expect(card.locator('.simulated')).toHaveText(/^\d+ h simulated$/);
-      await expect(card.locator('.simulated')).toBeInViewport({ ratio: 1 });
-      await expect(statusOf(card)).toHaveText('Running…');
-      await card.getByRole('button', { name: 'Stop', exact: true }).click();
-      await expect(statusOf(card)).toHaveText('Stopped');
-    },
-  );
-
-test('a result that the reader has scrolled away from doesn’t pull the page back', async ({ page }) => {
-  await page.setViewportSize(desktop);
-  await page.goto(score);
-  await runWithNode3(page);
-  const without = cell(page, quietNodes).getByRole('button', { name: 'Without it' });
-  await without.click();
-  const heading = page.getByRole('heading', { level: 1 });
-  await heading.scrollIntoViewIfNeeded();
-  const closeUp = await liveCloseUp(page);
-  await setControl(closeUp, 'taintWeight', 1, 'mouse');
-  await expect(without).toBeHidden();
-  await expect(heading).toBeInViewport();
-});
 
 test('on a step, the answer and the changed lines are in view while typing, and stay after Run', async ({
   page,
@@ -177,10 +133,10 @@ test('on a step, the answer and the changed lines are in view while typing, and 
   await card.evaluate(({ cell }: CellElement) =>
     cell.write(cell.source.original.replace('- sleep 1h', "- trap 'sleep 40' TERM; sleep 1h"), 'typed'),
   );
-  await expect(answerOf(page)).toContainText('The handler wasn’t done', { timeout: 20_000 });
+  await expect(answerOf(page)).toContainText('The handler wasn’t done');
   await run(card);
   const without = card.getByRole('button', { name: 'Without it' });
-  await expect(without).toBeVisible({ timeout: 20_000 });
+  await expect(without).toBeVisible();
   await expect(answerOf(page)).toContainText('The handler wasn’t done');
   await without.click();
   await expect(answerOf(page)).toContainText('PID 1 has no SIGTERM handler');

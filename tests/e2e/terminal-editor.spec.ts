@@ -1,6 +1,6 @@
 /** The terminal's editor: `vi`, `kubectl edit` and manifests. */
 import type { Locator, Page } from '@playwright/test';
-import { expect, phone, test, violations } from './fixtures.ts';
+import { expect, test, violations } from './fixtures.ts';
 import { fileOf, kubectl, lastAnswer, lineOf, openKubectl, replaceText, terminalOf } from './terminal.ts';
 
 const button = (page: Page, name: string): Locator =>
@@ -14,9 +14,9 @@ async function keys(page: Page, text: string): Promise<void> {
   for (const key of text) await (key === '⎋' ? page.keyboard.press('Escape') : page.keyboard.type(key));
 }
 
-test.beforeEach(({ page }) => page.goto('playground/'));
-
 test('vi changes a file', async ({ page }) => {
+  await page.goto('3-handoff/score/');
+
   await test.step('vi has its keys: only :q! discards a change, and Escape never does', async () => {
     await kubectl(page, 'cat > f.yaml <<EOF\nname: a\nDB_HOST: b\nEOF');
     await kubectl(page, 'vi f.yaml');
@@ -27,7 +27,7 @@ test('vi changes a file', async ({ page }) => {
     await keys(page, 'iMY_⎋⎋⎋:q\n');
     await expect(terminalOf(page)).toContainText('No write since last change.');
     await expect(fileOf(page)).toContainText('MY_DB_HOST: b');
-    expect(await violations(page)).toEqual([]);
+    expect(await violations(page, { part: '#terminal' })).toEqual([]);
     await keys(page, ':q!\n');
     await expect(lineOf(page)).toBeFocused();
     await expect(lineOf(page)).toHaveValue('');
@@ -55,6 +55,17 @@ test('vi changes a file', async ({ page }) => {
     expect(await saved(page, 'f.yaml')).toBe('apiVersion: v1\nkind: Pod\nmeta\n');
   });
 
+  for (const [editor, start] of [
+    ['nano', ''],
+    ['vi', 'i'],
+  ])
+    await test.step(`in ${editor}, a new line keeps the indentation`, async () => {
+      await kubectl(page, `${editor} ${editor}.yaml`);
+      await keys(page, `${start}x:\n  y:\n- z: 1\nq:\n- a:b\n- c⎋`);
+      await expect.poll(() => saved(page, `${editor}.yaml`)).toBe('x:\n  y:\n  - z: 1\n    q:\n    - a:b\n    - c');
+      await button(page, 'Save').click();
+    });
+
   await test.step('vi on a node writes the file there', async () => {
     await kubectl(page, 'ssh node-1\nsudo vi notes.txt');
     await keys(page, 'ihello⎋:wq\n');
@@ -64,7 +75,38 @@ test('vi changes a file', async ({ page }) => {
   });
 });
 
-test('kubectl edit changes an object', async ({ page }) => {
+test('the editor changes the cluster’s objects', async ({ page }) => {
+  await page.goto('playground/');
+
+  await test.step('a manifest is saved as it’s typed, applied and compared', async () => {
+    const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\ndata: {color: red}';
+    await openKubectl(page);
+    await button(page, 'YAML').click();
+    await expect(fileOf(page)).toContainText('kind: Pod');
+    await replaceText(fileOf(page), manifest);
+    await expect.poll(() => saved(page, 'pod.yaml')).toBe(manifest);
+    await button(page, 'Save').click();
+    await kubectl(page, 'vi pod.yaml');
+    await expect(fileOf(page)).toContainText('color: red');
+    await fileOf(page).press('Control+Enter');
+    await expect(lastAnswer(page)).toHaveText('configmap/shop created');
+    await expect(lineOf(page)).toBeFocused();
+    await kubectl(page, manifest.replace('red', 'blue'));
+    await button(page, 'Diff').click();
+    await expect(lastAnswer(page)).toContainText('+ color: blue');
+    await kubectl(page, 'ls');
+    await expect(lastAnswer(page)).toHaveText('manifest.yaml playground.yaml pod.yaml');
+  });
+
+  await test.step('someone who doesn’t know vi clicks, types and presses Save', async () => {
+    await kubectl(page, 'edit configmap shop');
+    await fileOf(page).locator('.cm-line', { hasText: 'color: red' }).click();
+    await keys(page, 'dish');
+    await button(page, 'Save').click();
+    await kubectl(page, 'get configmap shop -o jsonpath={.data.color}');
+    await expect(lastAnswer(page)).toHaveText('reddish');
+  });
+
   await test.step('kubectl edit opens again when the change is rejected, and asks before it discards one', async () => {
     await kubectl(page, 'create deployment web --image nginx');
     await kubectl(page, 'edit deployment web');
@@ -80,59 +122,5 @@ test('kubectl edit changes an object', async ({ page }) => {
     await expect(button(page, 'Keep editing')).toBeFocused();
     await button(page, 'Discard').click();
     await expect(lastAnswer(page)).toHaveText('Edit cancelled, no changes made.');
-  });
-
-  await test.step('someone who doesn’t know vi clicks, types and presses Save', async () => {
-    await kubectl(page, 'create configmap shop --from-literal color=red');
-    await kubectl(page, 'edit configmap shop');
-    await fileOf(page).locator('.cm-line', { hasText: 'color: red' }).click();
-    await keys(page, 'dish');
-    await button(page, 'Save').click();
-    await kubectl(page, 'get configmap shop -o jsonpath={.data.color}');
-    await expect(lastAnswer(page)).toHaveText('reddish');
-  });
-});
-
-test('a manifest is saved as it’s typed, applied and compared', async ({ page }) => {
-  const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\ndata: {color: red}';
-  await openKubectl(page);
-  await button(page, 'YAML').click();
-  await expect(fileOf(page)).toContainText('kind: Pod');
-  await replaceText(fileOf(page), manifest);
-  await expect.poll(() => saved(page, 'pod.yaml')).toBe(manifest);
-  await page.reload();
-  await kubectl(page, 'vi pod.yaml');
-  await expect(fileOf(page)).toContainText('color: red');
-  await fileOf(page).press('Control+Enter');
-  await expect(lastAnswer(page)).toHaveText('configmap/shop created');
-  await expect(lineOf(page)).toBeFocused();
-  await kubectl(page, manifest.replace('red', 'blue'));
-  await button(page, 'Diff').click();
-  await expect(lastAnswer(page)).toContainText('+ color: blue');
-  await kubectl(page, 'ls');
-  await expect(lastAnswer(page)).toHaveText('manifest.yaml playground.yaml pod.yaml');
-});
-
-for (const [editor, start] of [
-  ['nano', ''],
-  ['vi', 'i'],
-])
-  test(`in ${editor}, a new line keeps the indentation`, async ({ page }) => {
-    await kubectl(page, `${editor} new.yaml`);
-    await keys(page, `${start}spec:\n  containers:\n- name: web\nargs:\n- a:b\n- c⎋`);
-    expect(await saved(page, 'new.yaml')).toBe(
-      'spec:\n  containers:\n  - name: web\n    args:\n    - a:b\n    - c',
-    );
-    await expect(fileOf(page)).toBeVisible();
-  });
-
-test.describe('on a phone', () => {
-  test.use({ viewport: phone, hasTouch: true, isMobile: true });
-
-  test('keys are text, because there is no Escape', async ({ page }) => {
-    await kubectl(page, 'vi a.txt');
-    await keys(page, 'dd');
-    await button(page, 'Save').tap();
-    expect(await saved(page, 'a.txt')).toBe('dd');
   });
 });

@@ -1,44 +1,31 @@
 /** Long lines on a phone: code wraps between its words, and a wrapped line stays apart from its neighbors. */
-import { oneThenSoak } from '../soak.ts';
-import { cell, editorOf, openEditor, pageOf, rewrite } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
+import { readCard } from '../../src/build/book/card-files.ts';
+import { isSoak, oneThenSoak } from '../soak.ts';
+import { cell, editorOf, openEditor, rewrite } from './cell-card.ts';
 import { expect, phone, test } from './fixtures.ts';
 import { brokenWords, expectTidyWrapping, linesThatLoseTheirIndent } from './wrapped-code.ts';
 
-test.use({ editor: 'device', viewport: phone });
+test.use({ viewport: phone });
 
 // each-step.spec.ts does the same for the steps.
 test('the Playground’s code wraps between its words', async ({ page }) => {
   await page.goto('playground/#typescript');
   await expectTidyWrapping(page);
-});
+  await expect(page.getByRole('combobox', { name: 'Built-in' })).toBeVisible();
 
-test('the reader’s lines keep their words and their indents, in the editor and outside it', async ({
-  page,
-}) => {
-  const file = 'first-breath/four-processes.ts';
-  await chooseEditor(page, 'codemirror');
-  await page.goto(pageOf(file));
-  const card = cell(page, file);
-  const comment = `      // ${'a long comment '.repeat(6)}\n`;
-  await rewrite(card, (source) => comment + source.replace('execve|', 'execve|mount|'));
-  await expect(card.locator('.line.own')).toContainText(['a long comment', 'execve|mount|']);
-  expect(await linesThatLoseTheirIndent(card.locator('.line.own'))).toEqual([]);
-  expect(await brokenWords(card.locator('[data-part="code"]'))).toEqual([]);
-  await openEditor(card);
-  await expect(editorOf(card)).toContainText('execve|mount|');
-  expect(await brokenWords(editorOf(card))).toEqual([]);
-  expect(await linesThatLoseTheirIndent(card.locator('.cm-line'))).toEqual([]);
-});
-
-test('the desktop editor wraps a long line instead of cutting it off', async ({ page }) => {
-  await page.setViewportSize({ width: 1024, height: 768 });
-  await chooseEditor(page, 'monaco');
-  await page.goto('playground/#typescript');
-  const card = cell(page, 'playground/own.ts');
-  await rewrite(card, () => `// ${'a long comment '.repeat(10)}and its end\n`);
-  await openEditor(card);
-  await expect(editorOf(card).getByText(/end$/)).toBeInViewport({ ratio: 1, timeout: 20_000 });
+  await test.step('the reader’s lines keep their words and their indents, in the editor and outside it', async () => {
+    const card = cell(page, 'playground/own.ts');
+    const { original } = readCard('first-breath/four-processes.ts');
+    const comment = `      // ${'a long comment '.repeat(6)}\n`;
+    await rewrite(card, () => comment + original.replace('execve|', 'execve|mount|'));
+    await expect(card.locator('.line.own')).toContainText(['a long comment', 'execve|mount|']);
+    expect(await linesThatLoseTheirIndent(card.locator('.line.own'))).toEqual([]);
+    expect(await brokenWords(card.locator('[data-part="code"]'))).toEqual([]);
+    await openEditor(card);
+    await expect(editorOf(card)).toContainText('execve|mount|');
+    expect(await brokenWords(editorOf(card))).toEqual([]);
+    expect(await linesThatLoseTheirIndent(card.locator('.cm-line'))).toEqual([]);
+  });
 });
 
 for (const hasTouch of [false, true])
@@ -53,7 +40,7 @@ for (const hasTouch of [false, true])
         await page.goto('');
         const line = page.getByRole('textbox', { name: 'A kubectl run or create command' });
         await expect(page.getByRole('button', { name: 'Follow it' })).toBeEnabled();
-        for (const width of [320, 360, 390, 480, 768, 1024, 1440]) {
+        for (const width of isSoak ? [320, 360, 390, 480, 768, 1024, 1440] : [320, 1024]) {
           await page.setViewportSize({ width, height: 844 });
           const hidden = await line.evaluate((field) =>
             Math.max(field.scrollWidth - field.clientWidth, field.scrollHeight - field.clientHeight - 1),

@@ -2,51 +2,49 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { cell, codeOf, editorOf, pageOf, rewrite, run, statusOf, use, write } from './cell-card.ts';
+import { cell, codeOf, pageOf, rewrite, run, statusOf, use, write } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
 const file = 'node/soup.ts';
 const workFile = join(import.meta.dirname, '../content/typescript-answers.json');
 
-test('the editor marks a mistake on its line, completes a field, and keeps the text on Escape', async ({
-  page,
-}) => {
+test('the editor helps with YAML', async ({ page }) => {
   await page.goto(pageOf(file));
   const card = cell(page, file);
   await expect(card.locator('[data-part="code"]')).toContainText('command: [nginx-debug]');
   await expect(card).not.toContainText('#engine');
-  const start = 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: web\n    imag: nginx\n    ';
-  await write(card, start);
-  await expect(card.locator('.cm-line.wrong')).toHaveText('imag: nginx');
-  await expect(card.locator('.problem')).toHaveText('Container has no field “imag”. Did you mean “image”?');
 
-  const option = card.getByRole('option', { name: /^workingDir/ });
-  await page.keyboard.type('work');
-  await expect(option).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(option).toBeHidden();
-  await page.keyboard.type('i');
-  await option.click();
-  expect(await codeOf(card)).toBe(`${start}workingDir: `);
+  await test.step('it marks a mistake on its line, completes a field, and keeps the text on Escape', async () => {
+    const start = 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: web\n    imag: nginx\n    ';
+    await write(card, start);
+    await expect(card.locator('.cm-line.wrong')).toHaveText('imag: nginx');
+    await expect(card.locator('.problem')).toHaveText('Container has no field “imag”. Did you mean “image”?');
 
-  await run(card);
-  await expect(card.locator('[data-part="checks"]')).toContainText('kubectl couldn’t apply web.yaml.');
-});
+    const option = card.getByRole('option', { name: /^workingDir/ });
+    await page.keyboard.type('work');
+    await expect(option).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(option).toBeHidden();
+    await page.keyboard.type('i');
+    await option.click();
+    expect(await codeOf(card)).toBe(`${start}workingDir: `);
 
-test('typing over a line doesn’t move it to the right', async ({ page }) => {
-  await page.goto(pageOf('life/no-endpoints.ts'));
-  const card = cell(page, 'life/no-endpoints.ts');
-  await card.locator('[data-part="code"] .line', { hasText: 'tier: front-end' }).first().click();
-  await expect(editorOf(card).locator(':focus')).toBeAttached();
-  const leftOf = async (text: string): Promise<number | undefined> =>
-    (await card.locator('.cm-line', { hasText: text }).first().locator('.hl-key').boundingBox())?.x;
-  const before = await leftOf('tier: front-end');
-  await page.keyboard.press('End');
-  await page.keyboard.press('Shift+Home');
-  await page.keyboard.type('team: web');
-  await expect.poll(() => codeOf(card)).toContain('\n    team: web\n');
-  expect(await leftOf('team: web')).toBe(before);
-  await expect(card.locator('.cm-line[style]')).toHaveCount(0);
+    await run(card);
+    await expect(card.locator('[data-part="checks"]')).toContainText('kubectl couldn’t apply web.yaml.');
+  });
+
+  await test.step('typing over a line doesn’t move it to the right', async () => {
+    await write(card, 'apiVersion: v1\nkind: Service\nspec:\n  selector:\n    tier: front-end\n');
+    await page.keyboard.press('ArrowLeft');
+    const leftOf = async (text: string): Promise<number | undefined> =>
+      (await card.locator('.cm-line', { hasText: text }).first().locator('.hl-key').boundingBox())?.x;
+    const before = await leftOf('tier: front-end');
+    await page.keyboard.press('Shift+Home');
+    await page.keyboard.type('team: web');
+    await expect.poll(() => codeOf(card)).toContain('\n    team: web\n');
+    expect(await leftOf('team: web')).toBe(before);
+    await expect(card.locator('.cm-line[style]')).toHaveCount(0);
+  });
 });
 
 test('a program from a work file keeps its text and its check mark, and leads to the YAML', async ({
@@ -73,16 +71,15 @@ test('a program from a work file keeps its text and its check mark, and leads to
   await expect(card.locator('.file')).toHaveText('web.yaml');
   await use(card, 'History');
   await expect(card.locator('.history li')).toHaveCount(3);
-});
 
-test('a link to a program opens that program', async ({ page }) => {
-  const { revisions } = JSON.parse(readFileSync(workFile, 'utf8')) as {
-    revisions: { cell: string; text: string }[];
-  };
-  const code = revisions.find((revision) => revision.cell === file)?.text ?? '';
-  await page.goto(pageOf(file) + (await encodeLink({ cell: file, code })));
-  const card = cell(page, file);
-  await expect.poll(() => codeOf(card)).toBe(code);
-  await run(card);
-  await expect(statusOf(card)).toHaveText('Solved');
+  await test.step('a link to the program opens it, too', async () => {
+    const { revisions } = JSON.parse(readFileSync(workFile, 'utf8')) as {
+      revisions: { cell: string; text: string }[];
+    };
+    const code = revisions.find((revision) => revision.cell === file)?.text ?? '';
+    await page.goto(pageOf(file) + (await encodeLink({ cell: file, code })));
+    await expect.poll(() => codeOf(card)).toBe(code);
+    await run(card);
+    await expect(statusOf(card)).toHaveText('Solved');
+  });
 });

@@ -66,3 +66,41 @@ test('on a node, Tab completes that node’s paths', async () => {
   await terminal.complete(6);
   expect(terminal.line.text).toBe('ls /etc/');
 });
+
+test.each([
+  ['dele', 'delete '],
+  ['delete pod web --gra', 'delete pod web --grace-period '],
+])('Tab completes "%s"', async (typed, completed) => {
+  const terminal = newTerminal();
+  terminal.line.write(typed);
+  await terminal.complete(typed.length);
+  expect(terminal.line.text).toBe(completed);
+});
+
+test('commands read a here-document, and read and write the terminal’s files', async () => {
+  const terminal = newTerminal();
+  await terminal.submit('apply -f - <<EOF\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\nEOF');
+  await terminal.submit('get cm shop -o yaml > shop.yaml\napply -f pod.yaml\napply -f pod.yaml');
+  expect(terminal.files.read('shop.yaml')).toContain('kind: ConfigMap');
+  expect(screenOf(terminal).at(-1)).toBe('$ kubectl apply -f pod.yaml\npod/web unchanged');
+});
+
+test('curl reaches a Pod through an earlier port-forward', async () => {
+  const terminal = newTerminal();
+  await terminal.submit('apply -f pod.yaml\nsleep 9s\n-n default port-forward web 8080:80\ncurl localhost:8080');
+  expect(screenOf(terminal).at(-1)).toContain('Welcome to nginx!');
+});
+
+test('help links to the official reference', async () => {
+  const terminal = newTerminal();
+  await terminal.submit('help run');
+  expect(screenOf(terminal)[0]).toContain('https://kubernetes.io/docs/reference/kubectl/generated/kubectl_run/');
+});
+
+test.each(['top nodes', 'kubectl top nodes | head -2'])('%s has one note, above the table', async (line) => {
+  const terminal = newTerminal();
+  await terminal.submit(line);
+  const [screen] = screenOf(terminal);
+  expect(screen).toMatch(/^.+\nkubectl top needs metrics-server, .+\nNAME +CPU/);
+  expect(screen?.match(/metrics-server/g)).toHaveLength(1);
+});

@@ -1,0 +1,25 @@
+/** What the tests of a card's editors have in common. */
+import type { Locator, Page } from '@playwright/test';
+import { holdBack } from './fixtures.ts';
+
+/** Monaco works without its compiler, which takes most of a test's time. The result lets the compiler load. */
+export const holdBackCompiler = (page: Page): Promise<() => void> => holdBack(page, /ts\.worker-/);
+
+/** The ends of the last such word in the code that's on the screen. */
+export const placeOfWord = (card: Locator, word: string): Promise<{ left: number; right: number; y: number }> =>
+  card
+    .locator(':is(.code .line, .cm-line, .view-line):visible', { hasText: word })
+    .last()
+    .evaluate((line, wanted) => {
+      const [range, walker] = [document.createRange(), document.createTreeWalker(line, NodeFilter.SHOW_TEXT)];
+      let start = line.textContent.replaceAll('\u00a0', ' ').lastIndexOf(wanted);
+      for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+        const { length } = node as Text;
+        if (start >= 0 && start < length) range.setStart(node, start);
+        if (start + wanted.length > 0 && start + wanted.length <= length)
+          range.setEnd(node, start + wanted.length);
+        start -= length;
+      }
+      const { left, right, top, height } = range.getBoundingClientRect();
+      return { left: left + 1, right: right - 1, y: top + height / 2 };
+    }, word);
