@@ -31,6 +31,8 @@ export default defineConfig({
     // Enough for a machine that's busy with something else. `npm run bench` measures speed.
     testTimeout: isSoak ? 3_600_000 : 120_000,
     hookTimeout: 120_000,
+    // `vi.waitFor` and `vi.waitUntil` have no such setting, and give up after a second.
+    expect: { poll: { timeout: 60_000 } },
     runner: 'scripts/testing/vitest-runner.ts',
     maxWorkers: 2,
     // A simulation makes a lot of short-lived objects, and V8 collects them less often with more room.

@@ -8,7 +8,6 @@ import { recorded } from './recorded.ts';
 import { cell, type Json, objectsIn, type RunningService, startService } from './running-service.ts';
 
 const [{ nodes, pods }, ...exchanges] = recorded('extender');
-const soon = { timeout: 30_000 };
 
 test("a real scheduler's requests get the same answers, even if each binding arrives after the next request", async () => {
   const waiting = pods.map((pod: Json) => ({ ...pod, spec: { ...pod.spec, nodeName: undefined } }));
@@ -88,26 +87,26 @@ describe('an extender that watches a cluster', () => {
       status: 500,
       body: expect.stringContaining('invalid score 101'),
     });
-    await expect.poll(() => JSON.stringify(extender.log), soon).toContain('counter.ts:12:');
+    await expect.poll(() => JSON.stringify(extender.log)).toContain('counter.ts:12:');
   });
 
   test('follows changes, also after a lost connection and after 410 Gone', async () => {
     expect(await scores()).toEqual([0, 1]);
     cluster.podEvent('ADDED', podOn('n1199', 'second'));
-    await expect.poll(scores, soon).toEqual([0, 3]);
+    await expect.poll(scores).toEqual([0, 3]);
     cluster.dropWatches();
     cluster.podEvent('DELETED', podOn('n1199', 'second'));
-    await expect.poll(scores, soon).toEqual([0, 1]);
+    await expect.poll(scores).toEqual([0, 1]);
     lists.pods = [podOn('n0', 'third')];
     cluster.podEvent('ERROR', { code: 410, message: 'too old resource version' });
-    await expect.poll(scores, soon).toEqual([1, 0]);
+    await expect.poll(scores).toEqual([1, 0]);
   });
 
   test("isn't ready while the API server is gone", async () => {
     const status = async () => (await extender.send('/readyz')).status;
-    await expect.poll(status, soon).toBe(200);
+    await expect.poll(status).toBe(200);
     await cluster.close();
-    await expect.poll(status, soon).toBe(503);
+    await expect.poll(status).toBe(503);
   });
 });
 
@@ -135,7 +134,7 @@ describe('an extender without a kubeconfig', () => {
       { name: 'ImageLocality' },
     ]);
     expect(extender.printed).toMatch(/won't see any Pods.*85 and 94 both become 9/s);
-    await expect.poll(() => extender.log.at(-1), soon).toMatchObject({ pod: 'nginx', tiedByRounding: 1 });
+    await expect.poll(() => extender.log.at(-1)).toMatchObject({ pod: 'nginx', tiedByRounding: 1 });
   });
 
   test('survives random requests', async () => {

@@ -22,4 +22,4 @@ test("Date reads the cluster's clock, and Math.random follows the seed", async (
   const { stdout } = await trace();
   expect(stdout).toContain('at-1795469070000');
   expect((await trace()).stdout).toBe(stdout);
-}, 120_000);
+});

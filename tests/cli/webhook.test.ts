@@ -7,7 +7,6 @@ import { recorded } from './recorded.ts';
 import { cell, objectsIn, onePod, type RunningService, startService } from './running-service.ts';
 
 const exchanges = recorded('webhook');
-const soon = { timeout: 30_000 };
 
 describe("the book's add-team.ts", () => {
   let webhook: RunningService;
@@ -32,7 +31,7 @@ describe("the book's add-team.ts", () => {
       /^one_pod_webhook_requests_total\{path="\/mutate\/add-team.example.com",result="patched"\} [1-9]/m,
     );
     await expect
-      .poll(() => webhook.log.at(-1), soon)
+      .poll(() => webhook.log.at(-1))
       .toMatchObject({ level: 'info', result: 'patched', uid: request.request.uid, name: 'nginx' });
   });
 

@@ -30,7 +30,7 @@ test('one file of a program is enough', () => {
 });
 
 test('long texts without imports take no time', () => {
-  const started = performance.now();
+  const started = process.cpuUsage();
   expect(needsNode({ 'a.ts': `import ${'a, '.repeat(100_000)}\n${'export '.repeat(50_000)}` })).toBe(false);
-  expect(performance.now() - started).toBeLessThan(1_000);
+  expect(process.cpuUsage(started).user, 'microseconds of CPU time').toBeLessThan(1_000_000);
 });

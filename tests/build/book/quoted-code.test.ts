@@ -71,7 +71,7 @@ test('the headline command runs what part one quotes', () => {
     notRunBy('prologue/headline.ts', partOneSteps()),
     'run these, or say above which other case they show',
   ).toEqual(Object.keys(otherCases).sort());
-}, 60_000);
+});
 
 test.each(bookSteps().filter(({ part }) => part === 2))(
   '$name: the picture’s program runs what it quotes',
@@ -81,7 +81,6 @@ test.each(bookSteps().filter(({ part }) => part === 2))(
     assert(closeUp, `add src/browser/pictures/close-ups/steps/${step.name}.tsx`);
     expect(notRunBy(closeUp.program, [step])).toEqual([]);
   },
-  60_000,
 );
 
 /** V8 counts by places in the text, and Node only puts blanks in place of types. */

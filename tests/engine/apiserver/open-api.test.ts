@@ -35,7 +35,7 @@ const get = (path: string, accept = '*/*'): Promise<{ status: number; body: unkn
 
 const documents = new Documents(builtIn());
 
-test('the documents are those of a real server', { timeout: 60_000 }, async () => {
+test('the documents are those of a real server', async () => {
   const all = await Promise.all(
     documentNames()
       .toSorted()
@@ -52,7 +52,7 @@ test('clusters share a built-in document, and none can change it for the next', 
   expect(() => Object.assign(document.components.schemas, { Mine: {} })).toThrow(TypeError);
 });
 
-test('each document that it lists has the hash that it says', { timeout: 60_000 }, async () => {
+test('each document that it lists has the hash that it says', async () => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {
     const { body } = await send('GET', '/openapi/v3');
@@ -67,9 +67,7 @@ test('each document that it lists has the hash that it says', { timeout: 60_000 
   });
 });
 
-test('the document of everything is that of a real server, as protobuf too', {
-  timeout: 60_000,
-}, async () => {
+test('the document of everything is that of a real server, as protobuf too', async () => {
   const accept = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf';
   const { type } = await get('/openapi/v2', accept);
   expect(type).toBe('application/com.github.proto-openapi.spec.v2.v1.0+protobuf');

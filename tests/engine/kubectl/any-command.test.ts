@@ -105,9 +105,7 @@ async function clusterWithObjects(): Promise<Cluster> {
   return cluster;
 }
 
-test(`${LINES} random command lines end with an exit code, and with a message if they fail`, {
-  timeout: 60_000 + 100 * LINES,
-}, async () => {
+test(`${LINES} random command lines end with an exit code, and with a message if they fail`, async () => {
   const lines = fc.sample(fc.oneof(...commands.map(linesOf)), { numRuns: LINES, seed: SEED });
   const errors: string[] = [];
   for (let first = 0; first < LINES; first += LINES_PER_CLUSTER) {
@@ -164,7 +162,7 @@ test('explain knows every kind that the server has', async () => {
   const names = (await cluster.kubectl('api-resources -o name')).stdout.trim().split('\n');
   for (const name of names.filter((_, at) => isSoak || at % 12 === 0))
     expect((await cluster.kubectl(`explain ${name}`)).stdout, name).toMatch(/^KIND: .*^FIELDS:/ms);
-}, 120_000);
+});
 
 test('every flag has its line in the help', () => {
   expect(['options', ...commands].flatMap((command) => flagsOf(command).filter(({ note }) => !note))).toEqual(

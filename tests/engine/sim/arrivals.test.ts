@@ -67,14 +67,17 @@ test('a real clock goes on meanwhile, and the run can be repeated without the an
     };
     const sim = new Simulation(replay ? { replay } : { clock });
     const log: string[] = [];
+    let wake = (): void => {};
+    const awake = new Promise<void>((resolve) => (wake = resolve));
     sim.spawn('another', async () => {
       await sim.sleep('10ms');
       log.push(`another at ${sim.now}`);
+      wake();
     });
     await sim.call('test', async () => {
       const answer = await sim.arrival('an answer', () => {
         if (replay) throw new Error('the recorded answer has to do');
-        return after(40, 'answer');
+        return awake.then(() => after(30, 'answer'));
       });
       log.push(`${answer} at ${sim.now}`);
     });

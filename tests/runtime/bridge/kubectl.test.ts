@@ -93,10 +93,10 @@ describe('kubectl over HTTP', () => {
       seen += part;
     });
     const exit = once(watching, 'exit');
-    await expect.poll(() => seen, { timeout: 15_000 }).toContain('before'); // It watches from here on.
+    await expect.poll(() => seen).toContain('before'); // It watches from here on.
     await line('run watched --image nginx');
     await expect
-      .poll(() => seen, { timeout: 15_000 })
+      .poll(() => seen)
       .toMatch(/watched +0\/1 +Pending(?:.|\n)*watched +1\/1 +Running/);
     expect(watching.exitCode).toBeNull();
     watching.kill('SIGINT');
@@ -118,14 +118,14 @@ describe('kubectl over HTTP', () => {
       let screen = '';
       for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => (screen += part));
       const shows = async (pattern: RegExp) => {
-        await expect.poll(() => screen, { timeout: 15_000 }).toMatch(pattern);
+        await expect.poll(() => screen).toMatch(pattern);
       };
       return { stdin: child.stdin, shows, exitCode: once(child, 'close').then(([code]) => code) };
     }
     beforeAll(async () => {
       await line('run web --image nginx');
       await line('wait --for=condition=Ready pod/web');
-    }, 30_000);
+    });
     afterAll(() => {
       for (const child of started) child.kill();
     });

@@ -107,7 +107,7 @@ test('a change is only in a goal’s way if the goal’s answer fails on top of 
   const { store, state, edit } = await stepWith(filter as CloseUp);
   const cell = { source: { key: filter.program, original: state.original }, store, origin: signal(OWN) };
   const blocked = watchForObstacle(cell, state, signal(0), [solutions['filter']?.[0] ?? {}], 0);
-  const finding = () => expect.poll(() => blocked.value, { timeout: 30_000 });
+  const finding = () => expect.poll(() => blocked.value);
   await edit(state.original.replace("'broken'", "'hdd'"));
   await finding().toBe(0);
   await edit(state.original.replace("'broken'", "'floppy'"));

@@ -49,11 +49,11 @@ test('the picture draws the first day at once, and Stop keeps the days so far', 
 test.each(['key', 'control'])('a %s doesn’t wait for the remaining days', async (input) => {
   const { state, realms, start, finishDay } = openStep();
   void state.run();
-  await vi.waitUntil(() => realms[0], { interval: 1 });
+  await vi.waitUntil(() => realms[0], { interval: 1, timeout: 60_000 });
   finishDay(1);
   void (input === 'key' ? start('typing') : state.run());
   expect(await realms[0]?.run.exit).toBe(exitCodes.killed);
-  await vi.waitUntil(() => realms[1], { interval: 1 });
+  await vi.waitUntil(() => realms[1], { interval: 1, timeout: 60_000 });
 });
 
 test.each([
