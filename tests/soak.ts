@@ -12,6 +12,10 @@ export const isSoak: boolean = scale > 0;
 /** How many cases a random test tries, given its number outside a soak. */
 export const cases = (usual: number): number => usual * Math.max(1, scale);
 
+/** Repetitions of one check, such as its seeds. Only a soak tries more than the first few. */
+export const fewUnlessSoak = <Case>(all: readonly Case[], few: number): readonly Case[] =>
+  isSoak ? all : all.slice(0, few);
+
 /** Vitest's options for a test that's left for `npm run test:slow`, unless the condition holds. */
 export const slowUnless = (isQuick: boolean): { tags: string[] } => ({ tags: isQuick ? [] : ['slow'] });
 

@@ -1,8 +1,8 @@
 /**
  * Every exercise: its starter fails, its solution and one other right answer pass, and each of its near misses fails
  * with words that no other one of them gets. A near miss is a wrong answer that readers give, kept beside the solution
- * as NAME/near-miss-WHAT.ts or .yaml. All this is so with other seeds and on nodes of other names as well, so that a check that
- * believes in either is found out. The small control plane's exercises are in small.test.ts.
+ * as NAME/near-miss-WHAT.ts or .yaml. The solution also passes with another seed and other node names, so a check can't
+ * rely on either. A soak tries every answer that way. The small control plane's exercises are in small.test.ts.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { host, type TraceEvent } from '#engine';
 import { answerFile } from '../../src/build/book/card-files.ts';
 import type { Check, CheckResult } from '../../src/explain/exercise/checks.ts';
-import { slowUnless } from '../soak.ts';
+import { isSoak, slowUnless } from '../soak.ts';
 import { renameNodes } from './rename-nodes.ts';
 import { cells, programOf, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
@@ -62,9 +62,13 @@ describe.each(exercises)('%s', (stem) => {
     expect(importedNames(programOf(`${stem}.ts`))).toEqual(expect.arrayContaining(needed));
   });
 
-  for (const { seed, rename } of variations)
+  for (const { seed, rename } of variations) {
+    const triesAll = seed === 1 || isSoak;
+    const title = triesAll
+      ? 'the starter fails, both solutions pass, each near miss is told what it missed'
+      : 'the solution passes';
     test(
-      `with seed ${seed}: the starter fails, both solutions pass, each near miss is told what it missed`,
+      `with seed ${seed}: ${title}`,
       slowUnless(seed === 1 && quickExercises.includes(stem)),
       async () => {
         const { check } = (await import(join(cells, `${stem}/check.ts`))) as { check: Check };
@@ -78,8 +82,9 @@ describe.each(exercises)('%s', (stem) => {
           if (failed.length === 0) expectOutcome(results, events);
           return failed.map(({ words }) => words);
         };
-        expect(await failures(`${stem}.ts`), 'the starter').not.toEqual([]);
         expect(await failures(answerFile(`${stem}.ts`, 'solution')), 'the solution').toEqual([]);
+        if (!triesAll) return;
+        expect(await failures(`${stem}.ts`), 'the starter').not.toEqual([]);
         expect(await failures(answerFile(`${stem}.ts`, 'other-solution')), 'the other solution').toEqual([]);
         const told = new Map<string, string>();
         for (const name of beside('near-miss-')) {
@@ -90,4 +95,5 @@ describe.each(exercises)('%s', (stem) => {
         }
       },
     );
+  }
 });

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import * as engine from '#engine';
 import { Cluster, type Fault, host, type MutatingHook, patched, type ScorePlugin } from '#engine';
 import { type ForkRequest, fork } from '../../src/runtime/replay/fork.ts';
-import { fewThenSlow } from '../soak.ts';
+import { fewThenSlow, fewUnlessSoak } from '../soak.ts';
 import { typeAt } from './typed.ts';
 
 type Program = (Cluster_: typeof Cluster) => Promise<unknown>;
@@ -111,7 +111,7 @@ for (const [some, options] of fewThenSlow(cases, 2))
     test('is byte-equal up to there, at whatever position, and goes on as edited', async () => {
       const before = String((await unedited(original)).trace).split('\n');
       const whole = String((await unedited(edited)).trace);
-      for (let quarter = 0; quarter <= 4; quarter++) {
+      for (const quarter of fewUnlessSoak([0, 2, 4, 1, 3], 3)) {
         const position = Math.max(1, Math.floor((before.length * quarter) / 4));
         const { cluster } = await forked(original, edited, { position, commands: [] });
         const after = String(cluster.trace).split('\n');

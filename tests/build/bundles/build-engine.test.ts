@@ -6,10 +6,19 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runToEnd } from '../../interop/real-programs.ts';
 
+/** Brotli's best compression takes much longer than the build. */
+const quickBrotli = `data:text/javascript,${encodeURIComponent(`
+  import { syncBuiltinESMExports } from 'node:module';
+  import zlib from 'node:zlib';
+  const { brotliCompressSync: compress, constants } = zlib;
+  zlib.brotliCompressSync = (bytes) => compress(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: 1 } });
+  syncBuiltinESMExports();`)}`;
+
 test('node scripts/build-engine.ts FOLDER builds the bundles there, and prints their sizes', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-engine-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const { stdout, exitCode } = await runToEnd(process.execPath, ['scripts/build-engine.ts', folder]);
+  const words = ['--import', quickBrotli, 'scripts/build-engine.ts', folder];
+  const { stdout, exitCode } = await runToEnd(process.execPath, words);
   expect(exitCode).toBe(0);
   const line = (name: string, loaded: string): RegExp =>
     new RegExp(`^${name}: ${statSync(join(folder, name)).size} bytes, \\d+ brotli, ${loaded}$`, 'm');

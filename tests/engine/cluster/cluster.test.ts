@@ -1,6 +1,6 @@
 /** Properties of the whole cluster: of its trace, of time, of what a program may do with it. */
 import fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { afterAll, describe, expect, test, vi } from 'vitest';
 import {
   Cluster,
   type ClusterOptions,
@@ -54,6 +54,17 @@ async function runProgram(
 
 const runs = { numRuns: cases(12) };
 
+const traces = new Map<string, Cluster['trace']>();
+afterAll(() => traces.clear());
+
+/** Every property gets the same random programs, so they share their runs. */
+async function traceOf(program: readonly (readonly [Act, string])[], seed: number) {
+  const key = `${seed} ${program.map(([act, pod]) => acts.indexOf(act) + pod)}`;
+  const trace = traces.get(key) ?? (await runProgram(program, { seed })).trace;
+  traces.set(key, trace);
+  return trace;
+}
+
 describe('determinism', () => {
   test('the same seed and program give the same trace, byte for byte; another seed gives another', async () => {
     const [first, again, other] = await Promise.all([headline(), headline(), headline({ seed: 2 })]);
@@ -64,8 +75,8 @@ describe('determinism', () => {
   test('so does any program', async () => {
     await fc.assert(
       fc.asyncProperty(programs, fc.nat({ max: 1_000 }), async (program, seed) => {
-        const [first, again] = [await runProgram(program, { seed }), await runProgram(program, { seed })];
-        expect(String(again.trace)).toBe(String(first.trace));
+        const [first, again] = [await traceOf(program, seed), await runProgram(program, { seed })];
+        expect(String(again.trace)).toBe(String(first));
       }),
       runs,
     );
@@ -77,7 +88,7 @@ describe('the trace of any program', () => {
     test(name, async () => {
       await fc.assert(
         fc.asyncProperty(programs, fc.nat({ max: 1_000 }), async (program, seed) =>
-          holds((await runProgram(program, { seed })).trace.events),
+          holds((await traceOf(program, seed)).events),
         ),
         runs,
       );

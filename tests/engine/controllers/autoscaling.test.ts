@@ -106,9 +106,10 @@ spec: {ports: [{port: 80}], selector: {run: php-apache}}`,
   await cluster.kubectl(
     'run load-generator --image=busybox:1.28 --restart=Never -- /bin/sh -c "while sleep 0.01; do wget -q -O- http://php-apache; done"',
   );
-  await cluster.sleep('100s');
-  const { stdout } = await cluster.kubectl('get deployment php-apache -o jsonpath={.spec.replicas}');
-  expect(Number(stdout)).toBeGreaterThan(1);
+  const replicas = async (): Promise<number> =>
+    Number((await cluster.kubectl('get deployment php-apache -o jsonpath={.spec.replicas}')).stdout);
+  for (let waited = 0; waited < 100 && (await replicas()) === 1; waited += 5) await cluster.sleep('5s');
+  expect(await replicas()).toBeGreaterThan(1);
 });
 
 test('kubectl top works once metrics-server is there', async () => {

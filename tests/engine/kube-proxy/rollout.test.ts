@@ -1,7 +1,7 @@
 /** A rollout loses requests in the same settings as on a real cluster, and for the same reason. */
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
-import { slowUnless } from '../../soak.ts';
+import { fewUnlessSoak } from '../../soak.ts';
 
 const readinessProbe = { httpGet: { path: '/', port: 80 }, periodSeconds: 1 };
 const lifecycle = { preStop: { sleep: { seconds: 5 } } };
@@ -34,8 +34,8 @@ async function restartUnderTraffic(seed: number, settings: object): Promise<Clus
 const requestsOf = ({ trace }: Cluster) => trace.ofKind('traffic.sent').map(({ data }) => data);
 const lostBy = (cluster: Cluster) => requestsOf(cluster).filter(({ outcome }) => outcome !== 'answered');
 
-for (const seed of [1, 2, 3, 4, 5])
-  describe(`with seed ${seed}`, slowUnless(seed === 1), () => {
+for (const seed of fewUnlessSoak([1, 2, 3, 4, 5], 1))
+  describe(`with seed ${seed}`, () => {
     test.each([
       ['no settings', {}],
       ['a readiness probe', { readinessProbe }],

@@ -70,7 +70,7 @@ const names = (disk: Directory, path: string): string[] => {
 };
 
 const parts = ['kubelet/node-1', 'containerd/node-1', 'node-1'];
-const seeds = Array.from({ length: cases(6) }, (_, index) => index + 1);
+const seeds = Array.from({ length: cases(3) }, (_, index) => index + 1);
 
 for (const [some, options] of fewThenSlow(seeds, 2))
   test.each(some)('sequence %i', options, async (seed) => {

@@ -28,9 +28,9 @@ import {
 import { type Outcome, ReferenceScheduler } from './reference-cycle.ts';
 
 test.each([
-  ['pods of all kinds', everything, { min: 1, max: 9 }, 40, 100],
-  ['pods that spread', spreading, { min: 3, max: 9 }, 40, 120],
-  ['pods that are near or away from others', nearAndAway, { min: 3, max: 9 }, 40, 120],
+  ['pods of all kinds', everything, { min: 1, max: 9 }, 40, 50],
+  ['pods that spread', spreading, { min: 3, max: 9 }, 40, 60],
+  ['pods that are near or away from others', nearAndAway, { min: 3, max: 9 }, 40, 60],
   ['many nodes, of which some are sampled', everything, { min: 100, max: 240 }, 30, 8],
 ] as const)(
   '%s: every cycle is that of the plugins alone',

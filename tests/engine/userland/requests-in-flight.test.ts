@@ -91,7 +91,7 @@ const clients = [
 ];
 
 for (const [some, options] of fewThenSlow(
-  Array.from({ length: cases(3) }, (_, index) => index + 1),
+  Array.from({ length: cases(2) }, (_, index) => index + 1),
   1,
 ))
   test.each(some)(

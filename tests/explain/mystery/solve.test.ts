@@ -3,7 +3,7 @@ import { host } from '#engine';
 import { rehearse } from '../../../src/explain/mystery/rehearse.ts';
 import { difficulties, topics } from '../../../src/explain/mystery/topics.ts';
 import { seedsToCover, variantOf } from '../../../src/explain/mystery/variant.ts';
-import { slowUnless } from '../../soak.ts';
+import { fewUnlessSoak, slowUnless } from '../../soak.ts';
 import { bookMystery, ids } from './book-mysteries.ts';
 import { pictureOf } from './picture.ts';
 
@@ -43,8 +43,9 @@ const faultWords: Readonly<Record<string, RegExp>> = {
 };
 
 describe.each(ids)('%s', (id) => {
+  const mystery = bookMystery(id);
+
   test('has two or three causes, each with hints, a step, a way to find it and a wrong fix, and a cheat', () => {
-    const mystery = bookMystery(id);
     expect(mystery.kubeSystem).toBe(true);
     expect([2, 3]).toContain(seedsToCover(mystery));
     expect(mystery.causes.flatMap(({ cheats = [] }) => cheats)).not.toEqual([]);
@@ -54,12 +55,11 @@ describe.each(ids)('%s', (id) => {
     }
   });
 
-  for (const seed of seeds)
+  for (const seed of fewUnlessSoak(seeds, seedsToCover(mystery)))
     test(
       `starts unsolved, shows and draws its cause, and only accepts the right fix with seed ${seed}`,
       slowUnless(seed === 1 && quickMysteries.includes(id)),
       async () => {
-        const mystery = bookMystery(id);
         const variant = variantOf(mystery, seed);
         const note = vi.spyOn(host, 'note').mockClear();
         const { flaws, untilSymptom } = await rehearse(variant);

@@ -1,14 +1,18 @@
 // @module-tag slow
 /** Each rule on both sides of its boundary: two manifests that differ in one value, of which only the first has the finding. */
 import { expect, test } from 'vitest';
-import { rehearse } from '../../../src/explain/rehearsal/rehearse.ts';
-import { type Setup, usualSetup } from '../../../src/explain/rehearsal/report.ts';
+import { type Report, type Setup, usualSetup } from '../../../src/explain/rehearsal/report.ts';
 import { ruleOf } from '../../../src/explain/rehearsal/rules.ts';
+import { isSoak } from '../../soak.ts';
 import { app, autoscaler, avoiding, budget, labels, object } from './manifests.ts';
+import { rehearseUntil } from './rehearse-until.ts';
 
 type Input = string | readonly [text: string, setup: Partial<Setup>];
 
-/** `finding` is a rank and a rule. The second value gets no finding of that rule, or one with the rank `otherwise`. */
+/**
+ * `finding` is a rank and a rule. The second value gets no finding of that rule, or one with the rank `otherwise`.
+ * Both play up to the event that shows the finding. They play all events if two ranks are compared, and in a soak.
+ */
 function boundary<T>(
   finding: string,
   values: readonly [T, T],
@@ -17,11 +21,19 @@ function boundary<T>(
 ): void {
   test(`${finding}: ${JSON.stringify(values)}`, async () => {
     const [rank, rule] = finding.split(' ');
+    const rankIn = ({ workloads }: Report) =>
+      workloads.flatMap(({ findings }) => findings).find((each) => ruleOf(each) === rule)?.rank;
     const ranks: unknown[] = [];
+    let needed: number | undefined;
     for (const input of values.map(inputFor)) {
       const [text, setup] = typeof input === 'string' ? [input] : input;
-      const { workloads } = await rehearse(text, { ...usualSetup, ...setup }, { isQuick: true });
-      ranks.push(workloads.flatMap(({ findings }) => findings).find((each) => ruleOf(each) === rule)?.rank);
+      let played = 0;
+      const isEnough = (report: Report): boolean => {
+        played++;
+        if (rankIn(report) === rank) needed ??= played;
+        return played === needed && !otherwise && !isSoak;
+      };
+      ranks.push(rankIn(await rehearseUntil(isEnough, text, { setup: { ...usualSetup, ...setup } })));
     }
     expect(ranks).toEqual([rank, otherwise]);
   });

@@ -7,6 +7,7 @@ import { type Report, usualSetup, worstFirst } from '../../../src/explain/rehear
 import { reportText } from '../../../src/explain/rehearsal/report-text.ts';
 import { pasted, rightsOnPods } from '../story/manifests.ts';
 import { app, budget, labels, object } from './manifests.ts';
+import { rehearseUntilFix } from './rehearse-until.ts';
 
 const quick = (text: string, setup = usualSetup): Promise<Report> => rehearse(text, setup, { isQuick: true });
 const endingsOf = (report: Report, index = 0): string =>
@@ -196,7 +197,7 @@ test('the first example is mended fix by fix, and keeps its comment', async () =
   let manifest = rehearsalExamples[0]?.manifest ?? '';
   const seen: string[] = [];
   for (let round = 0; round < 3; round++) {
-    const report = await rehearse(manifest, usualSetup);
+    const report = await rehearseUntilFix(manifest);
     seen.push(endingsOf(report));
     manifest = report.workloads[0]?.findings[0]?.fix?.manifest ?? manifest;
   }
@@ -207,4 +208,4 @@ test('the first example is mended fix by fix, and keeps its comment', async () =
   ]);
   expect(endingsOf(await quick(manifest))).toBe('ok ok ok ok');
   expect(manifest).toContain('# Never two on one node.');
-}, 300_000);
+});

@@ -5,6 +5,7 @@ import { planOf } from '../../../src/explain/rehearsal/plan.ts';
 import { rehearse } from '../../../src/explain/rehearsal/rehearse.ts';
 import * as remedies from '../../../src/explain/rehearsal/remedies.ts';
 import {
+  type EventName,
   quietLine,
   type Setup,
   usualSetup,
@@ -13,11 +14,16 @@ import {
 import { ruleOf } from '../../../src/explain/rehearsal/rules.ts';
 import { preferring } from '../../engine/scheduler/preferring.ts';
 import { app, autoscaler, budget, labels, object } from './manifests.ts';
+import { hasPlayed, rehearseUntil, rehearseUntilFix } from './rehearse-until.ts';
 
 async function first(text: string, setup: Partial<Setup> = {}, isQuick = true): Promise<WorkloadReport> {
   const { workloads } = await rehearse(text, { ...usualSetup, ...setup }, { isQuick });
   return workloads[0] ?? expect.unreachable();
 }
+async function firstAfter(event: EventName, text: string): Promise<WorkloadReport> {
+  return (await rehearseUntil(hasPlayed(event), text)).workloads[0] ?? expect.unreachable();
+}
+const fixFor = async (text: string) => (await rehearseUntilFix(text)).workloads[0]?.findings[0]?.fix;
 const loud = ({ findings }: WorkloadReport): string[] =>
   findings.filter(({ rank }) => rank !== 'quiet').map((each) => `${each.rank} ${ruleOf(each)}`);
 
@@ -51,7 +57,7 @@ describe('a ReadWriteOnce disk', () => {
     ['a rollout', mounting(disk) + claim(), 'rollout'],
     ['a second replica', mounting(disk, { replicas: 2 }) + claim(), 'start'],
   ] as const)('can stop %s, even with one node in each zone', async ([, text, event]) => {
-    expect((await first(text)).results).toContainEqual(
+    expect((await firstAfter(event, text)).results).toContainEqual(
       expect.objectContaining({ event, ending: 'stuck', sentence: expect.stringContaining('can get stuck') }),
     );
   });
@@ -65,7 +71,7 @@ describe('a ReadWriteOnce disk', () => {
     ['a local class', mounting(disk) + claim({ storageClassName: 'local-path' })],
     ['an NFS class', mounting(disk) + claim({ storageClassName: 'nfs-client' })],
   ] as const)('stops nothing with %s', async ([, text]) => {
-    expect((await first(text)).results.map(({ ending }) => ending)).not.toContain('stuck');
+    expect((await firstAfter('rollout', text)).results.map(({ ending }) => ending)).not.toContain('stuck');
   });
 });
 
@@ -155,13 +161,13 @@ test('a hook that we can’t run gets no verdict, and doesn’t rule out a budge
   });
   const { results } = await first(hooked + budget({ maxUnavailable: 1 }), { sigterm: 'lingers' });
   expect(results.map(({ ending }) => ending)).toEqual(['ok', null, null, 'ok']);
-  const { findings } = await first(hooked + budget({ maxUnavailable: 0 }), {}, false);
-  expect(findings[0]?.fix?.diff).toContain('+  maxUnavailable: 1');
+  const fix = await fixFor(hooked + budget({ maxUnavailable: 0 }));
+  expect(fix?.diff).toContain('+  maxUnavailable: 1');
 });
 
 test('it says that a NetworkPolicy wasn’t checked', async () => {
   const policy = object('networking.k8s.io/v1', 'NetworkPolicy', { podSelector: {} });
-  expect(quietLine(await first(probed({}) + policy))).toContain('the NetworkPolicy `web`');
+  expect(quietLine(await firstAfter('start', probed({}) + policy))).toContain('the NetworkPolicy `web`');
 });
 
 test('the namespace’s placeholder has one value everywhere, and a variable’s name isn’t a placeholder', () => {
@@ -184,13 +190,13 @@ test('an autoscaler without its target isn’t sent to an unrelated workload', (
 });
 
 test('without a Service, it says that requests weren’t checked', async () => {
-  expect(quietLine(await first(withoutService(app()) + budget({ maxUnavailable: 1 })))).toMatch(
+  expect(quietLine(await firstAfter('start', withoutService(app()) + budget({ maxUnavailable: 1 })))).toMatch(
     /We didn't check requests/,
   );
 });
 
 test('with a claim from another file, it says that the disk wasn’t checked', async () => {
-  expect(quietLine(await first(mounting(disk)))).toMatch(
+  expect(quietLine(await firstAfter('start', mounting(disk)))).toMatch(
     /We didn't check whether the disk of the claim `web`/,
   );
 });
@@ -232,8 +238,8 @@ describe('a fix', () => {
   });
 
   test('frees a stuck disk without changing the strategy’s type', async () => {
-    const { findings } = await first(mounting(disk) + claim(), {}, false);
-    expect(findings[0]?.fix?.diff.join('').replace(/[+ ]+/g, ' ')).toBe(
+    const fix = await fixFor(mounting(disk) + claim());
+    expect(fix?.diff.join('').replace(/[+ ]+/g, ' ')).toBe(
       ' strategy: rollingUpdate: maxSurge: 0 maxUnavailable: 1',
     );
   });

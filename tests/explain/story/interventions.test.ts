@@ -116,7 +116,7 @@ describe.each(Object.entries(inputs))('for %s', (_, input) => {
       expect(words + picture, scene.id).not.toMatch(/NaN|undefined|``/);
       expect(await printedBy(story), scene.id).toContain(story.printed.text.split('\n').at(-1));
     }
-  }, 120_000);
+  });
 });
 
 test.for(Object.entries(inputs))(

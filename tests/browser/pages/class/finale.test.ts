@@ -11,6 +11,7 @@ import { startersOf } from '../../../../src/build/book/starters.ts';
 import { totalOf } from '../../../../src/explain/questions/bill.ts';
 import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
 import { runText } from '../../../content/run-cell.ts';
+import { isSoak } from '../../../soak.ts';
 import { booksAnswer, followHints, listsNames, namesNodes, original, readsPrices } from './plugins.ts';
 
 afterEach(() => void (host.seed = 1));
@@ -48,7 +49,7 @@ const starters = startersOf(CONTEST_CELL).map((each) => [
   each.title,
   withStarter(original, { original }, each),
 ]);
-const texts = {
+const texts: Readonly<Record<string, string>> = {
   ...Object.fromEntries(starters),
   booksAnswer,
   namesNodes,
@@ -56,9 +57,18 @@ const texts = {
   listsNames,
 };
 
+/** These show nothing that the other plugins don't, so only a soak ranks them. */
+const repetitions = ['MostAllocated', 'Save SSDs for db', 'booksAnswer', 'namesNodes'];
+
+async function expectRanking(round: 'practice' | 'finale', all: [string, ...number[]][]): Promise<void> {
+  const isTried = ([name]: [string, ...unknown[]]): boolean => isSoak || !repetitions.includes(name);
+  const tried = Object.fromEntries(Object.entries(texts).filter(isTried));
+  expect(await ranked(tried, round === 'finale')).toEqual(all.filter(isTried));
+}
+
 test('practice ranks the plugins by their bills on all three clusters', async () => {
   // The agenda quotes some of the sums.
-  expect(await ranked(texts, false)).toEqual([
+  await expectRanking('practice', [
     ['readsPrices', 14.45, 15.13, 15.5],
     ['MostAllocated', 30.15, 21.67, 19.6],
     ['Pack tightly', 23.58, 26.03, 27.63],
@@ -72,7 +82,7 @@ test('practice ranks the plugins by their bills on all three clusters', async ()
 });
 
 test('a clearly lower bill in practice wins the finale, unless it comes from the nodes’ names', async () => {
-  expect(await ranked(texts, true)).toEqual([
+  await expectRanking('finale', [
     ['readsPrices', 14.15, 15.27, 14.57],
     ['MostAllocated', 28.53, 21.73, 19.05],
     ['Pack tightly', 22.65, 27.07, 24.32],

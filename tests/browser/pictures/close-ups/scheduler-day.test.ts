@@ -20,6 +20,7 @@ import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
 import { cyclesOf } from '../../../../src/explain/questions/scheduling.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { cloudExport } from '../../../engine/workbench/comparison/clusters.ts';
+import { fewUnlessSoak, isSoak } from '../../../soak.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 const steps = { filter, score } as unknown as Record<'filter' | 'score', CloseUp<{ day: Day }>>;
@@ -146,7 +147,8 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
       expect(isMet(change)).toBe(false);
   });
 
-  test.each([1, 2, 3, 4])('random answers and a constant meet no goal, at weight %i', async (seed) => {
+  const weights = fewUnlessSoak([4, 3, 2, 1], 1);
+  test.each(weights)('random answers and a constant meet no goal, at weight %i', async (seed) => {
     for (const points of [lot(seed, 101), '100']) {
       const change = code({ yourWeight: seed }, [RETURN, `return ${points};`]);
       for (const goal of [0, 1]) expect((await play(score, change, goal)).isGoalMet).toBe(false);
@@ -241,6 +243,7 @@ test('captions agree with the points, for random plugins', { tags: ['slow'] }, a
       expect(index === 0, caption).toBe(best(total).length > 1);
       seen.add(index);
     }
+    if (seed >= 5 && seen.size === 6 && !isSoak) break;
   }
   expect(seen.size).toBe(6);
 });

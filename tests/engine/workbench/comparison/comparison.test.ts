@@ -16,6 +16,7 @@ import { ruleNameOf } from '../../../../src/engine/workbench/comparison/summary.
 import { workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
 import { decodedChunks } from '../../../../src/runtime/bridge/decoded-text.ts';
+import { fewUnlessSoak } from '../../../soak.ts';
 import { cloudExport } from './clusters.ts';
 
 const book = readFileSync('content/cells/workbench/score/cluster.yaml', 'utf8');
@@ -160,7 +161,7 @@ test('a mistake in the configuration is on its line', async () => {
   });
 });
 
-test.for([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
+test.for(fewUnlessSoak([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12], 4))(
   'a whole cluster places the Pods in the same way, with seed %i',
   { tags: ['slow'] },
   async (seed) => {

@@ -18,6 +18,7 @@ import { clusterYamlOf } from '../../../../src/engine/workbench/comparison/from-
 import { moreFiguresOf } from '../../../../src/engine/workbench/comparison/more-figures.ts';
 import { isChange, resultOf } from '../../../../src/engine/workbench/comparison/result.ts';
 import { remarksOf } from '../../../../src/engine/workbench/comparison/summary.ts';
+import { fewUnlessSoak } from '../../../soak.ts';
 import { containers, fileOf, node, ownedBy, pod } from './objects.ts';
 
 const HEAD = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n';
@@ -80,7 +81,7 @@ test('the fullest node is the one with the largest share, and only the two large
   expect([9, 10].map((days) => found(days).length)).toEqual([0, 2]);
 });
 
-test.for([1, 2, 3, 4])(
+test.for(fewUnlessSoak([1, 2, 3, 4], 2))(
   'a rule that only adds noise gets no finding (seed %i)',
   { tags: ['slow'] },
   async (seed) => {
