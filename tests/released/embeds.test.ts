@@ -1,85 +1,10 @@
 // @module-tag slow
-/**
- * An embed runs today's program, and has to show the situation that it showed in its release. Today's close-up
- * also draws the released program, so rewording a caption doesn't break the comparison.
- */
-import { describe, expect, test } from 'vitest';
-import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
-import { settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
-import { programOfFragment } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
-import { version2 } from '../../src/browser/pictures/close-ups/share/version-2.ts';
-import { embedded } from '../../src/build/book/embedded.ts';
-import { workbenchAfter, workbenchKey } from '../../src/explain/workbenches.ts';
-import { type Drawn, draw, play } from '../browser/pictures/close-ups/play.ts';
-import { runText } from '../content/run-cell.ts';
-import { recordedProgram, releases, withoutSummary } from './recordings.ts';
+/** A released embed's address gives the settings that it gave. programs.test.ts has the embeds that were also run. */
+import { describe, test } from 'vitest';
+import { checkEmbed } from './check-embed.ts';
+import { allReleases } from './recordings.ts';
 
-/**
- * Leaves out what differs on purpose. Today's programs may run for longer, step 13 calls the reader's filter last, and
- * step 9's policy has another name and a rule for each list.
- */
-const situationOf = ({ stops, caption }: Drawn<unknown>): object => ({
-  stops: stops.filter((name) => name !== 'Yours'),
-  caption: caption
-    .replace(/[\d.]+ (?=ms|requests)/g, '')
-    .replace('your-policy', 'no-privileged')
-    .replace('“containers” and ', ''),
-});
-
-/** A busy day doesn't depend on the first ones, and one Pod doesn't depend on the others. */
-const ONE_POD_SETTINGS = [
-  'taintWeight',
-  'roomWeight',
-  'isCordoned',
-  'disk',
-  'cpu',
-  'automount',
-  'sendsRisky',
-];
-const BUSY_DAY_SETTINGS = ['request', 'user', 'groups', 'extra'];
-
-interface Replayed {
-  readonly shown: readonly string[];
-  readonly before: Drawn<unknown>;
-}
-
-/** By program, since releases have many in common. */
-const replayed = new Map<string, Promise<Replayed>>();
-
-function replay(closeUp: CloseUp, program: string): Promise<Replayed> {
-  const result =
-    replayed.get(program) ??
-    runText(program).then((run) => ({ shown: run.shown, before: draw(closeUp, run) }));
-  replayed.set(program, result);
-  return result;
-}
-
-describe.each(releases)('release $name', (release) => {
-  const { embeds, embedVersion } = release;
-  for (const { step, fragment, settings, printed } of embeds)
-    test(`${step} with ${JSON.stringify(settings)}`, async () => {
-      const { closeUp, program: original } = await embedded(step);
-      // Version 2's programs had their settings in constants, and some had other names.
-      const [places, former] = embedVersion === 2 ? [undefined, version2[step]] : [closeUp.settings];
-      const program = programOfFragment(fragment, original, embedVersion, closeUp.settings, former);
-      const elsewhere = settings['busyDay'] ? ONE_POD_SETTINGS : BUSY_DAY_SETTINGS;
-      const here = Object.entries(settings).filter(
-        ([name]) => !('busyDay' in settings && elsewhere.includes(name)),
-      );
-      if (!former) expect(settingsIn(program, places)).toMatchObject(Object.fromEntries(here));
-      if (!printed) return;
-      // A release's own busy day is in the text that it saved for the workbench.
-      const workbench = !former && settings['busyDay'] && workbenchAfter(closeUp.program);
-      const released = recordedProgram(workbench ? workbenchKey(workbench) : closeUp.program, release);
-      // A lesson's text already runs one Pod, and the switch would replace it with today's program.
-      const { busyDay, ...onePod } = settings;
-      const wanted = former || busyDay ? settings : onePod;
-      const { shown, before } = await replay(closeUp, withSettings(released, wanted, places));
-      expect(shown.map(withoutSummary)).toEqual(printed.map(withoutSummary));
-      const today = await play(closeUp, () => program);
-      // Version 2's busy days had other Pods.
-      if (former && settings['busyDay'])
-        expect(today.scene).toMatchObject({ subject: before.scene.subject, facts: {} });
-      else expect(situationOf(today)).toEqual(situationOf(before));
-    });
+describe.each(allReleases.filter(({ embedVersion }) => embedVersion > 2))('release $name', (release) => {
+  for (const embed of release.embeds.filter(({ printed }) => !printed))
+    test(`${embed.step} with ${JSON.stringify(embed.settings)}`, () => checkEmbed(embed, release));
 });

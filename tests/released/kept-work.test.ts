@@ -1,31 +1,16 @@
-/** Released saved work and permalinks open whole, print what they printed, and get a picture. */
-import { basename } from 'node:path';
+/** Released saved work and permalinks open whole. programs.test.ts runs their programs. */
 import { describe, expect, test } from 'vitest';
-import { homeOf } from '../../src/browser/state/saved-work/home.ts';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
-import { isStepProgram, shownTabs } from '../../src/browser/widgets/cell/source.ts';
-import { withOwnFiles } from '../../src/browser/widgets/class/sent-files.ts';
+import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { readCard, readCardText } from '../../src/build/book/card-files.ts';
-import { type Drawn, draw } from '../browser/pictures/close-ups/play.ts';
-import { type CellRun, programFor, runText } from '../content/run-cell.ts';
-import { classCode, closeUpOf, recordedProgram, releases, withoutSummary } from './recordings.ts';
+import { readCard } from '../../src/build/book/card-files.ts';
+import { chapterQuestions } from '../../src/build/book/chapter-questions.ts';
+import { chapterSlugs } from '../../src/build/book/chapters.ts';
+import { goalsOf } from '../../src/build/book/step-goals.ts';
+import { bookSteps } from '../../src/build/book/steps.ts';
+import { allReleases, recordedProgram, releases, textOf } from './recordings.ts';
 
-interface Opened extends Pick<CellRun, 'shown' | 'error'> {
-  readonly picture?: Drawn<unknown>;
-}
-
-async function open(cell: string, text: string): Promise<Opened> {
-  const run = await runText(programFor(cell, text));
-  const { shown, error } = run;
-  if (error || !isStepProgram({ key: cell })) return { shown, error };
-  return { shown, error, picture: draw(await closeUpOf(homeOf(cell, text)), run, { program: text }) };
-}
-
-/** By card and text, since releases have many in common. */
-const opened = new Map<string, Opened>();
-
-describe.each(releases)('release $name', ({ workFile, links }) => {
+describe.each(allReleases)('release $name', ({ workFile, links }) => {
   const { revisions } = readWorkFile(workFile);
 
   test('the file of saved work and the permalinks open whole', async () => {
@@ -35,39 +20,15 @@ describe.each(releases)('release $name', ({ workFile, links }) => {
       links.map(({ cell, defaults }, index) => ({ cell, defaults, code: revisions[index]?.text })),
     );
   });
-
-  for (const [index, { cell, text }] of revisions.entries()) {
-    const name = basename(cell, '.ts');
-    test(`${name} saved as text ${index + 1} prints what it printed`, { tags: ['slow'] }, async () => {
-      const run = opened.get(cell + text) ?? (await open(cell, text));
-      opened.set(cell + text, run);
-      expect(run.error).toBeUndefined();
-      expect(run.shown.map(withoutSummary)).toEqual(links[index]?.printed?.map(withoutSummary));
-      if (!run.picture) return;
-      expect(run.picture.stops).not.toEqual([]);
-      expect(run.picture.text).not.toMatch(/undefined|NaN/);
-    });
-  }
 });
 
-const CODE_TABS = /^\/\/# file=.*\.ts$/gm;
-const savedTexts = new Set(
-  releases.flatMap(({ workFile }) => readWorkFile(workFile).revisions.map(({ text }) => text)),
-);
-
-test.each(classCode)(
-  'a $kind for $cell runs with today’s files (%#)',
-  { tags: ['slow'] },
-  async ({ cell, text, printed }) => {
-    expect(homeOf(cell, text)).toBe(cell);
-    const whole = withOwnFiles(text, readCardText(cell));
-    expect(whole.match(CODE_TABS)).toEqual(text.match(CODE_TABS));
-    // The tests above run those.
-    if (savedTexts.has(whole)) return;
-    const run = await runText(whole);
-    expect([run.error, run.shown.map(withoutSummary)]).toEqual([undefined, printed.map(withoutSummary)]);
-  },
-);
+test('the book has every goal and question that a reader solved in c78be430', { tags: ['slow'] }, async () => {
+  const goals = await Promise.all(bookSteps().map(({ name }) => goalsOf(name)));
+  const questions = chapterSlugs().flatMap((slug) => chapterQuestions(slug)?.questions ?? []);
+  const keys = [...goals.flat(), ...questions].map(({ key }) => key);
+  const { solved } = readWorkFile(textOf('c78be430/work.json'));
+  expect(solved.filter(({ cell }) => !keys.includes(cell))).toEqual([]);
+});
 
 test.each([
   ['steps/score.ts', ['score.ts']],

@@ -12,16 +12,18 @@ interface RecordedLink {
   readonly printed?: readonly string[];
 }
 
-interface RecordedEmbed {
+export interface RecordedEmbed {
   readonly step: string;
   readonly fragment: string;
   /** The controls that were moved, or since version 3 all of them. */
   readonly settings: Settings;
   /** Since version 3, only the defaults and the first goal were run, and since 5c7b100b the busy days. */
   readonly printed?: readonly string[];
+  /** The earlier release whose saved work has the same program. */
+  readonly programIn?: string;
 }
 
-interface Release {
+export interface Release {
   readonly name: string;
   /**
    * Each step's program with a comment added, with its last what-if's settings if the release had those, and with its
@@ -36,8 +38,8 @@ interface Release {
   readonly embeds: readonly RecordedEmbed[];
 }
 
-const textOf = (file: string): string => readFileSync(join(import.meta.dirname, file), 'utf8');
-const rowsOf = <Row>(file: string): Row[] =>
+export const textOf = (file: string): string => readFileSync(join(import.meta.dirname, file), 'utf8');
+export const rowsOf = <Row>(file: string): Row[] =>
   textOf(file)
     .trim()
     .split('\n')
@@ -52,6 +54,7 @@ const readRelease = (name: string, embedVersion: EmbedVersion): Release => ({
 });
 
 const first = readRelease('43a60b4a', 2);
+/** The releases that have their own text for each of steps 7, 9, 13 and 14. */
 export const releases: readonly Release[] = [
   first,
   readRelease('01fe6871', 3),
@@ -63,6 +66,12 @@ export const releases: readonly Release[] = [
   readRelease('f580c93a', 3),
   // Steps 4, 7 to 9, 13, 14, 16 to 22 and 29, and the workbenches.
   readRelease('990543a0', 3),
+];
+
+export const allReleases: readonly Release[] = [
+  ...releases,
+  // Only the texts, links and embeds that no earlier release has. Every step's goals and every question are solved.
+  readRelease('c78be430', 3),
 ];
 
 /** The title page's webhook and plugin, after a reader has edited both. */

@@ -1,0 +1,48 @@
+/** What c78be430 saved for the title page, the Lab, a reader's own mystery, the terminals and a picture's controls. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Draft } from '../../src/browser/state/saved-work/draft.ts';
+import { labKey, MYSTERY_KEY, storyKey } from '../../src/browser/state/saved-work/mirrors.ts';
+import { filesPrefix, newAttempt } from '../../src/browser/state/saved-work/mystery-attempts.ts';
+import type { Revision } from '../../src/browser/state/saved-work/revision.ts';
+import { PageFiles } from '../../src/browser/state/terminal/page-files.ts';
+import { wantsAllControls } from '../../src/browser/widgets/close-up/controls-choice.ts';
+import { progressKey } from '../../src/explain/mystery/mystery-progress.ts';
+import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
+import { textOf } from './recordings.ts';
+
+const recorded: { workFile: string; localStorage: object } = JSON.parse(textOf('c78be430/browser.json'));
+const revisions: Revision[] = JSON.parse(recorded.workFile).revisions;
+const savedTexts = Object.fromEntries(revisions.map(({ cell, text }) => [cell, text]));
+
+/** By their keys in a work file. */
+async function openedTexts(): Promise<object> {
+  const work = await openTab();
+  const inMystery = new PageFiles(localStorage, filesPrefix(progressKey('forbidden'), 2, newAttempt));
+  const texts: Record<string, string | undefined> = {
+    'Prompt: web.yaml': new PageFiles(localStorage).read('web.yaml'),
+    'Prompt in gate/forbidden.ts/2: fix.yaml': inMystery.read('fix.yaml'),
+  };
+  for (const key of [storyKey('webhook'), storyKey('plugin'), labKey('cluster.ts'), MYSTERY_KEY]) {
+    const draft = new Draft({ key, original: '' });
+    await draft.open(work);
+    texts[key] = draft.text.value;
+  }
+  return texts;
+}
+
+beforeEach(openBrowser);
+afterEach(async () => {
+  await allSaved();
+  vi.unstubAllGlobals();
+});
+
+test('each text opens from the work file', async () => {
+  expect(await openFile(recorded.workFile)).toEqual([]);
+  expect(await openedTexts()).toEqual(savedTexts);
+});
+
+test('each text opens from localStorage, and pictures show all their controls', async () => {
+  Object.assign(localStorage, recorded.localStorage);
+  expect(await openedTexts()).toEqual(savedTexts);
+  expect(wantsAllControls()).toBe(true);
+});

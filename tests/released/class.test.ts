@@ -1,0 +1,87 @@
+/**
+ * A class.sqlite from c78be430, and what that release's server answered for it. The class has had a practice and a
+ * finale, after which Ada sent another plugin. One member has left, and the first handout was taken back.
+ */
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { homeOf } from '../../src/browser/state/saved-work/home.ts';
+import { GET } from '../../src/build/pages/cells.json.ts';
+import { filesIn } from '../../src/cli/workshop/book-files.ts';
+import type { Plan } from '../../src/cli/workshop/class/contents.ts';
+import { openClassOf } from '../../src/cli/workshop/class/open-class.ts';
+import { serve } from '../../src/cli/workshop/site-server.ts';
+import { contents, smallBook } from '../cli/workshop/small-book.ts';
+import { newFolder } from '../cli/workshop/started-class.ts';
+import { textOf } from './recordings.ts';
+
+interface RecordedClass {
+  readonly members: readonly { readonly token: string; readonly number: number; readonly name: string }[];
+  /** The answer to each GET request, by its path. The plan has a part of the book's contents. */
+  readonly answers: {
+    readonly anybody: { readonly 'mysteries/shop': string };
+    readonly instructor: { readonly plan: Plan };
+  };
+  /** The addresses that put each submission on the projector. */
+  readonly addresses: readonly string[];
+}
+
+const { members, answers, addresses }: RecordedClass = JSON.parse(textOf('c78be430/class.json'));
+
+/** Sends a request, by default as the instructor. */
+type Ask = (method: string, path: string, token?: string, body?: object) => Promise<Response>;
+
+async function startRecordedClass(): Promise<Ask> {
+  const { choice: _, own: __, problems: ___, ...recorded } = answers.instructor.plan;
+  const book = filesIn(
+    newFolder({ ...smallBook, 'class/contents.json': JSON.stringify({ ...contents, ...recorded }) }),
+  );
+  const folder = newFolder({ 'mysteries/shop.yaml': answers.anybody['mysteries/shop'] });
+  copyFileSync(join(import.meta.dirname, 'c78be430/class-6.sqlite'), join(folder, 'class.sqlite'));
+  const opened = await openClassOf(folder, book);
+  if ('trouble' in opened) throw new Error(opened.trouble);
+  const options = { port: 0, host: '127.0.0.1', base: '/', isolation: false, strictPort: true };
+  const server = await serve({ ...options, folder: book, beside: opened.requests });
+  onTestFinished(() => server.close().then(opened.close));
+  return (method, path, token = opened.key, body) =>
+    fetch(`${server.url}class/api/${path}`, {
+      method,
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
+      body: body ? JSON.stringify(body) : null,
+    });
+}
+
+test.each(['anybody', 'instructor'] as const)('the routes give what they gave to: %s', async (who) => {
+  const ask = await startRecordedClass();
+  for (const [path, recorded] of Object.entries<string | object>(answers[who])) {
+    const response = await ask('GET', path, who === 'anybody' ? '' : undefined);
+    // `response.text()` would drop the CSV's byte order mark.
+    const text = Buffer.from(await response.arrayBuffer()).toString();
+    if (typeof recorded === 'string') expect(text, path).toBe(recorded);
+    else expect(JSON.parse(text), path).toMatchObject(recorded);
+  }
+});
+
+test('each member’s token still sends results and code, and leaves the class', async () => {
+  const ask = await startRecordedClass();
+  const get = async (path: string): Promise<unknown[]> => (await ask('GET', path)).json();
+  for (const { token, number, name } of members) {
+    await ask('PUT', 'solved', token, { cells: ['goals/bind/1'], usedSolutions: [] });
+    await ask('POST', 'submissions', token, { cell: 'steps/score.ts', text: '// Mine.' });
+    const solved = expect.arrayContaining([expect.objectContaining({ cell: 'goals/bind/1' })]);
+    expect((await get('participants'))[0]).toMatchObject({ number, name, solved });
+    expect((await get('submissions')).at(-1)).toMatchObject({ participant: number, cell: 'steps/score.ts' });
+    await ask('DELETE', 'me', token);
+  }
+  expect([await get('participants'), await get('submissions')]).toEqual([[], []]);
+});
+
+test('each #submission address names a submission, and the page with its card', async () => {
+  const ask = await startRecordedClass();
+  const pages: Record<string, string> = await GET().json();
+  for (const address of addresses) {
+    const [, page, id] = /^(.*)#submission\/(\d+)/.exec(address) ?? [];
+    const { cell, text } = await (await ask('GET', `submissions/${id}`)).json();
+    expect([homeOf(cell, text), pages[cell]], address).toEqual([cell, page]);
+  }
+});

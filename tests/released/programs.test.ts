@@ -1,0 +1,75 @@
+// @module-tag slow
+/**
+ * Released programs print what they printed, and get a picture. A step's saved work, embeds and class code are tested
+ * together, because they share many runs.
+ */
+import { basename } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { homeOf } from '../../src/browser/state/saved-work/home.ts';
+import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
+import { isStepProgram } from '../../src/browser/widgets/cell/source.ts';
+import { withOwnFiles } from '../../src/browser/widgets/class/sent-files.ts';
+import { readCardText } from '../../src/build/book/card-files.ts';
+import { workbenchOf } from '../../src/explain/workbenches.ts';
+import { draw } from '../browser/pictures/close-ups/play.ts';
+import { programFor } from '../content/run-cell.ts';
+import { checkEmbed } from './check-embed.ts';
+import { allReleases, classCode, closeUpOf, withoutSummary } from './recordings.ts';
+import { forgetRuns, runOnce } from './run-once.ts';
+
+async function checkSaved(cell: string, text: string, printed?: readonly string[]): Promise<void> {
+  const run = await runOnce(programFor(cell, text));
+  expect(run.error).toBeUndefined();
+  expect(run.shown.map(withoutSummary)).toEqual(printed?.map(withoutSummary));
+  if (!isStepProgram({ key: cell })) return;
+  const picture = draw(await closeUpOf(homeOf(cell, text)), run, { program: text });
+  expect(picture.stops).not.toEqual([]);
+  expect(picture.text).not.toMatch(/undefined|NaN/);
+}
+
+const CODE_TABS = /^\/\/# file=.*\.ts$/gm;
+
+async function checkSent(cell: string, text: string, printed: readonly string[]): Promise<void> {
+  expect(homeOf(cell, text)).toBe(cell);
+  const whole = withOwnFiles(text, readCardText(cell));
+  expect(whole.match(CODE_TABS)).toEqual(text.match(CODE_TABS));
+  const run = await runOnce(whole);
+  expect([run.error, run.shown.map(withoutSummary)]).toEqual([undefined, printed.map(withoutSummary)]);
+}
+
+interface Case {
+  readonly step: string;
+  readonly title: string;
+  check(): Promise<void>;
+}
+
+const stepOf = (cell: string): string => workbenchOf(cell)?.step ?? basename(cell, '.ts');
+
+const cases: readonly Case[] = [
+  ...allReleases.flatMap(({ name, workFile, links }) =>
+    readWorkFile(workFile).revisions.map(({ cell, text }, index) => ({
+      step: stepOf(cell),
+      title: `saved text ${index + 1} from ${name} prints what it printed`,
+      check: () => checkSaved(cell, text, links[index]?.printed),
+    })),
+  ),
+  ...allReleases.flatMap((release) =>
+    release.embeds
+      .filter(({ printed }) => printed)
+      .map((embed) => ({
+        step: embed.step,
+        title: `an embed from ${release.name} with ${JSON.stringify(embed.settings)}`,
+        check: () => checkEmbed(embed, release),
+      })),
+  ),
+  ...classCode.map(({ kind, cell, text, printed }, index) => ({
+    step: stepOf(cell),
+    title: `a ${kind} for ${cell} runs with today’s files (${index})`,
+    check: () => checkSent(cell, text, printed),
+  })),
+];
+
+describe.each([...new Set(cases.map(({ step }) => step))])('%s', (name) => {
+  afterAll(forgetRuns);
+  for (const { title, check } of cases.filter(({ step }) => step === name)) test(title, check);
+});

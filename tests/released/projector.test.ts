@@ -1,0 +1,11 @@
+/** The projector's addresses in c78be430: those of the steps and workbenches, and those that `/workshop/` links to. */
+import { expect, test } from 'vitest';
+import { GET } from '../../src/build/pages/cells.json.ts';
+import { textOf } from './recordings.ts';
+
+test('each #projector address names a program that the projector can find', async () => {
+  // If a program has moved to another page, the projector looks it up here.
+  const pages: Record<string, string> = await GET().json();
+  const addresses = textOf('c78be430/projector.list').trim().split('\n');
+  expect(addresses.filter((address) => !Object.hasOwn(pages, address.replace(/.*#projector\//, '')))).toEqual([]);
+});

@@ -1,0 +1,25 @@
+// @module-tag slow
+/**
+ * `compareSchedulers` and `sendEach` keep their printed text and their events' fields. Both samples read the clock and a
+ * missing label, and the plugin also reads the other nodes and the Pod's requests.
+ */
+import { expect, test } from 'vitest';
+import { runAsBuilt } from '../content/run-cell.ts';
+import { rowsOf } from './recordings.ts';
+
+interface RecordedResult {
+  readonly cell: string;
+  readonly text: string;
+  readonly printed: readonly string[];
+  readonly events: readonly { readonly kind: string; readonly data: object }[];
+}
+
+test.each(rowsOf<RecordedResult>('c78be430/results.jsonl'))(
+  '$cell from c78be430 has the result that it had',
+  async ({ cell, text, printed, events }) => {
+    const run = await runAsBuilt(`content/cells/${cell}`, text);
+    expect([run.error, run.shown]).toEqual([undefined, printed]);
+    const kinds = new Set(events.map(({ kind }) => kind));
+    expect(run.events.filter(({ kind }) => kinds.has(kind))).toMatchObject(events);
+  },
+);
