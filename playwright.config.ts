@@ -32,8 +32,6 @@ watchWorker(TEST_MS);
 
 /** The Lab's journey boots a container, so it runs with the slow tests. */
 const journeys = `**/${JOURNEYS}!(lab).spec.ts`;
-/** Runs a thousand nodes within the 5 s that a cell has, which a busy machine does not have. */
-const needsTheMachine = /many-nodes\.spec\.ts$/;
 
 export default defineConfig({
   testDir: 'tests/e2e',
@@ -72,8 +70,7 @@ export default defineConfig({
   // The test commands run these one after the other, so each keeps its screenshots in a folder of its own.
   projects: [
     { name: 'journeys', testMatch: journeys },
-    { name: 'chromium', testIgnore: [journeys, needsTheMachine] },
-    { name: 'alone', testMatch: needsTheMachine, workers: 1 },
+    { name: 'chromium', testIgnore: journeys },
   ].map((project) => ({ ...project, outputDir: `.cache/playwright/${project.name}` })),
   ...(builtBook && {
     webServer: {

@@ -121,7 +121,7 @@ function wholePlan(command: Command, shard: string | undefined, hasBrowser: bool
     hasBrowser ? stages : [withoutBrowser({ isFailure: command !== 'test' })];
   const project = (title: string, id: string, folder?: string): Stage =>
     browserTests(title, [`--project=${id}`, ...playwright], folder);
-  const otherBrowserTests = [project('browser', 'chromium'), project('browser, alone', 'alone')];
+  const otherBrowserTests = project('browser', 'chromium');
   const slowTests = (title: string, words: readonly string[]): Stage =>
     nodeTests(title, ['--tagsFilter=slow', ...vitest, ...words], isSlow);
   switch (command) {
@@ -153,7 +153,7 @@ function wholePlan(command: Command, shard: string | undefined, hasBrowser: bool
               ),
             ],
           ],
-          [inBrowser(...otherBrowserTests)],
+          [inBrowser(otherBrowserTests)],
         ],
         left: ['Left for npm test: lint, types, the other Node.js tests, and the journeys.', LEFT_FOR_SOAK],
         listsSlowest: true,
@@ -166,7 +166,7 @@ function wholePlan(command: Command, shard: string | undefined, hasBrowser: bool
             [wholeBuild, astroCheck],
           ],
           halvesOf(shard).map((half) => [nodeTests(`Node.js, ${half}`, runnerWords(command, half).vitest)]),
-          [inBrowser(project('journeys', 'journeys'), ...otherBrowserTests)],
+          [inBrowser(project('journeys', 'journeys'), otherBrowserTests)],
         ],
         left: [],
         listsSlowest: true,

@@ -115,14 +115,8 @@ export const run = (card: Locator): Promise<void> =>
 
 /** Replaces the reader's text with the exercise's solution, runs it, and expects the exercise to be solved. */
 export async function solve(card: Locator): Promise<void> {
-  await card.evaluate(async (element) => {
-    await customElements.whenDefined('one-pod-cell');
-    const { cell } = element as CellElement;
-    return cell.write(cell.source.solution ?? '', 'solution');
-  });
+  await card.evaluate(({ cell }: CellElement) => cell.write(cell.source.solution ?? '', 'solution'));
   await run(card);
-  // A busy machine can use up the time limit. Any other reason to press Run twice is a bug.
-  if ((await statusOf(card).textContent()) === 'Took too long') await run(card);
   await expect(card.getByText('✓ solved')).toBeVisible();
 }
 

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import type { Setting } from '../../src/browser/pictures/close-ups/settings.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
-import { expect } from './fixtures.ts';
+import { expect, whenReady } from './fixtures.ts';
 
 export type Hand = 'mouse' | 'keyboard';
 
@@ -10,6 +10,8 @@ export type Hand = 'mouse' | 'keyboard';
 export async function liveCloseUp(page: Page): Promise<Locator> {
   await page.keyboard.press('Shift');
   await expect(page.locator('one-pod-close-up')).toHaveAttribute('data-ready');
+  // The picture runs the reader's saved program.
+  await whenReady(page);
   return page.locator('one-pod-close-up figure');
 }
 

@@ -37,18 +37,17 @@ const brotliBytes = (text: string | Buffer) => brotliCompressSync(Buffer.from(te
 /** Runs a cell; resolves when the run has ended. `outputAt` is on the page's clock, as its resources are. */
 export async function runCell(page: Page, file: string): Promise<{ milliseconds: number; outputAt: number }> {
   const cell = page.locator(`one-pod-cell[data-file="${file}"]`);
-  await cell.locator('[data-action="run"]:enabled').waitFor({ timeout: 10_000 });
+  await cell.locator('[data-action="run"]:enabled').waitFor();
   return cell.evaluate(async (element) => {
     const run = element.querySelector('[data-action="run"]') as HTMLButtonElement;
     const started = performance.now();
-    const outputAt = await new Promise<number>((resolve, reject) => {
+    const outputAt = await new Promise<number>((resolve) => {
       const observer = new MutationObserver(() => {
         if (!element.querySelector('.result:not(.old) .output')) return;
         observer.disconnect();
         resolve(performance.now());
       });
       observer.observe(element, { childList: true, subtree: true, attributeFilter: ['class'] });
-      setTimeout(() => reject(new Error('no output in 20 s')), 20_000);
       run.click();
     });
     return { milliseconds: outputAt - started, outputAt };

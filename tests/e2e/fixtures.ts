@@ -4,9 +4,11 @@ import { test as base, expect, type Locator, type Page } from '@playwright/test'
 import type { EditorKind } from '../../src/browser/widgets/editor/load-editor.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { chooseEditor } from './choose-editor.ts';
+import { steady } from './ready-pages.ts';
 import { skipWarmUp } from './skip-warm-up.ts';
 
-export { expect };
+export { setRunLimit, whenReady } from './ready-pages.ts';
+export { expect, steady };
 
 /** The pages of the steps, in their order, as paths below the base URL. */
 export const stepPages = bookSteps().map(({ path }) => path);
@@ -103,6 +105,7 @@ export const test = base.extend<SiteFixtures>({
   editor: ['codemirror', { option: true }],
   warmsUp: [false, { option: true }],
   reducedMotion: 'reduce',
+  browser: [({ browser }, use) => use(steady(browser)), { scope: 'worker' }],
   context: async ({ context, editor, warmsUp }, use) => {
     if (editor !== 'device') await chooseEditor(context, editor);
     if (!warmsUp) await skipWarmUp(context);

@@ -40,8 +40,8 @@ export async function doExercise(card: Locator, press: Press): Promise<void> {
   if (await section.count()) await press(section);
   await press(card.locator('.solution > summary'));
   await press(card.getByRole('button', { name: 'Use this solution' }));
-  await expect(card.locator('[data-action="reset"]')).toBeVisible({ timeout: 30_000 });
-  await expect(card.getByText('✓ solved')).toBeVisible({ timeout: 30_000 });
+  await expect(card.locator('[data-action="reset"]')).toBeVisible();
+  await expect(card.getByText('✓ solved')).toBeVisible();
 }
 
 /** Saves the reader's work with the button in `part`, and returns the path of the file. */

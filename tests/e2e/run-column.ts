@@ -29,9 +29,7 @@ export async function runWithNode3(page: Page): Promise<Locator> {
   const card = cell(page, quietNodes);
   await rewrite(card, wantNode3);
   await run(card);
-  await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-1.', {
-    timeout: 20_000,
-  });
+  await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-1.');
   return card;
 }
 

@@ -13,7 +13,6 @@ export interface OpenWorkbench {
 
 export async function openWorkbench(page: Page, name: Workbench['name']): Promise<OpenWorkbench> {
   await page.goto(`workbench/${name}/`);
-  await page.locator('#picture[data-ready]').waitFor({ state: 'attached' });
   return {
     card: page.locator('one-pod-cell'),
     closeUp: page.locator('#picture'),

@@ -39,7 +39,6 @@ test('the slow tests are exactly those that npm test leaves out', async () => {
     `vitest run --tagsFilter=slow --maxWorkers=1 ${ofEngine.join(' ')}`,
     `vitest run --tagsFilter=slow ${others.join(' ')}`,
     'playwright test --project=chromium',
-    'playwright test --project=alone',
   ]);
 });
 

@@ -17,6 +17,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/base/dom/copy-text.ts',
     'browser/base/dom/first-interaction.ts',
     'browser/base/dom/narrow.ts',
+    'browser/base/dom/opening.ts',
     'browser/base/dom/page-address.ts',
     'browser/base/dom/short-hash.ts',
     'browser/state/class/has-class.ts',

@@ -2,6 +2,7 @@
  * Runs the scripts of a page that was opened from a file, by double-click. `layouts/Page.astro` asks for it there, and
  * src/build/bundles/from-file.ts puts all that a page may need into this one ordinary script.
  */
+import { whileOpening } from '../dom/opening.ts';
 import { leadToPage } from '../dom/page-address.ts';
 import { runScript } from './book-files.ts';
 
@@ -47,7 +48,7 @@ async function open(): Promise<void> {
   tellWhatIsMissing();
   const modules = [...document.querySelectorAll<HTMLScriptElement>('script[type="module"][src]')];
   if (!modules[0] || (await runsModules(modules[0].src))) return;
-  for (const { src } of modules) void runScript(src);
+  await Promise.all(modules.map(({ src }) => runScript(src)));
 }
 
-void open();
+void whileOpening(open());

@@ -1,4 +1,5 @@
 /** `<one-pod-class>`: the instructor's view of the class, or its ranking for the projector. Without a key, it stays as the build drew it. */
+import { whileOpening } from '../../base/dom/opening.ts';
 import { render } from 'preact';
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
 import { fetchAssets } from '../../../runtime/assets.ts';
@@ -37,7 +38,7 @@ export class ClassElement extends HTMLElement {
     sendBoard(() => instructor.state.value && boardOf(instructor.contestRows, ranking.round));
     this.replaceChildren();
     render(<ClassView instructor={instructor} />, this);
-    void instructor.poll();
+    void whileOpening(instructor.poll());
   }
 
   #showBoard(): void {

@@ -1,4 +1,5 @@
 /** Ranks the room's plugins by their bills. Nothing runs until the instructor asks, and each result appears when it's ready. */
+import { runLimitMs } from '../../state/run/run-limit.ts';
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
 import {
@@ -14,7 +15,7 @@ import {
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { type Bill, meanBillOf, sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
 import { codeIn } from '../../../runtime/card-text.ts';
-import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import {
   contestCluster,
   contestClusters,
@@ -225,7 +226,7 @@ export class Ranking {
     const texts = clusters.map((text) => contestEntry(sent.text, text));
     const results = await this.#options.run(texts, {
       seed,
-      timeoutMs: Math.max(RUN_TIMEOUT_MS, tookMs),
+      timeoutMs: Math.max(runLimitMs(), tookMs),
       stop,
     });
     const bills: Bill[] = [];

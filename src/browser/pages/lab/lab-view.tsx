@@ -1,4 +1,5 @@
 /** The Lab: first what it needs to start, and then its programs and a terminal. */
+import { whileOpening } from '../../base/dom/opening.ts';
 import { render, type VNode } from 'preact';
 import { isolateByWorker, stopIsolating } from '../../widgets/offline/isolation.ts';
 import { Programs, Shell } from './bench.tsx';
@@ -7,7 +8,7 @@ import { LabSession } from './lab-session.ts';
 export function showLab(element: HTMLElement): void {
   const session = new LabSession();
   render(<LabView session={session} playground={element.dataset['playground'] ?? ''} />, element);
-  void session.checkIsolation();
+  void whileOpening(session.checkIsolation());
 }
 
 function LabView({

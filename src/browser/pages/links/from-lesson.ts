@@ -69,7 +69,7 @@ export async function bringLessonAlong(hash: string): Promise<void> {
     });
   const isUntouched = cell.text.peek() === original;
   // A program in one file may still have the book's rule, and would take the workbench's own tab away.
-  if (isUntouched && (found.tab || found.text === lesson)) return take();
+  if (isUntouched && (found.tab || found.text === lesson)) return take().then(() => cell.runs.settled());
   let words = `This is your work from the workbench. Your ${found.tab ?? program} on ${step} is different.`;
   if (isUntouched)
     words = `Your code on ${step} is a program in one file. It can run here in place of this one.`;

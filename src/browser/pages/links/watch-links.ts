@@ -1,3 +1,4 @@
+import { whileOpening } from '../../base/dom/opening.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 
@@ -19,8 +20,8 @@ export function watchLinks(): void {
       else if (opened) leaveProjector = opened;
     }
   };
-  addEventListener('hashchange', open);
-  void open();
+  addEventListener('hashchange', () => whileOpening(open()));
+  void whileOpening(open());
   watchWorkbenchLink().catch(console.warn);
 }
 
@@ -28,6 +29,7 @@ export function watchLinks(): void {
 async function watchWorkbenchLink(): Promise<void> {
   const link = document.querySelector<HTMLAnchorElement>('.to-workbench');
   if (!link) return;
-  if (!location.hash && readMarker().texts.length === 0) await whileReading();
-  await (await import('./to-workbench.ts')).connectToWorkbench(link);
+  const connect = async (): Promise<void> => (await import('./to-workbench.ts')).connectToWorkbench(link);
+  const isFirstVisit = !location.hash && readMarker().texts.length === 0;
+  await (isFirstVisit ? whileReading().then(connect) : whileOpening(connect()));
 }

@@ -1,4 +1,5 @@
 /** `<one-pod-own-mystery>`: an editor for an instructor's mystery, its mistakes, and the link that plays it. */
+import { whileOpening } from '../../base/dom/opening.ts';
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { type ComponentChildren, render } from 'preact';
@@ -15,7 +16,7 @@ export class OwnElement extends HTMLElement {
   connectedCallback(): void {
     // The build has put the example here, for readers without JavaScript.
     const own = new OwnMystery(this.querySelector('pre')?.textContent ?? '');
-    void pageWork().then((work) => own.draft.open(work));
+    void whileOpening(pageWork().then((work) => own.draft.open(work)));
     this.replaceChildren();
     render(<OwnView own={own} play={new URL(this.dataset['playUrl'] ?? '', location.href)} />, this);
   }

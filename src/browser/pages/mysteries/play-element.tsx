@@ -1,5 +1,6 @@
 /** `<one-pod-mystery>`: the text of the mystery that the page's address names, and its terminal. */
 
+import { whileOpening } from '../../base/dom/opening.ts';
 import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { site } from '../../../explain/site.ts';
@@ -24,10 +25,10 @@ export class PlayElement extends HTMLElement {
       // The skip link leads to a place on this page.
       if (address && document.getElementById(location.hash.slice(1)))
         history.replaceState(null, '', hashOf(address));
-      else void play.open(addressIn(location.hash));
+      else void whileOpening(play.open(addressIn(location.hash)));
     });
     followLesson(({ hiddenMysteries }) => play.hide(hiddenMysteries));
-    void play.open(addressIn(location.hash));
+    void whileOpening(play.open(addressIn(location.hash)));
     // A failure is reported when the reader presses Start.
     void Promise.allSettled([
       store.runtimes.sandbox.boot(new AbortController().signal),

@@ -1,4 +1,5 @@
 /** `<one-pod-playground>`: connects the tabs, and loads the YAML's editor and what the buttons do. */
+import { whileOpening } from '../../base/dom/opening.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { sessionShelf } from '../../state/run/left-cluster.ts';
@@ -24,8 +25,8 @@ export class PlaygroundElement extends HTMLElement {
     store.startWith({ firstRun: () => playgroundRun(brought) });
     store.runtimes.rememberTypes(playgroundRun(brought).program.files['cluster.ts'] ?? '', '');
     // After a reload, the map shows the cluster that the next command will talk to.
-    if (sessionShelf(location.pathname).read()) void store.open();
-    this.#start(brought).catch((error: unknown) => {
+    if (sessionShelf(location.pathname).read()) void whileOpening(store.open());
+    whileOpening(this.#start(brought)).catch((error: unknown) => {
       console.warn(error);
       this.#part('.problem').textContent = "Couldn't load the editor. Check your connection and reload.";
     });

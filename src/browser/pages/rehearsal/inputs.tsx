@@ -48,7 +48,7 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
   };
   const open = (manifest: string): void => {
     leaveLink();
-    store.open(manifest);
+    void store.open(manifest);
   };
   const isExample = rehearsalExamples.some(({ manifest }) => manifest === store.manifest.value);
   const edit = (): void => {

@@ -1,4 +1,5 @@
 /** The page: it opens a link, the manifest that this tab has kept, or else the first example. */
+import { whileOpening } from '../../base/dom/opening.ts';
 import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { worstFirst } from '../../../explain/rehearsal/report.ts';
@@ -19,10 +20,11 @@ export function startRehearsalPage(place: HTMLElement): void {
   const store = new RehearsalStore(storeOf(place).runtimes);
   const followLink = (): boolean => {
     if (!/^#rehearsal\d/.test(location.hash)) return false;
-    rehearsalIn(location.hash).then(
+    const opening = rehearsalIn(location.hash).then(
       ({ manifest, setup }) => store.open(manifest, setup),
       ({ message }: Error) => (store.problem.value = { message }),
     );
+    void whileOpening(opening);
     return true;
   };
   addEventListener('hashchange', followLink);
@@ -31,7 +33,7 @@ export function startRehearsalPage(place: HTMLElement): void {
     store.problem.value = {
       message: 'Your browser didn’t keep your manifest. Paste it under “Your own YAML”.',
     };
-  } else if (!followLink()) store.open(keptForRehearsal() || (rehearsalExamples[0]?.manifest ?? ''));
+  } else if (!followLink()) void whileOpening(store.open(keptForRehearsal() || (rehearsalExamples[0]?.manifest ?? '')));
   place.replaceChildren();
   render(
     <RehearsalPage store={store} root={new URL(place.dataset['rootUrl'] ?? '', document.baseURI).href} />,

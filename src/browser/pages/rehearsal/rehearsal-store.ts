@@ -57,10 +57,10 @@ export class RehearsalStore {
     this.#runtimes = runtimes;
   }
 
-  open(manifest: string, setup = this.setup.peek()): void {
+  open(manifest: string, setup = this.setup.peek()): Promise<void> {
     this.earlier.value = [];
     this.pickedKey.value = this.pickedEvent.value = undefined;
-    void this.run(manifest, setup);
+    return this.run(manifest, setup);
   }
 
   /** Stays with the workload and the event on the screen, so that the reader sees what the change does to them. */

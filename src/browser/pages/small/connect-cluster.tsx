@@ -1,4 +1,5 @@
 /** Connects the card of "Your cluster" to the log, the challenges and the download. */
+import { whileOpening } from '../../base/dom/opening.ts';
 import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { whileReading } from '../../base/dom/first-interaction.ts';
@@ -27,10 +28,10 @@ export function connectCluster(): void {
   connectSides();
   connectTyping();
   followKeyboard();
-  void loadViews(card, element);
+  const views = loadViews(card, element);
   part('#picture').setAttribute('data-ready', '');
   // A first visit has no answers to wait for.
-  if (pageProgress().marker.peek().texts.length > 0) void cell.keep();
+  if (pageProgress().marker.peek().texts.length > 0) void whileOpening(Promise.all([cell.keep(), views]).then(() => cell.runs.settled()));
   void whileReading()
     .then(() => cell.keep())
     .then(() => warmProgram(cell))

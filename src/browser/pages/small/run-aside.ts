@@ -1,14 +1,9 @@
 /** Runs the reader's cluster on commands of ours, and leaves the page's own run alone. */
 
+import { runLimitMs } from '../../state/run/run-limit.ts';
 import { storeLogIn } from '../../../../content/cells/small/driver/check.ts';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
-import {
-  type CellError,
-  type CellRuntime,
-  type Output,
-  type Program,
-  RUN_TIMEOUT_MS,
-} from '../../../runtime/protocol.ts';
+import type { CellError, CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
 
 export interface LogOrError {
   readonly log: StoreLog | undefined;
@@ -24,7 +19,7 @@ export async function runAside(sandbox: CellRuntime, program: Program): Promise<
   const outputs: Output[] = [];
   const run = sandbox.run(program, {
     // No button offers more time for these runs.
-    timeoutMs: 2 * RUN_TIMEOUT_MS,
+    timeoutMs: 2 * runLimitMs(),
     reusesWorker: true,
     onMessage: (message) => message.type === 'output' && outputs.push(message.output),
   });

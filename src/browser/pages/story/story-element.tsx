@@ -2,6 +2,7 @@
  * `<one-pod-story>`: the title page. The build has written the general text, and the plain Pod's story into it.
  * This element draws the parts that depend on the run, and connects scrolling, keys, dropped files and links.
  */
+import { whileOpening } from '../../base/dom/opening.ts';
 import { computed, effect } from '@preact/signals';
 import { type ComponentChild, render } from 'preact';
 import type { Story } from '../../../explain/story/story.ts';
@@ -74,8 +75,8 @@ export class StoryElement extends HTMLElement {
     );
     this.#listen(page, signal);
     repeatInput();
-    openDrafts(page).catch(console.warn);
-    void openLink(page);
+    whileOpening(openDrafts(page)).catch(console.warn);
+    void whileOpening(openLink(page));
   }
 
   disconnectedCallback(): void {
@@ -113,7 +114,7 @@ export class StoryElement extends HTMLElement {
       { signal },
     );
     addEventListener('keydown', (event) => this.#onKey(page, event), { signal });
-    addEventListener('hashchange', () => openLink(page), { signal });
+    addEventListener('hashchange', () => whileOpening(openLink(page)), { signal });
   }
 
   /** Enter runs the command from anywhere on the first screen, and the arrow keys turn scenes. */

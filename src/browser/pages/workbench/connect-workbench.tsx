@@ -1,4 +1,5 @@
 /** Adapts a workbench's card. The card has the code and buttons, and its results are in views of their own. */
+import { whileOpening } from '../../base/dom/opening.ts';
 import type { VNode } from 'preact';
 import { CardButtons, CardText } from '../../widgets/cell/card.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
@@ -27,7 +28,7 @@ export function connectWorkbench(): void {
   customElements.define('one-pod-cell', CellElement);
   connectSides();
   connectTyping();
-  void cell.load('the results', async () => (await import('./connect-results.tsx')).connectResults(element));
+  void whileOpening(cell.load('the results', async () => (await import('./connect-results.tsx')).connectResults(element)));
 }
 
 interface Props {

@@ -1,6 +1,7 @@
 /** Lists everything that the reader has written, and saves it to a file, opens a file, or deletes it all. */
+import { whileOpening } from '../../base/dom/opening.ts';
 import { render, type VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { countOfKind } from '../../../explain/progress-keys.ts';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
@@ -33,8 +34,8 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
     }
   };
 
-  useEffect(() => {
-    void pageWork().then(async (work) => {
+  useLayoutEffect(() => {
+    const listing = pageWork().then(async (work) => {
       const saved = await exportWork(work);
       const isEmpty = saved.revisions.length + saved.solved.length === 0;
       setContents(saved);
@@ -44,6 +45,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
           (work.trouble ?? (isEmpty && !hasStoragePerPage() ? 'You haven’t changed any programs yet.' : '')),
       );
     });
+    void whileOpening(listing);
   }, []);
 
   const open = async ({ currentTarget: input }: { currentTarget: HTMLInputElement }): Promise<void> => {

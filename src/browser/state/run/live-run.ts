@@ -1,4 +1,5 @@
 /** One run and the realm that it lives in. It turns the realm's messages into a `PageRun`, and remembers each command. */
+import { runLimitMs } from './run-limit.ts';
 import { type Signal, signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
 import {
@@ -9,7 +10,6 @@ import {
   type Output,
   PATIENCE_MS,
   type Pace,
-  RUN_TIMEOUT_MS,
   type RunMessage,
   type RunningProgram,
 } from '../../../runtime/protocol.ts';
@@ -65,7 +65,7 @@ export class LiveRun {
     this.state = signal({ ...request, ...nothingYet, id, status: 'pending', clusters: 0, typed, stretches });
     const commands = stretches.flatMap((stretch) => stretch.commands).length;
     this.realm = runtime.run(request.program, {
-      timeoutMs: ((fork ? PROGRAMS_IN_FORK : 1) + commands) * (request.timeoutMs ?? RUN_TIMEOUT_MS),
+      timeoutMs: ((fork ? PROGRAMS_IN_FORK : 1) + commands) * (request.timeoutMs ?? runLimitMs()),
       // The page's own runs have no Stop button.
       patienceMs: request.trigger === 'page' ? 0 : PATIENCE_MS,
       onProgress: request.onProgress,

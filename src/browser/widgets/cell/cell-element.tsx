@@ -2,6 +2,7 @@
  * `<one-pod-cell>`: a program in the page. The build writes its code and output (components/Cell.astro). This element
  * creates its `Cell`, and replaces the still card with a live one.
  */
+import { whileOpening } from '../../base/dom/opening.ts';
 import { computed, effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { joinFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
@@ -60,7 +61,7 @@ export class CellElement extends HTMLElement {
     cell.runs.isSolved.value = source.key in solved;
     // Under More, the reader wouldn't find their own work.
     if (texts.includes(source.key)) reveal(this);
-    const restoring = texts.includes(source.key) && restore(cell);
+    const restoring = texts.includes(source.key) && whileOpening(restore(cell));
     void Promise.allSettled([restoring, whileReading()]).then(() =>
       Promise.allSettled([warmCell(cell), loadResultView()]),
     );

@@ -73,6 +73,7 @@ export class Runs {
   readonly #extensions: Extensions;
   readonly #run: (options: RunOptions) => Promise<void>;
   #underWay: Promise<void> | undefined;
+  #rerun: Promise<unknown> | undefined;
   #turn = 0;
   #lastRunMs = Number.POSITIVE_INFINITY;
   #pause: ReturnType<typeof setTimeout> | undefined;
@@ -109,10 +110,19 @@ export class Runs {
     if (this.#draft.origin.peek().waitsForRun) return;
     const pauseMs =
       this.#extensions.get('pauseMs') ?? (this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS);
-    this.#pause = setTimeout(() => void this.start({ trigger: 'typing' }), pauseMs);
+    this.#rerun = new Promise((resolve) => {
+      const pause = setTimeout(() => resolve(this.#pause === pause && this.start({ trigger: 'typing' })), pauseMs);
+      this.#pause = pause;
+    });
   }
 
   cancelRerun(): void {
-    clearTimeout(this.#pause);
+    this.#pause = undefined;
+  }
+
+  /** Resolves when the run that the last edit asked for has ended, or the run that took its place. */
+  async settled(): Promise<void> {
+    await this.#rerun;
+    await this.#underWay;
   }
 }

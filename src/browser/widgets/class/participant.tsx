@@ -1,4 +1,5 @@
 /** What a participant sees of a class: the invitation, handouts, and a line in the footer. It only loads if there's a class. */
+import { whileOpening } from '../../base/dom/opening.ts';
 import '../../base/dom/way-out-dialog.css';
 import './participant.css';
 import type { VNode } from 'preact';
@@ -49,7 +50,7 @@ export async function takePart(): Promise<void> {
     const practice = cell.source.key === CONTEST_CELL ? showOwnBills(cell, ownRun) : undefined;
     cell.extensions.add({ classButtons: <ParticipantButtons {...{ cell, ownRun, practice, membership }} /> });
   }
-  addEventListener('hashchange', () => void openLinkedHandout(cards));
+  addEventListener('hashchange', () => whileOpening(openLinkedHandout(cards)));
   await openLinkedHandout(cards);
 }
 

@@ -1,4 +1,5 @@
 /** Loads what only some readers need: the marks of their progress, their class, and the way to work on another port. */
+import { whileOpening } from '../../base/dom/opening.ts';
 import { hasClass } from '../../state/class/has-class.ts';
 import { otherPort } from '../../state/saved-work/other-port.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
@@ -8,7 +9,7 @@ pageProgress().marker.subscribe(({ read, solved }) => {
   if (read.length + Object.keys(solved).length > 0) import('./mark-steps.ts').catch(() => {});
 });
 
-if (hasClass()) void import('../class/participant.tsx').then(({ takePart }) => takePart());
+if (hasClass()) void whileOpening(import('../class/participant.tsx').then(({ takePart }) => takePart()));
 
 const port = otherPort();
 if (port) void import('./other-port-notice.tsx').then(({ showWhereWorkIs }) => showWhereWorkIs(port));

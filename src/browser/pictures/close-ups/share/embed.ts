@@ -1,4 +1,5 @@
 /** A close-up alone in a frame of someone else's page. It runs the book's program in a sandbox, and stores nothing. */
+import { whileOpening } from '../../../base/dom/opening.ts';
 import { signal } from '@preact/signals';
 import { fetchAssets } from '../../../../runtime/assets.ts';
 import { programOfText } from '../../../../runtime/card-text.ts';
@@ -46,7 +47,7 @@ export function startEmbed(
   figure.addEventListener('pointerover', () => store.runtimes.warm().catch(() => {}), { once: true });
   const readFragment = (): void => {
     code = programOf(location.hash);
-    void state.set(settingsIn(code, closeUp.settings)).then(playback.finish);
+    void whileOpening(state.set(settingsIn(code, closeUp.settings)).then(playback.finish));
   };
   addEventListener('hashchange', readFragment);
   if (location.hash) readFragment();
