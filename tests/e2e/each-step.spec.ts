@@ -1,68 +1,75 @@
 /**
- * What holds on every step's page. Loading a step and its engine takes longer than most checks, so the checks share two
- * visits, and a failure names its check. Add a check for all steps to one of these visits.
+ * What holds on every step's page. Loading a step and its engine takes longer than most checks, so the checks share one
+ * visit, and a failure names its check.
  */
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { type BookStep, bookSteps } from '../../src/build/book/steps.ts';
-import { cell, outputOf, runBy } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
+import { isSoak } from '../soak.ts';
+import { cell, editorOf, outputOf, run, runBy } from './cell-card.ts';
 import { closeUpOf, enlarge, expectWhole, liveCloseUp, setControl } from './close-up-controls.ts';
 import { countRounds, runCell } from './downloaded.ts';
-import { asReader, expect, overflow, phone, test } from './fixtures.ts';
+import { expect, overflow, phone, test } from './fixtures.ts';
 import { readStep } from './read-step.ts';
 import { answerOf } from './run-column.ts';
-import { look } from './screen.ts';
+import { atEachWidth, laptop, readLines } from './screen.ts';
 import { expectSteadyOnPhone } from './steady-page.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 import { wheelThrough } from './wheel-through.ts';
 import { expectTidyWrapping } from './wrapped-code.ts';
 
-const laptop = { width: 1280, height: 720 };
-
-// A picture then waits at its start, and cuts to the end of each new run.
-test.use({ ...asReader, viewport: laptop, reducedMotion: 'reduce' });
+/** These steps have different kinds of card and picture, so they get every check. In a soak, all steps do. */
+const THOROUGH = ['mutating-admission', 'image-pull', 'deleting'];
 
 for (const step of bookSteps())
-  test.describe(`step ${step.number} (${step.name})`, () => {
-    test('is read on a phone and on a laptop', async ({ page }) => {
-      await page.emulateMedia({ reducedMotion: 'no-preference' });
-      await test.step('nothing is cut off, nothing moves, and no other host is asked', () =>
-        expectSteadyOnPhone(page, step.path));
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      await test.step('the whole picture is in the smallest window with two columns', async () => {
-        await page.setViewportSize({ width: 1024, height: 640 });
-        await expectWhole(await liveCloseUp(page));
-      });
-      await test.step('the first screen has at most 20 controls', () => expectFewControls(page, step));
-      await expectWheelToMissNothing(page, { width: 1920, height: 1080 });
-      await expectWheelToMissNothing(page, { width: 1440, height: 900 });
-      await expectWheelToMissNothing(page, { width: 1366, height: 768 });
-      await expectPicturesFollowText(page, { width: 1366, height: 768 });
-      await expectPicturesFollowText(page, { width: 390, height: 664 });
+  test(`step ${step.number} (${step.name}) is read, run and changed`, async ({ page }) => {
+    const isThorough = isSoak || THOROUGH.includes(step.name);
+    await page.addInitScript(countRounds);
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await test.step('nothing is cut off, nothing moves, and no other host is asked', () =>
+      expectSteadyOnPhone(page, step.path));
+    // A picture then waits at its start, and cuts to the end of each new run.
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await test.step('on a phone, no text overlaps, and the code wraps between its words', async () => {
       await page.setViewportSize(phone);
-      await test.step('the code wraps between its words', () => expectTidyWrapping(page));
+      await readLines(page);
+      await expectTidyWrapping(page);
     });
+    await page.setViewportSize({ width: 1024, height: 640 });
+    await test.step('at most three rounds of requests come before the first run', () =>
+      expectFewRounds(page, step));
+    await test.step('the whole picture is in the smallest window with two columns', async () => {
+      await scrollToTop(page);
+      await expectWhole(await liveCloseUp(page));
+    });
+    await test.step('the first screen has at most 20 controls', () => expectFewControls(page, step));
 
-    test('is run and changed', async ({ page }) => {
-      await chooseEditor(page, 'codemirror');
-      await test.step('at most three rounds of requests come before the first run', () =>
-        expectFewRounds(page, step));
-      await test.step('after Run, the suggested change and a command, the controls, the whole picture and the newest output are on the screen', () =>
-        expectResultsInView(page, step));
-      if (step.name in solutions)
-        await test.step('after Reset, a control changes the picture, which fits a desktop and a phone', () =>
-          expectControlToWork(page, step));
-    });
+    if (isSoak) await atEachWidth(page, () => readLines(page));
+    if (isSoak) await expectWheelToMissNothing(page, { width: 1440, height: 900 });
+    if (isThorough) await expectWheelToMissNothing(page, { width: 1920, height: 1080 });
+    await expectWheelToMissNothing(page, { width: 1366, height: 768 });
+    await expectPicturesFollowText(page, { width: 1366, height: 768 });
+    if (isThorough) await expectPicturesFollowText(page, { width: 390, height: 664 });
+
+    await page.setViewportSize(laptop);
+    if (isThorough) await test.step('“Edit the code” opens the editor, and Run keeps the picture', () => expectEditor(page, step));
+    await test.step('after the suggested change, the controls, the whole picture and the answer are on the screen', () =>
+      expectAnswerInView(page, step));
+    if (!isThorough) return;
+    await test.step('a command’s answer is on the screen', () => expectCommandInView(page));
+    if (step.name in solutions)
+      await test.step('after Reset, a control changes the picture, which fits a desktop and a phone', () =>
+        expectControlToWork(page, step));
   });
+
+const scrollToTop = (page: Page): Promise<void> => page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
 
 async function expectFewControls(page: Page, { number }: BookStep): Promise<void> {
   await page.setViewportSize(laptop);
   await expectWhole(await liveCloseUp(page));
-  // If the picture was live during the scroll through the page, “Try it” has brought its controls.
-  const hide = page.getByRole('button', { name: 'Hide controls' });
-  if (await hide.isVisible()) await hide.click();
+  await readLines(page);
+  await expect(page.getByRole('link', { name: 'Edit the code' })).toBeInViewport({ ratio: 1 });
   // The steps with a reader's plugin or hook also count the links in their sentences.
   const links = [7, 9, 13, 14].includes(number) ? 'a[href]' : 'a[href]:not(p:not(.close-up *) a)';
   const controls = await page.locator(`${links}, button, input, select, summary, textarea`).evaluateAll(
@@ -84,46 +91,48 @@ const expectWheelToMissNothing = (page: Page, size: typeof laptop): Promise<void
 const expectPicturesFollowText = (page: Page, size: typeof laptop): Promise<void> =>
   test.step(`${size.width} px: each paragraph, what-if and the ending has its picture`, async () => {
     await page.setViewportSize(size);
-    await liveCloseUp(page);
     expect.soft(await page.evaluate(readStep)).toEqual([]);
   });
 
-async function expectResultsInView(page: Page, { name }: BookStep): Promise<void> {
-  await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
+async function expectEditor(page: Page, { name }: BookStep): Promise<void> {
+  await scrollToTop(page);
   const closeUp = await liveCloseUp(page);
   await expect(closeUp.locator('.close-up-name')).toHaveAttribute('data-book');
   const card = cell(page, `steps/${name}.ts`);
-  const toCode = page.getByRole('link', { name: 'Edit the code' });
-  await expect(toCode).toBeInViewport({ ratio: 1 });
-  await toCode.click();
-  await expect(card.locator('.cm-editor, .monaco-editor').first()).toBeInViewport();
+  await page.getByRole('link', { name: 'Edit the code' }).click();
+  await expect(editorOf(card)).toBeInViewport();
+  await run(card);
+  await expect(closeUp.locator('.close-up-name p')).toHaveText('');
+  await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
+}
+
+async function expectAnswerInView(page: Page, { name }: BookStep): Promise<void> {
+  const closeUp = await closeUpOf(page);
+  const card = cell(page, `steps/${name}.ts`);
   const controls = await closeUp.locator('[data-setting]').count();
-  for (const button of ['Run', 'Make this change']) {
-    await runBy(card, () => card.getByRole('button', { name: button, exact: true }).click());
-    await expect(closeUp.locator('.close-up-name p')).toHaveText(
-      button === 'Run' ? '' : 'Showing your changes.',
-    );
-    await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
-    await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
-  }
+  await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).click());
+  await expect(closeUp.locator('.close-up-name p')).toHaveText('Showing your changes.');
+  await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
+  await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
   await expect(card.getByRole('button', { name: 'Make this change' })).toBeHidden();
   await expect(card.locator('.task-bar')).toContainText('Warm-up, done');
   await expect(answerOf(page)).toContainText('With your change');
   await expect(answerOf(page)).toBeInViewport({ ratio: 0.99 });
   await expect(outputOf(card)).toBeInViewport();
   await expectWhole(closeUp);
+  await readLines(page);
+}
 
+async function expectCommandInView(page: Page): Promise<void> {
   await kubectl(page, 'get pods -o wide');
   await expect(lastAnswer(page)).toHaveAttribute('data-exit-code');
   // A wide table scrolls sideways, so it's enough that its start is there.
   await expect(lastAnswer(page)).toBeInViewport();
-  expect((await look(page)).overlaps).toEqual([]);
-  await expectWhole(closeUp);
+  await expectWhole(await liveCloseUp(page));
+  await atEachWidth(page, () => readLines(page));
 }
 
-async function expectFewRounds(page: Page, { name, path }: BookStep): Promise<void> {
-  await page.addInitScript(countRounds);
-  await page.goto(path);
+async function expectFewRounds(page: Page, { name }: BookStep): Promise<void> {
   await runCell(page, `steps/${name}.ts`);
   const requests = await page.evaluate(() => window.engineRequests);
   // The rest of the engine comes after the run, for reading offline.

@@ -1,15 +1,33 @@
 /** A reader goes from the title page through both parts to the mysteries, and does the exercises on the way. */
 import { exercisesOf } from '../../src/build/book/exercises.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
-import { soakUnless } from '../soak.ts';
+import { isSoak, soakUnless } from '../soak.ts';
 import { cell } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
-import { asReader, desktop, expect, overflow, phone, readersWay, test } from './fixtures.ts';
+import { desktop, expect, overflow, phone, readersWay, test } from './fixtures.ts';
 import { byKeyboard, byMouse, doExercise } from './hands.ts';
 
-test.use(asReader);
+const NEXT = ':is(main, [data-fills-window] .bar) a[rel="next"]';
 
-const steps = bookSteps();
+test('every page’s Next leads to the page after it', async ({ page, baseURL }) => {
+  await page.goto('about/');
+  const addresses = [...readersWay, 'mysteries/'].map((path) => new URL(path, baseURL).href);
+  const nextOfEach = await page.evaluate(
+    ([all, selector]) =>
+      Promise.all(
+        all.map(async (address) => {
+          const html = new DOMParser().parseFromString(await (await fetch(address)).text(), 'text/html');
+          return new URL([...html.querySelectorAll(selector)].at(-1)?.getAttribute('href') ?? '', address).href;
+        }),
+      ),
+    [addresses.slice(0, -1), NEXT] as const,
+  );
+  expect(nextOfEach).toEqual(addresses.slice(1));
+});
+
+/** Outside a soak, the reader jumps from the first step to the last. each-step.spec.ts visits the others. */
+const steps = bookSteps().filter((_, at, { length }) => isSoak || at === 0 || at === length - 1);
+const [first = 0, last = 0] = steps.map(({ path }) => readersWay.indexOf(path));
+const isSkipped = (at: number): boolean => !isSoak && at > first && at < last;
 const all = exercisesOf({ steps });
 
 const ways = [
@@ -23,17 +41,16 @@ for (const [index, [name, viewport, press]] of ways.entries())
   test(`${name}: from the title page to the mysteries`, soakUnless(index === 0), async ({ page }) => {
     // Each reader does other exercises. tests/content/exercises.test.ts checks every answer.
     const exercises = all.filter((_, at) => at % 8 === index);
-    test.setTimeout(900_000);
-    await chooseEditor(page, 'codemirror');
+    if (isSoak) test.setTimeout(900_000);
     await page.setViewportSize(viewport);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('');
     await press(page.locator('main a[href*="0-prologue"]').first());
     await page.waitForURL('0-prologue/');
-    const next = page.locator(':is(main, [data-fills-window] .bar) a[rel="next"]').last();
-    for (const path of readersWay.slice(1)) {
+    const next = page.locator(NEXT).last();
+    for (const [at, path] of readersWay.entries()) {
+      if (at === 0 || isSkipped(at)) continue;
       const number = steps.find((step) => step.path === path)?.number;
-      await press(next);
+      await (isSkipped(at - 1) ? page.goto(path) : press(next));
       await page.waitForURL(path);
       for (const exercise of exercises.filter(({ step }) => step === number))
         await test.step(exercise.cell, () => doExercise(cell(page, exercise.cell), press));

@@ -3,13 +3,13 @@
 /** It runs in the page, in any browser, so everything that it uses is inside it. */
 export async function readStep(): Promise<string[]> {
   const faults: string[] = [];
+  const earlierRun = document.store?.latest.peek()?.id;
   const one = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
   const textOf = (selector: string): string => one(selector).textContent.trim();
   const frame = (): Promise<unknown> => new Promise(requestAnimationFrame);
   const expect = async (what: string, actual: () => unknown, wanted: unknown): Promise<void> => {
-    // A move between two stops takes up to two seconds.
-    for (const end = performance.now() + 6_000; actual() !== wanted && performance.now() < end; )
-      await frame();
+    // Counting frames gives a busy machine more time. A move between two stops takes up to 120.
+    for (let frames = 0; actual() !== wanted && frames < 600; frames++) await frame();
     if (actual() !== wanted) faults.push(`${what}: ${actual()}, instead of ${wanted}`);
   };
   const isInView = (element: Element, owner = element): boolean => {
@@ -68,6 +68,6 @@ export async function readStep(): Promise<string[]> {
     () => JSON.parse(localStorage.getItem('one-pod.kept') ?? '{}').texts?.length ?? 0,
     0,
   );
-  await expect('The run that reading started', () => document.store?.latest.peek()?.title, undefined);
+  await expect('The run that reading started', () => document.store?.latest.peek()?.id, earlierRun);
   return faults;
 }

@@ -1,5 +1,7 @@
 /** Looks at the window as a reader does: at what's really drawn at each place, whatever the DOM calls visible. */
 import type { Locator, Page } from '@playwright/test';
+import { isSoak } from '../soak.ts';
+import { expect, test } from './fixtures.ts';
 
 export interface Sight {
   /** Pairs of words that are drawn over each other. */
@@ -19,6 +21,26 @@ export async function look(page: Page, part: Locator = page.locator('body')): Pr
     await new Promise(requestAnimationFrame);
   });
   return part.evaluate(lookInPage);
+}
+
+/** Fails if the window has text that can't be read. Returns the lines of the part that can. */
+export async function readLines(page: Page, part?: Locator): Promise<readonly string[]> {
+  let sight: Sight | undefined;
+  await expect.poll(async () => (sight = await look(page, part))).toMatchObject({ overlaps: [], broken: [] });
+  return sight?.readable ?? [];
+}
+
+export const laptop = { width: 1280, height: 720 };
+const windows = [{ width: 390, height: 844 }, laptop];
+const moreWindows = [{ width: 1024, height: 768 }, { width: 1440, height: 900 }];
+
+/** Makes a check on a phone, and then on a laptop. A soak first tries two more widths. */
+export async function atEachWidth(page: Page, check: () => Promise<unknown>): Promise<void> {
+  for (const size of isSoak ? [...moreWindows, ...windows] : windows)
+    await test.step(`${size.width} px`, async () => {
+      await page.setViewportSize(size);
+      await check();
+    });
 }
 
 /** It runs in the page, so everything that it uses is inside it. */

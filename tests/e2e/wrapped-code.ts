@@ -65,16 +65,14 @@ const wrappedRows = (blocks: Locator): Promise<string[]> =>
       .filter((text) => /\S {2,}\S/.test(text)),
   );
 
-/** Unfolds the whole page. No word of its code may break, no line may lose its indent, and no table may wrap. */
+/** With the whole page unfolded, no word of its code may break, no line may lose its indent, and no table may wrap. */
 export async function expectTidyWrapping(page: Page): Promise<void> {
-  await page.locator('main details, [data-folded]').evaluateAll((closed) => {
-    for (const element of closed) {
-      element.setAttribute('open', '');
-      element.removeAttribute('data-folded');
-    }
-  });
+  const closed = await page.evaluateHandle(() => [...document.querySelectorAll('main details:not([open])')]);
+  const toggle = () => closed.evaluate((folds) => folds.map((fold) => fold.toggleAttribute('open')));
+  await toggle();
   const tables = page.locator('main pre:is([data-language="text"], [data-language="plaintext"])');
   expect.soft(await brokenWords(page.locator('main code'))).toEqual([]);
   expect.soft(await linesThatLoseTheirIndent(page.locator('main pre'))).toEqual([]);
   expect.soft(await wrappedRows(tables)).toEqual([]);
+  await toggle();
 }
