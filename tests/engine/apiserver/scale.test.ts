@@ -1,5 +1,6 @@
 /** The subresource `scale`, as pkg/registry/apps/deployment/storage of 1.36.4 has it. */
 import { expect, test } from 'vitest';
+import { Cluster } from '#engine';
 import type { ApiStatus } from '../../../src/engine/api/status.ts';
 import { jsonPatch, merge, testServer } from './server.ts';
 import { smallObjects } from './small-objects.ts';
@@ -57,4 +58,39 @@ test('a scale has a table of its own, and no POST', async () => {
     expect(body).toMatchObject({ kind: 'Table', rows: [{ cells: ['x', 1, 0, expect.any(String)] }] });
     expect((await send('POST', `${path}/x/scale`, {})).status).toBe(405);
   });
+});
+
+const RULES = `[{apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: [deployments, deployments/scale]}]`;
+const guard = (kind: string): string =>
+  `---\napiVersion: admissionregistration.k8s.io/v1\nkind: ${kind}\nmetadata: {name: guard}`;
+const webhook = (kind: string, selector: string): string => `${guard(`${kind}WebhookConfiguration`)}
+webhooks:
+  - name: guard.example.com
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    clientConfig: {service: {namespace: default, name: missing}}
+    objectSelector: ${selector}
+    rules: ${RULES}`;
+const policy = (own: string, ofBinding: string): string => `${guard('ValidatingAdmissionPolicy')}
+spec: {matchConstraints: {objectSelector: ${own}, resourceRules: ${RULES}}, validations: [{expression: 'false'}]}
+${guard('ValidatingAdmissionPolicyBinding')}
+spec: {policyName: guard, validationActions: [Deny], matchResources: {objectSelector: ${ofBinding}}}`;
+const WITH_LABEL = '{matchLabels: {app: shop}}';
+const WITHOUT_LABEL = '{matchExpressions: [{key: app, operator: DoesNotExist}]}';
+
+test.each([
+  ['a validating webhook', webhook('Validating', WITH_LABEL), { annotate: 1, scale: 0 }],
+  ['a mutating webhook', webhook('Mutating', WITH_LABEL), { annotate: 1, scale: 0 }],
+  ['a policy', policy(WITH_LABEL, '{}'), { annotate: 1, scale: 0 }],
+  ['a binding', policy('{}', WITH_LABEL), { annotate: 1, scale: 0 }],
+  ['a webhook that exempts the workload', webhook('Validating', WITHOUT_LABEL), { annotate: 0, scale: 1 }],
+])('the objectSelector of %s sees a Scale without labels', async (_, stdin, exitCodes) => {
+  const cluster = new Cluster({ nodes: 1 });
+  await cluster.kubectl('create deployment shop --image=nginx --replicas=0');
+  await cluster.kubectl('create -f -', { stdin });
+  await cluster.sleep('3s');
+  expect({
+    annotate: (await cluster.kubectl('annotate deployment shop note=hello')).exitCode,
+    scale: (await cluster.kubectl('scale deployment shop --replicas=3')).exitCode,
+  }).toEqual(exitCodes);
 });

@@ -6,6 +6,7 @@
 import type { LabelSelector, Namespace } from '../../api/generated/core-v1.ts';
 import { labelSelector } from '../../api/selectors.ts';
 import type { AdmissionAttributes, AdmissionContext } from '../../plugin-api/admission/admission.ts';
+import { askedScales } from '../endpoints/scale-of.ts';
 import type { HookRule } from './hooks.ts';
 
 export interface Selectors {
@@ -21,12 +22,14 @@ export function isSelected(
 ): boolean {
   if (objectSelector) {
     const selector = labelSelector(objectSelector);
-    const { object, oldObject } = attributes;
-    if (
-      !selector.empty &&
-      ![object, oldObject].some((each) => each?.metadata && selector.matches(each.metadata.labels ?? {}))
-    )
-      return false;
+    const { object, oldObject, subresource } = attributes;
+    const matches = (each: typeof object): boolean => {
+      if (!each?.metadata) return false;
+      // A Scale doesn't have its workload's labels. It only has labels if the request sent some.
+      const shown = subresource === 'scale' ? askedScales.get(each) : each;
+      return selector.matches(shown?.metadata.labels);
+    };
+    if (!selector.empty && ![object, oldObject].some(matches)) return false;
   }
   if (!namespaceSelector) return true;
   const isNamespace = attributes.resource.resource === 'namespaces';
@@ -72,7 +75,10 @@ export function traceSkip(
   if (!isFromPerson(attributes, context)) return;
   let reason = `rules don't cover this ${operation} of ${resource.resource}${subresource && `/${subresource}`}`;
   if (!isSelected({ objectSelector }, attributes, context))
-    reason = "objectSelector doesn't match this object's labels";
+    reason =
+      subresource === 'scale'
+        ? "objectSelector doesn't match, because a Scale doesn't have its workload's labels"
+        : "objectSelector doesn't match this object's labels";
   if (!isSelected({ namespaceSelector }, attributes, context))
     reason = `namespaceSelector leaves out ${namespace || attributes.name}`;
   context.emit('admission.skipped', { name, reason: `${whose} ${reason}.` });
