@@ -268,3 +268,27 @@ test("a probe that goes to the address of a Pod's earlier sandbox times out", as
     containerStatuses: [{ ready: true }],
   });
 });
+
+const rareProbe = { httpGet: { path: '/', port: 80 }, initialDelaySeconds: 15, periodSeconds: 600 };
+
+test('a regular sync probes a container before its period is over, until the container is ready', async () => {
+  const cluster = await created(pod({ readinessProbe: rareProbe }));
+  await cluster.sleep('60s');
+  expect(status(cluster)?.ready).toBe(false);
+  await cluster.sleep('35s');
+  expect(status(cluster)?.ready).toBe(true);
+  const syncs = cluster.trace.ofKind('sync.started').length;
+  await cluster.sleep('100s');
+  expect(cluster.trace.ofKind('sync.started')).toHaveLength(syncs);
+});
+
+test('regular syncs go on while a sidecar isn’t ready', async () => {
+  const readinessProbe = { ...rareProbe, initialDelaySeconds: 100 };
+  const initContainers = [{ name: 'proxy', image: 'nginx', restartPolicy: 'Always', readinessProbe }];
+  const cluster = await created(pod({ image: 'busybox', command: ['sleep', '1d'] }, { initContainers }));
+  const isReady = () => cluster.pod('web')?.status.initContainerStatuses?.[0]?.ready;
+  await cluster.sleep('120s');
+  expect(isReady()).toBe(false);
+  await cluster.sleep('70s');
+  expect(isReady()).toBe(true);
+});

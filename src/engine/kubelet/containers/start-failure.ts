@@ -118,7 +118,7 @@ export class StartFailures {
 }
 
 /** Adds jitter to a wait, and rounds it up to the sync loop's next tick. */
-export function retryDelay({ sim, random }: WorkerContext, wait: number): Micros {
+export function retryDelay({ sim, random }: Pick<WorkerContext, 'sim' | 'random'>, wait: number): Micros {
   const due = sim.now + wait + random.below(Math.floor(wait / 2) + 1);
   return micros(Math.ceil(due / TICK_MICROS) * TICK_MICROS - sim.now);
 }

@@ -6,7 +6,9 @@
 import type { ContainerStatus, PodStatus, Probe } from '../../api/generated/core-v1.ts';
 import { type DeepReadonly, objectKey } from '../../api/object.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import type { Cancel } from '../../sim/simulation.ts';
 import { micros, seconds } from '../../sim/time.ts';
+import { retryDelay } from '../containers/start-failure.ts';
 import { isTerminal, statusOf } from '../status/pod-status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { type ProbeResult, type ProbeTarget, runProbe } from './probe.ts';
@@ -17,6 +19,9 @@ export type ProbeKind = 'startup' | 'readiness' | 'liveness';
 const titles = { startup: 'Startup', readiness: 'Readiness', liveness: 'Liveness' };
 /** The result that each kind of probe has before it first runs. */
 const initial = { startup: undefined, readiness: false, liveness: true };
+
+/** The kubelet's `syncFrequency`. */
+const SYNC_MICROS = seconds(60);
 
 const CANCELED: ProbeResult = {
   result: 'unknown',
@@ -33,6 +38,8 @@ export interface Probed {
   isCanceled(): boolean;
   /** A result that counts has changed. */
   changed(container: string, kind: ProbeKind, passes: boolean): void;
+  /** Cancels the Pod's next regular sync. */
+  cancelSync?: Cancel;
 }
 
 export class ProbeWorker {
@@ -65,10 +72,33 @@ export class ProbeWorker {
     context.sim.spawn(name, () => this.#run());
   }
 
-  /** Probes right away, and counts the period from there. */
-  trigger(): void {
+  /** A sync has found that the container isn't ready. Probes right away, and counts the period from there. */
+  notReady(skipsProbe: boolean): void {
+    this.#syncLater();
+    if (skipsProbe) return;
     if (this.#wake) this.#wake();
     else this.#triggered = true;
+  }
+
+  /**
+   * A real kubelet syncs every Pod 60 to 90 seconds after its last sync. This one only does so while a
+   * container waits for its readiness probe. Source: pkg/kubelet/pod_workers.go (`completeWork`).
+   */
+  #syncLater(): void {
+    const { sim, name, statuses, updates } = this.#context;
+    const { cause } = sim;
+    const pod = this.#probed.pod();
+    const delay = retryDelay({ sim, random: sim.random(`${name} regular syncs`) }, SYNC_MICROS);
+    this.#probed.cancelSync?.();
+    this.#probed.cancelSync = sim.after(delay, () => {
+      if (this.#probed.over(this.container, this.kind)) return;
+      const status = statusOf(statuses.get(pod), this.container.name);
+      if (!status?.started || status.ready) return;
+      sim.spawn(`${name} regular sync`, async () => {
+        sim.cause = cause;
+        updates.send({ operation: 'SYNC', uid: pod.metadata.uid ?? '' });
+      });
+    });
   }
 
   async #run(): Promise<void> {

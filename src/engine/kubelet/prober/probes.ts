@@ -89,10 +89,10 @@ export class Probes {
         isSidecar(container) &&
         !statusOf(statuses.get(this.#worker.pod), container.name)?.state?.running &&
         random.below(2) === 0;
-      if (status.started && !status.ready && !isEarly())
-        this.#probes
-          ?.find((probe) => probe.container.name === container.name && probe.kind === 'readiness')
-          ?.trigger();
+      if (!status.started || status.ready) continue;
+      const skipsProbe = isEarly();
+      for (const probe of this.#probes ?? [])
+        if (probe.container.name === container.name && probe.kind === 'readiness') probe.notReady(skipsProbe);
     }
   }
 
