@@ -15,6 +15,7 @@ import { absolutePath, baseName } from './files.ts';
 import type { MountNamespace } from './mounts.ts';
 import type { NetworkNamespace } from './network.ts';
 import { PidNamespace } from './pid-namespace.ts';
+import type { PseudoTerminal } from './pseudo-terminal.ts';
 import { endsByDefault, SIGKILL, SIGPIPE, SIGSYS } from './signals.ts';
 import { BrokenPipe, discard, type Input, LineReader, nothing, type Output, type Wait } from './streams.ts';
 
@@ -158,8 +159,8 @@ export interface ProcessOptions {
   readonly input?: Input;
   readonly output?: Output;
   readonly errors?: Output;
-  /** Whether a person types its input. */
-  readonly tty?: boolean;
+  /** Its controlling terminal, which its children inherit. */
+  readonly terminal?: PseudoTerminal;
   /** Whether the kubelet runs it for a probe or a hook. Its children are part of that. */
   readonly isProbe?: boolean;
   /** Its id on the node, if runc has started it. */
@@ -181,7 +182,7 @@ export class LinuxProcess {
   input: LineReader;
   output: Output;
   errors: Output;
-  readonly tty: boolean;
+  readonly terminal: PseudoTerminal | undefined;
   readonly isProbe: boolean;
   /** What the process does when it gets a signal, by its number. */
   readonly handlers: Map<number, () => void> = new Map();
@@ -203,10 +204,10 @@ export class LinuxProcess {
     this.cwd = options.cwd;
     this.user = options.user;
     const { input = nothing, output = discard, errors = discard } = options;
-    this.input = input instanceof LineReader ? input : new LineReader(input);
+    this.input = LineReader.of(input);
     this.output = output;
     this.errors = errors;
-    this.tty = options.tty ?? false;
+    this.terminal = options.terminal ?? parent?.terminal;
     this.isProbe = options.isProbe ?? parent?.isProbe ?? false;
     group.cgroup.members.add(this);
     if (parent) parent.#children.add(this);
@@ -331,8 +332,17 @@ export class LinuxProcess {
     for (let line = await input.line(wait); line !== undefined; line = await input.line(wait)) yield line;
   }
 
+  /** Whether a file descriptor leads to a terminal, and not to a pipe or a file. */
+  isTerminal(descriptor: number): boolean {
+    const { terminal, input, output, errors } = this;
+    const stream = [input, output, errors][descriptor];
+    return terminal !== undefined && (stream === terminal.input || stream === terminal.output);
+  }
+
+  /** Makes a path absolute. /dev/tty stands for the process's own terminal. */
   path(path: string): string {
-    return absolutePath(path, this.cwd);
+    const absolute = absolutePath(path, this.cwd);
+    return this.terminal && absolute === '/dev/tty' ? `/dev/${this.terminal.name}` : absolute;
   }
 
   /** Creates a child process. It inherits everything that isn't in `changes`. */

@@ -116,6 +116,10 @@ export class LineReader implements Input {
     this.#input = input;
   }
 
+  static of(input: Input): LineReader {
+    return input instanceof LineReader ? input : new LineReader(input);
+  }
+
   /** A line without its end, or undefined at the end. */
   async line(wait: Wait): Promise<string | undefined> {
     let end = this.#rest.indexOf('\n');

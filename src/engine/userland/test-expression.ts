@@ -51,7 +51,7 @@ function not(process: LinuxProcess, rest: string[]): boolean {
   const operand = rest.shift() as string;
   if (first === '-n') return operand !== '';
   if (first === '-z') return operand === '';
-  if (first === '-t') return false;
+  if (first === '-t') return process.isTerminal(Number(operand));
   const node = nodeAt(process.files.root, process.path(operand), {
     follow: first !== '-L' && first !== '-h',
   });

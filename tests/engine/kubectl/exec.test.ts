@@ -130,3 +130,27 @@ test.each(['exec -it box -- sh', 'POD=box; kubectl exec -it $POD -- sh'])(
     expect((await second.kubectl('exec box -- cat /tmp/a')).stdout).toBe('a\n');
   },
 );
+
+test('with -it, a program and its children have a terminal, except on redirected streams', async () => {
+  const cluster = await running('run box --image busybox -- sleep 1000');
+  expect(await typed(cluster, 'exec -i box -- tty')).toMatchObject({ stdout: 'not a tty\n', exitCode: 1 });
+  expect(await typed(cluster, 'exec -it box -- tty')).toMatchObject({ stdout: '/dev/pts/0\n', exitCode: 0 });
+  for (const [script, printed] of [
+    ['echo $TERM $(tty)', 'xterm /dev/pts/0\n'],
+    ['tty -s && [ -t 0 -a -t 1 -a -t 2 ] && echo yes', 'yes\n'],
+    ['echo | tty; tty < /dev/null', 'not a tty\nnot a tty\n'],
+    ['([ -t 1 ] || echo pipe) | cat', 'pipe\n'],
+    ['(echo hello > /dev/tty) > /dev/null', 'hello\n'],
+    ['echo echo no prompt | sh', 'no prompt\n'],
+  ])
+    expect((await typed(cluster, `exec -it box -- sh -c '${script}'`)).stdout, script).toBe(printed);
+  expect((await typed(cluster, `exec -it box -- sh -c 'sh; true'`, 'exit\n')).stdout).toBe('/ # exit\n');
+});
+
+test('a container with tty: true has the first terminal, and waits for input even without stdin', async () => {
+  const containers = [{ name: 'box', image: 'busybox', tty: true, command: ['sh', '-c', 'tty; cat; echo end'] }];
+  const cluster = await running(`run box --image busybox --overrides '${JSON.stringify({ spec: { containers } })}'`);
+  expect((await cluster.kubectl('logs box')).stdout).toBe('/dev/pts/0\n');
+  expect((await typed(cluster, 'exec -it box -- tty')).stdout).toBe('/dev/pts/1\n');
+  expect((await typed(cluster, 'exec box -- tty')).stdout).toBe('not a tty\n');
+});

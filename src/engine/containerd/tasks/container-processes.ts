@@ -9,6 +9,7 @@ import { execveError } from '../../linux/execve.ts';
 import { bytesIn, directory } from '../../linux/files.ts';
 import { MountNamespace } from '../../linux/mounts.ts';
 import { LinuxProcess, PidNamespace, ProcessGroup, type ProcessOptions } from '../../linux/process.ts';
+import { onTerminal } from '../../linux/pseudo-terminal.ts';
 import { SIGINT, SIGTERM } from '../../linux/signals.ts';
 import { nothing } from '../../linux/streams.ts';
 import type { OciSpec } from '../../runc/oci-spec.ts';
@@ -51,19 +52,22 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
     if (tty) input.echo = (text) => log.write('stdout', text);
     group.terminal = { input, line: () => (tty ? log.line : '') };
   }
+  const output = group.shared(log.output('stdout'), 0);
   const init = new LinuxProcess(group, {
     ...surroundings(task.spec),
     hostPid: node.runc.pid(task.id),
     input: group.terminal?.input ?? nothing,
-    tty,
-    output: group.shared(log.output('stdout'), 0),
+    output,
     errors: group.shared(log.output('stderr'), 1),
+    // Without `stdin`, a program that reads from its terminal waits forever.
+    ...(tty && onTerminal(group.files.root, group.terminal?.input ?? new ClientInput(), output)),
   });
   init.allocate(IDLE_BYTES);
   group.catchingUp = task.startedAt;
   sim.spawn(`${node.name} program ${task.id.slice(0, 12)}`, async () => {
     const exitCode = await runToEnd(init);
     group.killAll();
+    init.terminal?.close();
     if (inFiles >= 1_048_576)
       init.notSimulated(
         'the memory of files in a tmpfs once their container has ended',

@@ -9,6 +9,7 @@ import { ClientInput } from '../../linux/client-input.ts';
 import { type LogSummary, logLinesIn, summaryOf } from '../../linux/log-files.ts';
 import { ConnectionError, type Listener, LOOPBACK, portForwardUrls } from '../../linux/network.ts';
 import { LinuxProcess, type ProcessOptions } from '../../linux/process.ts';
+import { onTerminal } from '../../linux/pseudo-terminal.ts';
 import { Collected, type Output } from '../../linux/streams.ts';
 import { exec as runcExec } from '../../runc/rare-commands.ts';
 import { Channel } from '../../sim/channel.ts';
@@ -22,7 +23,7 @@ import { runEverything, runProgram, runPrograms, runToEnd, surroundings } from '
 import { lookPath } from './missing-program.ts';
 import { identityOf, type Node, type Sandbox, type Task } from './task.ts';
 
-type Descriptors = Pick<ProcessOptions, 'input' | 'output' | 'errors' | 'tty' | 'isProbe'>;
+type Descriptors = Pick<ProcessOptions, 'input' | 'output' | 'errors' | 'terminal' | 'isProbe'>;
 
 /** Rejects with a CriError if the program can't start, or takes longer than it may. */
 export async function execSync(
@@ -56,20 +57,28 @@ export async function exec(
   checkRunning(task);
   return offer(streamUrls(node.sim), node, 'exec', async (stdin, more) => {
     const stream = new Connection(node, new ClientInput(), stdin, more);
+    const { input, output } = stream.descriptors;
+    const descriptors: Descriptors =
+      tty && task.state === 'CONTAINER_RUNNING'
+        ? onTerminal(runProgram(node, task).files.root, input, output)
+        : stream.descriptors;
     let process: LinuxProcess;
     try {
-      process = await start(node, task, cmd, { ...stream.descriptors, tty });
+      process = await start(node, task, cmd, descriptors);
     } catch (error) {
+      descriptors.terminal?.close();
       if (!(error instanceof CriError)) throw error;
       // The stream is already open. containerd says "Internal error", and the kubelet says it again.
       stream.error = `${'Internal error occurred: '.repeat(2)}error executing command in container: ${error.message}`;
       stream.end(undefined);
       return stream;
     }
+    if (tty) process.environment.set('TERM', 'xterm');
     stream.close = () => process.signal(1);
     const cause = node.emit('exec.started', { ...withLog(node, task), command: cmd });
     node.sim.spawn(`${node.name} exec ${cmd[0]}`, async () => {
       const exitCode = await runToEnd(process);
+      process.terminal?.close();
       if (!isStopped(node, 'containerd'))
         node.emit('exec.finished', { ...withLog(node, task), exitCode }, { cause });
       stream.end(exitCode);

@@ -108,7 +108,7 @@ export const chroot: Program = async (process, [root = '/', ...command]) => {
   );
   if (status !== 0) return status;
   const group = process.group.with({ files });
-  return process.fork({ argv: orShell(command), cwd: '/', tty: process.tty }, group).run();
+  return process.fork({ argv: orShell(command), cwd: '/' }, group).run();
 };
 
 const orShell = (command: readonly string[]): readonly string[] => (command.length > 0 ? command : ['sh']);
@@ -134,7 +134,7 @@ export const unshare: Program = async (process, args) => {
     (sum, [short, long, flag]) => (flags.has(short) || flags.has(long) ? sum | flag : sum),
     0,
   );
-  const { group, user, tty } = process;
+  const { group, user } = process;
   const status = await reportErrno(
     process,
     () => permit(user, 'unshare', asked & CLONE_NEWUSER || !asked ? undefined : 'SYS_ADMIN', [asked]),
@@ -149,7 +149,7 @@ export const unshare: Program = async (process, args) => {
   const appearsAs = flags.has('r') || flags.has('map-root-user') ? 0 : NOBODY;
   const childUser = asked === CLONE_NEWUSER ? { ...user, appearsAs, capabilities: [] } : user;
   const childGroup = asked === CLONE_NEWUTS ? group.with({ uts: { ...group.uts } }) : group;
-  return process.fork({ argv: orShell(args.slice(end)), tty, user: childUser }, childGroup).run();
+  return process.fork({ argv: orShell(args.slice(end)), user: childUser }, childGroup).run();
 };
 
 export const sysctl: Program = (process, args) => {

@@ -46,10 +46,10 @@ function dialectOf(process: LinuxProcess, name: string): Dialect {
 /** Runs each line as soon as it's complete. With a terminal, it shows a prompt. */
 async function interact(process: LinuxProcess, runner: Shell, name: string): Promise<number> {
   for (let script = ''; ; ) {
-    if (process.tty) await process.print(script ? '> ' : prompt(process, name));
+    if (process.isTerminal(0)) await process.print(script ? '> ' : prompt(process, name));
     const line = await process.input.line(process.wait);
     if (line === undefined) {
-      if (process.tty) await process.print(name === 'bash' ? 'exit\n' : '\n');
+      if (process.isTerminal(0)) await process.print(name === 'bash' ? 'exit\n' : '\n');
       return runner.runScript('exit');
     }
     script += `${line}\n`;
@@ -60,7 +60,7 @@ async function interact(process: LinuxProcess, runner: Shell, name: string): Pro
       if (!(error instanceof Leave)) throw error;
       // A mistake only ends the line that has it.
       if (error.what === 'shell') {
-        if (process.tty && name === 'bash') await process.print('exit\n');
+        if (process.isTerminal(0) && name === 'bash') await process.print('exit\n');
         return error.status;
       }
     }

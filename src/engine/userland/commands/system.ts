@@ -119,6 +119,7 @@ export const ps: Program = (process, args) => {
     process.finish(joined([header, ...all.map(row)]));
   const pid = (each: LinuxProcess, width: number): string => String(each.seenBy(group).pid).padStart(width);
   const user = (each: LinuxProcess): string => userName(each.seenBy(group).uid).padEnd(8);
+  const terminal = (each: LinuxProcess): string => (each.terminal?.name ?? '?').padEnd(8);
   if (isBusybox(process))
     return table(
       'PID   USER     TIME  COMMAND',
@@ -128,11 +129,11 @@ export const ps: Program = (process, args) => {
   if (args.every((argument) => /^-[eAw]+$/.test(argument)))
     return table(
       '    PID TTY          TIME CMD',
-      (each) => `${pid(each, 7)} ?        00:00:00 ${each.command}`,
+      (each) => `${pid(each, 7)} ${terminal(each)} 00:00:00 ${each.command}`,
     );
   return table('UID          PID    PPID  C STIME TTY          TIME CMD', (each) => {
     const parent = String(each.parentPid(group)).padStart(7);
-    return `${user(each)} ${pid(each, 7)} ${parent}  0 ${formatDate(each.startedAt, '%R')} ?        00:00:00 ${each.argv.join(' ')}`;
+    return `${user(each)} ${pid(each, 7)} ${parent}  0 ${formatDate(each.startedAt, '%R')} ${terminal(each)} 00:00:00 ${each.argv.join(' ')}`;
   });
 };
 
@@ -286,7 +287,12 @@ export const sudo: Program = (process, args) => {
 
 export const nproc: Program = (process) => process.finish('4\n');
 export const arch: Program = (process) => process.finish('x86_64\n');
-export const tty: Program = (process) => process.finish('not a tty\n', 1);
+export const tty: Program = (process, args) => {
+  const name = process.isTerminal(0) && process.terminal?.name;
+  const status = name ? 0 : 1;
+  if (args.some((argument) => ['-s', '--silent', '--quiet'].includes(argument))) return status;
+  return process.finish(name ? `/dev/${name}\n` : 'not a tty\n', status);
+};
 export const clear: Program = () => 0;
 
 export { nice as nohup, pgrep as pidof, pkill as killall };

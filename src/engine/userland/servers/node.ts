@@ -6,7 +6,7 @@ import { answerEverything } from './unknown-server.ts';
 
 export const nodeStandIn: Program = async (process, args) => {
   // Without a script or a terminal, it reads an empty input, and ends.
-  if (args.length === 0 && !process.group.terminal) return 0;
+  if (args.length === 0 && !process.group.terminal && !process.isTerminal(0)) return 0;
   const path = process.path(args.find((argument) => !argument.startsWith('-')) ?? '');
   const isFile = process.files.exists(path) && process.files.find(path).node.kind === 'file';
   const script = optionOf(args, '-e', '--eval') ?? (isFile ? process.files.read(path, process.user) : '');

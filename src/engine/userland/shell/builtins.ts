@@ -190,7 +190,7 @@ async function source(shell: ShellState, [path = '']: readonly string[]): Promis
 
 async function read(shell: ShellState, { flags, operands }: Options): Promise<number> {
   const { process } = shell;
-  if (process.tty) await process.print(flags.get('p') ?? '');
+  if (process.isTerminal(0)) await process.print(flags.get('p') ?? '');
   const typed = await process.input.line(process.wait);
   const line = (flags.has('r') ? typed : typed?.replace(/\\(.)/g, '$1')) ?? '';
   const array = flags.get('a');

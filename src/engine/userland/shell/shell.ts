@@ -468,7 +468,7 @@ export class Shell implements ShellState {
       process.notSimulated("bash's /dev/tcp", 'A real bash opens a connection.');
     try {
       if (operator === '<') {
-        process.input = new LineReader(files.open(path, user));
+        process.input = LineReader.of(files.open(path, user));
         return;
       }
       const output = files.create(path, user, operator === '>>');
