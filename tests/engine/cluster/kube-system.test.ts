@@ -308,3 +308,20 @@ test('names resolve while CoreDNS has a Pod, and a broken Corefile shows at its 
     "/etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'kubernets'\n",
   );
 });
+
+test('health ports only answer at their own address, and a probe without a host still passes', async () => {
+  const { cluster, change, kubectl, on, notes } = newCluster();
+  const answersAt = async (node: string, address: string): Promise<string> => {
+    const urls = [`http://${address}:2381`, `https://${address}:10257`, `https://${address}:10259`];
+    return on(node, urls.map((url) => `curl -sk ${url}/healthz; echo " $?"`).join('; '));
+  };
+  expect(await answersAt('control-plane', '127.0.0.1')).toBe('ok 0\nok 0\nok 0\n');
+  expect(await answersAt('node-1', 'control-plane')).toBe(' 7\n 7\n 7\n');
+
+  await change('control-plane', `sed -i /host:/d ${MANIFESTS}/etcd.yaml ${MANIFESTS}/kube-scheduler.yaml`);
+  await change('control-plane', `sed -i s/=127.0.0.1/=0.0.0.0/ ${MANIFESTS}/kube-controller-manager.yaml`);
+  await cluster.sleep('20s');
+  expect(await answersAt('node-1', 'control-plane')).toBe(' 7\nok 0\n 7\n');
+  expect(await kubectl('get events -A --field-selector reason=Unhealthy')).toContain('No resources found');
+  expect(notes).toEqual(['etcd', 'kube-scheduler'].map((name) => expect.stringContaining(`${name} names no host`)));
+});

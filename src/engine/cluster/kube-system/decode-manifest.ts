@@ -7,8 +7,11 @@ import { deepCopy, isJsonObject } from '../../api/object.ts';
 import { configMapNamesOf, secretNamesOf } from '../../api/pod-references.ts';
 import { pods } from '../../apiserver/resources/pods/pods.ts';
 import { validatePod } from '../../apiserver/validation/pods/pod.ts';
+import { LOOPBACK } from '../../linux/network.ts';
+import { notesOf } from '../../sim/notes.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { yamlValue } from './kubeconfigs.ts';
+import { images } from './manifests.ts';
 
 /** Returns the Pod with its defaults, or the kubelet's error. As in the real one, unknown fields are dropped. */
 export async function decodeManifest(sim: Simulation, text: string): Promise<Pod | string> {
@@ -27,6 +30,7 @@ export async function decodeManifest(sim: Simulation, text: string): Promise<Pod
   if (!pod.metadata?.name) return 'invalid pod: name is needed for the pod';
   pod.metadata.namespace ||= 'default';
   pods.defaults?.(pod);
+  addProbeHost(sim, pod);
   const causes = await sim.complete(() => validatePod(pod));
   if (causes.length > 0)
     return `invalid pod: [${causes.map(({ field, message }) => `${field}: ${message}`).join(' ')}]`;
@@ -37,4 +41,20 @@ export async function decodeManifest(sim: Simulation, text: string): Promise<Pod
     pod.spec.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim) && 'persistentvolumeclaims',
   ].find(Boolean);
   return referenced ? `static pods may not reference ${referenced}` : pod;
+}
+
+const ON_LOOPBACK = /^--(bind-address=127\.0\.0\.1|listen-metrics-urls=http:\/\/127\.0\.0\.1:\d+)$/;
+
+/** Readers' saved work can have control plane manifests whose probe names no host. This keeps them running. */
+function addProbeHost(sim: Simulation, { metadata, spec }: Pod): void {
+  if (metadata.namespace !== 'kube-system' || !spec?.hostNetwork) return;
+  for (const { name, command, livenessProbe } of spec.containers ?? []) {
+    const action = livenessProbe?.httpGet;
+    if (!action || action.host || !Object.hasOwn(images, name)) continue;
+    if (!command?.some((word) => ON_LOOPBACK.test(word))) continue;
+    action.host = LOOPBACK;
+    notesOf(sim).add(
+      `The liveness probe of ${name} names no host, so this cluster uses ${LOOPBACK}. On a real node, the probe would fail. Add "host: ${LOOPBACK}" to its httpGet.`,
+    );
+  }
 }

@@ -3,7 +3,8 @@
  * Source: cmd/kubeadm/app/phases/{controlplane,etcd}, 1.36.4.
  */
 import { apiServerAddress } from '../../api/client/client.ts';
-import type { Pod } from '../../api/generated/core-v1.ts';
+import type { HTTPGetAction, Pod } from '../../api/generated/core-v1.ts';
+import { LOOPBACK } from '../../linux/network.ts';
 
 /** Where the control plane runs. */
 export interface Layout {
@@ -32,7 +33,7 @@ interface Design {
   /** Separated by white space. */
   readonly flags: string;
   readonly requests: Record<string, string>;
-  readonly probe: { readonly port: number; readonly path: string; readonly scheme: 'HTTP' | 'HTTPS' };
+  readonly probe: HTTPGetAction & { readonly port: number };
   /** The node's path for each volume, by the volume's name. The container has it at the same path. */
   readonly mounts: Record<string, string>;
 }
@@ -48,7 +49,7 @@ const etcd = (name: string): Design => ({
     --peer-trusted-ca-file=${PKI}/etcd/ca.crt --snapshot-count=10000 --trusted-ca-file=${PKI}/etcd/ca.crt
     --watch-progress-notify-interval=5s`,
   requests: { cpu: '100m', memory: '100Mi' },
-  probe: { port: 2381, path: '/livez', scheme: 'HTTP' },
+  probe: { host: LOOPBACK, port: 2381, path: '/livez', scheme: 'HTTP' },
   mounts: { 'etcd-certs': `${PKI}/etcd`, 'etcd-data': '/var/lib/etcd' },
 });
 
@@ -80,7 +81,7 @@ const controllerManager: Design = {
     --service-account-private-key-file=${PKI}/sa.key --service-cluster-ip-range=10.96.0.0/12
     --use-service-account-credentials=true`,
   requests: { cpu: '200m' },
-  probe: { port: 10_257, path: '/healthz', scheme: 'HTTPS' },
+  probe: { host: LOOPBACK, port: 10_257, path: '/healthz', scheme: 'HTTPS' },
   mounts: { 'k8s-certs': PKI, kubeconfig: MANAGER_CONF },
 };
 
@@ -89,7 +90,7 @@ const scheduler: Design = {
   flags: `--authentication-kubeconfig=${SCHEDULER_CONF} --authorization-kubeconfig=${SCHEDULER_CONF}
     --bind-address=127.0.0.1 --kubeconfig=${SCHEDULER_CONF} --leader-elect=true`,
   requests: { cpu: '100m' },
-  probe: { port: 10_259, path: '/livez', scheme: 'HTTPS' },
+  probe: { host: LOOPBACK, port: 10_259, path: '/livez', scheme: 'HTTPS' },
   mounts: { kubeconfig: SCHEDULER_CONF },
 };
 

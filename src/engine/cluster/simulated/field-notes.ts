@@ -34,14 +34,16 @@ const cpuNotes = (pod: KubeObject): string[] =>
       ),
     );
 
-function notesIn(value: unknown, { noun, notSimulated: gaps = {}, parts = {} }: FieldGroup): string[] {
+function notesIn(value: unknown, group: FieldGroup, isOnHost = false): string[] {
+  const { noun, notSimulated: gaps = {}, parts = {} } = group;
+  const hostNetwork = isOnHost || valuesAt(value, 'hostNetwork').includes(true);
   const own = Object.entries(gaps)
-    .filter(([path, { except = [] }]) =>
-      valuesAt(value, path).some((used) => !except.includes(used as string)),
+    .filter(([path, { except = [], withHostNetwork }]) =>
+      valuesAt(value, path).some((used) => !except.includes(used as string) && !(hostNetwork && used === withHostNetwork)),
     )
     .map(([path, { instead }]) => notSimulated(`${path} in ${noun}`, instead));
   const inner = Object.entries(parts).flatMap(([path, part]) =>
-    valuesAt(value, path).flatMap((each) => notesIn(each, part)),
+    valuesAt(value, path).flatMap((each) => notesIn(each, part, hostNetwork)),
   );
   return [...own, ...inner];
 }

@@ -25,6 +25,8 @@ export interface Gap {
   readonly instead: string;
   /** The values that are simulated after all. */
   readonly except?: readonly string[];
+  /** A value that's simulated if the Pod has `hostNetwork`. */
+  readonly withHostNetwork?: string;
 }
 
 const featureGate = 'Its feature gate is off, so the API server drops it.';
@@ -32,7 +34,7 @@ const noSeLinux = "The nodes don't have SELinux.";
 const noWindows = "It's only for Windows nodes.";
 const noBalancer = "The cluster has no load balancer, so a Service's external address stays pending.";
 const toThePod: Gap = { instead: "The kubelet connects to the Pod's own address." };
-const probesThePod: Gap = { instead: `${toThePod.instead} With hostNetwork, 127.0.0.1 works too.` };
+const probesThePod: Gap = { instead: `${toThePod.instead} With hostNetwork, 127.0.0.1 works too.`, withHostNetwork: '127.0.0.1', };
 const notMounted: Gap = {
   instead: "The volume can't be mounted. Use a claim with the default StorageClass.",
 };

@@ -27,12 +27,7 @@ export async function etcd(run: Invocation): Promise<number> {
     checkCertificates(run, flags, clients);
     if (clients.some((url) => !isSecure(url)))
       process.notSimulated('etcd without TLS', 'The API server can only reach it with https.');
-    const urls = clients.map(hostAndPortOf);
-    for (const port of new Set(urls.map((url) => url.port))) {
-      const hosts = urls.flatMap((url) => (url.port === port ? url.host : []));
-      run.listen(Number(port), { addresses: addressesOf(hosts.join(), process.network.address) });
-    }
-    for (const port of new Set(others.flat().map((url) => hostAndPortOf(url).port))) run.listen(Number(port));
+    for (const urls of [clients, ...others]) listenOn(run, urls);
     run.works('etcd-1');
     if (textIn(process, `${flags.get('data-dir')}/${ETCD_DATABASE}`) === undefined)
       process.notSimulated(
@@ -51,6 +46,14 @@ export async function etcd(run: Invocation): Promise<number> {
     return 1;
   }
   return process.waitForSignal();
+}
+
+function listenOn(run: Invocation, written: readonly string[]): void {
+  const urls = written.map(hostAndPortOf);
+  for (const port of new Set(urls.map((url) => url.port))) {
+    const hosts = urls.flatMap((url) => (url.port === port ? url.host : []));
+    run.listen(Number(port), { addresses: addressesOf(hosts.join(), run.process.network.address) });
+  }
 }
 
 /** Throws a StartError if an https address lacks a certificate and the key that belongs to it. */

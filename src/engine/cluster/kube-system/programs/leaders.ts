@@ -4,6 +4,7 @@
  */
 import { apiServerAddress } from '../../../api/client/client.ts';
 import type { Origin } from '../../../linux/klog.ts';
+import { addressesOf } from '../../../linux/sockets.ts';
 import { differences } from '../flags.ts';
 import { addressError, dialError, readKubeconfig, SERVER } from '../kubeconfigs.ts';
 import { VERSION } from '../manifests.ts';
@@ -46,15 +47,17 @@ async function lead(run: Invocation, leader: Leader): Promise<number> {
   const flags = readFlags(run, name, [
     'authentication-kubeconfig',
     'authorization-kubeconfig',
+    'bind-address',
     'kubeconfig',
     'secure-port',
   ]);
   const server = serverOf(run, leader, flags.get('kubeconfig'));
   const port = Number(flags.get('secure-port') ?? leader.port);
-  run.listen(port);
+  const addresses = addressesOf(flags.get('bind-address') ?? '', process.network.address);
+  run.listen(port, { addresses });
   const lock = `kube-system/${name}`;
   await log(...leader.starts, { version: VERSION });
-  await log('I secure_serving.go:211', `Serving securely on 127.0.0.1:${port}`);
+  await log('I secure_serving.go:211', `Serving securely on ${addresses?.[0] ?? '[::]'}:${port}`);
   await log('I leaderelection.go:258', 'Attempting to acquire leader lease...', { lock });
 
   const wrongAddress = addressError(server, process.group.nodeName, layout);
