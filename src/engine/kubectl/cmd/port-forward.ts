@@ -142,7 +142,9 @@ function containerPort({ metadata, spec }: Pod, word: string): string {
   if (ports.length > 0 && ports.every(({ protocol }) => protocol === 'UDP'))
     throw new CommandError(`UDP protocol is not supported for ${word}`);
   if (/^\d+$/.test(word)) return word;
-  if (ports[0]) return String(ports[0].containerPort);
+  const found =
+    ports[0] ?? spec.initContainers?.flatMap((each) => each.ports ?? []).find(({ name }) => name === word);
+  if (found) return String(found.containerPort);
   throw new CommandError(`Pod '${metadata.name}' does not have a named port '${word}'`);
 }
 
