@@ -2,10 +2,10 @@
 import { objectKey } from '../../api/object.ts';
 import { createStatusPatch } from '../../api/patch/strategic-patch.ts';
 import { type Duration, millis } from '../../sim/time.ts';
-import { rotateToken } from '../pods/pod-files.ts';
 import { isTerminal } from '../status/pod-status.ts';
 import { merged } from '../status-manager.ts';
 import { reportDisksInUse } from '../volumes/attached-disks.ts';
+import { rotateToken } from '../volumes/token-rotation.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { evictionManager } from './eviction.ts';
 import { collectGarbage } from './garbage-collection.ts';

@@ -4,12 +4,10 @@
  */
 
 import { rootCaConfigMap } from '../../api/root-ca.ts';
-import { StatusError } from '../../api/status.ts';
-import { isTokenVolume, tokenIn } from '../../api/token-volume.ts';
+import { isTokenVolume } from '../../api/token-volume.ts';
 import { file, makeDirectories, nodeAt } from '../../linux/files.ts';
 import { initialHosts } from '../../linux/machine.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
-import { seconds } from '../../sim/time.ts';
 import { writeAtomically } from '../volumes/atomic-writer.ts';
 import { makeNestedMountPoints } from '../volumes/nested-mount-points.ts';
 import { setGroup, tokenFile } from '../volumes/volume-ownership.ts';
@@ -55,7 +53,7 @@ fe00::1\tip6-allnodes
 fe00::2\tip6-allrouters
 `;
 
-function writeApiAccess({ sim, disk, volumes }: WorkerContext, pod: ReadonlyPod): void {
+export function writeApiAccess({ sim, disk, volumes }: WorkerContext, pod: ReadonlyPod): void {
   const token = volumes.tokens.get(pod.metadata.uid ?? '')?.status.token;
   const volume = pod.spec.volumes?.find(isTokenVolume);
   if (!token || !volume) return;
@@ -71,24 +69,3 @@ function writeApiAccess({ sim, disk, volumes }: WorkerContext, pod: ReadonlyPod)
   writeAtomically(sim, target, files);
   setGroup(target, pod.spec.securityContext?.fsGroup);
 }
-
-/** Replaces the Pod's token before it expires. */
-export async function rotateToken(context: WorkerContext, pod: ReadonlyPod): Promise<void> {
-  const { sim, volumes } = context;
-  const { uid = '' } = pod.metadata;
-  const issued = volumes.tokens.get(uid);
-  const wanted = tokenIn(pod.spec.volumes);
-  if (!issued || !wanted || !isOld(sim.now - issued.at, wanted.expirationSeconds)) return;
-  try {
-    const status = await volumes.requestToken(pod, wanted);
-    if (volumes.tokens.has(uid)) volumes.tokens.set(uid, { status, at: sim.now });
-    writeApiAccess(context, pod);
-  } catch (error) {
-    // If the request fails, the Pod keeps its old token.
-    if (!(error instanceof StatusError)) throw error;
-  }
-}
-
-/** Whether to replace a token: after 80 percent of its lifetime or a day, whichever comes first. */
-export const isOld = (age: number, expirationSeconds = 3_600): boolean =>
-  age > seconds(Math.min(expirationSeconds * 0.8, 86_400));

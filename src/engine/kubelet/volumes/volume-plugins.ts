@@ -21,7 +21,6 @@ import {
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { seconds } from '../../sim/time.ts';
 import { fieldValue, resourceValue } from '../containers/field-references.ts';
-import { isOld } from '../pods/pod-files.ts';
 import { volumePath } from '../pods/pod-paths.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { writeAtomically } from './atomic-writer.ts';
@@ -32,6 +31,7 @@ import { MountError } from './mount-error.ts';
 import { retry } from './mount-retries.ts';
 import { makeNestedMountPoints } from './nested-mount-points.ts';
 import { dataOf } from './object-data.ts';
+import { isOld } from './token-rotation.ts';
 import { setGroup, tokenFile } from './volume-ownership.ts';
 
 /** Sets up a volume, and keeps any files from before a restart of the kubelet. Pass its errors to `mountFailed`. */
