@@ -69,7 +69,7 @@ export class Cluster implements Displayable {
   readonly #components: Components;
   readonly #deadline: Duration;
   /** Files and environment variables that carry over from one `kubectl()` call to the next. */
-  readonly #files: Record<string, string> = { ...programFiles() };
+  readonly #files: Record<string, string> = Object.assign(Object.create(null), programFiles());
   readonly #env: Record<string, string> = {};
 
   /** Creates a cluster. If an option is wrong, it throws an Error that says what to write instead. */

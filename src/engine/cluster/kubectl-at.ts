@@ -11,11 +11,11 @@ export type { Exchange, TextRequest, TextResponse } from '../workstation/other-s
  * @param server the start of each request's URL, such as `http://127.0.0.1:8080`
  */
 export function kubectlAt(server: string, exchange: Exchange): (line: string) => Promise<CommandResult> {
-  const files = { ...programFiles() };
+  let files = { ...programFiles() };
   return async (line) => {
     const { runAgainst } = await import('../workstation/other-server.ts');
     const result = await runAgainst(server, exchange, line, files);
-    Object.assign(files, result.files);
+    files = { ...files, ...result.files };
     return result;
   };
 }

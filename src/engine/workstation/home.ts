@@ -1,4 +1,5 @@
 /** Converts between a command's `files` option and the workstation's file system. */
+import { setOwn } from '../api/own-value.ts';
 import type { CommandOptions } from '../kubectl/terminal/terminal.ts';
 import {
   absolutePath,
@@ -54,7 +55,7 @@ export function filesAtHome(root: Directory): Record<string, string> {
   const found: Record<string, string> = {};
   const visit = (node: FileNode, path: string): void => {
     const add = (name: string, text: string): void => {
-      found[name.replace(`${WORK}/`, '').replace(HOME, '~')] = text;
+      setOwn(found, name.replace(`${WORK}/`, '').replace(HOME, '~'), text);
     };
     if (node.kind === 'file') add(path, node.text);
     if (node.kind !== 'directory') return;

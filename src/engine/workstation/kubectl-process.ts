@@ -1,5 +1,6 @@
 /** kubectl as a program of a shell: it reads what is piped into it, and writes for the next one. */
 
+import { setOwn } from '../api/own-value.ts';
 import { shellQuoted } from '../kubectl/command-line/shell-words.ts';
 import { kubectl } from '../kubectl/kubectl.ts';
 import type { KubectlEnvironment } from '../kubectl/session.ts';
@@ -89,7 +90,7 @@ function namedFiles(process: LinuxProcess, args: readonly string[]): Record<stri
   ];
   for (const name of names)
     errnoOf(() => {
-      files[name] = process.files.read(process.path(name), process.user);
+      setOwn(files, name, process.files.read(process.path(name), process.user));
     });
   return files;
 }

@@ -1,6 +1,7 @@
 /** JSON Patch (RFC 6902) and JSON Merge Patch (RFC 7386). Unchanged parts are shared, not copied. */
 import { NumberText } from '../go-json/json-values.ts';
 import { deepEqual, isJsonObject } from '../object.ts';
+import { ownValue, setOwn } from '../own-value.ts';
 import { PatchError } from './patch-error.ts';
 
 /** One operation of a JSON Patch (RFC 6902). */
@@ -85,9 +86,9 @@ function change(
   const copy: Record<string, unknown> = { ...document };
   if ((rest.length > 0 || op === 'remove') && !Object.hasOwn(copy, part))
     throw new PatchError(`missing path ${part}`);
-  if (rest.length > 0) copy[part] = change(copy[part], rest, op, value);
+  if (rest.length > 0) setOwn(copy, part, change(copy[part], rest, op, value));
   else if (op === 'remove') delete copy[part];
-  else copy[part] = value;
+  else setOwn(copy, part, value);
   return asGoMap(copy);
 }
 
@@ -109,7 +110,7 @@ export function applyMergePatch(target: unknown, patch: unknown): unknown {
   const merged = isJsonObject(target) ? { ...target } : {};
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) delete merged[key];
-    else merged[key] = applyMergePatch(merged[key], value);
+    else setOwn(merged, key, applyMergePatch(ownValue(merged, key), value));
   }
   return asGoMap(merged);
 }

@@ -6,6 +6,7 @@
  */
 import { goText } from '../encoding/go-values.ts';
 import { isJsonObject } from '../object.ts';
+import { ownValue, setOwn } from '../own-value.ts';
 import { PatchError } from './patch-error.ts';
 
 type JsonMap = Record<string, unknown>;
@@ -58,7 +59,7 @@ function mergeMap(original: JsonMap, patch: JsonMap, schema: PatchSchema): JsonM
     } else if (value === null) {
       delete merged[key];
     } else {
-      merged[key] = mergeValue(merged[key], value, schema, key);
+      setOwn(merged, key, mergeValue(ownValue(merged, key), value, schema, key));
     }
   }
   return merged;
@@ -198,7 +199,7 @@ function withoutDirectives(value: unknown): unknown {
   const plain: JsonMap = {};
   for (const key in value) {
     const item = value[key];
-    if (item !== null && !(key[0] === '$' && directives.test(key))) plain[key] = withoutDirectives(item);
+    if (item !== null && !(key[0] === '$' && directives.test(key))) setOwn(plain, key, withoutDirectives(item));
   }
   return plain;
 }

@@ -3,7 +3,7 @@
  * columns, scales and selectable fields name. Source: k8s.io/client-go/util/jsonpath.
  */
 
-import { ownValue } from '../../api/own-value.ts';
+import { ownValue, setOwn } from '../../api/own-value.ts';
 import { additionalOf, below, isObject, type Json, propertyOf, type Schema } from './schema.ts';
 
 /** Returns all values that the path matches, in order. */
@@ -39,10 +39,10 @@ export function setAt(object: Json, path: string, value: unknown): void {
   let at = object;
   for (const name of names.slice(0, -1)) {
     const next = isObject(at[name]) ? { ...at[name] } : {};
-    at[name] = next;
+    setOwn(at, name, next);
     at = next;
   }
-  at[names.at(-1) as string] = value;
+  setOwn(at, names.at(-1) as string, value);
 }
 
 /** Where a path of names leads in a schema, and how errors name that field. Undefined if there's no such field. */

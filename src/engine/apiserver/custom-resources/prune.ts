@@ -3,6 +3,7 @@
  * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{pruning,defaulting}.
  */
 import { deepCopy } from '../../api/object.ts';
+import { ownValue, setOwn } from '../../api/own-value.ts';
 import {
   additionalOf,
   below,
@@ -54,7 +55,7 @@ export function fillIn(value: unknown, schema: Schema): void {
     const own = propertyOf(schema, key) ?? additionalOf(schema);
     if (!own) continue;
     if (value[key] === null && own.type && !own.nullable) delete value[key];
-    if (!Object.hasOwn(value, key) && own.default !== undefined) value[key] = deepCopy(own.default as Json);
-    fillIn(value[key], own);
+    if (!Object.hasOwn(value, key) && own.default !== undefined) setOwn(value, key, deepCopy(own.default as Json));
+    fillIn(ownValue(value, key), own);
   }
 }

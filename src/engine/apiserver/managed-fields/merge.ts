@@ -2,6 +2,7 @@
  * Merges a configuration into an object, and removes fields from an object.
  * Source: sigs.k8s.io/structured-merge-diff/v6/typed/merge.go, remove.go.
  */
+import { setOwn } from '../../api/own-value.ts';
 import { type FieldSet, fieldElement } from './field-set.ts';
 import {
   entriesOf,
@@ -29,7 +30,7 @@ function mergedMaps(schema: Schema, object: unknown, configuration: unknown): un
   const out: Record<string, unknown> = {};
   for (const { key, field, left, right } of fieldPairs(schema, object, configuration)) {
     const value = merged(field, left, right);
-    if (value !== undefined) out[key] = value;
+    if (value !== undefined) setOwn(out, key, value);
   }
   return isHollow(out) ? undefined : out;
 }
@@ -105,7 +106,7 @@ export function without(schema: Schema, value: unknown, gone: FieldSet): unknown
     if (gone.has([element])) continue;
     const below = gone.below(element);
     const field = fieldSchema(schema, key);
-    out[key] = below.isEmpty || !field ? item : without(field, item, below);
+    setOwn(out, key, below.isEmpty || !field ? item : without(field, item, below));
   }
   return isHollow(out) ? null : out;
 }

@@ -4,6 +4,7 @@
  * Source: k8s.io/apimachinery/pkg/util/strategicpatch, `CreateThreeWayMergePatch`.
  */
 import { deepEqual, isJsonObject } from '../../api/object.ts';
+import { ownValue, setOwn } from '../../api/own-value.ts';
 import type { PatchSchema } from '../../api/patch/strategic-merge.ts';
 import { type Json, sortedEntries } from '../cmd/records.ts';
 
@@ -17,17 +18,17 @@ export function threeWayPatch(original: unknown, modified: unknown, current: unk
 
 function patchOf(original: Json, modified: Json, current: Json, schema: PatchSchema): Json {
   const patch: Record<string, unknown> = {};
-  for (const key of Object.keys(original)) if (!Object.hasOwn(modified, key)) patch[key] = null;
+  for (const key of Object.keys(original)) if (!Object.hasOwn(modified, key)) setOwn(patch, key, null);
   for (const [key, wanted] of Object.entries(modified)) {
-    const [before, now] = [original[key], current[key]];
+    const [before, now] = [ownValue(original, key), ownValue(current, key)];
     if (isJsonObject(wanted) && isJsonObject(now)) {
       const nested = patchOf(isJsonObject(before) ? before : {}, wanted, now, schema.below(key));
       const retained = withRetainKeys(key, nested, wanted, now, schema);
-      if (Object.keys(retained).length > 0) patch[key] = retained;
+      if (Object.keys(retained).length > 0) setOwn(patch, key, retained);
     } else if (Array.isArray(wanted) && Array.isArray(now)) {
       patchList(patch, key, Array.isArray(before) ? before : [], wanted, now, schema);
     } else if (!deepEqual(wanted, now)) {
-      patch[key] = wanted;
+      setOwn(patch, key, wanted);
     }
   }
   return withSortedKeys(patch);
@@ -58,7 +59,7 @@ function patchList(
 ): void {
   const mergeKey = schema.mergeKey(key);
   if (mergeKey === undefined) {
-    if (!deepEqual(modified, current)) patch[key] = modified;
+    if (!deepEqual(modified, current)) setOwn(patch, key, modified);
     return;
   }
   if (mergeKey === '') {
@@ -66,7 +67,7 @@ function patchList(
     const gone = original.filter((item) => !modified.includes(item));
     if (gone.length > 0) patch[`$deleteFromPrimitiveList/${key}`] = gone;
     if (added.length + gone.length > 0) patch[`$setElementOrder/${key}`] = modified;
-    if (added.length > 0) patch[key] = added;
+    if (added.length > 0) setOwn(patch, key, added);
     return;
   }
   // Go's sort reverses items with the same key, such as port 53 for TCP and for UDP. So they're paired from the end.
@@ -98,7 +99,7 @@ function patchList(
   const order = (items: readonly unknown[]): unknown[] => items.map((item) => (item as Json)[mergeKey]);
   if (changes.length + gone.length === 0 && deepEqual(order(wanted), order(current))) return;
   patch[`$setElementOrder/${key}`] = wanted.map((item) => ({ [mergeKey]: item[mergeKey] }));
-  if (changes.length + gone.length > 0) patch[key] = [...changes, ...gone];
+  if (changes.length + gone.length > 0) setOwn(patch, key, [...changes, ...gone]);
 }
 
 /** Whether two patches give one field different values. Source: `MergingMapsHaveConflicts`. */

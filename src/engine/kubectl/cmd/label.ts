@@ -1,6 +1,7 @@
 /** `kubectl label` and `kubectl annotate`. Source: k8s.io/kubectl/pkg/cmd/label/label.go, annotate/annotate.go. */
 
 import type { KubeObject } from '../../api/object.ts';
+import { setOwn } from '../../api/own-value.ts';
 import { applyMergePatch } from '../../api/patch/json-patch.ts';
 import { labelValueErrors } from '../../api/validation/names.ts';
 import { dryRunOf } from '../command-line/dry-run.ts';
@@ -120,7 +121,7 @@ function labelPairs(words: readonly string[]): Pairs {
     if (more.length > 0) throw new CommandError(`invalid label spec: ${word}`);
     const errors = labelValueErrors(value);
     if (errors.length > 0) throw new CommandError(`invalid label value: ${quote(word)}: ${errors.join(';')}`);
-    changes[key] = value;
+    setOwn(changes, key, value);
   }
   if (removed.some((key) => Object.hasOwn(changes, key)))
     throw new CommandError('can not both modify and remove a label in the same command');

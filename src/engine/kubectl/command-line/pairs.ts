@@ -2,6 +2,7 @@
  * Parses arguments such as `app=web tier-` in `kubectl label`. `KEY=VALUE` sets a key and `KEY-` removes a key.
  * Source: k8s.io/kubectl/pkg/cmd/util/helpers.go.
  */
+import { setOwn } from '../../api/own-value.ts';
 import { CommandError } from '../errors/errors.ts';
 
 export interface Pairs {
@@ -16,7 +17,7 @@ export function parsePairs(words: readonly string[], what: string, removes: bool
   const invalid: string[] = [];
   for (const word of words) {
     const equals = word.indexOf('=');
-    if (equals > 0) changes[word.slice(0, equals)] = word.slice(equals + 1);
+    if (equals > 0) setOwn(changes, word.slice(0, equals), word.slice(equals + 1));
     else if (removes && word.endsWith('-') && word !== '-') removed.push(word.slice(0, -1));
     else invalid.push(word);
   }

@@ -3,6 +3,7 @@
  * Source: k8s.io/kubectl/pkg/cmd/create/create_{configmap,secret}.go, pkg/util/util.go.
  */
 
+import { setOwn } from '../../api/own-value.ts';
 import { configKeyErrors } from '../../api/validation/text-formats.ts';
 import { sortedEntries } from '../cmd/records.ts';
 import { isVariableName } from '../cmd/run-values.ts';
@@ -45,7 +46,7 @@ export function dataOf(session: Session, holder: Holder): Record<string, string>
           ? `cannot add key "${key}", another key by that name already exists in Data for ConfigMap "${holder.name}"`
           : `cannot add key ${key}, another key by that name already exists`,
       );
-    data[key] = value;
+    setOwn(data, key, value);
   };
   for (const source of files) for (const entry of inFile(session, source)) add(entry);
   for (const literal of literals) add(inLiteral(literal));

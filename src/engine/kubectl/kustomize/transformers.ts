@@ -1,7 +1,7 @@
 /** What a kustomization changes in all its objects. Source: sigs.k8s.io/kustomize/api/internal/builtins. */
 
 import { isJsonObject } from '../../api/object.ts';
-import { ownValue } from '../../api/own-value.ts';
+import { ownValue, setOwn } from '../../api/own-value.ts';
 import { CommandError } from '../errors/errors.ts';
 import { changeStrings, mapsAt } from './field-paths.ts';
 import type { Kustomization } from './kustomization.ts';
@@ -39,7 +39,8 @@ export function addLabels(
   const add = (pairs: object, owners: readonly string[], field: string, create = true): void => {
     if (Object.keys(pairs).length === 0) return;
     for (const owner of owners)
-      for (const map of mapsAt(object, `${owner}/${field}`, create)) Object.assign(map, pairs);
+      for (const map of mapsAt(object, `${owner}/${field}`, create))
+        for (const [key, value] of Object.entries(pairs)) setOwn(map, key, value);
   };
   const common: (typeof labels)[number] = { pairs: commonLabels ?? {}, includeSelectors: true };
   for (const { pairs = {}, includeSelectors, includeTemplates } of [...labels, common]) {

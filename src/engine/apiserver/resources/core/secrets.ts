@@ -1,5 +1,6 @@
 import { base64 } from '../../../api/encoding/base64.ts';
 import type { Secret } from '../../../api/generated/core-v1.ts';
+import { setOwn } from '../../../api/own-value.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
@@ -12,7 +13,7 @@ export const secrets: Resource<Secret> = {
     const { stringData } = draft;
     if (!stringData) return;
     draft.data ??= {};
-    for (const [key, text] of Object.entries(stringData)) draft.data[key] = base64(text);
+    for (const [key, text] of Object.entries(stringData)) setOwn(draft.data, key, base64(text));
     delete draft.stringData;
   },
   loadValidation: () => import('../../validation/secret.ts'),
