@@ -12,6 +12,7 @@ import { type Cluster, type ClusterOptions, host } from '#engine';
 import { fileText } from '../engine/api/encoding/file-text.ts';
 import { filesNextTo } from '../engine/workstation/program-files.ts';
 import { cellErrorFrom } from '../runtime/errors/errors.ts';
+import { FROZEN_HINT, isFrozenWrite } from '../runtime/errors/frozen-write.ts';
 import { readSource } from '../runtime/link/link.ts';
 import { type LinkedModule, originalPosition } from '../runtime/link/linked-module.ts';
 import { UserError } from './user-error.ts';
@@ -64,10 +65,11 @@ async function nothingLeftToDo(): Promise<never> {
 
 /** An error from the program's code: `my-hook.ts:7:12: TypeError: …`. */
 export function describeError(error: unknown): string {
-  const { file, line, column, name, message, hint } = originalPosition(
+  const found = originalPosition(
     cellErrorFrom(error, (url) => modules.get(url)?.file),
     [...modules.values()],
   );
+  const { file, line, column, name, message, hint = isFrozenWrite(found) && FROZEN_HINT } = found;
   const place = [file, line, column].filter((part) => part !== undefined).join(':');
   return `${place && `${place}: `}${name}: ${message}${hint ? `\n${hint}` : ''}`;
 }

@@ -68,6 +68,19 @@ test('a call has its arguments from before the plugin changed them, and the trac
   expect(score?.returned?.root).toBe('14');
 });
 
+test('a spread of an argument has the fields that its opened call shows', async () => {
+  const spread: Record<string, string[]> = {};
+  const filter: AnyPlugin['filter'] = (pod, node, state) => {
+    for (const [path, value] of Object.entries({ pod, node, state, 'state.podRequests': state.podRequests }))
+      spread[path] = Object.keys({ ...value }).filter((key) => key !== 'position');
+  };
+  const { ask } = await run(() => schedule({ name: 'Yours', filter }));
+  const given = (await ask({ index: 0 })).details?.given;
+  expect(spread['state.podRequests']).toEqual(['milliCpu', 'memory']);
+  for (const [path, keys] of Object.entries(spread))
+    expect(given?.objects[read(given, path) as number]?.fields.map(([name]) => name).sort()).toEqual(keys.sort());
+});
+
 test.each([1.5, 2000])('a score of %d fails the call that returned it', async (score) => {
   const { ask } = await run(() =>
     schedule({ name: 'Yours', score: (_, { name }) => (name === 'node-2' ? score : 1) }),

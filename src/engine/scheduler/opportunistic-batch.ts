@@ -13,21 +13,13 @@ import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { millis } from '../sim/time.ts';
 import type { Snapshot } from './cache/snapshot.ts';
 import type { Framework } from './framework/framework-runtime.ts';
-import type { ScoreTable } from './framework/score-table.ts';
+import { isBetter, type ScoreTable } from './framework/score-table.ts';
 import { heapInit, heapPop } from './queue/heap.ts';
 
 const AGE_MICROS_MAX = millis(500);
 
-/** Returns a comparison that says whether the node at index `a` beats the node at index `b`. */
-export const isBetter =
-  (totals: ArrayLike<number>, lots?: readonly number[]) =>
-  (a: number, b: number): boolean => {
-    const difference = (totals[a] ?? 0) - (totals[b] ?? 0);
-    return difference > 0 || (difference === 0 && lots !== undefined && (lots[a] ?? 0) > (lots[b] ?? 0));
-  };
-
 /** Nodes sorted by total score, best first. Tied nodes come out in the same order as in kube-scheduler. */
-export class SortedScoredNodes {
+class SortedScoredNodes {
   readonly #order: number[];
   readonly #names: readonly string[];
   readonly #less: (a: number, b: number) => boolean;
@@ -60,7 +52,7 @@ export interface BatchCycle {
 }
 
 /** The nodes that weren't chosen, best first. The next Pod may be able to reuse this ranking. */
-export function runnersUp(
+function runnersUp(
   feasible: readonly { readonly name: string }[],
   { totals, lots }: ScoreTable,
   { signature }: BatchCycle,
@@ -98,18 +90,21 @@ export class OpportunisticBatch {
   }
 
   /**
-   * Saves the ranking of the remaining nodes (`others`), so that the next Pod can reuse it.
+   * Saves the ranking of the remaining nodes, so that the next Pod can reuse it.
    * If the Pod went to the node that `nodeHint` suggested (`hint`), keeps the earlier ranking instead.
    */
   store(
-    { number, now, signature }: BatchCycle,
+    cycle: BatchCycle,
     hint: string | undefined,
     chosen: string,
-    others: SortedScoredNodes | undefined,
+    feasible: readonly { readonly name: string }[],
+    scores: ScoreTable | undefined,
   ): void {
+    const { number, now, signature } = cycle;
     this.#lastNumber = number;
     this.#lastNode = chosen;
     if (hint === chosen) return;
+    const others = scores && runnersUp(feasible, scores, cycle);
     const isUsable = signature !== undefined && others && others.length > 0;
     this.#kept = isUsable ? { signature, nodes: others, at: now } : undefined;
   }

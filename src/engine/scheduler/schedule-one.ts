@@ -66,12 +66,16 @@ export async function schedulePod(
 ): Promise<ScheduleResult> {
   const { list } = context.cache.updateSnapshot();
   if (list.length === 0) return { outcome: 'no-nodes' };
-  const cycle = context.batch && {
+  const cycle = context.mayBatch && {
     number: context.queue.schedulingCycle,
     now: context.sim.now,
     // Omit the signature if there are extenders (webhooks): reusing a node ranking would bypass them.
     signature: context.extenders ? undefined : context.framework.signPod(pod),
   };
+  if (cycle?.signature !== undefined && !context.batch) {
+    const { OpportunisticBatch } = await context.sim.load(() => import('./opportunistic-batch.ts'));
+    context.batch = new OpportunisticBatch(context.framework, context.cache.snapshot);
+  }
   const found = await findNodesThatFitPod(context, state, pod, list, cycle);
   if ('error' in found) return { outcome: 'error', status: found.error };
   if (found.feasible.length === 0)

@@ -4,7 +4,7 @@
  * 1. Informers deliver nodes and Pods (this file).
  * 2. A Pod without a node goes into the queue (queue/).
  * 3. The loop takes one Pod at a time and picks a node (schedule-one.ts), using a cluster snapshot (cache/).
- * 4. Plugins run at each stage, such as filtering and scoring (framework/, plugins/).
+ * 4. Plugins run at each stage, such as filtering and scoring (framework/, plugins/). Custom ones get copies (isolation/).
  * 5. A separate process binds the Pod to the node (bind.ts).
  *
  * decision.ts reads the trace, and shows what happened as a table.
@@ -31,7 +31,6 @@ import type { Extenders } from './extenders/extenders.ts';
 import { countAnew } from './fast-path/tallies.ts';
 import { Framework } from './framework/framework-runtime.ts';
 import { type Profile, type ReaderPlugins, registeredEvents } from './framework/profile.ts';
-import { OpportunisticBatch } from './opportunistic-batch.ts';
 import { Preemption } from './preemption/preemption.ts';
 import { nodeUpdateEvents } from './queue/node-events.ts';
 import { podUpdateEvents } from './queue/pod-events.ts';
@@ -145,7 +144,7 @@ export class Scheduler {
         queue: this.#queue,
         writer,
         recorder: new EventRecorder({ sim, client, reportingController: schedulerName, hostname }),
-        batch: new OpportunisticBatch(framework, this.#cache.snapshot),
+        mayBatch: true,
         percentageOfNodesToScore: percentageOfNodesToScore ?? setup.percentageOfNodesToScore,
         extenders: this.#extenders,
         nextStartNodeIndex: 0,
@@ -163,6 +162,7 @@ export class Scheduler {
       this.#extenders = extenders;
       this.#configure(setup);
     }
+    for (const { framework } of this.#contexts.values()) await framework.isolate();
     this.#nodes.handle({
       added: (node) => this.#nodeAdded(node),
       updated: (before, after) => this.#nodeUpdated(before, after),

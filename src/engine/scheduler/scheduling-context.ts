@@ -24,8 +24,10 @@ export interface SearchContext {
   /** With 0, the percentage depends on the number of nodes. */
   readonly percentageOfNodesToScore: number;
   nextStartNodeIndex: number;
-  /** The ranking that the next Pod may reuse. Undefined if OpportunisticBatching is off. */
-  readonly batch?: OpportunisticBatch;
+  /** Whether OpportunisticBatching is on. */
+  readonly mayBatch?: true;
+  /** The ranking that the next Pod may reuse. It's created for the first Pod that has a signature. */
+  batch?: OpportunisticBatch;
   readonly extenders?: Extenders | undefined;
 }
 

@@ -9,8 +9,8 @@ import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../plugin-api/scheduling/status.ts';
 import { scoredEvent } from './fast-path/compact-events.ts';
 import type { Filtered } from './filter.ts';
-import type { ScoreTable } from './framework/score-table.ts';
-import { type BatchCycle, isBetter, runnersUp } from './opportunistic-batch.ts';
+import { isBetter, type ScoreTable } from './framework/score-table.ts';
+import type { BatchCycle } from './opportunistic-batch.ts';
 import { heapInit } from './queue/heap.ts';
 import type { ScheduleResult, SearchContext } from './scheduling-context.ts';
 
@@ -32,7 +32,7 @@ export async function chooseNode(
   const winner = scores ? selectHost(scores.totals, scores.lots) : 0;
   const node = (feasible[winner] as NodeInfo).name;
   // Save the ranking, in case the next Pod is identical to this one.
-  if (cycle) batch?.store(cycle, hint, node, scores && runnersUp(feasible, scores, cycle));
+  if (cycle) batch?.store(cycle, hint, node, feasible, scores);
   emit('node.selected', { ...selected, node, ...(scores && { score: scores.totals[winner] ?? 0 }) });
   return { outcome: 'scheduled', node, evaluatedNodes, feasible, diagnosis, ...(scores && { scores }) };
 }

@@ -104,6 +104,7 @@ async function cycle(pod: ReadonlyPod, basis: WhatIfBasis): Promise<Decision> {
   const handle = handleBeside(basis, pod, () => framework);
   const { plugins, order } = basis.profile(handle);
   const framework = new Framework(sim, plugins, handle.nominatedPods, undefined, order);
+  await framework.isolate();
   const gate = framework.runPreEnqueue(pod);
   if (gate)
     throw new Error(

@@ -44,3 +44,31 @@ export function decisionsOf(run: Pick<Run, 'events'>): Map<string, Cycle> {
     if (cycle.selected || !decisions.get(cycle.pod)?.failed) decisions.set(cycle.pod, cycle);
   return decisions;
 }
+
+/**
+ * The attempt that explains where a Pod is, or why it's Pending. That's its last attempt, not counting a retry that
+ * only found the nodes in a worse state, as when later Pods have filled them.
+ */
+export function decidingCycleOf(run: Pick<Run, 'events'>, pod: string | undefined): Cycle | undefined {
+  let deciding: Cycle | undefined;
+  for (const cycle of cyclesOf(run))
+    if (cycle.pod === pod && !(deciding?.failed && isWorse(cycle, deciding))) deciding = cycle;
+  return deciding;
+}
+
+/** Whether a retry found no node, some node got past fewer filters than before, and none got past more. */
+function isWorse(retry: Cycle, before: Cycle): boolean {
+  if (retry.filtered?.data.feasible.length !== 0) return false;
+  const passedBefore = filtersPassed(before);
+  const changes = [...filtersPassed(retry)].map(([node, passed]) => passed - (passedBefore.get(node) ?? -1));
+  return changes.some((change) => change < 0) && changes.every((change) => change <= 0);
+}
+
+/** How many of the Filter plugins each node got past. An extender only sees nodes that got past all of them. */
+export function filtersPassed({ filtered }: Cycle): Map<string, number> {
+  const { plugins = [], feasible = [], refused = [] } = filtered?.data ?? {};
+  const passed = new Map(feasible.map((node) => [node, plugins.length]));
+  for (const { node, plugin } of refused)
+    passed.set(node, plugins.includes(plugin) ? plugins.indexOf(plugin) : plugins.length);
+  return passed;
+}

@@ -1,8 +1,10 @@
 /** Reports a custom plugin's calls to the recorder, with copies of the arguments that can change afterward. */
+import { deepCopy } from '../../engine/api/object.ts';
 import type { AnyPlugin, CycleState, Handle } from '../../engine/plugin-api/scheduling/framework.ts';
 import type { NodeInfo } from '../../engine/plugin-api/scheduling/node-info.ts';
 import type { Resource } from '../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
+import type { IsolatedPlugin } from '../../engine/scheduler/isolation/isolated-plugin.ts';
 import type { CallRecorder } from '../../engine/sim/call-recorder.ts';
 
 type Method = Exclude<keyof AnyPlugin, 'name'>;
@@ -34,7 +36,7 @@ const parameters: Readonly<Record<Method, readonly string[]>> = {
   eventsToRegister: [],
 };
 
-export function recordedPlugin(plugin: AnyPlugin, recorder: CallRecorder): AnyPlugin {
+export function recordedPlugin(plugin: IsolatedPlugin, recorder: CallRecorder): AnyPlugin {
   const callee = plugin.name;
   const copies = new ArgumentCopies();
   const methods = Object.entries(parameters).map(([method, names]) => {
@@ -47,7 +49,7 @@ export function recordedPlugin(plugin: AnyPlugin, recorder: CallRecorder): AnyPl
       const input = names === ONE_NODE ? (values[1] as NodeInfo).name : object;
       return recorder.record(
         { callee, method, object, input },
-        () => copies.byName(names, values),
+        () => copies.byName(names, values, plugin.changedArguments?.(values)),
         () => own.apply(plugin, values),
       );
     };
@@ -63,25 +65,31 @@ class ArgumentCopies {
   readonly #amounts = new Map<number, Resource>();
   #state: CycleState | undefined;
 
-  byName(names: readonly string[], values: readonly unknown[]): object {
+  /** @param changed the plugin's own copies of the values, if it has changed any. It may change them again. */
+  byName(names: readonly string[], values: readonly unknown[], changed?: readonly unknown[]): object {
     const copy: Record<string, unknown> = {};
-    for (const [at, name] of names.entries())
-      copy[name] = name === 'state' ? this.#ofState(values[at] as CycleState) : this.#of(values[at]);
+    for (const [at, name] of names.entries()) {
+      if (name === 'state') copy[name] = this.#ofState(values[at] as CycleState, changed?.[at] as CycleState);
+      else if (name === 'pod') copy[name] = changed ? deepCopy(changed[at]) : values[at];
+      else copy[name] = this.#of((changed ?? values)[at], changed !== undefined);
+    }
     return copy;
   }
 
-  #of(value: unknown): unknown {
-    if (Array.isArray(value)) return value.map((each) => this.#of(each));
+  #of(value: unknown, isChanged: boolean): unknown {
+    if (Array.isArray(value)) return value.map((each) => this.#of(each, isChanged));
     if (typeof value !== 'object' || !value) return value;
     // The engine is another bundle, so `instanceof` wouldn't know its classes.
-    if ('nonZeroRequested' in value) return this.#ofNode(value as NodeInfo);
-    // `normalizeScore` changes its entries. Pods are frozen.
+    if ('nonZeroRequested' in value) return this.#ofNode(value as NodeInfo, isChanged);
+    // `normalizeScore` changes its entries.
     return 'score' in value ? { ...value } : value;
   }
 
-  #ofState(state: CycleState): object {
+  #ofState(state: CycleState, changed: CycleState | undefined): object {
     const last = this.#state;
-    const { podRequests } = state;
+    const podRequests = changed
+      ? Object.assign(new Map(changed.podRequests), changed.podRequests)
+      : state.podRequests;
     const isSame =
       last?.podRequests === podRequests &&
       Object.entries(state).every(([name, value]) => Reflect.get(last, name) === value);
@@ -100,32 +108,22 @@ class ArgumentCopies {
     return copy;
   }
 
-  #ofNode(node: NodeInfo): NodeInfo {
+  #ofNode(node: NodeInfo, isChanged: boolean): NodeInfo {
     const known = this.#nodes.get(node);
-    if (known && isSameNode(known, node)) return known;
+    if (known) return known;
     const copy = node.clone();
     copy.allocatable = this.#ofAmount(node.allocatable);
     copy.requested = this.#ofAmount(node.requested);
     copy.nonZeroRequested = this.#ofAmount(node.nonZeroRequested);
     copy.labels = node.labels;
-    copy.taints = node.taints;
+    copy.taints = [...node.taints];
     // Plugins don't have this field in their types.
     Object.defineProperty(copy, 'position', { enumerable: false });
-    this.#nodes.set(node, copy);
+    // A node in the scheduler's snapshot never changes.
+    if (!isChanged && node.position >= 0) this.#nodes.set(node, copy);
     return copy;
   }
 }
-
-const isSameNode = (a: NodeInfo, b: NodeInfo): boolean =>
-  a.node === b.node &&
-  a.labels === b.labels &&
-  a.taints === b.taints &&
-  a.images === b.images &&
-  a.pods.length === b.pods.length &&
-  a.pods.every((pod, at) => pod === b.pods[at]) &&
-  isSameAmount(a.requested, b.requested) &&
-  isSameAmount(a.nonZeroRequested, b.nonZeroRequested) &&
-  isSameAmount(a.allocatable, b.allocatable);
 
 const isSameAmount = (a: Resource, b: Resource): boolean =>
   a.milliCpu === b.milliCpu &&

@@ -12,7 +12,6 @@ import { EventRecorder } from '../../../src/engine/scheduler/event-recorder.ts';
 import { countAnew } from '../../../src/engine/scheduler/fast-path/tallies.ts';
 import { Framework } from '../../../src/engine/scheduler/framework/framework-runtime.ts';
 import { type ReaderPlugins, registeredEvents } from '../../../src/engine/scheduler/framework/profile.ts';
-import { OpportunisticBatch } from '../../../src/engine/scheduler/opportunistic-batch.ts';
 import { SchedulingQueue } from '../../../src/engine/scheduler/queue/queue.ts';
 import type { SchedulingContext } from '../../../src/engine/scheduler/scheduling-context.ts';
 import { StatusWriter } from '../../../src/engine/scheduler/status-writer.ts';
@@ -98,7 +97,7 @@ export function schedulingBench(options: BenchOptions): SchedulingBench {
     writer: async () => new StatusWriter(sim, client),
     recorder: new EventRecorder({ sim, client, reportingController: schedulerName, hostname: 'node-1' }),
     percentageOfNodesToScore: profile.percentageOfNodesToScore ?? configuration.percentageOfNodesToScore,
-    ...(options.opportunisticBatching && { batch: new OpportunisticBatch(framework, cache.snapshot) }),
+    ...(options.opportunisticBatching && { mayBatch: true }),
     nextStartNodeIndex: 0,
     livePod: (pod) => pod,
   };

@@ -18,11 +18,14 @@ export function goodScene(
     return () => clearTimeout(timer);
   });
   let last = state.scene.peek();
+  let worked = last;
   return computed(() => {
     if (state.isFillingIn.value && !isSlow.value) return last;
     const { day, table } = busyDayIn(state.scene.value);
     const hasAnswers = table && !table.failure && table.rows.length > 0;
-    if (day ? !day.error : hasAnswers || !hasError()) last = state.scene.value;
+    const isDrawn = day ? !day.error : hasAnswers || !hasError();
+    last = isDrawn ? state.scene.value : worked;
+    if (!state.isFillingIn.value && !hasError()) worked = last;
     return last;
   });
 }

@@ -5,6 +5,7 @@
  */
 
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import { hasErrors } from '../../../explain/questions/half-typed.ts';
 import { ofKind, type Run } from '../../../explain/questions/run.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
@@ -57,6 +58,10 @@ export class CloseUpState {
   readonly #picked = signal<string | undefined>(undefined);
   /** The program's last run that the picture can draw. */
   readonly #run = signal<PageRun | undefined>(undefined);
+  /** The program's last run that ended without an error. */
+  #worked: PageRun | undefined;
+  /** The ID of a failed run that the store still has, but that the picture has left for `#worked`. */
+  #left: number | undefined;
 
   constructor(closeUp: CloseUp, bookScene: Scene, store: PageStore, program: StepProgram) {
     this.closeUp = closeUp;
@@ -65,6 +70,7 @@ export class CloseUpState {
     this.#store = store;
     this.#program = program;
     store.run.subscribe((run) => batch(() => run && this.#take(run)));
+    store.latest.subscribe((latest) => this.#isSetAside(latest, this.#run.peek()) && this.#leaveFailedRun());
   }
 
   #isOwn({ cell }: Partial<PageRun> = {}): boolean {
@@ -72,9 +78,23 @@ export class CloseUpState {
   }
 
   #take(run: PageRun): void {
-    if (!this.#isOwn(run)) return;
+    if (!this.#isOwn(run) || run.id === this.#left) return;
+    if (run.id === this.#worked?.id || (run.status !== 'pending' && !hasErrors(run))) this.#worked = run;
     this.#run.value = run;
     if (run.status === 'pending' && this.#runs.hasNext) queueMicrotask(() => this.stop());
+  }
+
+  /** Whether the program's latest run has ended, and can't be drawn. */
+  #isSetAside(latest: PageRun | undefined, drawn: PageRun | undefined): boolean {
+    return latest?.id !== drawn?.id && this.#isOwn(latest) && /done|failed/.test(latest?.status ?? '');
+  }
+
+  /** A failed run is only drawn next to its own error. */
+  #leaveFailedRun(): void {
+    const run = this.#run.peek();
+    if (run === this.#worked) return;
+    this.#left = run?.id;
+    this.#run.value = this.#worked;
   }
 
   readonly #without = computed(() =>
@@ -137,8 +157,7 @@ export class CloseUpState {
   readonly label: ReadonlySignal<Label | undefined> = computed(() => {
     const [run, latest] = [this.#run.value, this.#store.latest.value];
     const { hasCommands: isElsewhere = false } = this.#drawn.value;
-    const isSetAside =
-      latest?.id !== run?.id && this.#isOwn(latest) && /done|failed/.test(latest?.status ?? '');
+    const isSetAside = this.#isSetAside(latest, run);
     const error = firstError(latest);
     if (this.#isOwn(latest) && error?.failure) return { words: error.message, isElsewhere };
     const ms = this.#isOwn(latest) && longerMsOf(latest);

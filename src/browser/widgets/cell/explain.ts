@@ -4,7 +4,7 @@ import { signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
 import type { Check } from '../../../explain/exercise/checks.ts';
 import { callsOf } from '../../../explain/questions/calls.ts';
-import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
+import { hasBrokenYaml, hasErrors } from '../../../explain/questions/half-typed.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { isYaml, namesFile } from '../../../runtime/card-text.ts';
@@ -76,7 +76,6 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const shown = cell.store.run.peek();
   const hasCluster = shown?.id === id;
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
-  const before = shown ? 'your last run that worked' : 'the book’s program';
   const hasError = outputs.some(({ kind }) => kind === 'error');
   if (hasCluster || !hasError) {
     cell.playback.calls.value = callsOf(run);
@@ -96,7 +95,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     ...(isCompared && { comparison: { sentence: COMPARING, isPending: true } }),
     note:
       (hasError || hasBrokenYaml(run.events)) && !hasCluster && !cell.source.driver
-        ? `The picture and kubectl still show ${before}.`
+        ? stillShownWords(shown)
         : swappedWords(swapped),
   };
   const isOwnEdit =
@@ -107,6 +106,11 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
       .keep()
       .then((work) => work?.keepRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs }))
       .catch(console.warn);
+}
+
+export function stillShownWords(shown: PageRun | undefined): string {
+  if (shown && hasErrors(shown)) return 'kubectl still shows an earlier run, which also had an error.';
+  return `The picture and kubectl still show ${shown ? 'your last run that worked' : 'the book’s program'}.`;
 }
 
 /** One error is enough for a line that's half typed. It comes first, because only the result's start may be in view. */

@@ -3,6 +3,7 @@
 import type { TraceEvent } from '#engine';
 import { nameOf, ofKind } from '../../../explain/questions/run.ts';
 import { codeIn, fileIn, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
+import { FROZEN_HINT, isFrozenWrite } from '../../../runtime/errors/frozen-write.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
 import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
@@ -22,9 +23,6 @@ interface Explained {
   readonly advice: string | undefined;
   readonly isConsequence?: boolean;
 }
-
-/** What V8, SpiderMonkey and JavaScriptCore say when a program changes a frozen object. */
-const FROZEN = /read.?only|not extensible|non-(?:writable|configurable)|(?:Cannot|Unable to) delete property/;
 
 const NODE_GLOBAL = /\b(?:Buffer|process)\b/;
 const NODE_GLOBAL_HINT =
@@ -55,9 +53,9 @@ export function explainMistakes(
   const frozenHint =
     ofKind(events, 'admission.failed').length > 0
       ? 'A webhook can’t change `object`. Return a patch instead: `patched(object, (pod) => { … })` makes one from your changes to `pod`.'
-      : 'The cluster’s objects are read-only. Change a copy, such as `[...list]` or `structuredClone(pod)`.';
+      : FROZEN_HINT;
   const explain = (error: CellError): CellError => ({
-    ...(error.name === 'TypeError' && FROZEN.test(error.message) && { hint: frozenHint }),
+    ...(isFrozenWrite(error) && { hint: frozenHint }),
     ...(isRule(fileNameOf(error.file ?? '')) && NO_CLUSTER.test(error.message) && { hint: NO_CLUSTER_HINT }),
     ...(error.name === 'ReferenceError' && NODE_GLOBAL.test(error.message) && { hint: NODE_GLOBAL_HINT }),
     ...(error.name === 'ReferenceError' &&

@@ -18,7 +18,7 @@ interface CalledRun {
 }
 
 export class CardPlayback {
-  /** The calls of the reader's functions in the last run that worked, and the text that made them. */
+  /** The calls of the reader's functions in the last run that was shown, and the text that made them. */
   readonly calls = signal<readonly Call[]>([]);
   readonly callsOf = signal('');
   /** Undefined while the calls are those of the book's program. */

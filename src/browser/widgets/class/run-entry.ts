@@ -2,6 +2,7 @@
 import type { Comparison, TraceEvent } from '#engine';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import { programOfText } from '../../../runtime/card-text.ts';
+import { FROZEN_HINT, isFrozenWrite } from '../../../runtime/errors/frozen-write.ts';
 import { type CellError, type CellRuntime, exitCodes } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
 
@@ -71,9 +72,10 @@ export async function runText(
   run.kill();
   if (exitCode === exitCodes.timedOut || exitCode === exitCodes.killed)
     return { error: 'It took too long, so it may have an endless loop.' };
-  if (error)
-    return {
-      error: error.line ? `${error.file ?? 'score.ts'}, line ${error.line}: ${error.message}` : error.message,
-    };
+  if (error) {
+    const place = error.line ? `${error.file ?? 'score.ts'}, line ${error.line}: ` : '';
+    // The ranking has no room for both the browser's message and the hint.
+    return { error: place + (isFrozenWrite(error) ? FROZEN_HINT.replaceAll('`', '') : error.message) };
+  }
   return comparisonOf({ events }) ?? NO_BUSY_DAY;
 }

@@ -53,6 +53,13 @@ export class HostPorts {
     for (const ports of this.#byAddress.values()) if (ports.has(key)) return true;
     return false;
   }
+
+  /** @internal */
+  clone(): HostPorts {
+    const copy = new HostPorts();
+    for (const [address, ports] of this.#byAddress) copy.#byAddress.set(address, new Set(ports));
+    return copy;
+  }
 }
 
 /** A container's `hostPort`: a port on the node itself. */
@@ -75,7 +82,7 @@ export function hostPortsOf(pod: ReadonlyPod): HostPort[] {
 }
 
 const noTaints: readonly DeepReadonly<Taint>[] = [];
-const noLabels: Labels = {};
+const noLabels: Labels = Object.freeze({});
 
 /** A node as the scheduler sees it: the Node object, its Pods, and the sum of their requests. */
 export class NodeInfo {

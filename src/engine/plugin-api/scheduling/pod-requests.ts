@@ -57,14 +57,10 @@ export interface PodRequests extends Requests {
   readonly memory: number;
 }
 
+/** `milliCpu` and `memory` are fields, because a spread and `JSON.stringify` would leave out a class's getters. */
 class RequestTotals extends Map<string, number> implements PodRequests {
-  get milliCpu(): number {
-    return this.get('cpu') ?? 0;
-  }
-
-  get memory(): number {
-    return this.get('memory') ?? 0;
-  }
+  milliCpu = 0;
+  memory = 0;
 }
 
 /** Scoring uses these CPU and memory requests if a container sets none. Source: scheduler/util. */
@@ -105,6 +101,8 @@ export function podRequests(pod: ReadonlyPod, options: PodRequestsOptions = {}):
     if (podLevel && isPodLevelResource(name)) total.set(name, amount);
   }
   add(total, parse(spec.overhead));
+  total.milliCpu = total.get('cpu') ?? 0;
+  total.memory = total.get('memory') ?? 0;
   return total;
 }
 

@@ -10,12 +10,12 @@ import {
   availablePlugins,
   checkOrder,
   checkWeights,
-  instance,
   type MakeProfiles,
   type OwnPlugin,
   ownPlugins,
   type Profile,
   profileError,
+  profilePlugin,
 } from '../framework/profile.ts';
 import { asConfigured } from './missing-state.ts';
 import { enabledNames } from './plugin-sets.ts';
@@ -50,9 +50,8 @@ function makeProfile(
     if (!needed.has(plugin.name)) continue;
     const args = profile.pluginConfig.find(({ name }) => name === plugin.name)?.args;
     made.set(plugin.name, {
-      plugin: instance(plugin, args, handle, builtIn && snapshot),
+      ...profilePlugin({ plugin, builtIn }, args, handle, snapshot),
       weight: weightOf(plugin.name, sets),
-      builtIn,
     });
   }
   const draft = { sets, made, fail };

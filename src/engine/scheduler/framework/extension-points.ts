@@ -1,11 +1,13 @@
 /** The plugins of a profile (one named scheduler configuration), and the extension points where they run. */
-import type { AnyPlugin } from '../../plugin-api/scheduling/framework.ts';
+import type { AnyPlugin, Handle } from '../../plugin-api/scheduling/framework.ts';
 
 /** A scheduler plugin and the weight of its score. `builtIn` is false for a custom plugin. */
 export interface ProfilePlugin {
   readonly plugin: AnyPlugin;
   readonly weight: number;
   readonly builtIn: boolean;
+  /** For a custom factory: the object to which its handle forwards each call. */
+  readonly handle?: Handle;
 }
 
 /** Each extension point, with the name of its Go interface and the plugin method that implements it. */
@@ -23,6 +25,15 @@ export const points = [
   ['preEnqueue', 'PreEnqueuePlugin', 'preEnqueue'],
   ['queueSort', 'QueueSortPlugin', 'less'],
 ] as const;
+
+/** For example, `addPod: 'preFilter'` means that `addPod` runs the plugins in `preFilter` order. */
+export const companions: Partial<Record<keyof AnyPlugin, keyof AnyPlugin>> = {
+  addPod: 'preFilter',
+  removePod: 'preFilter',
+  normalizeScore: 'score',
+  unreserve: 'reserve',
+  preBindPreFlight: 'preBind',
+};
 
 export type ExtensionPoint = (typeof points)[number][0];
 

@@ -22,9 +22,10 @@ import type { Snapshot } from '../cache/snapshot.ts';
 import { PASSES, UNKNOWN, type VerdictColumn } from '../fast-path/columns.ts';
 import { nameList, rangeOf } from '../fast-path/compact-lists.ts';
 import { FastPath } from '../fast-path/fast-path.ts';
+import type { isolatedPlugin } from '../isolation/isolated-plugin.ts';
 import { defaultPlugins } from '../plugins/registry.ts';
 import type { PluginError } from '../trace-events.ts';
-import { type PluginOrder, type ProfilePlugin, points } from './extension-points.ts';
+import { companions, type PluginOrder, type ProfilePlugin, points } from './extension-points.ts';
 import type { PermitWait } from './permit-wait.ts';
 import {
   PluginFailure,
@@ -57,15 +58,6 @@ interface FilterStep {
   readonly known: VerdictColumn | undefined;
 }
 
-/** For example, `addPod: 'preFilter'` means that `addPod` runs the plugins in `preFilter` order. */
-const companions: Partial<Record<keyof AnyPlugin, keyof AnyPlugin>> = {
-  addPod: 'preFilter',
-  removePod: 'preFilter',
-  normalizeScore: 'score',
-  unreserve: 'reserve',
-  preBindPreFlight: 'preBind',
-};
-
 type Having<K extends keyof AnyPlugin> = AnyPlugin & Required<Pick<AnyPlugin, K>>;
 
 export class Framework {
@@ -83,6 +75,7 @@ export class Framework {
   #order: PluginOrder | undefined;
   #signers: readonly Having<'signPod'>[] | 'none' | undefined;
   #fastPath: FastPath | undefined;
+  #isolated: typeof isolatedPlugin | undefined;
   readonly #scratch = new Map<string, Float64Array>();
 
   /**
@@ -113,13 +106,24 @@ export class Framework {
       const { name } = each.plugin;
       // A framework without a snapshot only answers a question, such as `whatIf`.
       const recorder = !each.builtIn && this.#snapshot && host.calls;
-      this.#byName.set(name, recorder ? { ...each, plugin: recorder.wrapPlugin(each.plugin) } : each);
+      const plugin = !each.builtIn && this.#isolated ? this.#isolated(each.plugin, each.handle) : each.plugin;
+      this.#byName.set(name, { ...each, plugin: recorder ? recorder.wrapPlugin(plugin) : plugin });
       if (!each.builtIn) this.#readers.add(name);
     }
     this.#filters = this.#at('filter').map((plugin) => ({ plugin, known: undefined }));
     this.added = [...this.#readers].filter(
       (name) => !defaultPlugins().some(({ plugin }) => plugin.name === name),
     );
+  }
+
+  /**
+   * Makes custom plugins work on copies of the scheduler's data, with code that loads on demand. `use` can't wait for
+   * that code, so PreFilter and PreScore call this too.
+   */
+  async isolate(): Promise<void> {
+    if (this.#isolated || this.#readers.size === 0) return;
+    this.#isolated = (await this.#sim.load(() => import('../isolation/isolated-plugin.ts'))).isolatedPlugin;
+    this.use(this.plugins, this.#order);
   }
 
   /** The names of the custom plugins that replace a built-in plugin listed in shared-rules.ts. */
@@ -179,9 +183,8 @@ export class Framework {
   }
 
   get less(): Having<'less'>['less'] {
-    const sorter = this.#at('less').at(-1);
-    if (!sorter) throw new Error('no queue sort plugin is enabled: a profile needs exactly one');
-    return (a, b) => sorter.less(a, b);
+    if (!this.has('less')) throw new Error('no queue sort plugin is enabled: a profile needs exactly one');
+    return (a, b) => this.#at('less').at(-1)?.less(a, b) ?? false;
   }
 
   /**
@@ -194,6 +197,7 @@ export class Framework {
     state: CycleState,
     each?: (plugin: string, answer: Status | PreFilterResult) => void,
   ): Promise<{ status?: Status; nodeNames?: ReadonlySet<string>; narrowedBy: string[] }> {
+    await this.isolate();
     const skipped = new Set<string>();
     const narrowedBy: string[] = [];
     let nodeNames: ReadonlySet<string> | undefined;
@@ -349,6 +353,7 @@ export class Framework {
   }
 
   async runPreScore(pod: ReadonlyPod, nodes: readonly NodeInfo[], state: CycleState): Promise<PluginStatus> {
+    await this.isolate();
     const skipped = new Set<string>();
     for (const plugin of this.#at('preScore')) {
       const status = await this.#run(plugin.name, 'preScore', () => plugin.preScore(pod, nodes, state));

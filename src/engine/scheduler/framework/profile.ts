@@ -51,9 +51,8 @@ export const defaultProfiles: MakeProfiles = (readers, handleOf, snapshot) => {
   const handle = handleOf(schedulerName);
   const available = availablePlugins(own);
   const plugins = available.map(({ plugin, weight, builtIn }) => ({
-    plugin: instance(plugin, undefined, handle, builtIn && snapshot),
+    ...profilePlugin({ plugin, builtIn }, undefined, handle, snapshot),
     weight: weight || 1,
-    builtIn,
   }));
   const namesWith = (method: keyof AnyPlugin): string[] =>
     plugins.filter(({ plugin }) => plugin[method]).map(({ plugin }) => plugin.name);
@@ -132,21 +131,38 @@ export function checkWeights(schedulerName: string, plugins: Iterable<ProfilePlu
   }
 }
 
+type PluginArgs = Readonly<Record<string, unknown>> | undefined;
+
 /**
- * Creates a plugin from its factory. Plugins count Pods with `handle.tally`. If you pass a `snapshot`,
- * `tally` only recounts the Pods on nodes that have changed.
+ * Creates one of a profile's plugins. Plugins count Pods with `handle.tally`. If you pass a `snapshot`, a built-in
+ * plugin's `tally` only recounts the Pods on nodes that have changed.
  */
-export function instance(
-  plugin: PluginOrFactory,
-  args: Readonly<Record<string, unknown>> | undefined,
+export function profilePlugin(
+  { plugin, builtIn }: { readonly plugin: PluginOrFactory; readonly builtIn: boolean },
+  args: PluginArgs,
   handle: Handle,
-  snapshot: Snapshot | false | undefined,
-): AnyPlugin {
+  snapshot: Snapshot | undefined,
+): Omit<ProfilePlugin, 'weight'> {
+  if (!isFactory(plugin)) return { plugin, builtIn };
+  if (builtIn) {
+    const own = snapshot ? { ...handle, tally: keptTallies(snapshot) } : handle;
+    return { plugin: instance(plugin, args, own), builtIn };
+  }
+  // A factory may keep the handle's methods, so they forward to ones that `Framework.isolate` can still replace.
+  const target: Handle = { ...handle, nodes: () => [...handle.nodes()] };
+  const forwarding = Object.entries(target).map(([name, member]) => [
+    name,
+    typeof member === 'function'
+      ? (...values: unknown[]) => Reflect.get(target, name).apply(target, values)
+      : member,
+  ]);
+  return { plugin: instance(plugin, args, Object.fromEntries(forwarding)), builtIn, handle: target };
+}
+
+/** Creates a plugin from its factory. */
+export function instance(plugin: PluginOrFactory, args: PluginArgs, handle: Handle): AnyPlugin {
   if (!isFactory(plugin)) return plugin;
-  const made = plugin.create(
-    { ...(plugin.defaultArgs as object), ...args },
-    snapshot ? { ...handle, tally: keptTallies(snapshot) } : handle,
-  );
+  const made = plugin.create({ ...(plugin.defaultArgs as object), ...args }, handle);
   if (typeof made !== 'object' || made === null || 'then' in made)
     throw new Error(
       `The create method of ${plugin.name} has to return an object, such as { score() { … } }, and can't be async.`,

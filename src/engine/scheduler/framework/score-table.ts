@@ -46,3 +46,11 @@ export function scoreTable(
     totals: compactNumbers(totals, rangeOf(totals)),
   };
 }
+
+/** Returns a comparison that says whether the node at index `a` beats the node at index `b`. */
+export const isBetter =
+  (totals: ArrayLike<number>, lots?: readonly number[]) =>
+  (a: number, b: number): boolean => {
+    const difference = (totals[a] ?? 0) - (totals[b] ?? 0);
+    return difference > 0 || (difference === 0 && lots !== undefined && (lots[a] ?? 0) > (lots[b] ?? 0));
+  };

@@ -85,7 +85,7 @@ export class Rule {
     const { plugin } = own;
     if (!('create' in plugin)) return own;
     const create = (args: Record<string, unknown>, handle: Handle): AnyPlugin =>
-      this.#inspect(instance(plugin, args, handle, undefined));
+      this.#inspect(instance(plugin, args, handle));
     return { ...own, plugin: { name: plugin.name, defaultArgs: plugin.defaultArgs, create } };
   }
 

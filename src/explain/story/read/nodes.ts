@@ -1,14 +1,14 @@
 /** The nodes, and what the scheduler made of each one for a Pod. */
 
 import type { Node } from '../../../engine/api/generated/core-v1.ts';
-import { cyclesOf } from '../../questions/scheduling.ts';
+import { decidingCycleOf } from '../../questions/scheduling.ts';
 import { isControlPlaneTaint } from '../../why/messages/refusals.ts';
 import type { StoryNode } from '../story.ts';
 import type { RunIndex } from './run.ts';
 
 /** `pod` is `namespace/name`, and `plugin` is the name of the reader's. */
 export function nodesOf(run: RunIndex, pod: string | undefined, plugin: string | undefined): StoryNode[] {
-  const cycle = cyclesOf(run.trace).findLast((each) => each.pod === pod);
+  const cycle = decidingCycleOf(run.trace, pod);
   const [filtered, scored] = [cycle?.filtered?.data, cycle?.scored?.data];
   const nodes = run
     .current()

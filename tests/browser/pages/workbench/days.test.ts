@@ -98,11 +98,13 @@ test('a failed run keeps the last good scene, and so do a quick run’s first da
   expect(drawn.value).toBe(state.scene.value);
 });
 
-test('a run that fails before its first answer keeps the last table', () => {
+test('a run that fails before its first answer shows the last table without an error', () => {
   const sceneWith = (rows: object[]): Scene => ({ subjects: [], facts: { table: { rows } } });
   const first = sceneWith([{ title: 'Pod plain' }]);
   const state = { scene: signal(first), isFillingIn: signal(false) };
   const drawn = goodScene(state, () => true);
+  state.scene.value = sceneWith([{ title: 'Pod that the hook failed on' }]);
+  expect(drawn.value).toBe(state.scene.value);
   state.scene.value = sceneWith([]);
   expect(drawn.value).toBe(first);
 });

@@ -13,6 +13,7 @@ import { closeUp as watches } from '../../../../src/browser/pictures/close-ups/s
 import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
 import { OWN } from '../../../../src/browser/state/saved-work/origin.ts';
+import { stillShownWords } from '../../../../src/browser/widgets/cell/explain.ts';
 import { watchForObstacle } from '../../../../src/browser/widgets/close-up/in-the-way.ts';
 import { solutions } from '../../../../src/build/book/goal-solutions.ts';
 import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-text.ts';
@@ -141,6 +142,17 @@ test('a half-typed plugin keeps the last good picture and its cluster, until the
   expect((await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout).toContain('node-2');
   await edit(halfTyped);
   expect(state.scene.value.facts).toMatchObject({ failure: { plugin: 'Yours' } });
+});
+
+test('after two errors in a row, the picture shows the run from before both', async () => {
+  const { store, state, edit } = await stepWith(score as CloseUp);
+  await state.set({ favorite: 'node-2' });
+  const good = state.scene.value;
+  await edit(state.original.replace(': 0;', ': nod;'));
+  await edit(`const = ;\n${state.original}`);
+  await store.command({ kind: 'kubectl', line: 'get pods' });
+  expect([state.scene.value, state.label.value?.words]).toEqual([good, stillShown]);
+  expect(stillShownWords(store.run.value)).toBe('kubectl still shows an earlier run, which also had an error.');
 });
 
 test('a typed score of 2000 is drawn, as a Pod that stays Pending', async () => {

@@ -52,6 +52,22 @@ test.each(Object.values(steps))('$program has the cluster that the goals count o
   expect(html).not.toMatch(/data-setting="(?:taintWeight|favorite|cpu)"/);
 });
 
+const HEADROOM = `filter: (pod, node, { podRequests }) =>
+  node.requested.milliCpu + podRequests.milliCpu > 0.8 * node.allocatable.milliCpu ? Status.unschedulable('full') : undefined`;
+
+test.each([
+  ['ruled out node-1 and node-5. No node is left for ml-1.', HEADROOM, 'default/ml-1', 5],
+  ['was never called, as no node got that far. No node is left for ml-2.', 'filter() {}', 'default/ml-2', 1],
+  ['let every node through that it saw.', 'filter() {}', 'default/ml-1', 5],
+  ['skipped this Pod.', 'preFilter: () => Status.skip(), filter() {}', 'default/web-1', 1],
+  ['was never called to filter a node, so no Pod moved.', 'score: () => 0', BUSY_DAY, 1],
+])('a filter’s caption says that it %s', async (words, methods, subject, day) => {
+  const plugin = `import { Status } from '#engine';\nexport const plugin = { name: 'Yours', ${methods} };\n`;
+  const program = withFile(programOf(filter), 'plugin.ts', plugin).replace('  figures,', `days: ${day},`);
+  const { caption } = draw(filter, await runText(program), { subject: subject + VIEW + day, program });
+  expect(caption).toContain(`Your plugin ${words}`);
+});
+
 test('a picked day is drawn, and its Pods open with that day’s reasons', async () => {
   const run = await runText(textOf(code({}, threeDays)));
   const [first, third] = ['1 cpu', '3 memory'].map(

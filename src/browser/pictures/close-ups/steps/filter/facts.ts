@@ -1,11 +1,11 @@
 /** What the trace says about filtering: the plugins in their order, and the one that ruled out each node. */
 import type { Node } from '#engine';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { type Cycle, cyclesOf } from '../../../../../explain/questions/scheduling.ts';
+import { type Cycle, decidingCycleOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
 import type { Day } from '../scheduling/day/facts.ts';
-import { ruledOutByReader } from '../scheduling/effect.ts';
+import { countSeenByReader, ruledOutByReader } from '../scheduling/effect.ts';
 import { labelKeysOf, pluginsWithTraits, type Traits, traitsOf } from './traits.ts';
 
 export interface Plugin {
@@ -47,8 +47,10 @@ export interface Facts {
   readonly lanes: readonly Lane[];
   /** The nodes that the reader's plugin ruled out. Left out while it's still the book's, and rules out none. */
   readonly ruledOut?: readonly string[];
+  /** How many nodes the reader's filter was called for. Only set with `ruledOut`. */
+  readonly seen?: number;
   readonly day?: Day;
-  /** The event with the nodes' results. The scheduler may have tried before. */
+  /** The event with the nodes' results. The scheduler may have tried more than once. */
   readonly event?: number;
   /** The plugin whose error ended the scheduling cycle. */
   readonly failure?: { readonly plugin: string; readonly error: string };
@@ -58,7 +60,7 @@ const MAX_LANES = 6;
 const MAX_PLUGINS = 5;
 
 export function read(run: Run, key: string, isEdited = false): Facts | undefined {
-  const cycle = cyclesOf(run).findLast(({ pod }) => pod === key);
+  const cycle = decidingCycleOf(run, key);
   if (!cycle) return undefined;
   const { events, started, filtered } = cycle;
   const pod = podsBefore(run, started.id).get(key);
@@ -87,7 +89,7 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
   const early = ofKind(events, 'nodes.prefiltered').map(({ data }) => data.plugin);
   const all = new Set([...early, ...(inPreFilter ? stoppers : []), ...plugins, ...stoppers]);
   const ruledOut = ruledOutByReader(cycle);
-  const letsAllThrough =
+  const stopsNone =
     isEdited && custom.some((name) => plugins.includes(name) && !stoppers.includes(name));
   return {
     pod: nameOf(key),
@@ -99,7 +101,7 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
       isReaders: custom.includes(name),
     })),
     lanes,
-    ...((letsAllThrough || ruledOut.length > 0) && { ruledOut }),
+    ...((stopsNone || ruledOut.length > 0) && { ruledOut, seen: countSeenByReader(cycle) }),
     ...(filtered && { event: filtered.id }),
     ...(failed && { failure: { plugin: failed.plugin, error: failed.message } }),
   };

@@ -124,13 +124,10 @@ function resultOf(facts: Facts): ComponentChildren {
   const left = countNodes(facts, 'passes');
   const { ruledOut, pod } = facts;
   if (ruledOut) {
-    const isIdle = ruledOut.length === 0;
     const rest = left === 0 ? 'No node is left' : `That leaves ${counted(left, 'node')}`;
     return (
       <>
-        <Name tone="reader">Your plugin</Name>{' '}
-        {isIdle ? 'let every node through' : `ruled out ${namedOrCounted(ruledOut, 'node')}`}. {rest} for{' '}
-        {pod}.
+        <Name tone="reader">Your plugin</Name> {effectOf(ruledOut, facts)}. {rest} for {pod}.
       </>
     );
   }
@@ -147,4 +144,11 @@ function resultOf(facts: Facts): ComponentChildren {
       {left === 1 ? 'passes' : 'pass'} every filter, and could run {facts.pod}.
     </>
   );
+}
+
+function effectOf(ruledOut: readonly string[], facts: Facts): string {
+  if (ruledOut.length > 0) return `ruled out ${namedOrCounted(ruledOut, 'node')}`;
+  if (facts.seen) return `let every node through${facts.seen < countNodes(facts) ? ' that it saw' : ''}`;
+  const hasSkipped = facts.plugins.some(({ isReaders, isSkipped }) => isReaders && isSkipped);
+  return hasSkipped ? 'skipped this Pod' : 'was never called, as no node got that far';
 }

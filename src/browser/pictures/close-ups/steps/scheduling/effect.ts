@@ -1,5 +1,5 @@
 /** What the reader's plugins did in one attempt to schedule a Pod. */
-import type { Cycle } from '../../../../../explain/questions/scheduling.ts';
+import { type Cycle, filtersPassed } from '../../../../../explain/questions/scheduling.ts';
 
 export type ScoreEffect =
   | { readonly kind: 'equal'; readonly points: number }
@@ -40,3 +40,10 @@ export const ruledOutByReader = ({ started, filtered }: Cycle): string[] =>
   (filtered?.data.refused ?? [])
     .flatMap(({ plugin, node }) => (started.data.custom?.includes(plugin) ? node : []))
     .sort();
+
+/** How many nodes got as far as the reader's first filter that didn't skip the Pod. */
+export function countSeenByReader(cycle: Cycle): number {
+  const { plugins = [], skipped = [] } = cycle.filtered?.data ?? {};
+  const at = plugins.findIndex((name) => cycle.started.data.custom?.includes(name) && !skipped.includes(name));
+  return at < 0 ? 0 : [...filtersPassed(cycle).values()].filter((passed) => passed >= at).length;
+}

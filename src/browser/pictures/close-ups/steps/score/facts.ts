@@ -1,7 +1,7 @@
 /** What the trace says about scoring: each node's points from each plugin, and who won. */
 import type { Node, Pod } from '#engine';
 import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
-import { cyclesOf } from '../../../../../explain/questions/scheduling.ts';
+import { decidingCycleOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { allocatableOf, podsBefore, requestOf } from '../scheduling/cpu.ts';
 import type { Day } from '../scheduling/day/facts.ts';
@@ -45,7 +45,7 @@ export interface Facts {
 const MAX_NODES = 4;
 
 export function read(run: Run, pod: string, isEdited = false): Facts | undefined {
-  const cycle = cyclesOf(run).findLast((each) => each.pod === pod);
+  const cycle = decidingCycleOf(run, pod);
   if (!cycle) return undefined;
   const { started, scored, selected, failed } = cycle;
   const winner = selected?.data.node;

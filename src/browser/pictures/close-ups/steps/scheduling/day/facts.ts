@@ -57,6 +57,8 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
   readonly sentence: string;
   readonly hasMovedPods: boolean;
   readonly hasPluginActed: boolean;
+  /** No day called the plugin at the extension point that the picture is about. */
+  readonly isNeverCalled?: true;
   readonly repeats: boolean | undefined;
   readonly error: string | undefined;
 }

@@ -30,6 +30,13 @@ function inView(run: Run, view: string | undefined): Run {
 const canOpenPods = (run: Run, days: Comparison, view: string | undefined): boolean =>
   !comparisonOf(run) || attemptsOf(run, dayNumberOf(days, view)) !== undefined;
 
+/** A large cluster's days don't keep their attempts, so they may have had a call. */
+const mayHaveCalled = (run: Run, comparison: Comparison, point: ExtensionPoint): boolean =>
+  comparison.days.some((_, index) => {
+    const attempts = attemptsOf(run, index + 1);
+    return !attempts || callsOf(runOfDay(comparison, attempts)).some(({ kind }) => kind === point);
+  });
+
 /** @param noPod the facts while no Pod is open */
 export function withBusyDay<Facts extends { readonly pod: string; readonly day?: Day }>(
   point: ExtensionPoint,
@@ -51,7 +58,9 @@ export function withBusyDay<Facts extends { readonly pod: string; readonly day?:
       const days = daysOf(run);
       if (!days) return onePod.read(run, subject, isEdited);
       const opened = subject === BUSY_DAY ? undefined : onePod.read(inView(run, view), subject, isEdited);
-      return { ...(opened ?? noPod), day: readDay(days, view, canOpenPods(run, days, view)) };
+      const day = readDay(days, view, canOpenPods(run, days, view));
+      const isNeverCalled = !day.hasPluginActed && !mayHaveCalled(run, days, point);
+      return { ...(opened ?? noPod), day: { ...day, ...(isNeverCalled && { isNeverCalled }) } };
     },
     stops(facts) {
       const stops = facts.day && !facts.pod ? dayStops(facts.day, point) : onePod.stops(facts);

@@ -48,5 +48,6 @@ export function whyUnmoved(day: Day, point: ExtensionPoint): string {
     return point === 'score'
       ? 'Your plugin never changed the winner, so no Pod moved. Try more points, or more weight.'
       : 'Your plugin never ruled out the winner, so no Pod moved.';
+  if (day.isNeverCalled) return `Your plugin was never called to ${point} a node, so no Pod moved.`;
   return `Your plugin ${point === 'score' ? 'preferred no node' : 'let every node through'}. Edit it, or try a starter.`;
 }
