@@ -38,6 +38,9 @@ const cases: [value: unknown, text: string][] = [
   [circle, '{ a: 1, self: [Circular] }'],
   [{ a: { b: { c: { d: { e: 1 } } } } }, '{ a: { b: { c: { d: {…} } } } }'],
   [() => 1, '[Function]'],
+  [new URLSearchParams('a=1&a=2'), "URLSearchParams { 'a' => '1', 'a' => '2' }"],
+  [new Headers({ Accept: 'text/plain' }), "Headers { 'accept' => 'text/plain' }"],
+  [new WeakMap(), 'WeakMap { <items unknown> }'],
 ];
 
 test.each(cases)('%o', (value, text) => {
@@ -51,13 +54,45 @@ test('what is too long for a line is written over several, and lists end', () =>
   expect(formatValue(Array.from({ length: 1_000 }, () => 0))).toContain('… 900 more');
 });
 
-test('a value that throws when it is looked at does not', () => {
-  const hostile = {
+test('a getter that throws only hides its own field', () => {
+  const value = {
     get a(): number {
       throw new Error('no');
     },
+    b: 1,
   };
-  expect(formatValue(hostile)).toBe("[a value that can't be shown: Error: no]");
+  expect(formatValue(value)).toBe('{ a: [its getter threw Error: no], b: 1 }');
+});
+
+test('a proxy that throws is printed with its error', () => {
+  const ownKeys = (): never => {
+    throw new Error('no');
+  };
+  expect(formatValue(new Proxy({}, { ownKeys }))).toBe("[a value that can't be shown: Error: no]");
+});
+
+test('an iterator prints its remaining items, and still has them afterward', () => {
+  const keys = new Map(Object.entries({ a: 1, b: 2, c: 3 })).keys();
+  expect(formatValue(keys)).toBe("[Map Iterator] { 'a', 'b', 'c' }");
+  keys.next();
+  expect(formatValue(keys)).toBe("[Map Iterator] { 'b', 'c' }");
+  expect([...keys]).toEqual(['b', 'c']);
+});
+
+test('printing a generator doesn’t run it', () => {
+  const numbers = (function* () {
+    yield 1;
+  })();
+  expect(formatValue(numbers)).toBe('[Generator: write `[...value]` to see its items]');
+  expect([...numbers]).toEqual([1]);
+});
+
+test('a URL and a Response print their main fields', () => {
+  const oneLine = (value: unknown): string => formatValue(value).replace(/\n */g, ' ');
+  expect(oneLine(new URL('https://example.com/a?b=1'))).toContain("URL { href: 'https://example.com/a?b=1',");
+  expect(oneLine(new Response(null, { status: 404 }))).toBe(
+    "Response { status: 404, statusText: '', ok: false, headers: Headers {}, bodyUsed: false }",
+  );
 });
 
 test.each<unknown[]>([

@@ -6,6 +6,17 @@ const DEPTH = 3;
 const ITEMS_MAX = 100;
 const LINE_WIDTH = 76;
 
+/** These classes have no fields of their own, and each browser has its own list of getters. */
+const GETTERS: Readonly<Record<string, readonly string[]>> = {
+  URL: ['href', 'origin', 'protocol', 'host', 'hostname', 'port', 'pathname', 'search', 'searchParams', 'hash'],
+  Request: ['method', 'url', 'headers', 'bodyUsed'],
+  Response: ['status', 'statusText', 'ok', 'headers', 'bodyUsed'],
+  Blob: ['size', 'type'],
+  ArrayBuffer: ['byteLength'],
+};
+
+type Pair = readonly [key: unknown, item: unknown];
+
 const plain = (value: unknown): string => (typeof value === 'string' ? value : formatValue(value));
 
 const placeholders: Readonly<Record<string, (value: never) => unknown>> = {
@@ -63,27 +74,51 @@ function format(value: unknown, path: readonly object[], depth: number): string 
       ? formatObject(object, (item) => format(item, inside, depth), '  '.repeat(path.length))
       : String(object);
   } catch (error) {
-    return `[a value that can't be shown: ${String(error)}]`; // The reader's getter or proxy threw.
+    return `[a value that can't be shown: ${String(error)}]`; // The reader's proxy threw.
   }
 }
 
 function formatObject(value: object, inner: (item: unknown) => string, indent: string): string {
   if (Array.isArray(value)) return wrap('[', itemsOf(value, inner), ']', indent);
-  if (value instanceof Map) {
-    const items = [...value].map(([key, item]) => `${inner(key)} => ${inner(item)}`);
-    return wrap(`Map(${value.size}) {`, items, '}', indent);
-  }
+  const pair = ([key, item]: Pair): string => `${inner(key)} => ${inner(item)}`;
+  if (value instanceof Map) return wrap(`Map(${value.size}) {`, [...value].map(pair), '}', indent);
   if (value instanceof Set) return wrap(`Set(${value.size}) {`, [...value].map(inner), '}', indent);
   if (ArrayBuffer.isView(value)) return `[${value.constructor.name}, ${value.byteLength} bytes]`;
   if (value instanceof Promise) return '[Promise: write `await` to see its value]';
-  const name = classNameOf(value);
-  const field = ([key, item]: [string, unknown]): string => `${propertyName(key)}: ${inner(item)}`;
-  const entries = Object.entries(value);
-  if (!(value instanceof Error)) return wrap(name ? `${name} {` : '{', entries.map(field), '}', indent);
+  const tag = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  if (tag === 'URLSearchParams' || tag === 'Headers')
+    return wrap(`${tag} {`, [...(value as Iterable<Pair>)].map(pair), '}', indent);
+  if (tag.endsWith(' Iterator'))
+    return wrap(`[${tag}] {`, peek(value as Iterable<unknown>).map(inner), '}', indent);
+  // Asking these for their items would run the reader's code, which may never end.
+  if (tag === 'Generator' || tag === 'Iterator Helper') return `[${tag}: write \`[...value]\` to see its items]`;
+  if (tag === 'AsyncGenerator') return `[${tag}: write \`for await\` to see its items]`;
+  if (tag === 'WeakMap' || tag === 'WeakSet') return `${tag} { <items unknown> }`;
+  const name = GETTERS[tag] ? tag : classNameOf(value);
+  const field = (key: string): string => {
+    try {
+      return `${propertyName(key)}: ${inner(Reflect.get(value, key))}`;
+    } catch (error) {
+      return `${propertyName(key)}: [its getter threw ${inner(error)}]`;
+    }
+  };
+  const keys = GETTERS[tag] ?? Object.keys(value);
+  if (!(value instanceof Error)) return wrap(name ? `${name} {` : '{', keys.map(field), '}', indent);
   const title = `${(value.name === 'Error' && name) || value.name}: ${value.message}`;
-  const items = entries.filter(([key]) => !/^(?:name|message|cause|calledAt|chain)$/.test(key)).map(field);
+  const items = keys.filter((key) => !/^(?:name|message|cause|calledAt|chain)$/.test(key)).map(field);
   if (value.cause !== undefined) items.push(`[cause]: ${inner(value.cause)}`);
   return items.length > 0 ? wrap(`${title} {`, items, '}', indent) : title;
+}
+
+/**
+ * Lists what's left in a collection's iterator. JavaScript can only do that by using the iterator up, so the iterator
+ * gets a `next` that repeats those items.
+ */
+function peek(iterator: Iterable<unknown>): unknown[] {
+  const items = [...iterator];
+  const again = items.values();
+  Object.defineProperty(iterator, 'next', { value: () => again.next(), configurable: true });
+  return items;
 }
 
 function itemsOf(array: readonly unknown[], inner: (item: unknown) => string): string[] {
@@ -104,7 +139,7 @@ function itemsOf(array: readonly unknown[], inner: (item: unknown) => string): s
 /** The minifier leaves the engine's classes one or two letters. Unlike a reader's, they're written `class{` or `class e{`. */
 function classNameOf(value: object): string | undefined {
   const type = Object.getPrototypeOf(value)?.constructor;
-  const name: string = type?.name ?? 'Object';
+  const name: string = typeof type === 'function' ? type.name : 'Object';
   return name !== 'Object' && (name.length > 2 || /^(?:class [A-Z{]|function)/.test(`${type}`))
     ? name
     : undefined;

@@ -22,6 +22,22 @@ declare const crypto: { randomUUID(): string; getRandomValues<View extends Array
 declare class TextEncoder { encode(text?: string): Uint8Array }
 declare class TextDecoder { decode(bytes?: Uint8Array, options?: object): string }
 declare class URL { constructor(url: string, base?: string); [member: string]: any }
+declare class URLSearchParams {
+  constructor(query?: string | object);
+  [Symbol.iterator](): Iterator<[string, string]>;
+  [member: string]: any;
+}
+declare class Headers {
+  constructor(headers?: object);
+  [Symbol.iterator](): Iterator<[string, string]>;
+  [member: string]: any;
+}
+declare class Request { constructor(url: string | URL, options?: object); [member: string]: any }
+declare class Response {
+  constructor(body?: unknown, options?: object);
+  static json(value: unknown, options?: object): Response;
+  [member: string]: any;
+}
 
 declare module 'node:*';
 declare module 'node:events' {
