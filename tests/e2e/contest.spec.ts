@@ -7,7 +7,7 @@ import { cell, codeOf, rewrite, run, statusOf } from './cell-card.ts';
 import { desktop, overflow, phone, expect as quickExpect, setRunLimit, violations } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
-import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
+import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 import { openWorkbench } from './workbench.ts';
 
 /** Each page runs three clusters. The test waits for its bills, so that the pages don't compete for the processor. */
@@ -34,7 +34,7 @@ const sentCode: string[] = [];
 
 test.beforeAll(async () => {
   room = await Room.open();
-  workshop = unpackWorkshop();
+  workshop = unpackForServer();
   address = await room.startClass(workshop.folder);
   view = await room.page({ baseURL: address.origin, viewport: { width: 1280, height: 720 } });
   await view.goto(address.href);

@@ -12,7 +12,7 @@ import { everythingFetched, expect, readThrough, test } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 import { kubectl } from './terminal.ts';
-import { unpackWorkshop } from './unpacked-workshop.ts';
+import { unpackForServer } from './unpacked-workshop.ts';
 
 test.use({ bypassCSP: true });
 
@@ -217,7 +217,7 @@ test('reading, another server, a phone and the pack make no request to another o
   await staysHere(await open(phone));
   await phone.context().close();
   // These headers allow as much as the site's key, which a pack may have.
-  const workshop = unpackWorkshop();
+  const workshop = unpackForServer();
   unpackParts(`${workshop.folder}/book/runtime`);
   const pack = await serveAsNpmStart(`${workshop.folder}/book`);
   await staysHere(await open(page, SCORE, pack.url));

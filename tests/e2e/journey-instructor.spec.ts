@@ -6,7 +6,7 @@ import { cell, openEditor, pageOf, run } from './cell-card.ts';
 import { desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
 import { byMouse, doExercise, savedFile } from './hands.ts';
 import { ROOM_HOST, Room } from './room.ts';
-import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
+import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 
 const PEOPLE = isSoak ? 6 : 2;
 const exercise = 'handoff/gather.ts';
@@ -29,7 +29,7 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
     await page.goto('workshop/');
     const download = page.waitForEvent('download');
     await page.getByRole('link', { name: 'Download the workshop pack' }).click();
-    workshop = unpackWorkshop(await (await download).path());
+    workshop = unpackForServer(await (await download).path());
     const classView = await room.startClass(workshop.folder);
     await expect(room.startClass(workshop.folder)).rejects.toThrow(
       `already running at ${classView.origin}`,

@@ -19,7 +19,7 @@ spec: {containers: [{name: shop, image: nginx}]}
 for (const name of ['WebKitGTK', 'Firefox'] as const) {
   test.describe(name, () => {
     const browser = useBrowser(name);
-    // Most stops are made in one of the two browsers, and a soak makes them all in both.
+    // Chromium's tests have all of these stops. Most are repeated in one browser here, and a soak makes all in both.
     const [inWebKit, inFirefox] = [soakUnless(name === 'WebKitGTK'), soakUnless(name === 'Firefox')];
     const inSoak = soakUnless(false);
     let page: InteractivePage;
@@ -65,12 +65,23 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('.cm-line', "run nginx --image redis'");
     });
 
-    test('a scoring plugin that’s typed into step 14 changes the picture', inWebKit, async () => {
+    test('a scoring plugin that’s typed into step 14 changes the picture, and saving it blocks no other page', inWebKit, async () => {
       await open('3-handoff/score/');
       expect(await reader.textOf('.close-up-caption')).not.toContain('node-3');
       await reader.typeAfter('score(pod', " if (node.name === 'node-3') return 77;");
       await reader.sees('.close-up-stage', '77');
       await reader.sees('.close-up-caption', 'node-3');
+
+      // WebKit freezes a page that the reader leaves, along with the locks that it holds.
+      const saveOnLeaving = async (): Promise<void> => {
+        const { cell } = document.querySelector('one-pod-cell[data-file^="steps/"]') as CellElement;
+        await cell.keep();
+        addEventListener('pagehide', () => cell.type(`${cell.tabs.openText.peek()}// left`));
+      };
+      await page.evaluate(saveOnLeaving, undefined);
+      await open('2-gate/authentication/');
+      await reader.typeAfter('const myName', ' // arrived');
+      await reader.sees('.cm-line', '// arrived');
     });
 
     test('a webhook that’s typed into step 7 changes the picture', inSoak, async () => {
@@ -91,27 +102,13 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         await reader.sees('one-pod-cell[data-file^="steps/"] .result', seen);
       });
 
-    test('a page that’s left while it saves doesn’t block the next page’s editor', inWebKit, async () => {
-      await open('3-handoff/bind/');
-      await reader.typeAfter('async function bind(', ' // typed');
-      const saveOnLeaving = async (): Promise<void> => {
-        const { cell } = document.querySelector('one-pod-cell[data-file^="steps/"]') as CellElement;
-        await cell.keep();
-        addEventListener('pagehide', () => cell.type(`${cell.tabs.openText.peek()}// left`));
-      };
-      await page.evaluate(saveOnLeaving, undefined);
-      await open('2-gate/authentication/');
-      await reader.typeAfter('const myName', ' // arrived');
-      await reader.sees('.cm-line', '// arrived');
-    });
-
     test('the terminal creates a Pod', inWebKit, async () => {
       await open('playground/');
       await reader.runCommand('kubectl run typed --image nginx');
       await reader.sees('[role="log"]', 'pod/typed created');
     });
 
-    test('a pasted manifest gets its story', inFirefox, async () => {
+    test('a pasted manifest gets its story', inSoak, async () => {
       await open('');
       await reader.press('Try another command');
       await reader.press('Your own YAML');
@@ -125,7 +122,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('[data-event="rollout"]', 'never finishes');
     });
 
-    test('a mystery starts broken, and its fix solves it', inFirefox, async () => {
+    test('a mystery starts broken, and its fix solves it', inSoak, async () => {
       await open('mysteries/play/#stuck-pending/1');
       await reader.press('Start');
       await reader.sees('[role="log"]', /0\/1 +Pending/);

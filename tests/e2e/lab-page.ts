@@ -42,11 +42,16 @@ export class LabPage {
       .filter({ hasText: new RegExp(`^${text}\\s*$`) });
   }
 
+  /** Pastes a line and presses Enter. Typing it would take a round trip to the shell for each key. */
   async type(line: string): Promise<void> {
     // xterm doesn't draw while it's off the screen.
     await this.terminal.scrollIntoViewIfNeeded();
     await this.keyboard.focus();
-    await this.page.keyboard.type(line);
+    await this.keyboard.evaluate((field, text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', text);
+      field.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+    }, line);
     await this.page.keyboard.press('Enter');
   }
 

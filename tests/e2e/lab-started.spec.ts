@@ -49,7 +49,7 @@ test('Tab belongs to the shell, and after Escape to the page; Ctrl-C stops a com
   await expect(lab.line('asleep')).toBeVisible();
   await page.keyboard.press('Control+C');
   await expect(lab.line('❯')).toBeVisible();
-  await lab.type('echo back');
+  await page.keyboard.type('echo back\n');
   await expect(lab.line('back')).toBeVisible();
   await page.keyboard.press('Tab');
   await expect(lab.keyboard).toBeFocused();

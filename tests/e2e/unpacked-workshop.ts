@@ -11,9 +11,14 @@ export interface UnpackedWorkshop {
   remove(): void;
 }
 
-export function unpackWorkshop(zip = builtPack().file): UnpackedWorkshop {
+/** Most of the pack's files are for the search, and for opening the book from a file. This leaves those out. */
+export const unpackForServer = (zip?: string): UnpackedWorkshop =>
+  unpackWorkshop(zip, /^one-pod\/book\/(?:from-file|pagefind)\//);
+
+export function unpackWorkshop(zip = builtPack().file, leftOut?: RegExp): UnpackedWorkshop {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-workshop-'));
-  for (const [name, content] of Object.entries(unzipSync(readFileSync(zip)))) {
+  const files = unzipSync(readFileSync(zip), { filter: ({ name }) => !leftOut?.test(name) });
+  for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content);
   }

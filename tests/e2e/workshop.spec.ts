@@ -12,7 +12,7 @@ import { type PageOptions, test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { resultOf } from './run-column.ts';
 import { menuOf } from './runtime-menu.ts';
-import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
+import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 
 // One zip, one room and one browser for all of them.
 test.describe.configure({ mode: 'default', timeout: 300_000 });
@@ -27,7 +27,7 @@ let room: Room;
 let errors: string[];
 
 test.beforeAll(async () => {
-  workshop = unpackWorkshop();
+  workshop = unpackForServer();
   room = await Room.open();
   if (room.address) expect(room.waysOut).toBe('');
 });
