@@ -6,6 +6,7 @@ import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { recordedProgram } from '../released/recordings.ts';
 import { codeOf, rewrite, run, use } from './cell-card.ts';
+import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
 import { chooseStarter, openMoreFile, openOptions, openWorkbench } from './workbench.ts';
 
@@ -19,9 +20,23 @@ const drop = (card: Locator, yaml: string): Promise<void> =>
 test('a picked day survives an edit, and the keyboard leads into one of its Pods and back', async ({
   page,
 }) => {
-  const { card, closeUp } = await openWorkbench(page, 'score');
-  await chooseStarter(page, 'Pack tightly');
-  await expect(closeUp).toContainText('days meet the goal');
+  await page.setViewportSize({ width: 390, height: 664 });
+  const { card, closeUp, headline } = await openWorkbench(page, 'score');
+  await test.step('on a phone, the finding and Run stay in view on both tabs', async () => {
+    await closeUp.getByRole('button', { name: 'Pack tightly' }).click();
+    await expect.poll(() => codeOf(card)).toContain('const share');
+    await page.getByRole('button', { name: 'Result' }).click();
+    await closeUp.getByText('days meet the goal').scrollIntoViewIfNeeded();
+    for (const tab of ['Result', 'Code']) {
+      await page.getByRole('button', { name: tab, exact: true }).click();
+      await expect(headline).toBeInViewport({ ratio: 0.99 });
+      await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 0.99 });
+    }
+    await expect(card.locator('.code')).toBeInViewport();
+  });
+
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect(headline).toContainText('25 of 30 days');
   await expect(closeUp).toContainText('Day 4 shows the biggest gain');
   const figure = closeUp.getByRole('button', { name: 'All figures' });
   await figure.press('Enter');
@@ -79,6 +94,7 @@ test('a pasted Deployment stays whole, its link waits for the question, and can 
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { card, closeUp } = await openWorkbench(page, 'score');
+  await rewrite(card, withFewDays);
   await openMoreFile(page, 'cluster.yaml');
   await card.locator('.line', { hasText: 'name: node-1' }).click();
   await expect(card.locator('.cm-content')).toBeFocused();

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { Cluster } from '#engine';
+import { isSoak } from '../soak.ts';
 import { desktop, expect, phone, test, violations } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
@@ -25,7 +26,6 @@ test('the viewer shows the book’s connection, and follows the terminal', async
     await expect.poll(litText(viewer)).toBe('"kind":"Pod"');
     await viewer.locator('.digits span').nth(3).hover();
     await expect(chosenField(viewer)).toHaveText('frame type DATA');
-    expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
   
     await page.keyboard.press('ArrowUp');
     await expect(chosenField(viewer)).toContainText(':path /api/v1/namespaces/default/pods');
@@ -79,6 +79,8 @@ test('the viewer shows the book’s connection, and follows the terminal', async
     await expect.poll(litText(viewer)).toBe('hello·');
     await viewer.getByRole('button', { name: 'Decrypted' }).click();
     await expect(chosenField(viewer)).toContainText('masked payload');
+    // axe looks at every byte, and this message is short.
+    expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
   });
 });
 
@@ -96,6 +98,6 @@ test.describe('on a phone', () => {
     await viewer.locator('.digits span').nth(3).tap();
     await expect(chosenField(viewer)).toHaveText('frame type HEADERS');
     await expect(chosenField(viewer)).toBeInViewport();
-    expect(await violations(page, { part: '.byte-viewer', again: true })).toEqual([]);
+    if (isSoak) expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
   });
 });

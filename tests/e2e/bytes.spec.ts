@@ -17,6 +17,9 @@ import {
 
 test.use(asReader);
 
+// In one worker, each script is only compressed once.
+test.describe.configure({ mode: 'default' });
+
 /** The title page plays its story before the first click, and the Playground opens with an editor and a terminal. */
 const bytesMax = (path: string): number => ({ '': 85_000, 'playground/': 175_000 })[path] ?? 50_000;
 

@@ -136,6 +136,7 @@ test.describe('with motion', () => {
   test.use({ reducedMotion: 'no-preference' });
 
   test('it waits for Play, and its bar works by keyboard and by dragging', async ({ page }) => {
+    await page.clock.install();
     await page.goto(score);
     const closeUp = await liveCloseUp(page);
     const clock = clockOf(closeUp);
@@ -146,7 +147,11 @@ test.describe('with motion', () => {
       return new Promise(requestAnimationFrame);
     });
     await expect(closeUp.getByRole('button', { name: 'Pause' })).toBeVisible();
-    await expect(closeUp.getByRole('button', { name: 'Replay' })).toBeVisible();
+    const hasEnded = async (): Promise<boolean> => {
+      await page.clock.fastForward(2_000);
+      return closeUp.getByRole('button', { name: 'Replay' }).isVisible();
+    };
+    await expect.poll(hasEnded, { intervals: [100] }).toBe(true);
     await clock.press('Home');
     await expect(clock).toHaveAttribute('aria-valuetext', 'Nodes');
     await expect(closeUp.locator('[data-plugin]')).toHaveCount(0);

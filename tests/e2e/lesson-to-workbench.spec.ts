@@ -7,6 +7,7 @@ import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../released/recordings.ts';
 import { cell, codeOf, outputOf, pageOf, rewrite, run, use } from './cell-card.ts';
+import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
 import { download } from './workbench.ts';
 
@@ -123,7 +124,7 @@ test('plugin.ts goes from step 14 through the workbench into a download, and rep
   const [file = ''] = await download(page, 'plugin.ts');
   expect(file).toBe(PLUGIN);
 
-  await rewrite(workbench, (text) => text.replace(': 0;', ': 7;').replace('cpu: 8', 'cpu: 16'));
+  await rewrite(workbench, (text) => withFewDays(text).replace(': 0;', ': 7;').replace('cpu: 8', 'cpu: 16'));
   await run(workbench);
   const before = await codeOf(workbench);
 
@@ -135,7 +136,7 @@ test('plugin.ts goes from step 14 through the workbench into a download, and rep
   expect(await codeOf(workbench)).toBe(before);
   await expect(page).toHaveURL(/workbench\/score\/$/);
   await offer.click();
-  await expect.poll(() => codeOf(workbench)).toBe(filled.replace('cpu: 8', 'cpu: 16'));
+  await expect.poll(() => codeOf(workbench)).toBe(withFewDays(filled).replace('cpu: 8', 'cpu: 16'));
   await workbench.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect.poll(() => codeOf(workbench)).toBe(before);
   await expect(noticeOf(page, 'lesson')).toHaveCount(0);

@@ -88,25 +88,21 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
     await use(card, 'Changes');
     await expect(card.locator('.panel')).toContainText(/plugin\.ts.*2000/s);
   });
-});
 
-test('Select All leaves the folded lines alone, but a pasted program replaces them too', async ({
-  page,
-  context,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto(score);
-  const card = cell(page, 'handoff/prefer-quiet-nodes.ts');
-  await openEditor(card);
-  const program = (await codeOf(card))
-    .replace('run nginx', 'run NGINX')
-    .replace(/await cluster\.kubectl\((.*)\);[\s\S]*/, 'display(await cluster.kubectl($1));');
-  await page.keyboard.press('ControlOrMeta+a');
-  await page.keyboard.insertText('// Gone.');
-  await expect.poll(() => codeOf(card)).toMatch(/^\/\/ Gone\.\n.*new Cluster/s);
-  await page.evaluate((text) => navigator.clipboard.writeText(`${text}\n`), program);
-  await page.keyboard.press('ControlOrMeta+a');
-  await page.keyboard.press('ControlOrMeta+v');
-  await expect(statusOf(card)).toHaveText('A request was rejected');
-  expect(await codeOf(card)).toBe(program);
+  await test.step('Select All leaves the folded lines alone, but a pasted program replaces them too', async () => {
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    const folded = cell(page, 'handoff/prefer-quiet-nodes.ts');
+    await openEditor(folded);
+    const program = (await codeOf(folded))
+      .replace('run nginx', 'run NGINX')
+      .replace(/await cluster\.kubectl\((.*)\);[\s\S]*/, 'display(await cluster.kubectl($1));');
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.insertText('// Gone.');
+    await expect.poll(() => codeOf(folded)).toMatch(/^\/\/ Gone\.\n.*new Cluster/s);
+    await page.evaluate((text) => navigator.clipboard.writeText(`${text}\n`), program);
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.press('ControlOrMeta+v');
+    await expect(statusOf(folded)).toHaveText('A request was rejected');
+    expect(await codeOf(folded)).toBe(program);
+  });
 });

@@ -2,7 +2,8 @@
 import { workbenches } from '../../src/explain/workbenches.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { soakUnless } from '../soak.ts';
-import { codeOf, editorOf, rewrite, run } from './cell-card.ts';
+import { editorOf, openEditor, rewrite, run } from './cell-card.ts';
+import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
 import { openWorkbench } from './workbench.ts';
 
@@ -12,7 +13,7 @@ export const plugin = { name: 'Yours', score: () => Math.min(100, calls++) };`;
 const BY_AGE = `const now = Date.now();
 export const plugin = { name: 'Yours', score: (_, { labels }) => now - labels.born };`;
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ editor: 'device', viewport: { width: 1366, height: 768 } });
 
 for (const { name } of workbenches)
   test(`${name}: the code, the result and the goal are on one screen`, soakUnless(['score', 'validate'].includes(name)), async ({ page }) => {
@@ -29,26 +30,13 @@ for (const { name } of workbenches)
     }
   });
 
-test('the result follows a starter, a new figure, an error and a plugin with state', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  const { card, closeUp, headline } = await openWorkbench(page, 'score');
+test('at 1024 px, the result follows a new figure, and explains a plugin’s mistakes', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const { card, closeUp, headline, problems } = await openWorkbench(page, 'score');
 
-  await test.step('on a phone, the finding and Run stay in view on both tabs', async () => {
-    await closeUp.getByRole('button', { name: 'Pack tightly' }).click();
-    await expect.poll(() => codeOf(card)).toContain('const share');
-    await page.getByRole('button', { name: 'Result' }).click();
-    await closeUp.getByText('days meet the goal').scrollIntoViewIfNeeded();
-    for (const tab of ['Result', 'Code']) {
-      await page.getByRole('button', { name: tab, exact: true }).click();
-      await expect(headline).toBeInViewport({ ratio: 0.99 });
-      await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 0.99 });
-    }
-    await expect(card.locator('.code')).toBeInViewport();
-  });
-
-  await test.step('at 1024 px, a new figure leads', async () => {
-    await page.setViewportSize({ width: 1024, height: 768 });
-    await expect(headline).toContainText('25 of 30 days');
+  await test.step('a new figure leads', async () => {
+    await rewrite(card, (text) => withFewDays(text).replace('node.name === favorite', 'node.pods.length > 0'));
+    await run(card);
     await closeUp.getByRole('button', { name: 'All figures' }).click();
     await closeUp.getByRole('button', { name: 'Add your own figure' }).click();
     await expect(headline).toContainText('busy nodes');
@@ -65,7 +53,7 @@ test('the result follows a starter, a new figure, an error and a plugin with sta
   });
 
   await test.step('state gets a caveat, and the extender’s command has the weight that the plugin lacks', async () => {
-    await rewrite(card, (text) => withFile(text.replace('  figures,', '$& days: 2,'), 'plugin.ts', COUNTING));
+    await rewrite(card, (text) => withFile(withFewDays(text), 'plugin.ts', COUNTING));
     await run(card);
     await expect(closeUp.locator('.caveat')).toContainText('We ran day 1 twice');
     await page.locator('#use-it-on-your-cluster summary').click();
@@ -73,31 +61,26 @@ test('the result follows a starter, a new figure, an error and a plugin with sta
     await page.keyboard.press('Escape');
   });
 
+  await test.step('a wrong field leads to milliCpu and doesn’t move the code', async () => {
+    await card.getByRole('tab', { name: 'plugin.ts' }).click();
+    await openEditor(card);
+    const before = await editorOf(card).boundingBox();
+    await rewrite(card, (text) =>
+      text.replace(RETURN, 'const used = node.requested.cpu;\n  return used / 100;'),
+    );
+    await run(card);
+    await expect(headline).toHaveText('Your plugin failed on day 1.');
+    await expect(problems).toContainText('NaN');
+    await expect(problems).toContainText('requested.milliCpu');
+    await expect(problems).toContainText("plugin.ts, line 10 Property 'cpu' does not exist");
+    expect((await editorOf(card).boundingBox())?.y).toBe(before?.y);
+  });
+
   await test.step('a plugin that fails is told which label and date it read', async () => {
     await rewrite(card, (text) => withFile(text, 'plugin.ts', BY_AGE));
     await run(card);
     await expect(card.getByText(/label born, which no node has.*November 23, 2026/)).toBeVisible();
   });
-});
-
-test.describe('with Monaco', () => {
-  test.use({ editor: 'device' });
-
-test('a wrong field leads to milliCpu and doesn’t move the code', async ({ page }) => {
-  const { card, headline, problems } = await openWorkbench(page, 'score');
-  await card.locator('.line', { hasText: RETURN }).click();
-  await expect(editorOf(card).locator(':focus')).toBeAttached();
-  const before = await editorOf(card).boundingBox();
-  await rewrite(card, (text) =>
-    text.replace(RETURN, 'const used = node.requested.cpu;\n  return used / 100;'),
-  );
-  await run(card);
-  await expect(headline).toHaveText('Your plugin failed on day 1.');
-  await expect(problems).toContainText('NaN');
-  await expect(problems).toContainText('requested.milliCpu');
-  await expect(problems).toContainText("plugin.ts, line 10 Property 'cpu' does not exist");
-  expect((await editorOf(card).boundingBox())?.y).toBe(before?.y);
-});
 });
 
 test.describe('without JavaScript', () => {
