@@ -1,7 +1,8 @@
 /** What axe finds, and what it cannot: the keyboard. */
 
+import type { Page } from '@playwright/test';
 import { site } from '../../src/explain/site.ts';
-import { oneThenSoak } from '../soak.ts';
+import { oneThenSoak, soakUnless } from '../soak.ts';
 import { cell, openEditor, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import {
@@ -9,14 +10,17 @@ import {
   expect,
   lookups,
   onePageOfEachKind,
+  overflow,
   pages,
   phone,
   removeAlike,
+  smallest,
   stepPages,
   test,
   violations,
 } from './fixtures.ts';
 import { kubectl, resultOf, score } from './run-column.ts';
+import { requestsToOtherHosts } from './steady-page.ts';
 
 test.use({ editor: 'device' });
 
@@ -37,8 +41,46 @@ const kinds = [
 const schemesFor = (index: number) =>
   index % 2 === 0 ? (['light', 'dark'] as const) : (['dark', 'light'] as const);
 
+/** Of the entries, rows and paragraphs that are made of the same kinds of elements, this leaves the first. */
+const removeRepeats = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const kindOf = (element: Element): string => `${element.tagName} ${element.classList}`;
+    for (const list of document.querySelectorAll('main, main *')) {
+      const seen = new Set<string>();
+      for (const entry of list.querySelectorAll(':scope > :is(section, article, li, tr, p)')) {
+        const shape = [...new Set([entry, ...entry.querySelectorAll('*')].map(kindOf))].sort().join();
+        if (seen.has(shape)) entry.remove();
+        seen.add(shape);
+      }
+    }
+  });
+
+/** Other tests give these pages to axe while they use them. */
+const checkedInUse = ['', score, 'lab/', 'playground/', 'rehearsal/'];
+const sampled = kinds.filter((path) => !checkedInUse.includes(path));
+const PAGES_PER_TEST = 8;
+
+for (let first = 0; first < sampled.length; first += PAGES_PER_TEST) {
+  const paths = sampled.slice(first, first + PAGES_PER_TEST);
+  test(`/${paths[0]} to /${paths.at(-1)}: each fits 320 px, asks no other host, and passes axe`, async ({ page }) => {
+    const foreign = requestsToOtherHosts(page);
+    for (const [index, path] of paths.entries())
+      await test.step(`/${path}`, async () => {
+        await page.setViewportSize(smallest);
+        await page.emulateMedia({ colorScheme: schemesFor(index)[0] });
+        await page.goto(path);
+        expect.soft(await overflow(page), path).toBeLessThanOrEqual(0);
+        await removeAlike(page);
+        await removeRepeats(page);
+        await page.setViewportSize(index % 4 < 2 ? desktop : phone);
+        expect.soft(await violations(page), path).toEqual([]);
+      });
+    expect(foreign).toEqual([]);
+  });
+}
+
 for (const [index, path] of kinds.entries())
-  test(`axe finds nothing in /${path}`, async ({ page }) => {
+  test(`axe finds nothing in /${path} at either width`, { tag: '@soak' }, async ({ page }) => {
     test.slow(); // A step has some thousand elements, and axe looks at each several times.
     const [onDesktop, onPhone] = schemesFor(index);
     await page.setViewportSize(desktop);
@@ -61,9 +103,13 @@ for (const [index, path] of [...pages, ...stepPages].filter((path) => !kinds.inc
     expect(await violations(page, { part: 'main' })).toEqual([]);
   });
 
-for (const [editor, details] of oneThenSoak(['monaco', 'codemirror'] as const))
-  test(`axe finds nothing with ${editor}, a result and kubectl open`, details, async ({ page }) => {
-    test.slow();
+const editors = (['monaco', 'codemirror'] as const).flatMap((editor) =>
+  [1, 0].map((turn) => [editor, ...schemesFor(turn)] as const),
+);
+
+for (const [[editor, onDesktop, onPhone], details] of oneThenSoak(editors))
+  test(`axe finds nothing with a ${onDesktop} ${editor}, a result and kubectl open`, details, async ({ page }) => {
+    await page.emulateMedia({ colorScheme: onDesktop });
     await chooseEditor(page, editor);
     await page.setViewportSize(desktop);
     await page.goto(score);
@@ -73,48 +119,33 @@ for (const [editor, details] of oneThenSoak(['monaco', 'codemirror'] as const))
     await expect(resultOf(page)).toContainText('node-1 wins by 3 points');
     await expect(await kubectl(page, 'get pods')).toContainText('nginx');
     await openEditor(card);
-    for (const colorScheme of ['light', 'dark'] as const) {
-      await page.emulateMedia({ colorScheme });
-      expect(await violations(page), colorScheme).toEqual([]);
-    }
+    expect(await violations(page), 'desktop').toEqual([]);
+    await page.emulateMedia({ colorScheme: onPhone });
     await page.keyboard.press('Escape');
     await page.setViewportSize(phone);
     await page.getByRole('textbox', { name: 'kubectl command' }).focus();
     expect(await violations(page), 'phone').toEqual([]);
   });
 
-test('the first Tab offers to skip to the text', async ({ page }) => {
-  await page.goto('2-gate/');
-  await page.keyboard.press('Tab');
-  const skip = page.getByRole('link', { name: 'Skip to the text' });
-  await expect(skip).toBeFocused();
-  await expect(skip).toBeInViewport();
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('main')).toBeFocused();
-});
-
-for (const viewport of [desktop, phone])
-  test(`${viewport.width} px: a skip link leads to the terminal, and Escape leads back`, async ({ page }) => {
-    await page.setViewportSize(viewport);
-    const skip = page.getByRole('link', { name: 'Skip to the terminal' });
-    for (const path of ['1-client/tcp-and-tls/', '0-prologue/', 'playground/']) {
+for (const [index, path] of ['1-client/tcp-and-tls/', 'playground/', '0-prologue/'].entries())
+  for (const [turn, viewport] of [phone, desktop].entries())
+    test(`/${path}, ${viewport.width} px: a skip link leads to the terminal, and Escape leads back`, soakUnless(index === turn), async ({ page }) => {
+      await page.setViewportSize(viewport);
       await page.goto(path);
       await page.keyboard.press('Tab');
       await page.keyboard.press('Tab');
       // A step first offers to skip to its picture.
       if (stepPages.includes(path)) await page.keyboard.press('Tab');
-      await expect(skip, path).toBeFocused();
-      await expect(skip, path).toBeInViewport({ ratio: 1 });
+      const skip = page.getByRole('link', { name: 'Skip to the terminal' });
+      await expect(skip).toBeFocused();
+      await expect(skip).toBeInViewport({ ratio: 1 });
       await page.keyboard.press('Enter');
       const line = page.getByRole('textbox', { name: 'kubectl command' });
-      await expect(line, path).toBeFocused();
-      await expect(line, path).toBeInViewport({ ratio: 1 });
+      await expect(line).toBeFocused();
+      await expect(line).toBeInViewport({ ratio: 1 });
       await page.keyboard.press('Escape');
-      await expect(skip, path).toBeFocused();
-    }
-    await page.goto('glossary/');
-    await expect(skip).toHaveCount(0);
-  });
+      await expect(skip).toBeFocused();
+    });
 
 test('the header’s links are reached by Tab, in reading order, and show it', async ({ page }) => {
   await page.setViewportSize(desktop);
@@ -140,15 +171,31 @@ test('the header’s links are reached by Tab, in reading order, and show it', a
   ]);
 });
 
-test('the contents are one stop until they’re opened, and axe finds nothing in them', async ({ page }) => {
+test('the glossary’s header works by keyboard', async ({ page }) => {
   await page.setViewportSize(desktop);
-  await page.goto('3-handoff/score/');
-  await page.getByRole('banner').locator('summary').press('Enter');
-  expect(await violations(page, { part: 'header.bar' })).toEqual([]);
-  await page.keyboard.press('Tab');
-  await expect(page.getByRole('banner').getByRole('link', { name: 'The story' })).toBeFocused();
-  // The steps come after the menu and the theme's button.
-  await page.getByRole('button', { name: 'Theme' }).focus();
-  for (const key of ['Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
-  await expect(page).toHaveURL(/1-client\/command-line\/$/);
+  await page.goto('glossary/');
+  await removeAlike(page);
+
+  await test.step('the first Tab offers to skip to the text, and there’s no terminal to skip to', async () => {
+    await expect(page.getByRole('link', { name: 'Skip to the terminal' })).toHaveCount(0);
+    await page.keyboard.press('Tab');
+    const skip = page.getByRole('link', { name: 'Skip to the text' });
+    await expect(skip).toBeFocused();
+    await expect(skip).toBeInViewport();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('main')).toBeFocused();
+  });
+
+  await test.step('the contents open, axe finds nothing in them, and Tab leads through them', async () => {
+    await page.getByRole('banner').locator('summary').press('Enter');
+    expect(await violations(page, { part: 'header.bar' })).toEqual([]);
+    await page.keyboard.press('Tab');
+    await expect(page.getByRole('banner').getByRole('link', { name: 'The story' })).toBeFocused();
+    // The steps come after the menu and the theme's button.
+    await page.getByRole('button', { name: 'Theme' }).focus();
+    for (const key of ['Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+    await expect(page).toHaveURL(/1-client\/command-line\/$/);
+  });
 });
+
+

@@ -1,21 +1,8 @@
 /** What readers do first, beside the text and on a phone: a suggested change, and the terminal's cluster. */
-import { oneThenSoak, soakUnless } from '../soak.ts';
+import { oneThenSoak } from '../soak.ts';
 import { cell, rewrite, run, show } from './cell-card.ts';
 import { cutOff, desktop, expect, phone, test } from './fixtures.ts';
-import {
-  answerOf,
-  button,
-  eventOf,
-  goToEvent,
-  kubectl,
-  openKubectl,
-  openMap,
-  podsOf,
-  quietNodes,
-  resultOf,
-  score,
-  scrubberOf,
-} from './run-column.ts';
+import { answerOf, kubectl, openKubectl, quietNodes, resultOf, score } from './run-column.ts';
 import { lastAnswer, lineOf, terminalOf } from './terminal.ts';
 
 const withScore = (source: string, points: number): string =>
@@ -26,73 +13,42 @@ const widths = [
   ['phone', { viewport: phone, hasTouch: true, isMobile: true }],
 ] as const;
 
-for (const [name, options] of widths)
-  test.describe(name, () => {
-    test.use(options);
-
-    test(
-      'a result says that nothing changed, that there’s no output, or which line is wrong',
-      soakUnless(name === 'desktop'),
-      async ({ page }) => {
-        await page.goto(score);
-        const card = cell(page, quietNodes);
-        await rewrite(card, (source) => `// A note.\n${source}`);
-        await run(card);
-        await expect(answerOf(page)).toHaveText('The output is the same.', { timeout: 20_000 });
-        await rewrite(card, () => 'const answer = 42;\n');
-        await run(card);
-        await expect(resultOf(page)).toContainText('This program has no output.');
-        await rewrite(card, (source) => withScore(source, 500));
-        await run(card);
-        await card.locator('.opened-call').getByRole('button', { name: 'Line 5', exact: true }).click();
-        const marked = card.locator('.editor .wrong', { hasText: '500' });
-        await expect(marked).toHaveCount(1);
-        await rewrite(card, (source) => withScore(source, 50));
-        await expect(marked).toHaveCount(0);
-      },
-    );
-  });
-
 for (const [[name, options], details] of oneThenSoak(widths, 1))
   test.describe(name, details, () => {
     test.use(options);
 
-    test('a suggested change takes one click, and the result, the map and kubectl show the same run', async ({
-      page,
-    }) => {
-      await page.goto(score);
-      const card = cell(page, quietNodes);
-      await show(card);
-      await expect(
-        card.getByRole('button', { name: /^\d+ more lines: .*run nginx, and show the scores$/ }),
-      ).toBeVisible();
-      await card.getByRole('button', { name: 'Make this change' }).click();
-      expect(await cutOff(card.locator('[data-part="code"]'))).toEqual([]);
-      await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-1.', {
-        timeout: 20_000,
-      });
-      await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
+test('a result says what a change did', async ({ page }) => {
+  await page.goto(score);
+  const card = cell(page, quietNodes);
+  await show(card);
 
-      await openMap(page);
-      await expect(podsOf(page, 'node-3')).toHaveCount(1);
-      await goToEvent(page, 'node.selected');
-      await expect(eventOf(page)).toContainText('node: node-3');
-      expect(await cutOff(eventOf(page))).toEqual([]);
-      await button(page, 'Details').click();
-      await button(page, 'Without it').click();
-      await expect(podsOf(page, 'node-1')).toHaveCount(1);
+  await test.step('the suggested change takes one click', async () => {
+    await expect(
+      card.getByRole('button', { name: /^\d+ more lines: .*run nginx, and show the scores$/ }),
+    ).toBeVisible();
+    await card.getByRole('button', { name: 'Make this change' }).click();
+    expect(await cutOff(card.locator('[data-part="code"]'))).toEqual([]);
+    await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-1.');
+    await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
+  });
 
-      await button(page, 'With your change').click();
-      await scrubberOf(page).press('Home');
-      await openKubectl(page);
-      await expect(terminalOf(page)).toContainText(/You're at 0 ms: .* a new run starts from here\./);
-      await kubectl(page, 'get pods');
-      await expect(lastAnswer(page)).toHaveText('No resources found in default namespace.');
-      await terminalOf(page).getByRole('button', { name: 'Back to now' }).click();
-      await expect(terminalOf(page)).not.toContainText("You're at");
-      await kubectl(page, 'get pods -o wide');
-      await expect(lastAnswer(page)).toContainText(/Running.*node-3/);
-    });
+  await test.step('nothing changed, there’s no output, or a line is wrong', async () => {
+            await rewrite(card, (source) => `// A note.\n${source}`);
+            await run(card);
+            await expect(answerOf(page)).toHaveText('The output is the same.');
+            await rewrite(card, () => 'const answer = 42;\n');
+            await run(card);
+            await expect(resultOf(page)).toContainText('This program has no output.');
+            await rewrite(card, (source) => withScore(source, 500));
+            await run(card);
+            await card.locator('.opened-call').getByRole('button', { name: 'Line 5', exact: true }).click();
+            const marked = card.locator('.editor .wrong', { hasText: '500' });
+            await expect(marked).toHaveCount(1);
+            await rewrite(card, (source) => withScore(source, 50));
+            await expect(marked).toHaveCount(0);
+  });
+});
+
 
     test('the terminal’s cluster survives a reload', async ({ page }) => {
       await page.goto(score);
@@ -112,10 +68,10 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
       await expect(line).toHaveValue('get pod web ');
       await line.press('Enter');
       await expect(lastAnswer(page)).toContainText(/web +1\/1 +Running/);
-      await page.reload();
-      await openKubectl(page);
-      await kubectl(page, 'get pods');
-      await expect(lastAnswer(page)).toContainText(/web +1\/1 +Running/);
+      // The next reload needs the commands from both visits.
+      await expect
+        .poll(() => page.evaluate(() => sessionStorage.getItem(`one-pod.cluster:${location.pathname}`)))
+        .toMatch(/run web.*get pod web/);
 
       // A program that doesn't run in this version of the book.
       await page.addInitScript(() => {

@@ -31,6 +31,20 @@ test('the pages are linked in order, there and back', () => {
   expect(readersWay.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(readersWay.slice(0, -1));
 });
 
+test('the short path leads from the story through six steps to the course', () => {
+  const paths = ['pleg', 'first-request', 'deleting', 'coming-back', 'rollout', 'node-dies'].map(
+    (name) => stepPages.find((path) => path.endsWith(`/${name}/`)) ?? name,
+  );
+  const way = ['#short-path', ...paths.map((path) => `${path}?short-path`), '8-small/'];
+  for (const [at, path] of paths.entries()) {
+    const targets = [...textOf(path).matchAll(/<a data-replaces="\w+" href="([^"]*)"/g)].map(
+      ([, href = '']) => new URL(href, book + path).href.replace(book, ''),
+    );
+    expect(targets, path).toEqual([way[at], way[at + 2]]);
+    expect(/Short path, \d of \d/.exec(textOf(path))?.[0]).toBe(`Short path, ${at + 1} of 6`);
+  }
+});
+
 test('each phase opens with a picture and the Pod before and after, also on the page with the whole book', () => {
   const openings = pages.filter((path) => path && stepPages.some((step) => step.startsWith(path)));
   const countIn = (path: string): number[] =>

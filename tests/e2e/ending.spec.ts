@@ -10,7 +10,7 @@ test('Next marks a step as read, even if the database never loaded', async ({ pa
   await page.route(/page-work\./, (route) =>
     route.fulfill({ contentType: 'text/javascript', body: 'await new Promise(() => {})' }),
   );
-  await page.goto(score);
+  await page.goto(score, { waitUntil: 'load' });
   const next = page.locator('.step-ending').getByRole('link', { name: /^Next: / });
   await next.scrollIntoViewIfNeeded();
   await page.waitForFunction(() => localStorage.getItem('one-pod.kept'));

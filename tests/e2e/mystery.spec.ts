@@ -6,8 +6,8 @@ import { bookMysteries, bookMystery } from '../../src/build/book/mysteries.ts';
 import { variantOf } from '../../src/explain/mystery/variant.ts';
 import { oneThenSoak } from '../soak.ts';
 import { cell, outputOf } from './cell-card.ts';
-import { desktop, everythingFetched, expect, overflow, phone, test, violations } from './fixtures.ts';
-import { fileOf, kubectl, lineOf, logOf, replaceText, terminalOf } from './terminal.ts';
+import { asReader, desktop, everythingFetched, expect, overflow, phone, test, violations } from './fixtures.ts';
+import { fileOf, kubectl, lastAnswer, lineOf, logOf, replaceText, terminalOf } from './terminal.ts';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 const goal = (page: Page): Locator => page.getByRole('region', { name: 'Goal' });
@@ -85,28 +85,40 @@ test('a file from a mystery’s setup can be edited, and starting over brings it
   await expect(editor).toContainText(':6433');
 });
 
-test('a fix in an ssh session is checked at once, and comes back after a reload', async ({ page }) => {
-  const { id, seed, fix } = onNode();
-  const [, node, command] = /^ssh (\S+) (.*)$/.exec(fix) ?? [];
-  await page.goto(`mysteries/play/#${id}/${seed}`);
+test('a reader works on a node', async ({ page, context }) => {
+  await page.goto('mysteries/play/#says-running/2');
   await button(page, 'Start').click();
-  await kubectl(page, `ssh ${node}\n${command}`);
-  await expect(goal(page)).toContainText('Solved');
-  await expect(page.locator('#terminal .sign')).toHaveText(`root@${node}:~#`);
-  await page.reload();
-  await expect(logOf(page)).toContainText(`root@${node}# ${command}`);
-  await expect(goal(page)).toContainText('Solved');
+  await expect(goal(page)).toContainText('Reached: It’s the same Pod.');
+
+  await test.step('the first ssh doesn’t need the book’s server', async () => {
+    await everythingFetched(page);
+    await context.setOffline(true);
+    await kubectl(page, 'ssh node-1 systemctl is-active containerd');
+    await expect(lastAnswer(page)).toHaveText('active');
+    await context.setOffline(false);
+  });
+
+  await test.step('a fix in an ssh session is checked at once', async () => {
+    await kubectl(page, 'ssh node-1\nkill $(pidof nginx)');
+    await expect(goal(page)).toContainText('Solved');
+    await expect(page.locator('#terminal .sign')).toHaveText('root@node-1:~#');
+  });
+
+  await test.step('a reload keeps the fix and the login', async () => {
+    await page.reload();
+    await expect(logOf(page)).toContainText('root@node-1# kill $(pidof nginx)');
+    await expect(goal(page)).toContainText('Solved');
+    await page.getByLabel('Command on node-1').fill('hostname');
+    await page.keyboard.press('Enter');
+    await expect(lastAnswer(page)).toHaveText('node-1');
+  });
+
+  await test.step('a goal that is lost for good says so', async () => {
+    await kubectl(page, 'exit\nkubectl delete pods -l app');
+    await expect(goal(page)).toContainText('the same Pod. It’s too late for this goal.');
+  });
 });
 
-/** The first variant that one `systemctl` on a node solves. */
-function onNode(): { id: string; seed: number; fix: string } {
-  for (const { id, mystery } of bookMysteries())
-    for (const seed of [1, 2, 3]) {
-      const [fix = '', ...more] = variantOf(mystery, seed).causes.flatMap((cause) => cause.fix);
-      if (more.length === 0 && /^ssh \S+ (sudo )?systemctl [\w -]+$/.test(fix)) return { id, seed, fix };
-    }
-  throw new Error('No mystery is solved by one systemctl command.');
-}
 
 test('a surprise can be given up, and the list remembers that', async ({ page }) => {
   await page.goto('mysteries/');
@@ -142,6 +154,7 @@ test('progress, saved programs and links from a book where mysteries were progra
     buffer: Buffer.from(JSON.stringify(work)),
   });
   await page.getByRole('link', { name: 'Mystery: Forbidden' }).click();
+  await page.waitForURL(/mysteries/);
   await expect(cell(page, file).locator('[data-part="code"]')).toContainText('mine');
   await cell(page, file).getByRole('button', { name: 'Run', exact: true }).click();
   await expect(outputOf(cell(page, file))).toContainText('mine');
@@ -203,6 +216,9 @@ test('an instructor fixes a mistake and hands out a link, whose text stays text'
   await expect(page.getByRole('alert')).toContainText('Part of this link is missing');
 });
 
+test.describe('with a reader’s settings', () => {
+test.use(asReader);
+
 test('a class sees the instructor’s mystery first, and only the chosen ones of the book', async ({
   page,
   baseURL,
@@ -238,6 +254,8 @@ test('a class sees the instructor’s mystery first, and only the chosen ones of
   await expect(page.locator('#release .status')).toHaveText('✓ Solved');
 });
 
+});
+
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false, viewport: phone });
 
@@ -250,25 +268,3 @@ test.describe('without JavaScript', () => {
   });
 });
 
-test('a goal that is lost for good says so, and a reload keeps the login on a node', async ({ page }) => {
-  await page.goto('mysteries/play/#says-running/2');
-  await button(page, 'Start').click();
-  await expect(goal(page)).toContainText('Reached: It’s the same Pod.');
-  await kubectl(page, 'delete pods -l app');
-  await expect(goal(page)).toContainText('the same Pod. It’s too late for this goal.');
-  await kubectl(page, 'ssh node-1');
-  await expect(page.getByLabel('Command on node-1')).toBeVisible();
-  await page.reload();
-  await page.getByLabel('Command on node-1').fill('hostname');
-  await page.keyboard.press('Enter');
-  await expect(page.locator('.answer').last()).toHaveText('node-1');
-});
-
-test('a running mystery doesn’t need its server for the first ssh', async ({ page, context }) => {
-  await page.goto('mysteries/play/#stuck-pending/1');
-  await button(page, 'Start').click();
-  await everythingFetched(page);
-  await context.setOffline(true);
-  await kubectl(page, 'ssh east systemctl is-active kubelet');
-  await expect(page.locator('.answer').last()).toHaveText('active');
-});

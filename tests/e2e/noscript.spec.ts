@@ -4,36 +4,54 @@ import { openContents } from './header.ts';
 
 test.use({ javaScriptEnabled: false });
 
-// built-pages.spec.ts looks for these parts in every step's HTML.
-test('a step has its question, its text, its programs with their output, and its place on the map', async ({
-  page,
-}) => {
-  await page.setViewportSize(desktop);
-  await page.goto('3-handoff/score/');
-  const main = page.getByRole('main');
-  await expect(main.getByRole('heading', { level: 1 })).toHaveText(/\?$/);
-  await expect(page.getByRole('banner').locator('summary')).toContainText(
-    new RegExp(`14 of ${stepPages.length}\\s*Score`),
-  );
-  expect((await main.locator('.prose').textContent())?.length).toBeGreaterThan(1000);
-  await expect(main.locator('one-pod-cell').first().locator('.code:visible')).toContainText([
-    'export const plugin',
-    'new Cluster',
-  ]);
-  await expect(page.getByRole('img', { name: 'In the cluster: the scheduler' })).toBeVisible();
-});
-
-test('contents, steps and pager work', async ({ page }) => {
+test('a step is opened from the contents, and read', async ({ page }) => {
   await page.setViewportSize(desktop);
   await page.goto('');
-  await (await openContents(page)).getByRole('link', { name: 'Step 2:' }).click();
-  await expect(page).toHaveURL(/1-client\/kubeconfig\/$/);
-  await page
-    .getByRole('link', { name: /^Next: / })
-    .first()
-    .click();
-  await expect(page).toHaveURL(/1-client\/tcp-and-tls\/$/);
+  await (await openContents(page)).getByRole('link', { name: 'Step 14:' }).click();
+  await page.waitForURL('3-handoff/score/');
+
+  // built-pages.spec.ts looks for these parts in every step's HTML.
+  await test.step('it has its question, its text, its programs with their output, and its place on the map', async () => {
+    const main = page.getByRole('main');
+    await expect(main.getByRole('heading', { level: 1 })).toHaveText(/\?$/);
+    await expect(page.getByRole('banner').locator('summary')).toContainText(
+      new RegExp(`14 of ${stepPages.length}\\s*Score`),
+    );
+    expect((await main.locator('.prose').textContent())?.length).toBeGreaterThan(1000);
+    await expect(main.locator('one-pod-cell').first().locator('.code:visible')).toContainText([
+      'export const plugin',
+      'new Cluster',
+    ]);
+    await expect(page.getByRole('img', { name: 'In the cluster: the scheduler' })).toBeVisible();
+  });
+
+  await test.step('a true-or-false question shows why after an answer', async () => {
+    const question = page.getByRole('group', { name: 'True or false?' }).first();
+    await expect(question).toContainText('more CPU than it requested');
+    await expect(question.getByText('The plugin counts what Pods request')).toBeHidden();
+    await question.getByText('True', { exact: true }).click();
+    await expect(question.getByText('✕ Incorrect')).toBeVisible();
+    await expect(question.getByText('The plugin counts what Pods request')).toBeVisible();
+    await question.getByText('False', { exact: true }).click();
+    await expect(question.getByText('✓ Correct')).toBeVisible();
+  });
+
+  await test.step('hints of an exercise come one by one', async () => {
+    const exercise = page.locator('.exercise', { has: page.locator('[data-file="handoff/gather.ts"]') });
+    await expect(exercise.getByText('Hint 2 of 3')).toBeHidden();
+    await exercise.getByText('Hint 1 of 3').click();
+    await expect(exercise.getByText('It doesn’t matter where the first Pod goes.')).toBeVisible();
+    await expect(exercise.getByText('is the list of Pods on a node')).toBeHidden();
+    await exercise.getByText('Hint 2 of 3').click();
+    await expect(exercise.getByText('Hint 3 of 3')).toBeVisible();
+  });
+
+  await test.step('Next leads on', async () => {
+    await page.getByRole('link', { name: /^Next: / }).first().click();
+    await expect(page).toHaveURL('3-handoff/bind/');
+  });
 });
+
 
 test('nothing that needs a script pretends to work without one', async ({ page }) => {
   await page.goto('6-epilogue/');
@@ -43,25 +61,3 @@ test('nothing that needs a script pretends to work without one', async ({ page }
   await expect(page.getByRole('button')).toHaveCount(0);
 });
 
-test('a true-or-false question shows why after an answer', async ({ page }) => {
-  await page.goto('3-handoff/score/');
-  const question = page.getByRole('group', { name: 'True or false?' }).first();
-  await expect(question).toContainText('more CPU than it requested');
-  await expect(question.getByText('The plugin counts what Pods request')).toBeHidden();
-  await question.getByText('True', { exact: true }).click();
-  await expect(question.getByText('✕ Incorrect')).toBeVisible();
-  await expect(question.getByText('The plugin counts what Pods request')).toBeVisible();
-  await question.getByText('False', { exact: true }).click();
-  await expect(question.getByText('✓ Correct')).toBeVisible();
-});
-
-test('hints of an exercise come one by one', async ({ page }) => {
-  await page.goto('3-handoff/score/');
-  const exercise = page.locator('.exercise', { has: page.locator('[data-file="handoff/gather.ts"]') });
-  await expect(exercise.getByText('Hint 2 of 3')).toBeHidden();
-  await exercise.getByText('Hint 1 of 3').click();
-  await expect(exercise.getByText('It doesn’t matter where the first Pod goes.')).toBeVisible();
-  await expect(exercise.getByText('is the list of Pods on a node')).toBeHidden();
-  await exercise.getByText('Hint 2 of 3').click();
-  await expect(exercise.getByText('Hint 3 of 3')).toBeVisible();
-});

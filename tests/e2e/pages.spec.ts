@@ -1,7 +1,7 @@
 /** Every page at every width: nothing sticks out, nothing moves, nothing complains; and the ways between them. */
 
 import { site } from '../../src/explain/site.ts';
-import { soakUnless } from '../soak.ts';
+import { isSoak, oneThenSoak, soakUnless } from '../soak.ts';
 import {
   asReader,
   cutOff,
@@ -17,38 +17,39 @@ import {
   test,
 } from './fixtures.ts';
 import { openContents } from './header.ts';
-import { expectSteadyOnDesktop, expectSteadyOnPhone, requestsToOtherHosts } from './steady-page.ts';
+import { expectSteadyOnDesktop, expectSteadyOnPhone } from './steady-page.ts';
 
 test.use(asReader);
 
 const title = 'nothing is cut off, nothing moves, and no other host is asked';
 
+const layouts = [...onePageOfEachKind, '8-small/', '8-small/your-cluster/', '8-small/your-machine/', '6-epilogue/'];
+
 // each-step.spec.ts does the same for the steps on a phone.
-for (const path of pages) test(`/${path} on phone: ${title}`, ({ page }) => expectSteadyOnPhone(page, path));
+for (const path of pages) test(`/${path} on phone: ${title}`, soakUnless(layouts.includes(path)), ({ page }) => expectSteadyOnPhone(page, path));
 
 for (const path of [...pages, ...stepPages])
-  test(`/${path} on desktop: ${title}`, soakUnless(onePageOfEachKind.includes(path)), ({ page }) =>
+  test(`/${path} on desktop: ${title}`, soakUnless(['', '3-handoff/score/', 'playground/'].includes(path)), ({ page }) =>
     expectSteadyOnDesktop(page, path),
   );
 
-test('where things are looked up nothing sticks out, and no other host is asked', async ({ page }) => {
-  const foreign = requestsToOtherHosts(page);
+// a11y.spec.ts checks the smallest width.
+test('where things are looked up, nothing sticks out', { tag: '@soak' }, async ({ page }) => {
   for (const path of lookups) {
     await page.goto(path);
-    for (const viewport of [desktop, phone, smallest]) {
+    for (const viewport of [desktop, phone]) {
       await page.setViewportSize(viewport);
       expect(await overflow(page), `/${path} at ${viewport.width}`).toBeLessThanOrEqual(0);
     }
   }
-  expect(foreign).toEqual([]);
 });
 
 test('the bar with the steps takes at most a quarter of a phone’s screen, and shows the steps around this one', async ({
   page,
 }) => {
-  for (const viewport of [phone, smallest]) {
+  for (const viewport of isSoak ? [phone, smallest] : [smallest]) {
     await page.setViewportSize(viewport);
-    for (const path of ['2-gate/created/', '3-handoff/score/', '6-epilogue/', 'glossary/']) {
+    for (const path of ['2-gate/created/', 'glossary/', ...(isSoak ? ['3-handoff/score/', '6-epilogue/'] : [])]) {
       await page.goto(path);
       const height = await page
         .locator('.bar, #terminal')
@@ -63,47 +64,51 @@ test('the bar with the steps takes at most a quarter of a phone’s screen, and 
   }
 });
 
-test('the contents lead to every step, and mark the one that’s open', async ({ page }) => {
+test('the menus lead through the book', async ({ page }) => {
   await page.setViewportSize(desktop);
   await page.goto('1-client/post/');
-  const steps = await openContents(page);
-  await expect(steps.getByRole('link', { name: /^Step / })).toHaveCount(stepPages.length);
-  await expect(steps.locator('[aria-current=page]')).toHaveText(/^4 /);
-  await steps.getByRole('link', { name: 'Step 14: Score' }).click();
-  await expect(page).toHaveURL(/3-handoff\/score\/$/);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
-  await expect(steps.locator('[aria-current=page]')).toHaveText('14 Score Why node-1?');
+
+  await test.step('the contents lead to every step, and mark the one that’s open', async () => {
+    const steps = await openContents(page);
+    await expect(steps.getByRole('link', { name: /^Step / })).toHaveCount(stepPages.length);
+    await expect(steps.locator('[aria-current=page]')).toHaveText(/^4 /);
+    await steps.getByRole('link', { name: 'Step 14: Score' }).click();
+    await page.waitForURL(/3-handoff\/score\/$/);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
+    await expect(steps.locator('[aria-current=page]')).toHaveText('14 Score Why node-1?');
+  });
+
+  await test.step('a phase’s overview leads to its steps', async () => {
+    await (await openContents(page)).getByRole('link', { name: 'The scheduler', exact: true }).click();
+    await page.waitForURL(/3-handoff\/$/);
+    const steps = page.getByRole('main').getByRole('listitem');
+    await expect(steps).toHaveCount(5);
+    await expect(steps.last()).toContainText('Three questions');
+    await expect(steps.first()).toContainText(/\d+ ms/);
+    await page.setViewportSize(phone);
+    await steps.nth(2).getByRole('link').click();
+    await page.waitForURL(/3-handoff\/score\/$/);
+  });
+
+  await test.step('a step, the other pages and the footer have the same menu, which leads to the extras', async () => {
+    const menus: string[][] = [];
+    const readMenus = async (): Promise<void> => {
+      for (const place of [page.getByRole('contentinfo'), await openContents(page)])
+        menus.push(await place.locator('.uses > div').allTextContents());
+    };
+    await page.setViewportSize(desktop);
+    await readMenus();
+    await page.goto('glossary/');
+    await readMenus();
+    const uses = [/^\s*Read/, /^\s*Try your own code/, /^\s*Look up/, /^\s*More/];
+    expect(menus[0]).toEqual(uses.map((use) => expect.stringMatching(use)));
+    expect(menus).toEqual(Array(4).fill(menus[0]));
+    await (await openContents(page)).getByRole('link', { name: /^Extras/ }).click();
+    const extras = page.getByRole('main').getByRole('link');
+    await expect(extras).toContainText(['Playground', 'Lab', 'rehearsal', 'Fix my Pod', 'mysteries']);
+  });
 });
 
-test('a phase’s overview leads to its steps', async ({ page }) => {
-  await page.goto('3-handoff/score/');
-  await (await openContents(page)).getByRole('link', { name: 'The scheduler', exact: true }).click();
-  await expect(page).toHaveURL(/3-handoff\/$/);
-  const steps = page.getByRole('main').getByRole('listitem');
-  await expect(steps).toHaveCount(5);
-  await expect(steps.last()).toContainText('Three questions');
-  await expect(steps.first()).toContainText(/\d+ ms/);
-  await page.setViewportSize(phone);
-  await steps.nth(2).getByRole('link').click();
-  await expect(page).toHaveURL(/3-handoff\/score\/$/);
-});
-
-test('a step, the other pages and the footer have the same menu, which leads to the extras', async ({
-  page,
-}) => {
-  const menus: string[][] = [];
-  for (const path of ['3-handoff/score/', 'glossary/']) {
-    await page.goto(path);
-    for (const place of [page.getByRole('contentinfo'), await openContents(page)])
-      menus.push(await place.locator('.uses > div').allTextContents());
-  }
-  const uses = [/^\s*Read/, /^\s*Try your own code/, /^\s*Look up/, /^\s*More/];
-  expect(menus[0]).toEqual(uses.map((use) => expect.stringMatching(use)));
-  expect(menus).toEqual(Array(4).fill(menus[0]));
-  await (await openContents(page)).getByRole('link', { name: /^Extras/ }).click();
-  const extras = page.getByRole('main').getByRole('link');
-  await expect(extras).toContainText(['Playground', 'Lab', 'rehearsal', 'Fix my Pod', 'mysteries']);
-});
 
 test('“Fix my Pod” leads from its old address to an error message, and the sidebar follows', async ({
   page,
@@ -118,7 +123,9 @@ test('“Fix my Pod” leads from its old address to an error message, and the s
   await expect(link).toBeInViewport();
 });
 
-test('the whole book is on one page', async ({ page }) => {
+for (const [viewport, details] of oneThenSoak([phone, desktop]))
+test(`${viewport.width} px: the whole book is on one page`, details, async ({ page }) => {
+  await page.setViewportSize(viewport);
   await page.goto('book/');
   await expect(page.locator('section.step')).toHaveCount(stepPages.length);
   await expect(page.getByRole('navigation', { name: 'Chapters and steps' }).locator('li')).toHaveCount(
@@ -127,10 +134,7 @@ test('the whole book is on one page', async ({ page }) => {
   // What's closed on a step's page can be printed and searched here.
   await expect(page.getByText('Two nodes already have an image')).toBeVisible();
   await expect(page.getByRole('main').locator('details:not([open])')).toHaveCount(0);
-  for (const viewport of [desktop, phone]) {
-    await page.setViewportSize(viewport);
-    expect(await cutOff(page.getByRole('main')), `at ${viewport.width}`).toEqual([]);
-  }
+  expect(await cutOff(page.locator('main'))).toEqual([]);
 });
 
 test('the theme is remembered, and there before the first paint', async ({ page }) => {
@@ -145,7 +149,7 @@ test('the theme is remembered, and there before the first paint', async ({ page 
   await button.click();
   await button.click();
   await expect(button).toHaveAccessibleName('Theme: dark');
-  expect(await lightness()).toBeLessThan(0.3);
+  await expect.poll(lightness).toBeLessThan(0.3);
   await page.goto('2-gate/');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await openContents(page);

@@ -1,5 +1,6 @@
 /** What a phone needs: fields that don't zoom or autocorrect, room above the keyboard, and copying during the tap. */
 import type { Locator, Page } from '@playwright/test';
+import { oneThenSoak } from '../soak.ts';
 import { cell, codeOf, editorOf, openEditor, run, runBy, statusOf, use } from './cell-card.ts';
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
@@ -15,9 +16,15 @@ const ABOVE_KEYBOARD = 330;
 /** Chromium has no keyboard to show, so this reports one as iOS does. */
 const openKeyboard = (page: Page): Promise<unknown> =>
   page.evaluate((value) => {
-    Object.defineProperty(visualViewport, 'height', { value });
+    Object.defineProperty(visualViewport, 'height', { value, configurable: true });
     visualViewport?.dispatchEvent(new Event('resize'));
   }, ABOVE_KEYBOARD);
+
+const closeKeyboard = (page: Page): Promise<unknown> =>
+  page.evaluate(() => {
+    Reflect.deleteProperty(visualViewport ?? {}, 'height');
+    visualViewport?.dispatchEvent(new Event('resize'));
+  });
 
 const isUncovered = (part: Locator, edge = 660): Promise<boolean> =>
   part.evaluate((element, limit) => {
@@ -25,8 +32,7 @@ const isUncovered = (part: Locator, edge = 660): Promise<boolean> =>
     return bottom <= limit && element.contains(document.elementFromPoint(x + 20, top + 4));
   }, edge);
 
-for (const path of ['', score, 'playground/', 'rehearsal/', 'why/'])
-  test(`/${path}: fields have 16 px, and code isn't autocorrected`, async ({ page }) => {
+test.beforeEach(async ({ page }) => {
     // In Safari, this property is a boolean, so JSX with `autocorrect="off"` turns it on. `autoCorrect` sets the attribute.
     await page.addInitScript(() => {
       Object.defineProperty(HTMLElement.prototype, 'autocorrect', {
@@ -35,8 +41,17 @@ for (const path of ['', score, 'playground/', 'rehearsal/', 'why/'])
         },
       });
     });
-    await page.goto(path, { waitUntil: 'networkidle' });
-    if (path === score) await openEditor(cell(page, 'steps/score.ts'), 'tap');
+// Safari only lets a page copy during a click.
+    await page.addInitScript(() => {
+      navigator.clipboard.write = async ([item]) => {
+        if (window.event?.type !== 'click') throw new DOMException('Too late', 'NotAllowedError');
+        document.body.dataset['copied'] = await (await item?.getType('text/plain'))?.text();
+      };
+    });
+});
+
+/** Each field has 16 px, and code isn't autocorrected. */
+async function expectFieldsForPhones(page: Page): Promise<void> {
     const fields = page.locator('textarea, select, input, .cm-content');
     await expect(fields.first()).toBeAttached();
     const faults = await fields.evaluateAll((all) =>
@@ -48,46 +63,70 @@ for (const path of ['', score, 'playground/', 'rehearsal/', 'why/'])
       }),
     );
     expect(faults).toEqual([]);
+}
+
+const expectCopiedLink = (page: Page): Promise<void> =>
+  expect(page.locator('body')).toHaveAttribute('data-copied', /^http.*#./);
+
+test('the fields of the story and the tools suit a phone, and a link is copied during the click', async ({ page }) => {
+  for (const path of ['playground/', 'why/', '', 'rehearsal/'])
+    await test.step(`/${path}`, async () => {
+      // The fields are there long before a first run has ended.
+      await page.goto(path, { waitUntil: 'networkidle' });
+      await expectFieldsForPhones(page);
+      if (path === '') await page.locator('#scene-bind').evaluate((scene) => scene.scrollIntoView());
+      else if (path !== 'rehearsal/') return;
+      await page.getByRole('button', { name: 'Copy link' }).click();
+      await expectCopiedLink(page);
+    });
+});
+
+test('a step copes with Safari and its keyboard', async ({ page }) => {
+  await page.goto(score);
+  const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
+
+await test.step('a link is copied during the click', async () => {
+  await use(card, 'Copy link');
+  await expectCopiedLink(page);
+  await closeUpOf(page);
+});
+
+  await test.step('the terminal’s prompt stays above the keyboard', async () => {
+    // Its bar leaves with the header, so it covers no text, and comes back with it.
+    await page.evaluate(() => scrollBy(0, 100));
+    await expect(terminalOf(page)).not.toBeInViewport();
+    await page.evaluate(() => scrollBy(0, -100));
+    await terminalOf(page).getByRole('button', { name: 'kubectl terminal' }).tap();
+    const prompt = terminalOf(page).locator('textarea');
+    await expect(prompt).toBeFocused();
+    await openKeyboard(page);
+    await expect.poll(() => isUncovered(prompt, ABOVE_KEYBOARD)).toBe(true);
+   await page.keyboard.press('Escape');
+   await closeKeyboard(page);
   });
 
-test('the terminal’s prompt stays above the keyboard', async ({ page }) => {
-  await page.goto(score);
-  await closeUpOf(page);
-  // Its bar leaves with the header, so it covers no text, and comes back with it.
-  await page.evaluate(() => scrollBy(0, 100));
-  await expect(terminalOf(page)).not.toBeInViewport();
-  await page.evaluate(() => scrollBy(0, -100));
-  await terminalOf(page).getByRole('button', { name: 'kubectl terminal' }).tap();
-  const prompt = terminalOf(page).locator('textarea');
-  await expect(prompt).toBeFocused();
-  await openKeyboard(page);
-  await expect.poll(() => isUncovered(prompt, ABOVE_KEYBOARD)).toBe(true);
+  await test.step('the line being edited, Run and an error stay above the keyboard', async () => {
+    await openEditor(card, 'tap');
+    await openKeyboard(page);
+    await expect.poll(() => isUncovered(card.locator('.cm-line').first(), ABOVE_KEYBOARD)).toBe(true);
+    await page.keyboard.insertText('\n\n\n\n// Further down ');
+    await expect
+      .poll(() => isUncovered(card.locator('.cm-line', { hasText: 'Further down' }), ABOVE_KEYBOARD))
+      .toBe(true);
+    await page.keyboard.insertText('\nnope();\n');
+    for (const part of ['.result .error', '.run', '.cm-line.wrong'])
+      await expect.poll(() => isUncovered(card.locator(part), ABOVE_KEYBOARD), part).toBe(true);
+  });
+
+  await test.step('the pinned caption stays on the screen when iOS moves the window for its keyboard', async () => {
+    await page.evaluate(() => void Object.defineProperty(visualViewport, 'offsetTop', { value: 200 }));
+    await openKeyboard(page);
+    await expect.poll(async () => (await closeUp.boundingBox())?.y).toBe(200);
+  });
+
+  await test.step('its fields suit a phone', () => expectFieldsForPhones(page));
 });
 
-test('the line being edited, Run and an error stay above the keyboard', async ({ page }) => {
-  await page.goto(score);
-  const card = cell(page, 'steps/score.ts');
-  await openEditor(card, 'tap');
-  await openKeyboard(page);
-  await expect.poll(() => isUncovered(card.locator('.cm-line').first(), ABOVE_KEYBOARD)).toBe(true);
-  await page.keyboard.insertText('\n\n\n\n// Further down ');
-  await expect
-    .poll(() => isUncovered(card.locator('.cm-line', { hasText: 'Further down' }), ABOVE_KEYBOARD))
-    .toBe(true);
-  await page.keyboard.insertText('\nnope();\n');
-  for (const part of ['.result .error', '.run', '.cm-line.wrong'])
-    await expect.poll(() => isUncovered(card.locator(part), ABOVE_KEYBOARD), part).toBe(true);
-});
-
-test('“Ran with your change” and “in the sandbox” share a line', async ({ page }) => {
-  await page.goto(score);
-  const card = cell(page, 'steps/score.ts');
-  await card.getByRole('button', { name: 'Make this change' }).tap();
-  await run(card);
-  await expect(statusOf(card)).toHaveText('Ran with your change');
-  const [status, menu] = await Promise.all([statusOf(card).boundingBox(), menuOf(card).boundingBox()]);
-  expect(status?.y).toBeGreaterThanOrEqual(menu?.y ?? Number.NaN);
-});
 
 for (const how of ['covers', 'shrinks'])
   test(`a workbench keeps six lines of code, an error and Run, if the keyboard ${how} the window`, async ({
@@ -115,33 +154,11 @@ for (const how of ['covers', 'shrinks'])
     await expect(page.getByRole('button', { name: 'Result', exact: true })).toBeVisible();
   });
 
-test('the pinned caption stays on the screen when iOS moves the window for its keyboard', async ({
-  page,
-}) => {
-  await page.goto(score);
-  const closeUp = await closeUpOf(page);
-  await openEditor(cell(page, 'steps/score.ts'), 'tap');
-  await page.evaluate(() => void Object.defineProperty(visualViewport, 'offsetTop', { value: 200 }));
-  await openKeyboard(page);
-  await expect.poll(async () => (await closeUp.boundingBox())?.y).toBe(200);
-});
-
-test('typing over colored text leaves the rest of its line alone', async ({ page }) => {
-  await page.goto('2-gate/mutating-admission/');
-  const [card, { keyboard }] = [cell(page, 'steps/mutating-admission.ts'), page];
-  await openEditor(card, 'tap');
-  await keyboard.insertText('for (const c of spec.containers) c.env = [];');
-  for (const _ of ') c.env = [];') await keyboard.press('ArrowLeft');
-  for (const _ of 'of spec.containers') await keyboard.press('Shift+ArrowLeft');
-  await keyboard.type('of all');
-  await expect.poll(() => codeOf(card)).toContain('for (const c of all) c.env = [];');
-});
-
 test('the card has its controls before the picture’s code arrives, so the program doesn’t move', async ({
   page,
 }) => {
   const release = await holdBack(page, /connect-close-up/);
-  await page.goto(score);
+  await page.goto(score, { waitUntil: 'load' });
   const controls = page.locator('.card-controls');
   const favorite = controls.getByRole('slider', { name: 'Favorite' });
   await favorite.press('End');
@@ -153,8 +170,8 @@ test('the card has its controls before the picture’s code arrives, so the prog
   expect((await controls.boundingBox())?.height).toBe(before?.height);
 });
 
-for (const path of [score, '2-gate/mutating-admission/'])
-  test(`/${path}: the pinned picture doesn’t cover the suggested change`, async ({ page }) => {
+for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', score]))
+  test(`/${path}: the pinned picture doesn’t cover the suggested change, and the card works after it`, details, async ({ page }) => {
     await page.goto(path);
     const closeUp = await closeUpOf(page);
     const card = page.locator('one-pod-cell').first();
@@ -163,20 +180,22 @@ for (const path of [score, '2-gate/mutating-admission/'])
     await expect.poll(() => isUncovered(card.locator('.line.own:visible').first())).toBe(true);
     await expect(closeUp).toBeInViewport({ ratio: 0.99 });
     await expect(closeUp).toContainText('Showing your changes.');
+
+await test.step('“Ran with your change” and “in the sandbox” share a line', async () => {
+  await run(card);
+  await expect(statusOf(card)).toHaveText('Ran with your change');
+  const [status, menu] = await Promise.all([statusOf(card).boundingBox(), menuOf(card).boundingBox()]);
+  expect(status?.y).toBeGreaterThanOrEqual(menu?.y ?? Number.NaN);
+});
+
+await test.step('typing over colored text leaves the rest of its line alone', async () => {
+  const { keyboard } = page;
+  await openEditor(card, 'tap');
+  await keyboard.insertText('for (const c of spec.containers) c.env = [];');
+  for (const _ of ') c.env = [];') await keyboard.press('ArrowLeft');
+  for (const _ of 'of spec.containers') await keyboard.press('Shift+ArrowLeft');
+  await keyboard.type('of all');
+  await expect.poll(() => codeOf(card)).toContain('for (const c of all) c.env = [];');
+});
   });
 
-for (const path of [score, '', 'rehearsal/'])
-  test(`/${path}: a link is copied during the click, as Safari demands`, async ({ page }) => {
-    await page.addInitScript(() => {
-      navigator.clipboard.write = async ([item]) => {
-        if (window.event?.type !== 'click') throw new DOMException('Too late', 'NotAllowedError');
-        document.body.dataset['copied'] = await (await item?.getType('text/plain'))?.text();
-      };
-    });
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await page.goto(path, { waitUntil: 'networkidle' });
-    if (path === '') await page.locator('#scene-bind').evaluate((scene) => scene.scrollIntoView());
-    if (path === score) await use(cell(page, 'steps/score.ts'), 'Copy link');
-    else await page.getByRole('button', { name: 'Copy link' }).click();
-    await expect(page.locator('body')).toHaveAttribute('data-copied', /^http.*#./);
-  });

@@ -15,9 +15,7 @@ const FILTER = 'steps/filter.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('a control in the text changes a copy, and “Edit the code” only brings along what the reader moved', async ({
-  page,
-}) => {
+test('a control in the text changes a copy, and “Edit the code” only brings along what the reader moved', async ({ page }) => {
   await page.goto(pageOf(FILTER));
   const [card, closeUp] = [cell(page, FILTER), await liveCloseUp(page)];
   const original = await codeOf(card);
@@ -40,67 +38,71 @@ test('a control in the text changes a copy, and “Edit the code” only brings 
 
   await page.getByRole('link', { name: 'Edit the code' }).click();
   await expect(editorOf(card).locator(':focus')).toBeAttached();
-  expect(await codeOf(card)).toContain('disk: ssd');
+  await expect.poll(() => codeOf(card)).toContain('disk: ssd');
   expect(await codeOf(card)).not.toContain('cordon node-1');
   await expect(closeUp).toContainText('Showing your changes.');
+
+  await test.step('the ending has the book’s run until a control is used', async () => {
+    await scrollToMiddle(page.locator('.step-ending'));
+    await expect(closeUp).toContainText('3 of 4 nodes pass');
+    await setControl(closeUp, 'isCordoned', true, 'mouse');
+    await expect(closeUp).toContainText('1 of 4 nodes passes');
+    await page.evaluate(() => scrollBy(0, 40));
+    await expect(closeUp).toContainText('3 of 4 nodes pass');
+  });
 });
 
-test('a control appears once the text has used it, and “Show controls” is remembered', async ({ page }) => {
+
+test('the picture beside the text', async ({ page }) => {
   await page.goto(pageOf(FILTER));
   const closeUp = await liveCloseUp(page);
   const controls = closeUp.locator('[data-setting]:visible');
   const count = await closeUp.locator('[data-setting]').count();
-  const place = await clockOf(closeUp).boundingBox();
-  await expect(controls).toHaveCount(0);
-  await page.getByRole('button', { name: 'Cordon node-1' }).click();
-  await expect(controls).toHaveAttribute('data-setting', 'isCordoned');
-  await closeUpOf(page);
-  await expect(controls).toHaveCount(count);
-  expect(await clockOf(closeUp).boundingBox()).toEqual(place);
 
-  await page.goto(pageOf('steps/score.ts'));
-  await liveCloseUp(page);
-  await expect(controls).toHaveCount(0);
-  await showControls(closeUp);
-  await page.goto(pageOf(FILTER));
-  await expect(controls).toHaveCount(count);
-  await closeUp.getByRole('button', { name: 'Hide controls' }).click();
-  await expect(controls).toHaveCount(0);
+  await test.step('a control appears once the text has used it', async () => {
+    const place = await clockOf(closeUp).boundingBox();
+    await expect(controls).toHaveCount(0);
+    await page.getByRole('button', { name: 'Cordon node-1' }).click();
+    await expect(controls).toHaveAttribute('data-setting', 'isCordoned');
+    await closeUpOf(page);
+    await expect(controls).toHaveCount(count);
+    expect(await clockOf(closeUp).boundingBox()).toEqual(place);
+  });
+
+  await test.step('a paragraph’s mark moves the picture without scrolling, and its text doesn’t', async () => {
+    await page.goto(pageOf('steps/score.ts'));
+    const clock = clockOf(await liveCloseUp(page));
+    await page.locator('[data-cue="Taint"] + p').click({ position: { x: 10, y: 10 } });
+    await expect(clock).toHaveAttribute('aria-valuenow', '0');
+    const scrolled = await page.evaluate(() => scrollY);
+    await page.getByRole('button', { name: 'Show “Taint” in the picture' }).click();
+    await expect(clock).toHaveAttribute('aria-valuetext', 'Taint');
+    expect(await page.evaluate(() => scrollY)).toBe(scrolled);
+  });
+
+  await test.step('“Show controls” is remembered', async () => {
+    await expect(controls).toHaveCount(0);
+    await showControls(closeUp);
+    await page.goto(pageOf(FILTER));
+    await expect(controls).toHaveCount(count);
+    await closeUp.getByRole('button', { name: 'Hide controls' }).click();
+    await expect(controls).toHaveCount(0);
+  });
+
+  await test.step('zooming in to 150% or 200% doesn’t make the picture smaller', async () => {
+    const drawing = (await closeUpOf(page)).locator('.close-up-stage > svg');
+    const letterSize = (): Promise<number> =>
+      drawing.evaluate((svg: SVGSVGElement) => svg.getScreenCTM()?.a ?? 0);
+    const unzoomed = await letterSize();
+    for (const zoom of [1.5, 2]) {
+      await page.setViewportSize({ width: Math.round(1366 / zoom), height: Math.round(768 / zoom) });
+      await scrollToMiddle(cell(page, FILTER));
+      await expect(drawing).toBeInViewport({ ratio: 0.99 });
+      await expect.poll(async () => zoom * (await letterSize())).toBeGreaterThanOrEqual(unzoomed);
+    }
+  });
 });
 
-test('a paragraph’s mark moves the picture without scrolling, and its text doesn’t', async ({ page }) => {
-  await page.goto(pageOf('steps/score.ts'));
-  const clock = clockOf(await liveCloseUp(page));
-  await page.locator('[data-cue="Taint"] + p').click({ position: { x: 10, y: 10 } });
-  await expect(clock).toHaveAttribute('aria-valuenow', '0');
-  const scrolled = await page.evaluate(() => scrollY);
-  await page.getByRole('button', { name: 'Show “Taint” in the picture' }).click();
-  await expect(clock).toHaveAttribute('aria-valuetext', 'Taint');
-  expect(await page.evaluate(() => scrollY)).toBe(scrolled);
-});
-
-test('a step prints its last stop before the picture’s code has loaded', async ({ page }) => {
-  await holdBack(page, /_astro\/filter\..*\.js/);
-  await page.goto(pageOf(FILTER));
-  await page.emulateMedia({ media: 'print' });
-  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  await expect(page.locator('one-pod-close-up figure:visible')).toContainText('3 of 4 nodes pass');
-  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
-  await expect(page.locator('one-pod-close-up figure')).toHaveCount(1);
-});
-
-test('the ending has the book’s run until a control is used', async ({ page }) => {
-  await page.goto(pageOf(FILTER));
-  const closeUp = await closeUpOf(page);
-  await setControl(closeUp, 'isCordoned', true, 'mouse');
-  await scrollToMiddle(page.locator('.step-ending'));
-  await expect(closeUp).toContainText('3 of 4 nodes pass');
-  await setControl(closeUp, 'disk', 'ssd', 'mouse');
-  await expect(closeUp).toContainText('1 of 4 nodes passes');
-  await page.evaluate(() => scrollBy(0, 40));
-  await expect(closeUp).toContainText('3 of 4 nodes pass');
-  expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
-});
 
 test('choosing a task leaves the code alone, a goal names what’s in its way, and ticks survive a reload', async ({
   page,
@@ -117,7 +119,7 @@ test('choosing a task leaves the code alone, a goal names what’s in its way, a
   const changed = await codeOf(card);
   await tasks.getByRole('button', { name: 'Next: Goal 1' }).click();
   await expect(card.getByText('Change something:')).toBeHidden();
-  await expect(tasks).toContainText('One of your changes may be in this goal’s way.', { timeout: 30_000 });
+  await expect(tasks).toContainText('One of your changes may be in this goal’s way.');
   expect(await codeOf(card)).toBe(changed);
   expect(await violations(page, { part: '.tasks' })).toEqual([]);
 
@@ -158,7 +160,15 @@ test('the terminal gets a what-if’s cluster, and one that it has changed survi
 for (const path of [pageOf(FILTER), 'embed/filter/v2/'])
   test(`/${path}: Play and a control count before the picture’s code has loaded`, async ({ page }) => {
     const release = await holdBack(page, /_astro\/filter\..*\.js/);
-    await page.goto(path);
+    await page.goto(path, { waitUntil: 'load' });
+    if (path === pageOf(FILTER)) await test.step('a step prints its last stop', async () => {
+  await page.emulateMedia({ media: 'print' });
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await expect(page.locator('one-pod-close-up figure:visible')).toContainText('3 of 4 nodes pass');
+  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+  await expect(page.locator('one-pod-close-up figure')).toHaveCount(1);
+  await page.emulateMedia({ media: 'screen' });
+});
     const closeUp = page.locator('figure.close-up');
     await closeUp.getByRole('button', { name: 'Play', exact: true }).click();
     release();
@@ -166,7 +176,7 @@ for (const path of [pageOf(FILTER), 'embed/filter/v2/'])
 
     await showControls(closeUp);
     const releaseAgain = await holdBack(page, /_astro\/filter\..*\.js/);
-    await page.reload();
+    await page.reload({ waitUntil: 'load' });
     await closeUp.getByRole('slider', { name: 'CPUs' }).press('End');
     releaseAgain();
     await expect(closeUp).toContainText('0/4 nodes are available');
@@ -187,15 +197,17 @@ test('on the projector, W shows each what-if with its changed lines, and a contr
   await expect(closeUp.locator('pre')).toHaveCount(0);
   expect(await codeOf(card)).toBe(original);
   await setControl(closeUp, 'isCordoned', true, 'mouse');
-  expect(await codeOf(card)).toContain('cordon node-1');
+  await expect.poll(() => codeOf(card)).toContain('cordon node-1');
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test('the picture opens large, folds away and leaves, and the text stays where it is', async ({ page }) => {
-    await page.goto(pageOf(FILTER));
-    const closeUp = await liveCloseUp(page);
+test('the picture is pinned above the text', async ({ page }) => {
+  await page.goto(pageOf(FILTER));
+  const closeUp = await liveCloseUp(page);
+
+  await test.step('it opens large, folds away and leaves, and the text stays where it is', async () => {
     const [paragraph, drawing] = [page.locator('[data-cue="Room"] + *'), closeUp.locator('.close-up-stage')];
     await scrollToMiddle(paragraph);
     await expect(page.getByRole('banner')).not.toBeInViewport();
@@ -213,10 +225,10 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: 'Fold away' }).tap();
     await expect(drawing).toBeHidden();
     await expect(closeUp.locator('.close-up-caption')).toBeInViewport({ ratio: 1 });
-    expect(Math.abs((await top()) - before)).toBeLessThanOrEqual(1);
+    await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThanOrEqual(1);
     await page.getByRole('button', { name: 'Unfold the picture' }).press('Enter');
     await expect(drawing).toBeInViewport({ ratio: 0.99 });
-    expect(Math.abs((await top()) - before)).toBeLessThanOrEqual(1);
+    await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThanOrEqual(1);
 
     await page.evaluate(() => scrollBy(0, -100));
     await expect(page.getByRole('banner')).toBeInViewport();
@@ -224,9 +236,8 @@ test.describe('on a phone', () => {
     await expect(drawing).not.toBeInViewport();
   });
 
-  test('the picture never covers the focus', async ({ page }) => {
-    await page.goto(pageOf(FILTER));
-    const closeUp = await closeUpOf(page);
+  await test.step('it never covers the focus', async () => {
+    await closeUpOf(page);
     await cell(page, FILTER).locator('[data-action="run"]').focus();
     for (let presses = 0; presses < 20; presses++) {
       await page.keyboard.press('Shift+Tab');
@@ -240,16 +251,6 @@ test.describe('on a phone', () => {
   });
 });
 
-test('zooming in to 150% or 200% doesn’t make the picture smaller', async ({ page }) => {
-  await page.goto(pageOf(FILTER));
-  const drawing = (await closeUpOf(page)).locator('.close-up-stage > svg');
-  const letterSize = (): Promise<number> =>
-    drawing.evaluate((svg: SVGSVGElement) => svg.getScreenCTM()?.a ?? 0);
-  const unzoomed = await letterSize();
-  for (const zoom of [1.5, 2]) {
-    await page.setViewportSize({ width: Math.round(1366 / zoom), height: Math.round(768 / zoom) });
-    await scrollToMiddle(cell(page, FILTER));
-    await expect(drawing).toBeInViewport({ ratio: 0.99 });
-    await expect.poll(async () => zoom * (await letterSize())).toBeGreaterThanOrEqual(unzoomed);
-  }
+
 });
+

@@ -3,6 +3,10 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { find, type Pagefind } from '../../src/browser/widgets/search/index-reader.ts';
+import { steps } from '../../src/engine/trace/steps.ts';
+
+// The tests share one worker, so the index is only loaded once.
+test.describe.configure({ mode: 'default' });
 
 /** The first result. */
 const firsts: Readonly<Record<string, string>> = {
@@ -60,31 +64,60 @@ const earlies: Readonly<Record<string, string>> = {
   'How do Pods talk to each other?': '/7-life/first-request/',
 };
 
-async function searchAt(baseURL: string | undefined): Promise<(question: string) => Promise<string[]>> {
+let index: Pagefind;
+
+test.beforeAll(async () => {
   const script = pathToFileURL(resolve(import.meta.dirname, '../../dist/pagefind/pagefind.js'));
   const { createInstance } = (await import(script.href)) as { createInstance(options: object): Pagefind };
-  const index = createInstance({ basePath: `${baseURL}pagefind/`, baseUrl: '/' });
-  return async (question) => (await find(index, question)).map(({ address }) => address);
-}
+  index = createInstance({ basePath: `${test.info().project.use.baseURL}pagefind/`, baseUrl: '/' });
+});
 
-test('each question finds the page that answers it', async ({ baseURL }) => {
-  const search = await searchAt(baseURL);
+const search = async (question: string): Promise<string[]> =>
+  (await find(index, question)).map(({ address }) => address);
+
+test('each step is found by its name', async () => {
+  for (const { number, title } of steps)
+    expect.soft((await find(index, title))[0]?.title).toContain(`Step ${number}, ${title}: `);
+});
+
+test('a question finds more after its answer, each with a whole sentence', async () => {
+  for (const [question, title] of [
+    ['why is my pod pending', 'Why is my Pod pending?'],
+    ['FailedScheduling', 'Step 13, '],
+    ['ImagePullBackOff', 'ImagePullBackOff'],
+    ['x509: certificate signed by unknown authority', 'x509: certificate signed by unknown authority'],
+    ['liveness vs readiness', 'Step 22, '],
+  ] as const) {
+    const found = await find(index, question);
+    expect(found[0]?.title).toContain(title);
+    expect(found.length, question).toBeGreaterThan(1);
+    const [first, ...others] = found.map(({ excerpt }) => excerpt.join(''));
+    // A result that is only code has no sentence.
+    for (const sentence of [first, ...others.filter(Boolean)])
+      expect(sentence, question).toMatch(/^[^{};]{15,240}[.?!:”…)]$/su);
+  }
+});
+
+test('the names in programs and in the engine are found', async () => {
+  expect(await search('PreferQuietNodes')).toContainEqual(expect.stringContaining('/3-handoff/score/'));
+  expect(await search('defaultNormalizeScore')).toContain('/reference/nodes-and-pods-in-plugins/#defaultNormalizeScore');
+});
+
+test('each question finds the page that answers it', async () => {
   for (const [question, address] of Object.entries(firsts))
     expect.soft((await search(question))[0], question).toBe(address);
   for (const [question, address] of Object.entries(earlies))
     expect.soft((await search(question)).slice(0, 3), question).toContain(address);
 });
 
-test('a Kubernetes term finds the guides, but never first', async ({ baseURL }) => {
-  const search = await searchAt(baseURL);
+test('a Kubernetes term finds the guides, but never first', async () => {
   for (const term of ['webhook', 'extender', 'sandbox', 'preemption', 'failurePolicy']) {
     const place = (await search(term)).findIndex((address) => address.startsWith('/guides/'));
     expect.soft(place, term).toBeGreaterThan(0);
   }
 });
 
-test('the reference comes last, and its list of types isn’t searched', async ({ baseURL }) => {
-  const search = await searchAt(baseURL);
+test('the reference comes last, and its list of types isn’t searched', async () => {
   const found = await search('Cluster');
   expect(found[0]).toBe('/glossary/#cluster');
   expect(found.slice(-2)).toContain('/reference/a-cluster/#Cluster');

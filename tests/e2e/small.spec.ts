@@ -11,16 +11,15 @@ import { smallAnswer, smallFiles } from '../../src/build/book/small.ts';
 import { ClassRequests } from '../../src/cli/workshop/class/class-requests.ts';
 import { ClassStore } from '../../src/cli/workshop/class/class-store.ts';
 import { serve } from '../../src/cli/workshop/site-server.ts';
-import { challengeKey, courseExercises, coursePages, YOUR_CLUSTER } from '../../src/explain/course.ts';
+import { challengeKey, coursePages, YOUR_CLUSTER } from '../../src/explain/course.ts';
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { cell, codeOf, outputOf, programOf, rewrite, run, runBy, statusOf, use } from './cell-card.ts';
-import { expect, phone, test, violations } from './fixtures.ts';
+import { expect, phone, setRunLimit, test, violations } from './fixtures.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 
 const [SCHEDULER, MACHINE] = ['8-small/scheduler/', '8-small/your-machine/'];
 const answer = (key: string, which = 'other-solution'): string => smallAnswer(`content/cells/${key}`, which);
-const answers = Object.fromEntries(courseExercises.map((key) => [key.replace('small/', ''), answer(key)]));
 const CLUSTER = YOUR_CLUSTER.key;
 const SCHEDULE = smallFiles()['schedule.ts'] ?? '';
 const ONLY_NODE_2 = SCHEDULE.replace('room > 0', "node.metadata.name === 'node-2'");
@@ -53,29 +52,18 @@ async function edit(page: Page, tab: string, text: string): Promise<void> {
   await cell(page, CLUSTER).evaluate(({ cell }: CellElement, typed) => cell.type(typed), text);
 }
 
-async function solveTheExercises(page: Page): Promise<void> {
-  await page.goto('8-small/');
-  for (const { exercise } of coursePages) {
-    if (!exercise) break;
-    for (const card of await page.locator('one-pod-cell:not(.exercise *)').all()) {
-      await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).click());
-      await expect(card.locator('.sentence')).toContainText('With your change,');
-    }
-    const card = cell(page, exercise);
-    await rewrite(card, () => answer(exercise));
-    await run(card);
-    await expect(card.locator('.sentence')).toContainText('Solved:');
-    await expect(page.locator(`nav a[data-to-exercise="${exercise}"]`)).toHaveAttribute('data-solved');
-    if (exercise === 'small/schedule.ts') await breakTheKubelet(page);
-    if (exercise === 'small/reconcile.ts') {
-      await rewrite(card, () => answer(exercise, 'near-miss-only-up'));
-      await run(card);
-      await expect(card.locator('.problem')).toHaveText('web asks for 1 Pod, and has 2.');
-    }
-    await page.locator('.pager a[rel="next"]').click();
-    await page.waitForURL(
-      coursePages[coursePages.findIndex((each) => each.exercise === exercise) + 1]?.path ?? '',
-    );
+async function solve(page: Page, exercise: string): Promise<void> {
+  const card = cell(page, exercise);
+  await rewrite(card, () => answer(exercise));
+  await run(card);
+  await expect(card.locator('.sentence')).toContainText('Solved:');
+  await expect(page.locator(`nav a[data-to-exercise="${exercise}"]`)).toHaveAttribute('data-solved');
+}
+
+async function makeSuggestedChanges(page: Page): Promise<void> {
+  for (const card of await page.locator('one-pod-cell:not(.exercise *)').all()) {
+    await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).click());
+    await expect(card.locator('.sentence')).toContainText('With your change,');
   }
 }
 
@@ -87,17 +75,41 @@ async function breakTheKubelet(page: Page): Promise<void> {
   await run(card);
   await expect(outputOf(card).getByRole('alert')).toContainText(`Line ${line} TypeError`);
   await rewrite(card, (source) => source.replace(comment, 'while (true) {}'));
+  await setRunLimit(page, 1_000);
   await run(card);
   await expect(statusOf(card)).toHaveText('Took too long');
 }
 
-async function runThemTogether(page: Page): Promise<void> {
-  const [card, log] = [cell(page, CLUSTER), page.locator('.own-run .scroller')];
-  await expect(card.getByRole('tab', { name: 'your answer' })).toHaveText([
-    /update/,
-    /schedule/,
-    /reconcile/,
-  ]);
+test('answers reach the download, without experiments or a later mistake', async ({ page }) => {
+  await page.goto(SCHEDULER);
+  await makeSuggestedChanges(page);
+  await solve(page, 'small/schedule.ts');
+  await breakTheKubelet(page);
+
+  await page.locator('.pager a[rel="next"]').click();
+  await page.waitForURL('8-small/controller/');
+  const key = 'small/reconcile.ts';
+  await solve(page, key);
+  await rewrite(cell(page, key), () => answer(key, 'near-miss-only-up'));
+  await run(cell(page, key));
+  await expect(cell(page, key).locator('.problem')).toHaveText('web asks for 1 Pod, and has 2.');
+
+  await page.goto(MACHINE);
+  await expect(page.locator('.small-download [data-own]')).toHaveText([/answer/, /answer/]);
+  expect(await ownFilesIn(page)).toEqual({ 'schedule.ts': answer('small/schedule.ts'), 'reconcile.ts': answer(key) });
+});
+
+for (const { path, exercise } of coursePages)
+  if (exercise && path !== SCHEDULER)
+    test(`/${path}: the suggested changes and the answer work`, { tag: '@soak' }, async ({ page }) => {
+      await page.goto(path);
+      await makeSuggestedChanges(page);
+      await solve(page, exercise);
+    });
+
+test('“Your cluster” repeats its commands after an edit or a reload, and names the line of a bug', async ({ page }) => {
+  await page.goto(YOUR_CLUSTER.path);
+  const log = page.locator('.own-run .scroller');
   for (const line of ['apply -f web.yaml', 'run box --image busybox -l team=x', 'get pods -o yaml'])
     await kubectl(page, line);
   await expect(log).toContainText('refused: Forbidden by admission');
@@ -120,16 +132,26 @@ async function runThemTogether(page: Page): Promise<void> {
     'Plain nginx wouldn’t start on this cluster. schedule.ts, line 13',
   );
   await page.keyboard.press('Escape');
-  await press(page, 'Reset tab');
-  await expect(card.getByRole('tab', { name: 'your answer' })).toHaveCount(3);
-  await edit(page, 'schedule.ts', ONLY_NODE_2);
   await page.reload();
   await expect(log.locator('.command')).toHaveCount(3);
+});
+
+async function editAnAnswer(page: Page): Promise<void> {
+  await page.goto(SCHEDULER);
+  await solve(page, 'small/schedule.ts');
+  await page.goto(YOUR_CLUSTER.path);
+  const answered = page.getByRole('tab', { name: 'your answer' });
+  await expect(answered).toHaveText([/schedule/]);
+  await edit(page, 'schedule.ts', ONLY_NODE_2);
+  await expect(answered).toHaveCount(0);
+  await press(page, 'Reset tab');
+  await expect(answered).toHaveText([/schedule/]);
+  await edit(page, 'schedule.ts', ONLY_NODE_2);
 }
 
 async function openALinkOnAPhone(page: Page): Promise<void> {
   const code = withTabs(await codeOf(cell(page, CLUSTER)), { 'custom.ts': challengeSolution('lost-node') });
-  const own = { ...answers, 'schedule.ts': ONLY_NODE_2 };
+  const own = { 'schedule.ts': ONLY_NODE_2 };
   await page.setViewportSize(phone);
   await page.goto(YOUR_CLUSTER.path + (await encodeLink({ cell: CLUSTER, code })));
   await expect(page.getByRole('tab', { name: 'custom.ts from the link' })).toBeVisible();
@@ -162,25 +184,21 @@ async function takeANewerAnswer(page: Page): Promise<void> {
   );
   await page.goto(MACHINE);
   await expect(page.locator('.small-download [data-own]')).toHaveText([
-    /answer/,
     /Edited/,
-    /answer/,
     /Edited/,
     /Edited/,
   ]);
   await press(page, 'Use my latest answer');
   expect(await ownFilesIn(page)).toEqual({
-    ...answers,
     'schedule.ts': newer,
     'custom.ts': challengeSolution('lost-node'),
   });
 }
 
-test('answers run together and reach the download, without experiments or a link that hasn’t run', async ({
+test('the download has the cluster’s edits, a link’s code once it has run, and a newer answer on request', async ({
   page,
 }) => {
-  test.slow();
-  for (const step of [solveTheExercises, runThemTogether, openALinkOnAPhone, takeANewerAnswer])
+  for (const step of [editAnAnswer, openALinkOnAPhone, takeANewerAnswer])
     await test.step(step.name, () => step(page));
 });
 

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { recordedStory } from '../released/recordings.ts';
+import { soakUnless } from '../soak.ts';
 import { cell } from './cell-card.ts';
 import { expect, holdBack, overflow, phone, test, violations } from './fixtures.ts';
 import { openContents } from './header.ts';
@@ -19,6 +20,16 @@ const isUncovered = (part: Locator): Promise<boolean> =>
   part.evaluate((element) => {
     const { left, top, bottom } = element.getBoundingClientRect();
     return [top + 8, bottom - 8].every((y) => element.contains(document.elementFromPoint(left + 4, y)));
+  });
+
+/** Resolves when the page hasn't scrolled for 20 frames. */
+const scrollingRests = (page: Page): Promise<void> =>
+  page.evaluate(async () => {
+    for (let stillFrames = 0; stillFrames < 20; ) {
+      const before = scrollY;
+      await new Promise(requestAnimationFrame);
+      stillFrames = scrollY === before ? stillFrames + 1 : 0;
+    }
   });
 
 const EXAMPLES = 'Try another command, or your YAML';
@@ -162,6 +173,7 @@ test('a summary leads to the YAML and the Playground, and a Pod gets stuck witho
   await size.check();
   await expect(summary).toContainText('Pod app: Ready.');
   await page.getByRole('link', { name: /^Open the Playground/ }).click();
+  await page.waitForURL(/playground/);
   await expect(page.getByRole('textbox', { name: 'your.yaml' })).toContainText('cpu: 4');
   await expect(page.locator('one-pod-terminal')).toContainText('pod/app created');
 });
@@ -171,12 +183,12 @@ test('stopping the scheduler is a real run, in a link and as code, and Next undo
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto('');
-  await scene(page, 'watch').evaluate((section) => section.scrollIntoView());
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.goto('#scene-watch');
   await button(page, 'Stop the scheduler').press('Enter');
   await expect(scene(page, 'watch')).toContainText('Your new Pod just waits');
   await expect(button(page, 'Start the scheduler')).toBeFocused();
-  expect(await violations(page)).toEqual([]);
+  expect(await violations(page, { part: '#scene-watch, [data-part="stage"]' })).toEqual([]);
   await button(page, 'Copy link').click();
   await expect(page.getByText('Link copied.')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -190,10 +202,18 @@ test('stopping the scheduler is a real run, in a link and as code, and Next undo
   await expect(scene(page, 'schedule')).toContainText('The scheduler picks node-2');
   await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-2');
 
-  const friend = await context.newPage();
-  await friend.goto(link);
-  await button(friend, 'Start the scheduler').click();
-  await expect(scene(friend, 'watch')).toContainText('lists the Pods, and finds yours');
+await test.step('a result’s sentence is pale until the picture has got there', async () => {
+  const sentence = page.getByText('The scheduler picks node-2.');
+  await expect(sentence).toHaveCSS('opacity', '1');
+  await page.getByRole('slider', { name: 'Time' }).press('Home');
+  await expect(sentence).toHaveCSS('opacity', '0.75');
+});
+
+  await test.step('the link brings back the stopped scheduler', async () => {
+    await page.goto(link);
+    await button(page, 'Start the scheduler').click();
+    await expect(scene(page, 'watch')).toContainText('lists the Pods, and finds yours');
+  });
 });
 
 test('on a phone, Next pages through a scene’s text before it leaves the scene', async ({ page }) => {
@@ -215,79 +235,106 @@ test('on a phone, Next pages through a scene’s text before it leaves the scene
   }
 });
 
-test('on a phone, Next undoes a change and still arrives at the next heading', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
+test('on a phone, a reader changes a scene', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 760 });
-  await page.goto('');
-  await button(page, 'Follow it').click();
-  // While the camera glides, Playwright would scroll to it. The picture is sticky, so that only leaves the scene.
-  await button(page, 'Stop the API server').click({ scroll: 'none' });
-  await expect(scene(page, 'send')).toContainText('was refused');
-  await button(page, 'Next').click();
-  await expect(scene(page, 'send')).not.toContainText('was refused');
-  await at(page, 'check');
-  // On its way, the heading is uncovered even if the page then scrolls too far.
-  await page.waitForTimeout(1_500);
-  expect(await isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
-});
-
-test('on a phone, a result is in view with its heading, and the focus stays in the scene that’s shown', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 760 });
-  await page.goto('#scene-watch');
-  await at(page, 'watch');
-  const watch = scene(page, 'watch');
-  await button(watch, 'Stop the scheduler.').click();
-  await expect(watch).toContainText('The older Pod keeps serving');
-  for (const part of [watch.getByRole('heading'), watch.locator('.invitation').getByRole('status')])
-    await expect.poll(() => isUncovered(part)).toBe(true);
-  await button(watch, 'Undo').press('Enter');
-  await expect(button(watch, 'Stop the scheduler.')).toBeFocused();
-  await page.keyboard.press('ArrowLeft');
-  await at(page, 'store');
-  await expect(scene(page, 'store').getByRole('heading')).toBeFocused();
-});
-
-test('on a phone, scrolling on undoes a change, and the next heading stays where it is', async ({ page }) => {
-  await page.setViewportSize(phone);
   await page.goto('#scene-send');
-  await button(page, 'Stop the API server').click({ scroll: 'none' });
-  await expect(scene(page, 'send')).toContainText('was refused');
-  await scene(page, 'check').evaluate((section) => section.scrollIntoView());
-  await expect(scene(page, 'send')).not.toContainText('was refused');
-  await expect.poll(() => isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
+
+  await test.step('scrolling on undoes it, and the next heading stays where it is', async () => {
+    await button(page, 'Stop the API server').click({ scroll: 'none' });
+    await expect(scene(page, 'send')).toContainText('was refused');
+    await scene(page, 'check').evaluate((section) => section.scrollIntoView());
+    await expect(scene(page, 'send')).not.toContainText('was refused');
+    await expect.poll(() => isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
+  });
+
+  await test.step('its result is in view with its heading, and the focus stays in the scene that’s shown', async () => {
+    await scene(page, 'watch').evaluate((section) => section.scrollIntoView());
+    await at(page, 'watch');
+    const watch = scene(page, 'watch');
+    await button(watch, 'Stop the scheduler.').click();
+    await expect(watch).toContainText('The older Pod keeps serving');
+    for (const part of [watch.getByRole('heading'), watch.locator('.invitation').getByRole('status')])
+      await expect.poll(() => isUncovered(part)).toBe(true);
+    await button(watch, 'Undo').press('Enter');
+    await expect(button(watch, 'Stop the scheduler.')).toBeFocused();
+    await page.keyboard.press('ArrowLeft');
+    await at(page, 'store');
+    await expect(scene(page, 'store').getByRole('heading')).toBeFocused();
+  });
+
+  await test.step('Next undoes it, and still arrives at the next heading', async () => {
+    for (const id of ['check', 'send']) {
+   await page.keyboard.press('ArrowLeft');
+   await at(page, id);
+  }
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    // While the camera glides, Playwright would scroll to it. The picture is sticky, so that only leaves the scene.
+    await button(page, 'Stop the API server').click({ scroll: 'none' });
+    await expect(scene(page, 'send')).toContainText('was refused');
+    await button(page, 'Next').click();
+    await expect(scene(page, 'send')).not.toContainText('was refused');
+    await at(page, 'check');
+    // On its way, the heading is uncovered even if the page then scrolls too far.
+    await scrollingRests(page);
+    expect(await isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
+  });
 });
 
-test('a result’s sentence is pale until the picture has got there', async ({ page }) => {
-  await page.goto('#scene-schedule');
-  await button(page, 'Cordon node-1').click();
-  const sentence = page.getByText('The scheduler picks node-2.');
-  await expect(sentence).toHaveCSS('opacity', '1');
-  await page.getByRole('slider', { name: 'Time' }).press('Home');
-  await expect(sentence).toHaveCSS('opacity', '0.75');
-});
 
-test('the first screen has a command and three links, and the keyboard opens the examples', async ({
-  page,
-}) => {
+test('the page around the story', async ({ page }) => {
   await page.goto('');
-  const title = scene(page, 'title');
-  await expect(title.getByText('a free book')).toBeInViewport();
-  await expect(title.getByRole('button')).toHaveText(['Follow it', EXAMPLES]);
-  await expect(title.getByRole('link')).toHaveText(['Read the 29 steps', /scoring/, /admission hook/]);
-  await button(page, EXAMPLES).press('Enter');
-  await expect(title.getByRole('group').getByRole('button')).toHaveCount(6);
-  await page.keyboard.press('Tab');
-  await expect(button(page, 'A plain Pod')).toBeFocused();
+
+  await test.step('the first screen has a command and three links, and the keyboard opens the examples', async () => {
+    const title = scene(page, 'title');
+    await expect(title.getByText('a free book')).toBeInViewport();
+    await expect(title.getByRole('button')).toHaveText(['Follow it', EXAMPLES]);
+    await expect(title.getByRole('link')).toHaveText(['Read the 29 steps', /scoring/, /admission hook/]);
+    await button(page, EXAMPLES).press('Enter');
+    await expect(title.getByRole('group').getByRole('button')).toHaveCount(6);
+    await page.keyboard.press('Tab');
+    await expect(button(page, 'A plain Pod')).toBeFocused();
+  });
+
+  await test.step('the course and three questions are at the story’s end and in Contents, and a link shows the steps', async () => {
+    const offers = [
+      /Build your own/,
+      /rollout loses? requests/,
+      /deleting takes? 30 seconds/,
+      /dead node.s Pod/,
+    ];
+    await expect(scene(page, 'onward').getByRole('link')).toHaveText([
+      /Read the/,
+      /^Take the short path/,
+      ...offers,
+    ]);
+    await expect(page.locator('#contents')).toBeHidden();
+    await page.goto('#contents');
+    await expect(page.locator('#phase-1')).toBeInViewport();
+    const links = (await openContents(page)).getByRole('link');
+    for (const hasText of offers) await expect(links.filter({ hasText }).first()).toBeVisible();
+    await page.getByRole('banner').locator('summary').click();
+  });
+
+  await test.step('the poster can be saved, and printed by itself', async () => {
+    await page.evaluate(() => Object.assign(window, { print() {} }));
+    const download = page.waitForEvent('download');
+    await button(page, 'Save the poster').click();
+    expect((await download).suggestedFilename()).toMatch(/^one-pod-poster.*\.png$/);
+    await button(page, 'Print').click();
+    await page.emulateMedia({ media: 'print' });
+    await expect(page.locator('.printed-poster')).toBeVisible();
+    await expect(page.locator('.printed-poster')).toContainText('Saiyam Pathak');
+    await expect(page.locator('one-pod-story')).toBeHidden();
+  });
 });
+
 
 for (const [where, options] of Object.entries({
   'on a laptop': {},
   'on a phone': { viewport: phone },
   'without JavaScript': { javaScriptEnabled: false },
 }))
-  test.describe(where, () => {
+  test.describe(where, soakUnless(where === 'on a phone'), () => {
     test.use(options);
 
     test('the first screen’s links open the cards of steps 14 and 7', async ({ page }) => {
@@ -301,28 +348,6 @@ for (const [where, options] of Object.entries({
       }
     });
   });
-
-test('the course and three questions are at the story’s end and in Contents, and a link shows the steps', async ({
-  page,
-}) => {
-  await page.goto('');
-  const offers = [
-    /Build your own/,
-    /rollout loses? requests/,
-    /deleting takes? 30 seconds/,
-    /dead node.s Pod/,
-  ];
-  await expect(scene(page, 'onward').getByRole('link')).toHaveText([
-    /Read the/,
-    /^Take the short path/,
-    ...offers,
-  ]);
-  await expect(page.locator('#contents')).toBeHidden();
-  await page.goto('#contents');
-  await expect(page.locator('#phase-1')).toBeInViewport();
-  const links = (await openContents(page)).getByRole('link');
-  for (const hasText of offers) await expect(links.filter({ hasText }).first()).toBeVisible();
-});
 
 test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s picture has the full width', async ({
   page,
@@ -338,51 +363,37 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
   await expect(page.locator('one-pod-story .picture')).toHaveCSS('width', '820px');
 });
 
-test('the short path leads through six steps, and only its readers are offered it', async ({ page }) => {
+// built-pages.spec.ts follows the whole path.
+test('the short path changes a step’s count and links, but only for its readers', async ({ page }) => {
   await page.goto('');
-  const all = ['pleg', 'first-request', 'deleting', 'coming-back', 'rollout', 'node-dies'];
-  let before = new URL('#short-path', page.url()).href;
+  const start = new URL('#short-path', page.url()).href;
   await page.getByRole('link', { name: 'Take the short path' }).click();
+  await page.waitForURL(/\/pleg\//);
   const [count, onward] = [page.locator('.bar .count'), page.locator('.step-ending').getByRole('link')];
-  const targetsOf = (rel: string) =>
+  const targetsOf = (rel: string): Promise<string[]> =>
     page
       .locator(`a[rel="${rel}"]`)
       .evaluateAll((links) => [...new Set(links.map((link) => (link as HTMLAnchorElement).href))]);
-  for (const [at, step] of all.entries()) {
-    await expect(count).toHaveText(`Short path, ${at + 1} of 6`);
-    await expect(page).toHaveURL(new RegExp(`/${step}/`));
-    expect(await targetsOf('prev')).toEqual([before]);
-    // The header, the ending, the exercise and the end of the page all lead to the same step.
-    expect(await targetsOf('next')).toHaveLength(1);
-    before = page.url();
-    await onward.click();
-  }
-  await expect(page).toHaveURL(/8-small\/$/);
+  await expect(count).toHaveText('Short path, 1 of 6');
+  expect(await targetsOf('prev')).toEqual([start]);
+  // The header, the ending, the exercise and the end of the page all lead to the same step.
+  expect(await targetsOf('next')).toEqual([new URL('7-life/first-request/?short-path', start).href]);
+  await expect(onward).toHaveText([/^Next on the short path/]);
   await page.goto('5-first-breath/pleg/');
   await expect(count).toHaveText('22 of 29');
   await expect(onward).toHaveText([/^Next: .* \(step 23\)/]);
 });
 
-test('the poster can be saved, and printed by itself', async ({ page }) => {
-  await page.goto('');
-  await page.evaluate(() => Object.assign(window, { print() {} }));
-  const download = page.waitForEvent('download');
-  await button(page, 'Save the poster').click();
-  expect((await download).suggestedFilename()).toMatch(/^one-pod-poster.*\.png$/);
-  await button(page, 'Print').click();
-  await page.emulateMedia({ media: 'print' });
-  await expect(page.locator('.printed-poster')).toBeVisible();
-  await expect(page.locator('.printed-poster')).toContainText('Saiyam Pathak');
-  await expect(page.locator('one-pod-story')).toBeHidden();
-});
 
 test.describe('without a script', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('it’s an article with a picture for each scene', async ({ page }) => {
+  test('it’s an article with a picture for each scene, and a link opens a step’s card', async ({ page }) => {
     await page.goto('');
     await expect(page.locator('.scene:visible .world-still')).toHaveCount(10);
     await expect(scene(page, 'schedule')).toContainText('node-1 beat node-2 by 3 points');
     await expect(page.locator('one-pod-story').getByRole('button')).toHaveCount(0);
+    await scene(page, 'title').getByRole('link', { name: 'Change the scheduler’s scoring' }).press('Enter');
+    await expect(cell(page, 'steps/score.ts').locator('.line:visible').first()).toBeInViewport();
   });
 });

@@ -66,11 +66,11 @@ test('a translated step shows what an untranslated one does, and keeps its code 
       await cell(each, file).locator('[data-action="run"]').click();
     }
     await expect(async () => {
-      await expect(statusOf(cell(english, file))).toHaveText(/^(?:Ran|Stopped)/, { timeout: 500 });
+      expect(await statusOf(cell(english, file)).textContent()).toMatch(/^(?:Ran|Stopped)/);
       const [ours, theirs] = [page, english].map((each) => Promise.all(parts(each).map(textOf)));
       expect(await ours).toEqual(await theirs);
-      await expect(statusOf(cell(page, file)).locator('> font')).toHaveCount(1, { timeout: 500 });
-    }).toPass({ timeout: 45_000 });
+      expect(await statusOf(cell(page, file)).locator('> font').count()).toBe(1);
+    }).toPass();
   }
   await expect(outputOf(cell(page, file)).locator(':is(pre, table) font')).toHaveCount(0);
   await expect(page.locator('.close-up-caption')).toContainText(/node-\d WINS BY \d/);
@@ -81,12 +81,12 @@ test('a translated step shows what an untranslated one does, and keeps its code 
     await statusOf(cell(english, file)).textContent(),
   );
   await run(cell(page, file));
-});
 
-test('the terminal’s commands and answers aren’t translated', async ({ page }) => {
-  await page.goto('0-prologue/');
+await test.step('the terminal’s commands and answers aren’t translated', async () => {
   await kubectl(page, 'get nodes');
-  await translate(page);
   await expect(page.locator('#terminal .entry')).toContainText('control-plane');
+  await translate(page);
   await expect(page.locator('#terminal .entry font')).toHaveCount(0);
 });
+});
+
