@@ -19,6 +19,7 @@ const TYPES = /engine-types\.json/;
 const STYLES = /monaco-.*\.css/;
 
 function awaitsAtTopLevel(code: string): boolean {
+  if (!code.includes('await')) return false;
   let awaits = false;
   recursive(parse(code, { ecmaVersion: 'latest', sourceType: 'module' }), undefined, {
     Function() {},
