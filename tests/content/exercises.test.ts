@@ -67,33 +67,29 @@ describe.each(exercises)('%s', (stem) => {
     const title = triesAll
       ? 'the starter fails, both solutions pass, each near miss is told what it missed'
       : 'the solution passes';
-    test(
-      `with seed ${seed}: ${title}`,
-      slowUnless(seed === 1 && quickExercises.includes(stem)),
-      async () => {
-        const { check } = (await import(join(cells, `${stem}/check.ts`))) as { check: Check };
-        const failures = async (name: string): Promise<string[]> => {
-          host.seed = seed;
-          const { events, error, notes } = await runText(renameNodes(programOf(name), rename));
-          if (!name.includes('near-miss')) expect(notes, name).toEqual([]);
-          if (error) return [error.message];
-          const results = check(events);
-          const failed = results.filter(({ passed }) => !passed);
-          if (failed.length === 0) expectOutcome(results, events);
-          return failed.map(({ words }) => words);
-        };
-        expect(await failures(answerFile(`${stem}.ts`, 'solution')), 'the solution').toEqual([]);
-        if (!triesAll) return;
-        expect(await failures(`${stem}.ts`), 'the starter').not.toEqual([]);
-        expect(await failures(answerFile(`${stem}.ts`, 'other-solution')), 'the other solution').toEqual([]);
-        const told = new Map<string, string>();
-        for (const name of beside('near-miss-')) {
-          const words = (await failures(name)).join(' ');
-          expect(words, `${name} passes`).not.toBe('');
-          expect(told.get(words), `${name} is told the same`).toBeUndefined();
-          told.set(words, name);
-        }
-      },
-    );
+    test(`with seed ${seed}: ${title}`, slowUnless(seed === 1 && quickExercises.includes(stem)), async () => {
+      const { check } = (await import(join(cells, `${stem}/check.ts`))) as { check: Check };
+      const failures = async (name: string): Promise<string[]> => {
+        host.seed = seed;
+        const { events, error, notes } = await runText(renameNodes(programOf(name), rename));
+        if (!name.includes('near-miss')) expect(notes, name).toEqual([]);
+        if (error) return [error.message];
+        const results = check(events);
+        const failed = results.filter(({ passed }) => !passed);
+        if (failed.length === 0) expectOutcome(results, events);
+        return failed.map(({ words }) => words);
+      };
+      expect(await failures(answerFile(`${stem}.ts`, 'solution')), 'the solution').toEqual([]);
+      if (!triesAll) return;
+      expect(await failures(`${stem}.ts`), 'the starter').not.toEqual([]);
+      expect(await failures(answerFile(`${stem}.ts`, 'other-solution')), 'the other solution').toEqual([]);
+      const told = new Map<string, string>();
+      for (const name of beside('near-miss-')) {
+        const words = (await failures(name)).join(' ');
+        expect(words, `${name} passes`).not.toBe('');
+        expect(told.get(words), `${name} is told the same`).toBeUndefined();
+        told.set(words, name);
+      }
+    });
   }
 });

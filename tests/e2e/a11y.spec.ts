@@ -62,7 +62,9 @@ const PAGES_PER_TEST = 8;
 
 for (let first = 0; first < sampled.length; first += PAGES_PER_TEST) {
   const paths = sampled.slice(first, first + PAGES_PER_TEST);
-  test(`/${paths[0]} to /${paths.at(-1)}: each fits 320 px, asks no other host, and passes axe`, async ({ page }) => {
+  test(`/${paths[0]} to /${paths.at(-1)}: each fits 320 px, asks no other host, and passes axe`, async ({
+    page,
+  }) => {
     const foreign = requestsToOtherHosts(page);
     for (const [index, path] of paths.entries())
       await test.step(`/${path}`, async () => {
@@ -108,44 +110,52 @@ const editors = (['monaco', 'codemirror'] as const).flatMap((editor) =>
 );
 
 for (const [[editor, onDesktop, onPhone], details] of oneThenSoak(editors))
-  test(`axe finds nothing with a ${onDesktop} ${editor}, a result and kubectl open`, details, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: onDesktop });
-    await chooseEditor(page, editor);
-    await page.setViewportSize(desktop);
-    await page.goto(score);
-    await removeAlike(page);
-    const card = cell(page, 'steps/score.ts');
-    await run(card);
-    await expect(resultOf(page)).toContainText('node-1 wins by 3 points');
-    await expect(await kubectl(page, 'get pods')).toContainText('nginx');
-    await openEditor(card);
-    expect(await violations(page), 'desktop').toEqual([]);
-    await page.emulateMedia({ colorScheme: onPhone });
-    await page.keyboard.press('Escape');
-    await page.setViewportSize(phone);
-    await page.getByRole('textbox', { name: 'kubectl command' }).focus();
-    expect(await violations(page), 'phone').toEqual([]);
-  });
+  test(
+    `axe finds nothing with a ${onDesktop} ${editor}, a result and kubectl open`,
+    details,
+    async ({ page }) => {
+      await page.emulateMedia({ colorScheme: onDesktop });
+      await chooseEditor(page, editor);
+      await page.setViewportSize(desktop);
+      await page.goto(score);
+      await removeAlike(page);
+      const card = cell(page, 'steps/score.ts');
+      await run(card);
+      await expect(resultOf(page)).toContainText('node-1 wins by 3 points');
+      await expect(await kubectl(page, 'get pods')).toContainText('nginx');
+      await openEditor(card);
+      expect(await violations(page), 'desktop').toEqual([]);
+      await page.emulateMedia({ colorScheme: onPhone });
+      await page.keyboard.press('Escape');
+      await page.setViewportSize(phone);
+      await page.getByRole('textbox', { name: 'kubectl command' }).focus();
+      expect(await violations(page), 'phone').toEqual([]);
+    },
+  );
 
 for (const [index, path] of ['1-client/tcp-and-tls/', 'playground/', '0-prologue/'].entries())
   for (const [turn, viewport] of [phone, desktop].entries())
-    test(`/${path}, ${viewport.width} px: a skip link leads to the terminal, and Escape leads back`, soakUnless(index === turn), async ({ page }) => {
-      await page.setViewportSize(viewport);
-      await page.goto(path);
-      await page.keyboard.press('Tab');
-      await page.keyboard.press('Tab');
-      // A step first offers to skip to its picture.
-      if (stepPages.includes(path)) await page.keyboard.press('Tab');
-      const skip = page.getByRole('link', { name: 'Skip to the terminal' });
-      await expect(skip).toBeFocused();
-      await expect(skip).toBeInViewport({ ratio: 1 });
-      await page.keyboard.press('Enter');
-      const line = page.getByRole('textbox', { name: 'kubectl command' });
-      await expect(line).toBeFocused();
-      await expect(line).toBeInViewport({ ratio: 1 });
-      await page.keyboard.press('Escape');
-      await expect(skip).toBeFocused();
-    });
+    test(
+      `/${path}, ${viewport.width} px: a skip link leads to the terminal, and Escape leads back`,
+      soakUnless(index === turn),
+      async ({ page }) => {
+        await page.setViewportSize(viewport);
+        await page.goto(path);
+        await page.keyboard.press('Tab');
+        await page.keyboard.press('Tab');
+        // A step first offers to skip to its picture.
+        if (stepPages.includes(path)) await page.keyboard.press('Tab');
+        const skip = page.getByRole('link', { name: 'Skip to the terminal' });
+        await expect(skip).toBeFocused();
+        await expect(skip).toBeInViewport({ ratio: 1 });
+        await page.keyboard.press('Enter');
+        const line = page.getByRole('textbox', { name: 'kubectl command' });
+        await expect(line).toBeFocused();
+        await expect(line).toBeInViewport({ ratio: 1 });
+        await page.keyboard.press('Escape');
+        await expect(skip).toBeFocused();
+      },
+    );
 
 test('the header’s links are reached by Tab, in reading order, and show it', async ({ page }) => {
   await page.setViewportSize(desktop);
@@ -197,5 +207,3 @@ test('the glossary’s header works by keyboard', async ({ page }) => {
     await expect(page).toHaveURL(/1-client\/command-line\/$/);
   });
 });
-
-

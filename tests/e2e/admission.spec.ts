@@ -26,24 +26,25 @@ spec:
 test('a validating policy is pasted, tried and downloaded', async ({ page }) => {
   const { card, closeUp } = await openWorkbench(page, 'validate');
   const panel = closeUp.locator('.close-up-panel');
-  const hiddenPixels = (): Promise<number> => panel.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
+  const hiddenPixels = (): Promise<number> =>
+    panel.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
 
   await test.step('it rejects a Service, and its row says why', async () => {
     await rewrite(card, (text) => withFile(text, 'policy.yaml', POLICY));
-      await run(card);
-      await expect(card.getByRole('button', { name: 'policy.yaml, line 11' })).toBeVisible();
-      await expect(panel).toContainText('has no binding, so we assumed one');
-      const row = panel.getByRole('button', { name: 'Service shop' });
-      await expect(row).toHaveAccessibleDescription(/Denied.*<b>every<\/b>.*Ingress instead/);
-      await expect.poll(hiddenPixels).toBe(0);
-      await row.click();
-      await expect(panel).toContainText(/type: NodePortread.*was false:object.spec.type/);
-      await expect(panel.getByRole('button', { name: '(update)' })).toBeVisible();
-      await page.keyboard.press('Enter');
-      await expect(row).toHaveAttribute('aria-expanded', 'false');
-      await expect(row).toBeFocused();
-      await page.keyboard.press('ArrowDown');
-      await expect(panel.locator('.request').nth(1)).toBeFocused();
+    await run(card);
+    await expect(card.getByRole('button', { name: 'policy.yaml, line 11' })).toBeVisible();
+    await expect(panel).toContainText('has no binding, so we assumed one');
+    const row = panel.getByRole('button', { name: 'Service shop' });
+    await expect(row).toHaveAccessibleDescription(/Denied.*<b>every<\/b>.*Ingress instead/);
+    await expect.poll(hiddenPixels).toBe(0);
+    await row.click();
+    await expect(panel).toContainText(/type: NodePortread.*was false:object.spec.type/);
+    await expect(panel.getByRole('button', { name: '(update)' })).toBeVisible();
+    await page.keyboard.press('Enter');
+    await expect(row).toHaveAttribute('aria-expanded', 'false');
+    await expect(row).toBeFocused();
+    await page.keyboard.press('ArrowDown');
+    await expect(panel.locator('.request').nth(1)).toBeFocused();
   });
 
   await test.step('the table fits a phone', async () => {

@@ -17,38 +17,37 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
   test.describe(name, details, () => {
     test.use(options);
 
-test('a result says what a change did', async ({ page }) => {
-  await page.goto(score);
-  const card = cell(page, quietNodes);
-  await show(card);
+    test('a result says what a change did', async ({ page }) => {
+      await page.goto(score);
+      const card = cell(page, quietNodes);
+      await show(card);
 
-  await test.step('the suggested change takes one click', async () => {
-    await expect(
-      card.getByRole('button', { name: /^\d+ more lines: .*run nginx, and show the scores$/ }),
-    ).toBeVisible();
-    await card.getByRole('button', { name: 'Make this change' }).click();
-    expect(await cutOff(card.locator('[data-part="code"]'))).toEqual([]);
-    await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-1.');
-    await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
-  });
+      await test.step('the suggested change takes one click', async () => {
+        await expect(
+          card.getByRole('button', { name: /^\d+ more lines: .*run nginx, and show the scores$/ }),
+        ).toBeVisible();
+        await card.getByRole('button', { name: 'Make this change' }).click();
+        expect(await cutOff(card.locator('[data-part="code"]'))).toEqual([]);
+        await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-1.');
+        await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
+      });
 
-  await test.step('nothing changed, there’s no output, or a line is wrong', async () => {
-            await rewrite(card, (source) => `// A note.\n${source}`);
-            await run(card);
-            await expect(answerOf(page)).toHaveText('The output is the same.');
-            await rewrite(card, () => 'const answer = 42;\n');
-            await run(card);
-            await expect(resultOf(page)).toContainText('This program has no output.');
-            await rewrite(card, (source) => withScore(source, 500));
-            await run(card);
-            await card.locator('.opened-call').getByRole('button', { name: 'Line 5', exact: true }).click();
-            const marked = card.locator('.editor .wrong', { hasText: '500' });
-            await expect(marked).toHaveCount(1);
-            await rewrite(card, (source) => withScore(source, 50));
-            await expect(marked).toHaveCount(0);
-  });
-});
-
+      await test.step('nothing changed, there’s no output, or a line is wrong', async () => {
+        await rewrite(card, (source) => `// A note.\n${source}`);
+        await run(card);
+        await expect(answerOf(page)).toHaveText('The output is the same.');
+        await rewrite(card, () => 'const answer = 42;\n');
+        await run(card);
+        await expect(resultOf(page)).toContainText('This program has no output.');
+        await rewrite(card, (source) => withScore(source, 500));
+        await run(card);
+        await card.locator('.opened-call').getByRole('button', { name: 'Line 5', exact: true }).click();
+        const marked = card.locator('.editor .wrong', { hasText: '500' });
+        await expect(marked).toHaveCount(1);
+        await rewrite(card, (source) => withScore(source, 50));
+        await expect(marked).toHaveCount(0);
+      });
+    });
 
     test('the terminal’s cluster survives a reload', async ({ page }) => {
       await page.goto(score);

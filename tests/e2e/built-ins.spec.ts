@@ -15,16 +15,16 @@ for (const [[name, from, to, expected], details] of oneThenSoak(swapped))
   test(`${name} opens in the Playground, and the reader's version replaces it`, details, async ({ page }) => {
     await page.goto('playground/#typescript');
     const groups = page.locator('select[name="built-in"] optgroup');
-  await expect(groups).toHaveCount(3);
-  expect(
-    await groups.evaluateAll((all) =>
-      all.map((each) => [each.getAttribute('label'), each.childElementCount]),
-    ),
-  ).toEqual([
-    ['Scheduler plugin', 20],
-    ['Admission plugin', 18],
-    ['Authorizer', 3],
-  ]);
+    await expect(groups).toHaveCount(3);
+    expect(
+      await groups.evaluateAll((all) =>
+        all.map((each) => [each.getAttribute('label'), each.childElementCount]),
+      ),
+    ).toEqual([
+      ['Scheduler plugin', 20],
+      ['Admission plugin', 18],
+      ['Authorizer', 3],
+    ]);
     await page.getByRole('combobox', { name: 'Built-in' }).selectOption(name);
     await page.getByRole('button', { name: 'Open its code' }).click();
     const card = page.getByRole('region', { name: 'Your own program' }).locator('one-pod-cell');

@@ -26,7 +26,7 @@ test('the viewer shows the book’s connection, and follows the terminal', async
     await expect.poll(litText(viewer)).toBe('"kind":"Pod"');
     await viewer.locator('.digits span').nth(3).hover();
     await expect(chosenField(viewer)).toHaveText('frame type DATA');
-  
+
     await page.keyboard.press('ArrowUp');
     await expect(chosenField(viewer)).toContainText(':path /api/v1/namespaces/default/pods');
     for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);

@@ -87,7 +87,9 @@ test('step 14 makes at most 70 requests, from opening it through a key press to 
   expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(70);
 });
 
-test('a step asks for its styles and scripts without waiting for its fonts, and for the engine while it’s read', async ({ page }) => {
+test('a step asks for its styles and scripts without waiting for its fonts, and for the engine while it’s read', async ({
+  page,
+}) => {
   const release = await holdBack(page, /_astro\/fonts\./);
   const answers = ['styles', 'base', 'card'].map((name) => page.waitForResponse(`**/_astro/${name}.*`));
   await page.goto('3-handoff/score/', { waitUntil: 'commit' });

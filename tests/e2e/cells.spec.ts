@@ -69,7 +69,9 @@ test('a reader changes a hook', async ({ page }) => {
     await rewrite(card, (source) => source.replace("'web'", "'data'"));
     await run(card);
     await expect(statusOf(card)).toHaveText('Ran with your change');
-    await expect(answerOf(page)).toHaveText('With your change, nginx has the label team=data instead of team=web.');
+    await expect(answerOf(page)).toHaveText(
+      'With your change, nginx has the label team=data instead of team=web.',
+    );
     await expect(outputOf(card)).toContainText('metadata.labels.team: data');
     await expect(resultOf(page).getByText('7 changes by built-in plugins')).toBeVisible();
   });

@@ -20,36 +20,43 @@ const score = '3-handoff/score/';
 
 // Node.js tests reach the goals of every step, and each-step.spec.ts uses a control on each.
 for (const { name, path } of bookSteps().filter(({ name }) => name in solutions))
-  test(`${name}: the goal is reached by mouse, and by keyboard on a phone`, soakUnless(name === 'authorization'), async ({ page }) => {
-    // Some steps' programs take seconds, and this runs them up to ten times.
-    test.slow();
-    const [solution = {}, edit] = solutions[name] ?? [];
-    await page.goto(path);
-    const closeUp = await closeUpOf(page);
-    const [card, goal] = [cell(page, `steps/${name}.ts`), goalOf(page)];
-    const reachBy = async (hand: Hand): Promise<void> => {
-      for (const [setting, value] of Object.entries(solution)) await setControl(closeUp, setting, value, hand);
-      await expect(goal).toContainText('Done');
-      await expect.poll(() => overflow(page)).toBe(0);
-    };
-    await reachBy('mouse');
-    await card.getByRole('button', { name: 'Reset', exact: true }).click();
-    await expect(closeUp).toContainText('Showing the book’s program.');
-    await page.setViewportSize({ width: 390, height: 800 });
-    await reachBy('keyboard');
-
-    if (typeof edit === 'function')
-      await test.step('the second goal is reached by writing code', async () => {
-        await page.getByRole('button', { name: 'Next: Goal 2' }).click();
-        await expect(goal).not.toContainText('Done');
-        const { settings } = await import(`../../src/browser/pictures/close-ups/steps/${name}/settings.ts`);
-        await rewrite(card, (text) => edit(text, settings));
-        await run(card);
+  test(
+    `${name}: the goal is reached by mouse, and by keyboard on a phone`,
+    soakUnless(name === 'authorization'),
+    async ({ page }) => {
+      // Some steps' programs take seconds, and this runs them up to ten times.
+      test.slow();
+      const [solution = {}, edit] = solutions[name] ?? [];
+      await page.goto(path);
+      const closeUp = await closeUpOf(page);
+      const [card, goal] = [cell(page, `steps/${name}.ts`), goalOf(page)];
+      const reachBy = async (hand: Hand): Promise<void> => {
+        for (const [setting, value] of Object.entries(solution))
+          await setControl(closeUp, setting, value, hand);
         await expect(goal).toContainText('Done');
-      });
-  });
+        await expect.poll(() => overflow(page)).toBe(0);
+      };
+      await reachBy('mouse');
+      await card.getByRole('button', { name: 'Reset', exact: true }).click();
+      await expect(closeUp).toContainText('Showing the book’s program.');
+      await page.setViewportSize({ width: 390, height: 800 });
+      await reachBy('keyboard');
 
-test('a control changes a line of the program, its output and its picture, and moves nothing', async ({ page }) => {
+      if (typeof edit === 'function')
+        await test.step('the second goal is reached by writing code', async () => {
+          await page.getByRole('button', { name: 'Next: Goal 2' }).click();
+          await expect(goal).not.toContainText('Done');
+          const { settings } = await import(`../../src/browser/pictures/close-ups/steps/${name}/settings.ts`);
+          await rewrite(card, (text) => edit(text, settings));
+          await run(card);
+          await expect(goal).toContainText('Done');
+        });
+    },
+  );
+
+test('a control changes a line of the program, its output and its picture, and moves nothing', async ({
+  page,
+}) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
   const slider = closeUp.getByRole('slider', { name: 'Taint' });
@@ -67,7 +74,9 @@ test('a control changes a line of the program, its output and its picture, and m
   expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
 
   await test.step('the page has only loaded its own close-up, and prints it in the text', async () => {
-    const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+    const loaded = await page.evaluate(() =>
+      performance.getEntriesByType('resource').map(({ name }) => name),
+    );
     expect(
       Object.keys(solutions).filter((step) => loaded.some((url) => url.includes(`_astro/${step}.`))),
     ).toEqual(['score']);
@@ -87,7 +96,7 @@ test('a control changes a line of the program, its output and its picture, and m
     await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
     await expect(closeUp).not.toBeInViewport();
     await expect(page.locator('.result-picture')).toHaveCount(0);
-  
+
     const card = cell(page, 'handoff/scores.ts');
     const heading = page.getByRole('heading', { name: /older program/ });
     await expect(heading, 'a retired program only appears when a link names it').toHaveCount(0);

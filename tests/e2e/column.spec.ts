@@ -14,7 +14,9 @@ const smallest = { width: 1024, height: 640 };
 
 test.use({ viewport: laptop });
 
-test('on a laptop, the picture, the header, the output and the terminal are within reach', async ({ page }) => {
+test('on a laptop, the picture, the header, the output and the terminal are within reach', async ({
+  page,
+}) => {
   await page.goto(score);
 
   await test.step('the keyboard reaches the picture’s controls in five presses', async () => {
@@ -85,29 +87,31 @@ test('on a phone, the picture leaves after the ending, and the output is in view
   });
 });
 
-test('Run brings an exercise’s verdict into view, above its checks, output, drawing and hints', async ({ page }) => {
+test('Run brings an exercise’s verdict into view, above its checks, output, drawing and hints', async ({
+  page,
+}) => {
   await page.goto('3-handoff/filter/');
   const card = cell(page, 'handoff/two-a-node.ts');
   for (const viewport of [phone, smallest, ...(isSoak ? [{ width: 1366, height: 768 }] : [])])
-  await test.step(`${viewport.width} px`, async () => {
-    await page.setViewportSize(viewport);
-    await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
-    await run(card);
-    await expect(card.locator('.close-up-caption')).toContainText('could run pod-7');
-    await expect(answerOf(page)).toHaveText('Not solved yet. node-1 has 3 Pods.');
-    await expect.poll(async () => (await look(page, answerOf(page))).hidden).toEqual([]);
-    await expect(page.locator('#picture')).not.toBeInViewport();
-    await expect(card.getByText('Hint 2 of')).toBeHidden();
+    await test.step(`${viewport.width} px`, async () => {
+      await page.setViewportSize(viewport);
+      await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
+      await run(card);
+      await expect(card.locator('.close-up-caption')).toContainText('could run pod-7');
+      await expect(answerOf(page)).toHaveText('Not solved yet. node-1 has 3 Pods.');
+      await expect.poll(async () => (await look(page, answerOf(page))).hidden).toEqual([]);
+      await expect(page.locator('#picture')).not.toBeInViewport();
+      await expect(card.getByText('Hint 2 of')).toBeHidden();
 
-    const parts = ['.sentence', '.checks', '.output', '.result-picture', '.hint', '.card'];
-    const boxes = await card.evaluate(
-      (element, all) => all.map((part) => element.querySelector(part)?.getBoundingClientRect().toJSON()),
-      parts,
-    );
-    const [code, tops] = [boxes.pop(), boxes.map(({ top }) => top)];
-    expect(tops).toEqual(tops.toSorted((a, b) => a - b));
-    if (viewport === phone) expect(boxes[0].top).toBeGreaterThanOrEqual(code.bottom);
-    else expect(boxes[0].left).toBeGreaterThan(code.right);
-    expect(await overflow(page)).toBe(0);
-  });
+      const parts = ['.sentence', '.checks', '.output', '.result-picture', '.hint', '.card'];
+      const boxes = await card.evaluate(
+        (element, all) => all.map((part) => element.querySelector(part)?.getBoundingClientRect().toJSON()),
+        parts,
+      );
+      const [code, tops] = [boxes.pop(), boxes.map(({ top }) => top)];
+      expect(tops).toEqual(tops.toSorted((a, b) => a - b));
+      if (viewport === phone) expect(boxes[0].top).toBeGreaterThanOrEqual(code.bottom);
+      else expect(boxes[0].left).toBeGreaterThan(code.right);
+      expect(await overflow(page)).toBe(0);
+    });
 });

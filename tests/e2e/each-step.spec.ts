@@ -53,7 +53,9 @@ for (const step of bookSteps())
     if (isThorough) await expectPicturesFollowText(page, { width: 390, height: 664 });
 
     await page.setViewportSize(laptop);
-    if (isThorough) await test.step('“Edit the code” opens the editor, and Run keeps the picture', () => expectEditor(page, step));
+    if (isThorough)
+      await test.step('“Edit the code” opens the editor, and Run keeps the picture', () =>
+        expectEditor(page, step));
     await test.step('after the suggested change, the controls, the whole picture and the answer are on the screen', () =>
       expectAnswerInView(page, step));
     if (!isThorough) return;
@@ -63,7 +65,8 @@ for (const step of bookSteps())
         expectControlToWork(page, step));
   });
 
-const scrollToTop = (page: Page): Promise<void> => page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
+const scrollToTop = (page: Page): Promise<void> =>
+  page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
 
 async function expectFewControls(page: Page, { number }: BookStep): Promise<void> {
   await page.setViewportSize(laptop);

@@ -1,7 +1,21 @@
 /** Both editors do what a cell needs of an editor, by the same tests; and what only the full one knows. */
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { oneThenSoak } from '../soak.ts';
-import { cell, codeOf, editorOf, openEditor, outputOf, pageOf, rewrite, run, runBy, statusOf, unfold, use, write } from './cell-card.ts';
+import {
+  cell,
+  codeOf,
+  editorOf,
+  openEditor,
+  outputOf,
+  pageOf,
+  rewrite,
+  run,
+  runBy,
+  statusOf,
+  unfold,
+  use,
+  write,
+} from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { scrollToMiddle } from './close-up-controls.ts';
 import { holdBackCompiler, placeOfWord } from './editors.ts';
@@ -34,7 +48,8 @@ for (const [kind, details] of oneThenSoak(kinds))
         await card.getByRole('textbox', { name: /^Edit / }).press('Enter');
         await expect(card.locator(`${selectors[kind]} :focus`)).toBeAttached();
         await expect(editorOf(card)).toContainText('PreferQuietNodes');
-        const growth = async () => ((await editorOf(card).boundingBox())?.height ?? 0) - (printed?.height ?? 0);
+        const growth = async () =>
+          ((await editorOf(card).boundingBox())?.height ?? 0) - (printed?.height ?? 0);
         if (kind === 'monaco') await expect.poll(async () => Math.abs(await growth())).toBeLessThan(3);
       });
 
@@ -142,7 +157,9 @@ test('Monaco knows the types', async ({ page, context, consoleErrors }) => {
     await context.setOffline(false);
     await expect(card.locator('.squiggly-error')).toBeVisible();
     // The browser itself logs each request that failed.
-    expect(consoleErrors.splice(0).filter((error) => !error.startsWith('Failed to load resource'))).toEqual([]);
+    expect(consoleErrors.splice(0).filter((error) => !error.startsWith('Failed to load resource'))).toEqual(
+      [],
+    );
   });
 
   await test.step('what runs in the sandbox has no type error', async () => {

@@ -6,7 +6,10 @@ import { holdBack } from './fixtures.ts';
 export const holdBackCompiler = (page: Page): Promise<() => void> => holdBack(page, /ts\.worker-/);
 
 /** The ends of the last such word in the code that's on the screen. */
-export const placeOfWord = (card: Locator, word: string): Promise<{ left: number; right: number; y: number }> =>
+export const placeOfWord = (
+  card: Locator,
+  word: string,
+): Promise<{ left: number; right: number; y: number }> =>
   card
     .locator(':is(.code .line, .cm-line, .view-line):visible', { hasText: word })
     .last()

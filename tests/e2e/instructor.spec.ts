@@ -65,44 +65,44 @@ test('the projector: next, previous, run, edit and leave by keys, at an address 
 });
 
 for (const [height, details] of oneThenSoak([720, 1080]))
-  test(`at ${height}p, the projector opens on the whole function, which stays in view after a run`, details, async ({
-    page,
-    context,
-    baseURL,
-  }) => {
-    await page.setViewportSize({ width: (height * 16) / 9, height });
-    await context.addCookies([{ name: 'one-pod-class', value: '1', url: baseURL ?? '' }]);
-    await page.route('**/class/api/lesson', (route) =>
-      route.fulfill({ json: { hiddenSteps: [], hiddenMysteries: [], mysteries: [], handouts: [] } }),
-    );
-    const shown = page.locator('one-pod-cell[data-projected]');
-    const lines = shown.locator('.code .line:visible');
-    for (const step of isSoak ? ['mutating-admission', 'filter', 'score'] : ['score']) {
-      await page.goto(`${pageOf(`steps/${step}.ts`)}#projector`);
-      await page.keyboard.press('Enter');
-      await expect(statusOf(shown)).toHaveText('Ran');
-      await expect(shown.locator('.result')).toBeInViewport({ ratio: 0.99 });
-      await expect(page.getByText('Join the class?')).toBeAttached();
-      await expect(page.getByText('Join the class?')).toBeHidden();
-      const texts = await lines.allTextContents();
-      const first = texts.findIndex((text) => /^ {2}(?:review|filter|score)\(/.test(text));
-      for (const at of [first, texts.indexOf('  },', first)])
-        await expect(lines.nth(at)).toBeInViewport({ ratio: 0.9 });
-      const heights = await lines
-        .filter({ hasText: /\S/ })
-        .evaluateAll((all) => all.map((line) => Math.round(line.getBoundingClientRect().height)));
-      expect(new Set(heights).size, 'no line wraps').toBe(1);
-    }
-    await page.keyboard.press('w');
-    await expect(page.locator('#picture pre')).toContainText("favorite = 'node-3'");
-    await page.goto(`${pageOf('steps/validating-admission.ts')}#projector`);
-    for (const file of ['risky.yaml', 'validating-admission.ts', 'policy.yaml']) {
-      await page.keyboard.press('f');
-      await expect(shown.getByRole('tab', { selected: true })).toHaveText(file);
-    }
-    await lines.last().scrollIntoViewIfNeeded();
-    await expect(shown.getByRole('tablist')).toBeInViewport({ ratio: 0.99 });
-  });
+  test(
+    `at ${height}p, the projector opens on the whole function, which stays in view after a run`,
+    details,
+    async ({ page, context, baseURL }) => {
+      await page.setViewportSize({ width: (height * 16) / 9, height });
+      await context.addCookies([{ name: 'one-pod-class', value: '1', url: baseURL ?? '' }]);
+      await page.route('**/class/api/lesson', (route) =>
+        route.fulfill({ json: { hiddenSteps: [], hiddenMysteries: [], mysteries: [], handouts: [] } }),
+      );
+      const shown = page.locator('one-pod-cell[data-projected]');
+      const lines = shown.locator('.code .line:visible');
+      for (const step of isSoak ? ['mutating-admission', 'filter', 'score'] : ['score']) {
+        await page.goto(`${pageOf(`steps/${step}.ts`)}#projector`);
+        await page.keyboard.press('Enter');
+        await expect(statusOf(shown)).toHaveText('Ran');
+        await expect(shown.locator('.result')).toBeInViewport({ ratio: 0.99 });
+        await expect(page.getByText('Join the class?')).toBeAttached();
+        await expect(page.getByText('Join the class?')).toBeHidden();
+        const texts = await lines.allTextContents();
+        const first = texts.findIndex((text) => /^ {2}(?:review|filter|score)\(/.test(text));
+        for (const at of [first, texts.indexOf('  },', first)])
+          await expect(lines.nth(at)).toBeInViewport({ ratio: 0.9 });
+        const heights = await lines
+          .filter({ hasText: /\S/ })
+          .evaluateAll((all) => all.map((line) => Math.round(line.getBoundingClientRect().height)));
+        expect(new Set(heights).size, 'no line wraps').toBe(1);
+      }
+      await page.keyboard.press('w');
+      await expect(page.locator('#picture pre')).toContainText("favorite = 'node-3'");
+      await page.goto(`${pageOf('steps/validating-admission.ts')}#projector`);
+      for (const file of ['risky.yaml', 'validating-admission.ts', 'policy.yaml']) {
+        await page.keyboard.press('f');
+        await expect(shown.getByRole('tab', { selected: true })).toHaveText(file);
+      }
+      await lines.last().scrollIntoViewIfNeeded();
+      await expect(shown.getByRole('tablist')).toBeInViewport({ ratio: 0.99 });
+    },
+  );
 
 test('the pack, the class view and a handout of one sheet are where an instructor looks', async ({
   page,

@@ -39,7 +39,10 @@ test('a program that runs away is ended or cut off', async ({ page }) => {
 
   for (const [what, value] of isSoak ? tenMegabytes : tenMegabytes.slice(0, 1))
     await test.step(`10 MB shown as ${what} are cut, and the program goes on`, async () => {
-      await rewrite(card, () => `import { display } from '#engine';\ndisplay(${value});\nconsole.log('after ${what}');`);
+      await rewrite(
+        card,
+        () => `import { display } from '#engine';\ndisplay(${value});\nconsole.log('after ${what}');`,
+      );
       await run(card);
       await expect(outputOf(card)).toContainText(`after ${what}`);
       expect((await outputOf(card).innerHTML()).length).toBeLessThan(2_000_000);
@@ -64,7 +67,8 @@ test.describe('as a reader', () => {
     await page.goto(score);
     const card = cell(page, quietNodes);
     // A mouse that passes over code would load the editor.
-    const runByKey = (which: Locator) => runBy(which, () => which.locator('[data-action="run"]').press('Enter'));
+    const runByKey = (which: Locator) =>
+      runBy(which, () => which.locator('[data-action="run"]').press('Enter'));
     await rewrite(card, () =>
       [
         "import { Cluster } from '#engine';",
@@ -114,7 +118,9 @@ test.describe('as a reader', () => {
       await expect(exercise.locator('[data-notice="load"]')).toContainText("Couldn't load the editor.");
       await runByKey(exercise);
       await expect(statusOf(exercise)).toHaveText('Not solved yet');
-      expect(consoleErrors.splice(0).filter((error) => !error.startsWith('Failed to load resource'))).toEqual([]);
+      expect(consoleErrors.splice(0).filter((error) => !error.startsWith('Failed to load resource'))).toEqual(
+        [],
+      );
     });
   });
 });

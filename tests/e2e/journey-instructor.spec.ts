@@ -31,9 +31,7 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
     await page.getByRole('link', { name: 'Download the workshop pack' }).click();
     workshop = unpackForServer(await (await download).path());
     const classView = await room.startClass(workshop.folder);
-    await expect(room.startClass(workshop.folder)).rejects.toThrow(
-      `already running at ${classView.origin}`,
-    );
+    await expect(room.startClass(workshop.folder)).rejects.toThrow(`already running at ${classView.origin}`);
 
     const projector = await room.page({ viewport });
     await projector.goto(classView.href);

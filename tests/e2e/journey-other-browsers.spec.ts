@@ -65,24 +65,28 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('.cm-line', "run nginx --image redis'");
     });
 
-    test('a scoring plugin that’s typed into step 14 changes the picture, and saving it blocks no other page', inWebKit, async () => {
-      await open('3-handoff/score/');
-      expect(await reader.textOf('.close-up-caption')).not.toContain('node-3');
-      await reader.typeAfter('score(pod', " if (node.name === 'node-3') return 77;");
-      await reader.sees('.close-up-stage', '77');
-      await reader.sees('.close-up-caption', 'node-3');
+    test(
+      'a scoring plugin that’s typed into step 14 changes the picture, and saving it blocks no other page',
+      inWebKit,
+      async () => {
+        await open('3-handoff/score/');
+        expect(await reader.textOf('.close-up-caption')).not.toContain('node-3');
+        await reader.typeAfter('score(pod', " if (node.name === 'node-3') return 77;");
+        await reader.sees('.close-up-stage', '77');
+        await reader.sees('.close-up-caption', 'node-3');
 
-      // WebKit freezes a page that the reader leaves, along with the locks that it holds.
-      const saveOnLeaving = async (): Promise<void> => {
-        const { cell } = document.querySelector('one-pod-cell[data-file^="steps/"]') as CellElement;
-        await cell.keep();
-        addEventListener('pagehide', () => cell.type(`${cell.tabs.openText.peek()}// left`));
-      };
-      await page.evaluate(saveOnLeaving, undefined);
-      await open('2-gate/authentication/');
-      await reader.typeAfter('const myName', ' // arrived');
-      await reader.sees('.cm-line', '// arrived');
-    });
+        // WebKit freezes a page that the reader leaves, along with the locks that it holds.
+        const saveOnLeaving = async (): Promise<void> => {
+          const { cell } = document.querySelector('one-pod-cell[data-file^="steps/"]') as CellElement;
+          await cell.keep();
+          addEventListener('pagehide', () => cell.type(`${cell.tabs.openText.peek()}// left`));
+        };
+        await page.evaluate(saveOnLeaving, undefined);
+        await open('2-gate/authentication/');
+        await reader.typeAfter('const myName', ' // arrived');
+        await reader.sees('.cm-line', '// arrived');
+      },
+    );
 
     test('a webhook that’s typed into step 7 changes the picture', inSoak, async () => {
       await open('2-gate/mutating-admission/');

@@ -16,7 +16,8 @@ test('every page’s Next leads to the page after it', async ({ page, baseURL })
       Promise.all(
         all.map(async (address) => {
           const html = new DOMParser().parseFromString(await (await fetch(address)).text(), 'text/html');
-          return new URL([...html.querySelectorAll(selector)].at(-1)?.getAttribute('href') ?? '', address).href;
+          return new URL([...html.querySelectorAll(selector)].at(-1)?.getAttribute('href') ?? '', address)
+            .href;
         }),
       ),
     [addresses.slice(0, -1), NEXT] as const,

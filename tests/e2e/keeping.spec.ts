@@ -42,7 +42,9 @@ test('a reader closes the page, and comes back', async ({ page, context, baseURL
       strictPort: true,
     });
     await again.goto(other.url + pageOf(file));
-    await expect(again.getByText('Missing your work?')).toContainText(`--port ${new URL(baseURL ?? '').port}`);
+    await expect(again.getByText('Missing your work?')).toContainText(
+      `--port ${new URL(baseURL ?? '').port}`,
+    );
     await again.close();
     await other.close();
   });

@@ -2,7 +2,18 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { cell, editorOf, outputOf, pageOf, programOf, rewrite, run, statusOf, use, write } from './cell-card.ts';
+import {
+  cell,
+  editorOf,
+  outputOf,
+  pageOf,
+  programOf,
+  rewrite,
+  run,
+  statusOf,
+  use,
+  write,
+} from './cell-card.ts';
 import { expect, stepPages, test } from './fixtures.ts';
 import { savedFile } from './hands.ts';
 
@@ -207,7 +218,9 @@ test('all work is one file', async ({ page, context }) => {
   });
 });
 
-test('a step that was read to its end stays read: in the contents, in its chapter, and in the file', async ({ page }) => {
+test('a step that was read to its end stays read: in the contents, in its chapter, and in the file', async ({
+  page,
+}) => {
   await page.clock.install();
   await page.goto('3-handoff/filter/');
   await page.locator('main > :last-child').scrollIntoViewIfNeeded();

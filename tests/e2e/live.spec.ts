@@ -58,7 +58,9 @@ test('Monaco takes over while the reader types', async ({ page }) => {
 test.describe('with warm workers', () => {
   test.use({ warmsUp: true });
 
-  test('the light editor takes over too, and a typed run doesn’t see what earlier runs left behind', async ({ page }) => {
+  test('the light editor takes over too, and a typed run doesn’t see what earlier runs left behind', async ({
+    page,
+  }) => {
     const card = await typeWhileEditorLoads(page);
     await page.keyboard.insertText('(globalThis.n ??= 0, globalThis.n++) + ');
     for (const added of [10, 20, 30, 40]) {

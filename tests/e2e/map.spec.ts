@@ -3,7 +3,21 @@ import type { Page } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
 import { rewrite, run } from './cell-card.ts';
 import { desktop, expect, layoutShift, phone, test, violations } from './fixtures.ts';
-import { answerOf, button, goToEvent, kubectl, openMap, playerOf, podsOf, resultOf, runWithNode3, score, scrubberOf, wantNode3, wordsOf } from './run-column.ts';
+import {
+  answerOf,
+  button,
+  goToEvent,
+  kubectl,
+  openMap,
+  playerOf,
+  podsOf,
+  resultOf,
+  runWithNode3,
+  score,
+  scrubberOf,
+  wantNode3,
+  wordsOf,
+} from './run-column.ts';
 import { lastAnswer } from './terminal.ts';
 
 const mapLoads = (page: Page): Promise<boolean> =>
@@ -12,30 +26,32 @@ const mapLoads = (page: Page): Promise<boolean> =>
   );
 
 for (const [size, details] of oneThenSoak([desktop, phone]))
-  test(`${size.width} px: the step’s place opens the map, which steps and plays without moving the page`, details, async ({
-    page,
-  }) => {
-    await page.setViewportSize(size);
-    await page.goto(score);
-    const where = page.getByRole('button', { name: 'Full map In the cluster: the scheduler' });
-    await where.click();
-    await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
-    await scrubberOf(page).press('End');
-    await expect(wordsOf(page)).toHaveText('The kubelet reports a Pod as ready');
-    const opened = await layoutShift(page);
-    await scrubberOf(page).press('Home');
-    await expect(podsOf(page)).toHaveCount(0);
-    await scrubberOf(page).press('ArrowRight');
-    await expect(wordsOf(page)).toHaveText('kubectl creates a Pod');
-    await button(page, 'Play').click();
-    await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
-    await button(page, 'Pause').click();
-    await expect(page.locator('#terminal .moment')).toContainText('a new run starts from here');
-    expect((await layoutShift(page)) - opened).toBeLessThan(0.01);
-    await button(page, 'Close').click();
-    await expect(playerOf(page)).toHaveCount(0);
-    await expect(where).toBeFocused();
-  });
+  test(
+    `${size.width} px: the step’s place opens the map, which steps and plays without moving the page`,
+    details,
+    async ({ page }) => {
+      await page.setViewportSize(size);
+      await page.goto(score);
+      const where = page.getByRole('button', { name: 'Full map In the cluster: the scheduler' });
+      await where.click();
+      await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
+      await scrubberOf(page).press('End');
+      await expect(wordsOf(page)).toHaveText('The kubelet reports a Pod as ready');
+      const opened = await layoutShift(page);
+      await scrubberOf(page).press('Home');
+      await expect(podsOf(page)).toHaveCount(0);
+      await scrubberOf(page).press('ArrowRight');
+      await expect(wordsOf(page)).toHaveText('kubectl creates a Pod');
+      await button(page, 'Play').click();
+      await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
+      await button(page, 'Pause').click();
+      await expect(page.locator('#terminal .moment')).toContainText('a new run starts from here');
+      expect((await layoutShift(page)) - opened).toBeLessThan(0.01);
+      await button(page, 'Close').click();
+      await expect(playerOf(page)).toHaveCount(0);
+      await expect(where).toBeFocused();
+    },
+  );
 
 test('the map follows a reader’s program', async ({ page }) => {
   await page.setViewportSize(desktop);
@@ -101,11 +117,11 @@ test.describe('without JavaScript', () => {
 });
 
 test('axe finds nothing on a phone’s dark map', { tag: '@soak' }, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: 'dark' });
-    await page.setViewportSize(phone);
-    await page.goto(score);
-    await runWithNode3(page);
-    await openMap(page);
-    await goToEvent(page, 'node.selected');
-    expect(await violations(page, { part: 'one-pod-column' })).toEqual([]);
-  });
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.setViewportSize(phone);
+  await page.goto(score);
+  await runWithNode3(page);
+  await openMap(page);
+  await goToEvent(page, 'node.selected');
+  expect(await violations(page, { part: 'one-pod-column' })).toEqual([]);
+});

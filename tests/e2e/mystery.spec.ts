@@ -6,7 +6,16 @@ import { bookMysteries, bookMystery } from '../../src/build/book/mysteries.ts';
 import { variantOf } from '../../src/explain/mystery/variant.ts';
 import { oneThenSoak } from '../soak.ts';
 import { cell, outputOf } from './cell-card.ts';
-import { asReader, desktop, everythingFetched, expect, overflow, phone, test, violations } from './fixtures.ts';
+import {
+  asReader,
+  desktop,
+  everythingFetched,
+  expect,
+  overflow,
+  phone,
+  test,
+  violations,
+} from './fixtures.ts';
 import { fileOf, kubectl, lastAnswer, lineOf, logOf, replaceText, terminalOf } from './terminal.ts';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
@@ -119,7 +128,6 @@ test('a reader works on a node', async ({ page, context }) => {
   });
 });
 
-
 test('a surprise can be given up, and the list remembers that', async ({ page }) => {
   await page.goto('mysteries/');
   await expect(page.getByRole('article')).toHaveCount(bookMysteries().length);
@@ -217,43 +225,42 @@ test('an instructor fixes a mistake and hands out a link, whose text stays text'
 });
 
 test.describe('with a reader’s settings', () => {
-test.use(asReader);
+  test.use(asReader);
 
-test('a class sees the instructor’s mystery first, and only the chosen ones of the book', async ({
-  page,
-  baseURL,
-}) => {
-  const hiddenMysteries = bookMysteries()
-    .slice(1)
-    .map(({ id }) => id);
-  const lesson = {
-    handouts: [],
-    hiddenSteps: [],
-    hiddenMysteries,
-    mysteries: [{ id: 'release', title: '', version: '1' }],
-  };
-  await page.context().addCookies([{ name: 'one-pod-class', value: '1', url: baseURL ?? '' }]);
-  await page.route('**/class/api/lesson', (route) => route.fulfill({ json: lesson }));
-  await page.route('**/class/api/mysteries/release', (route) =>
-    route.fulfill({ path: 'content/pages/own-mystery.yaml' }),
-  );
-  await page.goto(`mysteries/play/#${hiddenMysteries[0]}`);
-  await expect(page.getByRole('alert')).toContainText('Your instructor hasn’t chosen');
-  await page.goto('mysteries/');
-  await expect(page.getByText('You’ve solved 0 of 2.')).toBeVisible();
-  await expect(page.getByRole('article')).toHaveCount(2);
-  await page.getByRole('article').first().getByRole('link').click();
-  await page.setViewportSize({ width: 1366, height: 800 });
-  await button(page, 'Start').click();
-  await kubectl(page, "set image deployments --all '*=nginx'");
-  await expect(goal(page)).toContainText('Solved');
-  // This solution is short, and scrolling to it must not push the terminal away.
-  await expect(page.getByRole('heading', { name: /Here’s what happened/ })).toBeInViewport();
-  await expect(terminalOf(page)).toBeInViewport({ ratio: 0.99 });
-  await page.goto('mysteries/');
-  await expect(page.locator('#release .status')).toHaveText('✓ Solved');
-});
-
+  test('a class sees the instructor’s mystery first, and only the chosen ones of the book', async ({
+    page,
+    baseURL,
+  }) => {
+    const hiddenMysteries = bookMysteries()
+      .slice(1)
+      .map(({ id }) => id);
+    const lesson = {
+      handouts: [],
+      hiddenSteps: [],
+      hiddenMysteries,
+      mysteries: [{ id: 'release', title: '', version: '1' }],
+    };
+    await page.context().addCookies([{ name: 'one-pod-class', value: '1', url: baseURL ?? '' }]);
+    await page.route('**/class/api/lesson', (route) => route.fulfill({ json: lesson }));
+    await page.route('**/class/api/mysteries/release', (route) =>
+      route.fulfill({ path: 'content/pages/own-mystery.yaml' }),
+    );
+    await page.goto(`mysteries/play/#${hiddenMysteries[0]}`);
+    await expect(page.getByRole('alert')).toContainText('Your instructor hasn’t chosen');
+    await page.goto('mysteries/');
+    await expect(page.getByText('You’ve solved 0 of 2.')).toBeVisible();
+    await expect(page.getByRole('article')).toHaveCount(2);
+    await page.getByRole('article').first().getByRole('link').click();
+    await page.setViewportSize({ width: 1366, height: 800 });
+    await button(page, 'Start').click();
+    await kubectl(page, "set image deployments --all '*=nginx'");
+    await expect(goal(page)).toContainText('Solved');
+    // This solution is short, and scrolling to it must not push the terminal away.
+    await expect(page.getByRole('heading', { name: /Here’s what happened/ })).toBeInViewport();
+    await expect(terminalOf(page)).toBeInViewport({ ratio: 0.99 });
+    await page.goto('mysteries/');
+    await expect(page.locator('#release .status')).toHaveText('✓ Solved');
+  });
 });
 
 test.describe('without JavaScript', () => {
@@ -267,4 +274,3 @@ test.describe('without JavaScript', () => {
     await expect(page).toHaveURL(/3-handoff\/filter\/$/);
   });
 });
-

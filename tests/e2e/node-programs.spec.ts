@@ -52,7 +52,9 @@ const change = (card: Locator, text: string, replacement: string): Promise<void>
 
 const notice = (card: Locator) => card.locator('[data-part="notices"]');
 
-test('a webhook server runs in a WebContainer, next to a terminal with kubectl and curl', async ({ page }) => {
+test('a webhook server runs in a WebContainer, next to a terminal with kubectl and curl', async ({
+  page,
+}) => {
   const card = await openOnFreePort(page, webhook);
   const prerendered = await outputOf(card).textContent();
   expect(prerendered).toContain('AdmissionReview');

@@ -47,11 +47,13 @@ test('a step is opened from the contents, and read', async ({ page }) => {
   });
 
   await test.step('Next leads on', async () => {
-    await page.getByRole('link', { name: /^Next: / }).first().click();
+    await page
+      .getByRole('link', { name: /^Next: / })
+      .first()
+      .click();
     await expect(page).toHaveURL('3-handoff/bind/');
   });
 });
-
 
 test('nothing that needs a script pretends to work without one', async ({ page }) => {
   await page.goto('6-epilogue/');
@@ -60,4 +62,3 @@ test('nothing that needs a script pretends to work without one', async ({ page }
   await page.setViewportSize(phone);
   await expect(page.getByRole('button')).toHaveCount(0);
 });
-

@@ -17,7 +17,9 @@ test('a step’s anchors on its chapter’s page lead to the step’s page', asy
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('there’s a link in that place, and the title page has its phases under the same anchors', async ({ page }) => {
+  test('there’s a link in that place, and the title page has its phases under the same anchors', async ({
+    page,
+  }) => {
     for (const viewport of isSoak ? [phone, desktop] : [phone]) {
       await page.setViewportSize(viewport);
       await page.goto('4-node/#step-20-container-create', { waitUntil: 'load' });

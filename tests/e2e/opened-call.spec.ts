@@ -36,7 +36,9 @@ test('a step opens the book’s call, follows an edit, and says an error once', 
 
 test('a workbench has each day’s calls, and much output is no error', async ({ page }) => {
   const { card, problems } = await openWorkbench(page, 'score');
-  await rewrite(card, (text) => text.replace("'none'", "'node-2'").replace(RETURN, 'console.log(pod, node, state); $&'));
+  await rewrite(card, (text) =>
+    text.replace("'none'", "'node-2'").replace(RETURN, 'console.log(pod, node, state); $&'),
+  );
   await run(card);
   await expect(problems).toBeHidden();
   await card.getByRole('button', { name: 'Calls and logs' }).click();

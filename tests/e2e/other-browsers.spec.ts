@@ -72,7 +72,11 @@ for (const { name, origin } of browsers) {
       });
       test.afterAll(() => site?.close());
 
-      for (const [file, details] of oneThenSoak(['steps/score.ts', 'prologue/headline.ts', 'gate/add-team.ts'])) {
+      for (const [file, details] of oneThenSoak([
+        'steps/score.ts',
+        'prologue/headline.ts',
+        'gate/add-team.ts',
+      ])) {
         test(`${file} shows and traces what Node did, byte for byte`, details, async () => {
           const entry = join(root, 'content/cells', file);
           const built = await runAtBuild(entry, { root });

@@ -23,14 +23,25 @@ test.use(asReader);
 
 const title = 'nothing is cut off, nothing moves, and no other host is asked';
 
-const layouts = [...onePageOfEachKind, '8-small/', '8-small/your-cluster/', '8-small/your-machine/', '6-epilogue/'];
+const layouts = [
+  ...onePageOfEachKind,
+  '8-small/',
+  '8-small/your-cluster/',
+  '8-small/your-machine/',
+  '6-epilogue/',
+];
 
 // each-step.spec.ts does the same for the steps on a phone.
-for (const path of pages) test(`/${path} on phone: ${title}`, soakUnless(layouts.includes(path)), ({ page }) => expectSteadyOnPhone(page, path));
+for (const path of pages)
+  test(`/${path} on phone: ${title}`, soakUnless(layouts.includes(path)), ({ page }) =>
+    expectSteadyOnPhone(page, path),
+  );
 
 for (const path of [...pages, ...stepPages])
-  test(`/${path} on desktop: ${title}`, soakUnless(['', '3-handoff/score/', 'playground/'].includes(path)), ({ page }) =>
-    expectSteadyOnDesktop(page, path),
+  test(
+    `/${path} on desktop: ${title}`,
+    soakUnless(['', '3-handoff/score/', 'playground/'].includes(path)),
+    ({ page }) => expectSteadyOnDesktop(page, path),
   );
 
 // a11y.spec.ts checks the smallest width.
@@ -49,7 +60,11 @@ test('the bar with the steps takes at most a quarter of a phone’s screen, and 
 }) => {
   for (const viewport of isSoak ? [phone, smallest] : [smallest]) {
     await page.setViewportSize(viewport);
-    for (const path of ['2-gate/created/', 'glossary/', ...(isSoak ? ['3-handoff/score/', '6-epilogue/'] : [])]) {
+    for (const path of [
+      '2-gate/created/',
+      'glossary/',
+      ...(isSoak ? ['3-handoff/score/', '6-epilogue/'] : []),
+    ]) {
       await page.goto(path);
       const height = await page
         .locator('.bar, #terminal')
@@ -109,7 +124,6 @@ test('the menus lead through the book', async ({ page }) => {
   });
 });
 
-
 test('“Fix my Pod” leads from its old address to an error message, and the sidebar follows', async ({
   page,
 }) => {
@@ -124,18 +138,18 @@ test('“Fix my Pod” leads from its old address to an error message, and the s
 });
 
 for (const [viewport, details] of oneThenSoak([phone, desktop]))
-test(`${viewport.width} px: the whole book is on one page`, details, async ({ page }) => {
-  await page.setViewportSize(viewport);
-  await page.goto('book/');
-  await expect(page.locator('section.step')).toHaveCount(stepPages.length);
-  await expect(page.getByRole('navigation', { name: 'Chapters and steps' }).locator('li')).toHaveCount(
-    stepPages.length,
-  );
-  // What's closed on a step's page can be printed and searched here.
-  await expect(page.getByText('Two nodes already have an image')).toBeVisible();
-  await expect(page.getByRole('main').locator('details:not([open])')).toHaveCount(0);
-  expect(await cutOff(page.locator('main'))).toEqual([]);
-});
+  test(`${viewport.width} px: the whole book is on one page`, details, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await page.goto('book/');
+    await expect(page.locator('section.step')).toHaveCount(stepPages.length);
+    await expect(page.getByRole('navigation', { name: 'Chapters and steps' }).locator('li')).toHaveCount(
+      stepPages.length,
+    );
+    // What's closed on a step's page can be printed and searched here.
+    await expect(page.getByText('Two nodes already have an image')).toBeVisible();
+    await expect(page.getByRole('main').locator('details:not([open])')).toHaveCount(0);
+    expect(await cutOff(page.locator('main'))).toEqual([]);
+  });
 
 test('the theme is remembered, and there before the first paint', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light' });

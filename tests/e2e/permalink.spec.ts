@@ -2,7 +2,18 @@
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { decodeLink, encodeLink, type Link } from '../../src/browser/widgets/permalink/link.ts';
-import { cell, codeOf, outputOf, pageOf, rewrite, run, statusOf, use, wantNode2, write } from './cell-card.ts';
+import {
+  cell,
+  codeOf,
+  outputOf,
+  pageOf,
+  rewrite,
+  run,
+  statusOf,
+  use,
+  wantNode2,
+  write,
+} from './cell-card.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { goToEvent, openMap, quietNodes, scrubberOf, wordsOf } from './run-column.ts';
 
@@ -28,7 +39,8 @@ test('a link brings text, seed and moment to another browser', async ({ page, br
   const card = cell(page, file);
   await rewrite(
     card,
-    () => "import { Cluster } from '#engine';\nawait new Cluster().kubectl('run redis --image redis');\nconsole.log('from a link');\n",
+    () =>
+      "import { Cluster } from '#engine';\nawait new Cluster().kubectl('run redis --image redis');\nconsole.log('from a link');\n",
   );
   await run(card);
 

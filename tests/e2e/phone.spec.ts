@@ -33,42 +33,44 @@ const isUncovered = (part: Locator, edge = 660): Promise<boolean> =>
   }, edge);
 
 test.beforeEach(async ({ page }) => {
-    // In Safari, this property is a boolean, so JSX with `autocorrect="off"` turns it on. `autoCorrect` sets the attribute.
-    await page.addInitScript(() => {
-      Object.defineProperty(HTMLElement.prototype, 'autocorrect', {
-        set(this: HTMLElement, isOn: unknown) {
-          this.setAttribute('autocorrect', isOn ? 'on' : 'off');
-        },
-      });
+  // In Safari, this property is a boolean, so JSX with `autocorrect="off"` turns it on. `autoCorrect` sets the attribute.
+  await page.addInitScript(() => {
+    Object.defineProperty(HTMLElement.prototype, 'autocorrect', {
+      set(this: HTMLElement, isOn: unknown) {
+        this.setAttribute('autocorrect', isOn ? 'on' : 'off');
+      },
     });
-// Safari only lets a page copy during a click.
-    await page.addInitScript(() => {
-      navigator.clipboard.write = async ([item]) => {
-        if (window.event?.type !== 'click') throw new DOMException('Too late', 'NotAllowedError');
-        document.body.dataset['copied'] = await (await item?.getType('text/plain'))?.text();
-      };
-    });
+  });
+  // Safari only lets a page copy during a click.
+  await page.addInitScript(() => {
+    navigator.clipboard.write = async ([item]) => {
+      if (window.event?.type !== 'click') throw new DOMException('Too late', 'NotAllowedError');
+      document.body.dataset['copied'] = await (await item?.getType('text/plain'))?.text();
+    };
+  });
 });
 
 /** Each field has 16 px, and code isn't autocorrected. */
 async function expectFieldsForPhones(page: Page): Promise<void> {
-    const fields = page.locator('textarea, select, input, .cm-content');
-    await expect(fields.first()).toBeAttached();
-    const faults = await fields.evaluateAll((all) =>
-      all.flatMap((field) => {
-        field.focus();
-        const isSmall = Number.parseFloat(getComputedStyle(field).fontSize) < 16;
-        const corrects = field.matches(':is(textarea, .cm-content):not([autocorrect="off"], [readonly])');
-        return isSmall || corrects ? [field.outerHTML.slice(0, 200)] : [];
-      }),
-    );
-    expect(faults).toEqual([]);
+  const fields = page.locator('textarea, select, input, .cm-content');
+  await expect(fields.first()).toBeAttached();
+  const faults = await fields.evaluateAll((all) =>
+    all.flatMap((field) => {
+      field.focus();
+      const isSmall = Number.parseFloat(getComputedStyle(field).fontSize) < 16;
+      const corrects = field.matches(':is(textarea, .cm-content):not([autocorrect="off"], [readonly])');
+      return isSmall || corrects ? [field.outerHTML.slice(0, 200)] : [];
+    }),
+  );
+  expect(faults).toEqual([]);
 }
 
 const expectCopiedLink = (page: Page): Promise<void> =>
   expect(page.locator('body')).toHaveAttribute('data-copied', /^http.*#./);
 
-test('the fields of the story and the tools suit a phone, and a link is copied during the click', async ({ page }) => {
+test('the fields of the story and the tools suit a phone, and a link is copied during the click', async ({
+  page,
+}) => {
   for (const path of ['playground/', 'why/', '', 'rehearsal/'])
     await test.step(`/${path}`, async () => {
       // The fields are there long before a first run has ended.
@@ -85,11 +87,11 @@ test('a step copes with Safari and its keyboard', async ({ page }) => {
   await page.goto(score);
   const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
 
-await test.step('a link is copied during the click', async () => {
-  await use(card, 'Copy link');
-  await expectCopiedLink(page);
-  await closeUpOf(page);
-});
+  await test.step('a link is copied during the click', async () => {
+    await use(card, 'Copy link');
+    await expectCopiedLink(page);
+    await closeUpOf(page);
+  });
 
   await test.step('the terminal’s prompt stays above the keyboard', async () => {
     // Its bar leaves with the header, so it covers no text, and comes back with it.
@@ -101,8 +103,8 @@ await test.step('a link is copied during the click', async () => {
     await expect(prompt).toBeFocused();
     await openKeyboard(page);
     await expect.poll(() => isUncovered(prompt, ABOVE_KEYBOARD)).toBe(true);
-   await page.keyboard.press('Escape');
-   await closeKeyboard(page);
+    await page.keyboard.press('Escape');
+    await closeKeyboard(page);
   });
 
   await test.step('the line being edited, Run and an error stay above the keyboard', async () => {
@@ -126,7 +128,6 @@ await test.step('a link is copied during the click', async () => {
 
   await test.step('its fields suit a phone', () => expectFieldsForPhones(page));
 });
-
 
 for (const how of ['covers', 'shrinks'])
   test(`a workbench keeps six lines of code, an error and Run, if the keyboard ${how} the window`, async ({
@@ -171,31 +172,34 @@ test('the card has its controls before the picture’s code arrives, so the prog
 });
 
 for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', score]))
-  test(`/${path}: the pinned picture doesn’t cover the suggested change, and the card works after it`, details, async ({ page }) => {
-    await page.goto(path);
-    const closeUp = await closeUpOf(page);
-    const card = page.locator('one-pod-cell').first();
-    await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).tap());
-    await expect(card.getByRole('button', { name: 'Without it' })).toBeAttached();
-    await expect.poll(() => isUncovered(card.locator('.line.own:visible').first())).toBe(true);
-    await expect(closeUp).toBeInViewport({ ratio: 0.99 });
-    await expect(closeUp).toContainText('Showing your changes.');
+  test(
+    `/${path}: the pinned picture doesn’t cover the suggested change, and the card works after it`,
+    details,
+    async ({ page }) => {
+      await page.goto(path);
+      const closeUp = await closeUpOf(page);
+      const card = page.locator('one-pod-cell').first();
+      await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).tap());
+      await expect(card.getByRole('button', { name: 'Without it' })).toBeAttached();
+      await expect.poll(() => isUncovered(card.locator('.line.own:visible').first())).toBe(true);
+      await expect(closeUp).toBeInViewport({ ratio: 0.99 });
+      await expect(closeUp).toContainText('Showing your changes.');
 
-await test.step('“Ran with your change” and “in the sandbox” share a line', async () => {
-  await run(card);
-  await expect(statusOf(card)).toHaveText('Ran with your change');
-  const [status, menu] = await Promise.all([statusOf(card).boundingBox(), menuOf(card).boundingBox()]);
-  expect(status?.y).toBeGreaterThanOrEqual(menu?.y ?? Number.NaN);
-});
+      await test.step('“Ran with your change” and “in the sandbox” share a line', async () => {
+        await run(card);
+        await expect(statusOf(card)).toHaveText('Ran with your change');
+        const [status, menu] = await Promise.all([statusOf(card).boundingBox(), menuOf(card).boundingBox()]);
+        expect(status?.y).toBeGreaterThanOrEqual(menu?.y ?? Number.NaN);
+      });
 
-await test.step('typing over colored text leaves the rest of its line alone', async () => {
-  const { keyboard } = page;
-  await openEditor(card, 'tap');
-  await keyboard.insertText('for (const c of spec.containers) c.env = [];');
-  for (const _ of ') c.env = [];') await keyboard.press('ArrowLeft');
-  for (const _ of 'of spec.containers') await keyboard.press('Shift+ArrowLeft');
-  await keyboard.type('of all');
-  await expect.poll(() => codeOf(card)).toContain('for (const c of all) c.env = [];');
-});
-  });
-
+      await test.step('typing over colored text leaves the rest of its line alone', async () => {
+        const { keyboard } = page;
+        await openEditor(card, 'tap');
+        await keyboard.insertText('for (const c of spec.containers) c.env = [];');
+        for (const _ of ') c.env = [];') await keyboard.press('ArrowLeft');
+        for (const _ of 'of spec.containers') await keyboard.press('Shift+ArrowLeft');
+        await keyboard.type('of all');
+        await expect.poll(() => codeOf(card)).toContain('for (const c of all) c.env = [];');
+      });
+    },
+  );

@@ -13,23 +13,27 @@ const pod =
   'apiVersion: v1\nkind: Pod\nmetadata: { name: mine }\nspec: { containers: [{ name: a, image: nginx }] }\n';
 
 for (const [size, details] of oneThenSoak([phone, desktop]))
-  test(`${size.width} px: the map is in view, an error is next to Apply, and the corrected YAML is saved`, details, async ({ page }) => {
-    await page.setViewportSize(size);
-    await page.goto('playground/');
-    await expect(playerOf(page).getByRole('img').first()).toBeInViewport({ ratio: 1 });
-    await expect(page.getByRole('button', { name: 'Apply' })).toBeInViewport({ ratio: 1 });
-    await replaceText(editorOf(page), pod.replace('image', 'imag'));
-    await page.getByRole('button', { name: 'Apply' }).click();
-    await expect(page.getByRole('alert').filter({ hasText: 'unknown field' })).toBeVisible();
-    expect(await violations(page)).toEqual([]);
+  test(
+    `${size.width} px: the map is in view, an error is next to Apply, and the corrected YAML is saved`,
+    details,
+    async ({ page }) => {
+      await page.setViewportSize(size);
+      await page.goto('playground/');
+      await expect(playerOf(page).getByRole('img').first()).toBeInViewport({ ratio: 1 });
+      await expect(page.getByRole('button', { name: 'Apply' })).toBeInViewport({ ratio: 1 });
+      await replaceText(editorOf(page), pod.replace('image', 'imag'));
+      await page.getByRole('button', { name: 'Apply' }).click();
+      await expect(page.getByRole('alert').filter({ hasText: 'unknown field' })).toBeVisible();
+      expect(await violations(page)).toEqual([]);
 
-await replaceText(editorOf(page), pod);
-  await editorOf(page).press('Control+Enter');
-  await expect(podsOf(page)).toHaveCount(4);
-  await page.reload();
-  await expect(editorOf(page)).toContainText('name: mine');
-  await expect(podsOf(page)).toHaveCount(4);
-  });
+      await replaceText(editorOf(page), pod);
+      await editorOf(page).press('Control+Enter');
+      await expect(podsOf(page)).toHaveCount(4);
+      await page.reload();
+      await expect(editorOf(page)).toContainText('name: mine');
+      await expect(podsOf(page)).toHaveCount(4);
+    },
+  );
 
 test('a saved program and a link open the TypeScript tab', async ({ page }) => {
   await page.goto('playground/');
@@ -50,9 +54,9 @@ test('a saved program and a link open the TypeScript tab', async ({ page }) => {
 });
 
 // tests/browser/widgets/player/playback.test.ts has the same with one Pod.
-test('200 Pods on 50 nodes play, although the page only gets the first events by itself', { tag: '@soak' }, async ({
-  page,
-}) => {
+test('200 Pods on 50 nodes play, although the page only gets the first events by itself', {
+  tag: '@soak',
+}, async ({ page }) => {
   test.slow();
   await page.goto('playground/');
   // On a busy machine, one second of this cluster can take longer than the 5 s that an edited program has.

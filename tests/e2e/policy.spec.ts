@@ -18,10 +18,7 @@ async function withHeader(page: Page, policy: string): Promise<void> {
   });
 }
 
-test('the page’s own policy refuses other scripts', async ({
-  page,
-  consoleErrors,
-}) => {
+test('the page’s own policy refuses other scripts', async ({ page, consoleErrors }) => {
   await page.goto(handoff);
   expect(consoleErrors).toEqual([]);
 

@@ -15,7 +15,9 @@ const FILTER = 'steps/filter.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('a control in the text changes a copy, and “Edit the code” only brings along what the reader moved', async ({ page }) => {
+test('a control in the text changes a copy, and “Edit the code” only brings along what the reader moved', async ({
+  page,
+}) => {
   await page.goto(pageOf(FILTER));
   const [card, closeUp] = [cell(page, FILTER), await liveCloseUp(page)];
   const original = await codeOf(card);
@@ -51,7 +53,6 @@ test('a control in the text changes a copy, and “Edit the code” only brings 
     await expect(closeUp).toContainText('3 of 4 nodes pass');
   });
 });
-
 
 test('the picture beside the text', async ({ page }) => {
   await page.goto(pageOf(FILTER));
@@ -102,7 +103,6 @@ test('the picture beside the text', async ({ page }) => {
     }
   });
 });
-
 
 test('choosing a task leaves the code alone, a goal names what’s in its way, and ticks survive a reload', async ({
   page,
@@ -161,14 +161,15 @@ for (const path of [pageOf(FILTER), 'embed/filter/v2/'])
   test(`/${path}: Play and a control count before the picture’s code has loaded`, async ({ page }) => {
     const release = await holdBack(page, /_astro\/filter\..*\.js/);
     await page.goto(path, { waitUntil: 'load' });
-    if (path === pageOf(FILTER)) await test.step('a step prints its last stop', async () => {
-  await page.emulateMedia({ media: 'print' });
-  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  await expect(page.locator('one-pod-close-up figure:visible')).toContainText('3 of 4 nodes pass');
-  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
-  await expect(page.locator('one-pod-close-up figure')).toHaveCount(1);
-  await page.emulateMedia({ media: 'screen' });
-});
+    if (path === pageOf(FILTER))
+      await test.step('a step prints its last stop', async () => {
+        await page.emulateMedia({ media: 'print' });
+        await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+        await expect(page.locator('one-pod-close-up figure:visible')).toContainText('3 of 4 nodes pass');
+        await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+        await expect(page.locator('one-pod-close-up figure')).toHaveCount(1);
+        await page.emulateMedia({ media: 'screen' });
+      });
     const closeUp = page.locator('figure.close-up');
     await closeUp.getByRole('button', { name: 'Play', exact: true }).click();
     release();
@@ -203,54 +204,54 @@ test('on the projector, W shows each what-if with its changed lines, and a contr
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-test('the picture is pinned above the text', async ({ page }) => {
-  await page.goto(pageOf(FILTER));
-  const closeUp = await liveCloseUp(page);
+  test('the picture is pinned above the text', async ({ page }) => {
+    await page.goto(pageOf(FILTER));
+    const closeUp = await liveCloseUp(page);
 
-  await test.step('it opens large, folds away and leaves, and the text stays where it is', async () => {
-    const [paragraph, drawing] = [page.locator('[data-cue="Room"] + *'), closeUp.locator('.close-up-stage')];
-    await scrollToMiddle(paragraph);
-    await expect(page.getByRole('banner')).not.toBeInViewport();
-    const top = async (): Promise<number> => Math.round((await paragraph.boundingBox())?.y ?? Number.NaN);
-    const before = await top();
-    await page.touchscreen.tap(100, 100);
-    await expect(clockOf(closeUp)).toBeInViewport({ ratio: 1 });
-    await expect(drawing.locator('> svg')).toHaveAttribute('viewBox', '0 0 360 340');
-    expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
-    // On iOS, the text can scroll behind it.
-    const stop = await clockOf(closeUp).getAttribute('aria-valuetext');
-    await scrollToMiddle(cell(page, FILTER));
-    await expect(clockOf(closeUp)).toHaveAttribute('aria-valuetext', stop ?? '');
-    await scrollToMiddle(paragraph);
-    await page.getByRole('button', { name: 'Fold away' }).tap();
-    await expect(drawing).toBeHidden();
-    await expect(closeUp.locator('.close-up-caption')).toBeInViewport({ ratio: 1 });
-    await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThanOrEqual(1);
-    await page.getByRole('button', { name: 'Unfold the picture' }).press('Enter');
-    await expect(drawing).toBeInViewport({ ratio: 0.99 });
-    await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThanOrEqual(1);
+    await test.step('it opens large, folds away and leaves, and the text stays where it is', async () => {
+      const [paragraph, drawing] = [
+        page.locator('[data-cue="Room"] + *'),
+        closeUp.locator('.close-up-stage'),
+      ];
+      await scrollToMiddle(paragraph);
+      await expect(page.getByRole('banner')).not.toBeInViewport();
+      const top = async (): Promise<number> => Math.round((await paragraph.boundingBox())?.y ?? Number.NaN);
+      const before = await top();
+      await page.touchscreen.tap(100, 100);
+      await expect(clockOf(closeUp)).toBeInViewport({ ratio: 1 });
+      await expect(drawing.locator('> svg')).toHaveAttribute('viewBox', '0 0 360 340');
+      expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
+      // On iOS, the text can scroll behind it.
+      const stop = await clockOf(closeUp).getAttribute('aria-valuetext');
+      await scrollToMiddle(cell(page, FILTER));
+      await expect(clockOf(closeUp)).toHaveAttribute('aria-valuetext', stop ?? '');
+      await scrollToMiddle(paragraph);
+      await page.getByRole('button', { name: 'Fold away' }).tap();
+      await expect(drawing).toBeHidden();
+      await expect(closeUp.locator('.close-up-caption')).toBeInViewport({ ratio: 1 });
+      await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThanOrEqual(1);
+      await page.getByRole('button', { name: 'Unfold the picture' }).press('Enter');
+      await expect(drawing).toBeInViewport({ ratio: 0.99 });
+      await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThanOrEqual(1);
 
-    await page.evaluate(() => scrollBy(0, -100));
-    await expect(page.getByRole('banner')).toBeInViewport();
-    await scrollToMiddle(page.locator('details.more').first());
-    await expect(drawing).not.toBeInViewport();
-  });
+      await page.evaluate(() => scrollBy(0, -100));
+      await expect(page.getByRole('banner')).toBeInViewport();
+      await scrollToMiddle(page.locator('details.more').first());
+      await expect(drawing).not.toBeInViewport();
+    });
 
-  await test.step('it never covers the focus', async () => {
-    await closeUpOf(page);
-    await cell(page, FILTER).locator('[data-action="run"]').focus();
-    for (let presses = 0; presses < 20; presses++) {
-      await page.keyboard.press('Shift+Tab');
-      const gap = (figure: Element): number => {
-        const focused =
-          document.activeElement?.closest('.lesson > :not(one-pod-close-up)') && document.activeElement;
-        return focused ? focused.getBoundingClientRect().bottom - figure.getBoundingClientRect().bottom : 1;
-      };
-      await expect.poll(() => closeUp.evaluate(gap)).toBeGreaterThan(0);
-    }
+    await test.step('it never covers the focus', async () => {
+      await closeUpOf(page);
+      await cell(page, FILTER).locator('[data-action="run"]').focus();
+      for (let presses = 0; presses < 20; presses++) {
+        await page.keyboard.press('Shift+Tab');
+        const gap = (figure: Element): number => {
+          const focused =
+            document.activeElement?.closest('.lesson > :not(one-pod-close-up)') && document.activeElement;
+          return focused ? focused.getBoundingClientRect().bottom - figure.getBoundingClientRect().bottom : 1;
+        };
+        await expect.poll(() => closeUp.evaluate(gap)).toBeGreaterThan(0);
+      }
+    });
   });
 });
-
-
-});
-

@@ -18,7 +18,6 @@ test('the first example shows its stuck rollout, and a removed API gets a messag
   await expect(page.getByText(/apply the Ingress/)).toBeVisible();
 });
 
-
 test('on a phone, an overlay is built, and its fix brings the verdict into view', async ({ page }, info) => {
   for (const [name, text] of Object.entries(overlays)) {
     mkdirSync(dirname(info.outputPath('shop', name)), { recursive: true });
@@ -44,10 +43,9 @@ test('on a phone, an overlay is built, and its fix brings the verdict into view'
   await expect(drain).toBeInViewport({ ratio: 0.9 });
   await expect(drain).toBeFocused();
 
-await test.step('the fix survives a reload', async () => {
-  await page.reload({ waitUntil: 'load' });
-  await page.getByRole('button', { name: 'Your own YAML' }).click();
-  await expect(page.getByRole('textbox')).toHaveValue(/maxUnavailable: 1/);
+  await test.step('the fix survives a reload', async () => {
+    await page.reload({ waitUntil: 'load' });
+    await page.getByRole('button', { name: 'Your own YAML' }).click();
+    await expect(page.getByRole('textbox')).toHaveValue(/maxUnavailable: 1/);
+  });
 });
-});
-

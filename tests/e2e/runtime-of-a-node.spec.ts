@@ -51,7 +51,9 @@ test("a security context gets the kernel's errors, and a user namespace changes 
   await expect(processes.locator('tr', { hasText: 'sleep 1h' })).toContainText(['root', '65536']);
 });
 
-test('a container that exceeds its memory limit is killed, and the cgroup files say so', { tag: '@soak' }, async ({ page }) => {
+test('a container that exceeds its memory limit is killed, and the cgroup files say so', {
+  tag: '@soak',
+}, async ({ page }) => {
   const output = await changed(page, 'first-breath/out-of-memory.ts', '40m', '100m');
   await expect(output).toContainText('OOMKilled, exit code 137');
   await expect(output).toContainText(/oom_kill [1-9]/);

@@ -32,7 +32,10 @@ export async function readLines(page: Page, part?: Locator): Promise<readonly st
 
 export const laptop = { width: 1280, height: 720 };
 const windows = [{ width: 390, height: 844 }, laptop];
-const moreWindows = [{ width: 1024, height: 768 }, { width: 1440, height: 900 }];
+const moreWindows = [
+  { width: 1024, height: 768 },
+  { width: 1440, height: 900 },
+];
 
 /** Makes a check on a phone, and then on a laptop. A soak first tries two more widths. */
 export async function atEachWidth(page: Page, check: () => Promise<unknown>): Promise<void> {

@@ -100,7 +100,9 @@ test('a question finds more after its answer, each with a whole sentence', async
 
 test('the names in programs and in the engine are found', async () => {
   expect(await search('PreferQuietNodes')).toContainEqual(expect.stringContaining('/3-handoff/score/'));
-  expect(await search('defaultNormalizeScore')).toContain('/reference/nodes-and-pods-in-plugins/#defaultNormalizeScore');
+  expect(await search('defaultNormalizeScore')).toContain(
+    '/reference/nodes-and-pods-in-plugins/#defaultNormalizeScore',
+  );
 });
 
 test('each question finds the page that answers it', async () => {

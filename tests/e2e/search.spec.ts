@@ -15,17 +15,19 @@ test('/ opens the search, which finds a step by its name and opens it', async ({
   await page.keyboard.press('Enter');
   await page.waitForURL('3-handoff/score/');
 
-await test.step('/ in an editor is a letter', async () => {
-  const cell = page.locator('one-pod-cell[data-file="steps/score.ts"]');
-  await openEditor(cell);
-  await expect(cell.getByRole('textbox')).toBeFocused({ timeout: 20_000 });
-  await page.keyboard.type('//');
-  await expect(page.getByRole('dialog', { name: 'Search' })).toHaveCount(0);
-});
+  await test.step('/ in an editor is a letter', async () => {
+    const cell = page.locator('one-pod-cell[data-file="steps/score.ts"]');
+    await openEditor(cell);
+    await expect(cell.getByRole('textbox')).toBeFocused({ timeout: 20_000 });
+    await page.keyboard.type('//');
+    await expect(page.getByRole('dialog', { name: 'Search' })).toHaveCount(0);
+  });
 });
 
 // search-results.spec.ts checks what each question finds.
-test('the search page shows what its address asks for, on a phone too, and says when it has nothing', async ({ page }) => {
+test('the search page shows what its address asks for, on a phone too, and says when it has nothing', async ({
+  page,
+}) => {
   await page.setViewportSize(phone);
   await page.goto('search/?q=ImagePullBackOff');
   const results = page.getByRole('main').getByRole('listitem');
@@ -45,10 +47,7 @@ test('the search page shows what its address asks for, on a phone too, and says 
   });
 });
 
-
-test('a word of the glossary says what it means: pointed at, and by keyboard', async ({
-  page,
-}) => {
+test('a word of the glossary says what it means: pointed at, and by keyboard', async ({ page }) => {
   await page.goto('2-gate/etcd-and-raft/');
   const word = page.getByRole('main').getByRole('link', { name: 'etcd', exact: true }).first();
   const note = page.getByRole('tooltip');

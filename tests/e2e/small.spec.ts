@@ -96,7 +96,10 @@ test('answers reach the download, without experiments or a later mistake', async
 
   await page.goto(MACHINE);
   await expect(page.locator('.small-download [data-own]')).toHaveText([/answer/, /answer/]);
-  expect(await ownFilesIn(page)).toEqual({ 'schedule.ts': answer('small/schedule.ts'), 'reconcile.ts': answer(key) });
+  expect(await ownFilesIn(page)).toEqual({
+    'schedule.ts': answer('small/schedule.ts'),
+    'reconcile.ts': answer(key),
+  });
 });
 
 for (const { path, exercise } of coursePages)
@@ -107,7 +110,9 @@ for (const { path, exercise } of coursePages)
       await solve(page, exercise);
     });
 
-test('“Your cluster” repeats its commands after an edit or a reload, and names the line of a bug', async ({ page }) => {
+test('“Your cluster” repeats its commands after an edit or a reload, and names the line of a bug', async ({
+  page,
+}) => {
   await page.goto(YOUR_CLUSTER.path);
   const log = page.locator('.own-run .scroller');
   for (const line of ['apply -f web.yaml', 'run box --image busybox -l team=x', 'get pods -o yaml'])
@@ -183,11 +188,7 @@ async function takeANewerAnswer(page: Page): Promise<void> {
     await programOf(cell(page, 'small/kubelet.ts')),
   );
   await page.goto(MACHINE);
-  await expect(page.locator('.small-download [data-own]')).toHaveText([
-    /Edited/,
-    /Edited/,
-    /Edited/,
-  ]);
+  await expect(page.locator('.small-download [data-own]')).toHaveText([/Edited/, /Edited/, /Edited/]);
   await press(page, 'Use my latest answer');
   expect(await ownFilesIn(page)).toEqual({
     'schedule.ts': newer,

@@ -102,7 +102,7 @@ test('during a slow run, the control moves in the next frame, and only the newes
   await test.step('the terminal and the map follow a move', async () => {
     await kubectl(page, 'get pods -o wide');
     await expect(lastAnswer(page)).toContainText('node-3');
-  
+
     await setControl(closeUp, 'favorite', 'node-2', 'keyboard');
     await openMap(page);
     await expect(playerOf(page)).toContainText('as ready');

@@ -202,12 +202,12 @@ test('stopping the scheduler is a real run, in a link and as code, and Next undo
   await expect(scene(page, 'schedule')).toContainText('The scheduler picks node-2');
   await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-2');
 
-await test.step('a result’s sentence is pale until the picture has got there', async () => {
-  const sentence = page.getByText('The scheduler picks node-2.');
-  await expect(sentence).toHaveCSS('opacity', '1');
-  await page.getByRole('slider', { name: 'Time' }).press('Home');
-  await expect(sentence).toHaveCSS('opacity', '0.75');
-});
+  await test.step('a result’s sentence is pale until the picture has got there', async () => {
+    const sentence = page.getByText('The scheduler picks node-2.');
+    await expect(sentence).toHaveCSS('opacity', '1');
+    await page.getByRole('slider', { name: 'Time' }).press('Home');
+    await expect(sentence).toHaveCSS('opacity', '0.75');
+  });
 
   await test.step('the link brings back the stopped scheduler', async () => {
     await page.goto(link);
@@ -264,9 +264,9 @@ test('on a phone, a reader changes a scene', async ({ page }) => {
 
   await test.step('Next undoes it, and still arrives at the next heading', async () => {
     for (const id of ['check', 'send']) {
-   await page.keyboard.press('ArrowLeft');
-   await at(page, id);
-  }
+      await page.keyboard.press('ArrowLeft');
+      await at(page, id);
+    }
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     // While the camera glides, Playwright would scroll to it. The picture is sticky, so that only leaves the scene.
     await button(page, 'Stop the API server').click({ scroll: 'none' });
@@ -279,7 +279,6 @@ test('on a phone, a reader changes a scene', async ({ page }) => {
     expect(await isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
   });
 });
-
 
 test('the page around the story', async ({ page }) => {
   await page.goto('');
@@ -327,7 +326,6 @@ test('the page around the story', async ({ page }) => {
     await expect(page.locator('one-pod-story')).toBeHidden();
   });
 });
-
 
 for (const [where, options] of Object.entries({
   'on a laptop': {},
@@ -383,7 +381,6 @@ test('the short path changes a step’s count and links, but only for its reader
   await expect(count).toHaveText('22 of 29');
   await expect(onward).toHaveText([/^Next: .* \(step 23\)/]);
 });
-
 
 test.describe('without a script', () => {
   test.use({ javaScriptEnabled: false });

@@ -62,7 +62,9 @@ test('vi changes a file', async ({ page }) => {
     await test.step(`in ${editor}, a new line keeps the indentation`, async () => {
       await kubectl(page, `${editor} ${editor}.yaml`);
       await keys(page, `${start}x:\n  y:\n- z: 1\nq:\n- a:b\n- c⎋`);
-      await expect.poll(() => saved(page, `${editor}.yaml`)).toBe('x:\n  y:\n  - z: 1\n    q:\n    - a:b\n    - c');
+      await expect
+        .poll(() => saved(page, `${editor}.yaml`))
+        .toBe('x:\n  y:\n  - z: 1\n    q:\n    - a:b\n    - c');
       await button(page, 'Save').click();
     });
 

@@ -110,9 +110,7 @@ test('commands belong to the current run', async ({ page }) => {
     await run(card);
     // The program shows the same as a table.
     const words = (text: string | null): string => (text ?? '').replaceAll(/\s/g, '');
-    await expect
-      .poll(async () => words(await outputOf(card).textContent()))
-      .toContain(words(printed));
+    await expect.poll(async () => words(await outputOf(card).textContent())).toContain(words(printed));
   });
 
   await test.step('after another run, commands go to that run’s cluster', async () => {
@@ -144,7 +142,10 @@ test('a command goes on for a long time', async ({ page }) => {
   });
 
   await test.step('watch redraws in place', async () => {
-    await kubectl(page, 'delete pod nginx --now\ncreate deployment web --image nginx\nwatch -n1 kubectl get pods');
+    await kubectl(
+      page,
+      'delete pod nginx --now\ncreate deployment web --image nginx\nwatch -n1 kubectl get pods',
+    );
     await expect(lastAnswer(page)).toContainText(/web-.*Running/);
     await expect(lastAnswer(page)).not.toHaveText((await lastAnswer(page).textContent()) ?? '');
     await expect(lastAnswer(page).locator('.line')).toHaveCount(4);
@@ -283,18 +284,14 @@ test.describe('on a phone', () => {
         await input.fill(line);
         await input.press('Enter');
       }
-      await expect(lastAnswer(page)).toContainText(
-        /:\/# echo hello\s+hello\s+root@nginx:\/# exit/,
-      );
+      await expect(lastAnswer(page)).toContainText(/:\/# echo hello\s+hello\s+root@nginx:\/# exit/);
       await expect(lineOf(page)).toBeFocused();
       await kubectl(page, 'exec -it nginx -- sh');
       await expect(input).toBeFocused();
       await terminalOf(page).getByRole('button', { name: 'Stop' }).click();
       await expect(lastAnswer(page)).toHaveText(/^#\s+\^C$/);
       await page.getByRole('button', { name: 'Turn this into a program' }).click();
-      await expect(page.getByRole('region', { name: 'Your own program' })).toContainText(
-        'echo hello',
-      );
+      await expect(page.getByRole('region', { name: 'Your own program' })).toContainText('echo hello');
     });
   });
 });

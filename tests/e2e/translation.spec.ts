@@ -82,11 +82,10 @@ test('a translated step shows what an untranslated one does, and keeps its code 
   );
   await run(cell(page, file));
 
-await test.step('the terminal’s commands and answers aren’t translated', async () => {
-  await kubectl(page, 'get nodes');
-  await expect(page.locator('#terminal .entry')).toContainText('control-plane');
-  await translate(page);
-  await expect(page.locator('#terminal .entry font')).toHaveCount(0);
+  await test.step('the terminal’s commands and answers aren’t translated', async () => {
+    await kubectl(page, 'get nodes');
+    await expect(page.locator('#terminal .entry')).toContainText('control-plane');
+    await translate(page);
+    await expect(page.locator('#terminal .entry font')).toHaveCount(0);
+  });
 });
-});
-

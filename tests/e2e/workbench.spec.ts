@@ -16,26 +16,32 @@ export const plugin = { name: 'Yours', score: (_, { labels }) => now - labels.bo
 test.use({ editor: 'device', viewport: { width: 1366, height: 768 } });
 
 for (const { name } of workbenches)
-  test(`${name}: the code, the result and the goal are on one screen`, soakUnless(['score', 'validate'].includes(name)), async ({ page }) => {
-    const { card, closeUp, headline } = await openWorkbench(page, name);
-    await expect(card.getByRole('link', { name: 'Reference' })).toHaveAttribute('href', /reference\/#\w+$/);
-    for (const width of [1366, 1024, 820]) {
-      const height = width < 1024 ? 1100 : 768;
-      await page.setViewportSize({ width, height });
-      const parts = [headline, ...(await page.locator('.run, .close-up-goal').all())];
-      for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
-      await expect(card.locator('.code')).toBeInViewport();
-      await expect(closeUp.locator('.close-up-stage')).toBeInViewport({ ratio: 0.99 });
-      expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
-    }
-  });
+  test(
+    `${name}: the code, the result and the goal are on one screen`,
+    soakUnless(['score', 'validate'].includes(name)),
+    async ({ page }) => {
+      const { card, closeUp, headline } = await openWorkbench(page, name);
+      await expect(card.getByRole('link', { name: 'Reference' })).toHaveAttribute('href', /reference\/#\w+$/);
+      for (const width of [1366, 1024, 820]) {
+        const height = width < 1024 ? 1100 : 768;
+        await page.setViewportSize({ width, height });
+        const parts = [headline, ...(await page.locator('.run, .close-up-goal').all())];
+        for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
+        await expect(card.locator('.code')).toBeInViewport();
+        await expect(closeUp.locator('.close-up-stage')).toBeInViewport({ ratio: 0.99 });
+        expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
+      }
+    },
+  );
 
 test('at 1024 px, the result follows a new figure, and explains a plugin’s mistakes', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   const { card, closeUp, headline, problems } = await openWorkbench(page, 'score');
 
   await test.step('a new figure leads', async () => {
-    await rewrite(card, (text) => withFewDays(text).replace('node.name === favorite', 'node.pods.length > 0'));
+    await rewrite(card, (text) =>
+      withFewDays(text).replace('node.name === favorite', 'node.pods.length > 0'),
+    );
     await run(card);
     await closeUp.getByRole('button', { name: 'All figures' }).click();
     await closeUp.getByRole('button', { name: 'Add your own figure' }).click();
@@ -57,7 +63,9 @@ test('at 1024 px, the result follows a new figure, and explains a plugin’s mis
     await run(card);
     await expect(closeUp.locator('.caveat')).toContainText('We ran day 1 twice');
     await page.locator('#use-it-on-your-cluster summary').click();
-    await expect(page.locator('#use-it-on-your-cluster')).toContainText('extender plugin.ts --weight 3 --name');
+    await expect(page.locator('#use-it-on-your-cluster')).toContainText(
+      'extender plugin.ts --weight 3 --name',
+    );
     await page.keyboard.press('Escape');
   });
 

@@ -62,35 +62,33 @@ const servers = Object.entries({
 });
 
 for (const [name, words] of servers) {
-  test(
-    `served with ${name}, each kind of page opens, and a program of each phase runs, is edited, and is kept`,
-    { tag: '@soak' },
-    async () => {
-      test.skip(!words, `${name} is not installed here`);
-      const { port } = await start([...(words ?? []), '--port', '0']);
-      const page = await open(port);
-      for (const path of onePageOfEachKind) {
-        expect((await page.goto(path))?.status(), path).toBe(200);
-        await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-        expect(await page.evaluate(() => isSecureContext)).toBe(false);
-      }
-      expect(firstSteps.size).toBe(6);
-      for (const path of firstSteps.values()) {
-        await page.goto(path);
-        const file = await page.locator('one-pod-cell:not([data-check])').first().getAttribute('data-file');
-        const card = cell(page, file ?? '');
-        await run(card);
-        await expect(resultOf(page)).toBeVisible();
-        await card.evaluate((element, text) => (element as CellElement).cell.write(text, 'typed'), edit);
-        await run(card);
-        await expect(resultOf(page)).toContainText('edited here');
-        await page.reload();
-        await expect.poll(() => codeOf(card), path).toBe(edit);
-      }
-      expect(errors).toEqual([]);
-      await page.context().close();
-    },
-  );
+  test(`served with ${name}, each kind of page opens, and a program of each phase runs, is edited, and is kept`, {
+    tag: '@soak',
+  }, async () => {
+    test.skip(!words, `${name} is not installed here`);
+    const { port } = await start([...(words ?? []), '--port', '0']);
+    const page = await open(port);
+    for (const path of onePageOfEachKind) {
+      expect((await page.goto(path))?.status(), path).toBe(200);
+      await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+      expect(await page.evaluate(() => isSecureContext)).toBe(false);
+    }
+    expect(firstSteps.size).toBe(6);
+    for (const path of firstSteps.values()) {
+      await page.goto(path);
+      const file = await page.locator('one-pod-cell:not([data-check])').first().getAttribute('data-file');
+      const card = cell(page, file ?? '');
+      await run(card);
+      await expect(resultOf(page)).toBeVisible();
+      await card.evaluate((element, text) => (element as CellElement).cell.write(text, 'typed'), edit);
+      await run(card);
+      await expect(resultOf(page)).toContainText('edited here');
+      await page.reload();
+      await expect.poll(() => codeOf(card), path).toBe(edit);
+    }
+    expect(errors).toEqual([]);
+    await page.context().close();
+  });
 }
 
 test('over plain http nothing is offered that cannot be had, and links, files and search have their way', async () => {

@@ -9,7 +9,13 @@ import { version2 } from '../../src/browser/pictures/close-ups/share/version-2.t
 import { embedded } from '../../src/build/book/embedded.ts';
 import { workbenchAfter, workbenchKey } from '../../src/explain/workbenches.ts';
 import { type Drawn, draw } from '../browser/pictures/close-ups/play.ts';
-import { allReleases, type RecordedEmbed, type Release, recordedProgram, withoutSummary } from './recordings.ts';
+import {
+  allReleases,
+  type RecordedEmbed,
+  type Release,
+  recordedProgram,
+  withoutSummary,
+} from './recordings.ts';
 import { runOnce } from './run-once.ts';
 
 /**

@@ -22,7 +22,9 @@ describe.each(allReleases)('release $name', ({ workFile, links }) => {
   });
 });
 
-test('the book has every goal and question that a reader solved in c78be430', { tags: ['slow'] }, async () => {
+test('the book has every goal and question that a reader solved in c78be430', {
+  tags: ['slow'],
+}, async () => {
   const goals = await Promise.all(bookSteps().map(({ name }) => goalsOf(name)));
   const questions = chapterSlugs().flatMap((slug) => chapterQuestions(slug)?.questions ?? []);
   const keys = [...goals.flat(), ...questions].map(({ key }) => key);

@@ -7,5 +7,7 @@ test('each #projector address names a program that the projector can find', asyn
   // If a program has moved to another page, the projector looks it up here.
   const pages: Record<string, string> = await GET().json();
   const addresses = textOf('c78be430/projector.list').trim().split('\n');
-  expect(addresses.filter((address) => !Object.hasOwn(pages, address.replace(/.*#projector\//, '')))).toEqual([]);
+  expect(addresses.filter((address) => !Object.hasOwn(pages, address.replace(/.*#projector\//, '')))).toEqual(
+    [],
+  );
 });

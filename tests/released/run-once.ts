@@ -17,7 +17,9 @@ function keyOf(text: string): string {
   const { first, others } = splitFiles(text);
   const files = Object.entries({ ...others, 'program.ts': first });
   return JSON.stringify(
-    files.map(([name, code]) => [name, name.endsWith('.ts') ? code.replace(NOTE, '').trimEnd() : code]).sort(),
+    files
+      .map(([name, code]) => [name, name.endsWith('.ts') ? code.replace(NOTE, '').trimEnd() : code])
+      .sort(),
   );
 }
 

@@ -78,7 +78,9 @@ test('a spread of an argument has the fields that its opened call shows', async 
   const given = (await ask({ index: 0 })).details?.given;
   expect(spread['state.podRequests']).toEqual(['milliCpu', 'memory']);
   for (const [path, keys] of Object.entries(spread))
-    expect(given?.objects[read(given, path) as number]?.fields.map(([name]) => name).sort()).toEqual(keys.sort());
+    expect(given?.objects[read(given, path) as number]?.fields.map(([name]) => name).sort()).toEqual(
+      keys.sort(),
+    );
 });
 
 test.each([1.5, 2000])('a score of %d fails the call that returned it', async (score) => {

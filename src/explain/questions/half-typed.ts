@@ -9,8 +9,13 @@ export const isHalfTyped = (outputs: readonly Output[], events: readonly TraceEv
     !webhookWorksForSome(events));
 
 /** Whether a run's code threw an error, or one of its YAML files couldn't be read. */
-export const hasErrors = (run: { readonly outputs: readonly Output[]; readonly events: readonly TraceEvent[] }): boolean =>
-  run.outputs.some(({ kind }) => kind === 'error') || hasBrokenYaml(run.events) || hasUnreadableFile(run.events);
+export const hasErrors = (run: {
+  readonly outputs: readonly Output[];
+  readonly events: readonly TraceEvent[];
+}): boolean =>
+  run.outputs.some(({ kind }) => kind === 'error') ||
+  hasBrokenYaml(run.events) ||
+  hasUnreadableFile(run.events);
 
 /** Next to a file of policies or objects that can't be read, the last run's verdict would look like a pass. */
 export const hasUnreadableFile = (events: readonly TraceEvent[]): boolean =>

@@ -8,7 +8,18 @@ const LINE_WIDTH = 76;
 
 /** These classes have no fields of their own, and each browser has its own list of getters. */
 const GETTERS: Readonly<Record<string, readonly string[]>> = {
-  URL: ['href', 'origin', 'protocol', 'host', 'hostname', 'port', 'pathname', 'search', 'searchParams', 'hash'],
+  URL: [
+    'href',
+    'origin',
+    'protocol',
+    'host',
+    'hostname',
+    'port',
+    'pathname',
+    'search',
+    'searchParams',
+    'hash',
+  ],
   Request: ['method', 'url', 'headers', 'bodyUsed'],
   Response: ['status', 'statusText', 'ok', 'headers', 'bodyUsed'],
   Blob: ['size', 'type'],
@@ -91,7 +102,8 @@ function formatObject(value: object, inner: (item: unknown) => string, indent: s
   if (tag.endsWith(' Iterator'))
     return wrap(`[${tag}] {`, peek(value as Iterable<unknown>).map(inner), '}', indent);
   // Asking these for their items would run the reader's code, which may never end.
-  if (tag === 'Generator' || tag === 'Iterator Helper') return `[${tag}: write \`[...value]\` to see its items]`;
+  if (tag === 'Generator' || tag === 'Iterator Helper')
+    return `[${tag}: write \`[...value]\` to see its items]`;
   if (tag === 'AsyncGenerator') return `[${tag}: write \`for await\` to see its items]`;
   if (tag === 'WeakMap' || tag === 'WeakSet') return `${tag} { <items unknown> }`;
   const name = GETTERS[tag] ? tag : classNameOf(value);

@@ -323,5 +323,7 @@ test('health ports only answer at their own address, and a probe without a host 
   await cluster.sleep('20s');
   expect(await answersAt('node-1', 'control-plane')).toBe(' 7\nok 0\n 7\n');
   expect(await kubectl('get events -A --field-selector reason=Unhealthy')).toContain('No resources found');
-  expect(notes).toEqual(['etcd', 'kube-scheduler'].map((name) => expect.stringContaining(`${name} names no host`)));
+  expect(notes).toEqual(
+    ['etcd', 'kube-scheduler'].map((name) => expect.stringContaining(`${name} names no host`)),
+  );
 });

@@ -7,7 +7,8 @@ const configMap = (data: string): string =>
 const files = {
   'with.yaml': configMap('b: c, __proto__: x'),
   'without.yaml': configMap('b: c'),
-  'app/kustomization.yaml': 'configMapGenerator: [{name: a, literals: [b=c, __proto__=x], options: {disableNameSuffixHash: true}}]',
+  'app/kustomization.yaml':
+    'configMapGenerator: [{name: a, literals: [b=c, __proto__=x], options: {disableNameSuffixHash: true}}]',
 };
 const WITH = '{"__proto__":"x","b":"c"}';
 const WITHOUT = '{"b":"c"}';
@@ -32,7 +33,9 @@ test('each way to write a ConfigMap can add and remove the key', async () => {
     ['create configmap a --from-file=__proto__ --from-literal=b=c', WITH],
   ] as const) {
     await pods.cluster.kubectl(line, { files });
-    expect.soft(await pods.kubectl('get configmap a --ignore-not-found -o jsonpath={.data}'), line).toBe(data);
+    expect
+      .soft(await pods.kubectl('get configmap a --ignore-not-found -o jsonpath={.data}'), line)
+      .toBe(data);
   }
   for (const verb of ['label', 'annotate'])
     expect(await pods.kubectl(`${verb} configmap a __proto__=x`)).toContain('Invalid value: "__proto__"');

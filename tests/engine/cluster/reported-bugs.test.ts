@@ -151,7 +151,11 @@ test('a list that continues late gets a note, and a 410 once etcd is compacted',
 test('port-forward finds a sidecar’s named port, also through a Service', async () => {
   const ports = [{ name: 'http', containerPort: 80 }];
   const pods = new Pods({ nodes: 1 });
-  await pods.run('web', {}, { initContainers: [{ name: 'proxy', image: 'nginx', restartPolicy: 'Always', ports }] });
+  await pods.run(
+    'web',
+    {},
+    { initContainers: [{ name: 'proxy', image: 'nginx', restartPolicy: 'Always', ports }] },
+  );
   await pods.kubectl('label pod web app=web');
   await pods.kubectl('expose pod web --port=81 --target-port=http');
   expect(await pods.kubectl('port-forward web 8080:http')).toContain('127.0.0.1:8080 -> 80\n');

@@ -148,8 +148,12 @@ test('with -it, a program and its children have a terminal, except on redirected
 });
 
 test('a container with tty: true has the first terminal, and waits for input even without stdin', async () => {
-  const containers = [{ name: 'box', image: 'busybox', tty: true, command: ['sh', '-c', 'tty; cat; echo end'] }];
-  const cluster = await running(`run box --image busybox --overrides '${JSON.stringify({ spec: { containers } })}'`);
+  const containers = [
+    { name: 'box', image: 'busybox', tty: true, command: ['sh', '-c', 'tty; cat; echo end'] },
+  ];
+  const cluster = await running(
+    `run box --image busybox --overrides '${JSON.stringify({ spec: { containers } })}'`,
+  );
   expect((await cluster.kubectl('logs box')).stdout).toBe('/dev/pts/0\n');
   expect((await typed(cluster, 'exec -it box -- tty')).stdout).toBe('/dev/pts/1\n');
   expect((await typed(cluster, 'exec box -- tty')).stdout).toBe('not a tty\n');

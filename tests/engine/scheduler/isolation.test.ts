@@ -59,10 +59,19 @@ test.each<[string, Write]>([
   ['removing a Pod', (_, { pods }) => pods.pop()],
   ['adding a taint', (_, { taints }) => writable(taints).push({ key: 'a', effect: 'NoSchedule' })],
   ['raising requested', (_, { requested }) => (requested.milliCpu += 1_000)],
-  ['raising allocatable', (_, { name }, { handle }) => handle.node(name)?.allocatable.add(new Map([['cpu', 9_000]]))],
+  [
+    'raising allocatable',
+    (_, { name }, { handle }) => handle.node(name)?.allocatable.add(new Map([['cpu', 9_000]])),
+  ],
   ['changing the position', (_, node) => (node.position = 0)],
-  ['clearing requests', (_, { podInfos }) => podInfos.map(({ requests }) => (requests as Map<string, number>).clear())],
-  ['skipping a filter', (_, __, state) => (state.skippedFilterPlugins as Set<string>).add('NodeResourcesFit')],
+  [
+    'clearing requests',
+    (_, { podInfos }) => podInfos.map(({ requests }) => (requests as Map<string, number>).clear()),
+  ],
+  [
+    'skipping a filter',
+    (_, __, state) => (state.skippedFilterPlugins as Set<string>).add('NodeResourcesFit'),
+  ],
   ['writing a built-in plugin’s key', (_, __, state) => state.write('PreFilterNodeResourcesFit', {})],
   [
     'writing in a tally',
@@ -84,8 +93,10 @@ test('a method that a factory keeps from its handle returns copies', async () =>
 test('a sorted list lasts for one cycle, and other plugins don’t see it', async () => {
   const seen: string[] = [];
   const look: Write = (_, __, { handle }) => seen.push(handle.nodes()[0]?.name ?? '');
-  const first = (write: Write): NonNullable<AnyPlugin['preFilter']> => (pod, [node], state) =>
-    void (node && write(pod, node, state));
+  const first =
+    (write: Write): NonNullable<AnyPlugin['preFilter']> =>
+    (pod, [node], state) =>
+      void (node && write(pod, node, state));
   const sort: Write = (pod, node, state) => {
     look(pod, node, state);
     writable(state.handle.nodes()).sort(bySize);

@@ -95,9 +95,7 @@ describe('kubectl over HTTP', () => {
     const exit = once(watching, 'exit');
     await expect.poll(() => seen).toContain('before'); // It watches from here on.
     await line('run watched --image nginx');
-    await expect
-      .poll(() => seen)
-      .toMatch(/watched +0\/1 +Pending(?:.|\n)*watched +1\/1 +Running/);
+    await expect.poll(() => seen).toMatch(/watched +0\/1 +Pending(?:.|\n)*watched +1\/1 +Running/);
     expect(watching.exitCode).toBeNull();
     watching.kill('SIGINT');
     expect(await exit).toEqual([null, 'SIGINT']);

@@ -1,9 +1,10 @@
 /** `<one-pod-class>`: the instructor's view of the class, or its ranking for the projector. Without a key, it stays as the build drew it. */
-import { whileOpening } from '../../base/dom/opening.ts';
+
 import { render } from 'preact';
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
 import { fetchAssets } from '../../../runtime/assets.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { askServer, errorIn, getJson } from '../../state/class/ask-server.ts';
 import { takeKey } from '../../state/class/instructor-key.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';

@@ -1,5 +1,5 @@
 /** Ranks the room's plugins by their bills. Nothing runs until the instructor asks, and each result appears when it's ready. */
-import { runLimitMs } from '../../state/run/run-limit.ts';
+
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
 import {
@@ -16,6 +16,7 @@ import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
 import { type Bill, meanBillOf, sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
 import { codeIn } from '../../../runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import { runLimitMs } from '../../state/run/run-limit.ts';
 import {
   contestCluster,
   contestClusters,

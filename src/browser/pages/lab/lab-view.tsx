@@ -1,6 +1,7 @@
 /** The Lab: first what it needs to start, and then its programs and a terminal. */
-import { whileOpening } from '../../base/dom/opening.ts';
+
 import { render, type VNode } from 'preact';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { isolateByWorker, stopIsolating } from '../../widgets/offline/isolation.ts';
 import { Programs, Shell } from './bench.tsx';
 import { LabSession } from './lab-session.ts';

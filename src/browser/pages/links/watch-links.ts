@@ -1,5 +1,5 @@
-import { whileOpening } from '../../base/dom/opening.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 
 /** Opens a permalink, a lesson's work or the projector when the page's address asks for one. Their code loads only then. */

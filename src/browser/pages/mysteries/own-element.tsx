@@ -1,11 +1,12 @@
 /** `<one-pod-own-mystery>`: an editor for an instructor's mystery, its mistakes, and the link that plays it. */
-import { whileOpening } from '../../base/dom/opening.ts';
+
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { download } from '../../base/dom/download.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { keepToTry } from '../../state/saved-work/mystery-draft.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
 import { yamlSupport } from '../../widgets/editor/yaml.ts';

@@ -1,9 +1,9 @@
 /** `<one-pod-mystery>`: the text of the mystery that the page's address names, and its terminal. */
 
-import { whileOpening } from '../../base/dom/opening.ts';
 import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { site } from '../../../explain/site.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { followLesson } from '../../state/class/lesson.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { Drawer } from '../../widgets/terminal/drawer.tsx';

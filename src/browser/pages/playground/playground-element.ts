@@ -1,6 +1,7 @@
 /** `<one-pod-playground>`: connects the tabs, and loads the YAML's editor and what the buttons do. */
-import { whileOpening } from '../../base/dom/opening.ts';
+
 import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { sessionShelf } from '../../state/run/left-cluster.ts';
 import { storeOf } from '../../state/run/store-of.ts';

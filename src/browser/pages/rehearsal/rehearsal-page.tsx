@@ -1,9 +1,10 @@
 /** The page: it opens a link, the manifest that this tab has kept, or else the first example. */
-import { whileOpening } from '../../base/dom/opening.ts';
+
 import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { worstFirst } from '../../../explain/rehearsal/report.ts';
 import { reportText } from '../../../explain/rehearsal/report-text.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { keptForRehearsal, WITHOUT_MANIFEST } from '../../state/saved-work/rehearsed-manifest.ts';
 import { Sentence } from '../why/sentence.tsx';
@@ -33,7 +34,8 @@ export function startRehearsalPage(place: HTMLElement): void {
     store.problem.value = {
       message: 'Your browser didn’t keep your manifest. Paste it under “Your own YAML”.',
     };
-  } else if (!followLink()) void whileOpening(store.open(keptForRehearsal() || (rehearsalExamples[0]?.manifest ?? '')));
+  } else if (!followLink())
+    void whileOpening(store.open(keptForRehearsal() || (rehearsalExamples[0]?.manifest ?? '')));
   place.replaceChildren();
   render(
     <RehearsalPage store={store} root={new URL(place.dataset['rootUrl'] ?? '', document.baseURI).href} />,

@@ -1,9 +1,10 @@
 /** Connects the card of "Your cluster" to the log, the challenges and the download. */
-import { whileOpening } from '../../base/dom/opening.ts';
+
 import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { CardButtons, CardText, TypeProblem } from '../../widgets/cell/card.tsx';
@@ -31,7 +32,8 @@ export function connectCluster(): void {
   const views = loadViews(card, element);
   part('#picture').setAttribute('data-ready', '');
   // A first visit has no answers to wait for.
-  if (pageProgress().marker.peek().texts.length > 0) void whileOpening(Promise.all([cell.keep(), views]).then(() => cell.runs.settled()));
+  if (pageProgress().marker.peek().texts.length > 0)
+    void whileOpening(Promise.all([cell.keep(), views]).then(() => cell.runs.settled()));
   void whileReading()
     .then(() => cell.keep())
     .then(() => warmProgram(cell))

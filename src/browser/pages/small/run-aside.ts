@@ -1,9 +1,9 @@
 /** Runs the reader's cluster on commands of ours, and leaves the page's own run alone. */
 
-import { runLimitMs } from '../../state/run/run-limit.ts';
 import { storeLogIn } from '../../../../content/cells/small/driver/check.ts';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import type { CellError, CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
+import { runLimitMs } from '../../state/run/run-limit.ts';
 
 export interface LogOrError {
   readonly log: StoreLog | undefined;

@@ -2,10 +2,11 @@
  * `<one-pod-story>`: the title page. The build has written the general text, and the plain Pod's story into it.
  * This element draws the parts that depend on the run, and connects scrolling, keys, dropped files and links.
  */
-import { whileOpening } from '../../base/dom/opening.ts';
+
 import { computed, effect } from '@preact/signals';
 import { type ComponentChild, render } from 'preact';
 import type { Story } from '../../../explain/story/story.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Dialogs, runFiles } from './dialogs.tsx';
 import { takeEarlyInput } from './early-input.ts';

@@ -1,6 +1,7 @@
 /** Adapts a workbench's card. The card has the code and buttons, and its results are in views of their own. */
-import { whileOpening } from '../../base/dom/opening.ts';
+
 import type { VNode } from 'preact';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { CardButtons, CardText } from '../../widgets/cell/card.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
@@ -28,7 +29,9 @@ export function connectWorkbench(): void {
   customElements.define('one-pod-cell', CellElement);
   connectSides();
   connectTyping();
-  void whileOpening(cell.load('the results', async () => (await import('./connect-results.tsx')).connectResults(element)));
+  void whileOpening(
+    cell.load('the results', async () => (await import('./connect-results.tsx')).connectResults(element)),
+  );
 }
 
 interface Props {

@@ -1,9 +1,10 @@
 /** Lists everything that the reader has written, and saves it to a file, opens a file, or deletes it all. */
-import { whileOpening } from '../../base/dom/opening.ts';
+
 import { render, type VNode } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { countOfKind } from '../../../explain/progress-keys.ts';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { hasClass } from '../../state/class/has-class.ts';

@@ -1,5 +1,5 @@
 /** One run and the realm that it lives in. It turns the realm's messages into a `PageRun`, and remembers each command. */
-import { runLimitMs } from './run-limit.ts';
+
 import { type Signal, signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
 import {
@@ -15,6 +15,7 @@ import {
 } from '../../../runtime/protocol.ts';
 import type { Stretch, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import type { PageRun, RunRequest, RunStatus } from './run.ts';
+import { runLimitMs } from './run-limit.ts';
 
 export type Command = Parameters<RunningProgram['command']>[0];
 

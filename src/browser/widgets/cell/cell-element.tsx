@@ -2,11 +2,12 @@
  * `<one-pod-cell>`: a program in the page. The build writes its code and output (components/Cell.astro). This element
  * creates its `Cell`, and replaces the still card with a live one.
  */
-import { whileOpening } from '../../base/dom/opening.ts';
+
 import { computed, effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { joinFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
+import { whileOpening } from '../../base/dom/opening.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';

@@ -111,7 +111,10 @@ export class Runs {
     const pauseMs =
       this.#extensions.get('pauseMs') ?? (this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS);
     this.#rerun = new Promise((resolve) => {
-      const pause = setTimeout(() => resolve(this.#pause === pause && this.start({ trigger: 'typing' })), pauseMs);
+      const pause = setTimeout(
+        () => resolve(this.#pause === pause && this.start({ trigger: 'typing' })),
+        pauseMs,
+      );
       this.#pause = pause;
     });
   }

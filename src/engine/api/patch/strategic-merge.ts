@@ -199,7 +199,8 @@ function withoutDirectives(value: unknown): unknown {
   const plain: JsonMap = {};
   for (const key in value) {
     const item = value[key];
-    if (item !== null && !(key[0] === '$' && directives.test(key))) setOwn(plain, key, withoutDirectives(item));
+    if (item !== null && !(key[0] === '$' && directives.test(key)))
+      setOwn(plain, key, withoutDirectives(item));
   }
   return plain;
 }

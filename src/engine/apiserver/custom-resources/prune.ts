@@ -55,7 +55,8 @@ export function fillIn(value: unknown, schema: Schema): void {
     const own = propertyOf(schema, key) ?? additionalOf(schema);
     if (!own) continue;
     if (value[key] === null && own.type && !own.nullable) delete value[key];
-    if (!Object.hasOwn(value, key) && own.default !== undefined) setOwn(value, key, deepCopy(own.default as Json));
+    if (!Object.hasOwn(value, key) && own.default !== undefined)
+      setOwn(value, key, deepCopy(own.default as Json));
     fillIn(ownValue(value, key), own);
   }
 }

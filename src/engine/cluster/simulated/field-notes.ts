@@ -39,7 +39,9 @@ function notesIn(value: unknown, group: FieldGroup, isOnHost = false): string[] 
   const hostNetwork = isOnHost || valuesAt(value, 'hostNetwork').includes(true);
   const own = Object.entries(gaps)
     .filter(([path, { except = [], withHostNetwork }]) =>
-      valuesAt(value, path).some((used) => !except.includes(used as string) && !(hostNetwork && used === withHostNetwork)),
+      valuesAt(value, path).some(
+        (used) => !except.includes(used as string) && !(hostNetwork && used === withHostNetwork),
+      ),
     )
     .map(([path, { instead }]) => notSimulated(`${path} in ${noun}`, instead));
   const inner = Object.entries(parts).flatMap(([path, part]) =>

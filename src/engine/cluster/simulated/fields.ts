@@ -34,7 +34,10 @@ const noSeLinux = "The nodes don't have SELinux.";
 const noWindows = "It's only for Windows nodes.";
 const noBalancer = "The cluster has no load balancer, so a Service's external address stays pending.";
 const toThePod: Gap = { instead: "The kubelet connects to the Pod's own address." };
-const probesThePod: Gap = { instead: `${toThePod.instead} With hostNetwork, 127.0.0.1 works too.`, withHostNetwork: '127.0.0.1', };
+const probesThePod: Gap = {
+  instead: `${toThePod.instead} With hostNetwork, 127.0.0.1 works too.`,
+  withHostNetwork: '127.0.0.1',
+};
 const notMounted: Gap = {
   instead: "The volume can't be mounted. Use a claim with the default StorageClass.",
 };

@@ -169,7 +169,11 @@ function withoutGetters(this: object): object {
   return { ...this };
 }
 
-const contentsOf = (map: Map<unknown, unknown>): unknown[] => [...map.keys(), ...map.values(), ...Object.values(map)];
+const contentsOf = (map: Map<unknown, unknown>): unknown[] => [
+  ...map.keys(),
+  ...map.values(),
+  ...Object.values(map),
+];
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 

@@ -37,7 +37,8 @@ export function isolatedPlugin(plugin: AnyPlugin, factoryHandle?: Handle): Isola
     }
     return state;
   };
-  const copyOf = (value: unknown): unknown => (value instanceof CycleState ? stateOf(value) : copies.of(value));
+  const copyOf = (value: unknown): unknown =>
+    value instanceof CycleState ? stateOf(value) : copies.of(value);
   const isolated = (method: string): unknown => {
     const call = (values: unknown[]): unknown => Reflect.get(plugin, method).apply(plugin, values);
     if (method === 'less') return (...queued: object[]) => call(queued.map((each) => copies.ofFields(each)));

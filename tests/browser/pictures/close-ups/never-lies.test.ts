@@ -152,7 +152,9 @@ test('after two errors in a row, the picture shows the run from before both', as
   await edit(`const = ;\n${state.original}`);
   await store.command({ kind: 'kubectl', line: 'get pods' });
   expect([state.scene.value, state.label.value?.words]).toEqual([good, stillShown]);
-  expect(stillShownWords(store.run.value)).toBe('kubectl still shows an earlier run, which also had an error.');
+  expect(stillShownWords(store.run.value)).toBe(
+    'kubectl still shows an earlier run, which also had an error.',
+  );
 });
 
 test('a typed score of 2000 is drawn, as a Pod that stays Pending', async () => {

@@ -87,14 +87,18 @@ test('commands read a here-document, and read and write the terminal’s files',
 
 test('curl reaches a Pod through an earlier port-forward', async () => {
   const terminal = newTerminal();
-  await terminal.submit('apply -f pod.yaml\nsleep 9s\n-n default port-forward web 8080:80\ncurl localhost:8080');
+  await terminal.submit(
+    'apply -f pod.yaml\nsleep 9s\n-n default port-forward web 8080:80\ncurl localhost:8080',
+  );
   expect(screenOf(terminal).at(-1)).toContain('Welcome to nginx!');
 });
 
 test('help links to the official reference', async () => {
   const terminal = newTerminal();
   await terminal.submit('help run');
-  expect(screenOf(terminal)[0]).toContain('https://kubernetes.io/docs/reference/kubectl/generated/kubectl_run/');
+  expect(screenOf(terminal)[0]).toContain(
+    'https://kubernetes.io/docs/reference/kubectl/generated/kubectl_run/',
+  );
 });
 
 test.each(['top nodes', 'kubectl top nodes | head -2'])('%s has one note, above the table', async (line) => {

@@ -1,9 +1,10 @@
 /** A close-up alone in a frame of someone else's page. It runs the book's program in a sandbox, and stores nothing. */
-import { whileOpening } from '../../../base/dom/opening.ts';
+
 import { signal } from '@preact/signals';
 import { fetchAssets } from '../../../../runtime/assets.ts';
 import { programOfText } from '../../../../runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../../runtime/protocol.ts';
+import { whileOpening } from '../../../base/dom/opening.ts';
 import { PageStore } from '../../../state/run/page-store.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import { runtimeFolder } from '../../../state/run/runtime-folder.ts';

@@ -89,8 +89,7 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
   const early = ofKind(events, 'nodes.prefiltered').map(({ data }) => data.plugin);
   const all = new Set([...early, ...(inPreFilter ? stoppers : []), ...plugins, ...stoppers]);
   const ruledOut = ruledOutByReader(cycle);
-  const stopsNone =
-    isEdited && custom.some((name) => plugins.includes(name) && !stoppers.includes(name));
+  const stopsNone = isEdited && custom.some((name) => plugins.includes(name) && !stoppers.includes(name));
   return {
     pod: nameOf(key),
     selects: Object.values(pod.spec.nodeSelector ?? {}).join(', '),

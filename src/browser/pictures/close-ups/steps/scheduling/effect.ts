@@ -44,6 +44,8 @@ export const ruledOutByReader = ({ started, filtered }: Cycle): string[] =>
 /** How many nodes got as far as the reader's first filter that didn't skip the Pod. */
 export function countSeenByReader(cycle: Cycle): number {
   const { plugins = [], skipped = [] } = cycle.filtered?.data ?? {};
-  const at = plugins.findIndex((name) => cycle.started.data.custom?.includes(name) && !skipped.includes(name));
+  const at = plugins.findIndex(
+    (name) => cycle.started.data.custom?.includes(name) && !skipped.includes(name),
+  );
   return at < 0 ? 0 : [...filtersPassed(cycle).values()].filter((passed) => passed >= at).length;
 }
