@@ -51,7 +51,7 @@ export default defineConfig({
     baseURL: `http://localhost:${process.env.SITE_PORT}/`,
     actionTimeout: WAIT_MS,
     screenshot: 'only-on-failure',
-    // Each test is a first visit; offline.spec.ts lets the book be saved.
+    // Each test is a first visit; the tests of the offline copy let the book be saved.
     serviceWorkers: 'block',
     launchOptions: {
       ...(executablePath && { executablePath }),

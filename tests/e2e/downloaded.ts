@@ -2,6 +2,9 @@
 import { brotliCompressSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 
+/** By address. Pages share most of their scripts, and brotli takes seconds. */
+const sizes = new Map<string, number>();
+
 /**
  * Bytes as brotli would send them, by path, of what was asked for until `before` (on the page's clock); a script within
  * the HTML counts too. The traces that the player draws are no script.
@@ -23,8 +26,9 @@ export async function scriptBytes(
     .evaluateAll((all) => all.map((script) => script.textContent ?? ''));
   const bytes = new Map(inline.map((text, at) => [`script ${at + 1} of the page`, brotliBytes(text)]));
   for (const address of new Set(addresses)) {
-    const body = await (await page.request.get(address)).body();
-    bytes.set(new URL(address).pathname, brotliBytes(body));
+    const size = sizes.get(address) ?? brotliBytes(await (await page.request.get(address)).body());
+    sizes.set(address, size);
+    bytes.set(new URL(address).pathname, size);
   }
   return bytes;
 }
