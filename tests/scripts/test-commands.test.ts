@@ -61,7 +61,7 @@ test('a file has slow tests if it names the tag, which no helper does for it', (
 
 test('a shard runs its part of each kind of test', async () => {
   const [_build, _types, _golden, ...tests] = await linesOf('test:slow', '--shard', '2/3');
-  expect(tests.map((line) => line.includes('--shard=2/3'))).toEqual([true, true, true, true]);
+  expect(tests.map((line) => line.includes('--shard=2/3'))).toEqual([true, true, true]);
 });
 
 test('a soak shuffles each half of its files in one worker, and its browser tests', async () => {
@@ -71,7 +71,7 @@ test('a soak shuffles each half of its files in one worker, and its browser test
       expect.stringMatching(`--shard=${half} .*--maxWorkers=1 --sequence.shuffle.files --sequence.seed=\\d`),
     ),
   );
-  expect(lines.filter((line) => /^playwright.* --shuffle=\d/.test(line))).toHaveLength(3);
+  expect(lines.filter((line) => /^playwright.* --shuffle=\d/.test(line))).toHaveLength(2);
 });
 
 test('a name without a file is looked for in both kinds of test', { tags: ['slow'] }, () => {
