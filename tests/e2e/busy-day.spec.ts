@@ -36,7 +36,6 @@ test('a picked day survives an edit, and the keyboard leads into one of its Pods
   });
 
   await page.setViewportSize({ width: 1280, height: 720 });
-  await expect(headline).toContainText('25 of 30 days');
   await expect(closeUp).toContainText('Day 4 shows the biggest gain');
   const figure = closeUp.getByRole('button', { name: 'All figures' });
   await figure.press('Enter');

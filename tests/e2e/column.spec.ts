@@ -112,6 +112,6 @@ test('Run brings an exercise’s verdict into view, above its checks, output, dr
       expect(tops).toEqual(tops.toSorted((a, b) => a - b));
       if (viewport === phone) expect(boxes[0].top).toBeGreaterThanOrEqual(code.bottom);
       else expect(boxes[0].left).toBeGreaterThan(code.right);
-      expect(await overflow(page)).toBe(0);
+      await expect.poll(() => overflow(page)).toBe(0);
     });
 });

@@ -181,7 +181,7 @@ test('each release’s link with Busy day on, and an old anchor, lead to the wor
     const code = textsOf(release.workFile).at(-1) ?? '';
     await page.goto(pageOf(LESSON) + (await encodeLink({ cell: LESSON, code })), { waitUntil: 'commit' });
     await expect(noticeOf(page, 'link')).toContainText('It doesn’t run until you press Run.');
-    expect(await codeOf(cell(page, WORKBENCH))).toBe(code);
+    await expect.poll(() => codeOf(cell(page, WORKBENCH))).toBe(code);
   }
   await page.goto(`${pageOf(LESSON)}#use-it-on-your-cluster`, { waitUntil: 'commit' });
   await expect(page).toHaveURL(/workbench\/score\/#use-it-on-your-cluster$/);
@@ -202,7 +202,7 @@ test('so do a handout and a submission', async ({ page, context, baseURL }) => {
   ] as const) {
     await page.goto(pageOf(LESSON) + hash, { waitUntil: 'commit' });
     await expect(page.getByText(words)).toBeVisible();
-    expect(await codeOf(cell(page, WORKBENCH))).toBe(onBusyDay);
+    await expect.poll(() => codeOf(cell(page, WORKBENCH))).toBe(onBusyDay);
   }
   await test.step('an exercise’s handout opens at its task', async () => {
     const json = { id: 2, cell: 'handoff/gather.ts', text: '// Start here.' };

@@ -5,7 +5,7 @@ import { soakUnless } from '../soak.ts';
 import { editorOf, openEditor, rewrite, run } from './cell-card.ts';
 import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
-import { openWorkbench } from './workbench.ts';
+import { chooseStarter, openWorkbench } from './workbench.ts';
 
 const RETURN = 'return node.name === favorite ? 100 : 0;';
 const COUNTING = `let calls = 0;
@@ -29,7 +29,7 @@ for (const { name } of workbenches)
         for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
         await expect(card.locator('.code')).toBeInViewport();
         await expect(closeUp.locator('.close-up-stage')).toBeInViewport({ ratio: 0.99 });
-        expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
+        await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
       }
     },
   );
@@ -39,10 +39,8 @@ test('at 1024 px, the result follows a new figure, and explains a plugin’s mis
   const { card, closeUp, headline, problems } = await openWorkbench(page, 'score');
 
   await test.step('a new figure leads', async () => {
-    await rewrite(card, (text) =>
-      withFewDays(text).replace('node.name === favorite', 'node.pods.length > 0'),
-    );
-    await run(card);
+    await chooseStarter(page, 'Pack tightly');
+    await expect(headline).toContainText('25 of 30 days');
     await closeUp.getByRole('button', { name: 'All figures' }).click();
     await closeUp.getByRole('button', { name: 'Add your own figure' }).click();
     await expect(headline).toContainText('busy nodes');
@@ -74,7 +72,7 @@ test('at 1024 px, the result follows a new figure, and explains a plugin’s mis
     await openEditor(card);
     const before = await editorOf(card).boundingBox();
     await rewrite(card, (text) =>
-      text.replace(RETURN, 'const used = node.requested.cpu;\n  return used / 100;'),
+      withFewDays(text).replace(RETURN, 'const used = node.requested.cpu;\n  return used / 100;'),
     );
     await run(card);
     await expect(headline).toHaveText('Your plugin failed on day 1.');
