@@ -18,7 +18,7 @@ test('/ opens the search, which finds a step by its name and opens it', async ({
   await test.step('/ in an editor is a letter', async () => {
     const cell = page.locator('one-pod-cell[data-file="steps/score.ts"]');
     await openEditor(cell);
-    await expect(cell.getByRole('textbox')).toBeFocused({ timeout: 20_000 });
+    await expect(cell.getByRole('textbox')).toBeFocused();
     await page.keyboard.type('//');
     await expect(page.getByRole('dialog', { name: 'Search' })).toHaveCount(0);
   });
