@@ -6,7 +6,6 @@ import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { recordedProgram } from '../released/recordings.ts';
 import { codeOf, rewrite, run, use } from './cell-card.ts';
-import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
 import { chooseStarter, openMoreFile, openOptions, openWorkbench } from './workbench.ts';
 
@@ -93,7 +92,6 @@ test('a pasted Deployment stays whole, its link waits for the question, and can 
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { card, closeUp } = await openWorkbench(page, 'score');
-  await rewrite(card, withFewDays);
   await openMoreFile(page, 'cluster.yaml');
   await card.locator('.line', { hasText: 'name: node-1' }).click();
   await expect(card.locator('.cm-content')).toBeFocused();
