@@ -54,9 +54,10 @@ async function join(name: string, path: string, viewport = desktop): Promise<Pag
   const page = await room.page({ baseURL: `http://${ROOM_HOST}:${address.port}/`, viewport });
   page.on('request', (request) => request.postData()?.includes('export const plugin') && sentCode.push(name));
   await page.goto(path);
-  await page.getByRole('form', { name: 'Join the class' }).getByLabel('Name').fill(name);
+  const invitation = page.getByRole('form', { name: 'Join the class' });
+  await invitation.getByLabel('Name').fill(name);
   await press(page, 'Join');
-  await expect(page.getByText('In the class as')).toBeAttached();
+  await expect(invitation).toBeHidden();
   return page;
 }
 

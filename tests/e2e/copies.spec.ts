@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
-import { type Copy, testJourney } from './copy-journey.ts';
+import { type Copy, journey } from './copy-journey.ts';
 import { expect } from './fixtures.ts';
 import { openPage, test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
@@ -30,10 +30,11 @@ test.describe('opened from a file', () => {
   });
   test.afterAll(() => copy.page.context().close());
 
-  testJourney(
+  const stops = journey(
     () => copy,
     ['an exercise', 'a workbench', 'a policy', 'the course', 'a mystery', 'the rehearsal', 'the search'],
   );
+  for (const stop of stops) test(...stop);
 });
 
 test.describe('at a subpath', () => {
@@ -49,7 +50,8 @@ test.describe('at a subpath', () => {
   });
 
   // The saved book is at a subpath too.
-  testJourney(() => copy, ['a policy']);
+  const stops = journey(() => copy, ['a policy']);
+  for (const stop of stops) test(...stop);
   test('the command can be downloaded', servesTheCommand);
 });
 
@@ -66,6 +68,7 @@ test.describe('from the class server, over plain HTTP', () => {
   test.afterAll(() => room.close());
 
   // The other tests of a class use an exercise, a workbench and a mystery.
-  testJourney(() => copy, ['the course', 'the rehearsal', 'the search']);
+  const stops = journey(() => copy, ['the course', 'the rehearsal', 'the search']);
+  for (const stop of stops) test(...stop);
   test('the command can be downloaded', servesTheCommand);
 });

@@ -1,8 +1,7 @@
 /** A reader's journey through a copy of the book. Each stop needs another part that loads on demand. */
-import { expect, type Page } from '@playwright/test';
+import { expect, type Page, type TestDetails } from '@playwright/test';
 import { soakUnless } from '../soak.ts';
 import { cell, pageOf, run, solve, statusOf } from './cell-card.ts';
-import { test } from './own-pages.ts';
 import { chooseStarter } from './workbench.ts';
 
 export interface Copy {
@@ -57,13 +56,18 @@ const stops = {
   },
 } satisfies Record<string, (copy: Copy) => Promise<void>>;
 
-/** Declares a test for each stop. Only a soak makes the stops that aren't in `always`. */
-export function testJourney(copy: () => Copy, always: readonly (keyof typeof stops)[]): void {
-  for (const [name, stop] of Object.entries(stops))
-    test(`${name} works`, soakUnless(always.some((each) => each === name)), async () => {
+/** The arguments of a test for each stop. Only a soak makes the stops that aren't in `always`. */
+export const journey = (
+  copy: () => Copy,
+  always: readonly (keyof typeof stops)[],
+): [title: string, details: TestDetails, body: () => Promise<void>][] =>
+  Object.entries(stops).map(([name, stop]) => [
+    `${name} works`,
+    soakUnless(always.some((each) => each === name)),
+    async () => {
       const errors: Error[] = [];
       copy().page.on('pageerror', (error) => errors.push(error));
       await stop(copy());
       expect(errors).toEqual([]);
-    });
-}
+    },
+  ]);

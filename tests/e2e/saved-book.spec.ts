@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
 import { cell, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { testJourney } from './copy-journey.ts';
+import { journey } from './copy-journey.ts';
 import { errorsOf, expect } from './fixtures.ts';
 import { openPage, test } from './own-pages.ts';
 
@@ -57,10 +57,11 @@ test('the title page tells the story of another command', async () => {
 
 test.describe(() => {
   test.beforeAll(() => chooseEditor(page, 'codemirror'));
-  testJourney(
+  const stops = journey(
     () => ({ page, root: server.url }),
     ['an exercise', 'a workbench', 'the course', 'a mystery', 'the rehearsal', 'the search'],
   );
+  for (const stop of stops) test(...stop);
 });
 
 test('a page that isn’t saved says so', async () => {
