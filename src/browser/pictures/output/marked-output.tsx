@@ -1,6 +1,7 @@
 /** An edited program's output. New lines have a plus, and the book's lines that are gone have a minus. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { CodeText } from '../../base/code/code-text.tsx';
 import { counted } from '../../base/words/count-words.ts';
 import type { MarkedLine } from '../../state/change/output-changes.ts';
 import { LINES_SHOWN } from './folded.tsx';
@@ -32,14 +33,18 @@ export function MarkedOutput({ lines, isBrief }: Props): VNode {
   );
 
   const textOf = ({ change, cells, key }: MarkedLine, text = ''): ComponentChildren => {
-    if (change !== 'added') return change ? <del>{text}</del> : text;
+    // A table scrolls sideways, and other text wraps.
+    const wrap = (part: string): ComponentChildren => (cells.length > 1 ? part : <CodeText line={part} />);
+    if (change !== 'added') return change ? <del>{wrap(text)}</del> : wrap(text);
     // In a line that's mostly as it was, the new words stand out.
     const words = cells.join(' ').trim().split(/\s+/);
     const isSimilar = 3 * words.filter((word) => oldWords.has(word)).length >= words.length;
     const isNew = (word: string): boolean => isSimilar && !oldWords.has(word) && key.includes(word);
     return (
       <ins>
-        {text.split(/(\S+)/).map((word, at) => (at % 2 && isNew(word) ? <b key={at}>{word}</b> : word))}
+        {text
+          .split(/(\S+)/)
+          .map((word, at) => (at % 2 && isNew(word) ? <b key={at}>{wrap(word)}</b> : wrap(word)))}
       </ins>
     );
   };
