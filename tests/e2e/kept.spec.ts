@@ -79,7 +79,7 @@ test('a text that was reset isn’t lost', async ({ page }) => {
     const oldest = entries.last();
     await expect(oldest).toContainText(/\d:\d\d.*edited/);
     await oldest.getByRole('button', { name: /^Compare/ }).click();
-    await expect(oldest.locator('.diff')).toContainText('mine');
+    await expect(oldest.locator('.diff')).toContainText(['mine']);
     await oldest.getByRole('button', { name: /^Restore the version/ }).click();
     await expect.poll(() => programOf(card)).toBe(mine);
     await expect(entries).toHaveCount(5);

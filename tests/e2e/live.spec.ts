@@ -110,6 +110,8 @@ test.describe('on a phone', () => {
     await test.step('typing brings the cursor’s line out from under the picture', async () => {
       await page.keyboard.press('ControlOrMeta+Home');
       const line = card.locator('.cm-line').first();
+      // The editor scrolls to its cursor in the next frame.
+      await page.evaluate(() => new Promise(requestAnimationFrame));
       const gapBelowPicture = async (): Promise<number> => {
         const [text, picture] = [await line.boundingBox(), await page.locator('#picture').boundingBox()];
         return (text?.y ?? Number.NaN) - (picture?.y ?? 0) - (picture?.height ?? 0);

@@ -26,7 +26,8 @@ test('the page says which run it shows', async ({ page }) => {
     await expect(lastAnswer(page)).toHaveAttribute('data-exit-code');
     expect(await drawing.textContent()).toBe(before);
 
-    await kubectl(page, 'run stray --image nginx');
+    for (const line of ['delete pod nginx --now', 'cordon node-1', 'run nginx --image nginx'])
+      await kubectl(page, line);
     await expect(closeUp).toContainText('Showing the cluster after your commands.');
     await expect(closeUp.locator('.close-up-controls')).toHaveAttribute('data-elsewhere');
   });
@@ -38,6 +39,6 @@ test('the page says which run it shows', async ({ page }) => {
     await expect(resultOf(page).filter({ visible: true })).toHaveCount(0);
     await lineOf(page).press('ArrowUp');
     await lineOf(page).press('ArrowUp');
-    await expect(lineOf(page)).toHaveValue('run stray --image nginx');
+    await expect(lineOf(page)).toHaveValue('run nginx --image nginx');
   });
 });
