@@ -76,9 +76,8 @@ test('the fields of the story and the tools suit a phone, and a link is copied d
       // The fields are there long before a first run has ended.
       await page.goto(path, { waitUntil: 'networkidle' });
       await expectFieldsForPhones(page);
-      if (path === '') await page.locator('#scene-bind').evaluate((scene) => scene.scrollIntoView());
-      else if (path !== 'rehearsal/') return;
-      await page.getByRole('button', { name: 'Copy link' }).click();
+      if (path !== '' && path !== 'rehearsal/') return;
+      await page.getByRole('button', { name: 'Copy link' }).first().click();
       await expectCopiedLink(page);
     });
 });
@@ -86,12 +85,6 @@ test('the fields of the story and the tools suit a phone, and a link is copied d
 test('a step copes with Safari and its keyboard', async ({ page }) => {
   await page.goto(score);
   const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
-
-  await test.step('a link is copied during the click', async () => {
-    await use(card, 'Copy link');
-    await expectCopiedLink(page);
-    await closeUpOf(page);
-  });
 
   await test.step('the terminal’s prompt stays above the keyboard', async () => {
     // Its bar leaves with the header, so it covers no text, and comes back with it.
@@ -169,6 +162,12 @@ test('the card has its controls before the picture’s code arrives, so the prog
   await expect(await liveCloseUp(page)).toContainText('Showing your changes.');
   await expect(favorite).toHaveAttribute('aria-valuetext', 'node-3');
   expect((await controls.boundingBox())?.height).toBe(before?.height);
+});
+
+test('a card’s link is copied during the click', async ({ page }) => {
+  await page.goto(score);
+  await use(cell(page, 'steps/score.ts'), 'Copy link');
+  await expectCopiedLink(page);
 });
 
 for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', score]))

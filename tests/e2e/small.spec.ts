@@ -120,7 +120,7 @@ test('“Your cluster” repeats its commands after an edit or a reload, and nam
   await expect(log).toContainText('refused: Forbidden by admission');
   await log.evaluate((element) => element.scrollTo(0, 40));
   await edit(page, 'schedule.ts', ONLY_NODE_2);
-  await expect(page.locator('.moved')).toHaveText('web-1 was on node-1');
+  await expect(page.locator('.moved')).toHaveText(['nginx was on node-1', 'web-2 was on node-1']);
   expect(await log.evaluate(({ scrollTop }) => scrollTop)).toBe(40);
   expect(await violations(page)).toEqual([]);
   await press(page, 'Remove kubectl run box');
