@@ -35,6 +35,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'service-check',
     'why',
     'rehearsal',
+    'slides',
     'class',
     'offline',
     'your-work',

@@ -1,0 +1,58 @@
+/** The slides of an agenda, in the order in which Next goes through them. */
+import type { Agenda, Row } from './agenda.ts';
+import { type CatalogQuestion, type CatalogStep, type CatalogTask, CONTEST } from './catalog.ts';
+
+/** What a slide shows. `scene`, `stop` and `whatIf` count from 0. */
+export type Content =
+  | { readonly kind: 'join' | 'end' }
+  | { readonly kind: 'scene'; readonly scene: number }
+  | { readonly kind: 'stop'; readonly step: CatalogStep; readonly stop: number }
+  /** A what-if's question, and then its picture. */
+  | { readonly kind: 'guess' | 'outcome'; readonly step: CatalogStep; readonly whatIf: number }
+  | { readonly kind: 'question' | 'votes' | 'answer'; readonly question: CatalogQuestion }
+  | { readonly kind: 'task'; readonly task: CatalogTask }
+  /** Asks everyone to send their plugin for the finale. */
+  | { readonly kind: 'last-call' }
+  | { readonly kind: 'ranking'; readonly isFinale: boolean }
+  | { readonly kind: 'say'; readonly sentence: string };
+
+/** Both count from 0. `part` is the slide within its row. */
+export interface Position {
+  readonly row: number;
+  readonly part: number;
+}
+
+export type Slide = Content & Position;
+
+export const slidesOf = ({ rows }: Agenda): Slide[] =>
+  rows.flatMap((each, row) => contentsOf(each).map((content, part) => ({ ...content, row, part })));
+
+function contentsOf(row: Row): Content[] {
+  switch (row.kind) {
+    case 'join':
+    case 'end':
+      return [{ kind: row.kind }];
+    case 'story':
+      return row.scenes.map((_, scene) => ({ kind: 'scene', scene }));
+    case 'step': {
+      const { step } = row;
+      return [
+        ...step.stops.map((_, stop): Content => ({ kind: 'stop', step, stop })),
+        ...step.whatIfs.flatMap((_, whatIf): Content[] => [
+          { kind: 'guess', step, whatIf },
+          { kind: 'outcome', step, whatIf },
+        ]),
+      ];
+    }
+    case 'question':
+      return (['question', 'votes', 'answer'] as const).map((kind) => ({ kind, question: row.question }));
+    case 'task': {
+      const task: Content = { kind: 'task', task: row.task };
+      return row.task.id === CONTEST ? [task, { kind: 'ranking', isFinale: false }] : [task];
+    }
+    case 'finale':
+      return [{ kind: 'last-call' }, { kind: 'ranking', isFinale: true }];
+    case 'say':
+      return [{ kind: 'say', sentence: row.sentence }];
+  }
+}
