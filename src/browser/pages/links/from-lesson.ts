@@ -37,7 +37,7 @@ export async function bringLessonAlong(hash: string): Promise<void> {
   const take = async (): Promise<void> => {
     const found = work();
     if (typeof found === 'string') return;
-    cell.tabs.picked.value = found.tab;
+    cell.tabs.pick(found.tab);
     const before = cell.text.peek();
     if (lesson === stored) await cell.write(found.text, 'restored', savedOrigins(revisions).at(-1));
     else showUntilRun(cell, found.text);

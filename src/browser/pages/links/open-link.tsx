@@ -43,13 +43,13 @@ export async function openLink(hash: string): Promise<void> {
 async function show(cell: Cell, link: Link): Promise<void> {
   await cell.keep();
   const own = cell.draft.savedText;
-  if (link.seed !== undefined) cell.runs.seed.value = link.seed;
+  if (link.seed !== undefined) cell.runs.useSeed(link.seed);
   const code = link.code ?? (link.leftOut ? cell.source.original : await formerOpening(cell, link));
   if (code !== undefined && code !== cell.text.value) {
     cell.draft.show(code, FROM_LINK);
     // The card opens on the first file that differs from the book's, so the reader sees what Run would run.
     const [linked, book] = [tabsOf(cell.source, code), tabsOf(cell.source, cell.source.original)];
-    cell.tabs.picked.value = Object.keys(linked).find((name) => linked[name] !== book[name]);
+    cell.tabs.pick(Object.keys(linked).find((name) => linked[name] !== book[name]));
   }
   cell.notices.show('link', {
     tone: 'warning',

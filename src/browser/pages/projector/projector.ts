@@ -159,7 +159,7 @@ const filesOf = ({ source, text }: Cell): string[] => shownTabs(source, text.pee
 
 function openNextFile(cell: Cell): void {
   const files = filesOf(cell);
-  cell.tabs.picked.value = files[files.indexOf(fileNameOf(cell.tabs.file)) + 1];
+  cell.tabs.pick(files[files.indexOf(fileNameOf(cell.tabs.file)) + 1]);
 }
 
 /** Marks an element and its parents. projector.css hides their other children. */

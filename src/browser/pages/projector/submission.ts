@@ -7,7 +7,6 @@ import { getJson } from '../../state/class/ask-server.ts';
 import { savedKey } from '../../state/class/instructor-key.ts';
 import { homeOf } from '../../state/saved-work/home.ts';
 import { SUBMITTED } from '../../state/saved-work/origin.ts';
-import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { isStepProgram, tabsOf } from '../../widgets/cell/source.ts';
 import { CONTEST_CELL, contestCluster, contestEntry } from '../../widgets/class/contest.ts';
@@ -32,10 +31,11 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   const whole = withOwnFiles(submission.text, cell.draft.savedText ?? original);
   const text =
     key === CONTEST_CELL ? contestEntry(whole, contestCluster(cell.draft.savedText, original)) : whole;
-  swapText(cell, () => cell.draft.show(text, SUBMITTED));
+  cell.swapText(() => cell.draft.show(text, SUBMITTED));
   const [sent, book] = [tabsOf(cell.source, submission.text), tabsOf(cell.source, original)];
-  cell.tabs.picked.value =
-    [tab, ...Object.keys(sent)].find((name) => name && name in sent && sent[name] !== book[name]) ?? tab;
+  cell.tabs.pick(
+    [tab, ...Object.keys(sent)].find((name) => name && name in sent && sent[name] !== book[name]) ?? tab,
+  );
   cell.say('Not run yet', 'done');
   // Until this code has run, the picture is about someone else's.
   const picture = document.querySelector('one-pod-close-up');
@@ -49,21 +49,9 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
     onLeave() {
       unsubscribe();
       picture?.removeAttribute('inert');
-      swapText(cell, () => cell.draft.showSaved());
+      cell.swapText(() => cell.draft.showSaved());
       if (isStepProgram(cell.source) && !location.hash.startsWith('#submission/'))
         void cell.run({ trigger: 'typing' });
     },
   });
-}
-
-function swapText(cell: Cell, show: () => void): void {
-  cell.runs.cancelRerun();
-  cell.runs.lastRun?.abort();
-  cell.store.end();
-  cell.notices.byName.value = {};
-  show();
-  cell.runs.running.value = cell.runs.result.value = cell.status.value = undefined;
-  // With the same editor, Undo would bring the other text back.
-  cell.editors.close();
-  cell.playback.calls.value = cell.runs.checks.value = [];
 }

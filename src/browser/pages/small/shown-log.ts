@@ -62,7 +62,7 @@ export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
     return () => clearTimeout(timer);
   }
 
-  const hasFailedToStart = (): boolean => !cell.runs.running.value && cell.runs.lastRun !== undefined;
+  const hasFailedToStart = (): boolean => !cell.runs.running.value && cell.runs.hasBegun;
 
   effect(() => {
     const [result, text] = [cell.runs.result.value, cell.text.value];

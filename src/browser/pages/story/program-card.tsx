@@ -50,7 +50,7 @@ async function retell(cell: Cell, page: StoryPage, name: SwitchName): Promise<vo
   if (text !== cell.text.peek()) return;
   const error = telling.errors.peek().find(({ program }) => program === name);
   const words = `Your ${name} ${error?.trouble}${error?.line ? ` in line ${error.line}` : ''}. ${error?.message}`;
-  cell.runs.panel.value = error && <p role="alert">{words}</p>;
+  cell.runs.showPanel(error && <p role="alert">{words}</p>);
   if (error || !isTold) cell.say('Failed', 'failed');
   else cell.say('Done', 'done');
 }
@@ -60,11 +60,11 @@ function followStory(cell: Cell, page: StoryPage, name: SwitchName): () => void 
   const { telling, script, clock } = page;
   const kinds: readonly Call['kind'][] = name === 'webhook' ? ['webhook'] : ['filter', 'score'];
   const stopListing = effect(() => {
-    cell.playback.calls.value =
+    const calls =
       telling.story.value.calls
         ?.filter(({ kind }) => kinds.includes(kind))
         .map((call, id) => ({ ...call, id })) ?? [];
-    cell.playback.callsOf.value = textOfStoryFile(telling.premise.value.programs[name] ?? '');
+    cell.playback.listCalls(calls, textOfStoryFile(telling.premise.value.programs[name] ?? ''));
   });
   const stopLighting = effect(() => {
     const { timeline, pod } = script.value;
@@ -72,7 +72,7 @@ function followStory(cell: Cell, page: StoryPage, name: SwitchName): () => void 
       name === 'plugin' ? 'score' : 'hook',
     );
     const own = cell.playback.calls.value.filter(({ object }) => object === pod?.name);
-    cell.playback.playingCall.value = share > 0 ? own[Math.floor(share * own.length)]?.id : undefined;
+    cell.playback.playCall(share > 0 ? own[Math.floor(share * own.length)]?.id : undefined);
   });
   return () => {
     stopListing();

@@ -5,7 +5,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 export function CallsButton({ cell }: { readonly cell: Cell }): VNode {
   const { showsCall } = cell.playback;
   const toggle = async (button: HTMLElement): Promise<void> => {
-    if (showsCall.peek()) showsCall.value = false;
+    if (showsCall.peek()) cell.playback.closeCall();
     else
       (await cell.load('the calls', () => import('../../widgets/cell/call/open-call.tsx')))?.openCall(
         cell,

@@ -15,7 +15,7 @@ export async function chooseStarter(cell: Cell, starter: Starter): Promise<void>
     cell.notices.show('starter', undefined);
     const before = cell.text.peek();
     await cell.write(withStarter(before, book, starter), 'solution');
-    cell.tabs.picked.value = starter.tab;
+    cell.tabs.pick(starter.tab);
     tellOfResetTabs(cell, starter, before);
   };
   const { kind } = parseCard(cell.text.peek());
@@ -41,7 +41,7 @@ function tellOfResetTabs(cell: Cell, { title, tab }: Starter, before: string): v
   );
   if (reset.length === 0) return;
   const undo = (): void => {
-    cell.tabs.picked.value = reset[0];
+    cell.tabs.pick(reset[0]);
     void cell.write(before, 'undone');
   };
   cell.notices.show('reset tabs', {

@@ -177,8 +177,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   effect(() => {
     if (state.isFillingIn.value) return;
     const scene = state.scene.value;
-    cell.playback.drawnDay.value = busyDayIn(scene).day?.number;
-    cell.playback.drawnPod.value = scene.subject && nameOf(scene.subject);
+    cell.playback.showDrawn(scene.subject && nameOf(scene.subject), busyDayIn(scene).day?.number);
   });
   const picture = document.getElementById('picture') as HTMLElement;
   takeOver(<LiveFindings />, picture);

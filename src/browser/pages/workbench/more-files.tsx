@@ -27,7 +27,7 @@ export function MoreFiles({ cell }: { readonly cell: Cell }): VNode | null {
   const names = foldedIn(cell);
   if (names.length === 0) return null;
   const open = (name: string): void => {
-    cell.tabs.picked.value = name;
+    cell.tabs.pick(name);
     // The menu goes away with its last file, so the focus moves to the new tab.
     requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-tab="${name}"]`)?.focus());
   };

@@ -162,7 +162,7 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
       type="button"
       class="fold"
       aria-expanded={isUnfolded.value}
-      onClick={() => (isUnfolded.value = !isUnfolded.value)}
+      onClick={() => cell.tabs.unfold(!isUnfolded.value)}
     >
       {isUnfolded.value ? `Hide ${folded} lines` : `${folded} more lines`}
       {source.rest && !hasOwnEnd && `: ${source.rest}`}

@@ -59,7 +59,7 @@ export class CellElement extends HTMLElement {
     if (source.check) checkAfterCommands(cell);
 
     const { texts, solved } = readMarker();
-    cell.runs.isSolved.value = source.key in solved;
+    if (source.key in solved) cell.runs.markSolved();
     // Under More, the reader wouldn't find their own work.
     if (texts.includes(source.key)) reveal(this);
     const restoring = texts.includes(source.key) && whileOpening(restore(cell));
@@ -147,7 +147,7 @@ async function makeSuggestedChange(cell: Cell): Promise<void> {
 /** Shows the reader's text and its last result from an earlier visit. */
 async function restore(cell: Cell): Promise<void> {
   const last = await (await cell.keep())?.lastRun(cell.source.key);
-  if (last && !cell.runs.result.peek()) cell.runs.result.value = { code: last.code, outputs: last.outputs };
+  if (last && !cell.runs.result.peek()) cell.runs.showResult({ code: last.code, outputs: last.outputs });
 }
 
 /** A command can solve an exercise, or undo that. */

@@ -31,6 +31,8 @@ interface CellOptions {
 }
 
 export class Cell {
+  readonly #status = signal<Status | undefined>(undefined);
+
   readonly source: CellSource;
   readonly store: PageStore;
   /** The step that the program belongs to, or 0. */
@@ -47,7 +49,7 @@ export class Cell {
   /** The draft's text, which has all of the card's files (card-text.ts), and its origin. */
   readonly text: ReadonlySignal<string>;
   readonly origin: ReadonlySignal<Origin>;
-  readonly status = signal<Status | undefined>(undefined);
+  readonly status: ReadonlySignal<Status | undefined> = this.#status;
   /** The values in the open file that are controls in the step's picture. */
   readonly settings: ReadonlySignal<readonly Span[]> = computed(
     () => this.extensions.get('controls')?.spansIn(this.text.value, this.tabs.open.value) ?? [],
@@ -141,7 +143,23 @@ export class Cell {
   }
 
   say(words: string, tone: Status['tone']): void {
-    this.status.value = { words, tone };
+    this.showStatus({ words, tone });
+  }
+
+  showStatus(status: Status | undefined): void {
+    this.#status.value = status;
+  }
+
+  /** Lets `show` give the draft someone else's text, or take that text away. Nothing about the old text stays on the card. */
+  swapText(show: () => void): void {
+    this.runs.clear();
+    this.store.end();
+    this.notices.closeAll();
+    show();
+    this.showStatus(undefined);
+    // With the same editor, Undo would bring the other text back.
+    this.editors.close();
+    this.playback.listCalls([]);
   }
 
   /** Loads a part of the site. If that fails, the card says so, and the result is undefined. */

@@ -9,7 +9,7 @@ import { fileNameOf } from './source.ts';
 
 export async function showDropped(cell: Cell, text: string, tab: string): Promise<void> {
   cell.notices.show('drop', undefined);
-  cell.tabs.picked.value = fileNameOf(tab);
+  cell.tabs.pick(fileNameOf(tab));
   // The file doesn't get a network, because the reader may not have seen it.
   const origin = cell.extensions.get('dropsWaitForRun') ? FROM_OUTSIDE : afterRun(FROM_OUTSIDE);
   await cell.write(text, 'restored', origin);

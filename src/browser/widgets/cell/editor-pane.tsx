@@ -2,7 +2,7 @@
  * Puts an editor into a card, and keeps it in step with the cell's text and errors. While another tab is open, the
  * editor is only taken out of the page, so it keeps its undo history and its cursor.
  */
-import { effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { codeIn, type Files, isYaml } from '../../../runtime/card-text.ts';
@@ -24,10 +24,11 @@ export interface EditedCell {
   readonly text: ReadonlySignal<string>;
   readonly tabs: Tabs;
   readonly editors: {
-    readonly pane: Signal<Pane | undefined>;
-    readonly current: Signal<Editor | undefined>;
-    readonly typeProblem: Signal<FileProblem | undefined>;
+    readonly current: ReadonlySignal<Editor | undefined>;
     opening: Opening | undefined;
+    attach(editor: Editor): void;
+    detach(): void;
+    showTypeProblem(problem: FileProblem | undefined): void;
   };
   readonly settings: ReadonlySignal<readonly Span[]>;
   readonly errors: readonly Problem[];
@@ -70,7 +71,7 @@ export function createPane(cell: EditedCell, createEditor: CreateEditor): Pane {
 /** For an editor that couldn't start. The printed code is back before the browser paints, and takes the next key. */
 async function keepPrintedCode(cell: EditedCell, holder: Element | null, error: unknown): Promise<void> {
   const before = cell.editors.opening?.field;
-  cell.editors.pane.value = cell.editors.current.value = cell.editors.opening = undefined;
+  cell.editors.detach();
   await cell.load('the editor', () => Promise.reject(error));
   holder?.querySelector('.veil')?.setAttribute('open', '');
   const field = holder?.querySelector('textarea');
@@ -131,7 +132,7 @@ class FileEditor {
   show(parent: HTMLElement): void {
     const [cell, { editor }] = [this.#cell, this];
     if (!this.#isNew) parent.append(this.#element);
-    cell.editors.current.value = editor;
+    cell.editors.attach(editor);
     this.#stops.push(
       cell.tabs.openText.subscribe((text) => {
         if (cell.tabs.file !== this.file || editor.value === text) return;
@@ -146,7 +147,7 @@ class FileEditor {
     this.#whileOpen(cell.settings, editor.highlight);
     this.#stops.push(
       effect(() => void (cell.tabs.file === this.file && editor.mark(cell.errors))),
-      this.#typeProblem.subscribe((problem) => (cell.editors.typeProblem.value = problem)),
+      this.#typeProblem.subscribe((problem) => cell.editors.showTypeProblem(problem)),
     );
     const scroller = this.#element.querySelector('.cm-scroller');
     if (scroller) scroller.scrollTop = cell.tabs.scrollTops.get(this.file) ?? 0;
@@ -156,7 +157,7 @@ class FileEditor {
 
   readonly hide = (): void => {
     for (const stop of this.#stops.splice(0)) stop();
-    this.#cell.editors.typeProblem.value = undefined;
+    this.#cell.editors.showTypeProblem(undefined);
     this.#element.remove();
   };
 

@@ -1,5 +1,5 @@
 /** Loads a card's editors when they're first needed. Each file gets its own, because YAML and TypeScript may need different ones. */
-import { type Signal, signal } from '@preact/signals';
+import { type ReadonlySignal, signal } from '@preact/signals';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Editor, FileProblem } from '../editor/editor.ts';
 import type { EditedCell, Opening, Pane } from './editor-pane.tsx';
@@ -11,7 +11,8 @@ import { fileNameOf } from './source.ts';
 interface Host extends EditedCell {
   readonly store: PageStore;
   readonly runs: Runs;
-  readonly status: Signal<Status | undefined>;
+  readonly status: ReadonlySignal<Status | undefined>;
+  showStatus(status: Status | undefined): void;
   keep(): Promise<unknown>;
 }
 
@@ -19,10 +20,14 @@ interface Host extends EditedCell {
 const drawn = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 export class Editors {
-  /** The open file's editor, once it has loaded. The card draws the pane, which sets `current`. */
-  readonly pane = signal<Pane | undefined>(undefined);
-  readonly current = signal<Editor | undefined>(undefined);
-  readonly typeProblem = signal<FileProblem | undefined>(undefined);
+  readonly #pane = signal<Pane | undefined>(undefined);
+  readonly #current = signal<Editor | undefined>(undefined);
+  readonly #typeProblem = signal<FileProblem | undefined>(undefined);
+
+  /** The open file's editor, once it has loaded. The card draws the pane, which calls `attach`. */
+  readonly pane: ReadonlySignal<Pane | undefined> = this.#pane;
+  readonly current: ReadonlySignal<Editor | undefined> = this.#current;
+  readonly typeProblem: ReadonlySignal<FileProblem | undefined> = this.#typeProblem;
   opening: Opening | undefined;
   /** Resolves when the mouse button is up. Until then, the printed code stays. */
   released: Promise<void> | undefined;
@@ -32,17 +37,17 @@ export class Editors {
   constructor(cell: Host) {
     this.#cell = cell;
     cell.tabs.open.subscribe((tab) => {
-      this.opening = this.current.value = undefined;
-      this.pane.value = this.#panes.get(tab);
+      this.opening = this.#current.value = undefined;
+      this.#pane.value = this.#panes.get(tab);
     });
   }
 
   /** Opens the editor, at a line if there is one. Undefined if it couldn't be loaded. */
   async open(line?: number, column = 1, file = this.#cell.tabs.file): Promise<Editor | undefined> {
     const { tabs } = this.#cell;
-    tabs.picked.value = fileNameOf(file);
+    tabs.pick(fileNameOf(file));
     const [first, last] = tabs.inView.peek();
-    if (line !== undefined && (line < first || line > last)) tabs.isUnfolded.value = true;
+    if (line !== undefined && (line < first || line > last)) tabs.unfold();
     if (!this.current.peek()) await (this.pane.peek() ? drawn() : this.load());
     const editor = this.current.peek();
     editor?.focus();
@@ -67,7 +72,7 @@ export class Editors {
   /** Loads the editor that the reader has chosen, and waits until the card has drawn it. */
   async load(): Promise<void> {
     const cell = this.#cell;
-    cell.status.value = { words: 'Loading the editor…', tone: 'running' };
+    cell.showStatus({ words: 'Loading the editor…', tone: 'running' });
     const keeping = cell.keep();
     const tab = cell.tabs.open.peek();
     // Without a network both fail. The editor fails last, so the card names what the reader asked for.
@@ -77,15 +82,28 @@ export class Editors {
     await this.released;
     if (tab === cell.tabs.open.peek()) {
       this.#panes.get(tab)?.dispose();
-      this.#panes.set(tab, (this.pane.value = createPane()));
+      this.#panes.set(tab, (this.#pane.value = createPane()));
     }
-    if (cell.status.peek()?.tone === 'running' && !cell.runs.running.peek()) cell.status.value = undefined;
+    if (cell.status.peek()?.tone === 'running' && !cell.runs.running.peek()) cell.showStatus(undefined);
     await drawn();
+  }
+
+  attach(editor: Editor): void {
+    this.#current.value = editor;
+  }
+
+  showTypeProblem(problem: FileProblem | undefined): void {
+    this.#typeProblem.value = problem;
+  }
+
+  /** Goes back to the printed code. */
+  detach(): void {
+    this.#pane.value = this.#current.value = this.opening = undefined;
   }
 
   /** Forgets the editors, along with what they could undo. */
   close(): void {
-    this.pane.value = this.current.value = undefined;
+    this.detach();
     for (const pane of this.#panes.values()) pane.dispose();
     this.#panes.clear();
   }

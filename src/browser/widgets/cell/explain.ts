@@ -78,11 +78,10 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
   const hasError = outputs.some(({ kind }) => kind === 'error');
   if (hasCluster || !hasError) {
-    cell.playback.calls.value = callsOf(run);
-    cell.playback.callsOf.value = code;
-    cell.playback.calledRun.value = { id, code, isCutShort: run.status === 'stopped' || !!longerMsOf(run) };
+    cell.playback.listCalls(callsOf(run), code);
+    cell.playback.offerCallsOf({ id, code, isCutShort: run.status === 'stopped' || !!longerMsOf(run) });
   }
-  cell.runs.result.value = {
+  cell.runs.showResult({
     code,
     outputs: run.trigger === 'typing' && hasError ? firstErrorAndLogs(outputs) : outputs,
     run: id,
@@ -97,7 +96,7 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
       (hasError || hasBrokenYaml(run.events)) && !hasCluster && !cell.source.driver
         ? stillShownWords(shown)
         : swappedWords(swapped),
-  };
+  });
   const isOwnEdit =
     run.trigger !== 'control' && code !== cell.source.original && !isForeign(cell.origin.peek());
   const isWorthSaving = isOwnEdit && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
@@ -132,7 +131,7 @@ function swappedWords(names: readonly string[]): string | undefined {
 /** Changes the card's result, unless another run has replaced it. */
 function revise(cell: Cell, run: number | undefined, change: (result: Result) => Partial<Result>): void {
   const result = cell.runs.result.peek();
-  if (result && result.run === run) cell.runs.result.value = { ...result, ...change(result) };
+  if (result && result.run === run) cell.runs.showResult({ ...result, ...change(result) });
 }
 
 /** If kubectl refused one of the card's YAML files, this finds the line. */
@@ -169,7 +168,7 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
 export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   const { check: file } = cell.source;
   if (!file || run.status === 'stopped' || run.outputs.some(({ kind }) => kind === 'error')) {
-    cell.runs.checks.value = [];
+    cell.runs.showChecks([]);
     return;
   }
   const shownRun = cell.runs.result.peek()?.run;
@@ -181,11 +180,11 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   const results = check(await allEvents(cell, run), run.outputs);
   if (cell.runs.result.peek()?.run !== shownRun) return;
   const isSolved = results.every(({ passed }) => passed);
-  cell.runs.checks.value = results;
+  cell.runs.showChecks(results);
   cell.say(isSolved ? 'Solved' : 'Not solved yet', isSolved ? 'solved' : 'failed');
   revise(cell, shownRun, () => ({ sentence: exerciseSentence(results) }));
   if (!isSolved || isForeign(cell.origin.peek())) return;
-  cell.runs.isSolved.value = true;
+  cell.runs.markSolved();
   await saveSolved(cell, run.cell?.code ?? '');
 }
 

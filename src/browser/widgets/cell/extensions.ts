@@ -52,8 +52,10 @@ export interface Extension {
 export class Extensions {
   readonly #merged = signal<Extension>({});
 
-  /** If two extensions have the same field, the later one wins. */
+  /** Throws if an earlier extension has one of the same hooks, because a card only uses one of each. */
   add(extension: Extension): void {
+    const taken = Object.keys(extension).find((hook) => hook in this.#merged.peek());
+    if (taken) throw new Error(`This card already has an extension with ${taken}. Change that one instead.`);
     this.#merged.value = { ...this.#merged.peek(), ...extension };
   }
 

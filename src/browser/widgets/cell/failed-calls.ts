@@ -20,12 +20,12 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
     .slice(0, at + 1)
     .filter(({ method, object }) => method === failed.method && object === failed.object);
   const isInTrace = failed.method === 'review' && cell.store.run.peek()?.id === run.id;
-  cell.playback.calledRun.value = {
+  cell.playback.offerCallsOf({
     id: run.id,
     code: run.cell?.code ?? '',
     failedDay: day,
     calls: isInTrace ? undefined : round.slice(-CALLS_BEFORE - 1).map(listed),
-  };
+  });
   if (run.trigger === 'button' && run.cell?.original)
     (await cell.load('the call', () => import('./call/open-call.tsx')))?.openCall(cell);
 }

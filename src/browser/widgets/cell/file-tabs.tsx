@@ -18,11 +18,11 @@ export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
   const move = ({ key, currentTarget }: KeyboardEvent): void => {
     if (!moves[key]) return;
     const index = (names.indexOf(open) + moves[key] + names.length) % names.length;
-    cell.tabs.picked.value = names[index];
+    cell.tabs.pick(names[index]);
     (currentTarget as HTMLElement).querySelectorAll('button')[index]?.focus();
   };
   const pick = (name: string, event: MouseEvent): void => {
-    cell.tabs.picked.value = name;
+    cell.tabs.pick(name);
     // After a click, Ctrl+Z is for that file. A tap mustn't open the keyboard.
     if (event.detail > 0 && cell.editors.pane.peek() && !matchMedia('(pointer: coarse)').matches)
       void cell.editors.open();

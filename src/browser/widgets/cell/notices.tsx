@@ -1,5 +1,5 @@
 /** Messages at the top of a program's card, such as where its text came from. Each stays until it's closed. */
-import { effect, signal } from '@preact/signals';
+import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 
 /** The words next to Run. */
@@ -24,12 +24,18 @@ export interface Notice {
 }
 
 export class Notices {
-  readonly byName = signal<Readonly<Record<string, Notice | undefined>>>({});
+  readonly #byName = signal<Readonly<Record<string, Notice | undefined>>>({});
+
+  readonly byName: ReadonlySignal<Readonly<Record<string, Notice | undefined>>> = this.#byName;
 
   /** Replaces the notice of this name. Undefined closes it. */
   show(name: string, notice: Notice | undefined): void {
     const before = this.byName.peek();
-    if (notice || before[name]) this.byName.value = { ...before, [name]: notice };
+    if (notice || before[name]) this.#byName.value = { ...before, [name]: notice };
+  }
+
+  closeAll(): void {
+    this.#byName.value = {};
   }
 
   /** Closes the notice that has this name now, as soon as it's no longer true. */

@@ -19,16 +19,14 @@ const nodeRuntime = () => import('./node/node-runtime.tsx');
 /** Resolves when the card shows the result. */
 export async function runCell(cell: Cell, options: RunOptions = {}): Promise<void> {
   if (cell.origin.peek().waitsForRun) return;
-  cell.runs.lastRun?.abort();
-  const running = (cell.runs.lastRun = cell.runs.running.value = new AbortController());
+  const running = cell.runs.begin();
   cell.say('Running…', 'running');
-  cell.runs.progress.value = '';
   const explaining = cell.load('the output', explanations);
   const run = await start(cell, options, running.signal);
   const explain = await explaining;
   if (run) await explain?.prepareResult(cell, run);
   if (cell.runs.running.peek() !== running) return;
-  cell.runs.didNotStart.value = !run;
+  cell.runs.noteStart(run !== undefined);
   const refusal = options.from && run?.outputs.find(({ kind }) => kind === 'error');
   if (refusal && refusal.kind === 'error' && refusal.error.name === 'ForkRefused') {
     await runCell(cell);
@@ -37,13 +35,12 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
   if (run && explain) {
     const wasAskedFor = run.trigger === 'button';
     batch(() => {
-      cell.status.value = explain.statusOf(
-        run,
-        running.signal.aborted || cell.store.latest.peek()?.id === run.id,
+      cell.showStatus(
+        explain.statusOf(run, running.signal.aborted || cell.store.latest.peek()?.id === run.id),
       );
       // The next move of a control has stopped this run, so its result would only flicker.
       if (run.trigger === 'control' && run.status === 'stopped' && !running.signal.aborted) return;
-      cell.runs.ranIn.value = run.ranIn;
+      cell.runs.noteRuntime(run.ranIn);
       explain.showResult(cell, run, wasAskedFor);
     });
     void explain.explainAdmission(cell, run).catch(console.warn);
@@ -53,7 +50,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
     if (wasAskedFor) void explain.compareWithBook(cell, run);
     else if (run.trigger === 'typing') void explain.compareAtRest(cell, run).catch(console.warn);
   }
-  if (cell.runs.running.peek() === running) cell.runs.running.value = undefined;
+  cell.runs.end(running);
   // The reader may be offline by the time they run the next program.
   void idle().then(() => Promise.allSettled([cell.store.runtimes.warmEngine(), explain?.warmComparison()]));
 }
@@ -105,7 +102,7 @@ const LONG_RUN_MS = 1_500;
 function showProgress(cell: Cell): (now: number) => void {
   const startedAt = performance.now();
   return (now) => {
-    if (performance.now() - startedAt > LONG_RUN_MS) cell.runs.progress.value = `${timeWords(now)} simulated`;
+    if (performance.now() - startedAt > LONG_RUN_MS) cell.runs.showProgress(`${timeWords(now)} simulated`);
   };
 }
 

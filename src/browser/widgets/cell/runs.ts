@@ -1,5 +1,5 @@
 /** Decides when a card's program runs, and holds the run that's under way and the last result. */
-import { signal } from '@preact/signals';
+import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { CellRuntime, Output } from '../../../runtime/protocol.ts';
@@ -49,29 +49,39 @@ const QUICK_PAUSE_MS = 80;
 const QUICK_RUN_MS = 100;
 
 export class Runs {
+  readonly #seed = signal<number | undefined>(undefined);
+  readonly #running = signal<AbortController | undefined>(undefined);
+  readonly #progress = signal('');
+  readonly #result = signal<Result | undefined>(undefined);
+  readonly #ranIn = signal<CellRuntime['kind'] | undefined>(undefined);
+  readonly #didNotStart = signal(false);
+  readonly #checks = signal<readonly CheckResult[]>([]);
+  readonly #isSolved = signal(false);
+  readonly #panel = signal<ComponentChildren>(undefined);
+
   /** Undefined is the book's seed. */
-  readonly seed = signal<number | undefined>(undefined);
+  readonly seed: ReadonlySignal<number | undefined> = this.#seed;
   /** Stops the run that's under way. */
-  readonly running = signal<AbortController | undefined>(undefined);
+  readonly running: ReadonlySignal<AbortController | undefined> = this.#running;
   /** How far a long run has got. */
-  readonly progress = signal('');
-  readonly result = signal<Result | undefined>(undefined);
+  readonly progress: ReadonlySignal<string> = this.#progress;
+  readonly result: ReadonlySignal<Result | undefined> = this.#result;
   /** Where the result came from. */
-  readonly ranIn = signal<CellRuntime['kind'] | undefined>(undefined);
+  readonly ranIn: ReadonlySignal<CellRuntime['kind'] | undefined> = this.#ranIn;
   /** The last run couldn't start, so the result is from an earlier one. */
-  readonly didNotStart = signal(false);
+  readonly didNotStart: ReadonlySignal<boolean> = this.#didNotStart;
   /** An exercise's checks of the last run. */
-  readonly checks = signal<readonly CheckResult[]>([]);
-  readonly isSolved = signal(false);
+  readonly checks: ReadonlySignal<readonly CheckResult[]> = this.#checks;
+  readonly isSolved: ReadonlySignal<boolean> = this.#isSolved;
   /** What a run has opened below the buttons, such as a shell. */
-  readonly panel = signal<ComponentChildren>(undefined);
-  /** Aborts the last run's listeners when the next run starts. */
-  lastRun: AbortController | undefined;
+  readonly panel: ReadonlySignal<ComponentChildren> = this.#panel;
   /** The longer time limit that the reader has asked for. It also applies to their next edits. */
   grantedMs: number | undefined;
   readonly #draft: Draft;
   readonly #extensions: Extensions;
   readonly #run: (options: RunOptions) => Promise<void>;
+  /** Aborts the last run's listeners when the next run starts. */
+  #lastRun: AbortController | undefined;
   #underWay: Promise<void> | undefined;
   #rerun: Promise<unknown> | undefined;
   #turn = 0;
@@ -82,6 +92,11 @@ export class Runs {
     this.#draft = draft;
     this.#extensions = extensions;
     this.#run = run;
+  }
+
+  /** Whether any run has begun on this visit. */
+  get hasBegun(): boolean {
+    return this.#lastRun !== undefined;
   }
 
   async start(options: RunOptions): Promise<void> {
@@ -127,5 +142,58 @@ export class Runs {
   async settled(): Promise<void> {
     await this.#rerun;
     await this.#underWay;
+  }
+
+  useSeed(seed: number | undefined): void {
+    this.#seed.value = seed;
+  }
+
+  /** Stops the last run, and returns what stops the new one. */
+  begin(): AbortController {
+    this.#lastRun?.abort();
+    this.#progress.value = '';
+    return (this.#lastRun = this.#running.value = new AbortController());
+  }
+
+  showProgress(words: string): void {
+    this.#progress.value = words;
+  }
+
+  noteStart(hasStarted: boolean): void {
+    this.#didNotStart.value = !hasStarted;
+  }
+
+  noteRuntime(kind: CellRuntime['kind'] | undefined): void {
+    this.#ranIn.value = kind;
+  }
+
+  /** Does nothing if a later run has begun. */
+  end(running: AbortController): void {
+    if (this.#running.peek() === running) this.#running.value = undefined;
+  }
+
+  showResult(result: Result): void {
+    this.#result.value = result;
+  }
+
+  showChecks(checks: readonly CheckResult[]): void {
+    this.#checks.value = checks;
+  }
+
+  markSolved(): void {
+    this.#isSolved.value = true;
+  }
+
+  /** Undefined closes the panel. */
+  showPanel(panel: ComponentChildren): void {
+    this.#panel.value = panel;
+  }
+
+  /** Stops the run that's under way or planned, and forgets the last result. */
+  clear(): void {
+    this.cancelRerun();
+    this.#lastRun?.abort();
+    this.#running.value = this.#result.value = undefined;
+    this.#checks.value = [];
   }
 }

@@ -6,9 +6,12 @@ import type { LineRange } from '../editor/editor.ts';
 import { type CellSource, firstFileOf, linesInView } from './source.ts';
 
 export class Tabs {
+  readonly #picked = signal<string | undefined>(undefined);
+  readonly #isUnfolded = signal(false);
+
   /** The name of the tab that was picked last. */
-  readonly picked = signal<string | undefined>(undefined);
-  readonly isUnfolded = signal(false);
+  readonly picked: ReadonlySignal<string | undefined> = this.#picked;
+  readonly isUnfolded: ReadonlySignal<boolean> = this.#isUnfolded;
   /** How far each file is scrolled. */
   readonly scrollTops = new Map<string, number>();
   readonly #source: CellSource;
@@ -32,9 +35,9 @@ export class Tabs {
   constructor(source: CellSource, text: ReadonlySignal<string>) {
     this.#source = source;
     this.#text = text;
-    this.picked.value = source.tab;
+    this.#picked.value = source.tab;
     computed(() => this.#skipsRule(text.value)).subscribe((skips) => {
-      if (skips) this.picked.value = undefined;
+      if (skips) this.#picked.value = undefined;
     });
   }
 
@@ -53,16 +56,26 @@ export class Tabs {
     return !Object.keys(splitFiles(this.#text.value).others).every(isYaml);
   }
 
+  /** Opens a file. Undefined is the first one. */
+  pick(name: string | undefined): void {
+    this.#picked.value = name;
+  }
+
+  /** Shows or hides the lines of the first file that the card collapses. */
+  unfold(isUnfolded = true): void {
+    this.#isUnfolded.value = isUnfolded;
+  }
+
   /** Opens a file in which two texts differ, unless they differ in the open file. */
   pickChanged(before: string, after: string): void {
     const tabs = [this.open.peek(), ...Object.keys(splitFiles(after).others), undefined];
     const changed = tabs.filter((tab) => fileIn(after, tab) !== fileIn(before, tab));
-    if (changed.length > 0) this.picked.value = changed[0];
+    if (changed.length > 0) this.#picked.value = changed[0];
   }
 
   /** Opens the rule's file if the next text uses that file, and the current text doesn't. */
   pickReturningRule(next: string): void {
-    if (this.#skipsRule(this.#text.peek()) && !this.#skipsRule(next)) this.picked.value = this.#source.tab;
+    if (this.#skipsRule(this.#text.peek()) && !this.#skipsRule(next)) this.#picked.value = this.#source.tab;
   }
 
   /** A program that does without the rule's file, as older work does, opens in that file's place. */

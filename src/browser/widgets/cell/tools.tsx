@@ -66,8 +66,9 @@ export function Tools({ cell }: Props): VNode {
             placeholder="1"
             value={cell.runs.seed.value ?? ''}
             onChange={({ currentTarget: input }) => {
-              cell.runs.seed.value =
-                input.value !== '' && input.checkValidity() ? input.valueAsNumber : undefined;
+              cell.runs.useSeed(
+                input.value !== '' && input.checkValidity() ? input.valueAsNumber : undefined,
+              );
             }}
           />
         </label>

@@ -11,8 +11,7 @@ import type { StepRuns } from './step-runs.ts';
 export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): void {
   const { card } = runs;
   const { closeUp, scene } = card;
-  if (!own.runs.result.peek()?.run)
-    [own.playback.calls.value, own.playback.callsOf.value] = [scene.peek().calls ?? [], card.original];
+  if (!own.runs.result.peek()?.run) own.playback.listCalls(scene.peek().calls ?? [], card.original);
 
   computed(() => own.runs.result.value?.run).subscribe(
     (run) => run && run === own.store.run.peek()?.id && runs.state.peek() === card && playback.finish(),
@@ -22,7 +21,7 @@ export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): v
   effect(() => {
     const [run, shown] = [own.runs.result.value?.run, own.store.run.value?.id];
     if (closeUp.calls && run && run === shown && own.store.side.value === 'yours')
-      own.playback.calls.value = scene.value.calls ?? [];
+      own.playback.listCalls(scene.value.calls ?? []);
   });
 
   // The answer stays with its run while the picture shows another one, or the reader's commands.
@@ -33,27 +32,24 @@ export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): v
   effect(() => {
     const run = edited.value === undefined ? undefined : own.store.run.peek();
     if (!run || card.label.value || own.store.side.value === 'without') return;
-    own.playback.answer.value = { run: run.id, ...answerOf(closeUp, card.bookScene, scene.value, run) };
+    own.playback.showAnswer({ run: run.id, ...answerOf(closeUp, card.bookScene, scene.value, run) });
   });
 
   // The text next to the picture has moved on, so an opened call gives the picture's place back.
   runs.state.subscribe((state) => {
-    if (state !== card && document.querySelector('.close-up-place > .call-place'))
-      own.playback.showsCall.value = false;
+    if (state !== card && document.querySelector('.close-up-place > .call-place')) own.playback.closeCall();
   });
 
-  scene.subscribe(({ subject }) => (own.playback.drawnPod.value = subject && nameOf(subject)));
+  scene.subscribe(({ subject }) => own.playback.showDrawn(subject && nameOf(subject)));
   const stops = computed(() => stopsOf(closeUp, playback.scene.value));
   const playing = computed(() => callAt(stops.value, playback.scene.value, playback.clock.time.value)?.id);
-  effect(() => void (own.playback.playingCall.value = runs.state.value === card ? playing.value : undefined));
+  effect(() => own.playback.playCall(runs.state.value === card ? playing.value : undefined));
   effect(() => {
     if (runs.state.value !== card) return;
     const last = stops.value.findLast(({ isMissed }) => !isMissed)?.caption;
     // A space keeps the line's place while the picture plays.
-    own.playback.ending.value = card.label.value
-      ? undefined
-      : playback.hasEnded.value
-        ? withMarkedNames(last)
-        : '\u00a0';
+    own.playback.showEnding(
+      card.label.value ? undefined : playback.hasEnded.value ? withMarkedNames(last) : '\u00a0',
+    );
   });
 }

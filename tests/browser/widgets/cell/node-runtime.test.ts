@@ -21,11 +21,10 @@ beforeEach(async () => {
   const { PageStore } = await import('../../../../src/browser/state/run/page-store.ts');
   const { Runtimes } = await import('../../../../src/browser/state/run/runtimes.ts');
   runs = 0;
-  wanted = new AbortController();
   start = async (imported) => {
     const store = new PageStore(new Runtimes(async () => '{ "engine": [] }', 'automatic'));
     cell = new Cell({ key: 'cell.ts', original: `import '${imported}';` }, store, async () => {});
-    cell.runs.running.value = wanted;
+    wanted = cell.runs.begin();
     return (await prepareNode(cell, wanted.signal, () => runs++))?.runtime !== undefined;
   };
 });

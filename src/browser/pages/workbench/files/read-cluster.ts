@@ -55,7 +55,7 @@ export async function readCluster(cell: Cell, file: Blob): Promise<void> {
     await cell.keep();
     const text = withFile(cell.text.peek(), CLUSTER_FILE, yaml);
     // The function is what the reader edits next, and thousands of lines would take a while to show.
-    cell.tabs.picked.value = cell.source.tab;
+    cell.tabs.pick(cell.source.tab);
     await cell.write(text, 'solution');
     cell.notices.show('cluster', {
       tone: 'plain',

@@ -1,6 +1,6 @@
 /**
  * Opens a call of the reader's plugin or hook. In a wide window, it takes the picture's place. Otherwise, it goes below
- * the code. It stays until `playback.showsCall` is false.
+ * the code. It stays until `playback.closeCall` is called.
  */
 import { batch, effect } from '@preact/signals';
 import { mount } from '../../../base/dom/mount.ts';
@@ -28,10 +28,10 @@ export function openCall(cell: Cell, wanted?: Wanted, opener?: HTMLElement): voi
 }
 
 function show(cell: Cell, card: Element, opened: OpenedCall): void {
-  const { showsCall, openedCall } = cell.playback;
+  const { playback } = cell;
   const close = (): void => {
     const opener = opened.opener.peek();
-    showsCall.value = false;
+    playback.closeCall();
     (opener?.isConnected ? opener : card.querySelector<HTMLElement>('.run'))?.focus();
   };
   let unmount: (() => void) | undefined;
@@ -48,12 +48,11 @@ function show(cell: Cell, card: Element, opened: OpenedCall): void {
     );
   };
   openedCalls.set(cell, opened);
-  showsCall.value = true;
   const stopFollowing = opened.follow();
-  const stopMarking = effect(() => void (openedCall.value = opened.shown.value?.call));
+  const stopMarking = effect(() => playback.markOpen(opened.shown.value?.call));
   place();
   narrow.addEventListener('change', place);
-  const unsubscribe = showsCall.subscribe((isShown) => {
+  const unsubscribe = playback.showsCall.subscribe((isShown) => {
     if (isShown) return;
     unsubscribe();
     stopFollowing();
@@ -61,7 +60,6 @@ function show(cell: Cell, card: Element, opened: OpenedCall): void {
     unmount?.();
     narrow.removeEventListener('change', place);
     openedCalls.delete(cell);
-    openedCall.value = undefined;
   });
 }
 

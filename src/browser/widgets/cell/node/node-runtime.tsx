@@ -219,8 +219,8 @@ export function offerShell(cell: Cell): void {
     const { runtimes } = cell.store;
     runtimes.shell?.abort();
     const { signal } = (runtimes.shell = new AbortController());
-    signal.addEventListener('abort', () => (cell.runs.panel.value = undefined));
-    cell.runs.panel.value = <module.NodeShell cell={cell} signal={signal} />;
+    signal.addEventListener('abort', () => cell.runs.showPanel(undefined));
+    cell.runs.showPanel(<module.NodeShell cell={cell} signal={signal} />);
   };
   cell.notices.show('node', {
     words: 'You can also use kubectl and curl with this program.',

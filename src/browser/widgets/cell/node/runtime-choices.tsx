@@ -40,7 +40,7 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
     leave();
     if (imported) return;
     if (kind === current) return rememberRuntime(kind);
-    cell.runs.ranIn.value = undefined;
+    cell.runs.noteRuntime(undefined);
     if (kind === 'webcontainer') cell.draft.allowNetwork();
     chooseRuntime(cell.store, kind);
     // Someone else's code waits for Run.
