@@ -67,7 +67,7 @@ export async function stillControls(step: string): Promise<string> {
   return drawn(Controls, { closeUp, program: readCardText(closeUp.program) });
 }
 
-async function closeUpOf(step: string, embed?: EmbedVersion): Promise<CloseUp> {
+export async function closeUpOf(step: string, embed?: EmbedVersion): Promise<CloseUp> {
   const closeUp = await closeUps[`${FOLDER}/${embed === 1 ? 'version-1' : 'steps'}/${step}.tsx`]?.();
   if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/steps/${step}.tsx`);
   return closeUp;

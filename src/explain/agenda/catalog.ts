@@ -39,7 +39,10 @@ export interface CatalogStep {
 }
 
 export interface CatalogWhatIf {
+  /** Such as "What if a plugin prefers node-3?" */
   readonly question: string;
+  /** The paragraph in which the step describes the experiment, and asks for a guess. */
+  readonly setup?: string;
   /** The text of its button. */
   readonly button: string;
 }

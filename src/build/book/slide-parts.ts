@@ -1,0 +1,52 @@
+/** What the slides of a step and of the story go through. It's all read from the book's runs and texts. */
+import { type MdastNode, mdxToMdast } from 'satteri';
+import { plainPod } from '../../browser/pages/story/examples.ts';
+import { stopsOf } from '../../browser/pictures/close-ups/scene.ts';
+import type { CatalogStep, CatalogWhatIf } from '../../explain/agenda/catalog.ts';
+import { attribute, childrenOf, componentNameOf, textOf } from './mdx.ts';
+import { readText } from './read-text.ts';
+import { closeUpOf, stillCloseUp } from './still-close-up.ts';
+import { exampleStory } from './story-examples.ts';
+
+export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 'stops' | 'whatIfs'>> {
+  const [closeUp, { scene }] = await Promise.all([closeUpOf(stepName), stillCloseUp(stepName)]);
+  return {
+    stops: stopsOf(closeUp, scene).flatMap(({ name, isMissed }) => (isMissed ? [] : name)),
+    whatIfs: questionsIn(readText(`content/steps/${stepName}.mdx`)),
+  };
+}
+
+/** The titles of the scenes that the plain Pod goes through. */
+export async function storyScenes(): Promise<string[]> {
+  const written = childrenOf(mdxToMdast(readText('content/story/story.mdx')));
+  const titles = new Map(written.map((node) => [attribute(node, 'id'), attribute(node, 'title')]));
+  return (await exampleStory(plainPod.id)).scenes.map(({ id }) => titles.get(id) ?? id);
+}
+
+const isWhatIf = (node: MdastNode): boolean => componentNameOf(node) === 'WhatIf';
+
+/** The what-ifs of a step's main text. A heading that starts with "What if" is the question of the only what-if below it. */
+export function questionsIn(text: string): CatalogWhatIf[] {
+  const sections: MdastNode[][] = [[]];
+  for (const node of childrenOf(mdxToMdast(text)))
+    if (node.type === 'heading') sections.push([node]);
+    else sections.at(-1)?.push(node);
+  return sections.flatMap((nodes) => {
+    const whatIfs = nodes.filter(isWhatIf);
+    const heading = nodes[0]?.type === 'heading' && whatIfs.length === 1 ? markedText(nodes[0]) : '';
+    return whatIfs.map((node) => {
+      const button = attribute(node, 'button') ?? '';
+      const ofButton = `What if you ${button.charAt(0).toLowerCase()}${button.slice(1)}?`;
+      const question = attribute(node, 'question') ?? (heading.startsWith('What if') ? heading : ofButton);
+      const before = nodes.slice(0, nodes.indexOf(node)).findLast((each) => componentNameOf(each) !== 'Cue');
+      const setup = before?.type === 'paragraph' ? markedText(before) : '';
+      return { question, button, ...(setup.endsWith('?') && { setup }) };
+    });
+  });
+}
+
+/** The words of a node, with its code in backticks. */
+function markedText(node: MdastNode): string {
+  if (node.type === 'inlineCode') return `\`${textOf(node)}\``;
+  return node.type === 'text' ? textOf(node).replaceAll("'", '’') : childrenOf(node).map(markedText).join('');
+}
