@@ -2,35 +2,9 @@
 import { type Document, isPair, isScalar, Scalar, visit } from 'yaml';
 import { ParseError } from '../../engine/api/go-json/json-values.ts';
 import { readYaml } from '../../engine/api/go-yaml/read-yaml.ts';
+import type { Found } from '../yaml-file/file-format.ts';
 import type { Mystery } from './format.ts';
 import { seedsToCover, variantOf } from './variant.ts';
-
-/** A problem at an offset in the text. */
-export type Found = readonly [offset: number, message: string];
-
-const causes: readonly (readonly [RegExp, string])[] = [
-  [/^\{\\rtf/, 'This is an RTF file. Save it as plain text.'],
-  [/^(```|~~~)/m, 'This line is a code fence from Markdown. Delete it, and the one at the other end.'],
-  [
-    /^ *(-|[\w-]+:)?\u00a0/m,
-    'This line has no-break spaces, as text from a web page often does. Use ordinary spaces.',
-  ],
-  [/^ *\t/m, 'This line is indented with a tab. YAML needs spaces.'],
-  [/^[ -]*manifests: *\n/m, '“manifests” should be text. Write “manifests: |”, and indent them below it.'],
-];
-
-/**
- * The usual reasons why a file that looks right is refused.
- * @param offset where the parser gave up. Nothing on a later line can be the reason.
- */
-export function likelyCause(text: string, offset: number): Found | undefined {
-  const read = text.slice(0, `${text}\n`.indexOf('\n', offset + 1) + 1);
-  for (const [pattern, message] of causes) {
-    const match = pattern.exec(read);
-    if (match) return [match.index, message];
-  }
-  return undefined;
-}
 
 /** Names go into text, so they keep their spelling. As numbers, 1.30 would become 1.3, and 0644 would become 644. */
 export function keepSpellingOfNames(document: Document): void {

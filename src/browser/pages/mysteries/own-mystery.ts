@@ -1,8 +1,9 @@
 /** The mystery that an instructor is writing: checks it as they type, and makes its link. Nothing in it runs. */
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { fileText } from '../../../engine/api/encoding/file-text.ts';
-import { type Problem, parseMystery, READ_BYTES_MAX, textProblem } from '../../../explain/mystery/parse.ts';
+import { mysteryFormat, parseMystery } from '../../../explain/mystery/parse.ts';
 import { seedsToCover } from '../../../explain/mystery/variant.ts';
+import type { Problem } from '../../../explain/yaml-file/file-format.ts';
+import { textOfPickedFile } from '../../../explain/yaml-file/file-text.ts';
 import { sendOut } from '../../base/dom/way-out.ts';
 import { counted } from '../../base/words/count-words.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
@@ -47,10 +48,9 @@ export class OwnMystery {
 
   /** Refuses the files that `one-pod mystery` can't read either. */
   async open(file: File): Promise<void> {
-    const bytes = new Uint8Array(await file.slice(0, READ_BYTES_MAX + 1).arrayBuffer());
-    const problem = textProblem(bytes);
-    if (problem) this.status.value = `${file.name} wasn’t opened. ${problem}`;
-    else this.replace(fileText(bytes));
+    const text = await textOfPickedFile(file, mysteryFormat);
+    if (typeof text === 'string') this.replace(text);
+    else this.status.value = `${file.name} wasn’t opened. ${text.error}`;
   }
 
   /** The hash that plays this mystery. Undefined if the reader canceled. Rejects with a LinkError. */

@@ -1,0 +1,151 @@
+/** Reads a YAML file, and says what's wrong with it, line by line. Nothing in the file is run. */
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  LineCounter,
+  parseAllDocuments,
+  visit,
+} from 'yaml';
+import {
+  anyFileOf,
+  type FileFormat,
+  type Found,
+  type Mistake,
+  type Path,
+  type Problem,
+} from './file-format.ts';
+import { textOfFile } from './file-text.ts';
+import { likelyCause } from './likely-cause.ts';
+import { mistakesIn } from './schema-mistakes.ts';
+
+/** How many YAML values a file may have, and how deep they may be nested. */
+const VALUES_MAX = 5_000;
+const DEPTH_MAX = 30;
+const ALIASES_MAX = 50;
+const PROBLEMS_MAX = 20;
+
+export interface Refused {
+  readonly problems: readonly Problem[];
+}
+
+/** A file that fits its schema. */
+export interface ReadFile<Value> {
+  readonly value: Value;
+  readonly text: string;
+  readonly document: Document;
+  /** Gives lines to what the caller finds wrong with the file. */
+  problemsOf(found: readonly (Found | Mistake)[]): Problem[];
+}
+
+/** @param prepare may change the document before the schema checks it */
+export function readYamlFile<Value>(
+  input: Uint8Array | string,
+  format: FileFormat<Value>,
+  prepare?: (document: Document) => void,
+): ReadFile<Value> | Refused {
+  const text = textOfFile(input, format);
+  if (typeof text !== 'string') return { problems: [{ line: 1, column: 1, message: text.error }] };
+  const lineCounter = new LineCounter();
+  const document = documentIn(text, format, lineCounter);
+  if (!('contents' in document)) return { problems: withLines([document], lineCounter) };
+  const problemsOf = (found: readonly (Found | Mistake)[]): Problem[] =>
+    withLines(
+      found.map((each) => ('path' in each ? [offsetOf(document, each.path), each.message] : each)),
+      lineCounter,
+    );
+
+  prepare?.(document);
+  const written: unknown = document.toJS({ maxAliasCount: -1 });
+  const version: unknown = Object(written).format;
+  if (typeof version === 'number' && version > format.version) {
+    const message = `This ${format.name} has format ${version}, and this book reads format ${format.version}. Open it in a newer edition.`;
+    return { problems: problemsOf([{ path: ['format'], message }]) };
+  }
+  const result = format.schema.safeParse(written, { reportInput: true });
+  if (result.success) return { value: result.data, text, document, problemsOf };
+  const mistakes = mistakesIn(format, result.error.issues);
+  const cause = likelyCause(format, text, text.length);
+  // Inside a block of text, tabs and no-break spaces are allowed, so the cause only adds to what was found.
+  const isNew = cause && !mistakes.some(({ message }) => message === cause[1]);
+  return { problems: problemsOf(isNew ? [cause, ...mistakes] : mistakes) };
+}
+
+const withLines = (found: readonly Found[], lineCounter: LineCounter): Problem[] =>
+  [...new Map(found.map((each) => [each.join(), each])).values()]
+    .sort(([a], [b]) => a - b)
+    .slice(0, PROBLEMS_MAX)
+    .map(([offset, message]) => {
+      const { line, col } = lineCounter.linePos(offset);
+      return { line: Math.max(line, 1), column: Math.max(col, 1), message };
+    });
+
+function documentIn(text: string, format: FileFormat, lineCounter: LineCounter): Document | Found {
+  const anyFile = anyFileOf(format);
+  const documents = parseAllDocuments(text, {
+    lineCounter,
+    prettyErrors: false,
+    logLevel: 'error',
+    stringKeys: true,
+  });
+  const [error] = documents.flatMap(({ errors, warnings }) => [...errors, ...warnings]);
+  if (error) {
+    const message = `This isn’t valid YAML: ${error.message}.${adviceOn(error.code, anyFile)}`;
+    return likelyCause(format, text, error.pos[1]) ?? [error.pos[0], message];
+  }
+  const [document, second] = documents.filter(
+    ({ contents }) => contents && !(isScalar(contents) && contents.value === null),
+  );
+  if (!document) return [0, `This file is empty. ${anyFile} starts with “format: ${format.version}”.`];
+  if (second) return [second.range[0], `${anyFile} is one YAML document. ${format.secondDocumentAdvice}`];
+  return excessIn(document, anyFile) ?? document;
+}
+
+function adviceOn(code: string, anyFile: string): string {
+  if (code === 'RESOURCE_EXHAUSTION') return ` ${anyFile} can be ${DEPTH_MAX} levels deep.`;
+  const needsQuotes = ['BLOCK_AS_IMPLICIT_KEY', 'BAD_SCALAR_START', 'TAG_RESOLVE_FAILED'].includes(code);
+  return needsQuotes ? ' If a text has a colon or starts with a symbol, put it in quotes.' : '';
+}
+
+/** An alias can't repeat another alias, so a small file can't stand for a huge one. */
+function excessIn(document: Document, anyFile: string): Found | undefined {
+  let [values, aliases] = [0, 0];
+  let found: Found | undefined;
+  visit(document, {
+    Node(_key, node, ancestors) {
+      let message: string | undefined;
+      if (++values > VALUES_MAX) message = `${anyFile} can have ${VALUES_MAX} values.`;
+      else if (ancestors.filter(isNode).length > DEPTH_MAX)
+        message = `${anyFile} can be ${DEPTH_MAX} levels deep.`;
+      else if (isAlias(node)) {
+        if (++aliases > ALIASES_MAX) message = `${anyFile} can have ${ALIASES_MAX} aliases.`;
+        else if (!node.resolve(document)) message = `There’s no anchor &${node.source} before this line.`;
+        else if (ancestors.some((each) => isNode(each) && each.anchor))
+          message = 'A value with an anchor can’t contain an alias.';
+      }
+      if (message === undefined) return undefined;
+      found = [node.range?.[0] ?? 0, message];
+      return visit.BREAK;
+    },
+  });
+  return found;
+}
+
+/** Where a field starts. For a missing one, it's where its parent starts. */
+function offsetOf(document: Document, path: Path): number {
+  let node: unknown = document.contents;
+  let offset = document.contents?.range?.[0] ?? 0;
+  for (const key of path) {
+    const pair = isMap(node)
+      ? node.items.find((item) => isScalar(item.key) && item.key.value === key)
+      : undefined;
+    node = isSeq(node) ? node.items[Number(key)] : pair?.value;
+    const start = pair?.key ?? node;
+    if (!isNode(start)) break;
+    offset = start.range?.[0] ?? offset;
+  }
+  return offset;
+}
