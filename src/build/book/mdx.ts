@@ -20,6 +20,15 @@ export function htmlOf(node: MdastNode): string {
   return childrenOf(node).map(htmlOf).join('');
 }
 
+/** The words of a node, with backticks around its code. Each item of a list is a paragraph. */
+export function wordsOf(node: MdastNode): string {
+  if (node.type === 'inlineCode') return `\`${textOf(node)}\``;
+  if ('value' in node) return textOf(node);
+  return childrenOf(node)
+    .map(wordsOf)
+    .join(node.type === 'list' ? '\n\n' : '');
+}
+
 /** An attribute of a component: its text, or the source of its expression. */
 export function attribute(node: MdastNode, name: string): string | undefined {
   if (!('attributes' in node) || !Array.isArray(node.attributes)) return undefined;

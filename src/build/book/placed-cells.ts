@@ -1,6 +1,6 @@
 /** The programs that an MDX places, in order, with what it says of them. */
 import { type MdastNode, mdxToMdast } from 'satteri';
-import { attribute, childrenOf, componentNameOf, htmlOf, textOf } from './mdx.ts';
+import { attribute, childrenOf, componentNameOf, htmlOf, textOf, wordsOf } from './mdx.ts';
 import { retiredPrograms } from './retired.ts';
 
 /** A text of a program, and what takes its place. */
@@ -19,6 +19,8 @@ export interface PlacedCell {
   readonly evidence: readonly string[];
   /** The title of the exercise, if it is one. */
   readonly exercise: string | undefined;
+  /** What the text between an exercise's heading and its card asks for. */
+  readonly task?: string;
   /** About how long the exercise takes. */
   readonly minutes?: number | undefined;
   /** The heading above it, or the title of the item under More that it's in. */
@@ -56,11 +58,14 @@ const retired = {
 function readCells(text: string): PlacedCell[] {
   const cells: PlacedCell[] = [];
   let above = '';
+  let paragraphs: string[] = [];
   const look = (node: MdastNode): void => {
     const name = componentNameOf(node);
     const heading =
       node.type === 'heading' ? textOf(node) : name === 'More' ? attribute(node, 'title') : undefined;
     above = heading ?? above;
+    if (heading !== undefined) paragraphs = [];
+    if (node.type === 'paragraph') paragraphs.push(wordsOf(node));
     if (name !== 'Cell' && name !== 'Exercise') return childrenOf(node).forEach(look);
     const file = attribute(node, 'file') ?? '';
     cells.push({
@@ -71,6 +76,7 @@ function readCells(text: string): PlacedCell[] {
       outcome: attribute(node, 'outcome'),
       evidence: JSON.parse(attribute(node, 'evidence') ?? '[]') as string[],
       exercise: name === 'Exercise' ? (titled.exec(above)?.[1] ?? file) : undefined,
+      ...(name === 'Exercise' && { task: paragraphs.join('\n\n') }),
       minutes: Number(attribute(node, 'minutes')) || undefined,
       heading: above,
     });

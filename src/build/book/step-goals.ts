@@ -14,6 +14,8 @@ export interface StepGoal {
   /** The card that it's reached in. */
   readonly program: string;
   readonly text: string;
+  /** A place to start. */
+  readonly idea: string | undefined;
   /** The parts of the card's files that the answer changes. */
   readonly changes: readonly { readonly file: string; readonly code: string }[];
 }
@@ -38,7 +40,7 @@ async function goalsIn(
   const { settings, goals } = closeUp;
   const original = readCardText(program);
   const before = programOfText(original, basename(program)).files;
-  return goals.map(({ text, number }, index) => {
+  return goals.map(({ text, idea, number }, index) => {
     const solution = answers[index] ?? {};
     const solved =
       typeof solution === 'function'
@@ -50,7 +52,7 @@ async function goalsIn(
         file,
         code: isYaml(file) || isRule(file) ? code : changedParagraphs(before[file] ?? '', code),
       }));
-    return { key: goalKey(step, number ?? index + 1), program, text, changes };
+    return { key: goalKey(step, number ?? index + 1), program, text, idea, changes };
   });
 }
 

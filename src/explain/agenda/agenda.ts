@@ -3,6 +3,8 @@ import type { CatalogQuestion, CatalogStep, CatalogTask } from './catalog.ts';
 
 export interface Agenda {
   readonly title: string;
+  /** What an instructor should know before they choose it. */
+  readonly about: string;
   /** Starts with joining, and stops with the end. */
   readonly rows: readonly Row[];
 }

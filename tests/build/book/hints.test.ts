@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { hintsIn } from '../../../src/build/book/hints.ts';
+import { codeInBackquotes, hintsIn } from '../../../src/build/book/hints.ts';
 
 test('hints are numbered lines, with code in backquotes', () => {
-  expect(hintsIn('a/hints.md', '1. Look at `a < b`.\n2. Then <run>.\n')).toEqual([
+  expect(hintsIn('a/hints.md', '1. Look at `a < b`.\n2. Then <run>.\n').map(codeInBackquotes)).toEqual([
     'Look at <code>a &lt; b</code>.',
     'Then &lt;run&gt;.',
   ]);

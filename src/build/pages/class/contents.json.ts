@@ -2,20 +2,13 @@
 import { isStepProgram } from '../../../browser/widgets/cell/source.ts';
 import type { Contents } from '../../../cli/workshop/class/contents.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../../explain/workbenches.ts';
+import { workbenchTaskTitles } from '../../book/catalog-tasks.ts';
 import { courseInClass } from '../../book/course-in-class.ts';
 import { exercisesOf } from '../../book/exercises.ts';
 import { bookMysteries } from '../../book/mysteries.ts';
 import { outline } from '../../book/outline.ts';
 import { cellsOnPage } from '../../book/placed-cells.ts';
 import { goalsOf } from '../../book/step-goals.ts';
-
-/** The agenda has the same names. */
-const workbenchTasks = {
-  mutate: 'Write a webhook',
-  validate: 'Write a policy',
-  filter: 'Write a Filter plugin',
-  score: 'Write a Score plugin',
-};
 
 export async function GET(): Promise<Response> {
   const chapters = await outline();
@@ -60,7 +53,7 @@ export async function GET(): Promise<Response> {
           .filter(({ step }) => step === name)
           .map((workbench) => ({
             cell: workbenchKey(workbench),
-            title: `Step ${number}: ${workbenchTasks[workbench.name]}`,
+            title: `Step ${number}: ${workbenchTaskTitles[workbench.name]}`,
             path: workbenchPath(workbench),
             task: lastGoalOf(workbenchKey(workbench)) ?? '',
           })),

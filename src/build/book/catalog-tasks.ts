@@ -1,0 +1,147 @@
+/** The tasks that an agenda can name. Their texts, hints and answers are the ones on their own pages. */
+import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
+import { challenges } from '../../../content/cells/small/challenges/texts.ts';
+import { type CatalogTask, CONTEST } from '../../explain/agenda/catalog.ts';
+import { challengeKey, LOOP_EXERCISE, YOUR_CLUSTER } from '../../explain/course.ts';
+import { progressKey } from '../../explain/mystery/mystery-progress.ts';
+import { variantOf } from '../../explain/mystery/variant.ts';
+import { type Workbench, workbenchKey, workbenchOf, workbenchPath } from '../../explain/workbenches.ts';
+import { exerciseAnswer } from './exercise-answer.ts';
+import { hintsIn } from './hints.ts';
+import { bookMysteries } from './mysteries.ts';
+import { placedThings } from './placed-things.ts';
+import { readText } from './read-text.ts';
+import { finaleAnswer } from './scheduler-answers.ts';
+import { goalsOf } from './step-goals.ts';
+import { type BookStep, bookSteps } from './steps.ts';
+import { challengeSolution } from './still-cluster.ts';
+
+export const workbenchTaskTitles: Readonly<Record<Workbench['name'], string>> = {
+  mutate: 'Write a webhook',
+  validate: 'Write a policy',
+  filter: 'Write a Filter plugin',
+  score: 'Write a Score plugin',
+};
+
+export async function catalogTasks(): Promise<CatalogTask[]> {
+  const goals = await Promise.all(bookSteps().map(goalTasks));
+  return [...goals.flat(), contestTask(), ...exerciseTasks(), ...clusterTasks(), ...mysteryTasks()];
+}
+
+const hintsOf = (file: string): string[] => (existsSync(file) ? hintsIn(file, readText(file)) : []);
+
+export const contestHints = (): string[] => hintsOf('content/workshop/hints/contest.md');
+
+/** A step's goals, and then its workbench's. The workbench's first goal has the workbench's name as its ID. */
+async function goalTasks(step: BookStep): Promise<CatalogTask[]> {
+  const goals = await goalsOf(step.name);
+  return goals.map((goal): CatalogTask => {
+    const inCard = goals.filter(({ program }) => program === goal.program);
+    const index = inCard.indexOf(goal);
+    const next = inCard[index + 1]?.text ?? furtherTask(step);
+    const task = {
+      id: goal.key,
+      key: goal.key,
+      title: `Step ${step.number}, goal ${index + 1}`,
+      text: goal.text,
+      path: `${step.path}#try-it`,
+      cell: goal.program,
+      hints: goal.idea ? [goal.idea] : [],
+      answer: goal.changes,
+      ...(next && { next }),
+    };
+    const workbench = workbenchOf(goal.program);
+    if (!workbench || goal.program !== workbenchKey(workbench)) return task;
+    const onWorkbench = {
+      ...task,
+      title: workbenchTaskTitles[workbench.name],
+      path: workbenchPath(workbench),
+    };
+    if (index > 0) return onWorkbench;
+    const hints = [...task.hints, ...hintsOf(`content/workshop/hints/${workbench.name}.md`)];
+    return { ...onWorkbench, id: `workbench/${workbench.name}`, hints };
+  });
+}
+
+/** After a card's last goal comes its step's exercise. */
+function furtherTask(step: BookStep): string | undefined {
+  const exercise = [...placedThings().cells.values()].find(
+    (cell) => cell.path === step.path && cell.exercise,
+  );
+  return exercise && `Solve the exercise “${exercise.exercise}” in step ${step.number}.`;
+}
+
+const contestTask = (): CatalogTask => ({
+  id: CONTEST,
+  title: workbenchTaskTitles.score,
+  text: 'Write the Score plugin with the lowest bill on three clusters.',
+  path: 'workbench/score/#contest',
+  cell: 'workbench/score.ts',
+  hints: contestHints(),
+  answer: [{ file: 'plugin.ts', code: finaleAnswer }],
+});
+
+function exerciseTasks(): CatalogTask[] {
+  const exercises = [...placedThings().cells.values()].filter(({ exercise }) => exercise !== undefined);
+  return exercises.map(({ file, path, exercise = '', task = '' }, index) => {
+    const id = file.replace(/\.ts$/, '');
+    const { code, language } = exerciseAnswer(file, 'solution');
+    const following = exercises[index + 1];
+    return {
+      id,
+      // A class doesn't count the optional exercise.
+      ...(file !== LOOP_EXERCISE && { key: file }),
+      title: exercise.charAt(0).toUpperCase() + exercise.slice(1),
+      text: task,
+      path: `${path}#${basename(id)}`,
+      cell: file,
+      hints: hintsOf(`content/cells/${id}/hints.md`),
+      answer: [{ file: `${basename(id)}.${language}`, code }],
+      ...(following?.path === path && {
+        next: `Solve the exercise “${following.exercise}” on the same page.`,
+      }),
+    };
+  });
+}
+
+function clusterTasks(): CatalogTask[] {
+  const onPage = { path: YOUR_CLUSTER.path, cell: YOUR_CLUSTER.key };
+  const together: CatalogTask = {
+    ...onPage,
+    id: 'small/cluster',
+    title: 'Run it all together',
+    text: 'Apply `web.yaml`. Then change the scheduler to fill one node first, and refuse the image `busybox` in `admission.ts`.',
+    hints: [],
+    answer: [],
+  };
+  const solvable = challenges.map(({ id, title, symptom, task, hints, solutionFile }, index): CatalogTask => {
+    const following = challenges[index + 1];
+    return {
+      ...onPage,
+      id: `challenges/${id}`,
+      key: challengeKey(id),
+      title,
+      text: `${symptom} ${task}`,
+      hints,
+      answer: [{ file: solutionFile, code: challengeSolution(id) }],
+      ...(following && { next: `Solve the challenge “${following.title}”.` }),
+    };
+  });
+  return [together, ...solvable];
+}
+
+/** Everyone plays the first variant, so that the hints and the answer fit. */
+const mysteryTasks = (): CatalogTask[] =>
+  bookMysteries().map(({ id, mystery }) => {
+    const { title, story, hints, causes } = variantOf(mystery, 1);
+    return {
+      id: `mysteries/${id}`,
+      key: progressKey(id),
+      title,
+      text: story,
+      path: `mysteries/play/#${id}/1`,
+      hints,
+      answer: [{ file: 'commands', code: causes.flatMap(({ fix }) => fix).join('\n') }],
+    };
+  });

@@ -1,0 +1,72 @@
+/** Collects everything that an agenda can name, and reads the book's agendas. */
+import { parse } from 'yaml';
+import { surroundings } from '../../cli/surroundings.ts';
+import type { Agenda } from '../../explain/agenda/agenda.ts';
+import type { BookAgenda, Catalog, CatalogQuestion, CatalogStep } from '../../explain/agenda/catalog.ts';
+import { parseAgenda } from '../../explain/agenda/parse.ts';
+import { catalogTasks } from './catalog-tasks.ts';
+import { chapterQuestions } from './chapter-questions.ts';
+import { chapterSlugs } from './chapters.ts';
+import { runQuestion } from './question-run.ts';
+import { readText } from './read-text.ts';
+import { slidePartsOf, storyScenes } from './slide-parts.ts';
+import { bookSteps } from './steps.ts';
+import { talkingPoints } from './talking-points.ts';
+import { untilFilesChange } from './until-files-change.ts';
+
+/** The names of the files in content/workshop/agendas. The first is the default. */
+export const AGENDA_IDS = ['hands-on', 'your-rules', '90-minutes', 'build-your-own', 'a-day', 'part-two'];
+
+const fileOf = (id: string): string => `content/workshop/agendas/${id}.yaml`;
+
+export const bookCatalog = untilFilesChange(
+  async (): Promise<Catalog> => ({
+    scenes: await storyScenes(),
+    steps: await catalogSteps(),
+    questions: await catalogQuestions(),
+    tasks: await catalogTasks(),
+    agendas: AGENDA_IDS.map(agendaFile),
+    ...(surroundings.site && { publicAddress: surroundings.site }),
+  }),
+);
+
+/** Throws an Error with the file and the line of each mistake. */
+export async function bookAgenda(id: string): Promise<Agenda> {
+  const result = parseAgenda(readText(fileOf(id)), await bookCatalog());
+  if ('agenda' in result) return result.agenda;
+  throw new Error(result.problems.map(({ line, message }) => `${fileOf(id)}:${line}: ${message}`).join('\n'));
+}
+
+function agendaFile(id: string): BookAgenda {
+  const text = readText(fileOf(id));
+  return { id, title: (parse(text) as { title: string }).title, text };
+}
+
+function catalogSteps(): Promise<CatalogStep[]> {
+  const notes = talkingPoints();
+  return Promise.all(
+    bookSteps().map(async ({ name, number, question, path }) => ({
+      id: name,
+      number,
+      title: question,
+      path,
+      ...(await slidePartsOf(name)),
+      notes: notes.get(number) ?? '',
+    })),
+  );
+}
+
+const catalogQuestions = (): Promise<CatalogQuestion[]> =>
+  Promise.all(
+    chapterSlugs().flatMap((slug) => {
+      const { path = '', questions = [] } = chapterQuestions(slug) ?? {};
+      return questions.map(async (question) => ({
+        id: question.id,
+        key: question.key,
+        title: question.title,
+        path,
+        choices: question.choices.map(({ says, because, reread }) => ({ says, because, isRight: !reread })),
+        ...(await runQuestion(question)),
+      }));
+    }),
+  );

@@ -1,0 +1,18 @@
+/** The code of an exercise's answer, for the solutions page and the projector. */
+import { answerFile } from './card-files.ts';
+import { readText } from './read-text.ts';
+import { isSmallPart, smallAnswer } from './small.ts';
+
+/** @param file the exercise, below content/cells */
+export function exerciseAnswer(
+  file: string,
+  which: 'solution' | 'other-solution',
+): { code: string; language: 'ts' | 'yaml' } {
+  const path = answerFile(file, which);
+  const part = `content/cells/${file}`;
+  if (isSmallPart(part) && which !== 'solution') return { code: smallAnswer(part, which), language: 'ts' };
+  return {
+    code: readText(`content/cells/${path}`).trimEnd(),
+    language: path.endsWith('.yaml') ? 'yaml' : 'ts',
+  };
+}

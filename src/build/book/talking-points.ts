@@ -1,0 +1,17 @@
+/** Each step's talking points as plain text, for the presenter's notes. */
+import { mdxToMdast } from 'satteri';
+import { attribute, childrenOf, componentNameOf, wordsOf } from './mdx.ts';
+import { readText } from './read-text.ts';
+
+/** By the step's number. */
+export function talkingPoints(): Map<number, string> {
+  const sections = childrenOf(mdxToMdast(readText('content/workshop/steps.mdx'))).filter(
+    (node) => componentNameOf(node) === 'Points',
+  );
+  return new Map(
+    sections.map((section) => {
+      const paragraphs = childrenOf(section).filter(({ type }) => type === 'paragraph');
+      return [Number(attribute(section, 'step')), paragraphs.map(wordsOf).join('\n\n')];
+    }),
+  );
+}

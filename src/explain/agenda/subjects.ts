@@ -1,0 +1,85 @@
+/** What the IDs in an agenda's rows stand for. */
+import type { Subject } from './agenda.ts';
+import type { Catalog } from './catalog.ts';
+
+/** The fields that take an ID. */
+export const VERBS = ['show', 'ask', 'task'] as const;
+
+export type Verb = (typeof VERBS)[number];
+
+export interface Named {
+  readonly verb: Verb;
+  readonly id: string;
+  readonly subject: Subject;
+  /** What a row gets unless it has its own. */
+  readonly title: string;
+  readonly notes: string;
+}
+
+export const JOIN: Named = {
+  verb: 'show',
+  id: 'join',
+  subject: { kind: 'join' },
+  title: 'Join',
+  notes: 'People work in pairs. A laptop is best for writing code, and a phone is enough for the rest.',
+};
+
+export const END: Named = {
+  verb: 'show',
+  id: 'end',
+  subject: { kind: 'end' },
+  title: 'Take it home',
+  notes:
+    'Give people time to save their work as a file, on the device that has their code. A browser keeps work under the book’s address, and your laptop’s address stops working after the class.',
+};
+
+const FINALE: Named = {
+  verb: 'show',
+  id: 'finale',
+  subject: { kind: 'finale' },
+  title: 'The finale',
+  notes:
+    'Wait until everyone has sent their newest plugin. The finale has other days and other node names than the practice.\n\nAfterward, ask on which cluster the winner gained the most. Project the winning code, and let its authors explain it.',
+};
+
+const STORY_NOTES =
+  'Each Next plays one scene, from Enter to a running nginx. Before each one, ask what has to happen next, and which component does it.';
+const QUESTION_NOTES =
+  'Read the question and the output aloud, and let people vote. Show the votes before the answer. If the room is split, have neighbors convince each other, and vote again.';
+
+export const namedIn = ({ scenes, steps, questions, tasks }: Catalog): Named[] => [
+  JOIN,
+  { verb: 'show', id: 'story', subject: { kind: 'story', scenes }, title: 'The story', notes: STORY_NOTES },
+  ...steps.map(
+    (step): Named => ({
+      verb: 'show',
+      id: step.id,
+      subject: { kind: 'step', step },
+      title: step.title,
+      notes: step.notes,
+    }),
+  ),
+  FINALE,
+  END,
+  ...questions.map(
+    (question): Named => ({
+      verb: 'ask',
+      id: question.id,
+      subject: { kind: 'question', question },
+      title: lastSentenceOf(question.title),
+      notes: QUESTION_NOTES,
+    }),
+  ),
+  ...tasks.map(
+    (task): Named => ({
+      verb: 'task',
+      id: task.id,
+      subject: { kind: 'task', task },
+      title: task.title,
+      notes: '',
+    }),
+  ),
+];
+
+/** A chapter's question first sets the scene, and then asks. */
+const lastSentenceOf = (text: string): string => text.split('. ').at(-1) ?? text;

@@ -1,0 +1,35 @@
+// @module-tag slow
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { AGENDA_IDS, bookAgenda, bookCatalog } from '../../../src/build/book/catalog.ts';
+import { minutesOf } from '../../../src/explain/agenda/agenda.ts';
+import { namedIn } from '../../../src/explain/agenda/subjects.ts';
+
+test('the book’s agendas are valid, and have their totals', async () => {
+  const totals = await Promise.all(AGENDA_IDS.map(async (id) => [id, minutesOf(await bookAgenda(id))]));
+  expect(Object.fromEntries(totals)).toEqual({
+    'hands-on': 90,
+    'your-rules': 90,
+    '90-minutes': 90,
+    'build-your-own': 90,
+    'a-day': 480,
+    'part-two': 235,
+  });
+  expect(readdirSync('content/workshop/agendas').sort()).toEqual(AGENDA_IDS.map((id) => `${id}.yaml`).sort());
+});
+
+test('no two things have the same ID', async () => {
+  const ids = namedIn(await bookCatalog()).map(({ verb, id }) => `${verb}: ${id}`);
+  expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
+});
+
+test('each step has stops and notes, and each task says what to do', async () => {
+  const { steps, tasks } = await bookCatalog();
+  expect(steps.filter(({ stops, notes }) => stops.length === 0 || notes === '')).toEqual([]);
+  expect(tasks.filter(({ text }) => text === '')).toEqual([]);
+  expect(tasks.find(({ id }) => id === 'workbench/mutate')).toMatchObject({
+    key: 'goals/mutating-admission/2',
+    path: 'workbench/mutate/',
+    answer: [{ file: 'webhook.ts' }],
+  });
+});
