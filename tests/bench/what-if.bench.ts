@@ -42,6 +42,6 @@ async function timePress(button: HTMLElement): Promise<number> {
   const startedAt = performance.now();
   button.click();
   do await new Promise((resolve) => requestAnimationFrame(() => window.setTimeout(resolve)));
-  while (!document.querySelector('.close-up-name')?.textContent.includes(button.textContent));
+  while (document.querySelector('.close-up-name p')?.textContent !== button.closest('.what-if')?.ariaLabel);
   return performance.now() - startedAt;
 }

@@ -100,12 +100,12 @@ const expectPicturesFollowText = (page: Page, size: typeof laptop): Promise<void
 async function expectEditor(page: Page, { name }: BookStep): Promise<void> {
   await scrollToTop(page);
   const closeUp = await liveCloseUp(page);
-  await expect(closeUp.locator('.close-up-name')).toHaveAttribute('data-book');
+  await expect(closeUp.locator('.close-up-name')).toHaveAttribute('data-run', 'book');
   const card = cell(page, `steps/${name}.ts`);
   await page.getByRole('link', { name: 'Edit the code' }).click();
   await expect(editorOf(card)).toBeInViewport();
   await run(card);
-  await expect(closeUp.locator('.close-up-name p')).toHaveText('');
+  await expect(closeUp.locator('.close-up-name p')).toHaveText('Your nginx');
   await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
 }
 
@@ -159,7 +159,7 @@ async function expectControlToWork(page: Page, { name }: BookStep): Promise<void
     .getByRole('button', { name: 'Reset', exact: true })
     .click();
   const closeUp = await closeUpOf(page);
-  await expect(closeUp.locator('.close-up-name p')).toHaveText('Showing the book’s program.');
+  await expect(closeUp.locator('.close-up-name p')).toHaveText('Your nginx');
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   const stage = closeUp.locator('.close-up-stage');
   const before = await stage.innerHTML();

@@ -32,8 +32,8 @@ export async function readStep(): Promise<string[]> {
     await frame();
     await frame();
   };
-  const runName = (): string =>
-    one('.close-up-name').hasAttribute('data-book') ? 'the book’s' : textOf('.close-up-name p');
+  const runName = (): string | false =>
+    isInView(one('.close-up-name p'), one('one-pod-close-up')) && textOf('.close-up-name p');
 
   for (const part of document.querySelectorAll<HTMLElement>(
     '.lesson :is([data-cue], .ask button, .step-ending)',
@@ -49,7 +49,7 @@ export async function readStep(): Promise<string[]> {
       await frame();
     }
     if (part === whatIf) part.click();
-    await expect(`${what} has the run`, runName, whatIf ? `Showing “${whatIf.textContent}”.` : 'the book’s');
+    await expect(`${what} has the run`, runName, part.closest('.what-if')?.ariaLabel ?? 'Your nginx');
     await expect(`${what} and the picture are in view`, () => isInView(element) && isPictureInView(), true);
     if (part.dataset['cue'])
       await expect(

@@ -26,7 +26,7 @@ test('a control in the text changes a copy, and “Edit the code” only brings 
   await whatIf.locator('.ask button').click();
   await expect(whatIf.getByRole('status')).toContainText('2 of 4 nodes pass');
   await setControl(closeUp, 'disk', 'ssd', 'mouse');
-  await expect(closeUp).toContainText('Showing “Cordon node-1”, with your settings.');
+  await expect(closeUp).toContainText('What if you cordon node-1? Showing your settings.');
   await closeUp.getByRole('button', { name: 'Reset' }).click();
   await expect(closeUp).toContainText('2 of 4 nodes pass');
   await closeUp.getByRole('button', { name: 'Undo reset' }).click();

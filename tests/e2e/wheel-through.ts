@@ -14,7 +14,7 @@ export async function wheelThrough(): Promise<string[]> {
   await scroll(0);
   const faults: string[] = [];
   if (clock()?.ariaValueNow !== '0') faults.push(`It opens on “${clock()?.ariaValueText}”.`);
-  if (!document.querySelector('.close-up-name[data-book]')) faults.push('It opens on a what-if.');
+  if (!document.querySelector('.close-up-name[data-run=book]')) faults.push('It opens on a what-if.');
 
   const cues = [...document.querySelectorAll<HTMLElement>('.lesson [data-cue]')];
   const missed = new Set(cues.filter((cue) => cue.checkVisibility()));

@@ -1,12 +1,17 @@
 /** The top row of a step's close-up. It names the run that the picture shows, and leads to the controls and the code. */
 import type { ComponentChildren } from 'preact';
+import { YOUR_NGINX } from '../../base/words/run-words.ts';
 import type { Label } from './close-up-state.ts';
 import { Menu, type MenuItem, Subjects, ToolButton } from './menu.tsx';
 import type { Scene } from './scene.ts';
 
+export interface RunName extends Label {
+  /** Set for a run that the text describes, and not for one that the reader has changed. */
+  readonly of?: 'book' | 'what-if' | undefined;
+}
+
 interface Props {
-  /** Undefined for the run that the text describes. The row keeps its height, so nothing moves when a name appears. */
-  readonly name?: Label | undefined;
+  readonly name?: RunName;
   readonly scene: Scene;
   /** The picture's program, which is also the id of its card. */
   readonly program: string;
@@ -18,7 +23,7 @@ interface Props {
 }
 
 export const StepTop = ({
-  name,
+  name = { words: YOUR_NGINX, of: 'book' },
   scene,
   program,
   toggleControls,
@@ -28,9 +33,10 @@ export const StepTop = ({
 }: Props): ComponentChildren => (
   <>
     <div class="close-up-top">
-      <div class="close-up-name" data-book={!name || undefined}>
-        <p>{name?.words}</p>
-        {name?.action && <ToolButton {...name.action} />}
+      <div class="close-up-name" data-run={name.of} data-pagefind-ignore>
+        {/* A screen reader hears when an experiment starts and ends. The card announces the results of edits. */}
+        <p aria-live={name.of ? 'polite' : 'off'}>{name.words}</p>
+        {name.action && <ToolButton {...name.action} />}
       </div>
       {/* CSS picks the label, so that it's right before the picture's code has loaded. */}
       <button type="button" class="show-controls" data-pagefind-ignore onClick={toggleControls}>

@@ -1,28 +1,32 @@
-/** Names the run that a step's picture shows, and picks the way back from it. The run that the text describes needs no name. */
-import type { Label } from '../../pictures/close-ups/close-up-state.ts';
+/** Names the run that a step's picture shows, and picks the way back from it. */
+import { whatIfName, YOUR_NGINX } from '../../base/words/run-words.ts';
+import type { RunName } from '../../pictures/close-ups/step-top.tsx';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../cell/cell.ts';
 import { resetActionOf } from '../cell/reset.ts';
 import { changedLines, tabsOf } from '../cell/source.ts';
 import type { StepRuns } from './step-runs.ts';
 
-export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): Label | undefined {
+export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): RunName {
   if (!copy.value) return card.label.value ?? nameOfCardsRun(cell, card.program.value, card.hasRun.value);
   const { state, button, dropped } = copy.value;
-  if (state.label.value) return state.label.value;
+  const changed =
+    state.label.value ??
+    (state.program.value === state.original
+      ? undefined
+      : { words: 'Showing your settings.', action: { label: 'Reset', press: () => state.reset() } });
+  if (changed)
+    return button ? { ...changed, words: `${whatIfName(button)} ${changed.words}`, of: 'what-if' } : changed;
   if (part.value === '#ending' && card.program.value !== card.original)
-    return { words: 'Showing the book’s run. Yours is in the card.' };
-  const [showing, settings] = [`Showing ${button ? `“${button}”` : 'the text’s run'}`, dropped.value];
-  if (state.program.value !== state.original)
-    return {
-      words: `${showing}, with your settings.`,
-      action: { label: 'Reset', press: () => state.reset() },
-    };
+    return { words: `${YOUR_NGINX}, without your changes in the card`, of: 'book' };
+  const settings = dropped.value;
   const action = settings && { label: 'Undo reset', press: () => state.set(settings) };
-  return button || action ? { words: `${showing}.`, action } : undefined;
+  return button
+    ? { words: whatIfName(button), of: 'what-if', action }
+    : { words: YOUR_NGINX, of: 'book', action };
 }
 
-function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): Label | undefined {
+function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): RunName {
   const { original } = cell.source;
   const origin = cell.origin.value;
   const action = isForeign(origin) ? undefined : resetActionOf(cell);
@@ -31,10 +35,10 @@ function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): Label | und
   if (drawn !== original)
     return { words: isForeign(origin) ? 'Showing the code in the card.' : 'Showing your changes.', action };
   if (cell.text.value !== original && origin.waitsForRun)
-    return { words: 'Showing the book’s run. Press Run to see the card’s.' };
+    return { words: `${YOUR_NGINX}. Press Run to see the card’s program.` };
   if (hasRun && cell.runs.seed.value !== undefined)
-    return { words: `Showing the book’s program with seed ${cell.runs.seed.value}.`, action };
-  return action && { words: 'Showing the book’s program.', action };
+    return { words: `${YOUR_NGINX}, with seed ${cell.runs.seed.value}`, action };
+  return { words: YOUR_NGINX, of: 'book', action };
 }
 
 /** On the projector, the lines that the shown what-if changes, as in a diff. */

@@ -61,23 +61,27 @@ test('a copy stays with its part, and only its moved controls reach the card', a
   expect(settingsOf(card.value)).toMatchObject({ isCordoned: false, disk: 'ssd' });
 });
 
-test('every run but the book’s has a name, and a copy’s Reset can be undone', async () => {
+test('every run has a name, and a copy’s Reset can be undone', async () => {
   const { runs, name, settingsOf } = openStep();
-  expect(name()).toBeUndefined();
+  for (const part of ['#opening', 'card', '#ending'] as const) {
+    scrollTo(runs, part);
+    expect(name()).toEqual({ words: 'Your nginx', of: 'book' });
+  }
   scrollTo(runs, whatIfPart(0));
-  expect(name()).toEqual({ words: 'Showing “Cordon”.' });
+  expect(name()).toEqual({ words: 'What if you cordon?', of: 'what-if' });
   await runs.set({ disk: 'ssd' });
+  expect(name().words).toBe('What if you cordon? Showing your settings.');
   for (const [label, disk] of [
     ['Reset', ''],
     ['Undo reset', 'ssd'],
   ]) {
-    expect(name()?.action?.label).toBe(label);
-    await name()?.action?.press();
+    expect(name().action?.label).toBe(label);
+    await name().action?.press();
     expect(settingsOf(runs.state.value.program.value)).toMatchObject({ isCordoned: true, disk });
   }
   scrollTo(runs, '#ending');
   await runs.set({ disk: 'hdd' });
-  expect(name()?.words).toBe('Showing your changes.');
+  expect(name().words).toBe('Showing your changes.');
   scrollTo(runs, '#ending');
-  expect(name()?.words).toBe('Showing the book’s run. Yours is in the card.');
+  expect(name().words).toBe('Your nginx, without your changes in the card');
 });
