@@ -1,6 +1,7 @@
 /** The files of a book with two steps, an exercise and two mysteries, and a mystery for an instructor's folder. */
 import { readFileSync } from 'node:fs';
 import type { Contents } from '../../../src/cli/workshop/class/contents.ts';
+import type { RowCatalog } from '../../../src/cli/workshop/class/rows.ts';
 
 export const contents: Contents = {
   steps: [
@@ -28,10 +29,38 @@ export const contents: Contents = {
   ],
 };
 
+const task = { text: 'Do it.', path: 'step/', hints: ['A hidden hint.'], answer: [] };
+
+export const catalog: RowCatalog = {
+  steps: [
+    { id: 'kubectl', number: 1, title: 'kubectl', path: 'step/', stops: [], whatIfs: [], notes: 'A note.' },
+  ],
+  questions: [
+    {
+      id: 'typo',
+      key: 'questions/1-client/typo',
+      title: 'Who noticed?',
+      path: 'questions/',
+      commands: [{ command: 'kubectl get pdos', output: 'error' }],
+      choices: ['etcd', 'kubectl', 'The kubelet'].map((says) => ({
+        says,
+        because: `Because of ${says}.`,
+        isRight: says === 'kubectl',
+      })),
+      proof: [],
+    },
+  ],
+  tasks: [
+    { ...task, id: 'client/robot', key: 'client/robot.ts', cell: 'client/robot.ts', title: 'A robot' },
+    { ...task, id: 'contest', cell: 'workbench/score.ts', title: 'The contest' },
+  ],
+};
+
 export const smallBook: Readonly<Record<string, string>> = {
   'index.html': 'first page',
   '404.html': 'no such page',
   'class/contents.json': JSON.stringify(contents),
+  'class/catalog.json': JSON.stringify(catalog),
 };
 
 /** For a class that has these exercises, and no mysteries. */

@@ -6,10 +6,16 @@
  *     GET    lesson                            anybody         Lesson
  *     GET    mysteries/ID                      anybody         a file from the instructor's folder
  *     GET    handouts/ID                       anybody         Handout, with its text
+ *     GET    moment                            anybody         Moment
  *     POST   join    { name }                  anybody         { token, number, name }
  *     PUT    solved  { cells, usedSolutions }  a participant   { missing }, if the folder lacks some of those mysteries
  *     POST   submissions { cell, text }        a participant   may also have a TaskVerdict's fields
- *     DELETE me                                a participant   leaves, and deletes their name, results and code
+ *     POST   stream  {}                        a participant   their Seat as a server-sent event, and again when it changes
+ *     PUT    vote    { question, choice }      a participant   409 unless that question is open
+ *     PUT    activity { task, activity }       a participant   `trying` or `error`; {} only says that they're online
+ *     DELETE me                                a participant   leaves, and deletes their name, results, votes and code
+ *     PUT    moment  Moment                    the instructor  moves the room
+ *     GET    room                              the instructor  Room
  *     GET    submissions                       the instructor  Submission[]; submissions/ID is one, with its text
  *     POST   handouts { cell, text }           the instructor
  *     DELETE handouts/ID                       the instructor
@@ -22,7 +28,6 @@
  *     GET    backup                            the instructor  a copy of class.sqlite
  *     DELETE participants                      the instructor
  */
-import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Beside } from '../site-server.ts';
 import type { ClassStore } from './class-store.ts';
@@ -30,8 +35,11 @@ import type { Contents } from './contents.ts';
 import { contestEntries, isContestGoal } from './contest-entries.ts';
 import { Course, type Folder } from './course.ts';
 import { csvOf } from './csv.ts';
+import { LiveRoom } from './live-room.ts';
+import { type Body, type ClassResponse, found, isSame, jsonOf, refused, tokenOf } from './messages.ts';
 import { NAME_LETTERS_MAX, shownName } from './participant-name.ts';
 import { RequestLimit } from './request-limit.ts';
+import { type RowCatalog, Rows } from './rows.ts';
 import { rankingIn } from './saved-ranking.ts';
 import { SUBMISSIONS_MAX, TEXT_BYTES_MAX, whyTooLong } from './shared-code.ts';
 import { troubleWithFile, whenUnlocked } from './store-errors.ts';
@@ -56,26 +64,17 @@ export interface ClassOptions {
   /** Only results for the book's contents and the folder's mysteries are saved. */
   readonly contents: Contents;
   readonly mysteries: Folder;
+  /** Without it, the room can't move to the book's steps, questions and tasks. */
+  readonly catalog?: RowCatalog | undefined;
   /** Where others in the room reach this computer, if it's in a network. */
   readonly lanAddress?: () => string | undefined;
   /** Milliseconds since 1970. */
   readonly now?: () => number;
-  /** Milliseconds on a clock that never goes back, for the limit on requests. */
+  /** Milliseconds on a clock that never goes back, for the limit on requests and for who's offline. */
   readonly elapsed?: () => number;
   /** How long a request waits while another program has locked the file. */
   readonly lockWaitMs?: number;
 }
-
-interface ClassResponse {
-  readonly status: number;
-  readonly body?: unknown;
-  readonly type?: string;
-  readonly headers?: Readonly<Record<string, string>>;
-}
-
-const refused = (status: number, error: string): ClassResponse => ({ status, body: { error } });
-const found = (body: object | undefined, otherwise: string): ClassResponse =>
-  body ? { status: 200, body } : refused(404, otherwise);
 
 export class ClassRequests implements Beside {
   /**
@@ -85,6 +84,7 @@ export class ClassRequests implements Beside {
   readonly pageHeaders = { 'set-cookie': 'one-pod-class=1; Path=/; Max-Age=300; SameSite=Strict' };
   readonly #options: ClassOptions;
   readonly #course: Course;
+  readonly #room: LiveRoom;
   readonly #limit = new RequestLimit();
   readonly #joined = new Map<string, number>();
   /** The last time that the file couldn't be used. */
@@ -93,6 +93,9 @@ export class ClassRequests implements Beside {
   constructor(options: ClassOptions) {
     this.#options = options;
     this.#course = new Course(options.contents, options.mysteries);
+    this.#room = new LiveRoom(options.store, new Rows(options.catalog, options.mysteries), () =>
+      this.#elapsed(),
+    );
   }
 
   async answer(request: IncomingMessage, response: ServerResponse, path: string): Promise<boolean> {
@@ -103,7 +106,8 @@ export class ClassRequests implements Beside {
       body,
       type = 'application/json; charset=utf-8',
       headers,
-    } = this.#limit.allows(address, this.#options.elapsed?.() ?? performance.now())
+      stream,
+    } = this.#allows(tokenOf(request), address)
       ? await this.#answerTo(request, path.slice(PATH.length), address)
       : refused(429, 'Too many requests. Try again in a few seconds.');
     const trouble = this.#recentTrouble();
@@ -115,7 +119,7 @@ export class ClassRequests implements Beside {
           : JSON.stringify(body);
     response.writeHead(status, {
       'cache-control': 'no-store',
-      'content-length': Buffer.byteLength(text),
+      ...(!stream && { 'content-length': Buffer.byteLength(text) }),
       'content-type': type,
       'x-content-type-options': 'nosniff',
       ...headers,
@@ -125,8 +129,25 @@ export class ClassRequests implements Beside {
       // Otherwise, the unread rest of this request would be taken for the next one.
       ...(!request.complete && { connection: 'close' }),
     });
-    response.end(text);
+    if (stream) stream(response);
+    else response.end(text);
     return true;
+  }
+
+  #elapsed(): number {
+    return this.#options.elapsed?.() ?? performance.now();
+  }
+
+  /** A whole room may share one address, so each participant has a limit of their own. The instructor has none. */
+  #allows(token: string, address: string): boolean {
+    if (isSame(token, this.#options.key)) return true;
+    let isMember = false;
+    try {
+      isMember = token !== '' && this.#options.store.numberOf(token) !== undefined;
+    } catch {
+      // The request's own route waits for the file, or says what's wrong with it.
+    }
+    return this.#limit.allows(isMember ? token : address, this.#elapsed());
   }
 
   async #answerTo(request: IncomingMessage, path: string, address: string): Promise<ClassResponse> {
@@ -177,6 +198,8 @@ export class ClassRequests implements Beside {
           body: course.lesson(store.choice, store.code.handouts()),
           headers: this.pageHeaders,
         };
+      case 'GET moment':
+        return { status: 200, body: this.#room.moment };
       case 'GET handouts/ID':
         return found(store.code.handout(id), 'Your instructor has replaced these files, or taken them back.');
       case 'POST join': {
@@ -188,39 +211,16 @@ export class ClassRequests implements Beside {
           return refused(503, 'The class is full.');
         const joined = store.join(name, now());
         this.#joined.set(address, already + 1);
+        this.#room.hear(joined.number);
         return { status: 201, body: { ...joined, name } };
       }
-      case 'PUT solved': {
-        const number = store.numberOf(shown);
-        if (number === undefined) return refused(401, 'You’re no longer in the class. Join it again.');
-        if ('status' in body) return body;
-        const { cells, usedSolutions = [] } = body.value;
-        if (!Array.isArray(cells) || !Array.isArray(usedSolutions))
-          return refused(400, 'Send { "cells": [ … ] }, the files of the exercises.');
-        const solved = course.known(cells).filter((cell) => !isContestGoal(cell));
-        store.solve(number, solved, now(), course.known(usedSolutions));
-        const missing = course.missingMysteries([...cells, ...usedSolutions]);
-        return missing.length > 0 ? { status: 202, body: { missing } } : { status: 204 };
-      }
-      case 'POST submissions': {
-        const number = store.numberOf(shown);
-        if (number === undefined) return refused(401, 'You’re no longer in the class. Join it again.');
-        if ('status' in body) return body;
-        const card = this.#cardIn(body.value, 'submissions');
-        if ('status' in card) return card;
-        if (store.code.submit(number, card.cell, card.text, now(), course.verdictIn(body.value)))
-          return { status: 204 };
-        return refused(
-          409,
-          `You’ve sent ${SUBMISSIONS_MAX} programs, which is the limit. You can still send new versions of those.`,
-        );
-      }
-      case 'DELETE me': {
-        const number = store.numberOf(shown);
-        if (number === undefined) return refused(401, 'You’re no longer in the class.');
-        store.leave(number);
-        return { status: 204 };
-      }
+    }
+    const ofMember = this.#membersRoutes(body)[route];
+    if (ofMember) {
+      const number = store.numberOf(shown);
+      return number === undefined
+        ? refused(401, 'You’re no longer in the class. Join it again.')
+        : ofMember(number);
     }
     const answer = this.#instructorsRoutes(request, id, body)[route];
     if (!answer) return refused(404, 'The class view has no such request.');
@@ -231,10 +231,49 @@ export class ClassRequests implements Beside {
     );
   }
 
+  #membersRoutes(body: Body): Record<string, (number: number) => ClassResponse> {
+    const { store, now = Date.now } = this.#options;
+    const [course, room] = [this.#course, this.#room];
+    return {
+      'PUT solved': (number) => {
+        if ('status' in body) return body;
+        const { cells, usedSolutions = [] } = body.value;
+        if (!Array.isArray(cells) || !Array.isArray(usedSolutions))
+          return refused(400, 'Send { "cells": [ … ] }, the files of the exercises.');
+        const solved = course.known(cells).filter((cell) => !isContestGoal(cell));
+        store.solve(number, solved, now(), course.known(usedSolutions));
+        const missing = course.missingMysteries([...cells, ...usedSolutions]);
+        return missing.length > 0 ? { status: 202, body: { missing } } : { status: 204 };
+      },
+      'POST submissions': (number) => {
+        if ('status' in body) return body;
+        const card = this.#cardIn(body.value, 'submissions');
+        if ('status' in card) return card;
+        if (store.code.submit(number, card.cell, card.text, now(), course.verdictIn(body.value)))
+          return { status: 204 };
+        return refused(
+          409,
+          `You’ve sent ${SUBMISSIONS_MAX} programs, which is the limit. You can still send new versions of those.`,
+        );
+      },
+      // The book's service worker only handles GET, so it can't hold this connection open after its page has gone.
+      'POST stream': (number) => ('status' in body ? body : room.follow(number)),
+      'PUT vote': (number) => ('status' in body ? body : room.vote(number, body.value, now())),
+      'PUT activity': (number) => ('status' in body ? body : room.report(number, body.value)),
+      'DELETE me': (number) => {
+        store.leave(number);
+        room.forget(number);
+        return { status: 204 };
+      },
+    };
+  }
+
   #instructorsRoutes(request: IncomingMessage, id: number, body: Body): Record<string, () => ClassResponse> {
     const { store, lanAddress, now = Date.now } = this.#options;
-    const course = this.#course;
+    const [course, room] = [this.#course, this.#room];
     return {
+      'PUT moment': () => ('status' in body ? body : room.move(body.value)),
+      'GET room': () => ({ status: 200, body: room.overview() }),
       'GET plan': () => ({ status: 200, body: course.plan(store.choice) }),
       'PUT choice': () => {
         if ('status' in body) return body;
@@ -259,6 +298,7 @@ export class ClassRequests implements Beside {
         const ranking = rankingIn(body.value);
         if (!ranking) return refused(400, 'Send { "round": …, "results": … }, with a bill for each cluster.');
         store.ranking.write(ranking);
+        room.tellEveryone();
         return { status: 204 };
       },
       'POST finale': () => {
@@ -271,6 +311,7 @@ export class ClassRequests implements Beside {
       'GET backup': () => ({ status: 200, body: store.backup(), type: 'application/vnd.sqlite3' }),
       'DELETE participants': () => {
         store.deleteAll();
+        room.forgetEveryone();
         this.#joined.clear();
         return { status: 204 };
       },
@@ -303,35 +344,3 @@ export class ClassRequests implements Beside {
     return tooLong ? refused(413, tooLong) : { cell: card.cell, text };
   }
 }
-
-type Body = { readonly value: Readonly<Record<string, unknown>> } | ClassResponse;
-
-/** The request's JSON object. We require its content type, because other sites can't send that without permission. */
-async function jsonOf(request: IncomingMessage, bytesMax: number): Promise<Body> {
-  if (!/^application\/json\s*(?:;|$)/i.test(request.headers['content-type'] ?? ''))
-    return refused(415, 'Send application/json.');
-  const tooLong = refused(413, `A request can have up to ${bytesMax} bytes.`);
-  if (Number(request.headers['content-length'] ?? 0) > bytesMax) return tooLong;
-  const parts: Buffer[] = [];
-  let bytes = 0;
-  // Leaving the loop early must not destroy the request, or the answer couldn't be sent.
-  for await (const part of request.iterator({ destroyOnReturn: false })) {
-    bytes += (part as Buffer).length;
-    if (bytes > bytesMax) return tooLong;
-    parts.push(part as Buffer);
-  }
-  try {
-    const value: unknown = JSON.parse(Buffer.concat(parts).toString('utf8'));
-    if (typeof value === 'object' && value !== null && !Array.isArray(value))
-      return { value: value as Record<string, unknown> };
-  } catch {
-    // The answer below covers this.
-  }
-  return refused(400, 'This isn’t a JSON object.');
-}
-
-const tokenOf = ({ headers }: IncomingMessage): string =>
-  /^Bearer ([\w-]{1,64})$/.exec(headers.authorization ?? '')?.[1] ?? '';
-
-const isSame = (a: string, b: string): boolean => timingSafeEqual(hashOf(a), hashOf(b));
-const hashOf = (text: string): Buffer => createHash('sha256').update(text).digest();

@@ -9,6 +9,7 @@ import { CodeStore } from './code-store.ts';
 import type { Choice } from './lesson.ts';
 import { RankingStore } from './ranking-store.ts';
 import { migrate } from './schema.ts';
+import { VoteStore } from './vote-store.ts';
 
 export interface Participant {
   /** Counts from 1 in the order of joining; who chose no name is known by it. */
@@ -17,13 +18,14 @@ export interface Participant {
   /** Milliseconds since 1970, by the instructor's clock, as `at` below. */
   readonly joined: number;
   readonly solved: readonly { readonly cell: string; readonly at: number }[];
-  /** The goals, exercises and mysteries whose solution they opened before they had solved them. */
+  /** The goals, exercises and mysteries whose solution they opened before they had solved them, and the questions that they first got wrong. */
   readonly usedSolutions: readonly string[];
 }
 
 export class ClassStore {
   readonly code: CodeStore;
   readonly ranking: RankingStore;
+  readonly votes: VoteStore;
   readonly #database: DatabaseSync;
 
   constructor(database: DatabaseSync) {
@@ -37,6 +39,7 @@ export class ClassStore {
     migrate(database);
     this.code = new CodeStore(database);
     this.ranking = new RankingStore(database);
+    this.votes = new VoteStore(database);
   }
 
   get size(): number {
@@ -58,12 +61,15 @@ export class ClassStore {
     return row && Number(row['number']);
   }
 
-  /** What was known already keeps its time. */
+  /** What was known already keeps its time. After a vote, a wrong answer is no longer the first. */
   solve(number: number, cells: readonly string[], now: number, usedSolutions: readonly string[] = []): void {
     // These come first, so that nothing ever looks as if it was solved without help.
     this.#database
-      .prepare('INSERT OR IGNORE INTO used_solutions (participant, cell) SELECT ?, value FROM json_each(?)')
-      .run(number, JSON.stringify(usedSolutions));
+      .prepare(
+        `INSERT OR IGNORE INTO used_solutions (participant, cell) SELECT ?, value FROM json_each(?)
+        WHERE value NOT IN (SELECT question FROM votes WHERE participant = ?)`,
+      )
+      .run(number, JSON.stringify(usedSolutions), number);
     const insert = this.#database.prepare(
       'INSERT OR IGNORE INTO solved (participant, cell, at) SELECT ?, value, ? FROM json_each(?)',
     );

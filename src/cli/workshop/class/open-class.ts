@@ -1,6 +1,7 @@
 /** Opens a class: the book's contents, the class's file, the instructor's mysteries, and a new key. */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
+import type { Catalog } from '../../../explain/agenda/catalog.ts';
 import type { BookFiles } from '../book-files.ts';
 import { reachOf } from '../lan-addresses.ts';
 import type { RunningServer } from '../site-server.ts';
@@ -11,6 +12,8 @@ import { loadSqlite } from './load-sqlite.ts';
 import { MysteryFolder } from './mystery-folder.ts';
 import { ServerLock } from './server-lock.ts';
 import { troubleWithFile, whenUnlocked } from './store-errors.ts';
+
+const CATALOG = 'class/catalog.json';
 
 export interface OpenedClass {
   readonly requests: ClassRequests;
@@ -36,6 +39,7 @@ export async function openClassOf(folder: string, book: BookFiles): Promise<Open
   const file = join(folder, 'class.sqlite');
   try {
     const contents = JSON.parse(String(await book.read('class/contents.json'))) as Contents;
+    const catalog = (await book.about(CATALOG)) && (JSON.parse(String(await book.read(CATALOG))) as Catalog);
     const lock = new ServerLock(new sqlite.DatabaseSync(join(folder, 'class.lock')));
     if (!lock.acquire()) {
       const where = lock.url ? `at ${lock.url}` : 'in another terminal';
@@ -55,7 +59,7 @@ export async function openClassOf(folder: string, book: BookFiles): Promise<Open
     let listensOn = '127.0.0.1';
     const lanAddress = (): string | undefined => reachOf(listensOn).others[0];
     return {
-      requests: new ClassRequests({ store, key, contents, mysteries, lanAddress }),
+      requests: new ClassRequests({ store, key, contents, catalog, mysteries, lanAddress }),
       key,
       file,
       mysteries,

@@ -38,6 +38,11 @@ const migrations: readonly string[] = [
   INSERT INTO finalists SELECT id, participant, cell, at, text, task, verdict, result FROM submissions
     WHERE result IS NOT NULL AND EXISTS (SELECT 1 FROM settings WHERE name = 'finale');
   UPDATE submissions SET result = NULL WHERE id IN (SELECT id FROM finalists);`,
+  // `question` is the name under which its answer is saved, and `choice` counts from 0.
+  `CREATE TABLE votes (
+    participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
+    question TEXT NOT NULL, choice INTEGER NOT NULL, PRIMARY KEY (participant, question)
+  ) STRICT, WITHOUT ROWID;`,
 ];
 
 export function migrate(database: DatabaseSync): void {
