@@ -1,7 +1,5 @@
 /** `<one-pod-own-mystery>`: an editor for an instructor's mystery, its mistakes, and the link that plays it. */
 
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
-import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
@@ -9,7 +7,7 @@ import { download } from '../../base/dom/download.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { keepToTry } from '../../state/saved-work/mystery-draft.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
-import { yamlSupport } from '../../widgets/editor/yaml.ts';
+import { OpenFileButton, YamlField } from '../../widgets/editor/yaml-field.tsx';
 import { DRAFT, hashOf } from './address.ts';
 import { OwnMystery } from './own-mystery.ts';
 
@@ -30,38 +28,12 @@ interface Props {
 }
 
 function OwnView({ own, play }: Props): ComponentChildren {
-  const field = useRef<HTMLDivElement>(null);
-  const editor = useRef<EditorView | undefined>(undefined);
-  useLayoutEffect(() => {
-    editor.current = openEditor(own, field.current as HTMLElement);
-  }, []);
-  const select = (line: number): void => {
-    const view = editor.current as EditorView;
-    const { from, to } = view.state.doc.line(Math.min(line, view.state.doc.lines));
-    view.dispatch({
-      selection: { anchor: from, head: to },
-      effects: EditorView.scrollIntoView(from, { y: 'center' }),
-    });
-    view.focus();
-  };
-  const openFile = async (input: HTMLInputElement): Promise<void> => {
-    if (input.files?.[0]) await own.open(input.files[0]);
-    input.value = '';
-  };
   const save = (): void => download(new Blob([own.text.value], { type: 'text/yaml' }), 'mystery', 'yaml');
   const replaced = own.replaced.value;
   return (
     <>
       <p class="buttons">
-        <label class="button">
-          Open a file{' '}
-          <input
-            type="file"
-            accept=".yaml,.yml,.txt"
-            class="file"
-            onChange={({ currentTarget }) => void openFile(currentTarget)}
-          />
-        </label>
+        <OpenFileButton class="button" onOpen={(file) => own.open(file)} />
         <button type="button" class="button" onClick={save}>
           Save as a file
         </button>
@@ -71,21 +43,12 @@ function OwnView({ own, play }: Props): ComponentChildren {
           </button>
         )}
       </p>
-      <div class="field" ref={field} />
-      {own.draft.trouble.value && (
-        <p role="alert">Your browser isn’t keeping this text. Save it as a file before you leave.</p>
-      )}
-      <p role="status">{own.status}</p>
-      <ul role="list" aria-label="Mistakes">
-        {own.checked.value?.problems.map(({ line, message }, index) => (
-          <li key={index}>
-            <button type="button" onClick={() => select(line)}>
-              Line {line}
-            </button>{' '}
-            {message}
-          </li>
-        ))}
-      </ul>
+      <YamlField
+        draft={own.draft}
+        label="The mystery’s YAML"
+        status={own.status.value}
+        problems={own.checked.value?.problems ?? []}
+      />
       <Link own={own} play={play} />
     </>
   );
@@ -131,28 +94,4 @@ function Link({ own, play }: Props): ComponentChildren {
       )}
     </p>
   );
-}
-
-function openEditor(own: OwnMystery, parent: HTMLElement): EditorView {
-  const view = new EditorView({
-    parent,
-    doc: own.text.peek(),
-    extensions: [
-      yamlSupport(),
-      history(),
-      lineNumbers(),
-      keymap.of([...historyKeymap, ...defaultKeymap]),
-      EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': 'The mystery’s YAML' }),
-      EditorView.updateListener.of(({ docChanged, state }) => {
-        if (docChanged && !state.toText(own.text.peek()).eq(state.doc))
-          own.draft.write(state.doc.toString(), 'typed');
-      }),
-    ],
-  });
-  own.text.subscribe((text) => {
-    const { doc } = view.state;
-    if (!view.state.toText(text).eq(doc))
-      view.dispatch({ changes: { from: 0, to: doc.length, insert: text } });
-  });
-  return view;
 }

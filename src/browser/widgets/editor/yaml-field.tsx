@@ -1,0 +1,94 @@
+/** An editor for a YAML file that an instructor writes, such as a mystery or an agenda, with the list of its mistakes. */
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { EditorView, keymap, lineNumbers } from '@codemirror/view';
+import type { VNode } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Problem } from '../../../explain/yaml-file/file-format.ts';
+import type { Draft } from '../../state/saved-work/draft.ts';
+import { yamlSupport } from './yaml.ts';
+
+interface FieldProps {
+  readonly draft: Draft;
+  readonly label: string;
+  readonly status: string;
+  readonly problems: readonly Problem[];
+}
+
+export function YamlField({ draft, label, status, problems }: FieldProps): VNode {
+  const field = useRef<HTMLDivElement>(null);
+  const editor = useRef<EditorView | undefined>(undefined);
+  useLayoutEffect(() => {
+    const view = (editor.current = openEditor(draft, label, field.current as HTMLElement));
+    const unsubscribe = draft.text.subscribe((text) => {
+      const { doc } = view.state;
+      if (!view.state.toText(text).eq(doc))
+        view.dispatch({ changes: { from: 0, to: doc.length, insert: text } });
+    });
+    return () => {
+      unsubscribe();
+      view.destroy();
+    };
+  }, [draft, label]);
+  return (
+    <div class="yaml-field">
+      <div class="field" ref={field} />
+      {draft.trouble.value && (
+        <p role="alert">Your browser isn’t keeping this text. Save it as a file before you leave.</p>
+      )}
+      <p role="status">{status}</p>
+      <ul role="list" aria-label="Mistakes">
+        {problems.map(({ line, message }, index) => (
+          <li key={index}>
+            <button type="button" onClick={() => selectLine(editor.current as EditorView, line)}>
+              Line {line}
+            </button>{' '}
+            {message}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+export function OpenFileButton(props: { readonly class: string; onOpen(file: File): Promise<void> }): VNode {
+  const open = async (input: HTMLInputElement): Promise<void> => {
+    if (input.files?.[0]) await props.onOpen(input.files[0]);
+    input.value = '';
+  };
+  return (
+    <label class={`open-file ${props.class}`}>
+      Open a file{' '}
+      <input
+        type="file"
+        accept=".yaml,.yml,.txt"
+        onChange={({ currentTarget }) => void open(currentTarget)}
+      />
+    </label>
+  );
+}
+
+function selectLine(view: EditorView, line: number): void {
+  const { from, to } = view.state.doc.line(Math.min(line, view.state.doc.lines));
+  view.dispatch({
+    selection: { anchor: from, head: to },
+    effects: EditorView.scrollIntoView(from, { y: 'center' }),
+  });
+  view.focus();
+}
+
+const openEditor = (draft: Draft, label: string, parent: HTMLElement): EditorView =>
+  new EditorView({
+    parent,
+    doc: draft.text.peek(),
+    extensions: [
+      yamlSupport(),
+      history(),
+      lineNumbers(),
+      keymap.of([...historyKeymap, ...defaultKeymap]),
+      EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': label }),
+      EditorView.updateListener.of(({ docChanged, state }) => {
+        if (docChanged && !state.toText(draft.text.peek()).eq(state.doc))
+          draft.write(state.doc.toString(), 'typed');
+      }),
+    ],
+  });
