@@ -41,6 +41,7 @@ export const bench: Bench = {
       const chromium = await browser();
       const instructor = await chromium.newPage();
       await instructor.goto(address.href);
+      await instructor.getByRole('button', { name: 'Results' }).click();
       await instructor.evaluate(watchMarks);
 
       const opened = performance.now();

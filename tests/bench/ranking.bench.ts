@@ -37,6 +37,7 @@ export const bench: Bench = {
     const page = await (await browser()).newPage({ serviceWorkers: 'block' });
     try {
       await page.goto(`${server.url}class/#key=key`);
+      await page.getByRole('button', { name: 'Results' }).click();
       await page.getByRole('button', { name: 'Run the finale' }).click();
       const start = performance.now();
       const secondsUntil = async (words: RegExp): Promise<number> => {

@@ -1,9 +1,11 @@
 /** From the zip, in a room without the internet: the room writes a scheduler, and the best one is on the projector. */
+
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
 import { readsPrices, scoring } from '../browser/pages/class/plugins.ts';
 import { cell, codeOf, rewrite, run, statusOf } from './cell-card.ts';
+import { openResults } from './class-view.ts';
 import { desktop, overflow, phone, expect as quickExpect, setRunLimit, violations } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
@@ -37,7 +39,7 @@ test.beforeAll(async () => {
   workshop = unpackForServer();
   address = await room.startClass(workshop.folder);
   view = await room.page({ baseURL: address.origin, viewport: { width: 1280, height: 720 } });
-  await view.goto(address.href);
+  await openResults(view, address.href);
 });
 test.afterAll(async () => {
   await room.close();

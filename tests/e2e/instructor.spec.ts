@@ -119,7 +119,7 @@ test('the pack, the class view and a handout of one sheet are where an instructo
   const zip = await request.get(new URL((await download.getAttribute('href')) ?? '', page.url()).href);
   expect((await zip.body()).length / 1_000_000).toBeCloseTo(size, 1);
   await page.getByRole('link', { name: 'class view' }).click();
-  await expect(page.getByRole('heading', { name: 'Class view' })).toBeVisible();
+  await expect(page.getByRole('navigation', { name: 'Class view' })).toBeVisible();
   await page.goto('workshop/');
   await page.getByRole('main').getByRole('link', { name: 'handout', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'Handout' })).toBeVisible();

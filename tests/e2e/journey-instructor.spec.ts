@@ -1,8 +1,10 @@
 /** An instructor downloads the pack and teaches a class in a room without internet. */
+
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, openEditor, pageOf, run } from './cell-card.ts';
+import { openResults } from './class-view.ts';
 import { desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
 import { byMouse, doExercise, savedFile } from './hands.ts';
 import { ROOM_HOST, Room } from './room.ts';
@@ -34,7 +36,7 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
     await expect(room.startClass(workshop.folder)).rejects.toThrow(`already running at ${classView.origin}`);
 
     const projector = await room.page({ viewport });
-    await projector.goto(classView.href);
+    await openResults(projector, classView.href);
     const status = projector.locator('one-pod-class [data-part="status"]');
     const join = async (name: string): Promise<Page> => {
       const person = await room.page({ viewport, baseURL: `http://${ROOM_HOST}:${classView.port}/` });

@@ -1,4 +1,5 @@
 /** A new instructor follows docs/class.md with the packed file, in a room without internet. The package gets the book in `dist`. */
+
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,6 +12,7 @@ import { installPackage } from '../cli/book-commands.ts';
 import { removeFolder } from '../cli/running-service.ts';
 import { exampleIn } from '../cli/workshop/small-book.ts';
 import { cell, pageOf, rewrite, use } from './cell-card.ts';
+import { openResults } from './class-view.ts';
 import { errorsOf, expect, test, violations } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { kubectl } from './run-column.ts';
@@ -73,7 +75,7 @@ test('the instructor adds a mystery and chooses steps, and sees who solved what,
   const said = await book(/#key=[\w-]+\n/, '--class');
   const classView = new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
   const instructor = await room.page();
-  await instructor.goto(classView.href);
+  await openResults(instructor, classView.href);
   const baseURL = `http://${ROOM_HOST}:${classView.port}/`;
   const ada = await room.page({ baseURL });
   const errors = [errorsOf(instructor), errorsOf(ada)];

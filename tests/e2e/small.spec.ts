@@ -1,4 +1,5 @@
 /** "Build your own Kubernetes": its cards in both runtimes, its exercises, "Your cluster", and its download. */
+
 import { readFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { pathToFileURL } from 'node:url';
@@ -15,6 +16,7 @@ import { challengeKey, coursePages, YOUR_CLUSTER } from '../../src/explain/cours
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { cell, codeOf, outputOf, programOf, rewrite, run, runBy, statusOf, use } from './cell-card.ts';
+import { openResults } from './class-view.ts';
 import { expect, phone, setRunLimit, test, violations } from './fixtures.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 
@@ -237,7 +239,7 @@ test('a class hands out a cluster, checks a challenge, and projects what’s sen
   });
   const ana = await browser.newPage({ serviceWorkers: 'block' });
   try {
-    await page.goto(`${server.url}class/#key=key`);
+    await openResults(page, `${server.url}class/#key=key`);
     await expect(page.getByText('No one has joined yet.')).toBeVisible();
     await page.goto(server.url + YOUR_CLUSTER.path);
     await kubectl(page, 'cordon node-1');
@@ -262,7 +264,7 @@ test('a class hands out a cluster, checks a challenge, and projects what’s sen
     await press(ana, 'Show the instructor');
     await expect(ana.getByText('Sent. Your instructor')).toBeVisible();
 
-    await page.goto(`${server.url}class/`);
+    await page.goto(`${server.url}class/#results`);
     await expect(page.getByRole('columnheader', { name: 'Build your own' })).toBeVisible();
     await expect(page.locator('td.trying, td.solved')).toHaveText(['?', '✓']);
     const downloading = page.waitForEvent('download');

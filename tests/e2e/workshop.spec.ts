@@ -2,11 +2,13 @@
  * The workshop's zip: unpacked in an empty folder, served with each server, and reached by others over plain http in a
  * room that has no internet.
  */
+
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cell, codeOf, pageOf, run, solve, use, write } from './cell-card.ts';
+import { openResults } from './class-view.ts';
 import { errorsOf, expect, onePageOfEachKind, stepPages } from './fixtures.ts';
 import { type PageOptions, test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
@@ -140,7 +142,7 @@ test('a class: who takes part shows what they solve, who does not is left alone'
   const classView = /http\S+#key=[\w-]+/.exec(said)?.[0] ?? '';
   await instructor.goto(classView.replace(/=.*/, '=from-before-a-restart'));
   await expect(instructor.getByText('This key has expired')).toBeVisible();
-  await instructor.goto(classView);
+  await openResults(instructor, classView);
   const table = instructor.getByRole('region', { name: 'Solved exercises and mysteries' });
   await expect(table.getByRole('rowheader', { name: '<img src=x onerror=alert(1)>' })).toBeVisible();
   expect(instructor.url()).not.toContain('key');

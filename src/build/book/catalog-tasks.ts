@@ -115,19 +115,22 @@ function clusterTasks(): CatalogTask[] {
     hints: [],
     answer: [],
   };
-  const solvable = challenges.map(({ id, title, symptom, task, hints, solutionFile }, index): CatalogTask => {
-    const following = challenges[index + 1];
-    return {
-      ...onPage,
-      id: `challenges/${id}`,
-      key: challengeKey(id),
-      title,
-      text: `${symptom} ${task}`,
-      hints,
-      answer: [{ file: solutionFile, code: challengeSolution(id) }],
-      ...(following && { next: `Solve the challenge “${following.title}”.` }),
-    };
-  });
+  const solvable = challenges.map(
+    ({ id, title, commands, symptom, task, hints, solutionFile }, index): CatalogTask => {
+      const following = challenges[index + 1];
+      return {
+        ...onPage,
+        id: `challenges/${id}`,
+        key: challengeKey(id),
+        title,
+        text: `${symptom} ${task}`,
+        commands,
+        hints,
+        answer: [{ file: solutionFile, code: challengeSolution(id) }],
+        ...(following && { next: `Solve the challenge “${following.title}”.` }),
+      };
+    },
+  );
   return [together, ...solvable];
 }
 

@@ -80,6 +80,8 @@ export interface CatalogTask {
   readonly title: string;
   /** What to do. */
   readonly text: string;
+  /** They show the symptom that the text is about. */
+  readonly commands?: readonly string[];
   /** Its page, which may have a fragment. */
   readonly path: string;
   /** Its card's program, such as `workbench/mutate.ts`. A mystery has none. */

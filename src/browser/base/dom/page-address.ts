@@ -3,3 +3,6 @@ export function leadToPage<Link extends Pick<URL, 'protocol' | 'pathname'>>(link
   if (link.protocol === 'file:' && link.pathname.endsWith('/')) link.pathname += 'index.html';
   return link;
 }
+
+/** Takes the fragment out of the page's address, so that a reload doesn't act on it again. */
+export const forgetHash = (): void => history.replaceState(undefined, '', location.href.split('#')[0]);

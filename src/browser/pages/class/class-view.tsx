@@ -1,4 +1,4 @@
-/** The class view: who has solved what, the room's code, and what the class sees. The build draws it without an instructor. */
+/** The class view's results: who has solved what, the room's code, and what the class sees. The build draws it without an instructor. */
 import type { VNode } from 'preact';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
 import { pageLesson } from '../../state/class/lesson.ts';
@@ -10,13 +10,13 @@ import { RoomCode } from './room-code.tsx';
 
 const GUIDE = '../workshop/class/';
 
-export function ClassView({ instructor }: { readonly instructor?: Instructor }): VNode {
+export function ClassView({ instructor }: { readonly instructor?: Instructor | undefined }): VNode {
   const state = instructor?.state.value;
   const address = instructor?.address.value;
   return (
-    <>
+    <div class="class-results">
       <header>
-        <h1>Class view</h1>
+        <h1>Results</h1>
         <p data-part="status" role="status">
           {instructor?.status}
         </p>
@@ -27,14 +27,14 @@ export function ClassView({ instructor }: { readonly instructor?: Instructor }):
         )}
       </header>
       {instructor && state ? <RunningClass instructor={instructor} {...state} /> : <HowToStart />}
-    </>
+    </div>
   );
 }
 
 const HowToStart = (): VNode => (
   <div data-part="how">
     <p>
-      If you teach a workshop, this page shows you who has solved what, and ranks the scheduler plugins that
+      If you teach a workshop, this tab shows you who has solved what, and ranks the scheduler plugins that
       they send you. First, <a href={GUIDE}>start a class</a> on your laptop, from the workshop pack or the
       package:
     </p>

@@ -4,12 +4,14 @@ import type { Participant } from '../../../cli/workshop/class/class-store.ts';
 import type { Plan } from '../../../cli/workshop/class/contents.ts';
 import { contestEntries } from '../../../cli/workshop/class/contest-entries.ts';
 import type { Choice } from '../../../cli/workshop/class/lesson.ts';
+import type { Moment, Room } from '../../../cli/workshop/class/room.ts';
 import { NO_RANKINGS, type SavedRankings } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
 import { YOUR_CLUSTER } from '../../../explain/course.ts';
 import { programOfText } from '../../../runtime/card-text.ts';
 import { download } from '../../base/dom/download.ts';
 import { askServer, getJson } from '../../state/class/ask-server.ts';
+import { MomentSender } from './moment-sender.ts';
 import type { Ranking, Row } from './ranking.ts';
 import type { Reading } from './read-code.tsx';
 import { labelOf, stillInClass, summaryOf } from './results.ts';
@@ -17,6 +19,9 @@ import { labelOf, stillInClass, summaryOf } from './results.ts';
 const TROUBLE_HEADER = 'one-pod-trouble';
 const ADDRESS_HEADER = 'one-pod-address';
 const POLL_MS = 1_000;
+const HOW_TO_RESTART =
+  'Start it again in the same folder, and open the new address with `#key=` that it prints. Votes and results are kept.';
+const KEY_EXPIRED = 'This key has expired. The server’s terminal shows the address with the new one.';
 
 export interface ClassState {
   readonly plan: Plan;
@@ -33,12 +38,19 @@ export class Instructor {
   /** Where people can join. */
   readonly address: Signal<string> = signal('');
   readonly status: Signal<string> = signal('');
+  /** Why the server can't be reached or can't save, or `''`. */
+  readonly trouble: Signal<string> = signal('');
   readonly savingStatus: Signal<string> = signal('');
   /** The files that the instructor has opened. */
   readonly reading: Signal<Reading | undefined> = signal(undefined);
   readonly ranking: Ranking;
   readonly #key: string;
+  readonly #moments = new MomentSender((moment) => this.#ask('PUT', 'moment', moment));
+  /** As text, so that an answer without news draws nothing. */
+  readonly #room = signal('null');
   #lastAnswer = '';
+  #lastRankings = '';
+  #isClosed = false;
   /** Choices are saved one at a time. */
   #saving = Promise.resolve();
 
@@ -54,11 +66,40 @@ export class Instructor {
     return this.ranking.rows(entries ? stillInClass(entries, participants) : contestEntries(submissions));
   }
 
+  /** Undefined until the server has the current row. */
+  get room(): Room | undefined {
+    const room = JSON.parse(this.#room.value) as Room | null;
+    return room && this.#moments.isSameRow(room.moment) ? room : undefined;
+  }
+
+  moveTo(moment: Moment): void {
+    this.#moments.send(moment);
+  }
+
+  /** Ranks the room's plugins. A finale that has begun only runs its missing plugins, and never starts over. */
+  async rank(isFinale: boolean): Promise<void> {
+    const { ranking } = this;
+    if (ranking.running.peek() && (!isFinale || ranking.round?.isFinale)) return;
+    await ranking.stop();
+    // The other window may have just started the finale.
+    const saved = await getJson<SavedRankings>('ranking', this.#key);
+    if ('error' in saved) return;
+    ranking.refresh(saved);
+    const entries = contestEntries(this.state.peek()?.submissions ?? []);
+    if (isFinale && ranking.hasFinale) await ranking.finishFinale();
+    else if (entries.length > 0) await ranking.run(entries, isFinale);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    void this.ranking.stop();
+  }
+
   async poll(): Promise<void> {
     const saving = this.#saving;
     await saving;
-    // The ranking is only read once, because this page makes every change to it.
-    const paths = ['participants', 'plan', 'submissions', ...(this.state.peek() ? [] : ['ranking'])];
+    if (this.#isClosed) return;
+    const paths = ['participants', 'plan', 'submissions', 'ranking', 'room'];
     const answers = await Promise.all(paths.map((path) => this.#ask('GET', path)));
     const [response] = answers;
     if (response?.status === 401 || response?.status === 404) return this.#stop(response.status);
@@ -67,9 +108,16 @@ export class Instructor {
     );
     const isWhole = texts.every(Boolean);
     // After a newer click, this answer has the old choice.
-    if (isWhole && saving === this.#saving) this.#take(`[${texts.join()}]`);
-    this.address.value = response?.headers.get(ADDRESS_HEADER) ?? '';
-    if (!isWhole || response?.headers.has(TROUBLE_HEADER)) {
+    if (isWhole && saving === this.#saving) this.#take(texts as string[]);
+    if (response) this.address.value = response.headers.get(ADDRESS_HEADER) ?? '';
+    if (isWhole) this.#moments.retry();
+    const hasTrouble = !isWhole || response?.headers.has(TROUBLE_HEADER);
+    this.trouble.value = !response
+      ? `${troubleOf(response)} ${HOW_TO_RESTART}`
+      : hasTrouble
+        ? troubleOf(response)
+        : '';
+    if (hasTrouble) {
       this.status.value = `${troubleOf(response)} New results will appear when that’s fixed.`;
       this.#lastAnswer = '';
     }
@@ -98,6 +146,12 @@ export class Instructor {
         : { title: name, note: verdict, files: programOfText(sent.text, firstFile.split('/').at(-1)).files };
   }
 
+  /** The text of a handout. Undefined if the server doesn't have it. */
+  async handoutText(id: number): Promise<string | undefined> {
+    const handout = await getJson<{ text: string }>(`handouts/${id}`);
+    return 'text' in handout ? handout.text : undefined;
+  }
+
   async takeBack(handout: number): Promise<void> {
     const response = await this.#ask('DELETE', `handouts/${handout}`);
     if (!response?.ok) this.status.value = `${troubleOf(response)} The room still has the handout.`;
@@ -116,17 +170,19 @@ export class Instructor {
     else this.status.value = `${troubleOf(response)} Nothing was downloaded.`;
   }
 
-  #take(answer: string): void {
+  #take(texts: readonly string[]): void {
+    const [rankings = '', room = ''] = texts.slice(3);
     this.unsavedChoice.value = undefined;
+    this.#room.value = room;
+    // While this window runs a ranking, it knows more than the server.
+    if (rankings !== this.#lastRankings && !this.ranking.running.peek()) {
+      this.#lastRankings = rankings;
+      this.ranking.refresh(JSON.parse(rankings));
+    }
+    const answer = `[${texts.slice(0, 3).join()}]`;
     if (answer === this.#lastAnswer) return;
     this.#lastAnswer = answer;
-    const [participants, plan, sent, saved] = JSON.parse(answer) as [
-      Participant[],
-      Plan,
-      Submission[],
-      SavedRankings?,
-    ];
-    if (saved) this.ranking.restore(saved);
+    const [participants, plan, sent] = JSON.parse(answer) as [Participant[], Plan, Submission[]];
     const submissions = sent.map((each) => ({
       ...each,
       name: labelOf({ name: each.name, number: each.participant }, participants),
@@ -136,8 +192,7 @@ export class Instructor {
   }
 
   #stop(status: number): void {
-    if (status === 401)
-      this.status.value = 'This key has expired. The server’s terminal shows the address with the new one.';
+    this.status.value = this.trouble.value = status === 401 ? KEY_EXPIRED : '';
     this.state.value = undefined;
     this.address.value = '';
   }

@@ -56,6 +56,9 @@ interface Baseline {
   readonly tookMs: number;
 }
 
+/** Resolves to undefined if the round can't begin. */
+type BeginRound = (stop: AbortSignal) => Promise<Baseline | undefined>;
+
 /** Each plugin with a bill has a place. The default scheduler has none. */
 export interface Row extends EntryResult {
   /** Undefined for the default scheduler. */
@@ -78,6 +81,7 @@ export class Ranking {
   readonly #options: RankingOptions;
   #baseline: Baseline | undefined;
   #saving = Promise.resolve();
+  #work = Promise.resolve();
 
   constructor(options: RankingOptions) {
     this.#options = options;
@@ -106,10 +110,24 @@ export class Ranking {
     this.shown.value = saved.finale.round ? 'finale' : 'practice';
   }
 
+  /** Takes what another window has saved. The ranking on the screen stays, unless the finale is new or gone. */
+  refresh(saved: SavedRankings): void {
+    if (this.hasFinale === (saved.finale.round !== undefined)) this.#saved.value = saved;
+    else this.restore(saved);
+  }
+
   /** Resolves when the results so far are saved. */
-  stop(): Promise<void> {
+  async stop(): Promise<void> {
     this.running.peek()?.abort();
-    return this.#saving;
+    await this.#work;
+    await this.#saving;
+  }
+
+  /** The cluster that the instructor has put in the place of the book's first one. */
+  async ownCluster(): Promise<string | undefined> {
+    const { original, ownText } = this.#options;
+    const own = contestCluster(await ownText(), original);
+    return own === contestCluster(undefined, original) ? undefined : own;
   }
 
   /** The lowest bill first, and then the rows without one. */
@@ -134,12 +152,32 @@ export class Ranking {
   }
 
   /** Runs the submissions that have no bill yet, or all of them if the clusters or the days have changed. */
-  async run(submissions: readonly Submission[], isFinale: boolean): Promise<void> {
-    if (this.running.peek()) return;
+  run(submissions: readonly Submission[], isFinale: boolean): Promise<void> {
+    return this.#start(submissions, (stop) => this.#startRound(submissions, isFinale, stop));
+  }
+
+  /** Runs the finale's plugins that have no result, as after a reload in the middle of it. */
+  async finishFinale(): Promise<void> {
+    const { entries = [], results, round } = this.#saved.peek().finale;
+    this.shown.value = 'finale';
+    if (entries.every(({ id }) => results[id])) return;
+    await this.#start(entries, async (stop) => {
+      const prepared = await this.#prepareRound(true, stop);
+      if (!prepared || prepared.round.digests === round?.digests) return prepared?.baseline;
+      this.trouble.value = 'Your cluster.yaml has changed since the finale began. Run the finale again.';
+      return undefined;
+    });
+  }
+
+  #start(submissions: readonly Submission[], begin: BeginRound): Promise<void> {
+    return this.running.peek() ? Promise.resolve() : (this.#work = this.#run(submissions, begin));
+  }
+
+  async #run(submissions: readonly Submission[], begin: BeginRound): Promise<void> {
     const { signal: stop } = (this.running.value = new AbortController());
     this.trouble.value = '';
     try {
-      const baseline = await this.#startRound(submissions, isFinale, stop);
+      const baseline = await begin(stop);
       if (!baseline) return;
       const queue = (this.entries ?? submissions).filter(({ id }) => !this.#ranked.results[id]?.bills);
       const work = async (): Promise<void> => {
@@ -167,9 +205,27 @@ export class Ranking {
     isFinale: boolean,
     stop: AbortSignal,
   ): Promise<Baseline | undefined> {
-    const { original, others, ownText } = this.#options;
-    const own = contestCluster(await ownText(), original);
-    const isBooksCluster = own === contestCluster(undefined, original);
+    const prepared = await this.#prepareRound(isFinale, stop);
+    if (!prepared) return undefined;
+    const { baseline, round } = prepared;
+    if (isFinale) return (await this.#startFinale(round)) ? baseline : undefined;
+    this.shown.value = 'practice';
+    const stillValid = Object.entries(
+      this.round?.digests === round.digests ? this.#ranked.results : {},
+    ).filter(([id]) => submissions.some((each) => `${each.id}` === id));
+    this.#keep({ round, results: Object.fromEntries(stillValid) });
+    return baseline;
+  }
+
+  /** Runs the default scheduler on the round's clusters. */
+  async #prepareRound(
+    isFinale: boolean,
+    stop: AbortSignal,
+  ): Promise<{ baseline: Baseline; round: Round } | undefined> {
+    const { original, others } = this.#options;
+    const changed = await this.ownCluster();
+    const isBooksCluster = changed === undefined;
+    const own = changed ?? contestCluster(undefined, original);
     const clusters = [own, ...others].map((text, at) =>
       isFinale && (at > 0 || isBooksCluster) ? withRenamedNodes(text) : text,
     );
@@ -177,14 +233,7 @@ export class Ranking {
     if (!baseline || stop.aborted) return undefined;
     const digests = baseline.comparisons.map(({ digest }) => digest).join();
     const bills = baseline.comparisons.map((comparison) => meanBillOf(comparison, 'without'));
-    const round = { isFinale, isBooksCluster, digests, bills };
-    if (isFinale) return (await this.#startFinale(round)) ? baseline : undefined;
-    this.shown.value = 'practice';
-    const stillValid = Object.entries(this.round?.digests === digests ? this.#ranked.results : {}).filter(
-      ([id]) => submissions.some((each) => `${each.id}` === id),
-    );
-    this.#keep({ round, results: Object.fromEntries(stillValid) });
-    return baseline;
+    return { baseline, round: { isFinale, isBooksCluster, digests, bills } };
   }
 
   async #startFinale(round: Round): Promise<boolean> {

@@ -8,7 +8,6 @@ import { CONTEST_CELL, contestEntries } from '../../widgets/class/contest.ts';
 import { type CardProps, CodeLinks } from './code-links.tsx';
 import { ContestView } from './contest-view.tsx';
 import type { ClassState, Instructor } from './instructor.ts';
-import { ReadCode } from './read-code.tsx';
 import { type VerdictGroup, verdictGroups } from './results.ts';
 
 export function RoomCode({
@@ -62,7 +61,6 @@ export function RoomCode({
           </button>
         </p>
       ))}
-      <ReadCode reading={instructor.reading} />
     </section>
   );
 }

@@ -2,6 +2,7 @@
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { forgetAnswers } from '../../base/dom/earlier-answers.ts';
 import { deleteKeptFiles } from '../terminal/page-files.ts';
+import { SHOW_ITEM } from './agendas.ts';
 import { Draft } from './draft.ts';
 import { marksOf } from './file-origins.ts';
 import { mirroredKeys, mirrorOf } from './mirrors.ts';
@@ -48,6 +49,7 @@ export async function importWork(work: PageWork, contents: Contents): Promise<st
 export async function deleteWork(work: PageWork): Promise<void> {
   for (const key of mirroredKeys()) mirrorOf(key)?.write(undefined);
   deleteKeptFiles(browserStorage());
+  browserStorage()?.removeItem(SHOW_ITEM);
   deleteAttempts();
   forgetAnswers();
   await work.deleteAll();

@@ -174,6 +174,24 @@ test('a practice run leaves the finale as it was, and a new page opens on the fi
   ]);
 });
 
+test('a finale that a reload has cut short is finished, and never started again', async () => {
+  const first = contest({ a: [0], b: [2] });
+  await first.start(true);
+  const { round, results } = first.save.mock.lastCall?.[0] ?? NO_RANKINGS.finale;
+  const startFinale = vi.fn<RankingOptions['startFinale']>();
+  const { ranking, submissions, rows, run } = contest({ a: [0], b: [2] }, { startFinale });
+  ranking.refresh({
+    ...NO_RANKINGS,
+    finale: { round, entries: submissions, results: { 0: results[0] ?? {} } },
+  });
+  await ranking.finishFinale();
+  await ranking.finishFinale();
+  expect(rows()).toEqual(first.rows());
+  // The default scheduler, and b.
+  expect(run).toHaveBeenCalledTimes(2);
+  expect(startFinale).not.toHaveBeenCalled();
+});
+
 test('the finale runs the plugins that the server has, and only those without a bill', async () => {
   const bills = [1, 0, 0].map((nodes) => ({ nodes, pods: 0, zones: 0 }));
   const startFinale = vi.fn<RankingOptions['startFinale']>(async () => ({ error: 'The disk is full.' }));

@@ -1,5 +1,7 @@
 /** The contract for every place that saves a reader's code or YAML. If you add such a place, add it to `places`. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { OwnAgenda } from '../../../../src/browser/pages/class/present/own-agenda.ts';
+import type { Show } from '../../../../src/browser/pages/class/present/show.ts';
 import { LabSession } from '../../../../src/browser/pages/lab/lab-session.ts';
 import { OwnMystery } from '../../../../src/browser/pages/mysteries/own-mystery.ts';
 import { pageOf, type StoryPage } from '../../../../src/browser/pages/story/page.ts';
@@ -49,6 +51,7 @@ const drafts = {
   'the story’s plugin': () => storyPage().drafts.plugin,
   'the Lab': () => new LabSession().drafts.get('cluster.ts') as Draft,
   'a mystery’s editor': () => new OwnMystery('# book').draft,
+  'an agenda’s editor': () => new OwnAgenda({} as Show, { id: 'hands-on', title: '', text: '# book' }).draft,
 };
 const draftNames = Object.keys(drafts) as (keyof typeof drafts)[];
 

@@ -1,0 +1,44 @@
+/** The keys of the presenter and the projector. A clicker sends Page Down and Page Up, or the arrows. */
+import type { Teaching } from './teaching.tsx';
+
+type Actions = Readonly<Record<string, () => void>>;
+
+/**
+ * @param more the window's own keys
+ * @param isListening false while the window shows something else
+ */
+export function listenToKeys(teaching: Teaching, more: Actions, isListening = (): boolean => true): void {
+  const { show } = teaching;
+  const [next, back] = [(): void => teaching.next(), (): void => void show.move(-1)];
+  const clicker: Actions = { PageDown: next, PageUp: back };
+  const all: Actions = {
+    ...clicker,
+    ArrowRight: next,
+    ArrowLeft: back,
+    Escape: () => show.cover(undefined),
+    j: () => show.toggle('join'),
+    c: () => show.toggle('code'),
+    a: () => show.toggle('answer'),
+    h: () => show.revealHint(),
+    m: () => show.addMinutes(),
+    p: () => show.toggleClock(),
+    ...more,
+  };
+  addEventListener(
+    'keydown',
+    (event) => {
+      if (event.ctrlKey || event.metaKey || event.altKey || !isListening()) return;
+      const isIn = (selector: string): boolean =>
+        event.target instanceof Element && event.target.closest(selector) !== null;
+      if (isIn('dialog, textarea, [contenteditable]')) return;
+      // A field or a slider keeps its letters and arrows, but the clicker works even if one has the focus.
+      const actions = isIn('input, select') ? clicker : all;
+      const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
+      if (!Object.hasOwn(actions, key)) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (!event.repeat) actions[key]?.();
+    },
+    { capture: true },
+  );
+}
