@@ -22,9 +22,15 @@ rows:
     minutes: 12
     notes: Each pair's cluster starts with their own answers.
   - task: challenges/cordon
-    minutes: 10
+    minutes: 8
     notes: Show the code, type this challenge's commands, and ask which part is at fault.
-  - { task: challenges/lost-node, minutes: 12 }
+  - { task: challenges/lost-node, minutes: 10 }
+  - {
+      task: challenges/new-image,
+      minutes: 4,
+      optional: true,
+      notes: This one is for pairs that finish early.,
+    }
   - say: Press “Show the instructor”, and let's compare designs.
     title: Compare designs
     minutes: 6

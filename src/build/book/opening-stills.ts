@@ -1,4 +1,6 @@
-/** Draws the pictures of the chapters' openings. */
+/** Draws the pictures of the chapters' openings, and the handout's map. */
+
+import { plainPod } from '../../browser/pages/story/examples.ts';
 import { scriptOf } from '../../browser/pictures/world/story/frame.ts';
 import { drawStills, type Stills } from '../../browser/pictures/world/story/stills.tsx';
 import type { Chapter } from './outline.ts';
@@ -10,4 +12,12 @@ export async function openingStills(chapters: readonly Chapter[]): Promise<Still
     .flatMap(({ opening }) => opening ?? [])
     .map(async ({ example, scene }) => ({ script: scriptOf(await exampleStory(example)), scene }));
   return drawStills(await Promise.all(shots));
+}
+
+/** The whole world with nginx's way through it, as HTML. */
+export async function mapStill(): Promise<string> {
+  const { shared, byScene } = drawStills([
+    { script: scriptOf(await exampleStory(plainPod.id)), scene: 'poster' },
+  ]);
+  return shared + byScene['poster'];
 }

@@ -108,7 +108,7 @@ test('each of the agenda’s hints lowers the bill, to the amount that it names'
     ['0', 59],
     ['default', 125],
   ]);
-  const hints = readFileSync('content/workshop/agenda.mdx', 'utf8').matchAll(/^\d\. .*\$(\d+)\.\r?$/gm);
+  const hints = readFileSync('content/workshop/hints/contest.md', 'utf8').matchAll(/^\d\. .*\$(\d+)\.\r?$/gm);
   expect([...hints].map(([, bill]) => Number(bill))).toEqual([59, 54, 51, 48]);
 });
 
