@@ -15,7 +15,7 @@ const usage = `Serves the book to a room.
 
   --port    where to listen; if that port is in use, the server takes the next free one
   --host    listen on one address, such as 127.0.0.1, instead of on all of them
-  --class   adds the class view, and your own mysteries from the folder “mysteries” (Node 22.13 or later)`;
+  --class   adds the class view, and your own mysteries from the folder “mysteries” (Node 22.18 or later)`;
 
 async function start(args: string[]): Promise<void> {
   if (args.includes('--help')) return console.log(usage);

@@ -76,6 +76,7 @@ export const withExercises = (cells: readonly string[]) => ({
 /** The first YAML block of a guide, without its indentation. */
 export function exampleIn(guide: string): string {
   const text = readFileSync(new URL(`../../../${guide}`, import.meta.url), 'utf8');
-  const [, indentation = '', block = ''] = /^( *)```yaml\r?\n(.*?)^ *```/ms.exec(text) ?? [];
+  const [, indentation = '', block = ''] =
+    [...text.matchAll(/^( *)```yaml\r?\n(.*?)^ *```/gms)].find(([all]) => all.includes('story:')) ?? [];
   return block.replace(new RegExp(`^${indentation}`, 'gm'), '');
 }

@@ -35,7 +35,7 @@ interface NotOpened {
 export async function openClassOf(folder: string, book: BookFiles): Promise<OpenedClass | NotOpened> {
   const sqlite = await loadSqlite();
   if (!sqlite)
-    return { trouble: `The class view needs Node 22.13 or later, and this is ${process.versions.node}.` };
+    return { trouble: `The class view needs Node 22.18 or later, and this is ${process.versions.node}.` };
   const file = join(folder, 'class.sqlite');
   try {
     const contents = JSON.parse(String(await book.read('class/contents.json'))) as Contents;
