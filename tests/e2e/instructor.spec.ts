@@ -129,7 +129,9 @@ test('the pack, the class view and a handout of one sheet are where an instructo
   }
 });
 
-test('the projector shows a phase’s opening between two steps, in both directions', async ({ page }) => {
+test('the projector shows a chapter’s questions and the next opening between two steps, in both directions', async ({
+  page,
+}) => {
   const bar = page.locator('.projector-bar');
   await page.goto('3-handoff/watch-fan-out/#projector');
   await expect(bar).toContainText('program 1 of');
@@ -137,6 +139,10 @@ test('the projector shows a phase’s opening between two steps, in both directi
   await expect(bar).toContainText(`The scheduler · ${site.name} · → next`);
   await expect(page.getByRole('figure')).toBeVisible();
   await expect(page.getByRole('banner')).toBeHidden();
+  await page.keyboard.press('ArrowLeft');
+  await expect(bar).toContainText('Three questions');
+  await page.keyboard.press('ArrowRight');
+  await expect(bar).toContainText(`The scheduler · ${site.name}`);
   await page.keyboard.press('ArrowRight');
   await expect(page).toHaveURL(/3-handoff\/watch-fan-out\/#projector/);
 });

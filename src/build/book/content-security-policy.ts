@@ -9,8 +9,17 @@ import { PROBE } from '../../runtime/sandbox/policy-in-the-way.ts';
 /** Where the frames of WebContainers come from. Reading the book never loads one. */
 const WEBCONTAINERS = 'https://stackblitz.com https://*.webcontainer-api.io';
 
+interface Exceptions {
+  readonly allowsWebAssembly?: boolean;
+  /** The page may show the book's other pages in frames. */
+  readonly allowsOwnFrames?: boolean;
+}
+
 /** The policy of a page with these inline scripts; a script is its exact text between the tags. */
-export function policyFor(scripts: readonly string[], { allowsWebAssembly = false } = {}): string {
+export function policyFor(
+  scripts: readonly string[],
+  { allowsWebAssembly, allowsOwnFrames }: Exceptions = {},
+): string {
   const hashes = [...new Set(scripts)].map(
     (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`,
   );
@@ -24,7 +33,7 @@ export function policyFor(scripts: readonly string[], { allowsWebAssembly = fals
     "img-src 'self' data:",
     "font-src 'self' data:",
     "connect-src 'self'",
-    `frame-src ${WEBCONTAINERS}`,
+    `frame-src ${allowsOwnFrames ? "'self' " : ''}${WEBCONTAINERS}`,
     "manifest-src 'self'",
     "form-action 'self'",
     "base-uri 'none'",
@@ -34,7 +43,7 @@ export function policyFor(scripts: readonly string[], { allowsWebAssembly = fals
 const inlineScripts = /<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g;
 
 /** The page with its policy; `frame` is the script of the sandbox's frame. */
-export function withPolicy(html: string, frame: string, options?: { allowsWebAssembly: boolean }): string {
+export function withPolicy(html: string, frame: string, options?: Exceptions): string {
   const own = [...html.matchAll(inlineScripts)].map(([, text = '']) => text);
   const policy = policyFor([...own, inlineScript(frame), PROBE], options);
   return html.replace(

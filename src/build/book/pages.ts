@@ -137,6 +137,9 @@ function finished(
   );
   // A server shows 404.html at any depth, where a relative address would point anywhere.
   const linked = file === '404.html' ? html : withRelativeLinks(html, file, base);
-  // The index is read by a worker with a policy of its own; opened from a file, by this page, which has no cells.
-  return withPolicy(linked, frame, { allowsWebAssembly: file.startsWith('search') });
+  return withPolicy(linked, frame, {
+    // The index is read by a worker with a policy of its own; opened from a file, by this page, which has no cells.
+    allowsWebAssembly: file.startsWith('search'),
+    allowsOwnFrames: file === 'projector/index.html',
+  });
 }

@@ -1,11 +1,14 @@
 /** What the slides of a step and of the story go through. It's all read from the book's runs and texts. */
 import { type MdastNode, mdxToMdast } from 'satteri';
+import type { BuiltPictures, BuiltStep, SceneText } from '../../browser/pages/slides/built-pictures.ts';
 import { plainPod } from '../../browser/pages/story/examples.ts';
 import { stopsOf } from '../../browser/pictures/close-ups/scene.ts';
+import type { Tone } from '../../browser/pictures/shapes/tone.ts';
 import type { CatalogStep, CatalogWhatIf } from '../../explain/agenda/catalog.ts';
 import { attribute, childrenOf, componentNameOf, textOf } from './mdx.ts';
 import { readText } from './read-text.ts';
-import { closeUpOf, stillCloseUp } from './still-close-up.ts';
+import { bookSteps } from './steps.ts';
+import { builtWhatIfs, closeUpOf, stillCloseUp } from './still-close-up.ts';
 import { exampleStory } from './story-examples.ts';
 
 export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 'stops' | 'whatIfs'>> {
@@ -17,10 +20,28 @@ export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 
 }
 
 /** The titles of the scenes that the plain Pod goes through. */
-export async function storyScenes(): Promise<string[]> {
+export const storyScenes = async (): Promise<string[]> => (await sceneTexts()).map(({ title }) => title);
+
+async function sceneTexts(): Promise<SceneText[]> {
   const written = childrenOf(mdxToMdast(readText('content/story/story.mdx')));
-  const titles = new Map(written.map((node) => [attribute(node, 'id'), attribute(node, 'title')]));
-  return (await exampleStory(plainPod.id)).scenes.map(({ id }) => titles.get(id) ?? id);
+  return (await exampleStory(plainPod.id)).scenes.map(({ id }) => {
+    const node = written.find((each) => attribute(each, 'id') === id);
+    if (!node) throw new Error(`content/story/story.mdx has no <Scene id="${id}">`);
+    return {
+      id,
+      title: attribute(node, 'title') ?? '',
+      tone: attribute(node, 'tone') as Tone,
+      paragraphs: childrenOf(node).map((paragraph) => markedText(paragraph, '**')),
+    };
+  });
+}
+
+export async function builtPictures(): Promise<BuiltPictures> {
+  const steps = bookSteps().map(async (step): Promise<[string, BuiltStep]> => {
+    const [{ program, scene }, whatIfs] = await Promise.all([stillCloseUp(step.name), builtWhatIfs(step)]);
+    return [step.name, { program, scene, whatIfs: whatIfs.slice(0, questionsIn(step.text).length) }];
+  });
+  return { steps: Object.fromEntries(await Promise.all(steps)), scenes: await sceneTexts() };
 }
 
 const isWhatIf = (node: MdastNode): boolean => componentNameOf(node) === 'WhatIf';
@@ -45,8 +66,15 @@ export function questionsIn(text: string): CatalogWhatIf[] {
   });
 }
 
-/** The words of a node, with its code in backticks. */
-function markedText(node: MdastNode): string {
+/** The words of a node, with its code in backticks, and `bold` around its bold words. */
+function markedText(node: MdastNode, bold = ''): string {
   if (node.type === 'inlineCode') return `\`${textOf(node)}\``;
-  return node.type === 'text' ? textOf(node).replaceAll("'", '’') : childrenOf(node).map(markedText).join('');
+  if (node.type === 'text')
+    return textOf(node)
+      .replaceAll("'", '’')
+      .replace(/"(.*?)"/g, '“$1”');
+  const words = childrenOf(node)
+    .map((child) => markedText(child, bold))
+    .join('');
+  return node.type === 'strong' || componentNameOf(node) === 'strong' ? bold + words + bold : words;
 }

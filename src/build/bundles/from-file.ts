@@ -16,7 +16,7 @@ const notBundled =
 const isLeftOut = (path: string): boolean => notBundled.test(path.slice(path.lastIndexOf('/') + 1));
 /** What the book's scripts fetch. Of `runtime`, on-demand.js has the rest, and it's a script already. */
 const fetched =
-  /^(?:runtime\/.*\.json$|traces\/|stories\/|built-ins\/[^/]+\.json$|glossary\.json$|class\/catalog\.json$|mysteries\/files\/|pagefind\/(?!.*\.js$))/;
+  /^(?:runtime\/.*\.json$|traces\/|stories\/|built-ins\/[^/]+\.json$|glossary\.json$|class\/(?:catalog|pictures)\.json$|mysteries\/files\/|pagefind\/(?!.*\.js$))/;
 const isText = /\.(?:js|json)$/;
 
 /** The files of the folder `from-file`, by their paths from the root of the book that is built in `folder`. */

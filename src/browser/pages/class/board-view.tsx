@@ -1,10 +1,11 @@
-/** The ranking on the projector. Ten plugins and the default scheduler fill the window. */
+/** The ranking on the projector. Ten plugins and the default scheduler fill a slide, or the window. */
 import type { VNode } from 'preact';
 import { totalOf } from '../../../explain/questions/bill.ts';
 import { inDollars } from '../../widgets/class/bill-words.ts';
 import { contestClusters } from '../../widgets/class/contest.ts';
 import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
 import type { Board } from './board.ts';
+import './board.css';
 
 export function BoardView({ board }: { readonly board: Board | undefined }): VNode {
   const standard = board?.rows.find(({ place }) => !place);

@@ -7,6 +7,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { type CellElement, cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { fileNameOf, shownTabs } from '../../widgets/cell/source.ts';
 import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
+import { isInSlide, keepLinksOut, passToSlides, showBooksProgram } from './in-slide.ts';
 import styles from './projector.css?inline';
 import { scrollToRule } from './scroll-to-rule.ts';
 
@@ -24,14 +25,18 @@ export function project(hash: string): (() => void) | undefined {
   );
   const named = cells.findIndex(isNamed);
   if (named < 0 && hash !== prefix) return void leadToCell(hash.slice(prefix.length + 1));
-  return openProjector(cells, Math.max(0, named));
+  const first = Math.max(0, named);
+  if (!isInSlide()) return openProjector(cells, first);
+  const card = cells.slice(first, first + 1);
+  for (const { cell } of card) void showBooksProgram(cell);
+  return openProjector(card, 0, { address: hash });
 }
 
-/** A card that holds a participant's code. */
+/** A card that's shown alone, with a text that isn't saved: a participant's code, or a slide's. */
 interface Guest {
-  readonly title: string;
+  readonly title?: string;
   readonly address: string;
-  onLeave(): void;
+  onLeave?(): void;
 }
 
 export function openProjector(cells: readonly CellElement[], first: number, guest?: Guest): () => void {
@@ -100,13 +105,14 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
     stopScrolling?.();
     if (location.hash === (guest?.address ?? addressOf(cell)))
       history.replaceState(history.state, '', location.pathname + location.search);
-    guest?.onLeave();
+    guest?.onLeave?.();
     cell?.scrollIntoView({ block: 'center', behavior: 'instant' });
     runButton(cell)?.focus({ preventScroll: true });
     tellPicture();
   };
 
   const act = (key: string): boolean => {
+    if (isInSlide() && passToSlides(key)) return true;
     const cell = cells[at]?.cell;
     const actions: Readonly<Record<string, () => void>> = {
       ArrowRight: () => show(at + 1),
@@ -146,6 +152,8 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
     },
     { signal: disconnect.signal },
   );
+
+  if (isInSlide()) addEventListener('click', keepLinksOut, { capture: true, signal: disconnect.signal });
 
   root.dataset['projector'] = '';
   show(first);

@@ -25,7 +25,9 @@ export interface SlideProps {
 
 /** What covers the slide until the next Next, Back or Escape. */
 export type Overlay =
-  | { readonly kind: 'join' | 'answer' }
+  | { readonly kind: 'join' }
+  /** Next first goes through its pages, which count from 0. */
+  | { readonly kind: 'answer'; readonly page?: number }
   /** A page of the book in its projector view, such as `3-handoff/score/#projector/steps/score.ts` or `…#submission/12`. */
   | { readonly kind: 'code'; readonly path: string };
 

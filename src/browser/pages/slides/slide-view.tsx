@@ -1,12 +1,67 @@
-/** A slide. It fills its parent's box, and scales with it. */
+/** A slide, or what covers it. It fills its parent's box, and scales with it. */
 import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { AnswerSlide } from './answer-slide.tsx';
+import { loadAllPictures } from './built-pictures.ts';
+import { CodeFrame } from './code-frame.tsx';
+import { LastCallSlide, RankingSlide } from './contest-slides.tsx';
+import { EndSlide } from './end-slide.tsx';
+import { JoinSlide } from './join-slide.tsx';
+import { QuestionSlide } from './question-slide.tsx';
+import { SceneSlide } from './scene-slide.tsx';
+import { Paragraphs, SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
+import { StepSlide } from './step-slide.tsx';
+import { TaskSlide } from './task-slide.tsx';
 import './slide.css';
+import './word-slides.css';
+import './picture-slides.css';
 
-export const SlideView = ({ title, slide }: SlideProps): VNode => (
-  <div class="slide-box">
-    <section class="slide" data-kind={slide.kind}>
-      <h1>{title}</h1>
-    </section>
-  </div>
-);
+export function SlideView(props: SlideProps): VNode {
+  const { catalog, isPreview } = props;
+  useEffect(() => {
+    if (!isPreview) void loadAllPictures(catalog);
+  }, [catalog, isPreview]);
+  return <div class="slide-box">{overlayOf(props) ?? contentOf(props)}</div>;
+}
+
+function overlayOf(props: SlideProps): VNode | undefined {
+  const { overlay, slide } = props;
+  if (overlay?.kind === 'join') return <JoinSlide {...props} />;
+  if (overlay?.kind === 'code') return <CodeFrame key={overlay.path} {...props} path={overlay.path} />;
+  if (!overlay || slide.kind !== 'task') return undefined;
+  return <AnswerSlide {...props} task={slide.task} page={overlay.page ?? 0} />;
+}
+
+function contentOf(props: SlideProps): VNode {
+  const { slide } = props;
+  switch (slide.kind) {
+    case 'join':
+      return <JoinSlide {...props} />;
+    case 'scene':
+      return <SceneSlide {...props} scene={slide.scene} />;
+    case 'stop':
+    case 'guess':
+    case 'outcome':
+      return <StepSlide key={slide.step.id} {...props} slide={slide} />;
+    case 'question':
+    case 'votes':
+    case 'answer':
+      return <QuestionSlide {...props} question={slide.question} />;
+    case 'task':
+      return <TaskSlide {...props} task={slide.task} />;
+    case 'last-call':
+      return <LastCallSlide {...props} />;
+    case 'ranking':
+      return <RankingSlide {...props} isFinale={slide.isFinale} />;
+    case 'end':
+      return <EndSlide {...props} />;
+    case 'say':
+      return (
+        <SlideFrame of={props} look="say">
+          {props.title !== slide.sentence && <Paragraphs class="slide-topic" text={props.title} />}
+          <Paragraphs class="slide-lead" text={slide.sentence} />
+        </SlideFrame>
+      );
+  }
+}

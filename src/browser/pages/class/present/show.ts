@@ -4,6 +4,7 @@ import type { Agenda, Row } from '../../../../explain/agenda/agenda.ts';
 import type { BookAgenda, Catalog } from '../../../../explain/agenda/catalog.ts';
 import { parseAgenda } from '../../../../explain/agenda/parse.ts';
 import { type Position, type Slide, slidesOf } from '../../../../explain/agenda/slides.ts';
+import { answerPages } from '../../slides/answer-pages.ts';
 import type { Overlay } from '../../slides/slide-props.ts';
 import type { SharedState } from './shared-state.ts';
 import { atStart, indexIn, movedTo, type ShowState, withClockToggled, withMore } from './show-state.ts';
@@ -63,11 +64,19 @@ export class Show {
     return this.#slides.value[this.#index.value + by];
   }
 
-  /** Next or Back. An overlay closes first. Returns the slide, if it's another one. */
+  /** The answer's next or previous page, while the answer is shown and has one. */
+  answerPage(by: -1 | 1): Overlay | undefined {
+    const [{ overlay }, { row }] = [this.state, this];
+    if (overlay?.kind !== 'answer' || row.kind !== 'task') return undefined;
+    const page = (overlay.page ?? 0) + by;
+    return answerPages(row.task.answer)[page] && { ...overlay, page };
+  }
+
+  /** Next or Back. An overlay closes first, after its last page. Returns the slide, if it's another one. */
   move(by: -1 | 1): Slide | undefined {
     const slide = this.state.overlay ? undefined : this.neighbor(by);
     if (slide) this.goTo(slide);
-    else this.cover(undefined);
+    else this.cover(this.answerPage(by));
     return slide;
   }
 

@@ -56,7 +56,7 @@ export class Teaching {
   /** Undefined on the last slide. */
   get nextLabel(): string | undefined {
     const { show } = this;
-    if (show.state.overlay) return 'Back to the slide';
+    if (show.state.overlay) return show.answerPage(1) ? 'The answer’s next page' : 'Back to the slide';
     const slide = show.neighbor(1);
     return slide && (this.#startedBy(slide) ?? destinationOf(show.agenda, slide));
   }

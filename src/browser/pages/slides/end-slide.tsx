@@ -1,0 +1,42 @@
+/** The last slide: who won, and how to take your work home. */
+import type { VNode } from 'preact';
+import { shortAddress } from './address.ts';
+import { QrCode } from './qr-code.tsx';
+import { SlideFrame, Title } from './slide-frame.tsx';
+import type { SlideProps } from './slide-props.ts';
+
+const list = new Intl.ListFormat('en');
+
+export function EndSlide(props: SlideProps): VNode {
+  const { title, room, catalog } = props;
+  const winners = room?.winners ?? [];
+  return (
+    <SlideFrame of={props} look="end">
+      {winners.length > 0 && (
+        <p class="slide-winners">
+          <b>{list.format(winners)}</b> {winners.length === 1 ? 'wins' : 'win'} the contest.
+        </p>
+      )}
+      <Title text={title} />
+      {room ? (
+        <p>
+          On the device that has your code, press <b>Save my work</b>. The class’s address stops working when
+          we’re done.
+        </p>
+      ) : (
+        <p>
+          On the device that has your code, open <b>Your work</b> in the menu, and press <b>Save as a file</b>
+          .
+        </p>
+      )}
+      {catalog.publicAddress && (
+        <div class="slide-home">
+          <QrCode address={catalog.publicAddress} />
+          <p>
+            Open your file and keep reading at <b translate={false}>{shortAddress(catalog.publicAddress)}</b>
+          </p>
+        </div>
+      )}
+    </SlideFrame>
+  );
+}

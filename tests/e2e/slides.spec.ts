@@ -1,0 +1,92 @@
+/** The projector's page: its pictures' controls, the frame with the code, and the sandbox's guards under its own policy. */
+import type { Page } from '@playwright/test';
+import { serveListener } from '../runtime/webcontainer/standin/servers.ts';
+import { cell, codeOf, outputOf, pageOf, run, write } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
+import { expectHarmless, prepare } from './hostile/attack.ts';
+import { attacks } from './hostile/attacks.ts';
+import { startRuntimeSite } from './runtime-site.ts';
+
+const SCORE = 'steps/score.ts';
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+async function goOnTo(page: Page, title: string): Promise<void> {
+  await expect(page.locator('.slide')).toBeVisible();
+  const heading = page.getByRole('heading', { name: title });
+  for (let count = 0; count < 100 && !(await heading.isVisible()); count++)
+    await page.keyboard.press('PageDown');
+  await expect(heading).toBeVisible();
+}
+
+test('a step’s slide has controls and code, and neither touches the instructor’s own program', async ({
+  page,
+}) => {
+  await page.goto(pageOf(SCORE));
+  await write(cell(page, SCORE), "console.log('my own');\n");
+  await run(cell(page, SCORE));
+  await page.goto('projector/');
+  await goOnTo(page, 'Why node-1?');
+  const caption = page.locator('.slide-caption');
+
+  await test.step('the pointer brings the controls, and the next slide has the book’s run again', async () => {
+    const control = page.locator('.slide-controls').getByRole('button', { name: 'node-3' });
+    await expect(control).not.toBeInViewport();
+    await page.mouse.move(600, 300);
+    await expect(control).toBeInViewport();
+    await control.click();
+    await expect(caption).toContainText('node-3 wins');
+    await goOnTo(page, 'What if');
+    await expect(caption).toContainText('Before: node-1 wins');
+  });
+
+  await test.step('the code runs in a frame, which passes the clicker’s keys on', async () => {
+    await page.keyboard.press('c');
+    const card = page.frameLocator('.slide-code').locator('one-pod-cell[data-projected]');
+    await expect(card).toContainText('favorite');
+    await write(card, "console.log('on the slide');\n");
+    await run(card);
+    await expect(outputOf(card)).toContainText('on the slide');
+    await page.keyboard.press('Escape');
+    await expect(caption).toContainText('Before: node-1 wins');
+    await page.keyboard.press('c');
+    await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeFocused();
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.slide-code')).toHaveCount(0);
+    await page.keyboard.press('PageDown');
+    await expect(caption.filter({ hasText: 'Before:' })).toHaveCount(0);
+  });
+
+  await page.goto(pageOf(SCORE));
+  await expect.poll(() => codeOf(cell(page, SCORE))).toContain('my own');
+});
+
+test('only the projector may frame the book, and its sandbox still lets nothing out', async ({
+  page,
+  request,
+  baseURL,
+  consoleErrors,
+}) => {
+  for (const path of ['projector/', 'class/', pageOf(SCORE)])
+    expect(/frame-src 'self'/.test(await (await request.get(path)).text()), path).toBe(path === 'projector/');
+
+  const [site, listener] = await Promise.all([startRuntimeSite('small'), serveListener()]);
+  try {
+    const { origin } = new URL(baseURL ?? '');
+    await page.goto('projector/');
+    // The tests' driver and their small engine, which the book doesn't have.
+    await page.route(
+      (url) => url.origin === origin && /^\/[^/]+\.js(?:on)?$/.test(url.pathname),
+      async (route) =>
+        route.fulfill({ response: await request.get(site.plain + new URL(route.request().url()).pathname) }),
+    );
+    await page.addScriptTag({ url: '/page.js', type: 'module' });
+    await prepare(page);
+    for (const attack of attacks(listener.origin, origin).filter(({ endless }) => !endless))
+      await expectHarmless(page, attack, listener.hits);
+    // The browser logs each request that it blocks.
+    consoleErrors.length = 0;
+  } finally {
+    await Promise.all([site.close(), listener.close()]);
+  }
+});
