@@ -1,0 +1,103 @@
+/** Draws a workbench's findings from the card's run, and connects their buttons to the card. */
+import { computed } from '@preact/signals';
+import type { VNode } from 'preact';
+import type { Workbench } from '../../../explain/workbenches.ts';
+import { useAnnouncement } from '../../base/dom/announce.ts';
+import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
+import { actionsOf } from '../../pictures/close-ups/live-close-up.tsx';
+import type { createPlayback } from '../../pictures/close-ups/playback.ts';
+import { StartupsContext } from '../../pictures/close-ups/steps/admission/startups.ts';
+import { takeOver } from '../../pictures/close-ups/take-over.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { classTask } from '../../widgets/class/class-task.ts';
+import { saveGoals } from '../../widgets/close-up/save-goals.ts';
+import { Findings } from './findings.tsx';
+import { withOwnFigure } from './own-figure.ts';
+import { type RunStatus, waitsForRun } from './run-status.ts';
+import { showSide } from './sides.ts';
+import { startWith } from './starters.tsx';
+import { checkStartups } from './startup-check.ts';
+import { checkInSandbox } from './startup-sandbox.ts';
+import { busyDayIn } from './words.ts';
+
+interface Parts {
+  readonly cell: Cell;
+  readonly workbench: Workbench;
+  readonly state: CloseUpState;
+  readonly playback: ReturnType<typeof createPlayback>;
+  readonly status: RunStatus;
+}
+
+const findingText = (): string =>
+  Array.from(document.querySelectorAll('.finding :is(h2, p:has(.harm))'), (each) => each.textContent).join(
+    ' ',
+  );
+
+export function editAt(cell: Cell, line?: number, column?: number, file = cell.source.key): void {
+  showSide('code');
+  void cell.editors.open(line, column, file);
+}
+
+async function addFigure(cell: Cell): Promise<void> {
+  const added = withOwnFigure(cell.text.peek());
+  if (!added) return;
+  await cell.write(added.text, 'solution');
+  editAt(cell, added.line, 5, added.file);
+}
+
+export function showFindings(
+  picture: HTMLElement,
+  { cell, workbench, state, playback, status }: Parts,
+): void {
+  const { store, source } = cell;
+  const { isSetAside, failed, failure, finalRun } = status;
+  const actions = actionsOf(
+    { state: computed(() => state), set: (settings) => state.set(settings) },
+    playback,
+  );
+  const reached = saveGoals(workbench.step, state, cell.origin);
+  const canAddFigure = computed(() => withOwnFigure(cell.runs.result.value?.code ?? '') !== undefined);
+  const startups = checkStartups(
+    computed(() => busyDayIn(playback.scene.value).table),
+    computed(() => !state.isPending.value && state.program.value === cell.text.value),
+    checkInSandbox(store.runtimes.load),
+  );
+  function LiveFindings(): VNode {
+    const isOld = isSetAside.value || failed.value !== undefined;
+    const isSettled = finalRun.value !== undefined && (!isOld || failure.value !== undefined);
+    useAnnouncement(isSettled && findingText, finalRun.value);
+    return (
+      <StartupsContext.Provider value={startups.value}>
+        <Findings
+          workbench={workbench}
+          closeUp={state.closeUp}
+          scene={playback.scene.value}
+          clock={playback.clock}
+          original={source.original}
+          program={state.program.value}
+          controlled={state.controlled.value}
+          label={state.label.value}
+          isOld={isOld}
+          isFrozen={failed.value !== undefined}
+          waitsForRun={waitsForRun(cell)}
+          trouble={failure.value}
+          isPending={state.isPending.value}
+          stop={state.isFillingIn.value ? () => state.stop() : undefined}
+          isJudged={state.judgedText.value !== undefined}
+          reachedGoals={reached.value}
+          task={classTask.value}
+          actions={actions}
+          starters={source.starters}
+          onStart={(starter) => {
+            // The button goes away.
+            picture.focus({ preventScroll: true });
+            void startWith(cell, starter);
+          }}
+          onAddFigure={canAddFigure.value ? () => void addFigure(cell) : undefined}
+          onEdit={(file) => editAt(cell, undefined, 1, file)}
+        />
+      </StartupsContext.Provider>
+    );
+  }
+  takeOver(<LiveFindings />, picture);
+}

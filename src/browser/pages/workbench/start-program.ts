@@ -1,0 +1,26 @@
+/** Makes a workbench's offers about the saved program, and then runs it if it differs from the book's. */
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { bookRequest } from '../../widgets/close-up/book-request.ts';
+import { offerNewerProgram } from '../../widgets/close-up/offer-newer-program.ts';
+import { offerToListFunctions } from '../../widgets/close-up/unlisted-functions.ts';
+import { offerPastedCluster } from './pasted-cluster.ts';
+import { offerProfiles } from './profiles.ts';
+import { waitsForRun } from './run-status.ts';
+
+const canRun = (cell: Cell): boolean => !waitsForRun(cell) && cell.origin.peek().kind !== 'submission';
+
+export function prepareProgram(cell: Cell): void {
+  const { store, source, text } = cell;
+  store.startWith({ firstRun: () => bookRequest(source, canRun(cell) ? text.peek() : source.original) });
+  offerNewerProgram(cell);
+  offerToListFunctions(cell);
+  offerProfiles(cell);
+  offerPastedCluster(cell).catch(console.warn);
+}
+
+export async function runSavedProgram(cell: Cell): Promise<void> {
+  const { store, source, text } = cell;
+  await cell.keep();
+  if (text.peek() !== source.original && canRun(cell) && !store.latest.peek())
+    await (store.hasLeftCluster ? store.open() : cell.run({ trigger: 'typing' }));
+}
