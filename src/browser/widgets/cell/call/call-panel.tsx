@@ -1,7 +1,9 @@
 /** An opened call: a headline, a tab for each call of its round, and its details. A workbench also has the whole output. */
+
 import type { VNode } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { count } from '../../../../explain/words.ts';
+import { unbroken } from '../../../base/dom/unbroken.tsx';
 import { useLasting } from '../../../base/dom/use-lasting.ts';
 import type { Cell } from '../cell.ts';
 // With a plain import, the build would link the styles from every page.
@@ -64,7 +66,7 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
     >
       <style>{styles}</style>
       <header>
-        <h2>{showsOutput ? 'What your program printed' : call ? headlineOf(call) : 'Calls'}</h2>
+        <h2>{showsOutput ? 'What your program printed' : call ? unbroken(headlineOf(call)) : 'Calls'}</h2>
         <button type="button" class="plain-button" onClick={close}>
           {isBeside ? `Show the ${outputs ? 'result' : 'picture'}` : 'Close'}
         </button>

@@ -6,7 +6,7 @@ import { facing } from '../../../shapes/projection.ts';
 import { SmallNode } from '../../../shapes/small-node.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
-import { Text } from '../../kit/text.tsx';
+import { Text, widthOf } from '../../kit/text.tsx';
 import { Box, CallPill, PassOrFail, Tower, UpcomingBox } from '../../kit/things.tsx';
 import { inCpus } from '../scheduling/cpu.ts';
 import { MACHINE_HEIGHT, Machine, PodCopy } from '../scheduling/shapes.tsx';
@@ -131,7 +131,7 @@ function Survivor({ shown, ...column }: Column & { shown: number }): ComponentCh
       <Wire way={WAY_OUT} tone="good" drawn={moved} hasArrow />
       <At spot={[0, mix(ROWS_END + 30, HEIGHT - 30, moved)]} opacity={moved}>
         <Machine name={nameIn(column)} width={column.width - 3} tone="good">
-          passed
+          {widthOf('passed') <= column.width - 3 ? 'passed' : 'OK'}
         </Machine>
       </At>
     </>
