@@ -11,6 +11,7 @@ import {
   type NodeInfo,
   type PluginOrFactory,
   type ReadonlyPod,
+  Status,
 } from '#engine';
 import { describeError } from '../../../src/cli/program.ts';
 import { fakeApi, node, pod } from './fake-api.ts';
@@ -113,6 +114,37 @@ test('after normalizeScore sorts its list, each node keeps its score', async () 
     normalizeScore: (scores) => void scores.sort((a, b) => a.score - b.score),
   });
   expect(first).toBe('small');
+});
+
+test('a queueing hint can sort its Pod’s lists, and so can a plugin that finds a waiting Pod', async () => {
+  const sorted = new Set<string>();
+  const sort = (where: string, pod: ReadonlyPod | undefined): void => {
+    if (writable(pod?.spec.containers ?? []).reverse().length > 0) sorted.add(where);
+  };
+  let first = '';
+  await placesWith({
+    name: 'Yours',
+    eventsToRegister: () => [
+      {
+        resource: '*',
+        actions: ['*'],
+        hint(pod) {
+          sort('hint', pod);
+          return 'QueueSkip';
+        },
+      },
+    ],
+    filter({ metadata }, _, { handle }) {
+      sort('waiting', handle.waitingPod(first)?.pod);
+      return metadata.name === 'b' ? Status.unschedulable('no') : undefined;
+    },
+    permit({ metadata }) {
+      if (first) return undefined;
+      first = metadata.uid ?? '';
+      return { status: new Status('Wait'), timeout: '1s' };
+    },
+  });
+  expect([...sorted]).toEqual(['waiting', 'hint']);
 });
 
 test('setting a label is an error that says what to do', async () => {

@@ -4,6 +4,7 @@
  * Source: pkg/scheduler/profile and framework/runtime, `NewFramework`, 1.36.4.
  */
 
+import { deepCopy } from '../../api/object.ts';
 import type { ClusterEventWithHint } from '../../plugin-api/scheduling/cluster-events.ts';
 import type {
   AnyPlugin,
@@ -77,8 +78,16 @@ export const registeredEvents = (
   new Map(
     plugins
       .filter(({ plugin }) => rejectingMethods.some((method) => plugin[method]))
-      .map(({ plugin }) => [plugin.name, plugin.eventsToRegister?.()]),
+      .map(({ plugin, builtIn }) => {
+        const events = plugin.eventsToRegister?.();
+        return [plugin.name, builtIn ? events : events?.map(withCopies)];
+      }),
   );
+
+/** The queue calls a custom plugin's hint outside any scheduling cycle, so each call gets its own copies. */
+function withCopies({ hint, ...event }: ClusterEventWithHint): ClusterEventWithHint {
+  return hint ? { ...event, hint: (...objects) => hint(...deepCopy(objects)) } : event;
+}
 
 export type OwnPlugin = NonNullable<ReaderPlugins['plugins']>[number];
 

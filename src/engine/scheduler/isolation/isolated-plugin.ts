@@ -85,6 +85,19 @@ function isolatedHandle(handle: Handle, copies: Copies): Handle {
     list: (resource) => copies.of(handle.list(resource)),
     get: (resource, key) => copies.of(handle.get(resource, key)),
     nominatedPods: (nodeName) => copies.of(handle.nominatedPods(nodeName)),
+    waitingPod(uid) {
+      const waiting = handle.waitingPod(uid);
+      return (
+        waiting && {
+          pod: copies.of(waiting.pod),
+          get pendingPlugins() {
+            return [...waiting.pendingPlugins];
+          },
+          allow: (plugin) => waiting.allow(plugin),
+          reject: (plugin, message) => waiting.reject(plugin, message),
+        }
+      );
+    },
     volumeBinder: (bindTimeoutSeconds) => handle.volumeBinder(bindTimeoutSeconds),
     runFilters: (pod, node, state) => handle.runFilters(pod, node, originalOf(state)),
     runAddPod: (pod, added, node, state) => handle.runAddPod(pod, added, node, originalOf(state)),
