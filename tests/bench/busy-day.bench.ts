@@ -1,7 +1,7 @@
-/** The Score workbench: its 30 days after a change of weight or a key, and the time and memory that 100 nodes take. */
+/** The Score workbench: its 30 days after a change of weight or a key, also with a plugin that reads all nodes, and the time and memory that 100 nodes take. */
 import { execFileSync } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
-import type { Browser } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import { chooseStarter } from '../e2e/workbench.ts';
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { type Bench, type Measures, median } from './bench.ts';
@@ -11,15 +11,31 @@ const TURNS = 9;
 const REST_MS = 300;
 const LARGE_MS_MAX = 180_000;
 
+/** Packs tightly, compared with the fullest node. Each call reads every node. */
+const READS_ALL_NODES = `import type { AnyPlugin } from '#engine';
+
+export const plugin: AnyPlugin = {
+  name: 'Yours',
+  score(pod, node, state) {
+    const most = Math.max(1, ...state.handle.nodes().map((each) => each.requested.milliCpu));
+    return Math.round((100 * node.requested.milliCpu) / most);
+  },
+};
+
+export const weight = 3;
+`;
+
 export const bench: Bench = {
   name: 'busy-day',
   async run(surroundings) {
     const browser = await surroundings.browser();
     const books = await surroundings.books();
     const measures: Measures = {};
-    const report = (name: string, [own = 0, other]: readonly number[], goal: number): void => {
+    const report = (name: string, [own = 0, other]: readonly number[], goal?: number): void => {
       const ratio = other && `${(own / other).toFixed(2)} times the other book's ${Math.round(other)}`;
-      measures[name] = ratio ? `${Math.round(own)}, ${ratio} (goal: at most ${goal})` : Math.round(own);
+      measures[name] = ratio
+        ? `${Math.round(own)}, ${ratio}${goal ? ` (goal: at most ${goal})` : ''}`
+        : Math.round(own);
     };
 
     const steps: TimedStep[] = [];
@@ -28,6 +44,11 @@ export const bench: Bench = {
     for (const step of steps) await step.openEditor();
     report('typing, ms', await takeTurns(steps, (step, turn) => step.type(9 - turn)), 1.1);
     for (const { page } of steps) await page.close();
+
+    const readers: TimedStep[] = [];
+    for (const { url } of books) readers.push(await openWith(browser, url, READS_ALL_NODES));
+    report('30 days with nodes() in score, ms', await takeTurns(readers, (step) => step.move()));
+    for (const { page } of readers) await page.close();
 
     const large: LargeRun[] = [];
     for (const { url } of books) large.push(await runLarge(browser, url));
@@ -57,6 +78,23 @@ async function openPacking(browser: Browser, book: string): Promise<TimedStep> {
   return step;
 }
 
+async function openWith(browser: Browser, book: string, plugin: string): Promise<TimedStep> {
+  const step = await TimedStep.open(browser, `${book}workbench/score/`);
+  await dropFile(step.page, 'plugin.ts', plugin);
+  await step.page.locator('#picture:not([aria-busy]) .yours:not(.unmoved)').waitFor();
+  return step;
+}
+
+const dropFile = (page: Page, name: string, text: string): Promise<void> =>
+  page.getByRole('tablist').evaluate(
+    (tabs, file) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([file.text], file.name));
+      tabs.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+    },
+    { name, text },
+  );
+
 /** Each book's median time from a change until all 30 days are painted. */
 async function takeTurns(
   steps: readonly TimedStep[],
@@ -83,14 +121,7 @@ async function runLarge(browser: Browser, book: string): Promise<LargeRun> {
   const step = await openPacking(browser, book);
   const { page } = step;
   const devtools = await browser.newBrowserCDPSession();
-  await page.getByRole('tablist').evaluate(
-    (tabs, yaml) => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([yaml], 'export.yaml'));
-      tabs.dispatchEvent(new DragEvent('drop', { dataTransfer }));
-    },
-    cloudExport(100, 2_000),
-  );
+  await dropFile(page, 'export.yaml', cloudExport(100, 2_000));
   const start = performance.now();
   const finished = page.locator('#picture:not([aria-busy]):has([data-node]):has([data-days="30"])');
   let peakKilobytes = 0;
