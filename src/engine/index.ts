@@ -105,6 +105,7 @@ export type {
   ComparisonOptions,
   DayFigures,
   DayOutcome,
+  Misread,
   UntestedField,
 } from './workbench/comparison/comparison.ts';
 export type { SendOptions } from './workbench/trial/send-options.ts';

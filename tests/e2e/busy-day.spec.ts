@@ -36,7 +36,7 @@ test('a picked day survives an edit, and the keyboard leads into one of its Pods
 
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(closeUp).toContainText('Day 4 shows the biggest gain');
-  const figure = closeUp.getByRole('button', { name: 'All figures' });
+  const figure = closeUp.getByRole('button', { name: 'All metrics' });
   await figure.press('Enter');
   await closeUp.getByText('Pods that don’t fit').click();
   await expect(closeUp.getByText('Insufficient cpu')).toBeVisible();

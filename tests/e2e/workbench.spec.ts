@@ -41,8 +41,8 @@ test('at 1024 px, the result follows a new figure, and explains a plugin’s mis
   await test.step('a new figure leads', async () => {
     await chooseStarter(page, 'Pack tightly');
     await expect(headline).toContainText('25 of 30 days');
-    await closeUp.getByRole('button', { name: 'All figures' }).click();
-    await closeUp.getByRole('button', { name: 'Add your own figure' }).click();
+    await closeUp.getByRole('button', { name: 'All metrics' }).click();
+    await closeUp.getByRole('button', { name: 'Add your own metric' }).click();
     await expect(headline).toContainText('busy nodes');
     await expect(card.getByRole('tab')).toHaveText(['plugin.ts', 'figures.ts']);
     await expect(closeUp.locator('.figure-row summary').first()).toContainText('busy nodes');

@@ -17,7 +17,7 @@ export interface ComparisonOptions {
   readonly scheduler?: ReaderPlugins & { readonly config?: string | SchedulerConfiguration };
   /** Gives every Pod to the configuration's profile with this `schedulerName`, whichever one it asks for. */
   readonly profile?: string;
-  /** Your own figures, by name. Each function gets the nodes at the end of a day. The table's verdict takes less as better. */
+  /** Your own metrics, by name. Each function gets the nodes at the end of a day. The table's verdict takes less as better. */
   readonly figures?: Readonly<Record<string, (nodes: NodeInfo[]) => number>>;
   /** From 1 to 100. The default is 30. */
   readonly days?: number;
@@ -66,6 +66,8 @@ export interface DayOutcome {
   readonly figures: DayFigures;
   /** Whether a custom plugin did more than let every node through, with equal scores. */
   readonly hasPluginActed: boolean;
+  /** If a custom plugin has a filter, how often that rejected a node. Each try of a Pod counts. */
+  readonly rejections?: number;
   /** The scheduler's message, if a plugin failed. */
   readonly error?: string;
 }
@@ -85,7 +87,7 @@ export interface UntestedField {
   readonly path: string;
   /** A paste `removed` it, it's `absent` from the file, only a Pod that has started has it, or a day leaves it out. */
   readonly cause: 'removed' | 'absent' | 'unstarted' | 'unsimulated';
-  /** The name of your figure, if that reads the field, and not your rule. */
+  /** The name of your metric, if that reads the field, and not your rule. */
   readonly figure?: string;
 }
 
@@ -96,6 +98,14 @@ export interface AbsentRead {
   readonly path: string;
   /** The missing key, if the field is a map. */
   readonly key?: string;
+}
+
+/** An amount that your plugin looked for in the wrong place, so it got undefined. */
+export interface Misread {
+  /** Such as `node.allocatable.cpu`. */
+  readonly read: string;
+  /** Such as `node.allocatable.milliCpu`. */
+  readonly instead: string;
 }
 
 /** The result of `compareSchedulers`. */
@@ -135,6 +145,9 @@ export interface Comparison {
   readonly untested?: readonly UntestedField[];
   /** What your plugin read, and no object has. Unlike `untested`, this never changes a verdict. */
   readonly absent?: readonly AbsentRead[];
+  readonly misread?: readonly Misread[];
+  /** The labels that your plugin read from a node, and that some node has. */
+  readonly labelsRead?: readonly string[];
   /** The simulated time at which your program first read `Date`, if it did. */
   readonly dateReadAt?: Micros;
   readonly plannedDays: number;

@@ -1,11 +1,14 @@
-/** Watches which fields of Pods and nodes the reader's code reads without finding them. */
+/** Watches which fields of Pods and nodes the reader's code reads without finding them, and which labels of nodes it reads. */
 import { type GoType, kindType } from '../../api/go-types/go-types.ts';
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
 import { CycleState } from '../../plugin-api/scheduling/framework.ts';
 import { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import { clusterKinds } from '../export/cluster-file.ts';
 import { isList, type Shape, shapeOfField } from '../export/shape.ts';
+import type { Misread } from './comparison.ts';
+import { misreadOf, POD_REQUESTS } from './misread-amounts.ts';
 
+export const NODE_LABELS = 'Node metadata labels';
 export const IMAGES = 'Node status images';
 /** Stands for all of a Pod's requests, as `state.podRequests` adds them up. */
 export const REQUESTS = 'Pod requests';
@@ -20,6 +23,9 @@ const EARLY_STATUS = ['nominatedNodeName', 'qosClass'];
 
 /** Hands the reader's code copies of Pods and nodes, which record each read of a field that a day may lack. */
 export class MissedReads {
+  readonly nodeLabels: Set<string> = new Set();
+  /** By the code that was wrong. */
+  readonly misread: Map<string, Misread> = new Map();
   readonly #counts = new Map<string, number>();
   readonly #copies = new WeakMap<object, unknown>();
   readonly #absent = new Map<string, { path: string; key?: string }>();
@@ -75,7 +81,8 @@ export class MissedReads {
   #state(state: CycleState): CycleState {
     return new Proxy(state, {
       get: (_, key) => {
-        if (key === 'podRequests') return this.#amounts(state.podRequests, REQUESTS);
+        if (key === 'podRequests')
+          return this.#spelled(this.#amounts(state.podRequests, REQUESTS), POD_REQUESTS);
         const member: unknown = key === 'handle' ? this.#handle(state.handle) : Reflect.get(state, key);
         return typeof member === 'function' ? member.bind(state) : member;
       },
@@ -101,9 +108,12 @@ export class MissedReads {
   };
 
   #nodeInfo(node: NodeInfo): NodeInfo {
-    const labels = this.#map(node.labels, 'Node metadata labels');
+    const labels = this.#map(node.labels, NODE_LABELS);
     const scalar = this.#amounts(node.allocatable.scalar, 'Node status allocatable');
-    const allocatable = Object.assign(node.allocatable.clone(), { scalar });
+    const allocatable = this.#spelled(
+      Object.assign(node.allocatable.clone(), { scalar }),
+      'node.allocatable',
+    );
     return new Proxy(node, {
       get: (_, key) => {
         if (key === 'images') this.#read(IMAGES);
@@ -111,20 +121,42 @@ export class MissedReads {
         if (key === 'taints' && node.taints.length === 0) this.#miss('Node spec taints');
         if (key === 'labels') return labels;
         if (key === 'allocatable') return allocatable;
+        if (key === 'requested' || key === 'nonZeroRequested') return this.#spelled(node[key], `node.${key}`);
         return key === 'node' || key === 'pods' ? this.#copy(node[key]) : Reflect.get(node, key);
+      },
+    });
+  }
+
+  /** Watches for resources that are read as fields, which these amounts don't have. */
+  #spelled(amounts: object, name: string, within = ''): object {
+    return new Proxy(amounts, {
+      get: (_, key) => {
+        const member: unknown = Reflect.get(amounts, key);
+        const wrong = member === undefined && typeof key === 'string' && misreadOf(name, key, within);
+        if (wrong) this.misread.set(wrong.read, wrong);
+        if (key === 'scalar' && member) return this.#spelled(member, name, '.scalar');
+        return typeof member === 'function' && key !== 'constructor' ? member.bind(amounts) : member;
       },
     });
   }
 
   /** Watches a map in an object, such as its labels. */
   #map(map: object, path: string): object {
+    // Printing or copying a map lists its keys, and then reads them in that order.
+    let listed: string[] = [];
     const has = (copy: object, key: string | symbol): boolean => {
-      if (typeof key === 'string' && !(key in copy) && key !== 'toJSON') this.#miss(path, key);
+      if (typeof key !== 'string') return key in copy;
+      if (!(key in copy) && key !== 'toJSON') this.#miss(path, key);
+      if (path === NODE_LABELS && listed.shift() !== key) this.nodeLabels.add(key);
       return key in copy;
     };
     return new Proxy(
       { ...map },
-      { has, get: (copy, key) => (has(copy, key) ? Reflect.get(copy, key) : undefined) },
+      {
+        has,
+        get: (copy, key) => (has(copy, key) ? Reflect.get(copy, key) : undefined),
+        ownKeys: (copy) => [...(listed = Object.keys(copy))],
+      },
     );
   }
 

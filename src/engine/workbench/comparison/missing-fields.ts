@@ -6,8 +6,8 @@ import { podInfoOf } from '../../plugin-api/scheduling/node-info.ts';
 import { host } from '../../sim/host.ts';
 import { micros } from '../../sim/time.ts';
 import { appOf } from '../export/owners.ts';
-import type { AbsentRead, UntestedField } from './comparison.ts';
-import { IMAGES, MissedReads, REQUESTS } from './missed-reads.ts';
+import type { AbsentRead, Misread, UntestedField } from './comparison.ts';
+import { IMAGES, MissedReads, NODE_LABELS, REQUESTS } from './missed-reads.ts';
 import { type DayPlan, scheduleDay } from './one-day.ts';
 import { type Figures, measure } from './own-figures.ts';
 import type { Rule } from './rule.ts';
@@ -58,8 +58,9 @@ export async function missingForCode(
   workload: Workload,
   plan: DayPlan,
   isTrimmed: boolean,
-): Promise<{ untested: UntestedField[]; absent: AbsentRead[] }> {
-  if (!rule.options.plugins?.length && Object.keys(figures).length === 0) return { untested: [], absent: [] };
+): Promise<{ untested: UntestedField[]; absent: AbsentRead[]; misread: Misread[]; labelsRead: string[] }> {
+  if (!rule.options.plugins?.length && Object.keys(figures).length === 0)
+    return { untested: [], absent: [], misread: [], labelsRead: [] };
   const reads = new MissedReads();
   const byFigure = Object.keys(figures).map((figure) => ({ figure, reads: new MissedReads() }));
   const firsts = new Map(workload.pods.map((pod, index) => [appOf(pod), index]));
@@ -93,7 +94,8 @@ export async function missingForCode(
     .slice(0, ABSENT_MAX)
     .filter(({ path, key }) => !SET_LATER.test(path) && !hasField(workload, path, key))
     .map((read) => ({ ...read, ...split(read.path) }));
-  return { untested, absent };
+  const labelsRead = [...reads.nodeLabels].filter((label) => hasField(workload, NODE_LABELS, label));
+  return { untested, absent, misread: [...reads.misread.values()].slice(0, ABSENT_MAX), labelsRead };
 }
 
 /** @param path a kind and its fields, such as `Pod spec containers image` */

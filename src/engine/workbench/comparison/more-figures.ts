@@ -1,14 +1,14 @@
 /** Looks for what a rule is about, among figures that would be too many for a table. */
 import { allocatableOf } from '../../plugin-api/scheduling/pod-requests.ts';
 import type { Comparison, DayOutcome } from './comparison.ts';
-import { meanOf, type Series, type Side, shortNumber, verdictOf } from './figures.ts';
+import { meanOf, type Series, type Side, verdictOf } from './figures.ts';
+import { type MetricKey, shownNumber } from './metrics.ts';
 
 type Cluster = Pick<Comparison, 'nodes' | 'pods'>;
 type Places = DayOutcome['places'];
 
 export interface MoreFigure extends Pick<Series, 'name' | Side> {
-  /** `fullest` is in percent. `spread` counts the nodes that some Pods use, and `stack` the most of them on one node. */
-  readonly figure: 'fullest' | 'spread' | 'stack';
+  readonly figure: MetricKey;
 }
 
 interface Measure extends Pick<MoreFigure, 'figure' | 'name'> {
@@ -22,9 +22,6 @@ export function relativeChangeOf(series: Pick<Series, Side>): number {
   const [before, after] = [meanOf(series.without), meanOf(series.with)];
   return Math.abs(after - before) / (Math.max(before, after) || 1);
 }
-
-export const shownNumber = ({ figure }: { readonly figure: string }, value: number): string =>
-  figure === 'fullest' ? `${Math.round(value)}%` : shortNumber(value);
 
 /** The two largest changes that chance doesn't explain. */
 export function moreFiguresOf(comparison: Cluster & Pick<Comparison, 'days'>): MoreFigure[] {

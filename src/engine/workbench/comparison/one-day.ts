@@ -110,12 +110,15 @@ export async function scheduleDay(
   );
   const preempted = store.deleted.flatMap((key) => indexes.get(key) ?? []);
   return {
-    ...placesOf(workload, store, trace),
+    ...placesOf(workload, store, trace, rule),
     ...(preempted.length > 0 && { preempted }),
     ...(store.looping.size > 0 && { keepsPreempting: true }),
     ...(plugins && { plugins }),
     events: trace.events,
     hasPluginActed: rule.hasActed(trace),
+    ...(plugins?.some(({ points }) => points.includes('Filter')) && {
+      rejections: trace.ofKind('nodes.filtered').reduce((sum, event) => sum + rule.refusalsIn(event), 0),
+    }),
     ...(error && { error }),
   };
 }
@@ -125,13 +128,27 @@ function placesOf(
   { nodes, pods }: Workload,
   store: PodStore,
   trace: Trace,
+  rule: Rule,
 ): Pick<DayOutcome, 'places' | 'unplaced'> {
   const unfit = new Set<string>();
   const messages = new Map<string, string>();
-  for (const { kind, data } of trace.ofKind('cycle.started', 'pod.assumed', 'cycle.failed'))
-    if (kind === 'cycle.failed') messages.set(data.pod, data.message);
-    else if (kind === 'cycle.started') unfit.add(data.pod);
-    else unfit.delete(data.pod);
+  /** How many nodes a custom plugin refused a Pod. A retry with fewer has only found them filled by later Pods. */
+  const refusals = new Map<string, number>();
+  let filtered: TraceEvent<'nodes.filtered'> | undefined;
+  for (const event of trace.ofKind('cycle.started', 'nodes.filtered', 'pod.assumed', 'cycle.failed')) {
+    const { pod } = event.data;
+    if (event.kind === 'cycle.started') {
+      unfit.add(pod);
+      filtered = undefined;
+    } else if (event.kind === 'nodes.filtered') filtered = event;
+    else if (event.kind === 'pod.assumed') for (const pods of [unfit, refusals]) pods.delete(pod);
+    else {
+      const count = filtered?.data.pod === pod ? rule.refusalsIn(filtered) : 0;
+      if (filtered && count < (refusals.get(pod) ?? 0)) continue;
+      messages.set(pod, event.data.message);
+      refusals.set(pod, count);
+    }
+  }
   const indexes = new Map(nodes.map(({ metadata }, index) => [metadata.name, index]));
   const unplaced = new Map<string, number[]>();
   const places = pods.map(objectKey).map((key, index) => {

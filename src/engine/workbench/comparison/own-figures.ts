@@ -20,7 +20,7 @@ export function measure(
     host.entering(name);
     const value = figure(nodes);
     if (!Number.isFinite(value))
-      throw new TypeError(`The figure "${name}" returned ${String(value)}, but it has to return a number.`);
+      throw new TypeError(`The metric "${name}" returned ${String(value)}, but it has to return a number.`);
     return [name, value];
   });
   return Object.fromEntries(entries);

@@ -2,12 +2,13 @@
 import type { Comparison, UntestedField } from './comparison.ts';
 import { placesFewer, type Series, type Side, seriesOf, verdictOf } from './figures.ts';
 import { type Harm, harmsOf } from './harms.ts';
-import { type Member, membersOf } from './members.ts';
-import { type MoreFigure, moreFiguresOf, relativeChangeOf } from './more-figures.ts';
+import { appsThatAre, type Member, membersOf } from './members.ts';
+import { isOwn, isSearched, isShift, type MetricKey, metricOf } from './metrics.ts';
+import { moreFiguresOf, relativeChangeOf } from './more-figures.ts';
 import { changeOf, type Shift, shiftOf } from './shift.ts';
 
 export interface Row extends Pick<Series, 'name' | Side> {
-  readonly figure: Series['figure'] | MoreFigure['figure'] | 'shift' | 'preempted';
+  readonly figure: MetricKey;
   /** If we can't tell whether more is better, a figure only rises or falls. */
   readonly verdict: Series['verdict'] | 'rises' | 'falls' | 'not tested';
   /** It counts one of the result's `harms`, whatever its verdict. */
@@ -30,10 +31,6 @@ export interface ComparisonResult {
 
 export const isChange = ({ verdict }: Row): boolean =>
   ['better', 'worse', 'rises', 'falls'].includes(verdict);
-
-/** Whether the row is only there because a search among many figures found a change in it. */
-export const isSearched = ({ figure }: Row): boolean =>
-  ['shift', 'fullest', 'spread', 'stack'].includes(figure);
 
 export function resultOf(comparison: Comparison): ComparisonResult {
   const { days, untested = [] } = comparison;
@@ -66,7 +63,7 @@ export function resultOf(comparison: Comparison): ComparisonResult {
   const harms = hasMovedPods ? harmsOf(comparison) : [];
   const table = series.map((row): Row => {
     if (harms.some(({ figures }) => figures.includes(row.figure))) return { ...row, hasHarm: true };
-    if (row.figure !== 'own') return row;
+    if (!isOwn(row)) return row;
     return neutral({ ...row, verdict: isBlind(row.name) ? 'not tested' : verdictOf(row.without, row.with) });
   });
   const shift = hasMovedPods ? shiftOf(comparison) : undefined;
@@ -76,15 +73,15 @@ export function resultOf(comparison: Comparison): ComparisonResult {
   ].map((row) =>
     neutral({
       ...row,
-      verdict: hasFewer && row.figure !== 'shift' && changeOf(row) < 0 ? 'fewer Pods' : 'better',
+      verdict: hasFewer && !isShift(row) && changeOf(row) < 0 ? 'fewer Pods' : 'better',
     }),
   );
   const rows = [...table, ...preemptions(comparison), ...found];
   // One group's gain is another's loss, and the smaller group shows better how much has moved.
   const sizeOf = (row: Row): number =>
-    Math.max(...(row.figure === 'shift' ? (shift?.groups ?? []) : [row]).map(relativeChangeOf));
+    Math.max(...(isShift(row) ? (shift?.groups ?? []) : [row]).map(relativeChangeOf));
   const moving = rows.filter(({ verdict }) => verdict === 'rises' || verdict === 'falls');
-  const [unfit] = membersOf(comparison, 'pending')
+  const [unfit] = membersOf(comparison, appsThatAre('pending'))
     .filter((app) => app.with > 0)
     .sort((a, b) => b.with - b.without - (a.with - a.without));
   return {
@@ -110,7 +107,7 @@ const sidesOf = (series: Pick<Series, Side>): Pick<Series, Side> => ({
 });
 
 const neutral = (row: Row): Row =>
-  row.verdict === 'better' || row.verdict === 'worse'
+  !metricOf(row).judged && (row.verdict === 'better' || row.verdict === 'worse')
     ? { ...row, verdict: changeOf(row) > 0 ? 'rises' : 'falls' }
     : row;
 

@@ -7,6 +7,7 @@ import { loadConfiguration } from '../../scheduler/configuration/configuration.t
 import type { CompleteConfiguration } from '../../scheduler/configuration/scheduler-configuration.ts';
 import { instance, type OwnPlugin, ownPlugins } from '../../scheduler/framework/profile.ts';
 import { defaultPlugins } from '../../scheduler/plugins/registry.ts';
+import type { TraceEvent } from '../../trace/events.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { ComparisonOptions } from './comparison.ts';
 import { withoutPlugins } from './configuration.ts';
@@ -79,6 +80,12 @@ export class Rule {
           ? data.refused.some(isOwn)
           : data.plugins.some((column) => isOwn(column) && new Set(column.normalized).size > 1),
       );
+  }
+
+  /** How many nodes the custom filters rejected in one try. */
+  refusalsIn({ data }: TraceEvent<'nodes.filtered'>): number {
+    if (!data.plugins.some((plugin) => this.#names.includes(plugin))) return 0;
+    return data.refused.filter(({ plugin }) => this.#names.includes(plugin)).length;
   }
 
   #watched(own: OwnPlugin): OwnPlugin {

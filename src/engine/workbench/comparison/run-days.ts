@@ -73,12 +73,16 @@ export async function runDays(
   const { nodes } = workload;
   const used = new Set(workload.pods.filter(({ spec }) => !spec.nodeName).map((pod) => rule.profileOf(pod)));
   const isChosen = rule.schedulerNames.includes(given.profile ?? '');
-  const findMissing = async (): Promise<Pick<Comparison, 'missing' | 'untested' | 'absent'>> => {
+  const findMissing = async (): Promise<
+    Pick<Comparison, 'missing' | 'untested' | 'absent' | 'misread' | 'labelsRead'>
+  > => {
     const code = await missingForCode(rule, figures, workload, planDay(workload, seed, 0), isPasted);
     const untested = [...missingForConfiguration(rule, workload, isPasted), ...code.untested];
     return {
       ...(untested.length > 0 && { missing: [...new Set(untested.map(shortFieldOf))], untested }),
       ...(code.absent.length > 0 && { absent: code.absent }),
+      ...(code.misread.length > 0 && { misread: code.misread }),
+      ...(code.labelsRead.length > 0 && { labelsRead: code.labelsRead }),
     };
   };
   // A page reports a real cluster's days as they come. For a small one, the first day shouldn't have to wait.

@@ -1,25 +1,31 @@
 /** A comparison as a table. */
 import type { View } from '../../display/display.ts';
+import { inDays } from './change-words.ts';
 import type { Comparison } from './comparison.ts';
 import { meanOf, type Side, seriesOf, shortNumber } from './figures.ts';
-import { findingOf, inDays, movementOf } from './finding.ts';
+import { findingOf, type MetricWord, movementOf } from './finding.ts';
 import { readsInWords } from './read-words.ts';
 import { type ComparisonResult, type Row, resultOf } from './result.ts';
 import { adviceFor } from './untested-words.ts';
 import { warningOf } from './warning.ts';
 
-/** What makes the two sides differ. A plugin that treats all nodes alike gets no credit. */
-export function ruleNameOf({ isConfigured, days }: Comparison): string {
+/**
+ * What makes the two sides differ. A plugin that treats all nodes alike gets no credit.
+ * @param both the name for a plugin and a configuration together
+ */
+export function ruleNameOf({ isConfigured, days }: Comparison, both = 'your changes'): string {
   if (!isConfigured) return 'your plugin';
-  return days.some((day) => day.with.hasPluginActed) ? 'your changes' : 'your configuration';
+  return days.some((day) => day.with.hasPluginActed) ? both : 'your configuration';
 }
 
 /** What limits a comparison's answer. Code is in backquotes. */
-export const caveatsOf = (comparison: Comparison, result: ComparisonResult): string[] => [
+export const caveatsOf = (comparison: Comparison, result: ComparisonResult, word: MetricWord): string[] => [
   ...adviceFor(result.untested),
   ...readsInWords(comparison, result),
   ...(hasLoop(comparison) ? [LOOPING] : []),
-  ...(comparison.repeats === false ? [UNREPEATED] : []),
+  ...(comparison.repeats === false
+    ? [`We ran day 1 twice, and its Pods went to different nodes, so these ${word}s may be skewed.`]
+    : []),
 ];
 
 const hasLoop = ({ days }: Comparison): boolean =>
@@ -32,7 +38,7 @@ export const shortReason = (message: string): string =>
 /** The sentences that neither the headline nor the table has. */
 export function remarksOf(comparison: Comparison, result: ComparisonResult): string[] {
   const { unfit, hasMovedPods } = result;
-  const caveats = caveatsOf(comparison, result);
+  const caveats = caveatsOf(comparison, result, 'figure');
   if (!unfit || hasLoop(comparison)) return caveats;
   const lack = `${unfit.name} lacks a node on ${unfit.with} of ${inDays(comparison.days.length)}`;
   const sides = hasMovedPods
@@ -40,9 +46,6 @@ export function remarksOf(comparison: Comparison, result: ComparisonResult): str
     : 'with the default scheduler';
   return [...caveats, `${lack} ${sides}. ${shortReason(unfit.note)}`];
 }
-
-const UNREPEATED =
-  'We ran day 1 twice, and its Pods went to different nodes, so these figures may be skewed.';
 
 const LOOPING =
   'A preempted Pod kept coming back, only to be preempted again. To end the day, we stopped replacing it, so it counts as a Pod that doesn’t fit.';

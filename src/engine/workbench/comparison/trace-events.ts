@@ -13,5 +13,8 @@ export interface ComparisonEvents {
     /** The custom scheduler's attempts, as JSON of `AttemptEvent[]`. A large cluster only has them for its first days. */
     readonly attempts?: string;
   };
-  'comparison.ended': Pick<Comparison, 'repeats' | 'missing' | 'untested' | 'absent' | 'dateReadAt'>;
+  'comparison.ended': Pick<
+    Comparison,
+    'repeats' | 'missing' | 'untested' | 'absent' | 'misread' | 'labelsRead' | 'dateReadAt'
+  >;
 }

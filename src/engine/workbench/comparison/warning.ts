@@ -1,7 +1,8 @@
 /** The warning below a comparison's headline: the harm that a rule does, however seldom. */
+
+import { inDays } from './change-words.ts';
 import type { Comparison } from './comparison.ts';
 import type { Side } from './figures.ts';
-import { inDays } from './finding.ts';
 import type { Harm } from './harms.ts';
 import { shortName } from './short-name.ts';
 

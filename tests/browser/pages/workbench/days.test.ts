@@ -13,10 +13,14 @@ import { programOf, runText } from '../../pictures/close-ups/play.ts';
 
 const PACK = 'score: (_, node) => Math.round((100 * node.requested.milliCpu) / node.allocatable.milliCpu)';
 
-async function resultOf(method: string, { figures = '', days = 30, view = '', metadata = '' } = {}) {
+async function resultOf(
+  method: string,
+  { figures = '', days = 30, view = '', metadata = '', label = '' } = {},
+) {
   const plugin = `import { Status } from '#engine';\nexport const plugin = { name: 'Yours', ${method} };`;
   const program = programOf(closeUp)
     .replace('  figures,', `figures: { ${figures} }, days: ${days},`)
+    .replace(/price: "[24]"/g, `$&\n    ${label}`)
     .replace('name: node-1', `$&\n  ${metadata}`);
   const run = await runText(withFile(program, 'plugin.ts', plugin));
   const scene = sceneOf(withReport(closeUp as CloseUp), run, view ? BUSY_DAY + VIEW + view : undefined);
@@ -24,7 +28,7 @@ async function resultOf(method: string, { figures = '', days = 30, view = '', me
   const sentences = report.lines.map(({ phrases }) =>
     phrases.map((phrase) => (typeof phrase === 'string' ? phrase : phrase.words)).join(''),
   );
-  return { ...report, sentences, number: day?.number };
+  return { ...report, sentences, number: day?.number, day };
 }
 
 afterEach(() => {
@@ -58,7 +62,7 @@ test('if no figure changed, that comes before a lesser effect', async () => {
   const { headline, sentences } = await resultOf(
     "score: (pod, { name }) => (name === 'node-2' && pod.metadata.name < 'web-3' && pod.metadata.name > 'w' ? 100 : 0)",
   );
-  expect(headline).toMatch(/doesn’t help more|could be chance|no figure clearly changed/);
+  expect(headline).toMatch(/doesn’t help more|could be chance|no metric clearly changed/);
   expect(sentences[0]).toMatch(/^All Pods fit on .* rises? from/);
 });
 
@@ -81,6 +85,62 @@ test('a rule without an effect hears which date it got, and that no Pod restarts
     expect.stringMatching(/got Monday, November 23, 2026, at 21:24 UTC.*one node is in the future/),
     expect.stringContaining('None restarts'),
   ]);
+});
+
+test('the chart shows the label that the plugin reads, and counts each app’s Pods by its values', async () => {
+  const { day } = await resultOf(
+    "filter: (pod, node) => (node.labels['example.com/type'] === 'spot') === pod.metadata.name.startsWith('api') ? undefined : Status.unschedulable('no')",
+    { days: 2, label: 'example.com/type: spot', view: '1 cpu all' },
+  );
+  expect(day?.columns.map(({ values }) => `${values}`)).toEqual(['', '', 'spot', '', 'spot', '']);
+  for (const [{ label, values } = expect.unreachable()] of [day?.labels ?? [], day?.averageLabels ?? []]) {
+    expect([label, ...values.map(({ name }) => name)]).toEqual(['example.com/type', 'spot', 'no label']);
+    expect(values[0]?.apps.filter((app) => app.with > 0)).toMatchObject([{ app: 'api', with: 5 }]);
+    expect(values[1]?.apps.find(({ app }) => app === 'api')?.with ?? 0).toBe(0);
+  }
+});
+
+test('a day’s caption quotes the try that the reader’s filter decided, and not a later one', async () => {
+  const { caption } = await resultOf(
+    "filter: (_, node, state) => node.requested.milliCpu + state.podRequests.milliCpu > 0.8 * node.allocatable.milliCpu ? Status.unschedulable('over 80%') : undefined",
+    { days: 5, view: '5 cpu' },
+  );
+  expect(caption[1]).toContain('2 over 80%');
+});
+
+test('printing a node’s labels doesn’t count as reading them', async () => {
+  const { day } = await resultOf('score: (_, node) => JSON.stringify([node.labels, { ...node.node }]) && 0', {
+    days: 1,
+  });
+  expect([day?.chartLabels, day?.labels]).toEqual([['disk'], []]);
+});
+
+test('a filter’s rejections are counted', async () => {
+  const { rejections } = await resultOf(
+    "filter: (pod, node) => pod.metadata.name === 'web-1' && node.name === 'node-2' ? Status.unschedulable('no') : undefined",
+    { days: 1 },
+  );
+  expect(rejections).toBe('Your filter rejected a node once.');
+});
+
+test.each([
+  ["void Status.unschedulable('no')", 'it has to `return Status.unschedulable(…)`'],
+  ["void node.allocatable['nvidia.com/gpu']", "Read `node.allocatable.scalar.get('nvidia.com/gpu')` instead"],
+  ["void node.requested.scalar['a.io/b']", "Read `node.requested.scalar.get('a.io/b')` instead"],
+  [
+    'void state.podRequests.cpu',
+    '`state.podRequests.cpu` is always undefined. Read `state.podRequests.milliCpu`',
+  ],
+])('the filter %s is told what to change', async (body, advice) => {
+  const { caveats } = await resultOf(`filter: (pod, node, state) => ${body}`, { days: 1 });
+  expect(caveats).toEqual([expect.stringContaining(advice)]);
+});
+
+test('apps in one zone are told as days, and not as a fraction of an app', async () => {
+  const { headline, sentences } = await resultOf(
+    "score: (pod, node) => (pod.metadata.name.startsWith('web') && node.name < 'node-3' ? 100 : 0)",
+  );
+  expect([headline, ...sentences].join(' ')).toMatch(/in one zone on \d+ (of 30 )?days, up from 0/);
 });
 
 test('a failed run keeps the last good scene, and so do a quick run’s first days', () => {

@@ -39,7 +39,7 @@ test.each([
   ["node.name === 'node-3' ? 9 : 0", false, 'preferred node-3, but not by enough. node-1 still wins.'],
   ["node.name === 'node-1' ? 9 : 0", false, 'backed node-1, which would have won anyway.'],
   ["node.name === 'node-2' ? 3 : 0", false, 'wins a tie with'],
-  [`Math.round(100 * ${share})`, true, 'After 3 days, none of our figures changed by more than chance.'],
+  [`Math.round(100 * ${share})`, true, 'After 3 days, none of our metrics changed by more than chance.'],
   ['state.handle.nodes().length', true, 'Your plugin preferred no node.'],
   ['2000', true, 'Your plugin failed on day 1'],
 ])('a score of %s, on busy days: %s', async (points, isOnDays, words) => {

@@ -5,7 +5,7 @@ import { type ComparisonOptions, compareSchedulers, host, type NodeInfo, type Re
 import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
 import { clusterYamlOf } from '../../../../src/engine/workbench/comparison/from-export.ts';
 import { KNOWN_DAYS_FILE, knownDaysText } from '../../../../src/engine/workbench/comparison/known-days.ts';
-import { membersOf } from '../../../../src/engine/workbench/comparison/members.ts';
+import { appsThatAre, membersOf, usedNodes } from '../../../../src/engine/workbench/comparison/members.ts';
 import { planDay } from '../../../../src/engine/workbench/comparison/one-day.ts';
 import { workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
@@ -211,11 +211,11 @@ test('a Pod without a node has its reason, and isn’t also an app in one zone',
     appsAtRisk: 1,
   });
   const note = expect.stringContaining('0/2 nodes are available: 1 Insufficient cpu');
-  expect(membersOf(comparison, 'pending')).toEqual([{ name: 'ml', note, without: 4, with: 4 }]);
-  expect(membersOf(comparison, 'waiting')).toMatchObject([
+  expect(membersOf(comparison, appsThatAre('pending'))).toEqual([{ name: 'ml', note, without: 4, with: 4 }]);
+  expect(membersOf(comparison, appsThatAre('waiting'))).toMatchObject([
     { name: 'gated', note: expect.stringContaining('gate') },
   ]);
-  expect(membersOf(comparison, 'nodes')).toEqual([{ name: 'a1', note: 'a', without: 4, with: 4 }]);
+  expect(membersOf(comparison, usedNodes)).toEqual([{ name: 'a1', note: 'a', without: 4, with: 4 }]);
   expect(comparison.findings.view()).toMatchObject({
     caption: expect.stringMatching(
       /ml lacks a node on 4 of 4 days with the default scheduler\. 0\/2 nodes .* affinity\/selector\.$/,
@@ -364,7 +364,7 @@ test('on 20 nodes, the ranges cover those of kube-scheduler 1.34.3', { tags: ['s
     ['with', 'appsInOneZone', [3, 4, 5]],
   ] as const)
     expect(seen(side, figure)).toEqual(expect.arrayContaining([...real]));
-  expect(membersOf(comparison, 'pending').map(({ name }) => name)).toEqual(['ml/train']);
+  expect(membersOf(comparison, appsThatAre('pending')).map(({ name }) => name)).toEqual(['ml/train']);
 });
 
 test('the example in the docs prints what it says', { tags: ['slow'] }, async () => {

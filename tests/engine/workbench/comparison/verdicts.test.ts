@@ -8,7 +8,12 @@ import {
   verdictOf,
 } from '../../../../src/engine/workbench/comparison/figures.ts';
 import { findingOf } from '../../../../src/engine/workbench/comparison/finding.ts';
-import { membersOf } from '../../../../src/engine/workbench/comparison/members.ts';
+import {
+  appsThatAre,
+  confinedApps,
+  membersOf,
+  usedNodes,
+} from '../../../../src/engine/workbench/comparison/members.ts';
 import { notesOn } from '../../../../src/engine/workbench/comparison/notes.ts';
 import { countsOf, findingsOf, ruleNameOf } from '../../../../src/engine/workbench/comparison/summary.ts';
 import { ZONE } from './objects.ts';
@@ -181,17 +186,17 @@ test.for<[string, string, Options, string]>([
 
 test('the members of a figure are in the order of their differences', () => {
   const comparison = compared('0213 0212', '0101 0101 2101', { prices: ['0', '2'] });
-  expect(membersOf(comparison, 'cost')).toEqual([
+  expect(membersOf(comparison, usedNodes)).toEqual([
     { name: 'n2', note: 'b', without: 30, with: 10 },
     { name: 'n3', note: 'b', without: 15, with: 0 },
-    { name: 'n0', note: 'a, $0', without: 30, with: 30 },
-    { name: 'n1', note: 'a, $2', without: 30, with: 30 },
+    { name: 'n0', note: 'a, $0 a day', without: 30, with: 30 },
+    { name: 'n1', note: 'a, $2 a day', without: 30, with: 30 },
   ]);
-  expect(membersOf(comparison, 'zones')).toEqual([
+  expect(membersOf(comparison, confinedApps)).toEqual([
     { name: 'cart', note: '', without: 0, with: 30 },
     { name: 'auth', note: '', without: 0, with: 20 },
   ]);
-  const tied = membersOf(compared('p213', '02pp'), 'pending');
+  const tied = membersOf(compared('p213', '02pp'), appsThatAre('pending'));
   expect(tied.map(({ name, note }) => `${name}: ${note.slice(0, 14)}`)).toEqual([
     'cart: Full on side 1',
     'auth: Full on side 0',

@@ -1,12 +1,13 @@
 /** The caption of the day in view: why it was chosen, and why a Pod got no node. */
 import type { Comparison } from '#engine';
 import { appsInOneZone, type Side } from '../../../../engine/workbench/comparison/figures.ts';
+import { insteadOf, metricOf, valueInWords } from '../../../../engine/workbench/comparison/metrics.ts';
 import { type ComparisonResult, isChange } from '../../../../engine/workbench/comparison/result.ts';
 import { shortReason } from '../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../explain/questions/run.ts';
 import { counted } from '../../../base/words/count-words.ts';
+import { ruleOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { type Measure, tellingDay } from './measure.ts';
-import { ruleOf, valueInWords } from './outcome.ts';
 
 /** The first sentence follows "Day 4". */
 export function dayInWords(
@@ -27,12 +28,10 @@ export function dayInWords(
 function valuesOn(measure: Measure, number: number): string {
   const before = valueInWords(measure, measure.without[number - 1] ?? 0);
   const after = valueInWords(measure, measure.with[number - 1] ?? 0);
-  const other = before === after ? 'either way' : `instead of ${before}`;
-  if (measure.figure === 'cost') return `it costs ${after} ${other}`;
-  if (measure.figure === 'nodes') return `it uses ${counted(Number(after), 'node')} ${other}`;
-  if (measure.figure !== 'pending') return `“${measure.name}” is ${after} ${other}`;
-  if (after === '0') return before === after ? 'every Pod fits either way' : 'every Pod now fits';
-  return `${after === '1' ? 'one Pod gets' : `${after} Pods get`} no node${before === after ? '' : ','} ${other}`;
+  return (
+    metricOf(measure).lead?.onDay(after, before) ??
+    `“${measure.name}” is ${after} ${insteadOf(after, before)}`
+  );
 }
 
 /** The worst thing that happens with the rule on this day, or else without it. */

@@ -1,6 +1,6 @@
 /** The words above the 30 days. Until there's a rule to judge, they state the problem. */
 import type { ComponentChildren, VNode } from 'preact';
-import { inDays } from '../../../../engine/workbench/comparison/finding.ts';
+import { inDays } from '../../../../engine/workbench/comparison/change-words.ts';
 import { counted, countOf } from '../../../base/words/count-words.ts';
 import { BUSY_DAY, VIEW } from '../../../pictures/close-ups/close-up.ts';
 import { type Day, viewOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
@@ -65,6 +65,6 @@ export const AllFigures = ({ day, report, pick }: DaysProps): VNode => (
       pick?.(BUSY_DAY + VIEW + viewOf(report.picked, day.resource, day.unfolded ? undefined : 'all'))
     }
   >
-    All figures
+    All metrics
   </button>
 );

@@ -1,8 +1,12 @@
 /** The strip of days, and the nodes on one of those days. Until the rule moves a Pod, the starters replace its chart. */
+
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
+import { listed } from '../../../../engine/display/listed.ts';
 import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
+import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
 import { nameOf } from '../../../../explain/questions/run.ts';
+import { unbroken } from '../../../base/dom/unbroken.tsx';
 import { useSize } from '../../../base/dom/use-size.ts';
 import type { Clock } from '../../../pictures/clock/clock.ts';
 import { arrival } from '../../../pictures/clock/motion.ts';
@@ -11,7 +15,9 @@ import { colorOfApp, NodesAndPods } from '../../../pictures/close-ups/steps/sche
 import { COLUMNS_MAX, resourceWords } from '../../../pictures/close-ups/steps/scheduling/day/columns.ts';
 import { type Day, viewOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { FigurePanel } from '../../../pictures/close-ups/steps/scheduling/day/figure-panel.tsx';
+import { rowLabelOf } from '../../../pictures/close-ups/steps/scheduling/day/tiles.tsx';
 import { type ExtensionPoint, whyUnmoved } from '../../../pictures/close-ups/steps/scheduling/day/words.tsx';
+import { ByLabel } from './by-label.tsx';
 import type { DaysProps } from './days-finding.tsx';
 import { Strip } from './strip.tsx';
 
@@ -19,7 +25,7 @@ interface Props extends DaysProps {
   readonly point: ExtensionPoint;
   readonly clock: Clock;
   readonly starters: ComponentChildren;
-  /** Undefined if the program has no place for a first figure. */
+  /** Undefined if the program has no place for a first metric. */
   readonly onAddFigure: (() => void) | undefined;
 }
 
@@ -34,7 +40,7 @@ export function DaysPicture(props: Props): VNode {
       <FigurePanel day={day} onClose={closeFigures}>
         {onAddFigure && (
           <button type="button" class="tool" onClick={onAddFigure}>
-            Add your own figure
+            Add your own metric
           </button>
         )}
       </FigurePanel>
@@ -45,7 +51,7 @@ export function DaysPicture(props: Props): VNode {
       <Strip day={day} report={report} pick={pick} />
       <p class="day-caption">
         <b>Day {day.number}</b>
-        {report.caption[0]} <small>{report.caption[1]}</small>
+        {report.caption[0]} <small>{unbroken(report.caption[1])}</small>
       </p>
       <div class="day-charts">
         <div>
@@ -57,7 +63,7 @@ export function DaysPicture(props: Props): VNode {
           <h3>With {report.rule}</h3>
           {isUnmoved ? (
             <div class="invitation">
-              <p>{whyUnmoved(day, point).replace('. ', '.\n')}</p>
+              <p>{whyUnmoved(day, point).join('\n')}</p>
               {starters}
             </div>
           ) : (
@@ -65,6 +71,8 @@ export function DaysPicture(props: Props): VNode {
           )}
         </div>
       </div>
+      {report.isEdited && <ByLabel day={day} />}
+      {report.rejections && <p class="day-rejections">{report.rejections}</p>}
       <Legend day={day} />
     </div>
   );
@@ -98,12 +106,13 @@ function Chart({ day, side, clock }: { day: Day; side: Side; clock: Clock }): VN
   );
 }
 
-function Legend({ day: { apps, columns, resource, blocks, outcome } }: Pick<Props, 'day'>): VNode {
-  const notes = columns.flatMap((column) => column.notes);
-  const labels = [
-    ...(notes.some((note) => note.startsWith('$')) ? ['price'] : []),
-    ...(notes.some((note) => !note.startsWith('$')) ? ['disk'] : []),
-  ].join(' and ');
+function Legend({ day }: Pick<Props, 'day'>): VNode {
+  const { apps, columns, resource, blocks, outcome, chartLabels } = day;
+  const labels = listed([
+    ...(columns.some(({ price }) => price) ? ['price per day'] : []),
+    ...chartLabels.map((label) => shortName(label, chartLabels)),
+  ]);
+  const rows = rowLabelOf(day)?.label;
   return (
     <div class="day-legend">
       <ul translate={false}>
@@ -115,8 +124,8 @@ function Legend({ day: { apps, columns, resource, blocks, outcome } }: Pick<Prop
       </ul>
       <p>
         {columns.length > COLUMNS_MAX
-          ? `Each tile is a node, filled by the ${resourceWords(resource)} that its Pods request.`
-          : `Each bar is a node’s ${resourceWords(resource)}${labels && `, with the node’s ${labels} on top`}.`}{' '}
+          ? `Each tile is a node, filled by the ${resourceWords(resource)} that its Pods request.${rows ? ` They’re grouped by ${rows}.` : ''}`
+          : `Each bar is a node’s ${resourceWords(resource)}${labels && `, with its ${labels} on top`}.`}{' '}
         {blocks.with.some(({ pod }) => pod) && (
           <span class="needs-script">
             Select a Pod{outcome === 'unmoved' ? '' : ' on the right'} to see why it went there.

@@ -1,6 +1,7 @@
-/** Chooses the one figure that a comparison's headline and its strip of days are about, and the day that shows it best. */
+/** Chooses the one metric that a comparison's headline and its strip of days are about, and the day that shows it best. */
 import type { Comparison } from '#engine';
 import { type Side, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';
+import { isOwn, type Lead, metricOf } from '../../../../engine/workbench/comparison/metrics.ts';
 import { type ComparisonResult, isChange, type Row } from '../../../../engine/workbench/comparison/result.ts';
 import { changeOf } from '../../../../engine/workbench/comparison/shift.ts';
 
@@ -8,9 +9,6 @@ export interface Measure extends Row {
   /** The headline counts the days on which all Pods fit, so the strip has marks instead of bars. */
   readonly countsDays?: boolean;
 }
-
-/** After the reader's own figures and the Pods that fit, these can lead, in this order. */
-const RANKING: readonly Row['figure'][] = ['cost', 'nodes', 'zones', 'preempted'];
 
 export const fittingDays = (unplaced: readonly number[]): number =>
   unplaced.filter((pods) => pods === 0).length;
@@ -28,21 +26,28 @@ export function unplacedOf({ days }: Comparison): Measure {
 }
 
 export const ownRows = ({ rows }: ComparisonResult): Row[] =>
-  rows.filter(({ figure, verdict }) => figure === 'own' && verdict !== 'not tested');
+  rows.filter((row) => isOwn(row) && row.verdict !== 'not tested');
 
-/** Our figures that changed by more than chance, the most important first. */
-export const changedRows = (comparison: Comparison, { rows }: ComparisonResult): Measure[] =>
-  [
-    unplacedOf(comparison),
-    ...RANKING.flatMap((figure) => rows.filter((row) => row.figure === figure)),
-  ].filter(isChange);
+/** A main metric that changed by more than chance, with its words. */
+export interface Change extends Measure {
+  readonly lead: Lead;
+}
+
+/** The most important come first. */
+export const changedRows = (comparison: Comparison, { rows }: ComparisonResult): Change[] =>
+  [unplacedOf(comparison), ...rows.filter((row) => !metricOf(row).isUnplaced)]
+    .flatMap((row) => {
+      const { lead } = metricOf(row);
+      return lead && isChange(row) ? { ...row, lead } : [];
+    })
+    .sort((a, b) => a.lead.rank - b.lead.rank);
 
 export function measureOf(comparison: Comparison, result: ComparisonResult): Measure {
   const own = ownRows(result);
   return own.find(isChange) ?? own[0] ?? changedRows(comparison, result)[0] ?? unplacedOf(comparison);
 }
 
-/** The day with the biggest difference, counted from 1. If the figure didn't change, it's a day that ends alike on both sides. */
+/** The day with the biggest difference, counted from 1. If the metric didn't change, it's a day that ends alike on both sides. */
 export function tellingDay(comparison: Comparison, measure: Measure): number {
   const direction = Math.sign(changeOf(measure));
   const ranks = measure.with.map((after, day) => {

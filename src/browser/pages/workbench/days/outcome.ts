@@ -1,28 +1,19 @@
 /** Puts a comparison into words: the headline, and a line each for the gains and the harms. */
 import type { Comparison, DayOutcome } from '#engine';
+import { capitalized, inDays } from '../../../../engine/workbench/comparison/change-words.ts';
+import { appsInOneZone, meanOf, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';
+import { findingOf, movementOf, preemptionsOf } from '../../../../engine/workbench/comparison/finding.ts';
 import {
-  appsInOneZone,
-  meanOf,
-  shortNumber,
-  verdictOf,
-} from '../../../../engine/workbench/comparison/figures.ts';
-import {
-  capitalized,
-  findingOf,
-  inDays,
-  movementOf,
-  preemptionsOf,
-} from '../../../../engine/workbench/comparison/finding.ts';
-import {
-  type ComparisonResult,
-  isChange,
+  isOwn,
   isSearched,
-  type Row,
-} from '../../../../engine/workbench/comparison/result.ts';
+  metricOf,
+  valueInWords,
+} from '../../../../engine/workbench/comparison/metrics.ts';
+import { type ComparisonResult, isChange, type Row } from '../../../../engine/workbench/comparison/result.ts';
 import { changeOf } from '../../../../engine/workbench/comparison/shift.ts';
 import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
-import { ruleNameOf } from '../../../../engine/workbench/comparison/summary.ts';
-import { changedRows, fittingDays, type Measure, ownRows } from './measure.ts';
+import { ruleOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import { type Change, changedRows, fittingDays, type Measure, ownRows } from './measure.ts';
 
 export type Phrase = string | { readonly words: string; readonly isGain: boolean };
 
@@ -42,20 +33,17 @@ const APPS_MAX = 3;
 export function outcomeOf(comparison: Comparison, result: ComparisonResult, measure: Measure): DaysOutcome {
   const rule = ruleOf(comparison);
   const alone = (headline: string): DaysOutcome => ({ headline, lines: [] });
-  if (result.outcome === 'untested') return alone(findingOf(comparison, result));
+  if (result.outcome === 'untested') return alone(findingOf(comparison, result, 'metric'));
   if (result.outcome === 'failed') return alone(`Your plugin failed on day ${comparison.days.length}.`);
   if (result.outcome === 'unmoved')
-    return alone(
-      measure.figure === 'own' ? ownInWords(measure) : `${capitalized(rule)} didn’t move any Pod.`,
-    );
+    return alone(isOwn(measure) ? ownInWords(measure) : `${capitalized(rule)} didn’t move any Pod.`);
 
   const changed = changedRows(comparison, result);
   const fit = changed.find(({ figure, countsDays }) => countsDays && figure !== measure.figure);
   const others = changed.filter((row) => row.figure !== measure.figure && row !== fit);
   const gains = others.filter((row) => changeOf(row) < 0);
   const harms = appHarms(comparison, result);
-  const isToldByApp = ({ figure, hasHarm, without }: Row) =>
-    figure === 'zones' && hasHarm && !without.some(Boolean);
+  const isToldByApp = (row: Row) => metricOf(row).isToldByApp && row.hasHarm && !row.without.some(Boolean);
   const costs = others.filter((row) => changeOf(row) > 0 && !isToldByApp(row));
   const isGoodSoFar = gains.length > 0 || (fit ?? measure).verdict !== 'worse';
   const remarks = [
@@ -65,39 +53,44 @@ export function outcomeOf(comparison: Comparison, result: ComparisonResult, meas
   const lines: OutcomeLine[] = [];
   if (remarks.length > 0) lines.push({ phrases: [remarks.join(' ')] });
   if (fit) lines.push(fitLine(fit));
-  if (gains.length > 0) lines.push(averageDay('An', gains));
-  if (costs.length > 0) lines.push(averageDay(isGoodSoFar ? 'But an' : 'An', costs));
-  for (const [index, { phrases, day }] of harms.entries())
-    lines.push({ phrases: [isGoodSoFar && costs.length + index === 0 ? 'But ' : 'Also, ', ...phrases], day });
+  lines.push(...changeLines(gains, false), ...changeLines(costs, isGoodSoFar));
+  for (const [index, { words, rest, day }] of harms.entries()) {
+    const opening = isGoodSoFar && costs.length + index === 0 ? 'But ' : 'Also, ';
+    lines.push({ phrases: [opening, { words, isGain: false }, rest], day });
+  }
   if (lines.length === 0)
     lines.push({
       phrases: [
-        measure.verdict === 'worse' ? 'We measured no gain in return.' : 'No figure got clearly worse.',
+        measure.verdict === 'worse' ? 'We measured no gain in return.' : 'No metric got clearly worse.',
       ],
     });
-  return { headline: headlineOf(rule, measure, result), lines };
+  return { headline: headlineOf(rule, measure, changed[0], result), lines };
 }
 
-/** What makes the two sides differ, as a singular noun. */
-export const ruleOf = (comparison: Comparison): string => ruleNameOf(comparison).replace('changes', 'rule');
-
-function headlineOf(rule: string, measure: Measure, { hasMovedPods }: ComparisonResult): string {
+function headlineOf(
+  rule: string,
+  measure: Measure,
+  change: Change | undefined,
+  { hasMovedPods }: ComparisonResult,
+): string {
   const subject = capitalized(rule);
-  if (measure.figure === 'own') return ownInWords(measure);
+  if (isOwn(measure)) return ownInWords(measure);
   if (missesTheProblem(measure))
     return `${subject} ${hasMovedPods ? 'moves Pods, but doesn’t help more of them' : 'doesn’t help more Pods'} fit.`;
   if (mayGain(measure)) return `${subject} may help, but the gain could be chance.`;
-  if (!isChange(measure))
+  if (!change)
     return hasMovedPods
-      ? `${subject} moves Pods, but no figure clearly changed.`
-      : 'No figure clearly changed.';
+      ? `${subject} moves Pods, but no metric clearly changed.`
+      : 'No metric clearly changed.';
   if (measure.countsDays) return `${subject} fits all Pods on ${fitInWords(measure).join('')}`;
-  const before = valueInWords(measure, meanOf(measure.without));
-  const [verb, amount] = clauseOf(measure);
-  const falls = changeOf(measure) < 0;
-  return measure.figure === 'cost'
-    ? `${subject} ${falls ? 'cuts' : 'raises'} the average cost from ${before} to ${amount}.`
-    : `${subject} ${verb}${amount} on average, ${falls ? 'down' : 'up'} from ${before}.`;
+  const occurrence = occurrenceOf(change);
+  if (occurrence) return `With ${rule}, ${occurrence.words}${occurrence.rest}`;
+  const { before, after } = meansOf(change);
+  const falls = changeOf(change) < 0;
+  const predicate =
+    change.lead.changes?.(before, after, falls) ??
+    `${change.lead.does(after).join(' ')} on average, ${falls ? 'down' : 'up'} from ${before}`;
+  return `${subject} ${predicate}.`;
 }
 
 /** Whether the default scheduler leaves Pods without a node, and the rule doesn't help. */
@@ -131,59 +124,67 @@ function ownInWords(row: Row): string {
   return `“${row.name}” didn’t change${row.verdict === 'same' ? '' : ' by more than chance'}.`;
 }
 
-/** What there is to say if none of our figures changed. */
+/** What there is to say if none of our metrics changed. */
 function lesserEffects(
   comparison: Comparison,
   { rows, leading, shift }: ComparisonResult,
   measure: Measure,
 ): string[] {
   const lesser = [leading, ...rows].find((row) => row && isSearched(row) && isChange(row));
-  const isOwn = measure.figure === 'own';
   return [
-    ...(isOwn ? [] : [`All Pods fit on ${fitInWords(measure).join('')}`]),
-    ...(isOwn || missesTheProblem(measure) ? ['The main figures didn’t clearly change.'] : []),
+    ...(isOwn(measure) ? [] : [`All Pods fit on ${fitInWords(measure).join('')}`]),
+    ...(isOwn(measure) || missesTheProblem(measure) ? ['The main metrics didn’t clearly change.'] : []),
     ...(comparison.changesPreemption ? [preemptionsOf(comparison.days)] : []),
     ...(lesser && !isChange(measure) ? [`${movementOf(lesser, shift)}.`] : []),
   ];
 }
 
-/** A price keeps its cents unless it's large. */
-export function valueInWords({ figure }: Pick<Row, 'figure'>, value: number): string {
-  if (figure !== 'cost') return shortNumber(value);
-  return `$${Number.isInteger(value) || value >= 100 ? Math.round(value) : value.toFixed(2)}`;
+const meansOf = (row: Row): { before: string; after: string } => ({
+  before: valueInWords(row, meanOf(row.without)),
+  after: valueInWords(row, meanOf(row.with)),
+});
+
+/** The words to mark, and the rest of their sentence. */
+interface Statement {
+  readonly words: string;
+  readonly rest: string;
 }
 
-const wordings: Partial<Record<Row['figure'], readonly [verb: string, noun: string, ending?: string]>> = {
-  pending: ['leaves', 'Pod', ' without a node'],
-  nodes: ['uses', 'node'],
-  zones: ['has', 'app', ' in one zone'],
-  preempted: ['preempts', 'Pod'],
-};
-
-/** Follows "an average day", as in "uses 4.6 nodes instead of 6". */
-function clauseOf(row: Row): [verb: string, amount: string, rest: string] {
-  const [verb = 'costs', noun, ending = ''] = wordings[row.figure] ?? [];
-  const after = valueInWords(row, meanOf(row.with));
-  const amount = noun ? `${after} ${noun}${after === '1' ? '' : 's'}${ending}` : after;
-  return [`${verb} `, amount, ` instead of ${valueInWords(row, meanOf(row.without))}`];
+/** Undefined unless the number of days on which it happens shows the change. */
+function occurrenceOf(row: Change): Statement | undefined {
+  const [before, after] = [row.without.filter(Boolean).length, row.with.filter(Boolean).length];
+  if (!row.lead.occurs || (after - before) * changeOf(row) <= 0) return undefined;
+  const rest = ` on ${after} of ${inDays(row.with.length)}, ${after > before ? 'up' : 'down'} from ${before}.`;
+  return { words: row.lead.occurs, rest };
 }
 
-function averageDay(article: string, rows: readonly Row[]): OutcomeLine {
+/** One line has the averages. A change that's clearer as a number of days gets its own. */
+function changeLines(rows: readonly Change[], contrasts: boolean): OutcomeLine[] {
+  const averaged = rows.filter((row) => !occurrenceOf(row));
+  const lines = averaged.length > 0 ? [averageDay(contrasts ? 'But an' : 'An', averaged)] : [];
+  for (const row of rows) {
+    const { words, rest = '' } = occurrenceOf(row) ?? {};
+    const opening = contrasts && lines.length === 0 ? 'But ' : 'Also, ';
+    if (words) lines.push({ phrases: [opening, marked(row, words), rest] });
+  }
+  return lines;
+}
+
+const marked = (row: Row, words: string): Phrase =>
+  metricOf(row).judged ? { words, isGain: row.verdict === 'better' } : words;
+
+function averageDay(article: string, rows: readonly Change[]): OutcomeLine {
   const clauses = rows.flatMap((row, index): Phrase[] => {
-    const [verb, words, rest] = clauseOf(row);
+    const { before, after } = meansOf(row);
+    const [verb, amount] = row.lead.does(after);
     const link = index === 0 ? '' : index === rows.length - 1 ? ', and ' : ', ';
-    // Preemption may be what the reader wants.
-    return [
-      link + verb,
-      row.figure === 'preempted' ? words : { words, isGain: row.verdict === 'better' },
-      rest,
-    ];
+    return [`${link}${verb} `, marked(row, amount), ` instead of ${before}`];
   });
   return { phrases: [`${article} average day `, ...clauses, '.'] };
 }
 
 /** What happens to an app only with the rule, however seldom. */
-function appHarms(comparison: Comparison, { harms }: ComparisonResult): Required<OutcomeLine>[] {
+function appHarms(comparison: Comparison, { harms }: ComparisonResult): (Statement & { day: number })[] {
   const { pods, days } = comparison;
   const all = [...new Set(pods.map(({ app }) => app))];
   return (['no node', 'one zone'] as const).flatMap((kind) => {
@@ -200,7 +201,8 @@ function appHarms(comparison: Comparison, { harms }: ComparisonResult): Required
     const words = kind === 'one zone' ? `${subject} ends up in one zone` : `a Pod of ${subject} gets no node`;
     const doubt = verdictOf([], hits) === 'worse' ? '' : ' That could be chance.';
     return {
-      phrases: [{ words, isGain: false }, ` on ${inDays(hits.filter(Boolean).length)}, up from 0.${doubt}`],
+      words,
+      rest: ` on ${inDays(hits.filter(Boolean).length)}, up from 0.${doubt}`,
       day: hits.indexOf(1) + 1,
     };
   });

@@ -1,14 +1,17 @@
 /** Adds a workbench's words to a close-up of 30 days, and draws the most telling day until the reader picks one. */
 import type { Comparison } from '#engine';
-import { caveatsOf } from '../../../../engine/workbench/comparison/summary.ts';
-import { lackOf } from '../../../../engine/workbench/comparison/untested-words.ts';
 import type { Run } from '../../../../explain/questions/run.ts';
 import type { CloseUp } from '../../../pictures/close-ups/close-up.ts';
-import { cachedResultOf, dayNumberOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import {
+  cachedResultOf,
+  dayNumberOf,
+  ruleOf,
+} from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { daysOf } from '../../../pictures/close-ups/steps/scheduling/day/with-busy-day.tsx';
+import { adviceOn, rejectionsInWords } from './advice.ts';
 import { dayInWords } from './day-words.ts';
 import { type Measure, measureOf, tellingDay, unplacedOf } from './measure.ts';
-import { type DaysOutcome, outcomeOf, ruleOf } from './outcome.ts';
+import { type DaysOutcome, outcomeOf } from './outcome.ts';
 
 export interface DaysReport extends DaysOutcome {
   /** Such as "your plugin". */
@@ -17,6 +20,8 @@ export interface DaysReport extends DaysOutcome {
   readonly unplaced: Measure;
   /** Code is in backquotes. */
   readonly caveats: readonly string[];
+  /** How often the reader's filter rejected a node. */
+  readonly rejections: string;
   /** The summary follows "Day 4". */
   readonly caption: readonly [summary: string, trouble: string];
   /** The reader has changed the book's code, or has a plugin that acts. */
@@ -56,24 +61,13 @@ function withDay(run: Run, view = '0'): string {
 function reportOf(comparison: Comparison, number: number, picked: number, isEdited = false): DaysReport {
   const result = cachedResultOf(comparison);
   const measure = measureOf(comparison, result);
-  const { outcome, untested } = result;
-  const gaps = untested.filter(({ figure }) => figure === undefined);
-  const caveats = caveatsOf(comparison, result);
-  if (outcome !== 'untested' && untested.length > 0)
-    caveats.unshift(
-      gaps.length > 0
-        ? `Part of your rule couldn’t be tested, because ${lackOf(gaps)}.`
-        : `Your figure couldn’t be counted, because ${lackOf(untested)}.`,
-    );
-  if (outcome === 'unmoved') caveats.push('On these days, Pods only arrive. None restarts or finishes.');
-  if (comparison.days.length < comparison.plannedDays && !comparison.days.at(-1)?.with.error)
-    caveats.push(`Only ${comparison.days.length} of the ${comparison.plannedDays} days have run.`);
   return {
     ...outcomeOf(comparison, result, measure),
     rule: ruleOf(comparison),
     measure,
     unplaced: unplacedOf(comparison),
-    caveats,
+    caveats: adviceOn(comparison, result),
+    rejections: rejectionsInWords(comparison, number),
     caption: dayInWords(comparison, result, measure, number),
     isEdited: isEdited || comparison.days.some((day) => day.with.hasPluginActed),
     picked,

@@ -6,7 +6,7 @@ import { Openable } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';
 import { Text, widthOf } from '../../../kit/text.tsx';
 import { Box } from '../../../kit/things.tsx';
-import { COLUMNS_MAX, shortened, sum } from './columns.ts';
+import { COLUMNS_MAX, type Column, shortened, sum } from './columns.ts';
 import { type Block, type Day, withoutNode } from './facts.ts';
 import { Tiles } from './tiles.tsx';
 
@@ -51,10 +51,16 @@ interface Layout {
   readonly zones: readonly string[];
   /** How much room the nodes' names take if they have to be turned, and otherwise 0. */
   readonly turned: number;
-  readonly hasNotes: boolean;
+  /** The lines above a node. A label's value may be cut, but a price has to fit. */
+  notesOf(column: Column): string[];
   /** How many columns the Pods without a node have. */
   readonly lanes: number;
   xOf(column: Block['column']): number;
+}
+
+/** A column has no room for an ellipsis. The whole value is below the chart, and in the node's tooltip. */
+function cut(value: string, width: number): string {
+  return value.length > 1 && widthOf(value) > width + 3 ? cut(value.slice(0, -1), width) : value;
 }
 
 function layoutOf({ day: { columns }, width, top, bottom }: Props): Layout {
@@ -64,8 +70,12 @@ function layoutOf({ day: { columns }, width, top, bottom }: Props): Layout {
   const pitch = (width - 2 * PADDING - gap * zones.length) / (columns.length + lanes);
   const longest = Math.max(...columns.map(({ shortName }) => widthOf(shortName)));
   const turned = longest > pitch - 1 ? Math.min(52, longest) : 0;
-  const hasNotes = columns.every(({ notes }) => notes.every((note) => widthOf(note) <= pitch + 1));
-  const ceiling = top + (hasNotes ? 13 * Math.max(...columns.map(({ notes }) => notes.length)) : 0);
+  const hasPrices = columns.every(({ price = '' }) => widthOf(price) <= pitch + 1);
+  const notesOf = ({ values, price }: Column): string[] => [
+    ...values.map((value) => cut(value, pitch)),
+    ...(hasPrices && price ? [price] : []),
+  ];
+  const ceiling = top + 13 * Math.max(...columns.map((column) => notesOf(column).length));
   const floor = bottom - 27 - Math.max(12, turned);
   const scale = (floor - ceiling) / Math.max(1, ...columns.map(({ capacity }) => capacity));
   // Pods without a node have the column after the nodes.
@@ -73,7 +83,7 @@ function layoutOf({ day: { columns }, width, top, bottom }: Props): Layout {
     typeof column === 'number'
       ? PADDING + pitch * (column + 0.5) + gap * zones.indexOf(columns[column]?.zone ?? '')
       : width - PADDING - (lanes * pitch) / 2;
-  return { pitch, ceiling, floor, scale, zones, turned, hasNotes, lanes, xOf };
+  return { pitch, ceiling, floor, scale, zones, turned, notesOf, lanes, xOf };
 }
 
 export function ClusterSide(props: Omit<Props, 'top'>): ComponentChildren {
@@ -118,19 +128,22 @@ function Nodes({
   scale,
   zones,
   turned,
-  hasNotes,
+  notesOf,
   lanes,
   xOf,
 }: Props & Layout): ComponentChildren {
+  const notes = columns.map(notesOf);
   const spans = zones.map((zone) => columns.flatMap((column, at) => (column.zone === zone ? xOf(at) : [])));
   const zoneNames = spans.every((xs, at) => widthOf(zones[at] ?? '') <= xs.length * pitch)
     ? zones
     : shortened(zones);
   return (
     <>
-      {columns.map(({ name, shortName, capacity, notes, node }, at) => (
+      {columns.map(({ name, shortName, capacity, values, price, node }, at) => (
         <At key={at} spot={[xOf(at), floor]}>
-          <title data-column={name}>{[name, ...notes].join(', ')}</title>
+          <title data-column={name}>
+            {[name, ...values, ...(price ? [`${price} a day`] : [])].join(', ')}
+          </title>
           <At spot={[0, (-scale * capacity) / 2]}>
             <Box
               width={pitch - 2}
@@ -141,12 +154,11 @@ function Nodes({
               stroke="var(--mid)"
             />
           </At>
-          {hasNotes &&
-            notes.map((note, line) => (
-              <Text key={line} y={-scale * capacity - 10 - 13 * line}>
-                {note}
-              </Text>
-            ))}
+          {notes[at]?.map((note, line) => (
+            <Text key={line} y={-scale * capacity - 10 - 13 * line}>
+              {note}
+            </Text>
+          ))}
           <At spot={[0, turned ? 5 : 11]} turn={turned ? -90 : 0}>
             <Text
               color="var(--ink)"

@@ -1,7 +1,8 @@
 /** What a busy day's drawing has room for: one resource, and nodes with short names. */
 import type { Comparison } from '#engine';
 import { quantityMillis, quantityValue } from '../../../../../../engine/api/quantities.ts';
-import { priceOf, zoneOf } from '../../../../../../engine/workbench/comparison/figures.ts';
+import { priceOf, ZONE_LABEL, zoneOf } from '../../../../../../engine/workbench/comparison/figures.ts';
+import { labelsOf, valueName } from './labels.ts';
 
 type ComparedNode = Comparison['nodes'][number];
 
@@ -13,8 +14,10 @@ export interface Column {
   /** An index into the comparison's nodes. */
   readonly node: number;
   readonly capacity: number;
-  /** Its disk and its price. */
-  readonly notes: readonly string[];
+  /** The values of the chart's labels, of those that the node has. */
+  readonly values: readonly string[];
+  /** Such as `$5`. */
+  readonly price: string | undefined;
 }
 
 export const COLUMNS_MAX = 12;
@@ -48,15 +51,32 @@ export function resourcesOf({ nodes, pods }: Comparison): string[] {
 export const resourceWords = (resource: string): string =>
   resource.replace(/.*\/|ephemeral-/, '').replace(/^[cg]pu$/, (name) => name.toUpperCase());
 
-export function columnsOf({ nodes }: Comparison, resource: string): Column[] {
+const LABELS_MAX = 2;
+
+/** The labels that the plugin reads, or else the disk. The chart always has the zone. */
+export function chartLabelsOf(comparison: Comparison): string[] {
+  const read = labelsOf(comparison).filter((label) => label !== ZONE_LABEL);
+  if (read.length > 0) return read.slice(0, LABELS_MAX);
+  return comparison.nodes.some(({ metadata }) => metadata.labels?.['disk']) ? ['disk'] : [];
+}
+
+export function columnsOf(comparison: Comparison, resource: string): Column[] {
+  const { nodes } = comparison;
+  const shown = chartLabelsOf(comparison);
   const shortNames = shortened(nodes.map(({ metadata }) => metadata.name ?? ''));
   const { compare } = new Intl.Collator('en', { numeric: true });
   return nodes
     .map((node, index): Column => {
       const [{ name = '', labels }, price] = [node.metadata, priceOf(node)];
-      const notes = [labels?.['disk'] ?? [], price === undefined ? [] : `$${price}`].flat();
-      const capacity = capacityOf([node], resource);
-      return { name, shortName: shortNames[index] ?? name, zone: zoneOf(node), node: index, capacity, notes };
+      return {
+        name,
+        shortName: shortNames[index] ?? name,
+        zone: zoneOf(node),
+        node: index,
+        capacity: capacityOf([node], resource),
+        values: shown.flatMap((label) => (labels?.[label] === undefined ? [] : valueName(labels[label]))),
+        price: price === undefined ? undefined : `$${price}`,
+      };
     })
     .sort((a, b) => compare(a.zone, b.zone) || compare(a.name, b.name));
 }

@@ -3,6 +3,7 @@ import type { ComparedDay, Comparison, DayFigures } from '#engine';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { findingOf } from '../../../../../../engine/workbench/comparison/finding.ts';
 import { type Member, membersOf } from '../../../../../../engine/workbench/comparison/members.ts';
+import { metricOf } from '../../../../../../engine/workbench/comparison/metrics.ts';
 import {
   type ComparisonResult,
   type Row,
@@ -11,7 +12,8 @@ import {
 import { ruleNameOf } from '../../../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
-import { COLUMNS_MAX, type Column, columnsOf, resourcesOf } from './columns.ts';
+import { COLUMNS_MAX, type Column, chartLabelsOf, columnsOf, resourcesOf } from './columns.ts';
+import { countsByLabel, type LabelCounts } from './labels.ts';
 
 /** A Pod. If there are many, all the Pods of one color in a column. */
 export interface Block {
@@ -38,6 +40,12 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
   readonly resource: string;
   readonly resources: readonly string[];
   readonly columns: readonly Column[];
+  /** The labels whose values are on top of the columns. */
+  readonly chartLabels: readonly string[];
+  /** This day's Pods, by the labels that the plugin reads. */
+  readonly labels: readonly LabelCounts[];
+  /** The same for an average day, if the reader has unfolded the table. */
+  readonly averageLabels?: readonly LabelCounts[];
   /** The apps that have a color of their own. */
   readonly apps: readonly string[];
   readonly arrivals: number;
@@ -74,6 +82,9 @@ export const viewOf = (number: number, resource: string, figure?: number | 'all'
 export const dayNumberOf = ({ days }: Comparison, view = ''): number =>
   days.at(-1)?.with.error ? days.length : Math.min(days.length, Number.parseInt(view, 10) || 1);
 
+/** What makes the two sides differ, as a singular noun. */
+export const ruleOf = (comparison: Comparison): string => ruleNameOf(comparison, 'your rule');
+
 const results = new WeakMap<Comparison, ComparisonResult>();
 
 export function cachedResultOf(comparison: Comparison): ComparisonResult {
@@ -108,7 +119,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     return loads;
   };
   const result = cachedResultOf(comparison);
-  const sentence = findingOf(comparison, result);
+  const sentence = findingOf(comparison, result, 'metric');
   const blocksOf = (side: Side): Block[] => {
     const blocks = arrived.flatMap((index): Block | [] => {
       const [pod, place] = [pods[index], day[side].places[index] ?? 'pending'];
@@ -126,6 +137,9 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
   };
   return {
     ...{ number, resource, resources, columns, apps, digest, plannedDays, isConfigured, repeats },
+    chartLabels: chartLabelsOf(comparison),
+    labels: countsByLabel(comparison, [day]),
+    ...(figure === 'all' && { averageLabels: countsByLabel(comparison, days) }),
     arrivals: day.order.length,
     blocks: { without: blocksOf('without'), with: blocksOf('with') },
     loads: { without: loadsOf('without'), with: loadsOf('with') },
@@ -138,7 +152,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     },
     series: result.rows,
     leading: result.leading ? result.rows.indexOf(result.leading) : -1,
-    ruleName: ruleNameOf(comparison),
+    ruleName: ruleOf(comparison),
     sentence,
     outcome: result.outcome,
     unusedProfiles: comparison.unusedProfiles ?? [],
@@ -157,7 +171,8 @@ function opened(
   const row = rows[index];
   if (!row) return undefined;
   const { figure, name } = row;
-  if (figure === 'shift') {
+  const { members: kind } = metricOf(row);
+  if (kind === 'groups') {
     const members = shift?.groups.map((group) => ({
       name: group.name,
       note: counted(group.nodes.length, 'node'),
@@ -167,14 +182,14 @@ function opened(
     return { index, figure, name: `Pods by ${shift?.label}`, members: members ?? [] };
   }
   const members =
-    figure === 'own' || figure === 'fullest' || figure === 'spread' || figure === 'stack'
+    kind === 'days'
       ? row.with.map((value, day) => ({
           name: `Day ${day + 1}`,
           note: '',
           without: row.without[day] ?? 0,
           with: value,
         }))
-      : membersOf(comparison, figure);
+      : membersOf(comparison, kind);
   return { index, figure, name, members };
 }
 

@@ -1,5 +1,11 @@
 /** Which of a busy day's figures fit under its drawing, with room for their whole names. */
-import { isChange, isSearched, type Row } from '../../../../../../engine/workbench/comparison/result.ts';
+import {
+  isOwn,
+  isSearched,
+  isShift,
+  metricOf,
+} from '../../../../../../engine/workbench/comparison/metrics.ts';
+import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
 import { WIDE } from '../../../close-up.ts';
 import { LINE_HEIGHT, widthOf, wrapped } from '../../../kit/text.tsx';
 import type { Day } from './facts.ts';
@@ -30,15 +36,12 @@ export interface FigureLayout {
   readonly height: number;
 }
 
-/** We can't tell which way is worse for the reader's own figures. */
 const mayBeWorse = (row: Row): boolean =>
-  row.hasHarm ||
-  row.verdict === 'worse' ||
-  (row.figure === 'preempted' ? row.verdict === 'rises' : row.figure === 'own' && isChange(row));
+  row.hasHarm || row.verdict === 'worse' || (metricOf(row).suspect?.includes(row.verdict) ?? false);
 
 /** Sorts rows so that the reader's own come first. */
 export const ownFirst = (a: Pick<Row, 'figure'>, b: Pick<Row, 'figure'>): number =>
-  Number(b.figure === 'own') - Number(a.figure === 'own');
+  Number(isOwn(b)) - Number(isOwn(a));
 
 export function layoutOf({ series, leading }: Pick<Day, 'series' | 'leading'>, width: number): FigureLayout {
   const [least, most, mean] = width === WIDE ? [132, 250, 46] : [116, 200, 36];
@@ -52,10 +55,10 @@ export function layoutOf({ series, leading }: Pick<Day, 'series' | 'leading'>, w
       row.hasHarm,
       row.verdict === 'worse',
       mayBeWorse(row),
-      row.figure === 'own',
+      isOwn(row),
       row.verdict === 'better',
       index === leading,
-      row.figure === 'shift',
+      isShift(row),
       !isSearched(row),
       true,
     ].indexOf(true);

@@ -1,25 +1,20 @@
 /** An open figure with its Pods, apps or nodes, or the list of all figures. It's HTML, so that long reasons wrap and many rows scroll. */
 import type { ComponentChildren, RenderableProps } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
-import { meanOf } from '../../../../../../engine/workbench/comparison/figures.ts';
-import { shownNumber } from '../../../../../../engine/workbench/comparison/more-figures.ts';
+import { meanOf, shortNumber } from '../../../../../../engine/workbench/comparison/figures.ts';
+import {
+  metricOf,
+  shownNumber,
+  valueInWords,
+} from '../../../../../../engine/workbench/comparison/metrics.ts';
+import { counted } from '../../../../../base/words/count-words.ts';
 import { VIEW } from '../../../close-up.ts';
 import { PickContext } from '../../../kit/openable.tsx';
 import { DayBars } from './day-bars.tsx';
 import { type Day, type OpenFigure, viewOf } from './facts.ts';
 import { ownFirst } from './figure-layout.ts';
 import { judgmentOf } from './figure-rows.tsx';
-
-const meanings: Partial<Record<OpenFigure['figure'], readonly [rows: string, none: string]>> = {
-  pending: ['Days on which a Pod of each app had no node', 'Every Pod had a node on every day.'],
-  waiting: ['Days on which a Pod of each app was held back', 'No Pod was held back.'],
-  nodes: ['Days on which each node was in use', 'No node was in use.'],
-  zones: ['Days on which each app ran in only one zone', 'No app ran in only one zone.'],
-  preempted: ['Days on which a Pod of each app was preempted', ''],
-  fullest: ['The share that its Pods request on each day', ''],
-  shift: ['Pods on each group of nodes, on average and apart from DaemonSets’', ''],
-  cost: ['Days on which each node was paid for', 'No node was in use.'],
-};
+import type { LabelCounts } from './labels.ts';
 
 interface PanelProps {
   readonly day: Day;
@@ -50,7 +45,7 @@ export function FigurePanel({ day, onClose, children }: RenderableProps<PanelPro
         <button ref={back} type="button" class="tool" onClick={close}>
           <span aria-hidden="true">←</span> Back
         </button>
-        <b>{open?.name ?? 'All figures'}</b>
+        <b>{open?.name ?? 'All metrics'}</b>
         {children}
       </div>
       <div class="figure-columns">
@@ -61,6 +56,9 @@ export function FigurePanel({ day, onClose, children }: RenderableProps<PanelPro
       {open && <Members day={day} open={open} />}
       {unfolded.toSorted(ownFirst).map((each) => (
         <Figure key={each.index} day={day} open={each} />
+      ))}
+      {day.averageLabels?.map((counts) => (
+        <Label key={counts.label} {...counts} />
       ))}
     </div>
   );
@@ -83,7 +81,8 @@ function Figure({ day, open }: Props): ComponentChildren {
         </span>
         {(['without', 'with'] as const).map((side) => (
           <span key={side}>
-            {shownNumber(row, meanOf(row[side]))}
+            {valueInWords(row, meanOf(row[side]))}
+            {metricOf(row).unit === 'dollars' && ' a day'}
             <DayBars row={row} side={side} days={day.plannedDays} />
           </span>
         ))}
@@ -93,8 +92,34 @@ function Figure({ day, open }: Props): ComponentChildren {
   );
 }
 
+function Label({ label, values }: LabelCounts): ComponentChildren {
+  return (
+    <details class="figure-row">
+      <summary>
+        <span class="whole-row">
+          <b>Each app’s Pods by {label}</b>
+        </span>
+      </summary>
+      {values.map(({ name, nodes, apps }) => (
+        <div key={name}>
+          <p>
+            {name} ({counted(nodes, 'node')}), on an average day:{apps.length === 0 && ' no Pods'}
+          </p>
+          {apps.map((each) => (
+            <div key={each.app} class="figure-member">
+              <span translate={false}>{each.app}</span>
+              <span>{shortNumber(each.without)}</span>
+              <span>{shortNumber(each.with)}</span>
+            </div>
+          ))}
+        </div>
+      ))}
+    </details>
+  );
+}
+
 function Members({ day, open }: Props): ComponentChildren {
-  const [rows, none] = meanings[open.figure] ?? ['This figure on each day', ''];
+  const [rows, none] = metricOf(open).listing;
   return (
     <>
       <p>{open.members.length > 0 ? `${rows}:` : none}</p>

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
-import { shownNumber } from '../../../../../../engine/workbench/comparison/more-figures.ts';
+import { shownNumber } from '../../../../../../engine/workbench/comparison/metrics.ts';
 import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
 import { rounded } from '../../../../shapes/projection.ts';
@@ -35,8 +35,8 @@ const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
 export function judgmentOf({ verdict, hasHarm }: Row): readonly [Tone, string] {
   if (!hasHarm || verdict === 'worse') return verdicts[verdict];
   return verdict === 'better'
-    ? ['reader', 'Better in total, but worse for an app']
-    : ['bad', 'For an app, this only happens with your rule'];
+    ? ['reader', 'Better in total, but worse for one of the apps']
+    : ['bad', 'One of the apps only has this problem with your rule'];
 }
 
 export function FigureRows({ day, width }: { readonly day: Day; readonly width: number }): ComponentChildren {
@@ -95,7 +95,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
         <At spot={[width - MARGIN - MORE_WIDTH / 2, -ROW_HEIGHT / 2]}>
           <ViewButton
             view={viewOf(day.number, day.resource, 'all')}
-            label={`Show ${counted(folded, 'more figure')}`}
+            label={`Show ${counted(folded, 'more metric')}`}
           >
             <Box width={MORE_WIDTH} height={2 * ROW_HEIGHT} fill="transparent" />
             <Box width={MORE_WIDTH} height={ROW_HEIGHT - 3} fill="var(--card)" />

@@ -1,11 +1,12 @@
 /** The nodes of a larger cluster, as a tile each, zone by zone. A tile fills up with what its Pods request. */
 import type { ComponentChildren } from 'preact';
-import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
+import { type Side, ZONE_LABEL } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { counted } from '../../../../../base/words/count-words.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import { Text, widthOf } from '../../../kit/text.tsx';
 import { type Column, resourceWords, shortened } from './columns.ts';
 import { type Day, withoutNode } from './facts.ts';
+import type { LabelCounts } from './labels.ts';
 
 interface Props {
   readonly day: Day;
@@ -24,13 +25,23 @@ const PITCH_MAX = 40;
 /** With more zones, their names would overlap. */
 const ZONES_MAX = 6;
 
+/** A label that the plugin reads takes the zones' place, if it has few values. */
+export const rowLabelOf = ({ labels }: Pick<Day, 'labels'>): LabelCounts | undefined =>
+  labels.find(({ label, values }) => label !== ZONE_LABEL && values.length > 1 && values.length <= ZONES_MAX);
+
 export function Tiles({ day, side, width, top, bottom, arrived }: Props): ComponentChildren {
   const { columns, resource } = day;
-  const all = [...new Set(columns.map(({ zone }) => zone))];
+  const label = rowLabelOf(day);
+  const rowOf = ({ zone, node }: Column): string => label?.ofNodes[node] ?? zone;
+  const all = label?.values.map(({ name }) => name) ?? [...new Set(columns.map(rowOf))];
   const zones = all.length > ZONES_MAX ? [''] : all;
-  const groups = zones.map((zone) => columns.filter((column) => zones.length === 1 || column.zone === zone));
-  const names = zones.length > 1 ? shortened(zones) : [''];
-  const left = PADDING + Math.min(44, Math.max(...names.map((name) => (name ? widthOf(name) + 6 : 0))));
+  const groups = zones.map((zone) =>
+    columns.filter((column) => zones.length === 1 || rowOf(column) === zone),
+  );
+  const names = label ? zones : zones.length > 1 ? shortened(zones) : [''];
+  const left =
+    PADDING +
+    Math.min(label ? width / 3 : 44, Math.max(...names.map((name) => (name ? widthOf(name) + 6 : 0))));
   const [room, height] = [width - left - PADDING, bottom - top - FOOTER - ZONE_GAP * zones.length];
   const rowsOf = (group: readonly Column[], pitch: number): number =>
     Math.ceil(group.length / Math.floor(room / pitch));
@@ -51,7 +62,7 @@ export function Tiles({ day, side, width, top, bottom, arrived }: Props): Compon
         : 'empty';
     return (
       <g key={column.name} data-node={pods > 0 ? 'used' : 'empty'}>
-        <title>{`${column.name}: ${load}`}</title>
+        <title>{`${[column.name, ...column.values].join(', ')}: ${load}`}</title>
         {pods > 0 ? (
           <>
             <rect {...box} y={rounded(y)} height={rounded(size)} fill="var(--tint)" />

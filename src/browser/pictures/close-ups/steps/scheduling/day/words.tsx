@@ -20,7 +20,7 @@ export function dayStops(day: Day, point: ExtensionPoint): Stop[] {
   return [
     {
       name: 'Empty',
-      caption: `Each day runs twice: without ${day.ruleName}, and with ${day.ruleName.endsWith('s') ? 'them' : 'it'}.`,
+      caption: `Each day runs twice: without ${day.ruleName}, and with it.`,
     },
     {
       name: 'Pods',
@@ -36,18 +36,22 @@ function resultOf(day: Day, point: ExtensionPoint): string {
   if (day.outcome === 'untested') return day.sentence;
   if (day.repeats === false) return `${day.sentence} Day 1 didn’t repeat.`;
   if (day.error) return `Your plugin failed on day ${day.number}, so the comparison stopped there.`;
-  return day.outcome === 'unmoved' ? whyUnmoved(day, point) : day.sentence;
+  return day.outcome === 'unmoved' ? whyUnmoved(day, point).join(' ') : day.sentence;
 }
 
-export function whyUnmoved(day: Day, point: ExtensionPoint): string {
+/** One sentence or two. */
+export function whyUnmoved(day: Day, point: ExtensionPoint): string[] {
   if (day.isConfigured)
     return day.unusedProfiles.length > 0
-      ? `No Pod went elsewhere, and none asks for the profile ${day.unusedProfiles.join(' or ')}.`
-      : `Both sides are the same, and we can’t tell why. This cluster may not test ${day.ruleName}.`;
+      ? [`No Pod went elsewhere, and none asks for the profile ${day.unusedProfiles.join(' or ')}.`]
+      : ['Both sides are the same, and we can’t tell why.', `This cluster may not test ${day.ruleName}.`];
   if (day.hasPluginActed)
     return point === 'score'
-      ? 'Your plugin never changed the winner, so no Pod moved. Try more points, or more weight.'
-      : 'Your plugin never ruled out the winner, so no Pod moved.';
-  if (day.isNeverCalled) return `Your plugin was never called to ${point} a node, so no Pod moved.`;
-  return `Your plugin ${point === 'score' ? 'preferred no node' : 'let every node through'}. Edit it, or try a starter.`;
+      ? ['Your plugin never changed the winner, so no Pod moved.', 'Try more points, or more weight.']
+      : ['Your plugin never ruled out the winner, so no Pod moved.'];
+  if (day.isNeverCalled) return [`Your plugin was never called to ${point} a node, so no Pod moved.`];
+  return [
+    `Your plugin ${point === 'score' ? 'preferred no node' : 'let every node through'}.`,
+    'Edit it, or try a starter.',
+  ];
 }

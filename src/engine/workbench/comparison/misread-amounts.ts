@@ -1,0 +1,29 @@
+/** Recognizes a resource that a plugin looks for in the wrong place, such as `node.allocatable['nvidia.com/gpu']`. */
+import { isScalarResource } from '../../plugin-api/scheduling/pod-requests.ts';
+import type { Misread } from './comparison.ts';
+
+export const POD_REQUESTS = 'state.podRequests';
+
+/** Printing an object probes for all kinds of keys, so only those that sound like a resource count. */
+const RESOURCE = /cpu|gpu|mem|storage|^pods$|^scalar$/i;
+
+/**
+ * @param amounts such as `node.allocatable`, or `state.podRequests`
+ * @param within `.scalar` if the plugin read the key from that Map
+ */
+export function misreadOf(amounts: string, key: string, within = ''): Misread | undefined {
+  if (!RESOURCE.test(key) && !isScalarResource(key)) return undefined;
+  const access = /^\w+$/.test(key) ? `.${key}` : `['${key}']`;
+  return { read: amounts + within + access, instead: placeOf(amounts, key) };
+}
+
+function placeOf(amounts: string, key: string): string {
+  const map = amounts === POD_REQUESTS ? amounts : `${amounts}.scalar`;
+  if (isScalarResource(key)) return `${map}.get('${key}')`;
+  if (/cpu/i.test(key)) return `${amounts}.milliCpu`;
+  if (/mem/i.test(key)) return `${amounts}.memory`;
+  if (/storage/i.test(key))
+    return amounts === POD_REQUESTS ? `${map}.get('ephemeral-storage')` : `${amounts}.ephemeralStorage`;
+  if (key !== 'pods') return `${map}.get('nvidia.com/gpu')`;
+  return amounts === 'node.allocatable' ? `${amounts}.allowedPodNumber` : 'node.pods.length';
+}
