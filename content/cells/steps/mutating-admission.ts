@@ -9,8 +9,10 @@ await cluster.until({ pod: 'nginx', settled: true });
 
 const pod = cluster.pod('nginx');
 if (pod) {
-  display(pod.metadata.labels ?? 'No labels.');
-  display(pod.spec.containers[0]?.volumeMounts ?? 'No mounts.');
+  const { containers } = pod.spec;
+  display({ labels: pod.metadata.labels ?? {}, containers });
+  if (!containers.some((c) => c.volumeMounts))
+    display('No mounts.');
   for (const c of pod.status.containerStatuses ?? [])
     if (c.ready)
       display(`${pod.spec.nodeName} runs ${c.image}`);

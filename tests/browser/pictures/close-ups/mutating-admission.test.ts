@@ -141,3 +141,11 @@ test('above a long rejection, the sheet only has the lines that caused it', asyn
   expect(text).toContain('- name: Side');
   expect(text).not.toMatch(/mountPath|team: web/);
 });
+
+test.each([
+  ["spec.containers[0].resources = { limits: { memory: '64Mi' } };", /team: web.*limits:.*memory: 64Mi/],
+  ["spec.containers[0].env = [{ name: 'MODE', value: 'test' }];", /team: web.*name: MODE.*value: test/],
+  ['spec.containers[0].livenessProbe = { tcpSocket: { port: 80 } };', /livenessProbe:.*port: 80/],
+])('the last stop shows the reader’s lines after %s', async (line, lines) => {
+  expect((await adding(line)).at('Done').text).toMatch(lines);
+});

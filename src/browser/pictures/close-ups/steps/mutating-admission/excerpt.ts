@@ -22,6 +22,27 @@ function withParents(lines: readonly GrowingLine[], index: number): number[] {
 }
 
 /**
+ * The positions of the `ranked` lines that fit, and of their parents.
+ * @param skipped how many outer parents to leave out. The nearest one always stays.
+ */
+function fitting(
+  lines: readonly GrowingLine[],
+  ranked: readonly number[],
+  room: number,
+  skipped: number,
+): Set<number> {
+  let shown = new Set<number>();
+  for (const index of ranked) {
+    const path = withParents(lines, index);
+    const more = new Set([...shown, ...path.slice(Math.max(0, Math.min(skipped, path.length - 2)))]);
+    if (more.size <= room) shown = more;
+    // The most important line gives up its outer parents.
+    else if (shown.size === 0) shown = new Set([...more].slice(more.size - room));
+  }
+  return shown;
+}
+
+/**
  * A stop that changes nothing shows what the reader wrote, and the containers' images.
  * @param room how many rows fit
  * @param reason why the Pod is rejected. The reader's lines that it mentions come first.
@@ -34,22 +55,27 @@ export function excerptAt(all: readonly GrowingLine[], stop: number, room: numbe
   const wanted =
     changed.length > 0 ? changed : [...evidence, ...lines.filter(({ tone }) => tone === 'reader')];
   const mentioned = new Set(wordsIn(reason));
-  const rank = ({ tokenOf, text, tone }: GrowingLine): number => {
+  const spec = lines.findIndex(({ text }) => text === 'spec:');
+  const rank = (line: GrowingLine): number => {
+    const { tokenOf, text, tone } = line;
     if (text.endsWith(':')) return 3;
-    if (tone === 'reader') return -wordsIn(text).filter((word) => mentioned.has(word)).length;
-    return tokenOf ? 1 : 2;
+    if (tone !== 'reader') return tokenOf ? 1 : 2;
+    // A change to what the Pod runs matters more than a label.
+    return (
+      (lines.indexOf(line) < spec ? 0.5 : 0) - wordsIn(text).filter((word) => mentioned.has(word)).length
+    );
   };
-  let shown = new Set<number>();
-  for (const line of wanted.toSorted((a, b) => rank(a) - rank(b))) {
-    const more = new Set([...shown, ...withParents(lines, lines.indexOf(line))]);
-    if (more.size <= room) shown = more;
-    // The most important line gives up its outer parents.
-    else if (shown.size === 0) shown = new Set([...more].slice(more.size - room));
-  }
+  const ranked = wanted.toSorted((a, b) => rank(a) - rank(b)).map((line) => lines.indexOf(line));
+  const own = wanted.filter(({ tone, text }) => tone === 'reader' && !text.endsWith(':'));
+  // Outer parents make room, if all the reader's lines then fit.
+  const choices = [0, 1, 2].map((skipped) => fitting(lines, ranked, room, skipped));
+  const shown = choices.find((each) => own.every((line) => each.has(lines.indexOf(line)))) ?? choices[0];
   const isFocus = (line: GrowingLine): boolean =>
     wanted.includes(line) ||
     (changed.length === 0 && line.added > 0 && wanted.some(({ added }) => added === line.added));
   return lines.flatMap((line, at) =>
-    shown.has(at) ? { line, isFocus: isFocus(line), skips: at + 1 < lines.length && !shown.has(at + 1) } : [],
+    shown?.has(at)
+      ? { line, isFocus: isFocus(line), skips: at + 1 < lines.length && !shown.has(at + 1) }
+      : [],
   );
 }
