@@ -58,6 +58,21 @@ test('each change is listed once, with the Pods and containers that got it', asy
   ]);
 });
 
+test('a diff marks a parent key that’s new or gone', async () => {
+  const { changes } = await edited(({ metadata, spec }) => {
+    if (metadata.name !== 'a') return;
+    delete metadata.labels;
+    spec.initContainers = [{ name: 'first', image: 'busybox' }];
+  });
+  const parents = changes.flatMap(({ lines }) => lines).filter(({ text }) => text.endsWith(':'));
+  expect(parents.map(({ text, mark = 'kept' }) => `${text.trim()} ${mark}`).sort()).toEqual([
+    'initContainers: added',
+    'labels: removed',
+    'metadata: kept',
+    'spec: kept',
+  ]);
+});
+
 test('only the reader’s own denials are red', async () => {
   const { rows } = await table(policy('false', rule('pods', 'CREATE')), pods, {
     cluster: { admission: { podSecurity: 'baseline' } },

@@ -21,6 +21,8 @@ export interface SharedChange {
 interface Edit {
   /** From the container, if there is one. Otherwise, from the object. */
   readonly path: readonly string[];
+  /** For each key in `path`, whether the key itself was added or removed. */
+  readonly marks: readonly MarkedLine['mark'][];
   readonly container?: string | undefined;
   /** The name of the list's item. */
   readonly item?: string;
@@ -44,7 +46,7 @@ export function sharedChanges(requests: ReadonlyMap<string, Admission>): SharedC
       .filter(({ isAccepted }) => isAccepted)
       .flatMap(mutationsOf)
       .flatMap((mutation) =>
-        editsIn({ path: [], before: mutation.before, after: mutation.object }).map(
+        editsIn({ path: [], marks: [], before: mutation.before, after: mutation.object }).map(
           (edit): ObjectEdit => ({ ...edit, title, by: authorOf(mutation), object: mutation.before }),
         ),
       ),
@@ -71,7 +73,7 @@ export function sharedChanges(requests: ReadonlyMap<string, Admission>): SharedC
           isExample,
           containers: first.container ? containersWith(same) : undefined,
         },
-        edit: showsOld ? first : { ...first, before: undefined },
+        edit: { ...first, marks: usualMarks(same), before: showsOld ? first.before : undefined },
       };
     });
   });
@@ -81,7 +83,7 @@ export function sharedChanges(requests: ReadonlyMap<string, Admission>): SharedC
 }
 
 function editsIn(edit: Edit): Edit[] {
-  const { path, container, before, after } = edit;
+  const { path, marks, container, before, after } = edit;
   if (path.at(-1) === 'managedFields' || deepEqual(before, after)) return [];
   const versions = [before, after].filter((value) => value !== undefined);
   const isList = versions.every(Array.isArray);
@@ -90,14 +92,23 @@ function editsIn(edit: Edit): Edit[] {
   const now = partsOf(after);
   const inner = [...new Set([...old.keys(), ...now.keys()])].flatMap((key): Edit[] => {
     const values = { before: old.get(key), after: now.get(key) };
-    if (!isList) return editsIn({ ...values, container, path: [...path, key] });
+    const mark = old.has(key) ? (now.has(key) ? undefined : 'removed') : 'added';
+    if (!isList) return editsIn({ ...values, container, path: [...path, key], marks: [...marks, mark] });
     if (old.has(key) && now.has(key) && /^(?:initC|c)ontainers$/.test(`${path.at(-1)}`))
-      return editsIn({ ...values, container: key, path: [] });
-    return deepEqual(values.before, values.after) ? [] : [{ ...values, container, path, item: key }];
+      return editsIn({ ...values, container: key, path: [], marks: [] });
+    return deepEqual(values.before, values.after) ? [] : [{ ...values, container, path, marks, item: key }];
   });
   // A list may only have changed its order.
   return isList && inner.length === 0 ? [edit] : inner;
 }
+
+/** A key that's new in most of the objects is shown as new. */
+const usualMarks = (edits: readonly [Edit, ...Edit[]]): Edit['marks'] =>
+  edits[0].path.map((_, depth) =>
+    (['added', 'removed'] as const).find(
+      (mark) => edits.filter(({ marks }) => marks[depth] === mark).length > edits.length / 2,
+    ),
+  );
 
 function containersWith(edits: readonly ObjectEdit[]): SharedChange['containers'] {
   const covers = (list: 'containers' | 'initContainers'): boolean[] =>
@@ -141,6 +152,13 @@ function linesOf(edits: readonly Edit[], depth = 0): MarkedLine[] {
         return [...version(before, 'removed'), ...version(after, 'added')];
       });
     const isParent = deeper.length > 0 || same[0].item !== undefined;
-    return [...(isParent ? [{ text: `${indent}${key}:` }] : []), ...lines, ...linesOf(deeper, depth + 1)];
+    const mark = same.every(({ marks }) => marks[depth] === same[0].marks[depth])
+      ? same[0].marks[depth]
+      : undefined;
+    return [
+      ...(isParent ? [{ text: `${indent}${key}:`, mark }] : []),
+      ...lines,
+      ...linesOf(deeper, depth + 1),
+    ];
   });
 }
