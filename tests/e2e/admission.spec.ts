@@ -101,6 +101,7 @@ test('the mutating workbench says what a policy or a hook did', async ({ page })
       JSON.stringify(labeling("'a'", { matchConditions: [{ name: 'never', expression: 'false' }] })),
     );
     await expect(card).toContainText('We switched off our sample webhook');
+    await expect(card.getByRole('tab', { name: 'mutate.ts' })).toHaveCount(0);
     await openOptions(page);
     await expect(closeUp.getByRole('switch', { name: 'webhook', exact: true })).not.toBeChecked();
     await expect(headline).toHaveText('Your policy ran on none of the objects.');

@@ -20,8 +20,11 @@ export function foldedFiles(source: CellSource, text: string, open?: string): st
   );
 }
 
-export const foldedIn = ({ source, text, tabs }: Cell): string[] =>
-  foldedFiles(source, text.value, fileNameOf(tabs.file));
+/** The page itself switches the webhook on and off in the program, and that doesn't count as an edit. */
+export function foldedIn({ source, text, tabs, extensions }: Cell): string[] {
+  const typed = extensions.get('controls')?.withQuietSettings(text.value, source.original) ?? text.value;
+  return foldedFiles(source, typed, fileNameOf(tabs.file));
+}
 
 export function MoreFiles({ cell }: { readonly cell: Cell }): VNode | null {
   const names = foldedIn(cell);

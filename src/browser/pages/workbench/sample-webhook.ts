@@ -29,7 +29,7 @@ function connectSamplePolicy(
     if (!POLICY.test(sample) || fileIn(text, POLICY_FILE) !== sample) return text;
     cell.notices.show('policy', {
       tone: 'plain',
-      words: 'We commented out our sample policy, so the table only shows your webhook.',
+      words: 'We commented out our sample policy, so only your webhook runs.',
       actions: [{ label: 'Run both', press }],
     });
     return withFile(text, POLICY_FILE, commented);
@@ -68,7 +68,7 @@ export function connectSampleWebhook(
     hadPolicy = (hadPolicy && before !== original) || hasPolicy(before);
     if (hadPolicy || !hasPolicy(text) || !isSample(text)) return text;
     const amended = switched(text, false);
-    if (amended !== text) say('We switched off our sample webhook, so the table only shows your policy.');
+    if (amended !== text) say('We switched off our sample webhook, so only your policy runs.');
     return amended;
   };
   cell.extensions.add({ amendEdit });
