@@ -80,6 +80,117 @@ test.for<[string, string, MutatingHook, object]>([
   expect(await check(hook, own)).toMatchObject([startup]);
 });
 
+const CLOSED = { tcpSocket: { port: 8080 } };
+const OPEN = { httpGet: { path: '/', port: 80 } };
+const exec = (line: string): object => ({ exec: { command: line.split(' ') } });
+const probe = (kind: string, action: object, fields: object = {}): MutatingHook =>
+  inContainer({ [`${kind}Probe`]: { ...action, ...fields } });
+const sleeper = (time: string): object => ({ image: 'busybox', command: ['sleep', time] });
+const beside = (fields: object): MutatingHook =>
+  editing(({ containers }) => containers.push({ name: 'extra', ...fields }));
+const memory = (limit: string): object => ({ resources: { limits: { memory: limit } } });
+const ran = (minutes: number): object => ({ kind: 'quiet', minutes });
+const shows = (symptom: string, fields: object = {}): object => ({ kind: 'fails', symptom, ...fields });
+const job = (container: object): object => ({
+  restartPolicy: 'Never',
+  containers: [{ name: 'app', ...container }],
+});
+
+test.for<[string, MutatingHook, object, object?]>([
+  ['a liveness probe on a closed port', probe('liveness', CLOSED), shows('restarts', { probe: 'liveness' })],
+  ['a probe that begins late', probe('liveness', CLOSED, { initialDelaySeconds: 300 }), shows('restarts')],
+  ['a probe that begins too late', probe('liveness', CLOSED, { initialDelaySeconds: 900 }), { why: 'slow' }],
+  ['a patient startup probe', probe('startup', CLOSED, { failureThreshold: 30 }), shows('restarts')],
+  ['a startup probe that outlasts us', probe('startup', CLOSED, { failureThreshold: 90 }), shows('unready')],
+  ['a missing page', probe('readiness', { httpGet: { path: '/up', port: 80 } }), fails('statuscode: 404')],
+  ['a port without that name', probe('readiness', { tcpSocket: { port: 'web' } }), shows('unready')],
+  ['a gRPC probe', probe('readiness', { grpc: { port: 80 } }), shows('unready', { probe: 'readiness' })],
+  ['a probe for a missing file', probe('liveness', exec('cat /tmp/healthy')), shows('restarts')],
+  ['a probe with a missing program', probe('readiness', exec('wget localhost')), fails('exec: "wget"')],
+  ['a probe with curl', probe('readiness', exec('curl -f http://localhost:8080/up')), shows('unready')],
+  ['a probe for a file of the image', probe('readiness', exec('cat /etc/debconf.conf')), { why: 'command' }],
+  ['a probe of another host', probe('readiness', { tcpSocket: { host: 'db', port: 1 } }), { why: 'cluster' }],
+  ['a probe that passes', probe('liveness', OPEN), ran(2)],
+  ['a patient probe that passes', probe('startup', OPEN, { failureThreshold: 360 }), ran(2)],
+  ['a late probe that passes', probe('readiness', OPEN, { initialDelaySeconds: 200 }), ran(4)],
+  [
+    'a slow probe that passes',
+    probe('readiness', OPEN, { periodSeconds: 60, successThreshold: 4 }),
+    { kind: 'quiet' },
+  ],
+  [
+    'a probe of a stand-in',
+    probe('liveness', CLOSED),
+    { why: 'image' },
+    { containers: [{ name: 'app', image: 'caddy' }] },
+  ],
+  ['a probe in a Job', probe('liveness', CLOSED), shows('stopped'), job({ image: 'nginx' })],
+  [
+    'a readiness gate',
+    inSpec({ readinessGates: [{ conditionType: 'a.io/b' }] }),
+    needs('condition `a.io/b`'),
+  ],
+  ['a server as an init container', init({ image: 'nginx' }), shows('init', { container: 'first' })],
+  ['an endless init container', init(sleeper('infinity')), shows('init')],
+  ['a short init container', init(sleeper('5')), ran(2)],
+  ['a long init container', init(sleeper('300')), ran(6)],
+  ['an init container that outlasts us', init(sleeper('1h')), { why: 'slow' }],
+  ['a native sidecar', init({ ...sleeper('infinity'), restartPolicy: 'Always' }), ran(2)],
+  [
+    'a native sidecar that probes nginx',
+    init({ ...sleeper('infinity'), restartPolicy: 'Always', startupProbe: OPEN }),
+    shows('restarts'),
+  ],
+  ['a sidecar that sleeps for a while', beside(sleeper('300')), shows('restarts', { exitCode: 0 })],
+  [
+    'a sidecar that sleeps in a shell',
+    beside({ image: 'alpine', command: ['sh', '-c', 'sleep 30'] }),
+    shows('restarts'),
+  ],
+  ['a sidecar that outlasts us', beside(sleeper('3600')), { why: 'slow' }],
+  ['a sidecar in a Job', beside(sleeper('infinity')), shows('unfinished'), job(sleeper('150'))],
+  [
+    'a native sidecar in a Job',
+    init({ ...sleeper('infinity'), restartPolicy: 'Always' }),
+    ran(2),
+    job(sleeper('5')),
+  ],
+  ['a helper that finishes', beside({ image: 'busybox' }), ran(2), job({ image: 'nginx' })],
+  [
+    'a slow postStart hook',
+    inContainer({ lifecycle: { postStart: { sleep: { seconds: 150 } } } }),
+    { kind: 'quiet' },
+    { terminationGracePeriodSeconds: 200 },
+  ],
+  ['a failing postStart hook', inContainer({ lifecycle: { postStart: exec('false') } }), { kind: 'fails' }],
+  [
+    'a postStart hook for our files',
+    inContainer({ lifecycle: { postStart: exec('cat /etc/debconf.conf') } }),
+    { why: 'command' },
+  ],
+  ['a deadline', inSpec({ activeDeadlineSeconds: 200 }), shows('stopped', { reason: 'DeadlineExceeded' })],
+  ['millibytes', inContainer(memory('128m')), { kind: 'fails', limit: '128m' }],
+  ['millibytes for any image', inContainer(memory('128m')), { limit: '128m' }, job({ image: 'a.io/app' })],
+  ['bytes for a sidecar', beside({ image: 'a.io/log', ...memory('64') }), { limit: '64' }],
+  ['bytes for the whole Pod', inSpec(memory('512')), { limit: '512' }],
+  ['a small limit', inContainer(memory('64Mi')), { why: 'memory' }, job({ image: 'mongo' })],
+  ['a usual limit', inContainer(memory('128Mi')), ran(2)],
+  [
+    'a limit next to the Pod’s own long sleep',
+    inContainer(memory('128Mi')),
+    ran(2),
+    { containers: [{ name: 'app', ...sleeper('3600') }] },
+  ],
+  [
+    'a limit next to the Pod’s own bad probe',
+    inContainer(memory('128Mi')),
+    { why: 'broken' },
+    { containers: [{ name: 'app', image: 'nginx', readinessProbe: CLOSED }] },
+  ],
+])('the watch judges %s', async ([, hook, startup, spec]) => {
+  expect(await check(hook, pod('a', spec))).toMatchObject([startup]);
+});
+
 test('the reader’s own Secret counts, if it has the key and is in the Pod’s namespace', async () => {
   const hook = inContainer({ env: [{ name: 'A', valueFrom: { secretKeyRef: { name: 'db', key: 'a' } } }] });
   const pods = ['a', 'b', 'c'].map((namespace) => pod('p', {}, { namespace }));

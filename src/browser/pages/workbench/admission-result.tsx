@@ -6,12 +6,12 @@ import { count } from '../../../explain/words.ts';
 import { headlineFor } from '../../pictures/close-ups/steps/admission/outcome-words.ts';
 import type { Table } from '../../pictures/close-ups/steps/admission/rows.ts';
 import {
-  alarmOf,
   type Startups,
   StartupsContext,
   uncheckedIn,
 } from '../../pictures/close-ups/steps/admission/startups.ts';
 import { Finding, withCode } from './finding.tsx';
+import { alarmsOf, checkedWords, qosWords } from './pod-words.ts';
 
 interface Props {
   readonly table: Table;
@@ -23,15 +23,16 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
   const { failure, outcome, reads } = table;
   const startups = useContext(StartupsContext);
   if (failure) return <Finding headline={`Couldn’t use ${failure.file}.`} />;
-  const alarm = alarmOf(table, startups);
+  const [alarm, ...others] = alarmsOf(table, startups);
+  const asides = [...others, ...qosWords(table), ...reads];
   return (
     <Finding headline={alarm ?? headlineFor(outcome)}>
       {alarm && outcome.groups.some(isObjection) && <p>{headlineFor(outcome)}</p>}
-      {reads.length > 0 && <p>{withCode(reads.join(' '))}</p>}
+      {asides.length > 0 && <p>{withCode(asides.join(' '))}</p>}
       <p class="caveat">
         {progressOf(table, startups) ?? (
           <>
-            {withCode(alarm ? NO_ERROR : inputWords(table))} {paste}
+            {withCode(caveatOf(table, startups, alarm !== undefined))} {paste}
           </>
         )}
       </p>
@@ -41,8 +42,13 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
 
 const NO_ERROR = 'The API server accepts the change, so `kubectl apply` shows no error.';
 
-const inputWords = ({ hasOnlySamples }: Table): string =>
-  `We sent ${hasOnlySamples ? 'these samples' : 'your objects'} to the API server. Select one for details.`;
+function caveatOf(table: Table, startups: Startups, hasAlarm: boolean): string {
+  const checked = checkedWords(table, startups);
+  if (hasAlarm) return [NO_ERROR, ...checked].join(' ');
+  if (startups.results.size > 0) return checked.join(' ');
+  const sent = `We sent ${table.hasOnlySamples ? 'these samples' : 'your objects'} to the API server.`;
+  return [sent, 'Select one for details.', ...checked].join(' ');
+}
 
 /** Undefined once all changed Pods have been checked. */
 function progressOf(table: Table, startups: Startups): ComponentChildren {
@@ -58,7 +64,9 @@ function progressOf(table: Table, startups: Startups): ComponentChildren {
     <>
       {status === 'failed'
         ? 'Couldn’t check whether the Pods still run.'
-        : `We only checked ${results.size} of the ${total} for problems at startup.`}{' '}
+        : [`We only checked ${results.size} of the ${total}.`, ...checkedWords(table, startups)].join(
+            ' ',
+          )}{' '}
       <button
         type="button"
         onClick={({ currentTarget }) => {

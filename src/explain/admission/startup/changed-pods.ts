@@ -38,7 +38,7 @@ export function changedPodOf(admission: Admission): ChangedPod | undefined {
   return deepEqual(before.spec, after.spec) ? undefined : { before, after };
 }
 
-const hasPods = (object: unknown): boolean =>
+export const hasPods = (object: unknown): boolean =>
   makesPods(Object(object)) && Array.isArray(templateOf(Object(object))?.spec?.containers);
 
 /** The object's Pod, without its owner, and without what the built-in plugins are going to add again. */

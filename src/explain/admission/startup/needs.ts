@@ -62,7 +62,13 @@ function labelWords({ key, operator, values = [] }: NodeSelectorRequirement): st
 }
 
 function equipment(pod: Pod): string[] {
-  const { nodeName, schedulerName = 'default-scheduler', schedulingGates = [], volumes = [] } = pod.spec;
+  const {
+    nodeName,
+    schedulerName = 'default-scheduler',
+    schedulingGates = [],
+    readinessGates = [],
+    volumes = [],
+  } = pod.spec;
   const containers = containersOf(pod);
   const resources = containers.flatMap(({ resources }) =>
     Object.keys({ ...resources?.requests, ...resources?.limits }),
@@ -71,6 +77,7 @@ function equipment(pod: Pod): string[] {
     nodeName ? `the node ${code(nodeName)}` : [],
     schedulerName === 'default-scheduler' ? [] : `the scheduler ${code(schedulerName)}`,
     schedulingGates.map(({ name }) => `a controller that removes the scheduling gate ${code(name)}`),
+    readinessGates.map(({ conditionType }) => `a controller that sets the condition ${code(conditionType)}`),
     resources.filter((name) => /\/|^hugepages-/.test(name)).map((name) => `a node with ${code(name)}`),
     volumes.filter(needsDriver).map(({ name }) => `a node that can mount the volume ${code(name)}`),
     volumes.flatMap(({ hostPath }) =>

@@ -1,9 +1,9 @@
 /** When the page checks the changed Pods, and when it stops. */
 import { signal } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
+import { alarmsOf } from '../../../../src/browser/pages/workbench/pod-words.ts';
 import { type CheckPods, checkStartups } from '../../../../src/browser/pages/workbench/startup-check.ts';
 import type { Table } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
-import { alarmOf } from '../../../../src/browser/pictures/close-ups/steps/admission/startups.ts';
 
 const tableWith = (length: number, image = 'nginx'): Table =>
   ({
@@ -18,7 +18,7 @@ function open(pods: number) {
     pods.map(() => ({ kind: 'fails', reason: 'Error', message: '' })),
   );
   const startups = checkStartups(table, isCurrent, check);
-  return { table, isCurrent, check, startups, headline: () => alarmOf(table.value, startups.value) };
+  return { table, isCurrent, check, startups, headline: () => alarmsOf(table.value, startups.value)[0] };
 }
 
 test('ten Pods are checked unasked, and the others on request', async () => {

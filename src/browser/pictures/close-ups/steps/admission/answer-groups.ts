@@ -1,4 +1,5 @@
 /** Groups the rows that got the same answer for the same reason. */
+import type { Loss } from '../../../../../explain/admission/losses.ts';
 import type { Startup } from '../../../../../explain/admission/startup/check.ts';
 import {
   API_SERVER,
@@ -17,7 +18,11 @@ export interface AnswerGroup {
   readonly answers: readonly RowAnswer[];
   /** What the check found for each row, unless it found nothing. They're all of one kind. */
   readonly startups: readonly Startup[];
-  /** The reader's rule got these objects rejected, or keeps them from running. */
+  /** How long the check ran these Pods, if it found nothing. */
+  readonly minutes: number | undefined;
+  /** What no longer selects these Pods. */
+  readonly losses: readonly Loss[];
+  /** The reader's rule got these objects rejected, or breaks their Pods. */
   readonly isHarm: boolean;
   /** Other Pods have been checked, but these haven't. */
   readonly isUnchecked: boolean;
@@ -27,7 +32,7 @@ export interface AnswerGroup {
   readonly owners?: readonly string[];
 }
 
-/** Pods that won't run come first. */
+/** Pods that break come first. */
 export function answerGroups(
   rows: readonly ObjectRow[],
   results: ReadonlyMap<string, Startup>,
@@ -44,6 +49,7 @@ export function answerGroups(
 }
 
 function groupOf(row: ObjectRow, results: ReadonlyMap<string, Startup>): AnswerGroup {
+  const { losses = [] } = row;
   const { answers } = row.dependents?.[row.decidedBy] ?? row;
   const startup = results.get(row.title);
   const isChanged = answers.some(({ result }) => result === 'changed');
@@ -59,7 +65,9 @@ function groupOf(row: ObjectRow, results: ReadonlyMap<string, Startup>): AnswerG
         : answer;
     }),
     startups: startup && startup.kind !== 'quiet' ? [startup] : [],
-    isHarm: startup?.kind === 'fails' || answers.filter(isRefusal).some(isOwn),
+    minutes: startup?.kind === 'quiet' ? startup.minutes : undefined,
+    losses,
+    isHarm: startup?.kind === 'fails' || losses.length > 0 || answers.filter(isRefusal).some(isOwn),
     isUnchecked: row.result === 'changed' && row.pod !== undefined && !startup && results.size > 0,
   };
 }
@@ -68,12 +76,13 @@ function groupOf(row: ObjectRow, results: ReadonlyMap<string, Startup>): AnswerG
 const WORD = /[\w./:@-]*[\w-]/g;
 
 /** @param ignored the words in a message that make no difference */
-function keyOf({ result, answers, startups, isUnchecked }: AnswerGroup, ignored: readonly string[]): unknown {
+function keyOf(group: AnswerGroup, ignored: readonly string[]): unknown {
+  const { result, answers, startups, minutes, losses, isUnchecked } = group;
   const reasons = answers.map((answer) => ({
     ...answer,
     words: answer.words.replace(WORD, (word) => (ignored.includes(word) ? '' : word)),
   }));
-  return [result, reasons, isUnchecked, { ...startups[0], container: '', why: '' }];
+  return [result, reasons, minutes, losses, isUnchecked, { ...startups[0], container: '', why: '' }];
 }
 
 const joined = (groups: readonly [AnswerGroup, ...AnswerGroup[]]): AnswerGroup => ({
@@ -82,8 +91,8 @@ const joined = (groups: readonly [AnswerGroup, ...AnswerGroup[]]): AnswerGroup =
   startups: groups.flatMap(({ startups }) => startups),
 });
 
-function urgencyOf({ startups: [startup], result }: AnswerGroup): number {
-  if (startup?.kind === 'fails') return 3;
+function urgencyOf({ startups: [startup], losses, result }: AnswerGroup): number {
+  if (startup?.kind === 'fails' || losses.length > 0) return 3;
   if (isRefusal({ result })) return 2;
   if (startup?.kind === 'needs') return 1;
   if (!isNotable({ result })) return -2;

@@ -12,27 +12,35 @@ import { useFold } from './fold.tsx';
 import { OpenRow } from './open-row.tsx';
 import { wordsOf } from './outcome-words.ts';
 import type { RowAnswer, Table } from './rows.ts';
-import { StartupReason } from './startup-reason.tsx';
+import { LossReason, StartupReason } from './startup-reason.tsx';
+import { minuteWords } from './startups.ts';
 
 const ROWS_IN_VIEW = 10;
 
 export function GroupCard({ group, table }: { group: AnswerGroup; table: Table }): ComponentChildren {
-  const { rows, answers, startups, isExample, owners } = group;
+  const { rows, answers, startups, losses, isExample, owners } = group;
   const { open, details } = table;
   const pick = useContext(PickContext);
   const id = useId();
   const { shown, button } = useFold(rows, ROWS_IN_VIEW);
-  const hasReason = answers.length + startups.length > 0;
+  const hasReason = answers.length + startups.length + losses.length > 0;
   const rowsBeside = shown.findIndex(({ title }) => title === open) + 1 || shown.length;
   return (
     <div class="request-group" data-plain={!hasReason || undefined}>
       {hasReason ? (
         <div id={id} class="request-reason" data-tone={toneOf(group)} style={{ '--rows': rowsBeside }}>
+          {losses.map((loss) => (
+            <LossReason key={`${loss.kind} ${loss.name}`} {...loss} />
+          ))}
           <StartupReason startups={startups} />
           {answers.map((answer, index) => (
             <Reason key={index} {...answer} />
           ))}
-          {isExample && <p class="request-label">The others get this message with their own names.</p>}
+          {isExample && (
+            <p class="request-label">
+              This is the message for {rows[0]?.title}. For the other objects, only the names in it differ.
+            </p>
+          )}
           {owners && (
             <p class="request-label">
               kubectl shows no error for a {series(owners, 'or')}, because that object itself gets in.
@@ -69,10 +77,12 @@ export function GroupCard({ group, table }: { group: AnswerGroup; table: Table }
 }
 
 function headingOf(
-  { result, isUnchecked }: AnswerGroup,
+  { result, minutes, isUnchecked }: AnswerGroup,
   { outcome: { canMutate, ruleNoun } }: Table,
 ): string {
   if (isUnchecked) return 'Changed, but not checked yet';
+  if (minutes && result === 'changed')
+    return `Changed, and ran for ${minuteWords(minutes)} without a new problem`;
   if (result === 'not matched') return `Skipped (not matched by your ${ruleNoun})`;
   return result === 'allowed' && canMutate ? 'Allowed without a change' : capitalized(result);
 }

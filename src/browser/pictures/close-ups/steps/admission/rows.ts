@@ -2,6 +2,7 @@
 import type { EventData } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
 import { type Coverage, coverageOf } from '../../../../../explain/admission/coverage.ts';
+import { type Loss, lossesOf, servicesIn } from '../../../../../explain/admission/losses.ts';
 import { outcomeOf, type Tally } from '../../../../../explain/admission/outcome.ts';
 import {
   type ChangedPod,
@@ -61,6 +62,8 @@ export interface ObjectRow extends Row {
   readonly names: readonly string[];
   /** Missing unless a rule changed the `spec` of its Pod. */
   readonly pod?: ChangedPod | undefined;
+  /** What no longer selects its Pod. Missing unless a rule changed the Pod's labels. */
+  readonly losses?: readonly Loss[] | undefined;
 }
 
 /** A request in an open row. */
@@ -147,7 +150,11 @@ export function tableOf(
   // A rule may match a request that a plugin such as PodSecurity has denied first.
   const wasOvertaken = verdicts.some(({ by, result }) => result === 'denied' && !isRules({ by }));
   const outcome = outcomeOf(requests, started?.rules ?? []);
-  const rows = outcome.titles.map((title) => objectRowOf(title, requests.get(title) as Admission));
+  const services = servicesIn([...requests.values()]);
+  const rows = outcome.titles.map((title): ObjectRow => {
+    const admission = requests.get(title) as Admission;
+    return { ...objectRowOf(title, admission), losses: lossesOf(admission, services) };
+  });
   return {
     rows,
     changes: sharedChanges(requests),
@@ -156,7 +163,7 @@ export function tableOf(
     hasOnlySamples: [...requests.values()].every(({ sent }) => isBooksObject(sent)),
     outcome,
     notes: [
-      kept ? 'This run is too long for the table, so the last requests may be missing.' : [],
+      kept ? 'This run is too long to show in full, so the last requests may be missing.' : [],
       clusterUseWarning(events) ?? [],
       [...new Set(notes)],
     ].flat(),

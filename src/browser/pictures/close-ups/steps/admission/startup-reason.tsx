@@ -1,17 +1,21 @@
-/** Says why a group's Pods won't run, what they now need, or why we can't tell. */
+/** Says how a group's Pods break, what they now need, or why we can't tell. */
 import type { ComponentChildren } from 'preact';
-import type { Startup } from '../../../../../explain/admission/startup/check.ts';
-import type { StartFailure } from '../../../../../explain/admission/startup/start-pod.ts';
-import { capitalized, code, series } from '../../../../../explain/words.ts';
+import type { Loss } from '../../../../../explain/admission/losses.ts';
+import type { Doubt, Startup } from '../../../../../explain/admission/startup/check.ts';
+import type { StartFailure } from '../../../../../explain/admission/startup/failures.ts';
+import { capitalized, code, named, series } from '../../../../../explain/words.ts';
 import { Message, withCode } from './answer.tsx';
+import { symptomWords } from './startups.ts';
 
 /** Each follows "depends on". */
-const unknowns = {
+const unknowns: Readonly<Record<Doubt, string>> = {
   image: 'an image that we don’t know',
   command: 'a command that may need your servers or files',
   data: 'files or settings from your cluster',
   broken: 'something that also fails here without your change',
   cluster: 'your cluster’s nodes and other Pods',
+  slow: 'what happens after ten minutes, which is as long as we watch',
+  memory: 'how much memory the real program needs',
 };
 
 export function StartupReason({ startups }: { startups: readonly Startup[] }): ComponentChildren {
@@ -23,16 +27,14 @@ export function StartupReason({ startups }: { startups: readonly Startup[] }): C
     return (
       <div>
         <p>
-          <b>Won’t run.</b> {first.message && withCode(`${what}:`)}
+          <b>{capitalized(symptomWords(first.symptom))}.</b> {first.message && withCode(`${what}:`)}
         </p>
         {first.message ? (
           <Message text={first.message} />
         ) : (
           <p class="request-message">{withCode(`${what}.`)}</p>
         )}
-        <p class="request-label">
-          <code>{first.reason}</code>
-        </p>
+        <p class="request-label">{withCode(adviceFor(first) ?? code(first.reason))}</p>
       </div>
     );
   }
@@ -60,9 +62,42 @@ export function StartupReason({ startups }: { startups: readonly Startup[] }): C
   );
 }
 
-function failureWords({ exitCode, reason }: StartFailure, container: string): string {
+function failureWords({ symptom, exitCode, reason, probe, limit }: StartFailure, container: string): string {
+  const subject = capitalized(container);
+  if (limit) return `No container can start with a memory limit of ${code(limit)}`;
+  if (probe) return `${subject} fails its ${probe} probe`;
+  if (symptom === 'init') return `${subject} never exits, so the containers after it never start`;
+  if (symptom === 'unfinished') return `${subject} keeps running after the Pod’s work is done`;
+  if (symptom === 'stopped') return 'The kubelet ends the Pod';
   if (exitCode === undefined) return `The kubelet refuses ${container}`;
-  if (exitCode === 0) return `${capitalized(container)} exits at once, and the kubelet keeps restarting it`;
-  if (reason === 'OOMKilled') return `${capitalized(container)} needs more memory than its limit`;
-  return `${capitalized(container)} exits with code ${exitCode}`;
+  if (exitCode === 0) return `${subject} exits, and the kubelet starts it again`;
+  if (reason === 'OOMKilled') return `${subject} needs more memory than its limit`;
+  return `${subject} exits with code ${exitCode}`;
+}
+
+function adviceFor({ symptom, limit = '' }: StartFailure): string | undefined {
+  if (/^\d+m$/.test(limit))
+    return `${code(limit)} means ${Number.parseInt(limit, 10) / 1_000} bytes. For mebibytes, write ${code(limit.replace('m', 'Mi'))}.`;
+  if (/^\d+$/.test(limit)) return 'A number without a unit, such as `Mi`, counts bytes.';
+  if (symptom === 'init' || symptom === 'unfinished')
+    return 'A sidecar belongs in `initContainers`, with `restartPolicy: Always`.';
+  return undefined;
+}
+
+export function LossReason({ kind, name, labels, isOutdated }: Loss): ComponentChildren {
+  const effect =
+    kind === 'Service'
+      ? `The Service ${code(name)} no longer selects the Pod, and sends it no traffic.`
+      : isOutdated
+        ? `The ${kind} takes the Pod for an old version, and keeps replacing it.`
+        : `The ${kind} no longer recognizes the Pod, and ${kind === 'StatefulSet' ? 'can’t create another with the same name' : 'keeps creating more'}.`;
+  return (
+    <div>
+      <p>
+        <b>Loses its {kind === 'Service' ? kind : 'controller'},</b>{' '}
+        {withCode(`because of the change to ${named('label', labels)}:`)}
+      </p>
+      <p class="request-message">{withCode(effect)}</p>
+    </div>
+  );
 }

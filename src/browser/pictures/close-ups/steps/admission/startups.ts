@@ -1,7 +1,7 @@
 /** What the table knows about whether the changed Pods still run, and the words for that. */
 import { createContext } from 'preact';
 import type { Startup } from '../../../../../explain/admission/startup/check.ts';
-import { count } from '../../../../../explain/words.ts';
+import type { Symptom } from '../../../../../explain/admission/startup/failures.ts';
 import type { Table } from './rows.ts';
 
 export interface Startups {
@@ -14,18 +14,20 @@ export interface Startups {
 /** Only a workbench checks the Pods. */
 export const StartupsContext = createContext<Startups>({ results: new Map(), status: 'idle' });
 
-const countOfKind = ({ results }: Startups, wanted: Startup['kind']): number =>
-  [...results.values()].filter(({ kind }) => kind === wanted).length;
-
 export const uncheckedIn = ({ rows }: Table, { results }: Startups): number =>
   rows.filter(({ pod, title }) => pod && !results.has(title)).length;
 
-/** The headline, if the check has found something. */
-export function alarmOf(table: Table, startups: Startups): string | undefined {
-  const failing = countOfKind(startups, 'fails');
-  const amount = failing || countOfKind(startups, 'needs');
-  if (amount === 0) return undefined;
-  const pods = `${uncheckedIn(table, startups) > 0 ? 'at least ' : ''}${count(amount, 'Pod')}`;
-  const what = failing ? 'won’t run' : `${amount === 1 ? 'needs' : 'need'} something new to run`;
-  return `With your ${table.outcome.ruleNoun}, ${pods} ${what}.`;
-}
+const symptoms: Readonly<Record<Symptom, readonly [one: string, several: string]>> = {
+  restarts: ['keeps restarting', 'keep restarting'],
+  unready: ['never gets ready', 'never get ready'],
+  init: ['stays in Init', 'stay in Init'],
+  unfinished: ['never finishes', 'never finish'],
+  stopped: ['gets stopped', 'get stopped'],
+};
+
+/** What this many Pods do. */
+export const symptomWords = (symptom: Symptom | undefined, pods = 1): string =>
+  symptom ? symptoms[symptom][pods === 1 ? 0 : 1] : 'won’t run';
+
+export const minuteWords = (minutes: number): string =>
+  `${'two three four five six seven eight nine ten'.split(' ')[minutes - 2]} minutes`;

@@ -31,7 +31,8 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
     NOTES_IN_VIEW,
     'notes',
   );
-  const kindOf = ({ result, startups }: AnswerGroup): string => startups[0]?.kind ?? result;
+  const kindOf = ({ result, startups, losses }: AnswerGroup): string =>
+    losses.length > 0 ? 'fails' : (startups[0]?.kind ?? result);
   return (
     // Opening a row makes a new scene, which mustn't hide the answers again.
     <div class="close-up-panel requests" data-waits={(time === 0 && !open) || undefined}>

@@ -1,0 +1,74 @@
+/** What the reader's rule does to the changed Pods, and what we checked, in sentences. */
+import { qosClass } from '../../../engine/api/qos-class.ts';
+import { capitalized, count, series } from '../../../explain/words.ts';
+import { groupsOf } from '../../pictures/close-ups/steps/admission/groups.ts';
+import type { Table } from '../../pictures/close-ups/steps/admission/rows.ts';
+import {
+  minuteWords,
+  type Startups,
+  symptomWords,
+  uncheckedIn,
+} from '../../pictures/close-ups/steps/admission/startups.ts';
+
+/** The first sentence is the headline. There's none if we found nothing. */
+export function alarmsOf(table: Table, startups: Startups): string[] {
+  const results = [...startups.results.values()];
+  const pods = (amount: number): string =>
+    `${uncheckedIn(table, startups) > 0 ? 'at least ' : ''}${count(amount, 'Pod')}`;
+  const failures = groupsOf(
+    results.filter((each) => each.kind === 'fails'),
+    ({ symptom = '' }) => symptom,
+  ).sort((a, b) => b.length - a.length);
+  const needy = results.filter(({ kind }) => kind === 'needs').length;
+  const clauses = [
+    series(failures.map((same) => `${pods(same.length)} ${symptomWords(same[0].symptom, same.length)}`)),
+    lossWords(table),
+    needy > 0 && `${pods(needy)} ${needy === 1 ? 'needs' : 'need'} something new to run`,
+  ].filter((clause): clause is string => Boolean(clause));
+  return clauses.map((clause, index) =>
+    index === 0 ? `With your ${table.outcome.ruleNoun}, ${clause}.` : `${capitalized(clause)}.`,
+  );
+}
+
+function lossWords({ rows }: Table): string {
+  const lost = rows
+    .map(({ losses = [] }) => [
+      ...new Set(losses.map(({ kind }) => (kind === 'Service' ? kind : 'controller'))),
+    ])
+    .filter(({ length }) => length > 0);
+  const clauses = groupsOf(lost, (owners) => owners).map(
+    ({ length, 0: owners }) =>
+      `${count(length, 'Pod')} ${length === 1 ? 'loses its' : 'lose their'} ${series(owners)}`,
+  );
+  return clauses.join(', and ');
+}
+
+/** What we checked without finding anything, and what we couldn't check. */
+export function checkedWords({ rows }: Table, { results }: Startups): string[] {
+  const startups = rows.flatMap(({ title, losses }) => (losses?.length ? [] : (results.get(title) ?? [])));
+  const times = startups.flatMap((each) => (each.kind === 'quiet' ? each.minutes : []));
+  const [least, most] = [Math.min(...times), Math.max(...times)];
+  const unknown = startups.filter(({ kind }) => kind === 'unknown').length;
+  const relabeled = rows.flatMap(({ losses }) => (losses ? [losses] : []));
+  const pods = (amount: number): string => count(amount, amount < results.size ? 'other Pod' : 'Pod');
+  const ran = times.length + unknown < results.size ? pods(times.length) : count(times.length, 'Pod');
+  return [
+    times.length > 0
+      ? `We ran ${ran} for ${least < most ? 'at least ' : ''}${minuteWords(least)}, and saw no new problem.`
+      : [],
+    unknown > 0 ? `We couldn’t check ${pods(unknown)}.` : [],
+    relabeled.length > 0 && relabeled.every(({ length }) => length === 0)
+      ? 'The new labels take no Pod away from its controller or Service.'
+      : [],
+  ].flat();
+}
+
+export function qosWords({ rows }: Table): string[] {
+  const changes = rows
+    .flatMap(({ pod }) => (pod ? [[qosClass(pod.before), qosClass(pod.after)]] : []))
+    .filter(([before, after]) => before !== after);
+  return groupsOf(changes, (classes) => classes).map(
+    ({ length, 0: [before, after] }) =>
+      `The QoS class of ${count(length, 'Pod')} changes from ${before} to ${after}.`,
+  );
+}

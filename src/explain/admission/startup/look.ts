@@ -1,0 +1,64 @@
+/** What there is to see of a watched Pod at one moment. */
+import type { Cluster, Container, EventData, Pod } from '#engine';
+import type { ContainerStatus } from '../../../engine/api/generated/core-v1.ts';
+import { containersOf } from './changed-pods.ts';
+
+export type ProbeResult = EventData['probe.finished'];
+
+export interface Seen {
+  readonly container: Container;
+  readonly status: ContainerStatus;
+  /** It has to exit before the next container starts. A sidecar doesn't. */
+  readonly isInit: boolean;
+  /** The last result of each probe that has run. */
+  readonly probes: Partial<Record<ProbeResult['probe'], ProbeResult>>;
+  /** The failure of a probe that made the kubelet stop the container, if there was one. */
+  readonly killer: ProbeResult | undefined;
+}
+
+export interface Look {
+  readonly pod: Pod;
+  /** Empty if the Pod never got to a kubelet. */
+  readonly containers: readonly Seen[];
+  /** The error of the kubelet's last attempt to create the Pod's sandbox. */
+  readonly sandboxError: string;
+  /** The log of the container's last run that has ended. */
+  logOf(seen: Seen): Promise<string>;
+}
+
+export function lookAt(cluster: Cluster, { metadata: { namespace, name } }: Pod): Look {
+  const pod = cluster.pod(`${namespace}/${name}`) as Pod;
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
+  const results = cluster.trace.ofKind('probe.finished').map(({ data }) => data);
+  const sandbox = cluster.trace
+    .ofKind('cri.answered')
+    .findLast(({ data }) => data.method === 'RunPodSandbox');
+  return {
+    pod,
+    containers: containersOf(pod).flatMap((container) => {
+      const status = [...initContainerStatuses, ...containerStatuses].find(
+        (each) => each.name === container.name,
+      );
+      const own = results.filter((each) => each.container === container.name);
+      const probes = Object.fromEntries(own.map((each) => [each.probe, each]));
+      const isInit = !pod.spec.containers.includes(container) && container.restartPolicy !== 'Always';
+      const killer = killerIn(own, container);
+      return status ? { container, status, isInit, probes, killer } : [];
+    }),
+    sandboxError: sandbox?.data.error ?? '',
+    async logOf({ container, status }) {
+      const flags = `-n ${namespace} -c ${container.name}${status.state?.running ? ' -p' : ''}`;
+      return (await cluster.kubectl(`logs ${name} ${flags}`)).stdout;
+    },
+  };
+}
+
+/** The kubelet stops a container once its startup or liveness probe has failed often enough in a row. */
+function killerIn(results: readonly ProbeResult[], container: Container): ProbeResult | undefined {
+  const inARow = { startup: 0, liveness: 0 };
+  return results.find(({ probe, result }) => {
+    if (probe === 'readiness') return false;
+    inARow[probe] = result === 'failure' ? inARow[probe] + 1 : 0;
+    return inARow[probe] === container[`${probe}Probe`]?.failureThreshold;
+  });
+}
