@@ -50,15 +50,15 @@ export function checkedWords({ rows }: Table, { results }: Startups): string[] {
   const [least, most] = [Math.min(...times), Math.max(...times)];
   const unknown = startups.filter(({ kind }) => kind === 'unknown').length;
   const relabeled = rows.flatMap(({ losses }) => (losses ? [losses] : []));
-  const pods = (amount: number): string => count(amount, amount < results.size ? 'other Pod' : 'Pod');
-  const ran = times.length + unknown < results.size ? pods(times.length) : count(times.length, 'Pod');
+  const hasFindings = times.length + unknown < results.size;
+  const ran = count(times.length, hasFindings ? 'other Pod' : 'Pod');
   return [
     times.length > 0
       ? `We ran ${ran} for ${least < most ? 'at least ' : ''}${minuteWords(least)}, and saw no new problem.`
       : [],
-    unknown > 0 ? `We couldn’t check ${pods(unknown)}.` : [],
+    unknown > 0 ? `We couldn’t check ${count(unknown, unknown < results.size ? 'other Pod' : 'Pod')}.` : [],
     relabeled.length > 0 && relabeled.every(({ length }) => length === 0)
-      ? 'The new labels take no Pod away from its controller or Service.'
+      ? 'No Pod loses its controller or Service.'
       : [],
   ].flat();
 }

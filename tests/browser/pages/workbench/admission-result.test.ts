@@ -61,7 +61,7 @@ test.for<[string, string, string[]]>([
   [
     'a new label',
     "metadata.labels = { ...metadata.labels, team: 'db' };",
-    ['Your hook changes 10 of 11 objects.', 'The new labels take no Pod away'],
+    ['Your hook changes 10 of 11 objects.', 'No Pod loses its controller or Service.'],
   ],
 ])('%s', async ([, line, sentences]) => {
   const words = await wordsFor(line);

@@ -79,8 +79,9 @@ function adviceFor({ symptom, limit = '' }: StartFailure): string | undefined {
   if (/^\d+m$/.test(limit))
     return `${code(limit)} means ${Number.parseInt(limit, 10) / 1_000} bytes. For mebibytes, write ${code(limit.replace('m', 'Mi'))}.`;
   if (/^\d+$/.test(limit)) return 'A number without a unit, such as `Mi`, counts bytes.';
-  if (symptom === 'init' || symptom === 'unfinished')
-    return 'A sidecar belongs in `initContainers`, with `restartPolicy: Always`.';
+  if (symptom === 'init') return 'If it’s a sidecar, give it `restartPolicy: Always`.';
+  if (symptom === 'unfinished')
+    return 'If it’s a sidecar, put it in `initContainers`, with `restartPolicy: Always`.';
   return undefined;
 }
 
