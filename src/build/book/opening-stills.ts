@@ -14,10 +14,10 @@ export async function openingStills(chapters: readonly Chapter[]): Promise<Still
   return drawStills(await Promise.all(shots));
 }
 
-/** The whole world with nginx's way through it, as HTML. */
+/** The whole world with the names of its parts, as HTML. */
 export async function mapStill(): Promise<string> {
   const { shared, byScene } = drawStills([
-    { script: scriptOf(await exampleStory(plainPod.id)), scene: 'poster' },
+    { script: scriptOf(await exampleStory(plainPod.id)), scene: 'title' },
   ]);
-  return shared + byScene['poster'];
+  return shared + byScene['title'];
 }
