@@ -15,19 +15,19 @@ declare const MessageChannel: new () => {
   port1: { onmessage: (() => void) | null };
   port2: { postMessage(message: null): void };
 };
+declare const setImmediate: ((callback: () => void) => void) | undefined;
 declare const console: Record<'log' | 'warn', (text: string) => void>;
 
+/** Node.js has this. It's saved, because a program's host replaces the global one with a message for the reader. */
+const immediately = typeof setImmediate === 'undefined' ? undefined : setImmediate;
 let channel: InstanceType<typeof MessageChannel> | undefined;
 const waiting: (() => void)[] = [];
 
 /** Waits for the event loop's next task. Avoids `setTimeout(0)`, which browsers can delay by 4 ms or more. */
 function nextMacrotask(): Promise<void> {
+  if (immediately) return new Promise((resolve) => immediately(resolve));
   const { port1, port2 } = (channel ??= new MessageChannel());
-  // An open listener keeps Node.js from exiting, so this one removes itself when nothing is waiting.
-  port1.onmessage ??= () => {
-    waiting.shift()?.();
-    if (waiting.length === 0) port1.onmessage = null;
-  };
+  port1.onmessage ??= () => waiting.shift()?.();
   port2.postMessage(null);
   return new Promise((resolve) => waiting.push(resolve));
 }
