@@ -15,6 +15,9 @@ import { watchTerminal } from './terminal-watch.ts';
 /** A simulation reports its progress several times a second. After this long without any, the sandbox starts too. */
 const SILENT_MS = 3_000;
 
+/** One slow run proves little, because each run loads up to 2 MB of code, which a WebContainer rewrites. */
+const SLOW_RUNS_MAX = 3;
+
 interface Attempt {
   readonly kind: CellRuntime['kind'];
   readonly run: RunningProgram;
@@ -28,10 +31,12 @@ export function withFallback(
   sandbox: CellRuntime,
   health: AbortController,
 ): CellRuntime {
+  let slowRunsInARow = 0;
   const run = (program: Program, options: RunOptions): RunningProgram => {
     if (health.signal.aborted) return Object.assign(sandbox.run(program, options), { ranIn: sandbox.kind });
     let answering: Attempt | undefined;
     let second: Attempt | undefined;
+    let hasEnded = false;
     let silence: ReturnType<typeof setTimeout> | undefined;
     let exited: (exitCode: Promise<number>) => void;
     const exit = new Promise<number>((resolve) => {
@@ -74,17 +79,21 @@ export function withFallback(
       if (answering) return;
       // A program that fails in both places says nothing about the container.
       const onlyWorksHere = exitCode === exitCodes.ok && !hasError(first, 'UsesNode');
-      if (onlyWorksHere || hasError(first, 'WebContainerError')) health.abort();
+      const hasFailed = hasEnded && !hasError(first, 'TimedOut');
+      const isUnfit = onlyWorksHere && (hasFailed || ++slowRunsInARow >= SLOW_RUNS_MAX);
+      if (isUnfit || hasError(first, 'WebContainerError')) health.abort();
       answerWith(second);
     };
 
     const first = start(container);
     watch();
     health.signal.addEventListener('abort', first.run.kill);
-    void first.run.exit.then((exitCode) =>
+    void first.run.exit.then((exitCode) => {
+      hasEnded = true;
+      if (exitCode === exitCodes.ok && !second) slowRunsInARow = 0;
       // A simulation that has used up its time would take as long again.
-      exitCode === exitCodes.ok || hasError(first, 'StillRunning') ? answerWith(first) : repeat(),
-    );
+      return exitCode === exitCodes.ok || hasError(first, 'StillRunning') ? answerWith(first) : repeat();
+    });
     const realm = exit.then(() => (answering ?? first).run);
     return {
       exit,

@@ -61,7 +61,7 @@ test.each<[Behavior, Behavior, string[], number, boolean]>([
   ['simulates', 'works', ['webcontainer'], 0, false],
   ['dies', 'works', ['sandbox'], 0, true],
   ['dies', 'throws', ['sandbox'], 1, true],
-  ['hangs', 'works', ['sandbox'], 0, true],
+  ['hangs', 'works', ['sandbox'], 0, false],
   ['throws', 'works', ['sandbox'], 0, true],
   ['uses Node.js', 'works', ['sandbox'], 0, false],
   ['throws', 'throws', ['sandbox'], 1, false],
@@ -79,6 +79,23 @@ test.each<[Behavior, Behavior, string[], number, boolean]>([
     ]);
   },
 );
+
+test('only three slow runs in a row turn the container off', async () => {
+  const health = new AbortController();
+  let behavior: Behavior;
+  const container = {
+    kind: 'webcontainer',
+    run: (...args) => runtimeThat('webcontainer', behavior).run(...args),
+  } as CellRuntime;
+  const runtime = withFallback(container, runtimeThat('sandbox', 'works'), health);
+  const seen = [];
+  for (behavior of ['hangs', 'hangs', 'works', 'hangs', 'hangs', 'hangs'] as const) {
+    const run = runtime.run({ files: { 'a.ts': '' }, entry: 'a.ts' }, { timeoutMs: 5_000, onMessage() {} });
+    await vi.advanceTimersByTimeAsync(20_000);
+    seen.push(health.signal.aborted ? 'off' : run.ranIn);
+  }
+  expect(seen).toEqual(['sandbox', 'sandbox', 'webcontainer', 'sandbox', 'sandbox', 'off']);
+});
 
 test('Stop keeps the output so far, and repeats nothing', async () => {
   const { run, printed, health } = start('hangs', 'works');
