@@ -15,7 +15,7 @@ test('every check passes on the plain path, and the result says why it was taken
   const standIn = await serveStandIn({ lacks: 'threads' });
   await containersAt(page, standIn.origin);
   const { report, hasPassed } = await smokeTest(page, baseURL ?? '');
-  expect(report.match(/^- works: /gm), report).toHaveLength(12);
+  expect(report.match(/^- works: /gm), report).toHaveLength(13);
   expect(report).toMatch(/on the plain path\. The fast path failed: Node\.js exited with code 1/);
   expect(hasPassed).toBe(true);
   await closeAfterPage(page, standIn);
@@ -31,7 +31,7 @@ test('a failure says what to do, and the other checks go on, on the fast path', 
   expect(report).toMatch(
     /fails\*\*: A program imports an npm package.*404 Not Found\.\n {2}What to do: Check that/,
   );
-  expect(report.match(/^- works: /gm), report).toHaveLength(11);
+  expect(report.match(/^- works: /gm), report).toHaveLength(12);
   expect(report).toContain('on the fast path');
   expect(hasPassed).toBe(false);
   await closeAfterPage(page, standIn);

@@ -5,6 +5,7 @@
  * Source: k8s.io/client-go/tools/clientcmd/client_config.go, `getDefaultServer`.
  */
 import { randomInt } from 'node:crypto';
+import { basename } from 'node:path';
 import type { ApiRequest } from '../../engine/api/client/client.ts';
 import type { ProcessStream } from '../../engine/api/client/pod-streams.ts';
 import { kubeconfig as administrator, type Kubeconfig } from '../../engine/kubectl/clientcmd/kubeconfig.ts';
@@ -25,6 +26,8 @@ import { runInShell } from '../../engine/workstation/shell.ts';
 import { HttpTransport } from './http-transport.ts';
 import { type Command, inputOf, writeOutput } from './local-files.ts';
 import { openLocalPorts } from './local-servers.ts';
+import { toolNames } from './tool-names.ts';
+import { runTool } from './tools.ts';
 import { wallClock } from './wall-clock.ts';
 
 const DEFAULT_SERVER = 'http://localhost:8080';
@@ -151,4 +154,9 @@ async function main(words: readonly string[]): Promise<number> {
   }
 }
 
-process.exitCode = await main(process.argv.slice(2));
+// Like BusyBox, this script is also the Lab's grep and its other tools, because it already has their code.
+const [, script = '', ...args] = process.argv;
+const name = basename(script);
+process.exitCode = await (toolNames.includes(name) ? runTool(name, args) : main(args));
+// A tool can end before its input does.
+if (toolNames.includes(name)) process.stdout.write('', () => process.exit());

@@ -25,6 +25,15 @@ function filenames(command: Command): string[] {
 export async function inputOf(command: Command): Promise<CommandOptions> {
   const names = filenames(command);
   const recursive = copies(command) || command.flags.on('recursive');
+  const readsPipe = names.includes('-') || (command.flags.on('stdin') && !process.stdin.isTTY);
+  return {
+    ...(readsPipe && { stdin: decodedText(await buffer(process.stdin)) }),
+    files: filesNamed(names, recursive),
+  };
+}
+
+/** The texts of these files, and of the files in these folders. */
+export function filesNamed(names: readonly string[], recursive: boolean): Record<string, string> {
   const files = names.flatMap((name) => {
     const stats = name === '-' ? undefined : statSync(name, { throwIfNoEntry: false });
     if (!stats?.isDirectory()) return stats?.isFile() ? name : [];
@@ -32,11 +41,7 @@ export async function inputOf(command: Command): Promise<CommandOptions> {
       .map((file) => join(name, file))
       .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
   });
-  const readsPipe = names.includes('-') || (command.flags.on('stdin') && !process.stdin.isTTY);
-  return {
-    ...(readsPipe && { stdin: decodedText(await buffer(process.stdin)) }),
-    files: Object.fromEntries(files.map((name) => [name, decodedText(readFileSync(name))])),
-  };
+  return Object.fromEntries(files.map((name) => [name, decodedText(readFileSync(name))]));
 }
 
 /** Writes what `kubectl cp` has downloaded, and what `kubectl edit` couldn't send. */

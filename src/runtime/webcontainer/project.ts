@@ -1,17 +1,21 @@
 /**
- * What the page's WebContainer contains: the engine as a Node project, and the commands `kubectl` and `one-pod`. None of
- * it comes from npm: these are the built files that the programs' runtimes load too.
+ * What the page's WebContainer contains: the engine as a Node project, and commands such as `kubectl` and `grep`. None
+ * of it comes from npm: these are the built files that the programs' runtimes load too.
  */
 import type { WebContainer } from '@webcontainer/api';
 import { type LoadAsset, ON_DEMAND } from '../assets.ts';
+import { toolNames } from '../bridge/tool-names.ts';
 import { fileTree } from './file-tree.ts';
 import { type ContainerOptions, pageContainer } from './page-container.ts';
 
 /** `runner` runs the programs of a page; `commands` are for terminals. Both need the `engine`. */
 export type ProjectPart = 'engine' | 'runner' | 'commands';
 
-/** Each is a script in `bin`, which imports its bundle from `engine`. */
-export const commands = ['kubectl', 'one-pod'] as const;
+/** The scripts in `bin`, each with the bundle in `engine` that it imports. */
+const commands: Readonly<Record<string, string>> = {
+  'one-pod': 'one-pod.js',
+  ...Object.fromEntries(['kubectl', ...toolNames].map((name) => [name, 'kubectl.js'])),
+};
 
 const manifest = {
   name: 'one-pod-lab',
@@ -25,10 +29,11 @@ const manifest = {
 export async function projectFiles(part: ProjectPart, load: LoadAsset): Promise<Record<string, string>> {
   if (part === 'runner') return built(['runner.js', 'thread.js', 'one-program.js'], load);
   if (part === 'commands') {
-    const bin = commands.map(
-      (command) => [`bin/${command}`, `#!/usr/bin/env node\nimport '../engine/${command}.js';\n`] as const,
+    const bin = Object.entries(commands).map(
+      ([command, bundle]) =>
+        [`bin/${command}`, `#!/usr/bin/env node\nimport '../engine/${bundle}';\n`] as const,
     );
-    const scripts = commands.map((command) => `${command}.js`);
+    const scripts = [...new Set(Object.values(commands))];
     return { ...Object.fromEntries(bin), ...(await built(scripts, load)) };
   }
   // One file has all parts. If it fails, each part is requested by itself.
@@ -90,7 +95,7 @@ async function mount(
   if (part !== 'commands') return;
   // Mounted files have no mode of their own. If they don't need one, the command may fail.
   await container
-    .spawn('chmod', ['+x', ...commands.map((command) => `bin/${command}`)])
+    .spawn('chmod', ['+x', ...Object.keys(commands).map((command) => `bin/${command}`)])
     .then(({ exit }) => exit)
     .catch(() => {});
 }

@@ -5,13 +5,17 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { buildRuntimeAssets } from '../../../src/build/bundles/build-engine.ts';
 import { REPORTS_STATUS, statusLine } from '../../../src/runtime/bridge/server-status.ts';
 import { projectFiles } from '../../../src/runtime/webcontainer/project.ts';
 import { SELF_TEST_PRINTS, SELF_TEST_PROGRAM } from '../../../src/runtime/webcontainer/self-test.ts';
+import { linkCommands, writePreloads } from '../webcontainer/standin/machine.ts';
 
 let folder: string;
+/** The environment of the stand-in's processes. */
+let standIn: NodeJS.ProcessEnv;
 const running: ChildProcess[] = [];
 
 beforeAll(async () => {
@@ -24,8 +28,13 @@ beforeAll(async () => {
   const project = { ...(await projectFiles('engine', load)), ...(await projectFiles('commands', load)) };
   for (const [path, contents] of Object.entries(project)) {
     await mkdir(dirname(join(folder, path)), { recursive: true });
-    await writeFile(join(folder, path), contents);
+    await writeFile(join(folder, path), contents, { mode: 0o755 });
   }
+  const machine = join(folder, 'node_modules');
+  standIn = {
+    PATH: `${folder}/bin:${await linkCommands(machine)}`,
+    NODE_OPTIONS: await writePreloads(machine),
+  };
 });
 
 afterEach(() => {
@@ -57,6 +66,53 @@ const kubectl = (server: string, ...words: string[]) =>
       resolve(stdout + stderr),
     );
   });
+
+const run = promisify(execFile);
+
+/** Starts a cluster, and returns a function that runs a line in a shell with a WebContainer's commands. */
+async function labWith(env: NodeJS.ProcessEnv): Promise<(line: string) => Promise<string>> {
+  await writeFile(join(folder, 'cluster.ts'), "import { Cluster } from '#engine';\nnew Cluster();\n");
+  const child = spawn('one-pod', ['--port', '0'], { cwd: folder, env });
+  running.push(child);
+  const options = { cwd: folder, env: { ...env, KUBERNETES_MASTER: await address(child) } };
+  return async (line) => (await run('sh', ['-c', line], options)).stdout;
+}
+
+test('the Lab has the tools that a WebContainer lacks, on pipes and on files', async () => {
+  const shell = await labWith(standIn);
+  await shell('kubectl run nginx --image nginx && sleep 0.1');
+  expect(await shell("kubectl get pods | grep nginx | awk '{ print $1 }'")).toBe('nginx\n');
+  // grep mustn't wait for the end of its input.
+  expect(await shell('(echo one; while echo two; do sleep 0.2; done) | grep -q one; echo $?')).toBe('0\n');
+  expect(await shell("KUBE_EDITOR='sed -i s/run:.nginx/run:\\ web/' kubectl edit pod nginx")).toBe(
+    'pod/nginx edited\n',
+  );
+  await shell('mkdir apps && echo "image: nginx" > apps/a.yaml && sed -i s/nginx/redis/ apps/a.yaml');
+  expect(await shell('grep -r redis apps; grep -c nginx apps/a.yaml; echo $?')).toBe(
+    'apps/a.yaml:image: redis\n0\n1\n',
+  );
+});
+
+test.each(['the order of tasks', 'a quick then'])(
+  'a step and the Lab work in a Node.js that lacks %s',
+  async (lack) => {
+    const env = { ...standIn, STAND_IN_LACKS: lack };
+    const step = `const { host } = await import('#engine');
+host.clusterCreated = (cluster) => process.once('beforeExit', () => console.log(JSON.stringify(cluster.trace.events)));
+process.argv[1] = process.cwd() + '/content/cells/steps/mutating-admission.ts';
+await import(process.argv[1]);`;
+    const printedWith = async (env: NodeJS.ProcessEnv): Promise<string> =>
+      (await run(process.execPath, ['--input-type=module', '--eval', step], { env, maxBuffer: 2 ** 26 }))
+        .stdout;
+    const [odd, usual] = await Promise.all([printedWith(env), printedWith({})]);
+    expect(usual).toContain('"kind":"command.finished"');
+    expect(odd).toBe(usual);
+    const shell = await labWith(env);
+    expect(
+      await shell('kubectl run nginx --image nginx && kubectl wait --for=condition=Ready pod/nginx'),
+    ).toBe('pod/nginx created\npod/nginx condition met\n');
+  },
+);
 
 describe('one-pod', () => {
   test('the program, manifests and patches may be in UTF-16', async () => {

@@ -137,6 +137,11 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
       isNeeded: true,
     },
     {
+      name: 'A pipe into grep works in the Lab',
+      run: () => lab.type('kubectl get pods | grep nginx', /nginx +1\/1 +Running/),
+      advice: `The rest of the Lab works, and readers can use pipes in the Playground. ${REPORT}`,
+    },
+    {
       name: 'kubectl exec works in the Lab',
       run: () => lab.type('kubectl exec nginx -- cat /etc/os-release', /PRETTY_NAME/),
       advice:

@@ -10,13 +10,12 @@ import { createServer } from 'node:net';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { pathToFileURL } from 'node:url';
-import { transform } from 'sucrase';
 import { signalGroup } from '../../../process-group.ts';
+import { linkCommands, writePreloads } from './machine.ts';
 import { createTerminal, type Terminal } from './terminal.ts';
 
 /** Without `raw mode`, a process that asks for it gets no error. */
-export type Lack = 'threads' | 'raw mode' | 'npm' | 'the same trace';
+export type Lack = 'threads' | 'raw mode' | 'npm' | 'the same trace' | 'the order of tasks' | 'a quick then';
 
 /** A directory, or a file with its contents, as the client sends them. `b` marks a binary file. */
 type Tree = { d: Record<string, Tree> } | { f: { c?: string; b?: boolean } };
@@ -24,6 +23,8 @@ type Tree = { d: Record<string, Tree> } | { f: { c?: string; b?: boolean } };
 interface Session {
   base: string;
   root: string;
+  /** The folder with the shell's commands. */
+  path: string;
   nodeOptions: string;
   /** Where its servers listen: in the tab each would have the ports to itself, here all tests share them. */
   port: number;
@@ -50,7 +51,6 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
   const sessions = new Map<string, Session>();
   /** Each stays open, for the internal errors of a container. */
   const errors = new Set<ServerResponse>();
-  const path = `${dirname(process.execPath)}:${process.env.PATH}`;
 
   const session = (id: string): Session => {
     const found = sessions.get(id);
@@ -71,7 +71,16 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
       const root = join(base, options.workdirName ?? 'project');
       await mkdir(root);
       const nodeOptions = await writePreloads(base);
-      sessions.set(base, { base, root, nodeOptions, port: await freePort(), lacks, processes: new Map() });
+      const path = await linkCommands(base);
+      sessions.set(base, {
+        base,
+        root,
+        path,
+        nodeOptions,
+        port: await freePort(),
+        lacks,
+        processes: new Map(),
+      });
       return { session: base, cwd: root, path };
     },
     read: async (id: string, file: string) => (await readFile(at(id, file))).toString('base64'),
@@ -116,7 +125,7 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
         response.flushHeaders();
       } else if (url.pathname === '/bridge/run') {
         spawned.push(`${body.spec.command} ${body.spec.args[0]}`);
-        runProcess(session(body.session), body.spec, path, response);
+        runProcess(session(body.session), body.spec, response);
       } else response.end(JSON.stringify(await answer(methods, body)));
       return true;
     },
@@ -152,25 +161,10 @@ interface ProcessSpec {
 const COLUMNS = 500;
 const ROW = new RegExp(`[^\\r\\n]{1,${COLUMNS}}`, 'g');
 
-/**
- * Writes what each process loads first, and returns the options that load it. The files are JavaScript, because a process
- * takes four times as long to start if it has to strip types.
- */
-async function writePreloads(folder: string): Promise<string> {
-  const options = ['raw-mode.ts', 'known-faults.ts'].map(async (name) => {
-    const source = await readFile(join(import.meta.dirname, name), 'utf8');
-    const file = join(folder, `${name}.mjs`);
-    await writeFile(file, transform(source, { transforms: ['typescript'] }).code);
-    return `--import=${pathToFileURL(file)}`;
-  });
-  return (await Promise.all(options)).join(' ');
-}
-
 /** Answers with lines of JSON: the process's number, its output as a terminal shows it, its exit code. */
 function runProcess(
-  { root, nodeOptions, port, lacks, processes }: Session,
+  { root, path, nodeOptions, port, lacks, processes }: Session,
   spec: ProcessSpec,
-  path: string,
   response: ServerResponse,
 ): void {
   const say = (line: unknown) => response.write(`${JSON.stringify(line)}\n`);

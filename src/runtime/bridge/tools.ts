@@ -1,0 +1,69 @@
+/** Runs one of the engine's programs, such as grep, on this process's streams and on real files. */
+import { existsSync, statSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { absolutePath, makeDirectories } from '../../engine/linux/files.ts';
+import { MountNamespace } from '../../engine/linux/mounts.ts';
+import { LinuxProcess, PidNamespace, ProcessGroup } from '../../engine/linux/process.ts';
+import type { Input } from '../../engine/linux/streams.ts';
+import { Simulation } from '../../engine/sim/simulation.ts';
+import { micros } from '../../engine/sim/time.ts';
+import { execute } from '../../engine/userland/execute.ts';
+import { filesAtHome, HOME, machineWith, WORK } from '../../engine/workstation/home.ts';
+import { workstationNetwork } from '../../engine/workstation/network.ts';
+import { filesNamed } from './local-files.ts';
+import { toolNames } from './tool-names.ts';
+import { wallClock } from './wall-clock.ts';
+
+/** Resolves with the exit code. The program only sees the files that its arguments name. */
+export async function runTool(name: string, args: readonly string[]): Promise<number> {
+  const sim = new Simulation({ seed: 1, clock: wallClock(micros(0), 0) });
+  const descends = name === 'grep' && args.some((word) => /^-[a-zA-Z]*[rR]/.test(word));
+  // A pattern such as `.` or `/` can also be a folder's name, so only the operands after it count.
+  const operands = args.filter((word) => !word.startsWith('-')).slice(name === 'grep' ? 1 : 0);
+  const named = operands.filter((word) => existsSync(word) && (descends || statSync(word).isFile()));
+  if (descends && operands.length === 0) named.push('.');
+  const root = machineWith(
+    toolNames,
+    filesNamed(
+      named.map((word) => resolve(word)),
+      descends,
+    ),
+  );
+  makeDirectories(root, process.cwd());
+  const before = filesAtHome(root);
+  const errors = { write: (text: string): void => void process.stderr.write(text) };
+  const group = new ProcessGroup({
+    sim,
+    files: new MountNamespace(sim, root, false),
+    network: workstationNetwork(sim, errors.write),
+    image: { repository: 'library/busybox', tag: 'latest' },
+    uts: { hostname: 'lab' },
+    execute,
+    pids: new PidNamespace<LinuxProcess>(),
+  });
+  const tool = new LinuxProcess(group, {
+    argv: [name, ...args],
+    environment: new Map([['PATH', '/bin']]),
+    cwd: process.cwd(),
+    user: { uid: 0, gid: 0, groups: [], capabilities: ['CAP_DAC_OVERRIDE', 'CAP_FOWNER'] },
+    input: standardInput(sim),
+    output: { write: (text) => void process.stdout.write(text) },
+    errors,
+  });
+  // The next program has had enough, as `head` does.
+  process.stdout.on('error', () => process.exit(141));
+  const exitCode = await sim.call(name, () => tool.run(() => execute(tool)));
+  for (const [file, text] of Object.entries(filesAtHome(root)))
+    if (before[file] !== text) writeFileSync(absolutePath(file.replace(/^~/, HOME), WORK), text);
+  return exitCode;
+}
+
+/** Passes text on as it comes, so that `kubectl get pods --watch | grep nginx` prints each line at once. */
+function standardInput(sim: Simulation): Input {
+  let chunks: AsyncIterator<string, undefined> | undefined;
+  const next = async (): Promise<string | undefined> => {
+    chunks ??= process.stdin.setEncoding('utf8')[Symbol.asyncIterator]();
+    return (await chunks.next()).value;
+  };
+  return { read: () => sim.load(() => next()) };
+}
