@@ -1,7 +1,11 @@
 /** The projector's page: its pictures' controls, the frame with the code, and the sandbox's guards under its own policy. */
 import type { Page } from '@playwright/test';
+import { policyFor } from '../../src/build/book/content-security-policy.ts';
+import { FIRST_RUN } from '../../src/runtime/assets.ts';
+import { inlineScript } from '../../src/runtime/sandbox/frame-document.ts';
 import { serveListener } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, codeOf, outputOf, pageOf, run, write } from './cell-card.ts';
+import { setControl } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';
 import { expectHarmless, prepare } from './hostile/attack.ts';
 import { attacks } from './hostile/attacks.ts';
@@ -30,12 +34,14 @@ test('a step’s slide has controls and code, and neither touches the instructor
   const caption = page.locator('.slide-caption');
 
   await test.step('the pointer brings the controls, and the next slide has the book’s run again', async () => {
-    const control = page.locator('.slide-controls').getByRole('button', { name: 'node-3' });
+    const control = page.getByRole('slider', { name: 'Taint' });
+    await expect(control).toBeAttached();
     await expect(control).not.toBeInViewport();
     await page.mouse.move(600, 300);
     await expect(control).toBeInViewport();
-    await control.click();
-    await expect(caption).toContainText('node-3 wins');
+    await setControl(page.locator('.slide .close-up'), 'favorite', 'node-2', 'mouse');
+    await expect(caption).toContainText('node-2');
+    await expect(page.getByRole('button', { name: 'Reset' })).toBeVisible();
     await goOnTo(page, 'What if');
     await expect(caption).toContainText('Before: node-1 wins');
   });
@@ -73,6 +79,13 @@ test('only the projector may frame the book, and its sandbox still lets nothing 
   const [site, listener] = await Promise.all([startRuntimeSite('small'), serveListener()]);
   try {
     const { origin } = new URL(baseURL ?? '');
+    // The small engine's frame has another hash. The rest of the page's policy stays as it's built.
+    const { 'frame.js': frame } = await (await request.get(`${site.plain}/${FIRST_RUN}`)).json();
+    const [hash] = /'sha256-.*?'/.exec(policyFor([inlineScript(frame)])) ?? [];
+    await page.route('**/projector/', async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, body: (await response.text()).replace('script-src ', `$&${hash} `) });
+    });
     await page.goto('projector/');
     // The tests' driver and their small engine, which the book doesn't have.
     await page.route(

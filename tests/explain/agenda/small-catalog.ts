@@ -8,7 +8,7 @@ const task = (id: string, title: string): CatalogTask => ({
   path: `${id}/`,
   cell: `${id}.ts`,
   hints: ['First hint.', 'Second hint.'],
-  answer: [{ file: 'a.ts', code: '' }],
+  answer: [{ file: 'a.ts', code: 'run();\n'.repeat(30) }],
 });
 
 export const SMALL_AGENDA = `format: 1

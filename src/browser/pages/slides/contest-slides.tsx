@@ -13,10 +13,12 @@ export function LastCallSlide(props: SlideProps): VNode {
       <p class="slide-lead">Last call: {room ? 'send' : 'run'} your best Score plugin.</p>
       {room ? (
         <>
-          <p class="slide-directions">
-            On the Score workbench, press <b>Show the instructor</b>. The finale runs your plugin on 30 days
-            that you haven’t seen.
-          </p>
+          <div class="slide-directions">
+            <p>
+              On the Score workbench, press <b>Show the instructor</b>. The finale runs your plugin on 30 days
+              that you haven’t seen.
+            </p>
+          </div>
           <Progress count={room.plugins} of={room.joined} words="have sent a plugin" />
         </>
       ) : (
@@ -48,5 +50,5 @@ export function RankingSlide(props: SlideProps & { readonly isFinale: boolean })
 
 function WayToContest(props: SlideProps): VNode {
   const task = props.catalog.tasks.find(({ id }) => id === CONTEST);
-  return <p class="slide-directions">{task && <WayThere {...props} task={task} />}</p>;
+  return <p>{task && <WayThere {...props} task={task} />}</p>;
 }

@@ -74,7 +74,7 @@ function Picture({ show, slide, isPreview }: Props & { readonly show: StepShow }
   return (
     <>
       <Scaled>
-        <figure class="close-up" aria-busy={state.isPending.value} onClickCapture={returnKeys}>
+        <figure class="close-up" aria-busy={state.isPending.value || undefined} onClickCapture={returnKeys}>
           <div class="close-up-picture" data-waiting={state.isPending.value || undefined}>
             <WithSettings {...settings}>
               <Stage {...stage} pick={isPreview ? undefined : actions.pick} />

@@ -15,7 +15,7 @@ export function TaskSlide(props: Props): VNode {
   return (
     <SlideFrame of={props} look="task" status={<TimeLeft seconds={secondsLeft} />}>
       <Paragraphs class="slide-topic" text={title} />
-      <Paragraphs class="slide-lead" text={task.text} />
+      <Assignment text={task.text} />
       {hints.length > 0 && (
         <ol class="slide-hints" aria-label="Hints">
           {hints.map((hint) => (
@@ -27,7 +27,17 @@ export function TaskSlide(props: Props): VNode {
       )}
       <div class="slide-directions">
         <p>
-          <WayThere {...props} /> Stuck? {room && task.cell ? <>Press {SHOW}.</> : 'Raise your hand.'}
+          <WayThere {...props} />
+        </p>
+        <p>
+          <b>Stuck?</b>{' '}
+          {room && task.cell ? (
+            <>
+              Press <b>Show the instructor</b>.
+            </>
+          ) : (
+            'Raise your hand.'
+          )}
         </p>
         {task.next && (
           <p>
@@ -43,7 +53,16 @@ export function TaskSlide(props: Props): VNode {
   );
 }
 
-const SHOW = <b>Show the instructor</b>;
+/** The most characters that a slide sets as a headline, and the most that leave room for hints. */
+const HEADLINE_MAX = 220;
+const TEXT_MAX = 600;
+
+function Assignment({ text }: { readonly text: string }): VNode {
+  if (text.length <= HEADLINE_MAX) return <Paragraphs class="slide-lead" text={text} />;
+  const [first, ...rest] = text.split('\n\n');
+  const isCut = text.length > TEXT_MAX && rest.length > 0;
+  return <Paragraphs text={isCut ? `${first} The details are on the task’s page.` : text} />;
+}
 
 export function WayThere(props: Props): VNode {
   const { task, room, catalog } = props;

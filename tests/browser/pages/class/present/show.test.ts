@@ -59,6 +59,15 @@ test('Next closes an overlay before it moves', () => {
   expect(show.state).toMatchObject({ row: 1, part: 0, overlay: undefined });
 });
 
+test('Next turns the pages of a long answer, and then closes it', () => {
+  show.goTo({ row: 3, part: 0 });
+  show.toggle('answer');
+  show.move(1);
+  expect(show.state.overlay).toEqual({ kind: 'answer', page: 1 });
+  show.move(1);
+  expect(show.state).toMatchObject({ row: 3, part: 0, overlay: undefined });
+});
+
 test('the clock starts on time with the first Next, can be paused, and moves no slide', () => {
   wait(30);
   show.move(1);
