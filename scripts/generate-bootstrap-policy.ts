@@ -6,9 +6,11 @@
  *
  * FOLDER holds the source of k8s.io/kubernetes at v1.36.4, as `go mod download` leaves it.
  */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
+import { KUBERNETES_VERSION } from '../src/engine/api/kubernetes-version.ts';
 
 interface Subject {
   kind: 'User' | 'Group' | 'ServiceAccount';
@@ -64,7 +66,7 @@ function write(name: 'policy' | 'core-policy', text: readonly string[]): void {
   const constant = name === 'policy' ? 'policy' : 'corePolicy';
   writeFileSync(
     target,
-    `/** Written by scripts/generate-bootstrap-policy.ts from the bootstrap policy of k8s.io/kubernetes v1.36.4; do not edit. Read by bootstrap-policy.ts. */
+    `/** Written by scripts/generate-bootstrap-policy.ts from the bootstrap policy of k8s.io/kubernetes v${KUBERNETES_VERSION}; do not edit. Read by bootstrap-policy.ts. */
 export const ${constant} = \`${text.join('\n')}\`;
 `,
   );

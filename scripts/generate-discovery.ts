@@ -5,8 +5,10 @@
  *
  * FOLDER holds the sources of Kubernetes 1.36.4: api/discovery has what its servers answer with every version enabled.
  */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { KUBERNETES_VERSION } from '../src/engine/api/kubernetes-version.ts';
 
 const [folder] = process.argv.slice(2);
 if (!folder) {
@@ -43,7 +45,7 @@ for (const { versions } of groups) {
 }
 writeFileSync(
   new URL('../src/engine/apiserver/discovery/generated/served-resources.ts', import.meta.url),
-  '/** Written by scripts/generate-discovery.ts from api/discovery of Kubernetes 1.36.4; do not edit. See discovery.ts. */\n' +
+  `/** Written by scripts/generate-discovery.ts from api/discovery of Kubernetes ${KUBERNETES_VERSION}; do not edit. See discovery.ts. */\n` +
     `export const servedResources = \`${lines.join('\n')}\n\`;\n`,
 );
 console.log(`${lines.length} lines`);

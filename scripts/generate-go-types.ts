@@ -6,47 +6,64 @@
  * FOLDER holds the sources of k8s.io/api, apiextensions-apiserver, apimachinery, client-go, kube-aggregator and
  * kubernetes as `api@v0.36.4`, …, `kube-aggregator@v0.36.4` and `kubernetes@v1.36.4`, as `go mod download` leaves them.
  */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { KUBERNETES_VERSION } from '../src/engine/api/kubernetes-version.ts';
+
+/** The modules of k8s.io have the major version 0. */
+const MODULE_VERSION = KUBERNETES_VERSION.replace('1', 'v0');
 
 /** The file to write, the package in it, and the structs that nobody needs there. */
 const packages = [
-  { file: 'meta-v1', name: 'meta', path: 'apimachinery@v0.36.4/pkg/apis/meta/v1/types.go' },
-  { file: 'core-v1', name: 'core', path: 'api@v0.36.4/core/v1/types.go' },
+  { file: 'meta-v1', name: 'meta', path: `apimachinery@${MODULE_VERSION}/pkg/apis/meta/v1/types.go` },
+  { file: 'core-v1', name: 'core', path: `api@${MODULE_VERSION}/core/v1/types.go` },
   {
     file: 'admissionregistration-v1',
     name: 'admissionregistration',
-    path: 'api@v0.36.4/admissionregistration/v1/types.go',
+    path: `api@${MODULE_VERSION}/admissionregistration/v1/types.go`,
   },
-  { file: 'apps-v1', name: 'apps', path: 'api@v0.36.4/apps/v1/types.go' },
+  { file: 'apps-v1', name: 'apps', path: `api@${MODULE_VERSION}/apps/v1/types.go` },
   {
     file: 'apiextensions-v1',
     name: 'apiextensions',
-    path: 'apiextensions-apiserver@v0.36.4/pkg/apis/apiextensions/v1/types.go',
+    path: `apiextensions-apiserver@${MODULE_VERSION}/pkg/apis/apiextensions/v1/types.go`,
   },
   {
     file: 'apiregistration-v1',
     name: 'apiregistration',
-    path: 'kube-aggregator@v0.36.4/pkg/apis/apiregistration/v1/types.go',
+    path: `kube-aggregator@${MODULE_VERSION}/pkg/apis/apiregistration/v1/types.go`,
   },
-  { file: 'authentication-v1', name: 'authentication', path: 'api@v0.36.4/authentication/v1/types.go' },
-  { file: 'authorization-v1', name: 'authorization', path: 'api@v0.36.4/authorization/v1/types.go' },
-  { file: 'autoscaling-v1', name: 'autoscaling', path: 'api@v0.36.4/autoscaling/v1/types.go' },
-  { file: 'autoscaling-v2', name: 'autoscalingv2', path: 'api@v0.36.4/autoscaling/v2/types.go' },
-  { file: 'batch-v1', name: 'batch', path: 'api@v0.36.4/batch/v1/types.go' },
-  { file: 'certificates-v1', name: 'certificates', path: 'api@v0.36.4/certificates/v1/types.go' },
-  { file: 'clientcmd-v1', name: 'clientcmd', path: 'client-go@v0.36.4/tools/clientcmd/api/v1/types.go' },
-  { file: 'coordination-v1', name: 'coordination', path: 'api@v0.36.4/coordination/v1/types.go' },
-  { file: 'discovery-v1', name: 'discovery', path: 'api@v0.36.4/discovery/v1/types.go' },
-  { file: 'events-v1', name: 'events', path: 'api@v0.36.4/events/v1/types.go' },
-  { file: 'flowcontrol-v1', name: 'flowcontrol', path: 'api@v0.36.4/flowcontrol/v1/types.go' },
-  { file: 'networking-v1', name: 'networking', path: 'api@v0.36.4/networking/v1/types.go' },
-  { file: 'node-v1', name: 'node', path: 'api@v0.36.4/node/v1/types.go' },
-  { file: 'policy-v1', name: 'policy', path: 'api@v0.36.4/policy/v1/types.go' },
-  { file: 'rbac-v1', name: 'rbac', path: 'api@v0.36.4/rbac/v1/types.go' },
-  { file: 'resource-v1', name: 'resource', path: 'api@v0.36.4/resource/v1/types.go' },
-  { file: 'scheduling-v1', name: 'scheduling', path: 'api@v0.36.4/scheduling/v1/types.go' },
-  { file: 'storage-v1', name: 'storage', path: 'api@v0.36.4/storage/v1/types.go' },
+  {
+    file: 'authentication-v1',
+    name: 'authentication',
+    path: `api@${MODULE_VERSION}/authentication/v1/types.go`,
+  },
+  {
+    file: 'authorization-v1',
+    name: 'authorization',
+    path: `api@${MODULE_VERSION}/authorization/v1/types.go`,
+  },
+  { file: 'autoscaling-v1', name: 'autoscaling', path: `api@${MODULE_VERSION}/autoscaling/v1/types.go` },
+  { file: 'autoscaling-v2', name: 'autoscalingv2', path: `api@${MODULE_VERSION}/autoscaling/v2/types.go` },
+  { file: 'batch-v1', name: 'batch', path: `api@${MODULE_VERSION}/batch/v1/types.go` },
+  { file: 'certificates-v1', name: 'certificates', path: `api@${MODULE_VERSION}/certificates/v1/types.go` },
+  {
+    file: 'clientcmd-v1',
+    name: 'clientcmd',
+    path: `client-go@${MODULE_VERSION}/tools/clientcmd/api/v1/types.go`,
+  },
+  { file: 'coordination-v1', name: 'coordination', path: `api@${MODULE_VERSION}/coordination/v1/types.go` },
+  { file: 'discovery-v1', name: 'discovery', path: `api@${MODULE_VERSION}/discovery/v1/types.go` },
+  { file: 'events-v1', name: 'events', path: `api@${MODULE_VERSION}/events/v1/types.go` },
+  { file: 'flowcontrol-v1', name: 'flowcontrol', path: `api@${MODULE_VERSION}/flowcontrol/v1/types.go` },
+  { file: 'networking-v1', name: 'networking', path: `api@${MODULE_VERSION}/networking/v1/types.go` },
+  { file: 'node-v1', name: 'node', path: `api@${MODULE_VERSION}/node/v1/types.go` },
+  { file: 'policy-v1', name: 'policy', path: `api@${MODULE_VERSION}/policy/v1/types.go` },
+  { file: 'rbac-v1', name: 'rbac', path: `api@${MODULE_VERSION}/rbac/v1/types.go` },
+  { file: 'resource-v1', name: 'resource', path: `api@${MODULE_VERSION}/resource/v1/types.go` },
+  { file: 'scheduling-v1', name: 'scheduling', path: `api@${MODULE_VERSION}/scheduling/v1/types.go` },
+  { file: 'storage-v1', name: 'storage', path: `api@${MODULE_VERSION}/storage/v1/types.go` },
 ] as const;
 
 /** Parts of a schema that are one thing or another in JSON, such as a schema or a boolean. */
@@ -89,8 +106,11 @@ writeInternal();
 
 /** The server's own structs of a PodSpec: messages quote them. A field whose JSON name is another than usual says so. */
 function writeInternal(): void {
-  const internal = readFileSync(join(folder as string, 'kubernetes@v1.36.4/pkg/apis/core/types.go'), 'utf8');
-  const external = readFileSync(join(folder as string, 'api@v0.36.4/core/v1/types.go'), 'utf8');
+  const internal = readFileSync(
+    join(folder as string, `kubernetes@v${KUBERNETES_VERSION}/pkg/apis/core/types.go`),
+    'utf8',
+  );
+  const external = readFileSync(join(folder as string, `api@${MODULE_VERSION}/core/v1/types.go`), 'utf8');
   const [own, json] = [goFields(internal), goFields(external)];
   const lines = new Map<string, string>();
   const queue = [
@@ -118,7 +138,7 @@ function writeInternal(): void {
   const out = new URL('../src/engine/api/go-types/generated/core-internal.ts', import.meta.url);
   writeFileSync(
     out,
-    '/** Written by scripts/generate-go-types.ts from pkg/apis/core/types.go of Kubernetes 1.36.4; do not edit. */\n' +
+    `/** Written by scripts/generate-go-types.ts from pkg/apis/core/types.go of Kubernetes ${KUBERNETES_VERSION}; do not edit. */\n` +
       `export const coreInternal = \`${[...lines.values()].join('\n')}\n\`;\n`,
   );
   console.log(`core-internal: ${lines.size} types`);

@@ -8,9 +8,11 @@
  * can have; those are in pkg/generated/openapi. Without FOLDER, only the documents' hashes are written. Do that after you
  * update @kubernetes/client-node.
  */
+
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { KUBERNETES_VERSION } from '../src/engine/api/kubernetes-version.ts';
 import { builtIn } from '../src/engine/apiserver/discovery/discovery.ts';
 
 const [folder] = process.argv.slice(2);
@@ -108,7 +110,7 @@ function writeSchemas(schemas: ReadonlyMap<string, Schema>): void {
     const file = owner.split('.').slice(-2).join('-');
     write(
       `schemas/${file}.ts`,
-      `/** Written by scripts/generate-open-api.ts from the documents of Kubernetes 1.36.4; do not edit. See schemas.ts. */\nexport const lines = ${literal(lines.join('\n'))};\n`,
+      `/** Written by scripts/generate-open-api.ts from the documents of Kubernetes ${KUBERNETES_VERSION}; do not edit. See schemas.ts. */\nexport const lines = ${literal(lines.join('\n'))};\n`,
     );
     return `  '${owner}': () => import('./schemas/${file}.ts'),\n`;
   });
@@ -147,7 +149,7 @@ function writeParameters(): void {
   ]);
   write(
     'parameters.ts',
-    `/** Written by scripts/generate-open-api.ts from the documents of Kubernetes 1.36.4; do not edit. See operations.ts. */\nexport const parameters = ${literal(lines.join('\n'))};\n`,
+    `/** Written by scripts/generate-open-api.ts from the documents of Kubernetes ${KUBERNETES_VERSION}; do not edit. See operations.ts. */\nexport const parameters = ${literal(lines.join('\n'))};\n`,
   );
 }
 

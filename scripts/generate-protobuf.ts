@@ -7,36 +7,41 @@
  * FOLDER holds the sources of k8s.io/api, apiextensions-apiserver, apimachinery and kube-aggregator as `api@v0.36.4` and
  * so on, as `go mod download` leaves them.
  */
+
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { KUBERNETES_VERSION } from '../src/engine/api/kubernetes-version.ts';
+
+/** The modules of k8s.io have the major version 0. */
+const MODULE_VERSION = KUBERNETES_VERSION.replace('1', 'v0');
 
 /** The packages of the kinds that are stored, and of what those are made of, by their names in the tables. */
 const packages: Readonly<Record<string, string | readonly string[]>> = {
-  runtime: 'apimachinery@v0.36.4/pkg/runtime',
-  intstr: 'apimachinery@v0.36.4/pkg/util/intstr',
-  resource: ['apimachinery@v0.36.4/pkg/api/resource', 'api@v0.36.4/resource/v1'],
-  meta: 'apimachinery@v0.36.4/pkg/apis/meta/v1',
-  core: 'api@v0.36.4/core/v1',
-  admissionregistration: 'api@v0.36.4/admissionregistration/v1',
-  apiextensions: 'apiextensions-apiserver@v0.36.4/pkg/apis/apiextensions/v1',
-  apiregistration: 'kube-aggregator@v0.36.4/pkg/apis/apiregistration/v1',
-  apps: 'api@v0.36.4/apps/v1',
-  authentication: 'api@v0.36.4/authentication/v1',
-  authorization: 'api@v0.36.4/authorization/v1',
-  autoscaling: 'api@v0.36.4/autoscaling/v1',
-  autoscalingv2: 'api@v0.36.4/autoscaling/v2',
-  batch: 'api@v0.36.4/batch/v1',
-  certificates: 'api@v0.36.4/certificates/v1',
-  coordination: 'api@v0.36.4/coordination/v1',
-  discovery: 'api@v0.36.4/discovery/v1',
-  events: 'api@v0.36.4/events/v1',
-  flowcontrol: 'api@v0.36.4/flowcontrol/v1',
-  networking: 'api@v0.36.4/networking/v1',
-  node: 'api@v0.36.4/node/v1',
-  policy: 'api@v0.36.4/policy/v1',
-  rbac: 'api@v0.36.4/rbac/v1',
-  scheduling: 'api@v0.36.4/scheduling/v1',
-  storage: 'api@v0.36.4/storage/v1',
+  runtime: `apimachinery@${MODULE_VERSION}/pkg/runtime`,
+  intstr: `apimachinery@${MODULE_VERSION}/pkg/util/intstr`,
+  resource: [`apimachinery@${MODULE_VERSION}/pkg/api/resource`, `api@${MODULE_VERSION}/resource/v1`],
+  meta: `apimachinery@${MODULE_VERSION}/pkg/apis/meta/v1`,
+  core: `api@${MODULE_VERSION}/core/v1`,
+  admissionregistration: `api@${MODULE_VERSION}/admissionregistration/v1`,
+  apiextensions: `apiextensions-apiserver@${MODULE_VERSION}/pkg/apis/apiextensions/v1`,
+  apiregistration: `kube-aggregator@${MODULE_VERSION}/pkg/apis/apiregistration/v1`,
+  apps: `api@${MODULE_VERSION}/apps/v1`,
+  authentication: `api@${MODULE_VERSION}/authentication/v1`,
+  authorization: `api@${MODULE_VERSION}/authorization/v1`,
+  autoscaling: `api@${MODULE_VERSION}/autoscaling/v1`,
+  autoscalingv2: `api@${MODULE_VERSION}/autoscaling/v2`,
+  batch: `api@${MODULE_VERSION}/batch/v1`,
+  certificates: `api@${MODULE_VERSION}/certificates/v1`,
+  coordination: `api@${MODULE_VERSION}/coordination/v1`,
+  discovery: `api@${MODULE_VERSION}/discovery/v1`,
+  events: `api@${MODULE_VERSION}/events/v1`,
+  flowcontrol: `api@${MODULE_VERSION}/flowcontrol/v1`,
+  networking: `api@${MODULE_VERSION}/networking/v1`,
+  node: `api@${MODULE_VERSION}/node/v1`,
+  policy: `api@${MODULE_VERSION}/policy/v1`,
+  rbac: `api@${MODULE_VERSION}/rbac/v1`,
+  scheduling: `api@${MODULE_VERSION}/scheduling/v1`,
+  storage: `api@${MODULE_VERSION}/storage/v1`,
 };
 
 const scalars = new Set(['string', 'bytes', 'bool', 'int32', 'int64', 'double']);
@@ -64,7 +69,7 @@ for (const [name, paths] of Object.entries(packages)) {
 }
 writeFileSync(
   new URL('../src/engine/api/protobuf/generated/message-tables.ts', import.meta.url),
-  '/** Written by scripts/generate-protobuf.ts from the generated.proto files of k8s.io/api and k8s.io/apimachinery v0.36.4; do not edit. Read by messages.ts. */\n' +
+  `/** Written by scripts/generate-protobuf.ts from the generated.proto files of k8s.io/api and k8s.io/apimachinery ${MODULE_VERSION}; do not edit. Read by messages.ts. */\n` +
     `export const messageTables: Readonly<Record<string, string>> = {\n${tables.join('\n')}\n};\n`,
 );
 

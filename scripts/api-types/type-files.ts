@@ -1,4 +1,5 @@
 /** Turns the OpenAPI schemas of the kinds in groups.ts into TypeScript interfaces. */
+import { KUBERNETES_VERSION } from '../../src/engine/api/kubernetes-version.ts';
 import { withParts } from '../../src/engine/apiserver/open-api/schemas.ts';
 import { alwaysSet, anyValue, enumerated, type Group, groups, handWritten, nullable } from './groups.ts';
 
@@ -16,8 +17,7 @@ interface Schema {
 
 type Schemas = ReadonlyMap<string, Schema>;
 
-const HEADER =
-  '/** Written by scripts/generate-types.ts from the schemas of Kubernetes 1.36.4; do not edit. */';
+const HEADER = `/** Written by scripts/generate-types.ts from the schemas of Kubernetes ${KUBERNETES_VERSION}; do not edit. */`;
 
 /** The text of each file, by the file's name. */
 export async function typeFiles(): Promise<ReadonlyMap<string, string>> {

@@ -1,4 +1,5 @@
 /** Addresses of the book's pages and of the sources that it cites. */
+import { KUBERNETES_VERSION } from '../../engine/api/kubernetes-version.ts';
 
 /** A page of the book; `path` has no leading slash, `''` is the title page. */
 export function page(path: string): string {
@@ -8,7 +9,7 @@ export function page(path: string): string {
 
 /** The releases that the recordings were made with; a link points into exactly these. */
 export const releases = {
-  kubernetes: 'https://github.com/kubernetes/kubernetes/tree/v1.36.4/',
+  kubernetes: `https://github.com/kubernetes/kubernetes/tree/v${KUBERNETES_VERSION}/`,
   etcd: 'https://github.com/etcd-io/etcd/tree/v3.5.30/',
   containerd: 'https://github.com/containerd/containerd/tree/v2.1.9/',
   runc: 'https://github.com/opencontainers/runc/tree/v1.3.6/',

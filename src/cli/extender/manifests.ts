@@ -2,6 +2,7 @@
  * The manifests that run a second kube-scheduler in the cluster. That also works on managed clusters, where you can't
  * configure the default one.
  */
+import { KUBERNETES_VERSION } from '../../engine/api/kubernetes-version.ts';
 import {
   clusterWideName,
   deployment,
@@ -14,7 +15,7 @@ import {
 import { type Endpoint, PORT, schedulerConfiguration } from './configuration.ts';
 import type { PluginProgram } from './thread.ts';
 
-export const SCHEDULER_IMAGE = 'registry.k8s.io/kube-scheduler:v1.36.4';
+export const SCHEDULER_IMAGE: string = `registry.k8s.io/kube-scheduler:v${KUBERNETES_VERSION}`;
 
 const SIDECAR: Endpoint = { url: `http://127.0.0.1:${PORT}`, watches: true };
 

@@ -2,6 +2,7 @@
 
 import type { Node, Service } from '../api/generated/core-v1.ts';
 import { parseReference } from '../api/image-reference.ts';
+import { KUBERNETES_VERSION } from '../api/kubernetes-version.ts';
 import type { KubeObject } from '../api/object.ts';
 import { rootCaConfigMap } from '../api/root-ca.ts';
 import { systemPriorityClasses } from '../apiserver/resources/policy/system-priority-classes.ts';
@@ -136,7 +137,7 @@ export function nodeObject(options: NodeOptions, index: number, registry: Regist
         containerRuntimeVersion: 'containerd://2.1.9',
         kernelVersion: '6.18.44',
         kubeProxyVersion: '',
-        kubeletVersion: 'v1.36.4',
+        kubeletVersion: `v${KUBERNETES_VERSION}`,
         machineID: '',
         operatingSystem: 'linux',
         osImage: 'Debian GNU/Linux forky/sid',

@@ -1,6 +1,7 @@
 /** The state of one kubectl command: its flags, its output, and its connection to the API server. */
 
 import type { ApiRequest, Transport, Watch } from '../api/client/client.ts';
+import { KUBERNETES_VERSION } from '../api/kubernetes-version.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Micros } from '../sim/time.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
@@ -50,7 +51,7 @@ export interface Client {
   hasCached(server: string): boolean;
 }
 
-export const userAgent = 'kubectl/v1.36.4 (linux/amd64) kubernetes/bb826b1';
+export const userAgent: string = `kubectl/v${KUBERNETES_VERSION} (linux/amd64) kubernetes/bb826b1`;
 
 export class Session {
   stdout = '';

@@ -1,6 +1,7 @@
 /** What no export can show. The page and the terminal both say so. */
+import { KUBERNETES_RELEASE } from '../../engine/api/kubernetes-version.ts';
 export const limits: readonly string[] = [
-  'Your scheduler may have other rules. The answers use the Kubernetes 1.36 defaults, unless you add your KubeSchedulerConfiguration.',
+  `Your scheduler may have other rules. The answers use the Kubernetes ${KUBERNETES_RELEASE} defaults, unless you add your KubeSchedulerConfiguration.`,
   'Scheduler extenders and custom plugins may rule out more nodes.',
   'An autoscaler may be about to add a node.',
   'Your cluster may have changed since the export, and other pending Pods may get to the free space first.',

@@ -3,6 +3,7 @@
  * Source: k8s.io/apiserver/pkg/server/{handler.go,routes}, kube-aggregator pkg/apiserver.
  */
 
+import { KUBERNETES_VERSION, MINOR_VERSION } from '../../api/kubernetes-version.ts';
 import { SERVICE_ACCOUNT_ISSUER } from '../auth/token-issuer.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import { methodNotAllowed, type NonResourceAnswer, noSuchPath } from '../responses.ts';
@@ -16,12 +17,12 @@ const TEXT = 'text/plain; charset=utf-8';
 
 const version = {
   major: '1',
-  minor: '36',
+  minor: `${MINOR_VERSION}`,
   emulationMajor: '1',
-  emulationMinor: '36',
+  emulationMinor: `${MINOR_VERSION}`,
   minCompatibilityMajor: '1',
-  minCompatibilityMinor: '35',
-  gitVersion: 'v1.36.4',
+  minCompatibilityMinor: `${MINOR_VERSION - 1}`,
+  gitVersion: `v${KUBERNETES_VERSION}`,
   gitCommit: '0000000',
   gitTreeState: 'clean',
   buildDate: '1970-01-01T00:00:00Z',

@@ -2,8 +2,10 @@
  * The document of the whole API by OpenAPI 2, which older clients of Kubernetes read.
  * Source: k8s.io/kube-openapi/pkg/{builder,openapiconv}.
  */
+
 import { base64OfBytes } from '../../api/encoding/base64.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
+import { KUBERNETES_RELEASE } from '../../api/kubernetes-version.ts';
 import type { Json } from './messages.ts';
 import { codeNames, type GroupVersionKind, type Operation, type Parameter, type Path } from './operations.ts';
 import { PREFIX, type Schema, type Schemas } from './schemas.ts';
@@ -18,7 +20,7 @@ export function wholeDocument(paths: readonly Path[], schemas: Schemas): Json {
   const description = 'Bearer Token authentication';
   return {
     swagger: '2.0',
-    info: { title: 'Kubernetes', version: '1.36' },
+    info: { title: 'Kubernetes', version: KUBERNETES_RELEASE },
     paths: Object.fromEntries(items),
     definitions: Object.fromEntries([...schemas].map(([name, schema]) => [name, inVersion2(schema)])),
     parameters: Object.fromEntries([...shared].sort(([one], [other]) => (one < other ? -1 : 1))),

@@ -1,4 +1,5 @@
 /** The document of one version of the API, by OpenAPI 3: what `kubectl explain` reads. Source: k8s.io/kube-openapi/pkg/builder3. */
+import { KUBERNETES_RELEASE } from '../../api/kubernetes-version.ts';
 import type { Json } from './messages.ts';
 import { codeNames, type Operation, type Parameter, type Path } from './operations.ts';
 import { refTo, type Schemas } from './schemas.ts';
@@ -8,7 +9,7 @@ export function documentOf(paths: readonly Path[], schemas: Schemas): Json {
   const description = 'Bearer Token authentication';
   return {
     openapi: '3.0.0',
-    info: { title: 'Kubernetes', version: '1.36' },
+    info: { title: 'Kubernetes', version: KUBERNETES_RELEASE },
     paths: Object.fromEntries(sorted.map((each) => [each.path, itemOf(each)])),
     components: {
       ...(schemas.size > 0 && { schemas: Object.fromEntries(schemas) }),

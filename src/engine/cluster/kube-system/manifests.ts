@@ -2,8 +2,10 @@
  * The control plane's static Pods. They have kubeadm's flags, but only one probe each, and no mounts for public CAs.
  * Source: cmd/kubeadm/app/phases/{controlplane,etcd}, 1.36.4.
  */
+
 import { apiServerAddress } from '../../api/client/client.ts';
 import type { HTTPGetAction, Pod } from '../../api/generated/core-v1.ts';
+import { KUBERNETES_VERSION } from '../../api/kubernetes-version.ts';
 import { LOOPBACK } from '../../linux/network.ts';
 
 /** Where the control plane runs. */
@@ -14,7 +16,7 @@ export interface Layout {
   readonly etcdMachines: readonly string[];
 }
 
-export const VERSION = 'v1.36.4';
+export const VERSION: string = `v${KUBERNETES_VERSION}`;
 export const PKI = '/etc/kubernetes/pki';
 export const [CONTROL_PLANE_ADDRESS = '', API_PORT = ''] = apiServerAddress.split(':');
 

@@ -2,6 +2,7 @@
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';
+import { KUBERNETES_VERSION, MINOR_VERSION } from '../../api/kubernetes-version.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { wrapped } from '../errors/printed-error.ts';
@@ -13,8 +14,8 @@ export const versionFlags: FlagSpecs = { client: { kind: 'bool' }, output: { kin
 
 const clientVersion = {
   major: '1',
-  minor: '36',
-  gitVersion: 'v1.36.4',
+  minor: `${MINOR_VERSION}`,
+  gitVersion: `v${KUBERNETES_VERSION}`,
   gitCommit: 'bb826b1d48562f110659e64e8ec444327433db95',
   gitTreeState: 'clean',
   buildDate: '2026-09-29T20:03:31Z',

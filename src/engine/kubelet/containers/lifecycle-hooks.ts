@@ -5,6 +5,7 @@
  */
 
 import type { Container, HTTPGetAction } from '../../api/generated/core-v1.ts';
+import { KUBERNETES_RELEASE } from '../../api/kubernetes-version.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
 import { ConnectionError } from '../../linux/network.ts';
@@ -68,7 +69,7 @@ async function request(
   const sent = {
     method: 'GET',
     path: requestPath(url),
-    headers: { host, 'user-agent': 'kube-lifecycle/1.36' },
+    headers: { host, 'user-agent': `kube-lifecycle/${KUBERNETES_RELEASE}` },
     body: '',
     client: clientAddress(context, ip),
   };

@@ -6,6 +6,7 @@
 import { openUrl } from '../../api/client/pod-streams.ts';
 import { goQuote } from '../../api/encoding/go-quote.ts';
 import type { HTTPGetAction, Probe } from '../../api/generated/core-v1.ts';
+import { KUBERNETES_RELEASE } from '../../api/kubernetes-version.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
 import {
@@ -118,7 +119,12 @@ async function get(
   const request = {
     method: 'GET',
     path: requestPath(url),
-    headers: { host: url.authority, 'user-agent': 'kube-probe/1.36', accept: '*/*', ...headers },
+    headers: {
+      host: url.authority,
+      'user-agent': `kube-probe/${KUBERNETES_RELEASE}`,
+      accept: '*/*',
+      ...headers,
+    },
     body: '',
     client: clientAddress(target.context, target.podIP, url.host),
   };

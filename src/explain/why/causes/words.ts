@@ -1,4 +1,5 @@
 /** The sentences about stages and clues. They're made last, and no code reads them. */
+import { KUBERNETES_RELEASE } from '../../../engine/api/kubernetes-version.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code, count, named } from '../../words.ts';
 import { containerOf } from '../pods.ts';
@@ -135,7 +136,7 @@ export function clueWords(clue: Clue): readonly [text: string, fix: string | und
     // scheduler-words.ts describes the claim.
     'unusable claim': '',
     'invalid document': "kubectl found a mistake in the document, and didn't send it.",
-    'wrong version': `Kubernetes 1.36 has no ${name} in ${value}.`,
+    'wrong version': `Kubernetes ${KUBERNETES_RELEASE} has no ${name} in ${value}.`,
     'custom kind': `${name} isn't built in, and this cluster has no CustomResourceDefinition for it.`,
     'late definition': `The definition of ${name} is in the same file, but kubectl had looked up the kinds before it was ready.`,
     'webhook denied': 'Your webhook said no, so the Pod was never stored.',
