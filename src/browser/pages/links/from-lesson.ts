@@ -42,8 +42,14 @@ export async function bringLessonAlong(hash: string): Promise<void> {
     if (lesson === stored) await cell.write(found.text, 'restored', savedOrigins(revisions).at(-1));
     else showUntilRun(cell, found.text);
     const rest = found.tab ? ` Any changes to ${program} stay on ${step}.` : '';
-    const waits = cell.origin.peek().kind === 'link' ? ' Press Run to try it.' : '';
-    say({ tone: 'plain', words: `Your ${found.tab ?? program} from ${step} came along.${rest}${waits}` });
+    const words = `Your ${found.tab ?? program} from ${step} came along.${rest}`;
+    say({
+      tone: 'plain',
+      get words() {
+        const { kind, waitsForRun } = cell.origin.value;
+        return kind === 'link' && waitsForRun ? `${words} Press Run to try it.` : words;
+      },
+    });
     // Closing it while the reader types would move their code.
     cell.notices.closeWhen('lesson', () => {
       const [text, reason] = [cell.text.value, cell.draft.history.value.at(-1)?.reason];

@@ -51,9 +51,14 @@ async function show(cell: Cell, link: Link): Promise<void> {
     const [linked, book] = [tabsOf(cell.source, code), tabsOf(cell.source, cell.source.original)];
     cell.tabs.pick(Object.keys(linked).find((name) => linked[name] !== book[name]));
   }
+  const earlierRun = cell.runs.result.peek()?.run;
   cell.notices.show('link', {
     tone: 'warning',
-    words: wordsOf(link, own !== undefined),
+    // The card reads this again when one of these signals changes.
+    get words() {
+      const waits = cell.origin.value.waitsForRun || cell.runs.result.value?.run === earlierRun;
+      return wordsOf(link, own !== undefined, waits);
+    },
     actions: [
       ...(isForeign(cell.origin.value)
         ? [
@@ -108,7 +113,7 @@ async function formerOpening({ source }: Cell, { cell, defaults }: Link): Promis
   return closeUp && programOfFragment('', source.original, 2, closeUp.settings, version2[step]);
 }
 
-function wordsOf({ code, leftOut, seed, runtime, place }: Link, hasOwn: boolean): string {
+function wordsOf({ code, leftOut, seed, runtime, place }: Link, hasOwn: boolean, waits: boolean): string {
   const what = [
     code === undefined ? 'the book’s program' : 'a program that someone else wrote',
     ...(seed === undefined ? [] : [`the seed ${seed}`]),
@@ -120,7 +125,8 @@ function wordsOf({ code, leftOut, seed, runtime, place }: Link, hasOwn: boolean)
   const missing = leftOut ? ` ${leftOutWords(leftOut, 'the sender’s')}` : '';
   const network =
     code !== undefined && runtime === 'webcontainer' ? ' A WebContainer lets it use the internet.' : '';
-  return `This link contains ${list}.${missing} It doesn’t run until you press Run.${network}${saved}`;
+  const waiting = waits ? ' It doesn’t run until you press Run.' : '';
+  return `This link contains ${list}.${missing}${waiting}${network}${saved}`;
 }
 
 function goToAfterRun(cell: Cell, place: Place): void {
