@@ -94,7 +94,7 @@ test.describe('on a phone', () => {
   test('the pinned picture leaves room for typing', async ({ page }) => {
     const { card } = await open(page);
 
-    await test.step('the changed line, the result and the picture are on one screen', async () => {
+    await test.step('the changed line and the caption are on one screen, and the picture is one tap away', async () => {
       await card.getByText("'none'", { exact: true }).last().tap();
       await expect(editorOf(card).locator(':focus')).toBeAttached();
       await page.keyboard.press('End');
@@ -105,9 +105,20 @@ test.describe('on a phone', () => {
       await expect(small).toBeInViewport({ ratio: 0.99 });
       await expect(card.locator('.setting', { hasText: 'node-2' })).toBeInViewport({ ratio: 1 });
       expect(await overflow(page)).toBe(0);
+      const drawing = small.locator('.close-up-stage');
+      await expect(drawing).toBeHidden();
+      await page.getByRole('button', { name: 'Unfold the picture' }).tap();
+      await expect(drawing).toBeInViewport({ ratio: 0.99 });
     });
 
-    await test.step('typing brings the cursor’s line out from under the picture', async () => {
+    await test.step('“Edit the code” shows the code', async () => {
+      await page.getByRole('link', { name: 'Edit the code' }).tap();
+      await expect(card.locator('.cm-line').first()).toBeInViewport({ ratio: 1 });
+      await expect(card.locator('.cm-line').nth(9)).toBeInViewport({ ratio: 1 });
+      await expect(editorOf(card).locator(':focus')).toBeAttached();
+    });
+
+    await test.step('typing brings the cursor’s line out from under the caption', async () => {
       await page.keyboard.press('ControlOrMeta+Home');
       const line = card.locator('.cm-line').first();
       // The editor scrolls to its cursor in the next frame.
@@ -116,7 +127,7 @@ test.describe('on a phone', () => {
         const [text, picture] = [await line.boundingBox(), await page.locator('#picture').boundingBox()];
         return (text?.y ?? Number.NaN) - (picture?.y ?? 0) - (picture?.height ?? 0);
       };
-      await line.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 150));
+      await line.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 20));
       await expect.poll(gapBelowPicture).toBeLessThan(0);
       await page.keyboard.type(' ');
       await expect.poll(gapBelowPicture).toBeGreaterThanOrEqual(0);

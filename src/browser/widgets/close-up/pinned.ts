@@ -1,6 +1,6 @@
 /**
  * In a narrow window, the picture is pinned above the text, or next to it. This sets the attributes on `<html>` that
- * place.css reads: `data-picture` is `large` or `folded`, `data-picture-away` says that it has scrolled away, and
+ * place.css reads: `data-picture` is `large`, `folded` or `editing`, `data-picture-away` says that it has scrolled away, and
  * `data-scrolled` hides the header.
  */
 import { signal } from '@preact/signals';
@@ -11,10 +11,10 @@ import type { PageStore } from '../../state/run/page-store.ts';
 const TURN = 48;
 const root = document.documentElement;
 
-/** Returns a function that closes the large picture. */
-export function pinPicture(place: HTMLElement, store: PageStore): () => void {
+/** Returns a function that gives the screen to the card's code. */
+export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageStore): () => void {
   const open = place.querySelector('.open-picture') as HTMLElement;
-  const size = signal<'pinned' | 'large' | 'folded'>('pinned');
+  const size = signal<'pinned' | 'large' | 'folded' | 'editing'>('pinned');
   const close = (): void => void (size.peek() === 'large' && (size.value = 'pinned'));
 
   open.addEventListener('click', () => (size.value = size.peek() === 'pinned' ? 'large' : 'pinned'));
@@ -28,6 +28,19 @@ export function pinPicture(place: HTMLElement, store: PageStore): () => void {
     open.focus({ preventScroll: true });
   });
   narrow.addEventListener('change', close);
+
+  // While the reader edits on a phone, only the caption stays. A tap on it brings the picture back, as does reading on.
+  const phone = matchMedia('(width < 36rem)');
+  const makeRoom = (): void => void (phone.matches && size.peek() === 'pinned' && (size.value = 'editing'));
+  const stopEditing = (): void => void (size.peek() === 'editing' && (size.value = 'pinned'));
+  const noteEdit = (): void => void (card.querySelector(':is(.code, .editor) :focus') && makeRoom());
+  for (const type of ['click', 'input']) card.addEventListener(type, noteEdit);
+  noteEdit();
+  phone.addEventListener('change', stopEditing);
+  new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting || stopEditing(), {
+    rootMargin: '-25% 0px',
+  }).observe(card);
+
   store.isMapOpen.subscribe((isOpen) => {
     close();
     if (isOpen) root.removeAttribute('data-scrolled');
@@ -40,7 +53,7 @@ export function pinPicture(place: HTMLElement, store: PageStore): () => void {
     root.dataset['picture'] = now;
     if (text && top !== undefined) scrollBy(0, text.getBoundingClientRect().top - top);
     open.ariaExpanded = `${now === 'large'}`;
-    open.ariaLabel = now === 'folded' ? 'Unfold the picture' : 'Enlarge the picture';
+    open.ariaLabel = now === 'folded' || now === 'editing' ? 'Unfold the picture' : 'Enlarge the picture';
   });
 
   new IntersectionObserver((entries) =>
@@ -67,7 +80,13 @@ export function pinPicture(place: HTMLElement, store: PageStore): () => void {
   });
 
   hideHeaderWhileReading(store);
-  return close;
+  return () => {
+    close();
+    makeRoom();
+    // The link that was pressed first scrolls to the card's top, where the task and the controls fill a phone.
+    if (narrow.matches)
+      requestAnimationFrame(() => card.querySelector('.text')?.scrollIntoView({ behavior: 'instant' }));
+  };
 }
 
 function hideHeaderWhileReading({ isMapOpen }: PageStore): void {
