@@ -21,7 +21,7 @@ test('a picked day survives an edit, and the keyboard leads into one of its Pods
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const { card, closeUp, headline } = await openWorkbench(page, 'score');
-  await test.step('on a phone, the finding and Run stay in view on both tabs', async () => {
+  await test.step('on a phone, the finding, the goal and Run stay in view on both tabs', async () => {
     await closeUp.getByRole('button', { name: 'Pack tightly' }).click();
     await expect.poll(() => codeOf(card)).toContain('const share');
     await page.getByRole('button', { name: 'Result' }).click();
@@ -29,6 +29,7 @@ test('a picked day survives an edit, and the keyboard leads into one of its Pods
     for (const tab of ['Result', 'Code']) {
       await page.getByRole('button', { name: tab, exact: true }).click();
       await expect(headline).toBeInViewport({ ratio: 0.99 });
+      await expect(closeUp.locator('.close-up-goal')).toBeInViewport({ ratio: 0.99 });
       await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 0.99 });
     }
     await expect(card.locator('.code')).toBeInViewport();
