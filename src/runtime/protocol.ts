@@ -23,7 +23,7 @@ export type LogLevel = 'log' | 'info' | 'warn' | 'error' | 'debug';
 /** One thing that a program printed, displayed or threw. */
 export type Output =
   /** The last one may only say how many messages were `omitted`. */
-  | { kind: 'log'; level: LogLevel; text: string; omitted?: number }
+  | { kind: 'log'; level: LogLevel; text: string; omitted?: number; call?: LoggingCall }
   | { kind: 'view'; view: View; text: string }
   | { kind: 'error'; error: CellError };
 
@@ -45,6 +45,8 @@ export interface CellError {
   line?: number;
   column?: number;
   hint?: string;
+  /** For a plugin's wrong answer: the rule that it broke. The message and the hint add the answer and the node. */
+  expected?: string;
   /** The name of the reader's plugin or hook that failed. The page uses it to find the line. */
   readerCode?: string;
   /** The events that led to the error, oldest first. */
@@ -161,6 +163,8 @@ export interface KeptCalls {
   /** This and `days` are 0 unless the program compares schedulers. */
   day: number;
   days: number;
+  /** The first day on which a call logged something. */
+  loggedDay?: number | undefined;
   calls: readonly KeptCall[];
   /** How many more calls there were. */
   omitted: number;
@@ -171,6 +175,14 @@ export interface KeptCall extends CallLabel {
   position: number;
   /** A number, or a word such as `patch` or `failed`. */
   result: string;
+  hasLogs?: boolean;
+}
+
+/** The call that logged a message. */
+export interface LoggingCall extends CallLabel {
+  day: number;
+  /** Its place among that day's calls. Undefined if it wasn't kept. */
+  index?: number | undefined;
 }
 
 export interface CallDetails {

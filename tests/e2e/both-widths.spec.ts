@@ -41,6 +41,12 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
         await expect(resultOf(page)).toContainText('This program has no output.');
         await rewrite(card, (source) => withScore(source, 500));
         await run(card);
+        // On a phone, a failed call would push the code away, so it doesn't open by itself.
+        if (name === 'phone')
+          await card
+            .getByRole('button', { name: /→ (?:failed|500)/ })
+            .first()
+            .click();
         await card.locator('.opened-call').getByRole('button', { name: 'Line 5', exact: true }).click();
         const marked = card.locator('.editor .wrong', { hasText: '500' });
         await expect(marked).toHaveCount(1);

@@ -32,6 +32,10 @@ test('a step opens the book’s call, follows an edit, and says an error once', 
   await expect(page.getByText('has to be a whole number').filter({ visible: true })).toHaveCount(1);
   await outputOf(card).locator('.folded summary').first().click();
   await expect(outputOf(card).locator('.rest').first()).toBeVisible();
+
+  await rewrite(card, (text) => text.replace(RETURN, 'return 8;'));
+  await run(card);
+  await expect(call).toBeHidden();
 });
 
 test('a workbench has each day’s calls, and much output is no error', async ({ page }) => {
@@ -50,6 +54,17 @@ test('a workbench has each day’s calls, and much output is no error', async ({
   await calls.getByRole('button', { name: 'All logs' }).click();
   await calls.getByRole('button', { name: 'Show 500 more lines' }).click();
   await expect(calls.locator('pre').first()).toHaveText(/^(?:.*\n){519}.*$/);
+
+  await test.step('a line opens its call, and the goal stays', async () => {
+    const line = calls.getByRole('button', { name: /^Day 1, / }).nth(2);
+    const [, pod, node] = (await line.textContent())?.split(', ') ?? [];
+    await line.click();
+    await expect(calls.getByRole('heading')).toHaveText(
+      new RegExp(`gave ${node} a score of \\d+ for ${pod}\\.`),
+    );
+    await expect(calls.getByRole('combobox', { name: 'Day' })).toHaveValue('0');
+    await expect(page.locator('.close-up-goal')).toBeInViewport({ ratio: 0.99 });
+  });
 
   await test.step('kubectl says that it doesn’t reach the busy days, and its Pods call the plugin too', async () => {
     await openKubectl(page);

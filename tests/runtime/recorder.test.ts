@@ -186,3 +186,38 @@ test.each([
     hint: expect.stringContaining(hint),
   });
 });
+
+test('a message names the call that logged it, and the list says which calls have logs', async () => {
+  const score: AnyPlugin['score'] = (_pod, { name }) => {
+    if (name === 'node-2') console.log('here');
+    return 0;
+  };
+  const { ask, outputs } = await run(async () => {
+    console.log('before');
+    await schedule({ name: 'Yours', score });
+  });
+  const [before, here] = outputs.filter((output) => output.kind === 'log');
+  expect(before).toEqual({ kind: 'log', level: 'log', text: 'before' });
+  expect(here?.call).toMatchObject({ method: 'score', object: 'nginx', input: 'node-2', day: 0 });
+  expect((await ask({ index: here?.call?.index ?? -1 })).details?.logs).toEqual(['here']);
+  const { calls = [] } = (await ask({})).list ?? {};
+  expect(calls.filter(({ hasLogs }) => hasLogs).map(({ input }) => input)).toEqual(['node-2']);
+});
+
+test('the calls of each day say on which day the first one logged', () => {
+  const recorder = new Recorder({ position: () => 0, process: () => undefined });
+  const label = { callee: 'Yours', method: 'score', object: 'web', input: 'node-1' };
+  for (const day of [1, 2, 3]) {
+    recorder.setDay(day);
+    recorder.record(label, Object, () => day > 1 && recorder.log(() => 'here'));
+  }
+  expect(recorder.answer({ day: 1 }).list?.loggedDay).toBe(2);
+});
+
+test.each([
+  [1.5, 'a score has to be a whole number.'],
+  [500, 'it has to be from 0 to 100.'],
+])('the error for a score of %d has the rule as a field', async (score, rule) => {
+  const { outputs } = await run(() => schedule({ name: 'Yours', score: () => score }));
+  expect(outputs.find((output) => output.kind === 'error')?.error.expected).toContain(rule);
+});

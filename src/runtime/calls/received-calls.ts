@@ -1,7 +1,7 @@
 /** Checks the shape of a realm's answer about calls, because a program can post anything. */
 import { isJsonObject } from '../../engine/api/object.ts';
 import { type CallAnswer, CHECKPOINTS_MAX } from '../protocol.ts';
-import { has, isError } from '../run/received-message.ts';
+import { has, isError, maybe } from '../run/received-message.ts';
 
 /** An invalid answer counts as an empty one. */
 export function receivedCalls(value: unknown): CallAnswer {
@@ -15,6 +15,7 @@ const isArrayOf = (value: unknown, isItem: (item: unknown) => boolean): boolean 
 const isList = (value: unknown): boolean =>
   isJsonObject(value) &&
   has(value, 'number', 'day', 'days', 'omitted') &&
+  maybe(value, 'number', 'loggedDay') &&
   Number(value['days']) <= CHECKPOINTS_MAX &&
   isArrayOf(value['calls'], isCall);
 

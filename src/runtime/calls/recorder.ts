@@ -4,7 +4,7 @@
  */
 import type { AnyPlugin } from '../../engine/plugin-api/scheduling/framework.ts';
 import type { CallLabel, CallRecorder } from '../../engine/sim/call-recorder.ts';
-import type { CallAnswer, CallQuestion, CellError } from '../protocol.ts';
+import type { CallAnswer, CallQuestion, CellError, LoggingCall } from '../protocol.ts';
 import { recordedPlugin } from './recorded-plugin.ts';
 import { type ValueTable, valueTableOf } from './value-table.ts';
 
@@ -28,7 +28,8 @@ const LOG_CHARS_MIN = 50;
 interface Call {
   readonly label: CallLabel;
   readonly position: number;
-  /** Undefined if the call isn't kept. */
+  /** These two are undefined if the call isn't kept. */
+  index?: number;
   given?: object;
   returned?: ValueTable;
   result?: string;
@@ -39,6 +40,7 @@ interface Call {
 }
 
 interface CallList {
+  readonly day: number;
   readonly calls: Call[];
   readonly limit: number;
   omitted: number;
@@ -76,7 +78,7 @@ export class Recorder implements CallRecorder {
     if (day <= 1) this.#lists = [];
     const perDay = this.#lists[1]?.omitted ? callLimits.perLargeDay : callLimits.perDay;
     const limit = day ? perDay : callLimits.perCluster;
-    this.#list = this.#lists[day] = { calls: [], limit, omitted: 0, logChars: 0 };
+    this.#list = this.#lists[day] = { day, calls: [], limit, omitted: 0, logChars: 0 };
   }
 
   wrapPlugin<Plugin extends AnyPlugin>(plugin: Plugin): Plugin {
@@ -133,20 +135,25 @@ export class Recorder implements CallRecorder {
       keep(list, call, this.#copyLast);
   }
 
-  /** Adds a message to the call that's running. Formatting is slow, so `format` only runs if there's room. */
-  log(format: () => string): void {
+  /**
+   * Adds a message to the call that's running, and returns that call. Formatting is slow, so `format` only runs if
+   * there's room.
+   */
+  log(format: () => string): LoggingCall | undefined {
     const list = this.#list;
     const call = this.#running ?? this.#waiting.get(this.#surroundings.process());
-    if (!list || !call) return;
+    if (!list || !call) return undefined;
+    const logging = { ...call.label, day: list.day, index: call.index };
     if (!call.given || list.logChars >= callLimits.logChars || call.logChars >= callLimits.logCharsPerCall) {
       call.omittedLogs++;
-      return;
+      return logging;
     }
     const text = format();
     const chars = Math.max(text.length, LOG_CHARS_MIN);
     list.logChars += chars;
     call.logChars += chars;
     (call.logs ??= []).push(text);
+    return logging;
   }
 
   answer({ day: wanted = 1, index }: CallQuestion): CallAnswer {
@@ -154,12 +161,14 @@ export class Recorder implements CallRecorder {
     const day = Math.min(wanted, days);
     const { calls = [], omitted = 0 } = this.#lists[day] ?? {};
     if (index === undefined) {
-      const listed = calls.map(({ label, position, error, result = 'no answer' }) => ({
+      const listed = calls.map(({ label, position, error, logs, result = 'no answer' }) => ({
         ...label,
         position,
         result: error ? 'failed' : result,
+        hasLogs: logs !== undefined,
       }));
-      return { list: { day, days, omitted, calls: listed } };
+      const loggedDay = this.#lists.find((list) => list?.logChars)?.day;
+      return { list: { day, days, loggedDay, omitted, calls: listed } };
     }
     const call = calls[index];
     if (!call) return {};
@@ -172,7 +181,7 @@ export class Recorder implements CallRecorder {
 function keep(list: CallList, call: Call, copyArguments: () => object): void {
   try {
     call.given = copyArguments();
-    list.calls.push(call);
+    call.index = list.calls.push(call) - 1;
     list.omitted--;
   } catch {
     // A plugin has damaged its arguments, or made up its own for `handle.runFilters`. The call counts as not kept.

@@ -89,6 +89,7 @@ export function cellErrorFrom(thrown: unknown, locate: Locate): CellError {
   if (error.name === 'FileError')
     return { ...error, file: String(thrown.file), line: Number(thrown.line) || 1, column: 1 };
   if (typeof thrown.hint === 'string') error.hint = thrown.hint;
+  if (typeof thrown.expected === 'string') error.expected = thrown.expected;
   // A failed call into the engine is the engine's error. If the reader's code isn't involved, it's a bug.
   if (thrown.calledAt !== undefined) error.kind = 'engine';
   if (thrown.cause instanceof Error && positionOf(thrown.cause.stack, locate).file === undefined)
@@ -107,6 +108,7 @@ interface ErrorLike {
   message: unknown;
   stack?: string;
   hint?: unknown;
+  expected?: unknown;
   /** Where a `FileError` is. */
   file?: unknown;
   line?: unknown;

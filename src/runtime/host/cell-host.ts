@@ -81,10 +81,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
   host.entering = entering.enter;
   const simulation = watchSimulation(host, options.now);
   host.clockMoved = progress.clockMoved;
-  replaceConsole(options.now, (level, format) => {
-    output.log(level, format);
-    calls.log(format);
-  });
+  replaceConsole(options.now, (level, format) => output.log(level, format, calls.log(format)));
   useProgramDate(host);
 
   let hasEnded = false;

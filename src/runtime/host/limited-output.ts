@@ -1,6 +1,6 @@
 /** Passes a program's output on until a limit is reached, and says what's missing. Much output is never an error. */
 import type { View } from '#engine';
-import type { CellError, LogLevel, Output } from '../protocol.ts';
+import type { CellError, LoggingCall, LogLevel, Output } from '../protocol.ts';
 import { EVENTS_UNASKED } from './trace-sender.ts';
 
 /** Output beyond these limits is cut off. Further events stay here until the page asks for them. */
@@ -33,14 +33,14 @@ export class LimitedOutput {
   }
 
   /** Past the limit, messages are only counted. Formatting them all could make a correct plugin time out. */
-  log(level: LogLevel, format: () => string): void {
+  log(level: LogLevel, format: () => string, call?: LoggingCall): void {
     if (++this.#logs > outputLimits.logs || this.#logChars >= outputLimits.textChars) {
       this.#omittedLogs++;
       return;
     }
     const text = format();
     this.#logChars += text.length;
-    this.#show({ kind: 'log', level, text });
+    this.#show({ kind: 'log', level, text, ...(call && { call }) });
   }
 
   view(view: View, text: string): void {

@@ -101,15 +101,21 @@ function isOutput(value: unknown): value is Output {
   if (value['kind'] === 'error') return isError(value['error']);
   if (!has(value, 'string', 'text')) return false;
   return value['kind'] === 'log'
-    ? has(value, 'string', 'level')
+    ? has(value, 'string', 'level') && (value['call'] === undefined || isLoggingCall(value['call']))
     : value['kind'] === 'view' && isJsonObject(value['view']);
 }
+
+const isLoggingCall = (value: unknown): boolean =>
+  isJsonObject(value) &&
+  has(value, 'string', 'callee', 'method', 'object', 'input') &&
+  has(value, 'number', 'day') &&
+  maybe(value, 'number', 'index');
 
 export function isError(value: unknown): value is CellError {
   return (
     isJsonObject(value) &&
     has(value, 'string', 'name', 'message') &&
-    maybe(value, 'string', 'kind', 'file', 'hint', 'readerCode') &&
+    maybe(value, 'string', 'kind', 'file', 'hint', 'expected', 'readerCode') &&
     maybe(value, 'number', 'line', 'column', 'longerMs') &&
     (value['chain'] === undefined || isEvents(value['chain']))
   );
@@ -148,7 +154,7 @@ export function has(value: JsonRecord, type: 'string' | 'number', ...names: read
 }
 
 /** Whether each of these fields is missing or has that type. */
-function maybe(value: JsonRecord, type: 'string' | 'number', ...names: readonly string[]): boolean {
+export function maybe(value: JsonRecord, type: 'string' | 'number', ...names: readonly string[]): boolean {
   return names.every((name) => value[name] === undefined || has(value, type, name));
 }
 

@@ -2,13 +2,14 @@
 import type { Call } from '../../../explain/questions/calls.ts';
 import { receivedCalls } from '../../../runtime/calls/received-calls.ts';
 import { CHECKPOINTS_MAX, type KeptCall } from '../../../runtime/protocol.ts';
+import { narrow } from '../../base/dom/narrow.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 
 /** How many of the calls before the failed one are in the row. */
 const CALLS_BEFORE = 4;
 
-/** Lists the first call that failed, and opens it if the reader pressed Run. */
+/** Lists the first call that failed, and opens it if the reader pressed Run, unless it would push the code off the screen. */
 export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
   // A comparison ends with the day that fails.
   const answer = await cell.store.realmOf(run.id)?.ask({ from: 0, to: 0, call: { day: CHECKPOINTS_MAX } });
@@ -26,7 +27,7 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
     failedDay: day,
     calls: isInTrace ? undefined : round.slice(-CALLS_BEFORE - 1).map(listed),
   });
-  if (run.trigger === 'button' && run.cell?.original)
+  if (run.trigger === 'button' && run.cell?.original && !narrow.matches)
     (await cell.load('the call', () => import('./call/open-call.tsx')))?.openCall(cell);
 }
 

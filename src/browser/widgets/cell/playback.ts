@@ -17,7 +17,7 @@ interface CalledRun {
   readonly calls?: readonly Call[] | undefined;
 }
 
-type Answer = Partial<SentencePair> & { readonly run: number };
+type PictureAnswer = Partial<SentencePair> & { readonly run: number };
 
 export class CardPlayback {
   readonly #calls = signal<readonly Call[]>([]);
@@ -29,7 +29,7 @@ export class CardPlayback {
   readonly #drawnPod = signal<string | undefined>(undefined);
   readonly #playingCall = signal<number | undefined>(undefined);
   readonly #ending = signal<ComponentChildren>(undefined);
-  readonly #answer = signal<Answer | undefined>(undefined);
+  readonly #answer = signal<PictureAnswer | undefined>(undefined);
 
   /** The calls of the reader's functions in the last run that was shown, and the text that made them. */
   readonly calls: ReadonlySignal<readonly Call[]> = this.#calls;
@@ -48,7 +48,7 @@ export class CardPlayback {
   /** For a step's program: the picture's last caption, once it has got there. */
   readonly ending: ReadonlySignal<ComponentChildren> = this.#ending;
   /** For a step's program: what the picture says about the run with this ID, if anything. */
-  readonly answer: ReadonlySignal<Answer | undefined> = this.#answer;
+  readonly answer: ReadonlySignal<PictureAnswer | undefined> = this.#answer;
 
   /** @param code the text that made the calls, if it has changed */
   listCalls(calls: readonly Call[], code = this.#callsOf.peek()): void {
@@ -84,7 +84,7 @@ export class CardPlayback {
     this.#ending.value = caption;
   }
 
-  showAnswer(answer: Answer): void {
+  showAnswer(answer: PictureAnswer): void {
     this.#answer.value = answer;
   }
 }

@@ -40,7 +40,9 @@ export function wrongAnswer(
   hint?: string,
 ): Status {
   const message = `${point} returned ${describe(answer)}, but ${expected}`;
-  host.readerError(plugin, Object.assign(new TypeError(message), { hint }));
+  // What's wrong with `normalizeScore` may be an entry that it changed, which only the message shows.
+  const fields = { hint, expected: point === 'normalizeScore' ? undefined : expected };
+  host.readerError(plugin, Object.assign(new TypeError(message), fields));
   return Status.error(message);
 }
 
@@ -77,7 +79,8 @@ export function scoreOutOfRange(plugin: string, score: number, max: number, isNo
   const advice = isNormalized
     ? `normalizeScore has to make it from 0 to ${max}. There, set each entry.score to ${clamp}`
     : `it has to be from 0 to ${max}. Use ${clamp}, or add normalizeScore to your plugin, next to score`;
-  host.readerError(plugin, new RangeError(`The score is ${score}, but ${advice}`));
+  const error = new RangeError(`The score is ${score}, but ${advice}`);
+  host.readerError(plugin, Object.assign(error, { expected: isNormalized ? undefined : advice }));
   return Status.error(
     `plugin ${JSON.stringify(plugin)} returns an invalid score ${score}, it should in the range of [0, ${max}] after normalizing`,
   );

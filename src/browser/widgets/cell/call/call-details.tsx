@@ -1,6 +1,6 @@
 /** What one call returned, what it logged, and what it was given. */
 import type { VNode } from 'preact';
-import { count } from '../../../../explain/words.ts';
+import { capitalized, count } from '../../../../explain/words.ts';
 import { placeReaderCode } from '../../../../runtime/errors/reader-code-place.ts';
 import type { CallDetails, CellError } from '../../../../runtime/protocol.ts';
 import type { Cell } from '../cell.ts';
@@ -47,13 +47,13 @@ export function CallDetailsView({ cell, code, call, details }: Props): VNode {
           )}
           {passes && <span class="call-aside"> means that the node passes.</span>}
           {!returned && !error && 'Nothing. The call was still waiting when the program ended.'}
-          {error && <ErrorWords error={error} hasReturned={returned !== undefined} />}
+          {error && <ErrorWords lines={wordsOf(details, error)} />}
         </dd>
       </div>
       <div>
         <dt>Logged</dt>
         <dd>
-          <LogLines key={call.index} texts={logs} atFirst={6} />
+          <LogLines key={call.index} messages={logs.map((text) => ({ text }))} atFirst={6} />
           {omittedLogs > 0 && (
             <p class="call-aside">
               We didn’t keep {count(omittedLogs, logs.length > 0 ? 'more message' : 'message')}, because the
@@ -89,27 +89,22 @@ function explained({ source, runs, places }: Cell, code: string, error: CellErro
   return output?.kind === 'error' ? { ...output.error, message: error.message } : placed;
 }
 
-/** The panel already shows the value and the node, so this leaves them out of the engine's words. */
-function ErrorWords({
-  error,
-  hasReturned,
-}: {
-  readonly error: CellError;
-  readonly hasReturned: boolean;
-}): VNode {
-  const { message, hint = '' } = error;
-  const reason = hasReturned
-    ? message.replace(
-        /^(?!normalizeScore)(?:\w+ returned|The score is) .*?, but (\w)(.*?)\.?$/,
-        (_, first, rest) => `${first.toUpperCase()}${rest}.`,
-      )
-    : message;
-  const lines = [reason, hint.startsWith('The node was') && reason !== message ? '' : hint].filter(Boolean);
-  return (
-    <div role="alert">
-      {lines.map((line) => (
-        <p key={line}>{line.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}</p>
-      ))}
-    </div>
-  );
+/** The panel already shows the answer and the node, so a wrong answer only needs the rule that it broke. */
+function wordsOf({ error, returned }: CallDetails, { message, hint }: CellError): (string | undefined)[] {
+  if (!returned || !error?.expected) return [message, hint];
+  // The engine's own hint names the node.
+  return [`${capitalized(error.expected)}.`, error.hint ? undefined : hint];
 }
+
+const ErrorWords = ({ lines }: { readonly lines: readonly (string | undefined)[] }): VNode => (
+  <div role="alert">
+    {lines.map(
+      (line) =>
+        line && (
+          <p key={line}>
+            {line.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+          </p>
+        ),
+    )}
+  </div>
+);

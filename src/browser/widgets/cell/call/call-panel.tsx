@@ -3,13 +3,14 @@
 import type { VNode } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { count } from '../../../../explain/words.ts';
+import type { LoggingCall } from '../../../../runtime/protocol.ts';
 import { unbroken } from '../../../base/dom/unbroken.tsx';
 import { useLasting } from '../../../base/dom/use-lasting.ts';
 import type { Cell } from '../cell.ts';
 // With a plain import, the build would link the styles from every page.
 import styles from './call.css?inline';
 import { CallDetailsView } from './call-details.tsx';
-import { CallPickers, CallTabs } from './call-tabs.tsx';
+import { CallPickers, CallTabs, fitsInTabs } from './call-tabs.tsx';
 import { AllOutput } from './logs.tsx';
 import type { OpenedCall, ShownCall } from './opened-call.ts';
 import { hasFailed, isPerNode, type NumberedCall } from './rounds.ts';
@@ -51,6 +52,13 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
   useLayoutEffect(() => {
     if (!isBeside) element.current?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
   }, [opener, !shown]);
+  const openLogging = (logging: LoggingCall): void => {
+    opened.showLogging(logging);
+    setWantsOutput(false);
+    // The button goes away.
+    element.current?.focus({ preventScroll: true });
+  };
+  const hasTabs = shown && call && !showsOutput && fitsInTabs(shown.rounds, call);
   const isAdmission = call ? call.method === 'review' : /mutat|validat/.test(cell.source.key);
 
   return (
@@ -80,15 +88,13 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
             </button>
           )}
         </div>
-        {shown && call && !showsOutput && (
-          <CallTabs id={id} opened={opened} rounds={shown.rounds} call={call} />
-        )}
+        {hasTabs && <CallTabs id={id} opened={opened} rounds={shown.rounds} call={call} />}
         {showsOutput ? (
           <div class="call-sheet" tabIndex={0}>
-            <AllOutput outputs={outputs} />
+            <AllOutput outputs={outputs} open={openLogging} />
           </div>
         ) : shown && call && details ? (
-          <div class="call-sheet" role="tabpanel" aria-labelledby={id}>
+          <div class="call-sheet" {...(hasTabs && { role: 'tabpanel', 'aria-labelledby': id })}>
             <CallDetailsView cell={cell} code={shown.code} call={call} details={details} />
           </div>
         ) : (
@@ -145,7 +151,9 @@ function Missing({ shown }: { readonly shown: ShownCall | undefined }): VNode {
   return (
     <div class="call-missing">
       <p>This call’s arguments and logs weren’t kept.</p>
-      <pre translate={false}>{`${wanted.input} → ${wanted.result}\n${wanted.detail ?? ''}`}</pre>
+      {'result' in wanted && (
+        <pre translate={false}>{`${wanted.input} → ${wanted.result}\n${wanted.detail ?? ''}`}</pre>
+      )}
     </div>
   );
 }

@@ -1,13 +1,19 @@
-/** The ways to another call: a tab for each call of the round, and menus for the day and the round. */
+/** The ways to another call: menus for the day and the round, and a tab for each call of the round. */
 import type { VNode } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
 import { ApiServer } from '../../../pictures/close-ups/kit/components.tsx';
 import { Tower } from '../../../pictures/close-ups/kit/things.tsx';
 import type { OpenedCall, ShownCall } from './opened-call.ts';
 import { hasFailed, isPerNode, type NumberedCall, type Round } from './rounds.ts';
 
-/** More tabs than this have to scroll, so they also get a menu. */
-const TABS_IN_VIEW = 6;
+/** More tabs than this would leave a phone little room for the call, so a menu takes their place. */
+const TABS_MAX = 6;
+
+const roundWith = (rounds: readonly Round[], call: NumberedCall): readonly NumberedCall[] =>
+  rounds.find((round) => round.calls.includes(call))?.calls ?? [];
+
+export const fitsInTabs = (rounds: readonly Round[], call: NumberedCall): boolean =>
+  roundWith(rounds, call).length <= TABS_MAX;
 
 const tabTitleOf = (call: NumberedCall): string =>
   call.turn > 1 && !isPerNode(call) ? `${call.input} (${call.turn})` : call.input;
@@ -22,14 +28,8 @@ interface TabsProps {
 
 export function CallTabs({ id, opened, rounds, call }: TabsProps): VNode {
   const strip = useRef<HTMLDivElement>(null);
-  const calls = rounds.find((round) => round.calls.includes(call))?.calls ?? [];
+  const calls = roundWith(rounds, call);
   const tabAt = (at: number) => strip.current?.children[at] as HTMLElement | undefined;
-  useLayoutEffect(() => {
-    const { offsetLeft = 0, offsetWidth = 0 } = tabAt(calls.indexOf(call)) ?? {};
-    const { scrollLeft = 0, clientWidth = 0 } = strip.current ?? {};
-    if (offsetLeft < scrollLeft || offsetLeft + offsetWidth > scrollLeft + clientWidth)
-      strip.current?.scrollTo({ left: offsetLeft - (clientWidth - offsetWidth) / 2 });
-  }, [call.index]);
   const move = (event: KeyboardEvent, at: number): void => {
     const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: -1 }[event.key];
     if (to === undefined || event.altKey || event.metaKey) return;
@@ -94,7 +94,7 @@ export function CallPickers({
         picked={at}
         pick={pickRound}
       />
-      {call && calls.length > TABS_IN_VIEW && (
+      {call && !fitsInTabs(rounds, call) && (
         <Picker
           label={isPerNode(call) ? 'Node' : 'Object'}
           names={calls.map((each) => `${tabTitleOf(each)} → ${each.result}`)}

@@ -2,20 +2,30 @@
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { count } from '../../../../explain/words.ts';
-import type { Output as ProgramOutput } from '../../../../runtime/protocol.ts';
+import type { LoggingCall, Output as ProgramOutput } from '../../../../runtime/protocol.ts';
 import { Output } from '../../../pictures/output/output.tsx';
 
 const MORE_LINES = 500;
 
+interface Message {
+  readonly text: string;
+  /** Comes before its first line. */
+  readonly label?: VNode | undefined;
+}
+
 export function LogLines({
-  texts,
+  messages,
   atFirst,
 }: {
-  readonly texts: readonly string[];
+  readonly messages: readonly Message[];
   readonly atFirst: number;
 }): VNode | null {
   const [wanted, setWanted] = useState(atFirst);
-  const lines = useMemo(() => texts.flatMap((text) => text.split('\n')), [texts]);
+  const lines = useMemo(
+    () =>
+      messages.flatMap(({ text, label }) => text.split('\n').map((line, at) => [at === 0 && label, line])),
+    [messages],
+  );
   // The button would take as much room as one more line.
   const isFolded = lines.length > atFirst + 1;
   const shown = isFolded ? wanted : lines.length;
@@ -23,7 +33,7 @@ export function LogLines({
   if (lines.length === 0) return null;
   return (
     <div class="call-logs">
-      <pre translate={false}>{lines.slice(0, shown).join('\n')}</pre>
+      <pre translate={false}>{lines.slice(0, shown).map((line, at) => [at > 0 && '\n', line])}</pre>
       {isFolded && (
         <button
           type="button"
@@ -37,16 +47,40 @@ export function LogLines({
   );
 }
 
+interface Opener {
+  readonly open: (call: LoggingCall) => void;
+}
+
+/** Names the call that logged a line. If that call was kept, this opens it. */
+function Caller({ call, open }: Opener & { readonly call: LoggingCall }): VNode {
+  const { day, object, input, index } = call;
+  const name = [day > 0 && `Day ${day}`, object, input !== object && input].filter(Boolean).join(', ');
+  return (
+    <>
+      {index === undefined ? (
+        <span class="caller">{name}</span>
+      ) : (
+        <button type="button" class="caller call-link" onClick={() => open(call)}>
+          {name}
+        </button>
+      )}{' '}
+    </>
+  );
+}
+
 /** A workbench's output, without its errors and the comparison's table, which have places of their own. */
-export function AllOutput({ outputs }: { readonly outputs: readonly ProgramOutput[] }): VNode {
+export function AllOutput({ outputs, open }: Opener & { readonly outputs: readonly ProgramOutput[] }): VNode {
   const logs = outputs.filter((output) => output.kind === 'log');
   const omitted = Number(logs.at(-1)?.omitted ?? 0);
+  const messages = logs.flatMap(({ text, call, omitted }) =>
+    omitted ? [] : { text, label: call && <Caller call={call} open={open} /> },
+  );
   const views = outputs.filter(
     (output) => output.kind === 'view' && !(output.view.kind === 'table' && output.view.isComparison),
   );
   return (
     <div class="output">
-      <LogLines texts={logs.flatMap((log) => (log.omitted ? [] : log.text))} atFirst={20} />
+      <LogLines messages={messages} atFirst={20} />
       {logs.length === 0 && (
         <p class="call-aside">
           What you print with <code>console.log</code> appears here.

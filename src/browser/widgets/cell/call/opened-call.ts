@@ -1,10 +1,18 @@
 /** The state of an opened call. It asks for the call again whenever the card has a new run, so it follows the edits. */
-import { effect, signal, untracked } from '@preact/signals';
+import { batch, effect, signal, untracked } from '@preact/signals';
 import { OTHER_WEBHOOK } from '../../../../explain/questions/calls.ts';
-import type { CallDetails, KeptCalls } from '../../../../runtime/protocol.ts';
+import type { CallDetails, KeptCalls, LoggingCall } from '../../../../runtime/protocol.ts';
 import type { Cell } from '../cell.ts';
 import { CallSource } from './call-source.ts';
-import { findCall, hasFailed, type NumberedCall, type Round, roundsOf, type Wanted } from './rounds.ts';
+import {
+  findCall,
+  hasFailed,
+  hasLogs,
+  type NumberedCall,
+  type Round,
+  roundsOf,
+  type Wanted,
+} from './rounds.ts';
 
 export interface ShownCall {
   /** The text that made the calls. */
@@ -20,12 +28,14 @@ export interface ShownCall {
 
 export class OpenedCall {
   readonly wanted = signal<Wanted | undefined>(undefined);
-  /** The day that the reader has picked. Until then, it's the picture's day, or one that has failed. */
+  /** The day that the reader has picked. Until then, it's the picture's day, or one on which a call failed or logged. */
   readonly day = signal<number | undefined>(undefined);
   /** The button that opened the call, unless a failure did. */
   readonly opener = signal<HTMLElement | undefined>(undefined);
   /** Undefined until the first answer. */
   readonly shown = signal<ShownCall | undefined>(undefined);
+  /** The reader has opened a call. Otherwise, only a failure has. */
+  isAskedFor = false;
   readonly #cell: Cell;
   readonly #source: CallSource;
   #turn = 0;
@@ -33,6 +43,14 @@ export class OpenedCall {
   constructor(cell: Cell) {
     this.#cell = cell;
     this.#source = new CallSource(cell);
+  }
+
+  showLogging(call: LoggingCall): void {
+    batch(() => {
+      this.day.value = call.day;
+      // A new object counts as a new wish, even if the reader has gone to another day since the last one.
+      this.wanted.value = { ...call };
+    });
   }
 
   /** Returns a function that stops it. */
@@ -62,12 +80,16 @@ export class OpenedCall {
     const { list } = await this.#source.ask(code, run, { day });
     const rounds = roundsOf(list?.calls ?? []).filter(({ calls }) => calls[0]?.callee !== OTHER_WEBHOOK);
     const before = this.shown.peek();
+    const isDull = !list?.calls.some((call) => hasFailed(call) || hasLogs(call));
+    if (!before && !wanted && isDull && list?.loggedDay && list.loggedDay !== day)
+      return this.#load(code, run, list.loggedDay);
     const isOtherList = before !== undefined && (before.code !== code || before.list?.day !== list?.day);
     const usual = findCall(rounds, undefined, wanted?.object ?? this.#cell.playback.drawnPod.peek());
     // After an edit, the same call has other events, or may not happen at all.
     const isSameWish = wanted && wanted === before?.wanted;
     const found = findCall(rounds, (isSameWish && before?.call) || wanted, usual?.object);
-    const call = isOtherList && usual && (!found || (hasFailed(usual) && !hasFailed(found))) ? usual : found;
+    const mayMove = isOtherList && (isSameWish || !wanted || !('day' in wanted));
+    const call = mayMove && usual && (!found || (hasFailed(usual) && !hasFailed(found))) ? usual : found;
     const { details } = call ? await this.#source.ask(code, run, { day, index: call.index }) : {};
     return { code, list, rounds, wanted, call, details };
   }

@@ -1,6 +1,6 @@
 /** Sorts a run's calls into rounds, and finds a call again after an edit. */
 import type { Call } from '../../../../explain/questions/calls.ts';
-import type { KeptCall } from '../../../../runtime/protocol.ts';
+import type { KeptCall, LoggingCall } from '../../../../runtime/protocol.ts';
 
 export interface NumberedCall extends KeptCall {
   /** Its place in the realm's list. */
@@ -18,6 +18,8 @@ export interface Round {
 export const isPerNode = ({ method }: KeptCall): boolean => method === 'filter' || method === 'score';
 
 export const hasFailed = ({ result }: KeptCall): boolean => result === 'failed';
+
+export const hasLogs = (call: KeptCall): boolean => call.hasLogs === true;
 
 export function roundsOf(calls: readonly KeptCall[]): Round[] {
   const differ = (field: 'callee' | 'method'): boolean =>
@@ -43,21 +45,25 @@ export function roundsOf(calls: readonly KeptCall[]): Round[] {
   }));
 }
 
-/** A call from the card's row, which the trace lists, or one that was open before. */
-export type Wanted = Call | NumberedCall;
+/** A call from the card's row, which the trace lists, from a line in “All logs”, or one that was open before. */
+export type Wanted = Call | LoggingCall | NumberedCall;
 
-/** Without a wish, it's the first call that failed, or else the first one about `object`, or the very first. */
+/** Without a wish, it's the first call that failed, or else one that logged something. Calls about `object` come first. */
 export function findCall(
   rounds: readonly Round[],
   wanted?: Wanted,
   object?: string,
 ): NumberedCall | undefined {
   const calls = rounds.flatMap((round) => round.calls);
-  if (!wanted) return calls.find(hasFailed) ?? calls.find((call) => call.object === object) ?? calls[0];
+  if (!wanted) {
+    const candidates = calls.some(hasLogs) ? calls.filter(hasLogs) : calls;
+    return calls.find(hasFailed) ?? candidates.find((call) => call.object === object) ?? candidates[0];
+  }
   const method = 'method' in wanted ? wanted.method : wanted.kind.replace('webhook', 'review');
   const own = calls.filter((call) => call.callee === wanted.callee && call.method === method);
   const same = own.filter((call) => call.object === wanted.object && call.input === wanted.input);
   if ('turn' in wanted) return same.find(({ turn }) => turn === wanted.turn) ?? same[0];
+  if ('day' in wanted) return same.find(({ index }) => index === wanted.index);
   // A hook's event comes before its call, and a plugin's comes after its calls.
   if (method !== 'review') return same.findLast(({ position }) => position < wanted.event) ?? same[0];
   // A validating hook sees a generated name, which the row doesn't have.
