@@ -41,6 +41,7 @@ test('a link from a book where chapters were pages brings its text, seed and mom
   await expect(card).toBeInViewport();
   await run(card);
   await expect(outputOf(card)).toContainText('from an old book');
+  await expect(card.locator('[data-notice="link"]')).toHaveText(/^This link contains (?!.*press Run)/);
   await expect(wordsOf(page)).toHaveText('nginx is bound to node-1');
   await card.getByRole('button', { name: 'Tools', exact: true }).click();
   await expect(card.getByLabel('Seed')).toHaveValue('7');
