@@ -11,6 +11,8 @@ claims:
   a-short-sentence:
     - { recording: api/auth.json, at: [forbidden-list, forbidden-get, forbidden-watch], holds: [cannot list resource, cannot get resource, cannot watch resource] }
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, function: RequestInfoFactory.NewRequestInfo }
+  only-kubelets:
+    - { claim: authorization/node-authorizer }
   node-authorizer:
     - { recording: api/auth.json, at: node-secret, holds: ['403'] }
     - { source: plugin/pkg/auth/authorizer/node/node_authorizer.go, function: NodeAuthorizer.Authorize }
@@ -28,6 +30,9 @@ claims:
     - { ledger: c11 }
     - { source: plugin/pkg/auth/authorizer/rbac/rbac.go, function: RBACAuthorizer.Authorize }
 waived:
+  said again:
+    - Her request comes down
+    - The first door stays shut
   direction:
     - Use --as jane
     - The first is for your Pod

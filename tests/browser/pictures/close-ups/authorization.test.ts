@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import type { Question } from '../../../../src/browser/pictures/close-ups/steps/authorization/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/authorization.tsx';
+import { code } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 const janesPod = { creator: 'jane', usesSecret: true, question: 'get secret db --as jane' };
@@ -20,6 +21,7 @@ test('jane can’t read the Secret, but she can create a Pod whose kubelet can',
     'node-1 runs the Pod, so it may read the Secret.',
     'The kubelet hands the Secret to the Pod.',
     'jane asks to get secrets.',
+    'The first 3 doors have no opinion, so it’s up to RBAC.',
     'jane is refused. node-1’s kubelet read the Secret with its own permissions.',
   ]);
   expect([at('Ask').text.includes('403'), text.includes('403')]).toEqual([false, true]);
@@ -31,10 +33,58 @@ test('the first goal’s last caption is about her Pod, whatever she asks next',
 });
 
 test('the role is drawn for a user who is bound to it', async () => {
-  const role = 'binding Role developer get, list, watch, create, delete pods';
+  const role = 'Role developer binding jane verbs get list watch create delete resources pods';
   expect((await play(closeUp)).text).toContain(role);
   expect((await play(closeUp, { question: 'get pods --as sam' })).text).not.toContain('Role developer');
 });
+
+test('Jane’s request passes three doors before RBAC compares it with her role', async () => {
+  const { stops, at } = await play(closeUp);
+  expect(stops).toEqual(['Start', 'Pod', 'Ask', 'Doors', 'Answer']);
+  expect(at('Ask').text).not.toMatch(/not a kubelet|Role developer/);
+  expect(at('Doors').text).toMatch(
+    /not in group .* not a kubelet .* no opinion .* jane list pods Role developer/,
+  );
+});
+
+const secondRule = '- { apiGroups: [""], resources: [secrets], verbs: [list] }\n';
+
+test.each<[string, string, [string, string], (string | undefined)[], boolean]>([
+  ['one verb', 'get pods', ['get, list, watch, create, delete', 'list'], ['jane', 'list', 'pods'], true],
+  ['another resource', 'get secret db', ['[pods]', '[pods, services]'], ['jane', 'get', undefined], false],
+  ['another verb', 'get pods', ['list, ', ''], ['jane', undefined, 'pods'], false],
+  ['a wildcard', 'get secret db', ['[pods]', '["*"]'], ['jane', 'get', '*'], true],
+  ['another API group', 'get pods', ['[""]', '[apps]'], ['jane', 'list', undefined], false],
+  [
+    'other objects',
+    'get pod nginx',
+    ['[pods]', '[pods]\n  resourceNames: [web]'],
+    ['jane', 'get', undefined],
+    false,
+  ],
+  [
+    'a second rule',
+    'get secret db',
+    ['- apiGroups', `${secondRule}- apiGroups`],
+    ['jane', undefined, 'secrets'],
+    false,
+  ],
+  [
+    'a group',
+    'get pods',
+    ['User, name: jane', 'Group, name: "system:authenticated"'],
+    ['system:authenticated', 'list', 'pods'],
+    true,
+  ],
+])(
+  'all three words match only if RBAC allows the request: %s',
+  async (_, command, edit, matches, isAllowed) => {
+    const { asked } = (await play(closeUp, code({ question: `${command} --as jane` }, edit))).facts;
+    const { subjects, verbs, resources } = asked.bound ?? {};
+    expect([subjects?.match, verbs?.match, resources?.match]).toEqual(matches);
+    expect(asked.isAllowed).toBe(isAllowed);
+  },
+);
 
 test('without the Pod, a kubelet can’t read the Secret', async () => {
   const question = 'get secret db --as system:node:node-1 --as-group system:nodes';
@@ -53,7 +103,7 @@ test('the Pod in the picture is the one that uses the Secret', async () => {
 });
 
 test.each([
-  ['get pods --as jane', 'A role lets jane list pods.'],
+  ['get pods --as jane', 'All three words match. A role lets jane list pods.'],
   ['delete pod nginx --as jane', 'Yours says no, so no other authorizer is asked.'],
   ['delete pod nginx --as on-call', 'Yours lets on-call delete pods.'],
 ])('your nginx passes at the first door, and then: %s', async (question, answer) => {
@@ -101,6 +151,6 @@ test.each([
     { authorizer: 'Mine', decision },
     { authorizer: 'RBAC', decision: rbac },
   ]);
-  expect(drawn.text).toContain('Node Mine RBAC');
+  expect(drawn.text).toContain('Mine your code');
   expect(drawn.caption).toBe(caption);
 });

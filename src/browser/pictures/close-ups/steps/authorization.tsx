@@ -26,7 +26,7 @@ export const closeUp: CloseUp<Facts> = {
   tellsCommands: true,
   ground: 'server',
   description:
-    'The API server’s gate has a door for each authorizer, and the cluster’s objects are behind it. Each request tries one door after another.',
+    'The API server’s gate has a door for each authorizer, and each request tries one door after another. The request is three words: who asks, a verb and a resource. The door RBAC compares them with a binding and its role.',
   Controls: () => (
     <>
       <Choice

@@ -1,36 +1,86 @@
-/** Why RBAC had no opinion: what's wrong with the binding that comes closest, as it was stored at the time. */
-import type { KubeObject, ObjectLister, RoleBinding, UserInfo } from '#engine';
-import { findRole, rulesGranted } from '../../../../../engine/plugin-api/authorization/rbac-rules.ts';
+/** The binding and the rule that come closest to allowing a request, as they were stored at the time. */
+import type { AuthorizerAttributes, KubeObject, ObjectLister, RoleBinding } from '#engine';
+import {
+  findRole,
+  type GrantedRule,
+  ruleAllows,
+  rulesGranted,
+} from '../../../../../engine/plugin-api/authorization/rbac-rules.ts';
 import type { Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
+
+/** A list in a binding or a rule, and its word that covers the request. */
+export interface WordList {
+  readonly words: readonly string[];
+  readonly match: string | undefined;
+}
+
+export interface BoundRole {
+  readonly flaw: 'other rules';
+  readonly role: string;
+  /** How many the role has. The verbs and the resources are those of the closest one. */
+  readonly rules: number;
+  readonly subjects: WordList;
+  readonly verbs: WordList;
+  readonly resources: WordList;
+}
 
 export type ClosestRole =
   | { readonly flaw: 'no binding' }
   | { readonly flaw: 'other subject'; readonly subject: string }
   | { readonly flaw: 'no role'; readonly role: string }
-  | { readonly flaw: 'other rules'; readonly role: string; readonly rule: string | undefined };
+  | BoundRole;
 
 const isCustom = ({ metadata }: RoleBinding): boolean => !/^(?:system|kubeadm):/.test(metadata.name ?? '');
 
-export function closestRole(run: Run, before: number, user: UserInfo, namespace: string): ClosestRole {
+export function closestRole(run: Run, before: number, request: AuthorizerAttributes): ClosestRole {
   const objects = listerOf(run, before);
-  const own = [...rulesGranted(user, namespace, objects)]
-    .flatMap((each) => ('rule' in each ? [each.binding] : []))
-    .findLast(isCustom);
-  const binding = own ?? objects.list<RoleBinding>('', 'rolebindings', namespace).findLast(isCustom);
+  const granted = [...rulesGranted(request.user, request.namespace, objects)].flatMap((each) =>
+    'rule' in each && isCustom(each.binding) ? each : [],
+  );
+  const [closest] = granted
+    .map((each) => compared(each, request, granted.filter(({ binding }) => binding === each.binding).length))
+    .toSorted((a, b) => matchesIn(b) - matchesIn(a));
+  if (closest) return closest;
+  const binding = objects.list<RoleBinding>('', 'rolebindings', request.namespace).findLast(isCustom);
   if (!binding) return { flaw: 'no binding' };
-  const role = binding.roleRef.name;
-  const found = findRole(binding.roleRef, binding.metadata.namespace ?? '', objects);
-  if (!found) return { flaw: 'no role', role };
-  if (!own) {
-    const [subject] = binding.subjects ?? [];
-    const where = subject?.namespace ? ` in ${subject.namespace}` : '';
-    return { flaw: 'other subject', subject: subject ? subject.name + where : 'no one' };
-  }
-  const [rule, ...others] = found.rules ?? [];
-  const words =
-    rule && `${rule.verbs.join(', ')} ${(rule.resources ?? rule.nonResourceURLs ?? []).join(', ')}`;
-  return { flaw: 'other rules', role, rule: others.length === 0 ? words : undefined };
+  if (!findRole(binding.roleRef, binding.metadata.namespace ?? '', objects))
+    return { flaw: 'no role', role: binding.roleRef.name };
+  const [subject] = binding.subjects ?? [];
+  const where = subject?.namespace ? ` in ${subject.namespace}` : '';
+  return { flaw: 'other subject', subject: subject ? subject.name + where : 'no one' };
+}
+
+/** The right resource counts for more than the right verb. */
+const matchesIn = ({ verbs, resources }: BoundRole): number =>
+  (verbs.match === undefined ? 0 : 1) + (resources.match === undefined ? 0 : 2);
+
+function compared(
+  { rule, binding, subject }: Extract<GrantedRule, { rule: unknown }>,
+  request: AuthorizerAttributes,
+  rules: number,
+): BoundRole {
+  const { verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule;
+  // A resource can have the right word, and still be in another API group, or be limited to other objects.
+  const isOtherGroup = !apiGroups.some((group) => group === '*' || group === request.group);
+  const limits =
+    (isOtherGroup ? ` (${apiGroups.map((group) => group || 'core').join(', ')})` : '') +
+    (resourceNames.length > 0 ? ` named ${resourceNames.join(', ')}` : '');
+  const targets = [
+    ...resources.map((resource) => ({ word: resource + limits, resources: [resource], nonResourceURLs: [] })),
+    ...nonResourceURLs.map((url) => ({ word: url, resources: [], nonResourceURLs: [url] })),
+  ];
+  return {
+    flaw: 'other rules',
+    role: binding.roleRef.name,
+    rules,
+    subjects: { words: binding.subjects?.map(({ name }) => name) ?? [], match: subject.name },
+    verbs: { words: verbs, match: verbs.find((verb) => verb === request.verb || verb === '*') },
+    resources: {
+      words: targets.map(({ word }) => word),
+      match: targets.find((target) => ruleAllows(request, { ...rule, ...target, verbs: ['*'] }))?.word,
+    },
+  };
 }
 
 const kinds: Readonly<Record<string, string>> = {

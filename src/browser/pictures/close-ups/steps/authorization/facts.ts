@@ -5,7 +5,7 @@ import { nodeOf } from '../../../../../engine/plugin-api/authorization/user-info
 import { isOwn, type Request, requestsOf } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { byLabel } from '../gate/requests.ts';
-import { type ClosestRole, closestRole } from './closest-role.ts';
+import { type BoundRole, type ClosestRole, closestRole } from './closest-role.ts';
 
 export interface AuthorizerDecision {
   readonly authorizer: string;
@@ -14,6 +14,7 @@ export interface AuthorizerDecision {
 
 export interface Question {
   readonly user: string;
+  readonly groups: readonly string[];
   /** If the user is a kubelet, its node. */
   readonly node: string | undefined;
   readonly verb: string;
@@ -26,7 +27,7 @@ export interface Question {
   /** Only for a request that no authorizer had an opinion on. */
   readonly closest: ClosestRole | undefined;
   /** The user's own role, if RBAC was asked and no other role allowed the request. */
-  readonly bound: { readonly role: string; readonly rule: string | undefined } | undefined;
+  readonly bound: BoundRole | undefined;
 }
 
 export interface Facts {
@@ -95,7 +96,7 @@ function subjectOf(run: Run, requests: readonly Request[], asked: Request, isFol
   return { asked, create, kubelet };
 }
 
-export const isAboutPods = ({ resource }: { resource: string }): boolean => /^pods(?:\/|$)/.test(resource);
+const isAboutPods = ({ resource }: { resource: string }): boolean => /^pods(?:\/|$)/.test(resource);
 
 /** The JSON of the Pod that a request tries to create. For any other request, it's empty. */
 function podIn({ events }: Run, { received: { data, cause = 0 } }: Request): string {
@@ -107,6 +108,10 @@ function podIn({ events }: Run, { received: { data, cause = 0 } }: Request): str
 /** The authorizer that had an opinion. */
 export const deciderOf = ({ answers }: Question): AuthorizerDecision | undefined =>
   answers.find(({ decision }) => decision !== 'NoOpinion');
+
+/** The authorizers that were asked, in their order. */
+export const askedIn = ({ answers }: Question): AuthorizerDecision[] =>
+  answers.filter(({ decision }) => decision !== 'NotAsked');
 
 function decisionOf({ events }: Request) {
   const [authenticated] = ofKind(events, 'request.authenticated');
@@ -128,16 +133,18 @@ function questionOf(run: Run, request: Request | undefined): Question | undefine
   if (!decision) return undefined;
   const { event, user } = decision;
   const { method, path, verb, resource } = request.received.data;
-  const { namespace } = requestInfo({ method: method as ApiRequest['method'], path });
+  const info = requestInfo({ method: method as ApiRequest['method'], path });
   const answers = Object.entries(event.data.decisions).map(([authorizer, decision]) => ({
     authorizer,
     decision,
   }));
   const isUndecided = answers.every(({ decision }) => decision === 'NoOpinion');
   const role = /^RBAC: allowed by .* of \w+ "(.*?)"/.exec(event.data.reason)?.[1];
-  const closest = isUndecided || role ? closestRole(run, event.id, user, namespace) : undefined;
+  const closest =
+    isUndecided || role ? closestRole(run, event.id, { ...info, verb, user, fieldSelector: [] }) : undefined;
   return {
     user: user.name,
+    groups: user.groups,
     node: nodeOf(user),
     verb,
     resource,

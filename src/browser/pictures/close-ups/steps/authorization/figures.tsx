@@ -2,10 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
-import { WIDE } from '../../close-up.ts';
-import { At, type Spot, Wire } from '../../kit/place.tsx';
+import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Sheet, Tower } from '../../kit/things.tsx';
+import { Tower } from '../../kit/things.tsx';
 import type { Question } from './facts.ts';
 import { shortName, toneOf } from './stops.tsx';
 
@@ -14,6 +13,13 @@ const emblems: Readonly<Record<string, string>> = {
   SystemMasters: 'M-11 7-13-7-5 0 0-10 5 0 13-7 11 7Z',
   Node: 'M-14 0Q0-15 14 0 0 15-14 0M0-3a3 3 0 1 0 .1 0',
   RBAC: 'M-13-6l3 3 4-6M0-6h12M-13 6l3 3 4-6M0 6h12',
+};
+
+/** What each built-in authorizer looks for. */
+const signs: Readonly<Record<string, string>> = {
+  SystemMasters: 'system:masters',
+  Node: 'kubelets',
+  RBAC: 'roles',
 };
 
 const ARCH = 'M-26 0V-40a26 26 0 0 1 52 0V0Z';
@@ -31,8 +37,11 @@ export function Door(props: { authorizer: string; open: number; width: number })
         <Line transform="translate(0 -40)" d={emblem ?? 'M-9 0H9M0-9V9'} color="var(--deep)" width={2.5} />
         <circle cx="18" cy="-22" r="2.5" fill="var(--deep)" />
       </g>
-      <Text y={-80} color="#fff" width={width} isBold>
+      <Text y={-94} color="#fff" width={width} isBold>
         {authorizer === 'SystemMasters' ? 'Masters' : authorizer}
+      </Text>
+      <Text y={-78} color="#fff" width={width + 14}>
+        {signs[authorizer] ?? 'your code'}
       </Text>
     </g>
   );
@@ -71,45 +80,9 @@ export function Asker({ question, width }: { question: Question; width: number }
           <Tower tone={tone} />
         </At>
       )}
-      <Text y={13} tone={tone} width={width} isBold>
-        {question.user === 'kubernetes-admin' ? 'you (admin)' : shortName(question)}
+      <Text y={11} tone={tone} width={width} isBold>
+        {question.user === 'kubernetes-admin' ? 'you' : shortName(question)}
       </Text>
     </g>
-  );
-}
-
-interface BoundRoleProps extends NonNullable<Question['bound']> {
-  readonly user: Spot;
-  /** The drawing's. */
-  readonly width: number;
-}
-
-/** A user's role at the drawing's right edge, and the binding that leads to it. */
-export function BoundRole({ role, rule, user: [x, y], width }: BoundRoleProps): ComponentChildren {
-  const sheet = width === WIDE ? 180 : 112;
-  const left = width - 6 - sheet;
-  return (
-    <>
-      <Wire
-        way={[
-          [x + 22, y],
-          [left - 2, y],
-        ]}
-        tone="server"
-        hasArrow
-      />
-      <Text x={(x + 18 + left) / 2} y={y - 14} tone="server">
-        binding
-      </Text>
-      <At spot={[left, y - 42]}>
-        <Sheet width={sheet} height={88} />
-        <Text x={6} y={18} anchor="start" tone="server" width={sheet - 8} isBold>
-          {`Role ${role}`}
-        </Text>
-        <Text x={6} y={55} anchor="start" color="var(--ink)" width={sheet - 10} lines={3}>
-          {rule ?? 'several rules'}
-        </Text>
-      </At>
-    </>
   );
 }

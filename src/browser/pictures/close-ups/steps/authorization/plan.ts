@@ -1,16 +1,15 @@
 /** Where things are in step 6's drawing, and how far each request has come. */
-import { between, eased } from '../../../clock/motion.ts';
-import type { DrawingProps } from '../../close-up.ts';
+import { between, ease, eased } from '../../../clock/motion.ts';
+import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { type Spot, slot } from '../../kit/place.tsx';
-import { deciderOf, type Facts, isAboutPods, type Question } from './facts.ts';
+import { askedIn, type Facts, type Question } from './facts.ts';
 
-export const SHELF = 66;
-export const WALL = { top: 88, bottom: 188 };
-export const FLOOR = 316;
-/** The doors leave this much of the wall on the right, where a refused request ends up. */
-export const DEAD_END = 62;
+/** The API server stands on this line, behind the wall. */
+export const YARD = 58;
+export const WALL = { top: 74, bottom: 180 };
+export const FLOOR = 320;
 /** A request goes to the first door on the outer lane, and past the doors on the inner one. */
-const LANES = { inner: WALL.bottom + 16, outer: WALL.bottom + 42 };
+export const LANES = { inner: 218, outer: 246 };
 
 /** A request's way: from its sender to the wall, along it, and through the door that opens. */
 export interface Trip {
@@ -21,72 +20,69 @@ export interface Trip {
   readonly inside: readonly Spot[];
   /** How far it has come on each of the three. */
   readonly shares: readonly [number, number, number];
-  /** From 0 at the first door to 1 at the last one that it tries. */
-  readonly tried: number;
+  /** How many doors it has left behind. It waits a little at each. */
+  readonly passed: number;
+  /** From 0 to 1, while the last door compares the request with what it knows. */
+  readonly judged: number;
   /** From 0 to 1, where the next request has taken over. */
   readonly faded: number;
 }
 
 export interface Plan {
   readonly doors: readonly number[];
-  readonly podSpot: Spot;
-  readonly secretSpot: Spot;
+  /** The left edge of the sheets that a door reads. The senders stand next to them. */
+  readonly sheets: number;
   readonly trips: readonly Trip[];
 }
 
 export function planOf({ facts: { asked, create, kubelet }, progress, width }: DrawingProps<Facts>): Plan {
-  const doors = asked.answers.map((_, index, all) => slot(index, all.length, 14, width - DEAD_END));
-  const [podSpot, secretSpot]: [Spot, Spot] = [
-    [doors.at(-1) ?? 0, SHELF],
-    [doors[1] ?? 0, SHELF - 8],
-  ];
-  const [left, middle, right] = [doors[0] ?? 0, width * 0.46, width - 126];
+  const doors = asked.answers.map((_, index, all) => slot(index, all.length, 8, width - 8));
+  const [first = 0] = doors;
+  const [left, middle, sheets] = width === WIDE ? [first, 150, 204] : [26, 76, 106];
   const homeOf = ({ user, node }: Question): number => {
-    if (user === (create ?? asked).user) return left;
-    return node !== undefined && user === (kubelet ?? asked).user ? right : middle;
+    if (user === (create ?? asked).user) return create ? left : first;
+    return node !== undefined && user === (kubelet ?? asked).user ? width - 126 : middle;
   };
-  const tripOf = (question: Question, shares: Trip['shares'], faded: number): Trip => {
-    const [home, y] = [homeOf(question), LANES.inner];
-    const decider = deciderOf(question);
-    const end = (decider && doors[question.answers.indexOf(decider)]) ?? width - DEAD_END / 2 - 6;
-    const [x] = create && isAboutPods(question) ? podSpot : secretSpot;
-    const lead = home - left + LANES.outer - y;
+  const tripOf = (question: Question, [sent, tried, answered]: Trip['shares'], faded: number): Trip => {
+    const home = homeOf(question);
+    const last = Math.max(0, askedIn(question).length - 1);
+    const end = doors[last] ?? first;
+    const passed = Math.floor(tried * last) + eased((tried * last) % 1, 0.5, 1);
+    const side = end < width / 2 ? -1 : 1;
     return {
       question,
       home,
       toDoors: [
-        [home, FLOOR - 62],
+        [home, FLOOR - 60],
         [home, LANES.outer],
+        [first, LANES.outer],
+        [first, LANES.inner],
       ],
       alongDoors: [
-        [home, LANES.outer],
-        ...(home === left ? [] : [[left, LANES.outer] as const]),
-        [left, y],
-        ...(end === left ? [] : [[end, y] as const]),
+        [first, LANES.inner],
+        [end, LANES.inner],
       ],
-      inside: question.isAllowed
-        ? [
-            [end, y],
-            [end, SHELF + 12],
-            [x, SHELF + 12],
-            [x, SHELF + (question === create ? 0 : 8)],
-          ]
-        : [],
-      shares,
-      tried: between(shares[1], Math.min(0.8, lead / (lead + end - left)), 1),
+      inside: [
+        [end, LANES.inner],
+        [end, YARD + 4],
+        [width / 2 + 28 * side, YARD + 4],
+      ],
+      shares: [ease(sent), last && passed / last, question.isAllowed ? eased(answered, 0.65, 1) : 0],
+      passed,
+      judged: between(answered, 0, 0.65),
       faded,
     };
   };
-  const thirds = (share: number): Trip['shares'] => [
-    between(share, 0, 0.25),
-    between(share, 0.25, 0.6),
-    between(share, 0.6, 1),
+  const inOneMove = (share: number): Trip['shares'] => [
+    between(share, 0, 0.15),
+    between(share, 0.15, 0.45),
+    between(share, 0.45, 1),
   ];
-  const [ask, answer] = [progress('Ask'), progress('Answer')];
+  const ask = progress('Ask');
   const trips = [
-    create && tripOf(create, thirds(progress('Pod')), between(progress('Kubelet') + ask, 0, 0.3)),
-    kubelet && tripOf(kubelet, thirds(between(progress('Kubelet'), 0.25, 1)), between(ask, 0, 0.3)),
-    tripOf(asked, [eased(ask, 0.2, 1), between(answer, 0, 0.6), between(answer, 0.6, 1)], 0),
+    create && tripOf(create, inOneMove(progress('Pod')), between(progress('Kubelet') + ask, 0, 0.25)),
+    kubelet && tripOf(kubelet, inOneMove(between(progress('Kubelet'), 0.25, 1)), between(ask, 0, 0.25)),
+    tripOf(asked, [between(ask, 0.25, 1), progress('Doors'), progress('Answer')], 0),
   ].filter((trip) => !!trip);
-  return { doors, podSpot, secretSpot, trips };
+  return { doors, sheets, trips };
 }

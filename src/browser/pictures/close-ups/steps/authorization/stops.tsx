@@ -4,7 +4,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { ClosestRole } from './closest-role.ts';
-import { deciderOf, type Facts, type Question } from './facts.ts';
+import { askedIn, deciderOf, type Facts, type Question } from './facts.ts';
 
 export function toneOf({ user, node }: Question): Tone {
   if (node !== undefined) return 'kubelet';
@@ -20,6 +20,8 @@ const Who = ({ of: question }: { of: Question }): ComponentChildren => (
 
 export function stops(facts: Facts): Stop[] {
   const { asked, create, kubelet } = facts;
+  const shut = askedIn(asked);
+  const last = shut.pop()?.authorizer;
   const all: (Stop | false | undefined)[] = [
     { name: 'Start', caption: 'Authorizers are asked in turn. One has to say yes.' },
     create && {
@@ -31,7 +33,7 @@ export function stops(facts: Facts): Stop[] {
         </>
       ),
       shows: create,
-      seconds: 2.4,
+      seconds: 3,
     },
     kubelet && { name: 'Kubelet', caption: verdictOn(kubelet), shows: kubelet, seconds: 2.6 },
     kubelet?.isAllowed && {
@@ -48,7 +50,13 @@ export function stops(facts: Facts): Stop[] {
       ),
       shows: [asked.user, asked.verb, asked.resource],
     },
-    { name: 'Answer', caption: answerTo(facts), shows: asked, seconds: 2 },
+    shut.length > 0 && {
+      name: 'Doors',
+      caption: `${shut.length === 1 ? 'The first door has' : `The first ${shut.length} doors have`} no opinion, so it’s up to ${last}.`,
+      shows: [shut.length, last],
+      seconds: 0.9 * shut.length,
+    },
+    { name: 'Answer', caption: answerTo(facts), shows: asked, seconds: asked.bound ? 3.6 : 2 },
   ];
   return all.filter((stop) => !!stop);
 }
@@ -75,6 +83,7 @@ function answerTo({ asked, create, kubelet }: Facts): ComponentChildren {
           <Who of={asked} /> is refused.{' '}
         </>
       )}
+      {asked.isAllowed && asked.bound && !kubelet && create?.isAllowed !== false && 'All three words match. '}
       {verdictOn(asked)}
       {asked.isAllowed &&
         asked.resource === 'secrets' &&
@@ -105,7 +114,8 @@ function flawOf(closest: ClosestRole): string {
   if (closest.flaw === 'no binding') return 'No binding gives this user a role here.';
   if (closest.flaw === 'no role') return `The role ${closest.role} doesn’t exist.`;
   if (closest.flaw === 'other subject') return `The binding is for someone else: ${closest.subject}.`;
-  return closest.rule
-    ? `The role only allows “${closest.rule}.”`
-    : `The role ${closest.role} doesn’t allow this.`;
+  const { role, rules, verbs, resources } = closest;
+  return rules === 1
+    ? `The role only allows “${verbs.words.join(', ')} ${resources.words.join(', ')}.”`
+    : `The role ${role} doesn’t allow this.`;
 }

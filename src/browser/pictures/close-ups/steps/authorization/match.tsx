@@ -1,0 +1,151 @@
+/** What the deciding door reads: the sender's groups, or a binding and its role. Each row is compared with a word of the request. */
+import type { ComponentChildren } from 'preact';
+import { between, eased } from '../../../clock/motion.ts';
+import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { fitted, Text, widthOf } from '../../kit/text.tsx';
+import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
+import type { WordList } from './closest-role.ts';
+import { deciderOf } from './facts.ts';
+import type { Trip } from './plan.ts';
+import { type PlacedWord, Word, wordsOf } from './request.tsx';
+import { toneOf } from './stops.tsx';
+
+const MASTERS = 'system:masters';
+const GAP = 10;
+
+interface Props {
+  readonly trip: Trip;
+  readonly left: number;
+  /** The drawing's. */
+  readonly width: number;
+}
+
+export function Match({ trip, left, width }: Props): ComponentChildren {
+  const { question, judged } = trip;
+  const { bound, groups } = question;
+  const right = width - 6;
+  const words = wordsOf(trip, width);
+  const sheet = (top: number, height: number): ComponentChildren => (
+    <At spot={[left, top]}>
+      <Sheet width={right - left} height={height} />
+    </At>
+  );
+  const title = (y: number, text: string): ComponentChildren => (
+    <Text x={left + 8} y={y} anchor="start" tone="server" width={right - left - 24} isBold>
+      {text}
+    </Text>
+  );
+  if (deciderOf(question)?.authorizer === 'SystemMasters')
+    return (
+      <>
+        {sheet(268, 52)}
+        {title(281, question.user)}
+        <Row
+          label="groups"
+          list={{ words: groups, match: MASTERS }}
+          span={[left, right]}
+          y={304}
+          share={judged}
+        />
+      </>
+    );
+  if (!bound) return null;
+  const rows = [
+    ['binding', bound.subjects, 254],
+    ['verbs', bound.verbs, 303],
+    ['resources', bound.resources, 325],
+  ] as const;
+  return (
+    <g data-tone={toneOf(question)}>
+      {sheet(241, 26)}
+      {sheet(271, 67)}
+      {title(283, `Role ${bound.role}${bound.rules > 1 ? `, closest of ${bound.rules} rules` : ''}`)}
+      {rows.map(([label, list, y], index) => (
+        <Row
+          key={label}
+          label={label}
+          list={list}
+          asked={words[index]}
+          span={[left, right]}
+          y={y}
+          share={between(3 * judged, index, index + 1)}
+        />
+      ))}
+    </g>
+  );
+}
+
+interface RowProps {
+  readonly label: string;
+  readonly list: WordList;
+  /** The request's word. A copy of it moves to the word that it matches, or else to the end of the row. */
+  readonly asked?: PlacedWord | undefined;
+  readonly span: readonly [left: number, right: number];
+  readonly y: number;
+  readonly share: number;
+}
+
+function Row({ label, list, asked, span: [left, right], y, share }: RowProps): ComponentChildren {
+  const start = left + 8 + (right - left > 300 ? 74 : widthOf(label) + GAP);
+  const missed = list.match === undefined && asked ? `no “${asked.word}”` : '';
+  const end = right - 34 - (missed ? widthOf(missed) + GAP : 0);
+  const words = thatFit(list, end - start);
+  const xOf = (index: number): number =>
+    words.slice(0, index).reduce((x, word) => x + widthOf(word) + GAP, start) +
+    widthOf(words[index] ?? '') / 2;
+  const matched = words.indexOf(fitted(list.match ?? '', end - start));
+  const goal: Spot = [matched < 0 ? end + widthOf(missed) / 2 + GAP : xOf(matched), y];
+  const landed = between(share, 0.7, 0.85);
+  return (
+    <>
+      <Text x={left + 8} y={y} anchor="start">
+        {label}
+      </Text>
+      {words.map((word, index) => {
+        const isLit = index === matched && landed > 0;
+        return (
+          <At key={index} spot={[xOf(index), y]}>
+            {isLit && (
+              <Box
+                width={widthOf(word) + 9}
+                height={20}
+                radius={5}
+                fill="var(--pen)"
+                tone={asked ? undefined : 'kubectl'}
+              />
+            )}
+            <Text color={isLit ? '#fff' : 'var(--ink)'} isBold={isLit}>
+              {word}
+            </Text>
+          </At>
+        );
+      })}
+      <At spot={goal} opacity={missed ? landed : 0}>
+        <Text tone="bad" isBold>
+          {missed}
+        </Text>
+      </At>
+      <At spot={[right - 20, y]} scale={0.8}>
+        <PassOrFail isGood={list.match !== undefined} shown={between(share, 0.7, 1)} />
+      </At>
+      {asked && (
+        <At opacity={share > 0 ? 1 - landed : 0}>
+          <Word {...asked} spot={thrown(asked.spot, goal, eased(share, 0, 0.7))} />
+        </At>
+      )}
+    </>
+  );
+}
+
+/** Leaves out words from the end, but never the one that matches. */
+function thatFit({ words, match }: WordList, room: number): string[] {
+  const lengthOf = (list: readonly string[]): number =>
+    list.reduce((sum, word) => sum + widthOf(word) + GAP, -GAP);
+  if (lengthOf(words) <= room) return [...words];
+  for (let count = words.length - 1; count > 0; count--) {
+    const kept = words.slice(0, count);
+    if (match !== undefined && !kept.includes(match)) kept[count - 1] = match;
+    if (lengthOf([...kept, '…']) <= room) return [...kept, '…'];
+  }
+  return [fitted(match ?? words[0] ?? '', room)];
+}

@@ -1,0 +1,78 @@
+/** A request in step 6: three words that go from door to door, and the Pod or the envelope that they stand for. */
+import type { ComponentChildren } from 'preact';
+import { between, clamp, mix } from '../../../clock/motion.ts';
+import { Document, Envelope } from '../../../shapes/document.tsx';
+import { At, along, type Spot, thrown } from '../../kit/place.tsx';
+import { fitted, Text, widthOf } from '../../kit/text.tsx';
+import { Box } from '../../kit/things.tsx';
+import { NEW_POD } from '../client/machines.tsx';
+import { FLOOR, type Trip, YARD } from './plan.ts';
+import { shortName, toneOf } from './stops.tsx';
+
+const [ICON, PADDING, SIZE] = [30, 12, 15];
+
+export interface PlacedWord {
+  readonly word: string;
+  readonly spot: Spot;
+  readonly width: number;
+}
+
+/** Who asks, the verb and the resource, where they are at the moment. They stay inside the drawing. */
+export function wordsOf({ question, toDoors, alongDoors, shares }: Trip, room: number): PlacedWord[] {
+  const [x, y] = shares[1] > 0 ? along(alongDoors, shares[1]) : along(toDoors.slice(1), shares[0]);
+  const who = question.user.startsWith('system:') ? shortName(question) : question.user;
+  const words = [who, question.verb, question.resource].map((word) => fitted(word, 0.31 * room));
+  const widths = words.map((word) => widthOf(word, { size: SIZE }) + PADDING);
+  const sum = (count: number): number => widths.slice(0, count).reduce((a, b) => a + b + 2, ICON);
+  const left = clamp(x - sum(3) / 2, 6, room - 6 - sum(3));
+  return words.map((word, index) => {
+    const width = widths[index] ?? 0;
+    return { word, width, spot: [left + sum(index) + width / 2, y] };
+  });
+}
+
+export function Word({ word, spot, width }: PlacedWord): ComponentChildren {
+  return (
+    <At spot={spot}>
+      <Box width={width} height={25} radius={5} fill="var(--pen)" />
+      <Text color="#fff" size={SIZE} isBold>
+        {word}
+      </Text>
+    </At>
+  );
+}
+
+interface Props {
+  readonly trip: Trip;
+  readonly isPod: boolean;
+  /** The first request is there from the start. */
+  readonly isFirst: boolean;
+  readonly width: number;
+}
+
+export function Request({ trip, isPod, isFirst, width }: Props): ComponentChildren {
+  const { question, inside, shares, faded, home } = trip;
+  const words = wordsOf(trip, width);
+  const [{ spot, width: firstWidth } = { spot: [0, 0], width: 0 }] = words;
+  const start: Spot = [spot[0] - firstWidth / 2 - ICON / 2, spot[1] + (isPod ? 16 : 9)];
+  const entered = shares[2];
+  // An accepted Pod stays at the API server's door. A refused one goes back to its sender.
+  const way: Spot[] = [start, ...inside.slice(0, -1), [width / 2 - (isPod ? 46 : 0), YARD]];
+  const back = isPod && !question.isAllowed ? faded : 0;
+  return (
+    <g data-tone={toneOf(question)}>
+      <At opacity={Math.min(isFirst ? 1 : 8 * shares[0], 1 - faded)}>
+        {words.map((word, index) => (
+          <Word key={index} {...word} />
+        ))}
+      </At>
+      <At
+        spot={thrown(along(way, entered), [home + 26, FLOOR], back)}
+        scale={isPod ? mix(0.6, 0.95, entered) : 0.75}
+        opacity={Math.min(isFirst ? 1 : 8 * shares[0], isPod ? 1 : 1 - between(entered, 0.85, 1) - faded)}
+      >
+        {isPod ? <Document bars={NEW_POD} /> : <Envelope tone={toneOf(question)} />}
+      </At>
+    </g>
+  );
+}
