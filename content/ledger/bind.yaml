@@ -35,13 +35,14 @@ claims:
   for-good:
     - { source: pkg/registry/core/pod/storage/storage.go, function: BindingREST.setPodNodeAndMetadata }
     - { source: pkg/apis/core/validation/validation.go, function: ValidatePodUpdate }
+  through-the-watch:
+    - { claim: sync-pod/own-pods }
   no-overbooking:
     - { cell: steps/bind.ts, whatIf: Create both at once, holds: ['nginx   node-1', 'redis   <none>'] }
     - { claim: bind/in-its-own-memory }
 waived:
   said again:
     - All that filtering
-    - So far, that choice
     - It writes its choice
     - First, for itself
     - Then, for the rest

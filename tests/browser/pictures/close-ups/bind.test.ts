@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/bind.tsx';
+import { code } from '../../../../src/build/book/goal-solutions.ts';
 import { type Drawn, draw, play, runWith } from './play.ts';
 
 /** The wide drawing's blocks in the scheduler's list, and its filled nodeNames, which have the server's tone. */
@@ -56,11 +57,46 @@ test('making room for both Pods doesn’t reach the goal', async () => {
 });
 
 test('the book’s run binds nginx as the headline run does', async () => {
-  const { facts, caption, text, at } = await play(closeUp);
+  const { facts, text, at } = await play(closeUp);
   expect(at('Assume').text).not.toContain('nodeName: node-1');
   expect(text).toMatch(/containers: … nodeName: node-1/);
   expect(facts).toEqual(draw(closeUp, await runWith('')).facts);
-  expect(caption).toBe('The binding puts nodeName: node-1 into the Pod in etcd, 4\u00a0ms later.');
+  expect(at('Store').caption).toBe(
+    'The binding puts nodeName: node-1 into the Pod in etcd, 4\u00a0ms later.',
+  );
+});
+
+test.each<[string, [string, string], string, string]>([
+  [
+    'the chosen node',
+    ['name: node }', 'name: node, }'],
+    'Node',
+    'node-1 gets nginx from the API server. The scheduler never contacts it.',
+  ],
+  [
+    'another node',
+    ['name: node }', "name: 'node-3' }"],
+    'Node',
+    'node-3 gets nginx from the API server, although the scheduler chose node-1.',
+  ],
+  ['a missing node', ['name: node }', "name: 'node-9' }"], 'Store', 'there’s no such node'],
+  [
+    'a stopped kubelet',
+    ['{ scheduler });', "{ scheduler });\nawait cluster.stop('kubelet/node-1');"],
+    'Store',
+    'The binding puts',
+  ],
+])('the Pod only reaches a node whose watch gets it: %s', async (_, edit, lastStop, words) => {
+  const { stops, caption } = await play(closeUp, code({}, edit));
+  expect(stops.at(-1)).toBe(lastStop);
+  expect(caption).toContain(words);
+});
+
+test('a Pod that doesn’t fit sticks out of its node by the CPU that’s missing', async () => {
+  const { html } = (await play(closeUp, race)).at('Refuse');
+  const [, block, excess] =
+    /data-pod="redis"><rect[^>]*? width="([\d.]+)".*?<rect[^>]*? width="([\d.]+)"/.exec(html) ?? [];
+  expect(Number(excess) / Number(block)).toBeCloseTo(400 / 1200, 2);
 });
 
 test('the controls still edit a saved program that starts redis with &', () => {
@@ -76,7 +112,7 @@ test('a Pod that waits in Permit keeps its spot', async () => {
 });
 
 test('the clock agrees with the caption', async () => {
-  expect((await play(closeUp)).text.match(/\d+ ms/g)).toEqual(['4 ms', '4 ms']);
+  expect((await play(closeUp)).at('Store').text.match(/\d+ ms/g)).toEqual(['4 ms', '4 ms']);
   expect((await play(closeUp, { redisAfter: '0ms' })).text).toMatch(/ 6 ms .* etcd has it at 6 ms/);
 });
 

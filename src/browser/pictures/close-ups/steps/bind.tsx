@@ -1,4 +1,4 @@
-/** Step 15: the scheduler's own list, and the Pods in etcd. The list is ahead while the binding travels. */
+/** Step 15: the scheduler's choice reaches the node through the API server. Its own list is ahead while the binding travels. */
 
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
@@ -35,7 +35,7 @@ export const closeUp: CloseUp<Facts> = {
   skipped,
   ground: 'scheduler',
   description:
-    'The scheduler adds the Pod to a node in its own list. Then a binding travels to the API server, which fills in the stored Pod’s nodeName.',
+    'The scheduler adds the Pod to a node in its own list. Then a binding travels to the API server, which fills in the stored Pod’s nodeName. A watch carries the Pod on to the node. No road leads from the scheduler to the node.',
   Controls: () => (
     <>
       <Choice setting="cpu" label="nginx’s CPU" options={requests} />

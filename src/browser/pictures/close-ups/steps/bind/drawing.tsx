@@ -1,27 +1,34 @@
-/** Step 15's drawing: the scheduler below its list, the API server below the stored Pods, and a road for bindings. */
+/** Step 15's drawing: the scheduler below its list, the API server below etcd, a road for bindings, and the node. */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop, track } from '../../../clock/motion.ts';
-import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { ApiServer, SERVER_ROOF } from '../../kit/components.tsx';
+import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { ApiServer, Disks, SERVER_ROOF } from '../../kit/components.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
-import { Text, widthOf } from '../../kit/text.tsx';
+import { LINE_HEIGHT, Text, widthOf, wrapped } from '../../kit/text.tsx';
 import { Box, PassOrFail, Tower } from '../../kit/things.tsx';
 import { type Attempt, type Facts, milestonesOf } from './facts.ts';
 import { BOTTOM, type Layout, labelOf, shareOf } from './layout.ts';
 import { List } from './list.tsx';
+import { ChosenNode } from './node.tsx';
 import { inMs, onClock } from './stops.tsx';
 import { StoredPods } from './stored.tsx';
 
-const ROAD = HEIGHT - 42;
+const GROUND = 292;
+const SERVER_GROUND = 252;
 const SCALE = 0.68;
 
-export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentChildren {
-  const [margin, side] = width === WIDE ? [18, 64] : [6, 40];
+export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
+  const [margin, side] = width === WIDE ? [14, 62] : [6, 40];
   const part = width / 2 - 2 * margin;
   const moments = milestonesOf(facts);
   const shared = { facts, time, moments };
-  const scheduler: Spot = [side, ROAD - 69 * SCALE];
-  const server: Spot = [width - side, ROAD - SERVER_ROOF * SCALE];
+  const middle = width / 2 + 18;
+  const scheduler: Spot = [side, GROUND - 69 * SCALE];
+  const server: Spot = [middle, SERVER_GROUND - SERVER_ROOF * SCALE];
+  const road: Spot[] = [
+    [side, GROUND - 6],
+    [middle, SERVER_GROUND - 4],
+  ];
   const furthest = (kind: 'Assume' | 'Store'): number =>
     Math.max(...facts.attempts.map((attempt) => shareOf(shared, attempt, kind)));
   const writes = [
@@ -30,44 +37,46 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   ] as const;
   return (
     <>
-      <At spot={[0.75 * width, HEIGHT / 2]}>
-        <Box tone="server" width={width / 2} height={HEIGHT} radius={14} fill="var(--wash)" />
+      <At spot={[0.75 * width, BOTTOM / 2 + 4]}>
+        <Box tone="server" width={width / 2} height={BOTTOM + 8} radius={12} />
       </At>
-      <Text x={width / 4} y={19} tone="scheduler" size={15} isBold>
+      <Text x={width / 4} y={15} tone="scheduler" size={15} isBold>
         scheduler’s list
       </Text>
-      <Text x={0.75 * width} y={19} tone="server" size={15} isBold>
+      <At spot={[0.75 * width - 22, 20]} scale={0.3}>
+        <Disks />
+      </At>
+      <Text x={0.75 * width - 7} y={15} anchor="start" tone="server" size={15} isBold>
         etcd
       </Text>
-      <Wire
-        way={[
-          [side, ROAD],
-          [width - side, ROAD],
-        ]}
-        tone="scheduler"
-        width={16}
-        isPale
+      <Wire way={road} tone="scheduler" width={16} isPale />
+      <ChosenNode
+        layout={shared}
+        scheduler={[side, GROUND]}
+        server={[middle, SERVER_GROUND - 16]}
+        spot={[width - side - 8, GROUND]}
+        arrived={progress('Node')}
       />
-      <At spot={[side, ROAD]} scale={SCALE}>
+      <At spot={[side, GROUND]} scale={SCALE}>
         <Tower tone="scheduler" awake={1} />
       </At>
-      <At spot={[width - side, ROAD]} scale={SCALE}>
+      <At spot={[middle, SERVER_GROUND]} scale={SCALE}>
         <ApiServer />
       </At>
-      <Text x={side} y={HEIGHT - 13} tone="scheduler">
+      <Text x={side} y={GROUND + 40} tone="scheduler" isBold>
         scheduler
       </Text>
-      <Text x={width - side} y={HEIGHT - 13} tone="server">
+      <Text x={middle} y={SERVER_GROUND + 30} tone="server" isBold>
         API server
       </Text>
       {writes.map(([roof, tone, drawn]) => (
-        <Wire key={tone} way={[roof, [roof[0], BOTTOM + 6]]} tone={tone} width={3} drawn={drawn} hasArrow />
+        <Wire key={tone} way={[roof, [roof[0], BOTTOM + 5]]} tone={tone} width={3} drawn={drawn} hasArrow />
       ))}
-      <Text x={width / 2} y={BOTTOM + 28} color="var(--ink)" size={20} isBold>
+      <Text x={(side + middle) / 2 - 4} y={BOTTOM + 22} color="var(--ink)" size={17} isBold>
         {inMs(track(time, [0, ...moments.map(({ at }) => onClock(at, facts))], 0, 0.7))}
       </Text>
       {facts.attempts.map((attempt, index) => (
-        <Binding key={index} layout={shared} attempt={attempt} road={[side + 34, width - side - 44]} />
+        <Binding key={index} layout={shared} attempt={attempt} road={[side + 28, middle - 36]} />
       ))}
       <List {...shared} left={margin} width={part} roof={scheduler} />
       <StoredPods {...shared} left={width / 2 + margin} width={part} roof={server} />
@@ -90,7 +99,8 @@ function Binding({ layout, attempt, road }: BindingProps): ComponentChildren {
     sent === undefined || answered === undefined ? 0 : between(at, Math.max(decided, sent), answered),
   );
   const words = `${labelOf(pod)} to ${storedNode}`;
-  const width = Math.min(170, widthOf(words) + 22);
+  const width = Math.min(road[1] - road[0] - 8, widthOf(words) + 18);
+  const height = 24 + LINE_HEIGHT * wrapped(words, width - 6, 2).length;
   const x = mix(road[0] + width / 2, road[1] - width / 2, track(time, [0, ...shares], 0, 0.5));
   const failed = eased(shareOf(layout, attempt, 'Undo'), 0.4, 0.6);
   // A later binding takes this one's place on the road.
@@ -100,18 +110,18 @@ function Binding({ layout, attempt, road }: BindingProps): ComponentChildren {
   const tone = failed > 0 ? 'bad' : 'scheduler';
   return (
     <At
-      spot={[x, ROAD - 4]}
+      spot={[x, mix(GROUND, SERVER_GROUND, between(x, ...road)) - 22]}
       scale={pop(between(shareOf(layout, attempt, 'Assume'), 0.8, 1))}
       opacity={1 - eased(Math.max(0, ...later), 0.2, 0.5)}
     >
-      <Box tone={tone} width={width} height={44} radius={4} fill="var(--card)" stroke="var(--solid)" />
-      <Text y={-9} tone={tone} isBold>
+      <Box tone={tone} width={width} height={height} radius={4} fill="var(--card)" stroke="var(--solid)" />
+      <Text y={12 - height / 2} tone={tone} isBold>
         Binding
       </Text>
-      <Text y={9} tone={tone} width={width - 6}>
+      <Text y={8} tone={tone} width={width - 6} lines={2}>
         {words}
       </Text>
-      <At spot={[width / 2 - 2, -20]}>
+      <At spot={[width / 2 - 2, -height / 2]}>
         <PassOrFail isGood={false} shown={failed} />
         <PassOrFail isGood shown={eased(shareOf(layout, attempt, 'Store'), 0.45, 0.65)} />
       </At>

@@ -1,11 +1,12 @@
 /** What the trace says about binding: when the scheduler counted each Pod on a node, and when etcd did. */
-import type { Node, Pod } from '#engine';
+import type { Node, Pod, TraceEvent } from '#engine';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { type Cycle, cyclesOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
 import { allocatableOf, podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
 import { lacksNode } from '../scheduling/missing-node.ts';
+import { isKubeletDown } from '../store/outages.ts';
 
 /** One attempt to place a Pod. Times are milliseconds since the first attempt started. */
 export interface Attempt {
@@ -25,6 +26,8 @@ export interface Attempt {
   /** The node in the stored Pod. A reader's own binder can write any node. */
   readonly storedNode?: string | undefined;
   readonly isNodeMissing?: boolean;
+  /** A watch took the stored Pod to that node's kubelet. */
+  readonly isDelivered?: boolean;
   /** When the scheduler gave the space back, because something failed. */
   readonly forgotten?: number | undefined;
 }
@@ -128,8 +131,19 @@ function readAttempt(
     stored: timeOf(stored),
     storedNode: nodeIn(stored),
     ...(stored && lacksNode(run, nodeIn(stored) ?? '', stored.id) && { isNodeMissing: true }),
+    ...(stored && reachesKubelet(run, stored) && { isDelivered: true }),
     forgotten: timeOf(failed),
   };
+}
+
+function reachesKubelet(run: Run, { data: { value, revision } }: TraceEvent<'etcd.put'>): boolean {
+  const node = (value as Pod).spec.nodeName ?? '';
+  return ofKind(run.events, 'watch.sent').some(
+    ({ id, data: { watcher, object } }) =>
+      watcher === `system:node:${node}` &&
+      object.metadata.resourceVersion === String(revision) &&
+      !isKubeletDown(run, node, id),
+  );
 }
 
 /** The first attempt of another Pod. */

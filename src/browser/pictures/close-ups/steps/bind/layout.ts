@@ -4,7 +4,7 @@ import type { Spot } from '../../kit/place.tsx';
 import type { Attempt, Facts, Milestone } from './facts.ts';
 
 /** The edges of the scheduler's list, and of the stored Pods. */
-export const [TOP, BOTTOM] = [34, 214];
+export const [TOP, BOTTOM] = [28, 166];
 
 export interface Layout {
   readonly facts: Facts;

@@ -1,6 +1,8 @@
 /** The scheduler's list. Each node has a bar for its CPU, and each Pod's request is a block on that bar. */
 import type { ComponentChildren } from 'preact';
-import { eased, mix } from '../../../clock/motion.ts';
+import { clamp, eased, mix } from '../../../clock/motion.ts';
+import { Line } from '../../../shapes/block.tsx';
+import { rounded } from '../../../shapes/projection.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
@@ -8,7 +10,7 @@ import { inCpus } from '../scheduling/cpu.ts';
 import { type Attempt, type Facts, type ListedNode, lacksCpu } from './facts.ts';
 import { BOTTOM, type Layout, labelOf, shareOf, TOP } from './layout.ts';
 
-const [ROW, BAR, PADDING] = [55, 26, 10];
+const [ROW, BAR, PADDING] = [44, 21, 10];
 /** The width of a Pod that requests little or no CPU. */
 const SLIVER = 2;
 
@@ -36,7 +38,7 @@ export function List(layout: Layout): ComponentChildren {
         <Sheet width={width} height={BOTTOM - TOP} />
       </At>
       {facts.listed.map((node, row) => (
-        <NodeRow key={node.name} layout={layout} node={node} y={TOP + 45 + ROW * row} />
+        <NodeRow key={node.name} layout={layout} node={node} y={TOP + 34 + ROW * row} />
       ))}
     </>
   );
@@ -47,7 +49,7 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
   const [left, room] = [layout.left + PADDING, layout.width - 2 * PADDING];
   // The rest is for a Pod that sticks out.
   const largest = Math.max(1, ...facts.listed.map(({ cpuMillis }) => cpuMillis));
-  const lengthOf = (millis: number): number => (0.82 * room * millis) / largest;
+  const lengthOf = (millis: number): number => (0.76 * room * millis) / largest;
   const length = lengthOf(node.cpuMillis);
   const blockOf = ({ cpuMillis }: Attempt): number => Math.max(SLIVER, lengthOf(cpuMillis));
   const taken = Math.min(length, lengthOf(node.takenMillis));
@@ -67,7 +69,7 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
       return {
         attempt,
         start,
-        width: Math.min(blockOf(attempt), room + PADDING - start),
+        width: Math.min(blockOf(attempt), room - 12 - start),
         landed: eased(shareOf(layout, attempt, attempt.node ? 'Assume' : 'Refuse'), 0.1, 0.7),
         gone: eased(Math.max(0, ...undone), 0.6, 1),
       };
@@ -82,10 +84,10 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
 
   return (
     <>
-      <Text x={left} y={y - 24} anchor="start" color="var(--ink)" width={room - 84} isBold>
+      <Text x={left} y={y - 20} anchor="start" color="var(--ink)" width={room - 84} isBold>
         {node.name}
       </Text>
-      <Text x={left + room} y={y - 24} anchor="end">{`${inCpus(free)} free`}</Text>
+      <Text x={left + room - 4} y={y - 20} anchor="end">{`${inCpus(free)} free`}</Text>
       <At spot={[left + length / 2, y]}>
         <Box tone="quiet" width={length} height={BAR} radius={5} fill="var(--wash)" stroke="var(--mid)" />
       </At>
@@ -95,6 +97,8 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
       {blocks.map(({ attempt, start, width, landed, gone }, index) => {
         const home: Spot = [left + start + width / 2, y];
         const isOut = !attempt.node && landed === 1;
+        // The part that sticks out over the node's end.
+        const excess = clamp(start + width - length, 0, width);
         return (
           <At
             key={index}
@@ -103,14 +107,29 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
             opacity={1 - gone}
           >
             <g data-tone={isOut ? 'bad' : 'scheduler'} data-pod={attempt.pod}>
-              <Box width={width} height={BAR} radius={5} stroke="var(--solid)" isDashed={isOut} />
+              <Box
+                width={width}
+                height={BAR}
+                radius={5}
+                fill={isOut ? 'none' : undefined}
+                stroke="var(--solid)"
+                isDashed={isOut}
+              />
+              <At spot={[(width - excess) / 2, 0]} scale={isOut && excess > 0 ? 1 : 0}>
+                <Box width={excess} height={BAR} radius={3} fill="var(--solid)" />
+                <Line
+                  d={`M${rounded(-excess / 2)} ${-BAR / 2 - 2}v${BAR + 6}`}
+                  color="var(--ink)"
+                  width={3}
+                />
+              </At>
               {(holdsName(width, attempt) || landed < 1) && (
-                <Text color="var(--accent)" width={Math.max(40, width)} isBold>
+                <Text x={isOut ? -excess / 2 : 0} color="var(--accent)" width={Math.max(40, width)} isBold>
                   {labelOf(attempt.pod)}
                 </Text>
               )}
             </g>
-            <At spot={[width / 2 - 8, 12]} scale={isOut ? 0.8 : 0}>
+            <At spot={[width / 2 + 11, 0]} scale={isOut ? 0.8 : 0}>
               <PassOrFail isGood={false} />
             </At>
           </At>

@@ -1,9 +1,17 @@
-/** Step 15's stops: each decision of the scheduler, and each binding that arrives or fails. */
+/** Step 15's stops: each decision of the scheduler, and each binding that arrives or fails, and the Pod's way to its node. */
 
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name, unbrokenTime } from '../../kit/text.tsx';
-import { type Facts, isRetry, lacksCpu, type Milestone, milestonesOf, rivalOf } from './facts.ts';
+import {
+  type Attempt,
+  type Facts,
+  isRetry,
+  lacksCpu,
+  type Milestone,
+  milestonesOf,
+  rivalOf,
+} from './facts.ts';
 
 export const inMs = (millis: number): string => unbrokenTime(Math.round(millis) * 1000);
 
@@ -32,8 +40,20 @@ export function stops(facts: Facts): Stop[] {
         seconds: 1.7,
       };
     }),
+    ...(endsOnNode(facts) ? [{ name: 'Node', caption: arrivalOf(first), seconds: 2 }] : []),
   ];
 }
+
+/** With several attempts, the last caption is about how they went, and a Pod reaches its node right after it's stored. */
+export const endsOnNode = ({ attempts }: Facts): boolean =>
+  attempts.length === 1 && attempts[0].isDelivered === true;
+
+const arrivalOf = ({ pod, node, storedNode }: Attempt): ComponentChildren => (
+  <>
+    <Name tone="kubelet">{storedNode}</Name> gets {pod} from the <Name tone="server">API server</Name>
+    {storedNode === node ? '. The scheduler never contacts it.' : `, although the scheduler chose ${node}.`}
+  </>
+);
 
 function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChildren {
   const { node, attempts } = facts;

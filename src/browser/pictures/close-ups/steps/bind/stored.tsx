@@ -6,15 +6,13 @@ import { Text, widthOf } from '../../kit/text.tsx';
 import { Box, Sheet, UpcomingBox } from '../../kit/things.tsx';
 import { BOTTOM, type Layout, labelOf, shareOf, TOP } from './layout.ts';
 
-const GAP = 8;
+const GAP = 6;
 const FIELD = ' nodeName:';
 
 /** A sheet has more of the Pod's lines if there's room. The last one is the field. */
 function linesOf(pod: string, height: number): string[] {
   const name = ` name: ${labelOf(pod)}`;
-  if (height < 80) return [name, FIELD];
-  if (height < 160) return ['metadata:', name, 'spec:', FIELD];
-  return ['apiVersion: v1', 'kind: Pod', 'metadata:', name, 'spec:', ' containers: …', FIELD];
+  return height < 80 ? [name, FIELD] : ['kind: Pod', 'metadata:', name, 'spec:', ' containers: …', FIELD];
 }
 
 export function StoredPods(layout: Layout): ComponentChildren {
@@ -26,10 +24,10 @@ export function StoredPods(layout: Layout): ComponentChildren {
     const lines = linesOf(pod, height);
     const top = TOP + index * (height + GAP);
     const yOf = (row: number): number =>
-      top + height / 2 - 2 + (row - (lines.length - 1) / 2) * Math.min(23, (height - 10) / lines.length);
+      top + height / 2 - 1 + (row - (lines.length - 1) / 2) * Math.min(23, (height - 6) / lines.length);
     const home: Spot = [left + widthOf(FIELD, { isCode: true }) + 11 + blank / 2, yOf(lines.length - 1)];
     const bound = facts.attempts.find((attempt) => attempt.pod === pod && attempt.storedNode);
-    const written = bound ? eased(shareOf(layout, bound, 'Store'), 0.5, 1) : 0;
+    const written = bound ? eased(shareOf(layout, bound, 'Store'), 0.5, 0.8) : 0;
     const tone = bound?.isNodeMissing ? 'bad' : 'scheduler';
     const exists = [0, ...moments.map(({ at }) => at)].map((at) => Number(created <= at));
     return (

@@ -1,0 +1,104 @@
+/** The node in step 15. A watch leads to it from the API server, and nothing leads to it from the scheduler. */
+import type { ComponentChildren } from 'preact';
+import { between, eased } from '../../../clock/motion.ts';
+import { Block } from '../../../shapes/block.tsx';
+import { Document } from '../../../shapes/document.tsx';
+import { POD_BARS } from '../../kit/components.tsx';
+import { At, along, type Spot, Wire } from '../../kit/place.tsx';
+import { Text } from '../../kit/text.tsx';
+import { PassOrFail, Tower, UpcomingBox } from '../../kit/things.tsx';
+import { WatchPipe } from '../../kit/watch-pipe.tsx';
+import { type Layout, labelOf, shareOf } from './layout.ts';
+import { endsOnNode } from './stops.tsx';
+
+interface Props {
+  readonly layout: Pick<Layout, 'facts' | 'time' | 'moments'>;
+  /** Where each of the three stands. */
+  readonly scheduler: Spot;
+  readonly server: Spot;
+  readonly spot: Spot;
+  /** How far the move to the stop "Node" has come. */
+  readonly arrived: number;
+}
+
+export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props): ComponentChildren {
+  const { facts } = layout;
+  const [x, y] = spot;
+  // A reader's binder can name another node than the one that the scheduler chose.
+  const bound = facts.attempts.find((attempt) => shareOf(layout, attempt, 'Store') > 0.5);
+  const name = bound?.storedNode ?? facts.node;
+  const pipe: Spot[] = [server, [x - 26, y - 22]];
+  const roof: Spot = [x, y - 40];
+  const copies = facts.attempts
+    .filter(({ isDelivered, storedNode }) => isDelivered && storedNode === name)
+    .map((attempt) => ({
+      pod: attempt.pod,
+      share: endsOnNode(facts) ? eased(arrived, 0, 1) : eased(shareOf(layout, attempt, 'Store'), 0.7, 1),
+    }));
+  const landed = copies.filter(({ share }) => share === 1).map(({ pod }) => labelOf(pod));
+  return (
+    <>
+      <NoRoad from={scheduler[0] + 44} to={x - 56} y={y + 12} />
+      {bound?.isNodeMissing ? (
+        <At spot={[x, y - 14]}>
+          <UpcomingBox tone="bad" width={76} height={60} />
+          <Text tone="bad" width={70} lines={2}>
+            no such node
+          </Text>
+        </At>
+      ) : (
+        <>
+          <At spot={spot} scale={0.6}>
+            <g data-tone="quiet">
+              <Block material="base" at={[-45, -43, -11]} size={[90, 86, 11]} radius={8} />
+            </g>
+          </At>
+          <WatchPipe way={pipe} />
+          <At spot={along(pipe, 0.62)}>
+            <Text y={-21} tone="server">
+              watch
+            </Text>
+          </At>
+          <At spot={spot} scale={0.6}>
+            <Tower tone="kubelet" awake={between(copies[0]?.share ?? 0, 0.7, 1)} />
+          </At>
+        </>
+      )}
+      <Text x={x} y={y + 40} tone={bound?.isNodeMissing ? 'bad' : 'kubelet'} width={90} isBold>
+        {name}
+      </Text>
+      {copies.map(({ pod, share }, index) => (
+        <At key={pod} spot={along([...pipe, [roof[0] + 9 * index, roof[1]]], share)} scale={share && 0.85}>
+          <Document bars={[...POD_BARS, 'scheduler']} isCopy />
+        </At>
+      ))}
+      <Text x={x} y={y - 95} tone="kubectl" width={92} isBold>
+        {landed.join(', ')}
+      </Text>
+    </>
+  );
+}
+
+/** The direct way, which doesn't exist. */
+function NoRoad({ from, to, y }: { from: number; to: number; y: number }): ComponentChildren {
+  const middle = (from + to) / 2;
+  return (
+    <>
+      <Wire
+        way={[
+          [from, y],
+          [to, y],
+        ]}
+        tone="quiet"
+        isDashed
+        hasArrow
+      />
+      <At spot={[middle, y]} scale={0.8}>
+        <PassOrFail isGood={false} />
+      </At>
+      <Text x={middle} y={y + 20}>
+        no road to the node
+      </Text>
+    </>
+  );
+}
