@@ -40,12 +40,13 @@ claims:
 waived:
   said again:
     - With a readiness probe, the kubelet
-    - But if you typed
+    - If you typed
     - You wrote the first
     - The kubelet wrote the other
     - And once containerd had
     - The scheduler and the kubelet never
   direction:
+    - Go back to the instant
     - They're still watching
     - In scripts, don't look
     - Many servers need a while

@@ -27,7 +27,7 @@ test('a plain start ends on the five versions and their authors', async () => {
   expect(stops.slice(-4)).toEqual(['Requests', 'You', 'Scheduler', 'Kubelet']);
   expect(at('Scheduler').text).not.toContain('Creating');
   expect(text).toMatch(
-    /you .* 1 image nginx scheduler .* 2 on node-1 .*kubelet .* 3 Container Creating .* 4 sandbox ready .* 5 1\/1 Running/,
+    /you create .* 1 image nginx watch scheduler bind .* 2 on node-1 watch kubelet patch ×3 .* 3 Container Creating .* 4 sandbox ready .* 5 1\/1 Running API server/,
   );
 });
 

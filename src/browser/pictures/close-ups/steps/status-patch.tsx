@@ -30,7 +30,7 @@ export const closeUp: CloseUp<Facts> = {
   tellsCommands: true,
   ground: 'server',
   description:
-    'A patch travels from the kubelet to the API server, and changes the stored status. A copy goes on to your laptop, where kubectl prints it. After a plain start, each stored version appears above its author.',
+    'A patch travels from the kubelet to the API server, and changes the stored status. A copy goes on to your laptop, where kubectl prints it. After a plain start, each stored version travels from its author through the API server to etcd.',
   details: ({ versions }) => versions.map(({ news }, index) => `Version ${index + 1}: ${news}.`).join(' '),
   Controls: () => (
     <>

@@ -133,6 +133,11 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
       <At spot={[kubelet, GROUND]} scale={scale}>
         <Tower tone="kubelet" />
       </At>
+      <At opacity={roads[0][3]}>
+        <Text x={(roads[0][1] + roads[0][2]) / 2} y={GROUND + 18} tone="kubelet" isBold>
+          patch
+        </Text>
+      </At>
       {labels.map(([x, tone, name]) => (
         <Text key={name} x={x} y={GROUND + 12 + 26 * scale} tone={tone}>
           {name}

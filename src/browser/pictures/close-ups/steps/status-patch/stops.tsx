@@ -51,18 +51,19 @@ function turnCaption({ stop, versions }: Turn): ComponentChildren {
   if (stop === 'You')
     return (
       <>
-        <Name tone="kubectl">You</Name> wrote the first version, and the API server filled it in.
+        <Name tone="kubectl">You</Name> sent the first version. The API server filled it in, and stored it.
       </>
     );
   if (stop === 'Scheduler')
     return (
       <>
-        The <Name tone="scheduler">scheduler</Name> saw a Pod without a node, and wrote the second.
+        The <Name tone="scheduler">scheduler</Name> saw a Pod without a node, and sent the API server a
+        binding.
       </>
     );
   return (
     <>
-      The <Name tone="kubelet">kubelet</Name> wrote the rest. kubectl reads the last one:{' '}
+      The <Name tone="kubelet">kubelet</Name> sent the rest. kubectl asks the API server, and gets{' '}
       <code>{versions.at(-1)?.news}</code>.
     </>
   );

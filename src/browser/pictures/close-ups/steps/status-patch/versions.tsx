@@ -1,4 +1,4 @@
-/** Step 23's last scene: each stored version of the Pod, above the program that wrote it. */
+/** Step 23's last scene: each stored version of the Pod, and the way that it took from its author through the API server. */
 import type { ComponentChildren } from 'preact';
 import { timeWords } from '../../../../../runtime/time-words.ts';
 import { between, eased, pop } from '../../../clock/motion.ts';
@@ -9,20 +9,29 @@ import type { Tone } from '../../../shapes/tone.ts';
 import { LAPTOP } from '../../../world/layout.ts';
 import { Laptop } from '../../../world/scenery/outside.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
-import { POD_BARS } from '../../kit/components.tsx';
-import { At, type Spot, slot, thrown, Wire } from '../../kit/place.tsx';
+import { ApiServer, Disks, POD_BARS, SERVER_ROOF } from '../../kit/components.tsx';
+import { At, along, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Sheet, Tower } from '../../kit/things.tsx';
+import { Box, Sheet, Tower, UpcomingSheet } from '../../kit/things.tsx';
+import { WatchPipe } from '../../kit/watch-pipe.tsx';
 import { type Turn, turnsOf } from './authors.ts';
 import type { Facts, Version } from './facts.ts';
 
-const [SHEETS, GROUND] = [52, 294];
-const BAR = 7;
+const [SHEETS, ETCD_BOTTOM, SERVER, GROUND] = [46, 164, 256, 302];
+const SERVER_SCALE = 0.74;
+const BAR = 4.6;
 const BAR_LENGTHS = [0.5, 0.8, 0.62, 0.9, 0.66, 0.84, 0.55, 0.88, 0.7, 0.78];
 /** The fraction of the animation in which an author reads the last version. Then it writes. */
 const READ = 0.35;
 
-const heightOf = (index: number): number => 58 + BAR * (POD_BARS.length + 2 * index);
+/** Where each author stands, as a share of the width, the height of its road, and its request. */
+const authors = {
+  You: { at: 0.1, road: 212, verb: 'create' },
+  Scheduler: { at: 0.29, road: 236, verb: 'bind' },
+  Kubelet: { at: 0.85, road: 236, verb: 'patch' },
+};
+
+const heightOf = (index: number): number => 48 + BAR * (POD_BARS.length + 2 * index);
 
 /** A laptop that stands on the origin. */
 export const YourLaptop = (): ComponentChildren => (
@@ -36,66 +45,100 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
   const margin = width === WIDE ? 14 : 3;
   const xOf = (index: number): number => slot(index, versions.length, margin, width - margin);
   const sheetWidth = Math.min(92, xOf(1) - xOf(0) - 4);
-  const below = (index: number): Spot => [xOf(index), SHEETS + heightOf(index) + 6];
-  const scale = width === WIDE ? 0.8 : 0.66;
+  const server = 0.56 * width;
+  const upToEtcd: Spot[] = [
+    [server, SERVER - SERVER_ROOF * SERVER_SCALE],
+    [server, ETCD_BOTTOM + 2],
+  ];
 
-  const drawTurn = ({ stop, first, versions: own }: Turn): ComponentChildren => {
-    const move = progress(stop);
-    const tone = own[0]?.tone ?? 'quiet';
-    const x = first === 0 ? xOf(0) : xOf(first + (own.length - 1) / 2) + (own.length === 1 ? 16 : 0);
-    const roof: Spot = [x, GROUND - 69 * scale];
-    const source: Spot = [xOf(first - 1) + sheetWidth / 3, below(first - 1)[1]];
-    const side: Spot = [x - 36 * scale, GROUND - 48 * scale];
+  const drawAuthor = ({ stop, first, versions: own }: Turn): ComponentChildren => {
+    const { at, road, verb } = authors[stop];
+    const [x, move, tone] = [at * width, progress(stop), own[0]?.tone ?? 'quiet'];
+    const side = x < server ? -1 : 1;
     const read = first === 0 ? 0 : eased(move, 0, READ);
+    const pipe: Spot[] = [
+      [server + 14 * side, SERVER + 10],
+      [server + 14 * side, GROUND - 8],
+      [x - 22 * side, GROUND - 8],
+    ];
+    const way: Spot[] = [
+      [x, GROUND - 46],
+      [x, road],
+      [server + 38 * side, road],
+    ];
+    const shares = own.map((_, nth) => between(between(move, READ, 1) * own.length, nth, nth + 1));
+    const sent = shares.filter((share) => share > 0).length;
     return (
       <g key={stop}>
-        <Wire way={[source, side]} tone="server" drawn={read} isDashed hasArrow />
-        {stop === 'Kubelet' && (
-          <Text x={side[0] - 8} y={side[1] + 12} anchor="end" tone="server">
-            {read === 1 ? 'watch' : ''}
-          </Text>
+        {first > 0 && (
+          <>
+            <WatchPipe way={pipe} />
+            <Text x={(x + server) / 2 + 2 * side} y={GROUND + 8} tone="server">
+              watch
+            </Text>
+          </>
         )}
-        <At spot={[x, GROUND]} scale={first === 0 ? 0.56 * scale : scale}>
+        <At spot={[x, GROUND]} scale={first === 0 ? 0.4 : 0.64}>
           {first === 0 ? <YourLaptop /> : <Tower tone={tone} awake={read} />}
         </At>
-        <Text x={x} y={GROUND + 14 + 24 * scale} tone={tone} isBold>
+        <Text x={x} y={GROUND + 28} tone={tone} isBold>
           {stop.toLowerCase()}
         </Text>
+        <Wire way={way} tone={tone} width={3.5} drawn={eased(shares[0] ?? 0, 0, 0.4)} hasArrow />
+        {sent > 0 && (
+          <Text x={(x + server + 38 * side) / 2} y={road - 11} tone={tone} isBold>
+            {sent > 1 ? `${verb} ×${sent}` : verb}
+          </Text>
+        )}
+        <At spot={along(pipe, read)} scale={read > 0 && read < 1 ? 0.6 : 0}>
+          <Document bars={POD_BARS} isCopy />
+        </At>
         {own.map((version, nth) => {
-          const index = first + nth;
-          const share = between(between(move, READ, 1) * own.length, nth, nth + 1);
-          const sent = eased(share, 0, 0.6);
+          const [index, share] = [first + nth, shares[nth] ?? 0];
+          const moved = eased(share, 0, 0.75);
           return (
             <g key={index}>
-              <Wire way={[roof, below(index)]} tone={tone} width={3} drawn={sent} hasArrow />
-              <At spot={thrown(roof, below(index), sent)} scale={sent > 0 && sent < 1 ? 0.7 : 0}>
-                {first === 0 ? <Document bars={POD_BARS.slice(0, 3)} /> : <Slip tone={tone} />}
+              <At spot={[xOf(index) - sheetWidth / 2, SHEETS]} opacity={share < 0.85 ? 1 : 0}>
+                <UpcomingSheet width={sheetWidth} height={heightOf(index)} />
               </At>
-              <At spot={[xOf(index), SHEETS]} opacity={between(share, 0.55, 0.7)}>
-                <Text y={-11}>{ageOf(version, facts)}</Text>
-                <At scale={0.6 + 0.4 * pop(between(share, 0.55, 1))}>
+              <At spot={[xOf(index), SHEETS]} opacity={between(share, 0.7, 0.8)}>
+                <Text y={-10}>{ageOf(version, facts)}</Text>
+                <At scale={0.6 + 0.4 * pop(between(share, 0.7, 1))}>
                   <Stored versions={versions.slice(0, index + 1)} version={version} width={sheetWidth} />
                 </At>
+              </At>
+              <At
+                spot={along([...way, [server, road], ...upToEtcd, [xOf(index), SHEETS + 60]], moved)}
+                scale={moved > 0 && moved < 1 ? 0.7 : 0}
+              >
+                {first === 0 ? <Document bars={POD_BARS.slice(0, 3)} /> : <Slip tone={tone} />}
               </At>
             </g>
           );
         })}
-        <At spot={thrown(source, side, read)} scale={read > 0 && read < 1 ? 0.6 : 0}>
-          <Document bars={POD_BARS} isCopy />
-        </At>
       </g>
     );
   };
 
   return (
     <>
-      <At spot={[width / 2, 111]}>
-        <Box tone="server" width={width - margin} height={210} radius={12} />
+      <At spot={[width / 2, 1 + ETCD_BOTTOM / 2]}>
+        <Box tone="server" width={width - margin} height={ETCD_BOTTOM - 2} radius={12} />
       </At>
-      <Text x={width / 2} y={20} tone="server" size={15} isBold>
+      <At spot={[width / 2 - 58, 21]} scale={0.3}>
+        <Disks />
+      </At>
+      <Text x={width / 2 - 42} y={15} anchor="start" tone="server" size={15} isBold>
         your Pod in etcd
       </Text>
-      {turnsOf(facts).map(drawTurn)}
+      {turnsOf(facts).map(drawAuthor)}
+      <At spot={[server, SERVER]} scale={SERVER_SCALE}>
+        <ApiServer />
+      </At>
+      <Wire way={upToEtcd} tone="server" width={4} hasArrow />
+      <Text x={server + 40} y={192} anchor="start" tone="server" isBold>
+        API server
+      </Text>
     </>
   );
 }
@@ -117,20 +160,20 @@ function Stored({ versions, version, width }: StoredProps): ComponentChildren {
       <At spot={[-width / 2, 0]}>
         <Sheet width={width} height={height} />
       </At>
-      <Text x={width / 2 - 9} y={26} color="var(--ink)" size={17} isBold>
+      <Text x={width / 2 - 9} y={23} color="var(--ink)" size={17} isBold>
         {`${versions.length}`}
       </Text>
       {bars.map((tone, row) => (
         <g key={row} data-tone={tone}>
           <Line
-            d={`M${left} ${11 + BAR * row}h${Math.round((width - 32) * (BAR_LENGTHS[row % BAR_LENGTHS.length] ?? 1))}`}
+            d={`M${left} ${8 + BAR * row}h${Math.round((width - 32) * (BAR_LENGTHS[row % BAR_LENGTHS.length] ?? 1))}`}
             color="var(--solid)"
-            width={3.6}
+            width={2.6}
           />
         </g>
       ))}
-      <At spot={[0, height - 23]}>
-        <Box tone={version.tone} width={width - 4} height={40} radius={4} />
+      <At spot={[0, height - 20]}>
+        <Box tone={version.tone} width={width - 4} height={35} radius={4} />
         <Text tone={version.tone} width={Math.min(width, 72)} lines={2} isBold>
           {version.news}
         </Text>
