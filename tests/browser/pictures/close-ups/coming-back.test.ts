@@ -28,9 +28,10 @@ test('the new Pod is stored after the count, and counted the next time around', 
 });
 
 test('the calls of the reader’s reconcile play in the picture', async () => {
-  const { at } = await play(closeUp);
+  const { at, stops } = await play(closeUp);
   expect(at('Write').text).toContain('web-7887448d46 → create');
-  expect(at('Again').text).toContain('web-7887448d46 → no writes');
+  expect(at(stops.indexOf('Again') - 0.3).text).toContain('web-7887448d46 → no writes');
+  expect(at('Again').text, 'next to a caption that says “created”').not.toContain('no writes');
 });
 
 test.each([

@@ -111,7 +111,8 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         {isOwn && controller !== 'yours' ? controller : `${isOwn ? 'your' : 'ReplicaSet'} controller`}
       </Text>
       <Desk facts={facts} progress={progress} roof={roof} bars={oldBars} newBars={bars} />
-      <At spot={[roof[0], 240]}>
+      {/* The last caption is about the first call's writes, so the second call doesn't stay. */}
+      <At spot={[roof[0], 240]} opacity={1 - between(again, 0.85, 1)}>
         <CallPill call={call} width={250} />
       </At>
 

@@ -8,6 +8,7 @@ import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, along, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { Box, PassOrFail, Reason, reasonHeight, Tag } from '../../kit/things.tsx';
+import { WatchPipe } from '../../kit/watch-pipe.tsx';
 import { Missing } from '../node/scenery.tsx';
 import { beatsOf, growthOf, isLeadIn } from './beats.ts';
 import type { Facts, Failure } from './facts.ts';
@@ -114,7 +115,7 @@ function ControlPlane({
   );
 }
 
-/** The kubelet's port, and its watch, which it opens in the other direction. */
+/** The kubelet's port, and the watch that the kubelet has opened. */
 function Port({
   layout: { server },
   situation: { hasKubelet, hasServer, node },
@@ -122,18 +123,14 @@ function Port({
   return (
     <>
       <At opacity={hasKubelet && hasServer && node === 'up' ? 1 : 0}>
-        <Wire
+        <WatchPipe
           way={[
+            [server + 20, 100],
             [server + 20, 198],
-            [server + 20, 102],
           ]}
-          tone="kubelet"
-          width={3}
-          isPale
-          hasArrow
         />
-        <Text x={server + 28} y={138} anchor="start" tone="kubelet">
-          watch
+        <Text x={server + 31} y={142} anchor="start" tone="kubelet" width={64} lines={2}>
+          kubelet’s watch
         </Text>
       </At>
       <At spot={[server - 14, NODE_TOP]}>

@@ -1,4 +1,4 @@
-/** The node in step 29's drawing: the kubelet, containerd, the container, and its log file. */
+/** The node in step 29's drawing: the kubelet, containerd, the container's processes in their namespaces, and the log file. */
 import type { ComponentChildren } from 'preact';
 import { pop } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -90,19 +90,17 @@ export function Container({
   started,
   hasEnded,
 }: ContainerProps): ComponentChildren {
-  const { process, program, container } = situation;
+  const { process, program } = situation;
   const isRunning = process === 'running';
   const width = layout.main - layout.guest + 2 * RADIUS + 16;
-  const name = container === program ? 'container' : fitted(container, width - 12);
   return (
     <>
       <At spot={[(layout.main + layout.guest) / 2, GROUND + TRAY_FLOOR]}>
-        <Tray
-          name={isRunning ? name : process === 'replaced' ? 'old container' : 'not running'}
-          width={width}
-          height={32}
-          tone={isRunning ? 'runtime' : 'quiet'}
-        />
+        {isRunning ? (
+          <Tray name="namespaces" width={width} height={32} />
+        ) : (
+          <Text y={-6}>{process === 'replaced' ? 'old container' : 'not running'}</Text>
+        )}
       </At>
       <At spot={[layout.main, GROUND]}>
         {isRunning ? (

@@ -38,7 +38,6 @@ export interface Facts {
   readonly deletesFirst: boolean;
   /** For how long rules led to Pods that didn't listen, since the first request. It counts all Pods, drawn or not. */
   readonly gapMs: number;
-  readonly total: number;
   readonly lost: Readonly<Record<LossReason, number>>;
 }
 
@@ -101,7 +100,6 @@ export function read(run: Run, subject: string): Facts | undefined {
     gapMs: histories
       .flatMap(gapsOf)
       .reduce((sum, { from, to }) => sum + Math.max(0, to - Math.max(from, busy.from)), 0),
-    total: traffic.length,
     lost,
   };
 }

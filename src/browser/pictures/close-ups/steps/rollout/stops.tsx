@@ -1,5 +1,6 @@
 /** Step 27's stops are instants of the rollout. The drawing moves the cluster's time from one to the next. */
 import type { ComponentChildren } from 'preact';
+import { counted } from '../../../../base/words/count-words.ts';
 import { clamp } from '../../../clock/motion.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name, unbrokenTime } from '../../kit/text.tsx';
@@ -130,9 +131,7 @@ function summaryOf(facts: Facts): ComponentChildren {
   const why = cause && !other ? `: ${causes[cause]}.` : ', for more than one reason.';
   return (
     <>
-      <Name tone="bad">
-        {lost} of {facts.total} requests lost
-      </Name>
+      <Name tone="bad">{counted(lost, 'request')} lost</Name>
       {facts.deletesFirst ? ': the old Pods were deleted before a new one existed.' : why}
     </>
   );
