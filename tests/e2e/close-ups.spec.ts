@@ -38,7 +38,9 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
       };
       await reachBy('mouse');
       await card.getByRole('button', { name: 'Reset', exact: true }).click();
-      await expect(closeUp.locator('.close-up-name p')).toHaveText('Your nginx');
+      await expect(closeUp.locator('.close-up-name p')).toHaveText(
+        name === 'deleting' ? 'Your sleeping Pod' : 'Your nginx',
+      );
       await page.setViewportSize({ width: 390, height: 800 });
       await reachBy('keyboard');
 

@@ -49,8 +49,8 @@ for (const step of bookSteps())
     if (isSoak) await expectWheelToMissNothing(page, { width: 1440, height: 900 });
     if (isThorough) await expectWheelToMissNothing(page, { width: 1920, height: 1080 });
     await expectWheelToMissNothing(page, { width: 1366, height: 768 });
-    await expectPicturesFollowText(page, { width: 1366, height: 768 });
-    if (isThorough) await expectPicturesFollowText(page, { width: 390, height: 664 });
+    await expectPicturesFollowText(page, step, { width: 1366, height: 768 });
+    if (isThorough) await expectPicturesFollowText(page, step, { width: 390, height: 664 });
 
     await page.setViewportSize(laptop);
     if (isThorough)
@@ -91,10 +91,12 @@ const expectWheelToMissNothing = (page: Page, size: typeof laptop): Promise<void
     expect.soft(await page.evaluate(wheelThrough)).toEqual([]);
   });
 
-const expectPicturesFollowText = (page: Page, size: typeof laptop): Promise<void> =>
+const runNameOf = (step: string): string => (step === 'deleting' ? 'Your sleeping Pod' : 'Your nginx');
+
+const expectPicturesFollowText = (page: Page, { name }: BookStep, size: typeof laptop): Promise<void> =>
   test.step(`${size.width} px: each paragraph, what-if and the ending has its picture`, async () => {
     await page.setViewportSize(size);
-    expect.soft(await page.evaluate(readStep)).toEqual([]);
+    expect.soft(await page.evaluate(readStep, runNameOf(name))).toEqual([]);
   });
 
 async function expectEditor(page: Page, { name }: BookStep): Promise<void> {
@@ -105,7 +107,7 @@ async function expectEditor(page: Page, { name }: BookStep): Promise<void> {
   await page.getByRole('link', { name: 'Edit the code' }).click();
   await expect(editorOf(card)).toBeInViewport();
   await run(card);
-  await expect(closeUp.locator('.close-up-name p')).toHaveText('Your nginx');
+  await expect(closeUp.locator('.close-up-name p')).toHaveText(runNameOf(name));
   await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
 }
 
@@ -159,7 +161,7 @@ async function expectControlToWork(page: Page, { name }: BookStep): Promise<void
     .getByRole('button', { name: 'Reset', exact: true })
     .click();
   const closeUp = await closeUpOf(page);
-  await expect(closeUp.locator('.close-up-name p')).toHaveText('Your nginx');
+  await expect(closeUp.locator('.close-up-name p')).toHaveText(runNameOf(name));
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   const stage = closeUp.locator('.close-up-stage');
   const before = await stage.innerHTML();

@@ -1,7 +1,7 @@
 /** Reads a step from top to bottom, presses every what-if, and reports where the picture doesn't belong to the text. */
 
 /** It runs in the page, in any browser, so everything that it uses is inside it. */
-export async function readStep(): Promise<string[]> {
+export async function readStep(bookRun = 'Your nginx'): Promise<string[]> {
   const faults: string[] = [];
   const earlierRun = document.store?.latest.peek()?.id;
   const one = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
@@ -49,7 +49,7 @@ export async function readStep(): Promise<string[]> {
       await frame();
     }
     if (part === whatIf) part.click();
-    await expect(`${what} has the run`, runName, part.closest('.what-if')?.ariaLabel ?? 'Your nginx');
+    await expect(`${what} has the run`, runName, part.closest('.what-if')?.ariaLabel ?? bookRun);
     await expect(`${what} and the picture are in view`, () => isInView(element) && isPictureInView(), true);
     if (part.dataset['cue'])
       await expect(

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import { bookRunName } from '../../browser/base/words/run-words.ts';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { Controls, Frame } from '../../browser/pictures/close-ups/frame.tsx';
@@ -29,6 +30,7 @@ export interface StillCloseUp {
   /** As HTML: the whole frame at its first stop, and the drawing and caption of its last. */
   readonly start: string;
   readonly ending: string;
+  readonly runName: string;
   readonly scene: Scene;
   readonly ground: CloseUp['ground'];
   /** The picture's program: its file below content/cells, and its text. */
@@ -56,9 +58,21 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
   const clock = createClock(stopsOf(closeUp, scene));
   const ending = renderToString(h(StillPicture, { closeUp, scene, clock }));
   clock.load(clock.stops.value, 0);
-  const top = embed ? undefined : h(StepTop, { scene, program: closeUp.program });
+  const runName = bookRunName(closeUp);
+  const top = embed
+    ? undefined
+    : h(StepTop, { name: { words: runName, of: 'book' }, scene, program: closeUp.program });
   const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: text, program: text }));
-  return { start, ending, scene, ground: closeUp.ground, file: closeUp.program, program, workbenchProgram };
+  return {
+    start,
+    ending,
+    runName,
+    scene,
+    ground: closeUp.ground,
+    file: closeUp.program,
+    program,
+    workbenchProgram,
+  };
 }
 
 /** The controls that a step's card has in a narrow window, as HTML. */

@@ -44,6 +44,8 @@ export interface CloseUp<Facts = unknown> {
   reason?(facts: Facts): readonly string[] | undefined;
   /** A sentence that says why the Pod never went through this step. */
   skipped?(run: Run, subject: string): string | undefined;
+  /** What the frame calls the book's run, if that isn't “Your nginx.” */
+  readonly runName?: string;
   /** The color behind the drawing, which says where in the cluster it is. */
   readonly ground: Tone | 'land';
   /** What the drawing looks like, for someone who can't see it. */

@@ -1,6 +1,5 @@
 /** The top row of a step's close-up. It names the run that the picture shows, and leads to the controls and the code. */
 import type { ComponentChildren } from 'preact';
-import { YOUR_NGINX } from '../../base/words/run-words.ts';
 import type { Label } from './close-up-state.ts';
 import { Menu, type MenuItem, Subjects, ToolButton } from './menu.tsx';
 import type { Scene } from './scene.ts';
@@ -11,7 +10,7 @@ export interface RunName extends Label {
 }
 
 interface Props {
-  readonly name?: RunName;
+  readonly name: RunName;
   readonly scene: Scene;
   /** The picture's program, which is also the id of its card. */
   readonly program: string;
@@ -23,7 +22,7 @@ interface Props {
 }
 
 export const StepTop = ({
-  name = { words: YOUR_NGINX, of: 'book' },
+  name,
   scene,
   program,
   toggleControls,

@@ -1,5 +1,5 @@
 /** Names the run that a step's picture shows, and picks the way back from it. */
-import { whatIfName, YOUR_NGINX } from '../../base/words/run-words.ts';
+import { bookRunName, whatIfName } from '../../base/words/run-words.ts';
 import type { RunName } from '../../pictures/close-ups/step-top.tsx';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../cell/cell.ts';
@@ -8,7 +8,9 @@ import { changedLines, tabsOf } from '../cell/source.ts';
 import type { StepRuns } from './step-runs.ts';
 
 export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): RunName {
-  if (!copy.value) return card.label.value ?? nameOfCardsRun(cell, card.program.value, card.hasRun.value);
+  const book = bookRunName(card.closeUp);
+  if (!copy.value)
+    return card.label.value ?? nameOfCardsRun(cell, book, card.program.value, card.hasRun.value);
   const { state, button, dropped } = copy.value;
   const changed =
     state.label.value ??
@@ -18,15 +20,13 @@ export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): RunName {
   if (changed)
     return button ? { ...changed, words: `${whatIfName(button)} ${changed.words}`, of: 'what-if' } : changed;
   if (part.value === '#ending' && card.program.value !== card.original)
-    return { words: `${YOUR_NGINX}, without your changes in the card`, of: 'book' };
+    return { words: `${book}, without your changes in the card`, of: 'book' };
   const settings = dropped.value;
   const action = settings && { label: 'Undo reset', press: () => state.set(settings) };
-  return button
-    ? { words: whatIfName(button), of: 'what-if', action }
-    : { words: YOUR_NGINX, of: 'book', action };
+  return button ? { words: whatIfName(button), of: 'what-if', action } : { words: book, of: 'book', action };
 }
 
-function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): RunName {
+function nameOfCardsRun(cell: Cell, book: string, drawn: string, hasRun: boolean): RunName {
   const { original } = cell.source;
   const origin = cell.origin.value;
   const action = isForeign(origin) ? undefined : resetActionOf(cell);
@@ -35,10 +35,10 @@ function nameOfCardsRun(cell: Cell, drawn: string, hasRun: boolean): RunName {
   if (drawn !== original)
     return { words: isForeign(origin) ? 'Showing the code in the card.' : 'Showing your changes.', action };
   if (cell.text.value !== original && origin.waitsForRun)
-    return { words: `${YOUR_NGINX}. Press Run to see the card’s program.` };
+    return { words: `${book}. Press Run to see the card’s program.` };
   if (hasRun && cell.runs.seed.value !== undefined)
-    return { words: `${YOUR_NGINX}, with seed ${cell.runs.seed.value}`, action };
-  return { words: YOUR_NGINX, of: 'book', action };
+    return { words: `${book}, with seed ${cell.runs.seed.value}`, action };
+  return { words: book, of: 'book', action };
 }
 
 /** On the projector, the lines that the shown what-if changes, as in a diff. */

@@ -27,6 +27,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects: deletedPods,
   read,
   stops,
+  runName: 'Your sleeping Pod',
   ground: 'runtime',
   description:
     'A weight, SIGKILL, hangs over a process, and the grace period is its fuse. SIGTERM bounces off a PID 1 that has no handler.',
