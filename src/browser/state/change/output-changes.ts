@@ -28,12 +28,30 @@ export function markLines(before: readonly OutputLine[], after: readonly OutputL
   const lines: MarkedLine[] = [];
   let [old, now] = [0, 0];
   for (const [inBefore, inAfter] of [...shared, [before.length, after.length] as const]) {
-    for (const line of after.slice(now, inAfter)) lines.push({ ...line, change: 'added' });
-    for (const line of before.slice(old, inBefore)) lines.push({ ...line, change: 'gone' });
+    const [added, gone] = [after.slice(now, inAfter), before.slice(old, inBefore)];
+    for (const line of added)
+      lines.push(onlyDashMoved(line, added, gone) ? line : { ...line, change: 'added' });
+    for (const line of gone) if (!onlyDashMoved(line, gone, added)) lines.push({ ...line, change: 'gone' });
     lines.push(...after.slice(inAfter, inAfter + 1));
     [old, now] = [inBefore + 1, inAfter + 1];
   }
   return withoutShuffledRows(lines, identityOf);
+}
+
+/** In YAML, a list item's dash is on its first field. If a new field comes first, the old one hasn't changed. */
+function onlyDashMoved(
+  { key }: OutputLine,
+  own: readonly OutputLine[],
+  others: readonly OutputLine[],
+): boolean {
+  const undashed = (text: string): string => text.replace(/^( *)- (?=\S+:)/, '$1  ');
+  const dash = undashed(key).replace(/(?: {2})?\S.*/, '- ');
+  const countItems = (lines: readonly OutputLine[]): number =>
+    lines.filter((line) => line.key.startsWith(dash)).length;
+  return (
+    others.some((other) => other.key !== key && undashed(other.key) === undashed(key)) &&
+    countItems(own) === countItems(others)
+  );
 }
 
 /** The first name that the line's key has shortened, such as `web-7887448d46-rpshk` for `web-…`. */
