@@ -135,6 +135,7 @@ defaulting-and-validation:
   how-we-know-the-run-and-the-source-code: how-we-know
 
 validating-admission:
+  what-if-the-container-is-somewhere-else: text
   the-same-step-in-a-few-lines: how-we-know
   gate/no-privileged.ts: { title: "What else does the policy miss?" }
   gate/no-latest.ts: { title: "One policy, three images" }

@@ -8,8 +8,6 @@ claims:
   comes-after:
     - { source: staging/src/k8s.io/apiserver/pkg/registry/rest/create.go, function: BeforeCreate }
     - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.Create }
-  never-stored:
-    - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.Create }
   allows-anything:
     - { claim: validating-admission/levels }
   simple-rule:
@@ -25,11 +23,13 @@ claims:
   slips-past:
     - { cell: steps/validating-admission.ts, whatIf: Send the risky Pod, holds: pod/risky created }
   chosen-level:
+    - { source: staging/src/k8s.io/pod-security-admission/policy/check_hostPathVolumes.go, function: CheckHostPathVolumes }
+    - { claim: validating-admission/baseline-rejects }
     - { claim: validating-admission/levels }
   cel:
     - { claim: validating-admission/simple-rule }
   baseline-rejects:
-    - { cell: steps/validating-admission.ts, whatIf: Send both Pods, holds: [pod/nginx created, violates PodSecurity, sysctl] }
+    - { cell: steps/validating-admission.ts, whatIf: Switch to baseline, holds: [pod/nginx created, violates PodSecurity, sysctl] }
   restricted-rejects:
     - { cell: steps/validating-admission.ts, whatIf: Switch to restricted, holds: [allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile] }
     - { claim: validating-admission/podsecurity }
@@ -58,5 +58,4 @@ waived:
     - This command checks all namespaces against
     - Before you label namespaces that are
   direction:
-    - As an experiment
     - It evaluates all of them before

@@ -14,15 +14,16 @@ const closeUp = withTable as CloseUp as CloseUp<Facts>;
 const gatesOf = ({ gates }: Facts): string[] => gates.map(({ name, outcome }) => `${name} ${outcome}`);
 
 test('nginx passes, and the picture shows the field that the policy read', async () => {
-  const { caption, at } = await play(closeUp);
-  expect(caption).toBe('Every check passes, so nginx is stored.');
+  const { caption, at, stops } = await play(closeUp);
+  expect(caption).toBe('Every check passes, so nginx can be stored.');
+  expect(stops, 'PodSecurity is off').toEqual(['Start', 'Policy', 'End']);
   expect(at('Policy').text).toContain('containers no securityContext');
 });
 
 test('the policy only reads the main containers, so a privileged init container gets in', async () => {
   const { facts, caption, text, isGoalMet } = await play(closeUp, { sendsRisky: true });
   expect([facts.isStored, facts.earlier, isGoalMet]).toEqual([true, { pod: 'nginx' }, false]);
-  expect(caption).toBe('The policy never read “initContainers”, and risky is stored.');
+  expect(caption).toBe('The policy never read “initContainers”, and risky gets in.');
   expect(text).toContain('initContainers privileged: true not read');
 });
 
@@ -145,7 +146,7 @@ test.each([
       'ResourceQuota allowed',
       'Last allowed',
     ],
-    caption: 'Every check passes, so nginx is stored.',
+    caption: 'Every check passes, so nginx can be stored.',
   },
   {
     what: 'two hooks that reject',

@@ -1,6 +1,6 @@
-/** Step 9's drawing: a road through the gates to etcd, the Pods on it, and what each gate reads. */
+/** Step 9's drawing: a road through the gates toward etcd, the Pods on it, and what each gate reads. */
 import type { ComponentChildren } from 'preact';
-import { between, eased, mix, pulse } from '../../../clock/motion.ts';
+import { between, eased, mix } from '../../../clock/motion.ts';
 import { Block, Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { facing, onGround, type Point, project, rounded } from '../../../shapes/projection.ts';
@@ -10,14 +10,14 @@ import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { CallPill, PassOrFail, Reason } from '../../kit/things.tsx';
-import { type Facts, type Gate, isClosed } from './facts.ts';
+import { CallPill, PassOrFail, Reason, Tag } from '../../kit/things.tsx';
+import { type Facts, type Gate, isClosed, isOff } from './facts.ts';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
 import { PART_HEIGHT, PodParts, SHEET, topOf } from './pod-parts.tsx';
 import { stopOf, toneOf } from './stops.tsx';
 
 /** Places along the road. */
-const [FIRST_GATE, LAST_GATE, ROAD_END, ETCD] = [112, 236, 312, 342];
+const [FIRST_GATE, LAST_GATE, ROAD_END, ETCD] = [112, 230, 342, 378];
 /** A Pod waits this far in front of a gate. */
 const GAP = 34;
 const MOST_GATES = 5;
@@ -52,23 +52,25 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   // A long error gets wider instead of higher, so that it doesn't cover the Pods.
   const noteWidth = reasonIn(facts.rejection ?? '').length > 80 ? 348 : isWide ? 280 : 176;
   const gates = placed(facts.gates);
-  const [first, own] = [earlierRider(facts, gates, progress), ownRider(facts, gates, progress)];
+  const active = gates.filter((gate) => !isOff(gate));
+  const [first, own] = [earlierRider(facts, active, progress), ownRider(facts, active, progress)];
+  const isIdle = (gate: Gate): boolean => gate.outcome === 'not asked' || isOff(gate);
   const riders = first ? [first, own] : [own];
   const shareOf = (gate: Gate): number => progress(stopOf(gate));
   const openOf = (gate: Placed): number => {
-    if (gate.outcome === 'not asked') return 1;
+    if (isIdle(gate)) return 1;
     const lead =
       first && gate.name !== facts.earlier?.stoppedBy ? first.at[0] - gate.u : Number.NEGATIVE_INFINITY;
     const forFirst = eased(lead, -GAP - 16, -12) - eased(lead, 45, 85);
     return Math.max(first?.refused ? 0 : forFirst, isClosed(gate) ? 0 : eased(shareOf(gate), READ, 1));
   };
-  const reading = gates.filter((gate) => gate.outcome !== 'not asked' && shareOf(gate) > ARRIVED);
+  const reading = gates.filter((gate) => !isIdle(gate) && shareOf(gate) > ARRIVED);
   const reader = reading.find(isClosed) ?? reading.at(-1);
   const reach = reader ? eased(shareOf(reader), ARRIVED, READ) : 0;
   const checked = facts.parts.flatMap(({ name }, index) =>
     reader?.reads?.some((part) => part.name === name) ? index : [],
   );
-  const tone = (gate: Gate): Tone => (gate.outcome === 'not asked' ? 'quiet' : toneOf(gate));
+  const tone = (gate: Gate): Tone => (isIdle(gate) ? 'quiet' : toneOf(gate));
   const lamp = ({ u }: Placed): Spot => onScreen([u + 6, HALF_WIDTH + 6, GATE_HEIGHT + 16]);
 
   // Far things are drawn first. A rejected Pod stays in front, where no post hides it.
@@ -130,29 +132,24 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
               </Text>
             )}
             <At spot={lamp(gate)}>
-              {gate.outcome !== 'not asked' && (
+              {!isIdle(gate) && (
                 <PassOrFail isGood={!isClosed(gate)} shown={between(shareOf(gate), READ, 0.9)} />
               )}
             </At>
           </g>
         );
       })}
-      {riders.map(({ name, at: [u, v, z] }) => {
-        const [x, y] = onScreen([u, v, z]);
+      {riders.map(({ name, at }) => {
+        const [x, y] = onScreen(at);
         return (
-          <Text
-            key={name}
-            x={x}
-            y={z > 0 || v < 0 ? y - 52 * scale - 11 : y + 12}
-            color="var(--ink)"
-            width={z > 0 && first ? 46 : 104}
-            isBold
-          >
-            {name}
-          </Text>
+          <At key={name} spot={[x, y - 52 * scale - 15]}>
+            <Tag tone="kubectl" width={first ? 62 : 104}>
+              {name}
+            </Tag>
+          </At>
         );
       })}
-      <Text x={onScreen([ETCD, 0, 0])[0]} y={onScreen([ETCD, 0, 0])[1] + 40 * scale} tone="server">
+      <Text x={onScreen([ETCD, 0, 0])[0]} y={onScreen([ETCD, 0, 0])[1] - 76 * scale} tone="server" isBold>
         etcd
       </Text>
       <At spot={sheet}>
@@ -180,15 +177,12 @@ function placed(all: readonly Gate[]): Placed[] {
   }));
 }
 
-/** From a place on the road to a place on etcd's disks. */
-function toEtcd(from: number, share: number, side: number): Point {
-  const hop = eased(share, 0.75, 1);
-  return [
-    mix(mix(from, ROAD_END - 20, between(share, 0, 0.75)), ETCD + 17 * side, hop),
-    13 * side * hop,
-    46 * hop + 20 * pulse(hop),
-  ];
-}
+/** From a place on the road to its end. `side` is -1 for the far side. Only step 10 puts the Pod on etcd's disks. */
+const toEnd = (from: number, share: number, side: number): Point => [
+  mix(from, side < 0 ? ROAD_END : ROAD_END - 22, eased(share, 0, 1)),
+  38 * side * eased(share, 0.6, 1),
+  0,
+];
 
 /** The Pod that came first. If it's rejected, it goes back to the start when the other one sets off. */
 function earlierRider(
@@ -200,10 +194,10 @@ function earlierRider(
   const share = progress('First');
   const start = FIRST_GATE - GAP - 16;
   const stopper = gates.find(({ name }) => name === earlier.stoppedBy);
-  const back = eased(progress(stopOf(gates[0] as Gate)), 0, ARRIVED);
+  const back = eased(progress(gates[0] ? stopOf(gates[0]) : 'End'), 0, ARRIVED);
   const at: Point = stopper
     ? [mix(mix(start, stopper.u - GAP, eased(share, 0, 0.5)), 20, back), -32 * back, 0]
-    : toEtcd(start, share, 1);
+    : toEnd(start, share, -1);
   return {
     name: earlier.pod,
     at,
@@ -212,7 +206,7 @@ function earlierRider(
 }
 
 function ownRider(
-  { pod, isStored }: Facts,
+  { pod, isStored, earlier }: Facts,
   gates: readonly Placed[],
   progress: (stop: string) => number,
 ): Rider {
@@ -225,7 +219,7 @@ function ownRider(
   const closed = gates.find(isClosed);
   return {
     name: pod,
-    at: toEtcd(u, progress('End') * (isStored ? 1 : 0.7), -1),
+    at: toEnd(u, progress('End') * (isStored ? 1 : 0.7), earlier && !earlier.stoppedBy ? 1 : 0),
     refused: closed ? between(progress(stopOf(closed)), READ, 0.9) : 0,
   };
 }
@@ -233,7 +227,7 @@ function ownRider(
 const RidingPod = ({ at, refused }: Rider): ComponentChildren => (
   <g transform={facing(at)}>
     <Document bars={POD_BARS} />
-    <At spot={[17, -46]}>
+    <At spot={[19, -28]}>
       <PassOrFail isGood={false} shown={refused} />
     </At>
   </g>

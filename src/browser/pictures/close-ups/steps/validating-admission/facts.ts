@@ -56,6 +56,10 @@ export interface Facts {
 
 export const isClosed = ({ outcome }: Gate): boolean => outcome === 'rejected' || outcome === 'failed';
 
+/** A gate that's switched off stands open, and no Pod stops at it. */
+export const isOff = (gate: Gate): boolean =>
+  gate.level === 'off' && !isClosed(gate) && gate.outcome !== 'warned';
+
 const LEVEL_LABEL = 'pod-security.kubernetes.io/enforce';
 const MOST_PARTS = 2;
 

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, type Gate, isClosed, type Part } from './facts.ts';
+import { type Facts, type Gate, isClosed, isOff, type Part } from './facts.ts';
 
 const stopNames: Readonly<Record<string, string>> = {
   PodSecurity: 'Security',
@@ -44,7 +44,7 @@ export function stops(facts: Facts): Stop[] {
       shows: [pod, parts.length],
     },
     ...first,
-    ...[...new Set(gates.map(stopOf))].map((name): Stop => {
+    ...[...new Set(gates.filter((gate) => !isOff(gate)).map(stopOf))].map((name): Stop => {
       const own = gates.filter((gate) => stopOf(gate) === name);
       const gate =
         own.find(isClosed) ?? own.find(({ outcome }) => outcome !== 'not asked') ?? (own[0] as Gate);
@@ -87,8 +87,8 @@ function answerOf({ pod, gates, parts, isStored, warnedLine }: Facts): string {
   const read = policies.flatMap(({ reads = [] }) => reads.map(({ name }) => name));
   const unread = parts.filter(({ name }) => !read.includes(name));
   return read.includes('containers') && unread.length > 0
-    ? `The policy never read ${quoted(unread)}, and ${pod} is stored.`
-    : `Every check passes, so ${pod} is stored.`;
+    ? `The policy never read ${quoted(unread)}, and ${pod} gets in.`
+    : `Every check passes, so ${pod} can be stored.`;
 }
 
 function captionOf(gate: Gate, { pod, earlier }: Facts): ComponentChildren {
@@ -104,10 +104,7 @@ function captionOf(gate: Gate, { pod, earlier }: Facts): ComponentChildren {
   }
   const reading = kind === 'policy' && reads?.length ? `reads ${quoted(reads)}, and ` : '';
   const did = {
-    allowed:
-      kind === 'plugin' && reads?.length === 0
-        ? 'allows anything in this namespace'
-        : `${reading}allows ${pod}`,
+    allowed: `${reading}allows ${pod}`,
     warned: `only warns about ${pod}`,
     audited: `only notes ${pod} in the audit log`,
     rejected: reading ? `${reading}rejects ${pod}` : `rejects ${pod}, so it’s never stored`,
