@@ -54,7 +54,22 @@ claims:
     - { claim: mutating-admission/opt-out }
   look-again:
     - { claim: mutating-admission/second-round }
-    - { claim: mutating-admission/token-volume }
+    - { claim: mutating-admission/reinvocation }
+  hook-order:
+    - { source: staging/src/k8s.io/apiserver/pkg/admission/configuration/mutating_webhook_manager.go, function: MutatingWebhookConfigurationSorter.ByName }
+    - { claim: mutating-admission/webhook-contract }
+    - { claim: mutating-admission/two-hooks }
+  no-name:
+    - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.create }
+    - { source: pkg/controller/controller_utils.go, function: GetPodFromTemplate }
+    - { cell: gate/two-hooks.ts, holds: owner gets no name (web-) }
+  missing-path:
+    - { claim: mutating-admission/webhook-contract }
+    - { claim: mutating-admission/two-hooks }
+  tilde-one:
+    - { cell: gate/two-hooks.ts, holds: example.com/team }
+  two-hooks:
+    - { cell: gate/two-hooks.ts, holds: [owner gets no name, team gets no name, ops, example.com/team] }
   opt-out:
     - { ledger: c05 }
     - { cell: steps/mutating-admission.ts, whatIf: Turn automount off, holds: No mounts. }
@@ -69,5 +84,5 @@ claims:
     - { claim: mutating-admission/webhook-contract }
 waived:
   direction:
-    - As an experiment
+    - Give it two more lines
     - To try that

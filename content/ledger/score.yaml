@@ -33,6 +33,23 @@ claims:
   one-cpu:
     - { recording: story/nginx.json, at: [e0013, e0014], holds: ["100", "209715200", "2000", "1000"] }
     - { recording: story/nginx.json, at: [e0017, e0021], holds: ["97", "94"] }
+  less-memory:
+    - { recording: story/nginx.json, at: [e0013, e0015, e0030], holds: ["2000", "17179869184", "96"] }
+  spread-is-a-score:
+    - { source: pkg/scheduler/framework/plugins/podtopologyspread/plugin.go, function: systemDefaultConstraints }
+    - { recording: scheduler/cycle-order.json, at: scoreWeights, holds: "PodTopologySpread: 2" }
+    - { cell: handoff/outvoted.ts, holds: "Replicas: node-1 node-1 node-2" }
+  hard-spread:
+    - { source: pkg/scheduler/framework/plugins/podtopologyspread/filtering.go, function: PodTopologySpread.Filter }
+  affinity-weight:
+    - { source: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go, function: NodeAffinity.NormalizeScore }
+    - { recording: scheduler/cycle-order.json, at: scoreWeights, holds: "NodeAffinity: 2" }
+    - { cell: handoff/outvoted.ts, holds: [NodeAffinity, "200", "296"] }
+  never-moves:
+    - { cell: handoff/replicas.ts, holds: "uncordon node-3:\n  node-1 node-1 node-2 node-2" }
+  old-pods-count:
+    - { source: pkg/scheduler/framework/plugins/podtopologyspread/common.go, function: countPodsMatchSelector }
+    - { cell: handoff/replicas.ts, holds: node-1 node-1 node-3 node-3 }
   requests-not-use:
     - { source: pkg/scheduler/framework/plugins/noderesources/least_allocated.go, function: leastResourceScorer }
   called-for-each-node:

@@ -8,6 +8,10 @@ import { steps } from '../../src/engine/trace/steps.ts';
 // The tests share one worker, so the index is only loaded once.
 test.describe.configure({ mode: 'default' });
 
+const SCORES_AT_WORK = '/3-handoff/score/#scores-at-work-replicas-that-share-a-node-and-preferred-affinity';
+const WEBHOOKS_AT_WORK =
+  '/2-gate/mutating-admission/#webhooks-at-work-their-order-missing-names-and-failing-patches';
+
 /** The first result. */
 const firsts: Readonly<Record<string, string>> = {
   'liveness vs readiness': '/5-first-breath/pleg/',
@@ -26,6 +30,11 @@ const firsts: Readonly<Record<string, string>> = {
   'pod stuck in terminating': '/7-life/deleting/',
   rbac: '/2-gate/authorization/',
   'command vs args': '/4-node/create-container/',
+  'Why do my replicas share a node?': SCORES_AT_WORK,
+  descheduler: SCORES_AT_WORK,
+  'doc is missing path': WEBHOOKS_AT_WORK,
+  'webhook order': WEBHOOKS_AT_WORK,
+  caBundle: '/errors/#failed-calling-webhook',
   'step 14': '/3-handoff/score/',
   'what is a pod': '/glossary/#pod',
   'what is a node': '/glossary/#node',
