@@ -42,9 +42,10 @@ claims:
     - { ledger: c03 }
 waived:
   said again:
+    - No, defaults only fill in blanks
     - Defaulting only looks at the Pod
     - The API server only fills in fields
     - If you switch a running Pod
   direction:
-    - For a second experiment
+    - So you write the request yourself
     - With --dry-run=server

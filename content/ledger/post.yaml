@@ -1,6 +1,11 @@
 claims:
   name-taken:
     - { cell: steps/post.ts, whatIf: Run it twice, holds: [AlreadyExists, '409'] }
+  http-2:
+    - { claim: post/streams }
+  no-look:
+    - { cell: steps/post.ts, holds: pod/nginx created }
+    - { claim: post/cache }
   address:
     - { source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, function: RequestInfoFactory.NewRequestInfo }
   verbosity:

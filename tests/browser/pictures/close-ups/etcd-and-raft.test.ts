@@ -10,6 +10,7 @@ test('two of three disks are enough', async () => {
   const { facts, at, caption } = await play(closeUp, { stopped: ['etcd-3'] });
   expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([2200, 2500, undefined]);
   expect(at('Majority').caption).toBe('nginx is on 2 of 3 disks, so it’s stored.');
+  expect(at('Majority').text).toContain('2 disks are enough');
   expect(caption).toBe('nginx is on a majority, 2 of 3 disks, so etcd answers after 3.2\u00a0ms.');
 });
 

@@ -31,7 +31,7 @@ export function stops(facts: Facts): Stop[] {
   };
   const sent: Stop = {
     name: 'Sent',
-    caption: 'This is your Pod’s spec as it arrives. Most fields are missing.',
+    caption: 'Back before admission, your Pod’s spec arrives with many blanks.',
     shows: lines.filter(({ origin }) => origin === 'sent'),
   };
   if (facts.unreadable !== undefined)

@@ -46,7 +46,9 @@ export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): Co
           <PassOrFail isGood shown={between(progress('Majority'), 0.3, 1)} />
         </At>
         <Text y={16} color="var(--ink)">
-          {`needs ${counted(majority, 'disk')}, has ${saved}`}
+          {saved < majority
+            ? `needs ${counted(majority, 'disk')}, has ${saved}`
+            : `${counted(majority, 'disk')} ${majority === 1 ? 'is' : 'are'} enough`}
         </Text>
       </At>
       <At spot={[width / 4 - 42, 0]}>

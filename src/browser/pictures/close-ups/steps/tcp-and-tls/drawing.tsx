@@ -7,7 +7,7 @@ import type { DrawingProps } from '../../close-up.ts';
 import { ApiServer } from '../../kit/components.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Reason, Stamp } from '../../kit/things.tsx';
+import { Box, Reason, Stamp } from '../../kit/things.tsx';
 import { Laptop, NEW_POD, Road } from '../client/machines.tsx';
 import { Comparison } from './comparison.tsx';
 import type { Facts } from './facts.ts';
@@ -29,7 +29,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const relayed = eased(progress('Relay'), 0, 0.7);
   const unlocked = peer === 'server' ? 0 : eased(progress('Send'), 0.8, 1);
   const door = server - 50;
-  const cargoX = mix(mix(laptop + 58, peer === 'server' ? door : other - 46, sent), door, relayed);
+  // The real server gets the Pod in step 4. Here, only the connection gets ready.
+  const isPrivate = peer === 'server' && !isPlain;
+  const tube = isPrivate ? (server - laptop) * sent : 0;
+  const cargoEnd = peer === 'server' ? door : other - 46;
+  const cargoX = mix(mix(laptop + 58, cargoEnd, isPrivate ? 0 : sent), door, relayed);
   const cargo = hasPod ? (
     <Document bars={NEW_POD} />
   ) : (
@@ -40,6 +44,16 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   return (
     <>
       <Road y={ROAD} from={laptop} to={roadEnd} />
+      {tube > 0 && (
+        <At spot={[laptop + tube / 2, ROAD]}>
+          <Box tone="kubectl" width={tube} height={36} fill="none" stroke="var(--accent)" />
+          <At spot={[10, -30]} opacity={eased(sent, 0.8, 1)}>
+            <Text tone="kubectl" isBold>
+              encrypted
+            </Text>
+          </At>
+        </At>
+      )}
       {relayed > 0 && <Road y={ROAD} from={other} to={mix(other, server, Math.min(1, 2 * relayed))} />}
       <At spot={[laptop, FLOOR]}>
         <Laptop />

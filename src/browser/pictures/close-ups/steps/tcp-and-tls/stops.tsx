@@ -37,7 +37,7 @@ export function stops({ peer, failed, deadEnd, isUnchecked, hasPod, status }: Fa
   const cargo = hasPod ? 'Pod' : 'request';
   const answer = isUnchecked
     ? 'It’s the real API server, but kubectl didn’t make sure.'
-    : 'Yes: your CA signed its certificate, and it has the matching key.';
+    : `Yes: your CA signed its certificate, and it has the matching key. Your ${cargo} can go.`;
   const last = checks.indexOf(failed ?? 'signature');
   const checked = checks.map((check, index) => ({
     name: stopNames[check],
@@ -61,10 +61,7 @@ export function stops({ peer, failed, deadEnd, isUnchecked, hasPod, status }: Fa
     ...(isUnchecked ? [{ name: 'Skip', caption: 'kubectl accepts it without any checks.' }] : checked),
     {
       name: 'Send',
-      caption:
-        peer === 'server'
-          ? `${answer} Your ${cargo} leaves.`
-          : `The impostor decrypts and reads your ${cargo}.`,
+      caption: peer === 'server' ? answer : `The impostor decrypts and reads your ${cargo}.`,
       isMissed: failed !== undefined,
       seconds: 1.8,
     },
