@@ -25,12 +25,12 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
   const answer = row > reached ? 'unasked' : row < reached ? 'yes' : 'no';
   const size = { width, height: rowHeightOf(facts) - 3, radius: 6 };
   const isOneLine = width >= ONE_LINE_FROM;
-  const room = isOneLine ? width - 24 : width + 2;
+  const room = isOneLine ? width - 24 : width - 2;
   const seen = fitting(seenBy(plugin, lane, room), room);
   const markAt: Spot = isOneLine ? [13 - width / 2, 0] : [0, seen ? -8 : 0];
   const words: Partial<TextProps> = isOneLine
     ? { x: 25 - width / 2, anchor: 'start', width: room }
-    : { y: 7, width: room };
+    : { y: 7, width: width + 2 };
   const trait = fitting(traitOf(plugin, lane, room), room);
   return (
     <g data-answer={answer}>
