@@ -196,8 +196,10 @@ function build(name: string, reference: ImageReference): BuiltImage {
   const version = rest.cmd?.[0] === 'nginx' ? [`NGINX_VERSION=${nginxVersion(reference.tag)}`] : [];
   const settings = { ...rest, env: [PATH, ...version] };
   // Two `known` images share their first layer if they have the same tag and the same first-layer size.
+  // nginx's `stable` is built on the same base as `latest`.
+  const base = version[0] && reference.tag === 'stable' ? 'latest' : reference.tag;
   const layers = sizes.map((size, at) =>
-    store('layer.v1.tar+gzip', size, [known && !at ? reference.tag : name, size]),
+    store('layer.v1.tar+gzip', size, [known && !at ? base : name, size]),
   );
   const configBytes = CONFIG_BYTES + CONFIG_LAYER_BYTES * layers.length;
   const config = store('config.v1+json', configBytes, { config: settings, rootfs: layers });
