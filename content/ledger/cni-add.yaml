@@ -58,7 +58,7 @@ claims:
 waived:
   said again:
     - You can run a plugin by
-    - It finds eth0 ready
+    - Later, when nginx starts
     - Your Pod's sandbox came
   direction:
     - To see them

@@ -62,6 +62,12 @@ claims:
     - { ledger: c30 }
   same-tag:
     - { source: core/remotes/docker/resolver.go, function: dockerResolver.Resolve, project: containerd }
+  contents:
+    - { cell: node/layers.ts, holds: [3  /docker-entrypoint.sh, 7  /docker-entrypoint.d/] }
+  shared-base:
+    - { cell: steps/image-pull.ts, whatIf: Pull a second tag, holds: [stable, latest] }
+    - { source: core/unpack/unpacker.go, function: Unpacker.unpack, project: containerd }
+    - { claim: image-pull/asks-at-once }
   network-first:
     - { ledger: c29 }
 waived:
@@ -74,3 +80,4 @@ waived:
   direction:
     - The first one asks
     - To use another
+    - Suppose that node-1

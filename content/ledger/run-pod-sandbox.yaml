@@ -37,6 +37,15 @@ claims:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, function: kubeGenericRuntimeManager.generatePodSandboxConfig }
   survives:
     - { cell: steps/run-pod-sandbox.ts, whatIf: Kill nginx, holds: [10.244.1.2, 'net    6      616'] }
+  falls:
+    - { cell: steps/run-pod-sandbox.ts, whatIf: Kill pause, holds: NotReady }
+    - { claim: run-pod-sandbox/kill-pause }
+    - { source: pkg/kubelet/kuberuntime/kuberuntime_manager.go, function: kubeGenericRuntimeManager.computePodActions }
+    - { source: internal/cri/server/sandbox_stop.go, function: criService.stopPodSandbox, project: containerd }
+  needs-a-process:
+    - { source: pkg/kubelet/kuberuntime/util/util.go, function: PidNamespaceForPod }
+    - { source: build/pause/linux/pause.c, function: sigreap }
+    - { claim: run-pod-sandbox/mounted }
   one-machine:
     - { claim: run-pod-sandbox/three-processes }
 waived:

@@ -81,7 +81,6 @@ waived:
     - This first time
     - The volumes come first
   direction:
-    - Then forget
     - Press Run, and look for
     - Steps 17 to 21
     - If a Pod of yours

@@ -66,7 +66,7 @@ questions:
         because: The plugin wasn't asked again. It sets up the network once for each sandbox, however many containers come and go.
         reread: 18
       - says: The address belongs to the sandbox, which didn't stop.
-        because: The new container joined the same sandbox, with the same network. A new Pod gets a new sandbox, and usually another address.
+        because: A file holds the sandbox's network open, and the new container joined it. A new Pod gets a new sandbox, and usually another address.
       - says: The kubelet copied it from the old container.
         because: The old container had no address of its own. It used the network namespace that all of the Pod's containers share.
         reread: 17

@@ -11,6 +11,8 @@ import type { Places } from './settings.ts';
 export const HEIGHT = 340;
 export const NARROW = 360;
 export const WIDE = 540;
+/** The height of a wide drawing in a tall box, if its close-up `canBeTall`. */
+export const TALL = 440;
 
 /** The subject that stands for all of a run's Pods. If `subjects` lists it, the picture opens with it. */
 export const BUSY_DAY = 'Busy day';
@@ -48,6 +50,8 @@ export interface CloseUp<Facts = unknown> {
   readonly runName?: string;
   /** The color behind the drawing, which says where in the cluster it is. */
   readonly ground: Tone | 'land';
+  /** Its drawing has a layout for the height `TALL`, too. */
+  readonly canBeTall?: boolean;
   /** What the drawing looks like, for someone who can't see it. */
   readonly description: string;
   /** Follows the description, with what this run's drawing shows and no caption says. */
@@ -80,6 +84,7 @@ export interface DrawingProps<Facts> {
   /** How far the move to the stop with this name has come, from 0 to 1. It's 0 if the run has no such stop. */
   progress(stop: string): number;
   readonly width: number;
+  readonly height: number;
   /** The call of the reader's function that's playing. Draw it as a `CallPill`. */
   readonly call?: Call | undefined;
 }

@@ -6,7 +6,7 @@ import { useSize } from '../../base/dom/use-size.ts';
 import type { Clock } from '../clock/clock.ts';
 import { arrival } from '../clock/motion.ts';
 import { withMarkedNames } from './caption-names.tsx';
-import { BUSY_DAY, type CloseUp, HEIGHT, NARROW, VIEW, WIDE } from './close-up.ts';
+import { BUSY_DAY, type CloseUp, HEIGHT, NARROW, TALL, VIEW, WIDE } from './close-up.ts';
 import { openablesIn, PickContext } from './kit/openable.tsx';
 import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
 
@@ -14,6 +14,24 @@ import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
 const WIDE_FROM = 500;
 /** In a box this low, such as the pinned one on a phone, the narrow drawing would be no larger. */
 const WIDE_RATIO = 1.55;
+/** A box needs this height in px, and a ratio below this one, for the tall drawing. */
+const TALL_FROM = 410;
+const TALL_RATIO = 1.35;
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+const tall: Size = { width: WIDE, height: TALL };
+const wide: Size = { width: WIDE, height: HEIGHT };
+const narrow: Size = { width: NARROW, height: HEIGHT };
+
+/** The size of drawing that fits a box. */
+function sizeFor(box: Size, { canBeTall }: CloseUp): Size {
+  if (box.width < Math.min(WIDE_FROM, WIDE_RATIO * box.height)) return narrow;
+  return canBeTall && box.height >= TALL_FROM && box.width < TALL_RATIO * box.height ? tall : wide;
+}
 
 export interface StageProps {
   readonly closeUp: CloseUp;
@@ -24,17 +42,19 @@ export interface StageProps {
 interface Props extends StageProps {
   /** Undefined in a still picture. */
   readonly pick?: ((subject: string) => void) | undefined;
+  /** Its box is usually tall, so the build adds the tall drawing. That keeps the picture from jumping when it loads. */
+  readonly isInColumn?: boolean;
   /** Takes the place of the close-up's drawing and panel. */
   readonly children?: ComponentChildren;
 }
 
-export function Stage({ closeUp, scene, clock, pick, children }: Props): ComponentChildren {
+export function Stage({ closeUp, scene, clock, pick, isInColumn, children }: Props): ComponentChildren {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  // The build can't measure, so it draws both, and frame.css shows one.
-  const widths = size
-    ? [size.width < Math.min(WIDE_FROM, WIDE_RATIO * size.height) ? NARROW : WIDE]
-    : [WIDE, NARROW];
+  // The build can't measure, so it draws several sizes, and frame.css shows one.
+  const sizes = size
+    ? [sizeFor(size, closeUp)]
+    : [...(closeUp.canBeTall && isInColumn ? [tall] : []), wide, narrow];
   const panel = scene.facts === undefined || children ? undefined : closeUp.panel?.(scene.facts);
   // A table opens its rows in place.
   const isOpened = !panel && scene.subject !== BUSY_DAY && scene.subjects.includes(BUSY_DAY);
@@ -71,8 +91,14 @@ export function Stage({ closeUp, scene, clock, pick, children }: Props): Compone
         <PickContext.Provider value={pick && open}>
           {panel?.(clock.time.value)}
           {children ||
-            widths.map((width) => (
-              <Drawing key={width} closeUp={closeUp} scene={scene} clock={clock} width={width} />
+            sizes.map((each) => (
+              <Drawing
+                key={each.width + each.height}
+                closeUp={closeUp}
+                scene={scene}
+                clock={clock}
+                {...each}
+              />
             ))}
         </PickContext.Provider>
       )}
@@ -99,7 +125,7 @@ export function NoDrawing({ scene, pick }: Pick<Props, 'scene' | 'pick'>): Compo
 
 const CANNOT_DRAW = 'Couldn’t draw this run. The full map still shows it.';
 
-export function Drawing({ closeUp, scene, clock, width }: StageProps & { width: number }): ComponentChildren {
+export function Drawing({ closeUp, scene, clock, width, height }: StageProps & Size): ComponentChildren {
   // A reader's program can put anything into its trace.
   const failed = useRef<Scene | undefined>(undefined);
   useErrorBoundary(() => {
@@ -115,7 +141,8 @@ export function Drawing({ closeUp, scene, clock, width }: StageProps & { width: 
   };
   return (
     <svg
-      viewBox={`0 0 ${width} ${HEIGHT}`}
+      data-tall={height === TALL || undefined}
+      viewBox={`0 0 ${width} ${height}`}
       role={isDay ? 'group' : 'img'}
       aria-label={isDay ? BUSY_DAY : `${closeUp.description} ${closeUp.details?.(scene.facts) ?? ''}`.trim()}
     >
@@ -124,6 +151,7 @@ export function Drawing({ closeUp, scene, clock, width }: StageProps & { width: 
         time={time}
         progress={progress}
         width={width}
+        height={height}
         call={callAt(stops, scene, time)}
       />
     </svg>

@@ -17,6 +17,14 @@ test('the address is there before any process is', async () => {
   expect(at('Address').text).not.toContain('pause');
 });
 
+test('the plugin arrives before the cable, and has left before any process starts', async () => {
+  const { at } = await play(closeUp);
+  expect(at('Empty').text).not.toContain('CNI plugin');
+  expect(at('Plugin').text).toMatch(/veth pair not yet .* ADD CNI plugin/);
+  expect(at('Exit').text).toMatch(/nginx not yet .* plugin exited result: 10\.244\.1\.2/);
+  expect(at('Start').text).not.toContain('plugin');
+});
+
 test('curl to a Pod without a container is a near miss', async () => {
   expect((await play(closeUp, { image: 'nginx:typo' }, 1)).hint).toBe(
     'It got there, but curl needs a server.',

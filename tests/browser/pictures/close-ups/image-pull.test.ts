@@ -36,6 +36,18 @@ test('a base layer that came with another image isn’t downloaded', async () =>
   expect(layers.map(({ fate }) => fate)).toEqual(['already there', ...Array(5).fill('downloaded')]);
 });
 
+test('a second tag of nginx only downloads the layers above the base', async () => {
+  const { at } = await play(closeUp, { image: 'nginx:stable', onNode: ['nginx:latest'] });
+  const { caption, text } = at('Download');
+  expect(caption).toBe('node-1 has 1 of the 7 layers from another image, so containerd downloads only 6.');
+  expect(text).toContain('4.5 MB Linux, cached nginx 5 scripts');
+});
+
+test('an old tag has a base of its own', async () => {
+  const { layers } = (await play(closeUp, { image: 'nginx:1.14', onNode: ['nginx:latest'] })).facts;
+  expect(layers.map(({ fate }) => fate)).toEqual(Array(7).fill('downloaded'));
+});
+
 test('a damaged layer fails the pull', async () => {
   const { facts, caption } = draw(closeUp, await runWith("{ faults: [{ image: 'nginx' }] }"));
   expect(caption).toBe('containerd asks docker.io, and the pull fails.');

@@ -1,6 +1,11 @@
 /** The node that steps 16 to 22 share shows the reader's run, even in its background. */
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
+import { createClock } from '../../../../src/browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { Stage } from '../../../../src/browser/pictures/close-ups/stage.tsx';
 import { closeUp as cniAdd } from '../../../../src/browser/pictures/close-ups/steps/cni-add.tsx';
 import { closeUp as imagePull } from '../../../../src/browser/pictures/close-ups/steps/image-pull.tsx';
 import { closeUp as pleg } from '../../../../src/browser/pictures/close-ups/steps/pleg.tsx';
@@ -18,7 +23,7 @@ const sleeper = (name: string): string => `\n    - { name: ${name}, image: busyb
 const hanging = 'nginx; sleep 5; nginx -s stop; sleep 1h';
 
 test.each([
-  [16, '3 processes 2 shown', syncPod],
+  [16, '3 containers 2 shown', syncPod],
   [17, 'not shown proxy', sandbox],
   [18, 'not shown proxy', cniAdd],
   [19, 'not shown 2 containers', imagePull],
@@ -34,15 +39,27 @@ test.each(['hostNetwork', 'hostIPC', 'shareProcessNamespace'])(
   async (field) => {
     const { facts } = await play(sandbox, withSpec(`${field}: true`));
     expect(facts.backdrop.trays).toBe(typesOf(facts.sandbox, 'pod').length);
-    expect(facts.backdrop.hasCable).toBe(field !== 'hostNetwork');
+  },
+);
+
+test.each(Object.entries({ syncPod, sandbox, cniAdd, imagePull, runc, pleg }) as [string, CloseUp][])(
+  'next to the text, %s also has a tall drawing',
+  async (_, closeUp) => {
+    const { scene } = await play(closeUp);
+    const clock = createClock(stopsOf(closeUp, scene));
+    const html = renderToString(h(Stage, { closeUp, scene, clock, isInColumn: true }));
+    expect(html.match(/(?<=viewBox="0 0 )[^"]+/g)).toEqual(['540 440', '540 340', '360 340']);
+    expect(html).not.toMatch(/NaN|undefined/);
   },
 );
 
 test('step 16 shows the status at each stop', async () => {
   const { at, text } = await play(syncPod);
   expect(at('Watch').text).toContain('STATUS: Pending');
-  expect(at('Image').text).toContain('STATUS: ContainerCreating');
-  expect(text).toContain('STATUS: Running');
+  expect(text).toContain('STATUS: ContainerCreating');
+  expect((await play(syncPod, (yaml) => yaml.replace('image: nginx', '$&:typo'))).text).toContain(
+    'STATUS: ErrImagePull',
+  );
 });
 
 test('a missing ConfigMap keeps the Pod in ContainerCreating, even with a cached image', async () => {
@@ -58,7 +75,7 @@ const withField =
 
 test('a missing Secret stops the kubelet before it calls CreateContainer', async () => {
   const { text } = await play(syncPod, withField('envFrom: [{ secretRef: { name: login } }]'));
-  expect(text).toMatch(/container no call .* secret "login" not found/);
+  expect(text).toMatch(/description no call .* secret "login" not found/);
 });
 
 test('a user other than root keeps none of root’s privileges', async () => {

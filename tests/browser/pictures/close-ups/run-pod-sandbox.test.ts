@@ -18,13 +18,28 @@ test('the sandbox outlives nginx, but not pause', async () => {
   expect(restarted.caption).toBe(
     'A new nginx joins the same namespaces. containerd started pause to keep them open.',
   );
-  expect(restarted.at('Exit').text).toContain('hostname shared memory');
+  expect(restarted.at('Exit').text).toContain('pause holds shared memory hostname');
   const { facts, isGoalMet, at } = await play(closeUp, { victim: 'pause' }, 1);
   expect(at('Exit').text).toContain('10.244.1.2');
   expect(at('Exit').text).not.toContain('10.244.1.3');
-  expect(at('Again').text).toContain('new sandbox 10.244.1.3');
+  expect(at('Again').text).toContain('new sandbox a file holds network, 10.244.1.3');
   expect([facts.previous?.address, facts.sandbox.address]).toEqual(['10.244.1.2', '10.244.1.3']);
   expect(isGoalMet).toBe(false);
+});
+
+test('what pause held goes with it, and the network stays until its file is removed', async () => {
+  const { at, text, stops } = await play(closeUp, { victim: 'pause', restartPolicy: 'Never' });
+  expect(stops.slice(-2)).toEqual(['Exit', 'Remove']);
+  expect(at('Exit').text).toContain(
+    'a file holds network, 10.244.1.2 pause held shared memory: gone hostname: gone',
+  );
+  expect(text).toContain('the file held network: gone');
+});
+
+test('a Pod on the node’s network has no file', async () => {
+  const { text } = await play(closeUp, { hostNetwork: true, shareProcessNamespace: true });
+  expect(text).toContain('the node’s own network hostname pause holds process IDs shared memory');
+  expect(text).not.toContain('file');
 });
 
 test('the sandbox has its label with hostNetwork, too', async () => {

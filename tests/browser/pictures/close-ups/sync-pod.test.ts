@@ -14,9 +14,15 @@ test('the book’s run has the times of the headline run', async () => {
     ['process', 90],
   ]);
   expect(draw(closeUp, await runWith('')).facts.phases).toEqual(facts.phases);
-  expect(caption).toBe(
-    'nginx starts after 992 ms. The longest part, 341 ms, is the wait for the token’s volume.',
-  );
+  expect(caption).toBe('The kubelet will ask containerd for the rest, and nginx will start after 992 ms.');
+  expect(closeUp.reason?.(facts)).toEqual(['The longest part, 341 ms, is the wait for the token’s volume.']);
+});
+
+test('it ends with only the volume done, and says how long each request will take', async () => {
+  const { stops, text, html } = await play(closeUp);
+  expect(stops).toEqual(['Watch', 'Pod', 'Volumes', 'Requests']);
+  expect(text).toMatch(/RunPodSandbox \+229 ms .* StartContainer \+90 ms 341 ms so far/);
+  expect(/<svg viewBox="0 0 540 .*?<\/svg>/s.exec(html)?.[0].match(/data-tone="good"/g)).toHaveLength(1);
 });
 
 test('at the volumes’ stop, the stopwatch has only counted the wait', async () => {
@@ -77,7 +83,7 @@ test.each([
   ['image: busybox, command: [sleep, 1h], restartPolicy: Always', 200],
 ])('an init container with %s makes nginx start later', async (container, least) => {
   const { facts, stops } = await play(closeUp, withInit(container));
-  expect(stops.slice(2)).toEqual(['Volumes', 'Sandbox', 'Init', 'Image', 'Create', 'Start']);
+  expect(stops.slice(2)).toEqual(['Volumes', 'Requests']);
   expect(facts.phases[2]?.millis).toBeGreaterThan(least);
   expect(facts.phases.slice(4).map(({ millis }) => millis)).toEqual([19, 90]);
 });
@@ -91,9 +97,10 @@ test.each([
   expect([stops.at(-1), caption]).toEqual(['Init', expected]);
 });
 
-test('the program waits for a large image', async () => {
-  const { caption } = await play(closeUp, (text) => text.replace('image: nginx', 'image: redis'));
-  expect(caption).toMatch(/The longest part, .*, is the image/);
+test('the program waits for a large image, and the picture names what the container runs', async () => {
+  const { facts, text } = await play(closeUp, (yaml) => yaml.replace('image: nginx', 'image: redis'));
+  expect(closeUp.reason?.(facts)?.[0]).toMatch(/The longest part, .*, is the image/);
+  expect(text).toMatch(/^.* redis .* container named nginx/);
 });
 
 test('the control’s ConfigMap doesn’t exist, so the Pod is stuck', async () => {

@@ -1,6 +1,5 @@
 /** Saves a close-up as a PNG file: the drawing as it is on the screen, its caption, and a credit line. */
 import { downloadCanvas, drawSvg } from '../../../base/dom/svg-image.ts';
-import { HEIGHT } from '../close-up.ts';
 import { wrapped } from '../kit/text.tsx';
 
 const SCALE = 3;
@@ -13,17 +12,17 @@ export async function saveImage(figure: HTMLElement, credit: string): Promise<vo
   if (!drawing?.parentElement || !caption) throw new Error('This run has no drawing.');
   // The clock may be running, so everything is read before the first wait.
   const svg = standingAlone(drawing);
-  const { width } = drawing.viewBox.baseVal;
+  const { width, height } = drawing.viewBox.baseVal;
   const lines = wrapped(caption.textContent ?? '', width, 3, { size: 17 });
 
   const canvas = Object.assign(document.createElement('canvas'), {
     width: SCALE * (width + 2 * MARGIN),
-    height: SCALE * (HEIGHT + 4 * MARGIN + LINE * (lines.length + 0.5)),
+    height: SCALE * (height + 4 * MARGIN + LINE * (lines.length + 0.5)),
   });
   const context = canvas.getContext('2d') as CanvasRenderingContext2D;
-  const paint = (element: Element, height: number): void => {
+  const paint = (element: Element, bottom: number): void => {
     context.fillStyle = getComputedStyle(element).backgroundColor;
-    context.fillRect(0, 0, canvas.width, height);
+    context.fillRect(0, 0, canvas.width, bottom);
   };
   const write = (text: string, row: number, size: number, like: Element): void => {
     const { color, fontFamily } = getComputedStyle(like);
@@ -32,13 +31,13 @@ export async function saveImage(figure: HTMLElement, credit: string): Promise<vo
       font: `${SCALE * size}px ${fontFamily}`,
       textAlign: 'center',
     });
-    context.fillText(text, canvas.width / 2, SCALE * (HEIGHT + 2 * MARGIN + LINE * (row + 1)), SCALE * width);
+    context.fillText(text, canvas.width / 2, SCALE * (height + 2 * MARGIN + LINE * (row + 1)), SCALE * width);
   };
   paint(figure, canvas.height);
-  paint(drawing.parentElement, SCALE * (HEIGHT + 2 * MARGIN));
+  paint(drawing.parentElement, SCALE * (height + 2 * MARGIN));
   for (const [row, line] of lines.entries()) write(line, row, 16, caption);
   write(credit, lines.length, 11, figure);
-  await drawSvg(canvas, svg, new DOMRect(SCALE * MARGIN, SCALE * MARGIN, SCALE * width, SCALE * HEIGHT));
+  await drawSvg(canvas, svg, new DOMRect(SCALE * MARGIN, SCALE * MARGIN, SCALE * width, SCALE * height));
   await downloadCanvas(canvas, `one-pod-${figure.dataset['closeUp']}`);
 }
 

@@ -27,8 +27,9 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   tells: ({ failure }) => failure !== undefined,
   ground: 'land',
+  canBeTall: true,
   description:
-    'A cable runs across the node to a tray, the Pod’s network. The Pod’s end gets an address from the node’s range. Later, a packet travels through the cable.',
+    'containerd starts a plugin, which lays a cable across the node to a tray, the Pod’s network. It gives the Pod’s end an address from the node’s range, and exits. Later, a packet travels through the cable.',
   details: ({ status }) => `kubectl shows ${status}.`,
   Controls: () => (
     <>

@@ -1,6 +1,7 @@
 /** Step 19: the image's name is completed, and containerd copies the layers that it lacks from the registry. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option } from '../kit/controls.tsx';
+import { contentsOf, sizeOf } from './image-pull/contents.ts';
 import { Drawing } from './image-pull/drawing.tsx';
 import { type Facts, read } from './image-pull/facts.ts';
 import { settings } from './image-pull/settings.ts';
@@ -9,6 +10,7 @@ import { stops } from './image-pull/stops.tsx';
 const images: readonly Option[] = [
   ['nginx', 'nginx'],
   ['nginx:1.30', ':1.30'],
+  ['nginx:stable', ':stable'],
   ['nginx:typo', ':typo'],
   ['example.com/nginx', 'example.com/'],
 ];
@@ -28,10 +30,15 @@ export const closeUp: CloseUp<Facts> = {
   reason: ({ isMadeUp }) =>
     isMadeUp ? ['Our simulated registry accepts most names, so a real pull might fail.'] : undefined,
   ground: 'land',
+  canBeTall: true,
   description:
-    'The image’s name grows to its full length. A question goes from containerd to the registry, and the image’s layers come back to the node one by one.',
-  details: ({ waits }) =>
-    waits.length > 0 ? `The kubelet tries again after ${waits.join(', ')} seconds.` : '',
+    'The image’s name grows to its full length. A question goes from containerd to the registry, and the image’s layers come back to the node one by one. Labels say what’s in them.',
+  details: (facts) =>
+    facts.waits.length > 0
+      ? `The kubelet tries again after ${facts.waits.join(', ')} seconds.`
+      : contentsOf(facts)
+          .map(({ name, layers }) => `${name}: ${sizeOf(layers)}.`)
+          .join(' '),
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

@@ -27,6 +27,7 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   tells: ({ lives }, failure) => lives.some(({ exit }) => exit) && isPlainExit(failure),
   ground: 'land',
+  canBeTall: true,
   description:
     'The kubelet gets a list from containerd, and compares it with the last one. A container that exits leaves an empty place in the sandbox. On a time axis, arches show the waits before each restart.',
   Controls: () => (

@@ -7,6 +7,7 @@ import { settings } from './run-pod-sandbox/settings.ts';
 import { stops } from './run-pod-sandbox/stops.tsx';
 
 const victims = ['', 'nginx', 'pause'].map((name): Option => [name, name || 'nothing']);
+const policies = ['Always', 'Never'].map((name): Option => [name, name]);
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/run-pod-sandbox.ts',
@@ -16,11 +17,13 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   tells: ({ previous }, { kind }) => kind === 'exited' && previous !== undefined,
   ground: 'land',
+  canBeTall: true,
   description:
-    'On the node, the sandbox is a stack of trays, one for each Linux namespace that the Pod shares. pause sleeps in them, and the containers sit next to it.',
+    'On the node, the sandbox is a stack of trays, one for each Linux namespace that the Pod shares. A file holds the network’s tray open, and pause holds the others. The containers sit next to pause.',
   Controls: () => (
     <>
       <Choice setting="victim" label="kill" options={victims} />
+      <Choice setting="restartPolicy" label="restart" options={policies} />
       <Switch setting="hostNetwork" label="hostNetwork" />
       <Switch setting="shareProcessNamespace" label="shareProcessNamespace" />
     </>

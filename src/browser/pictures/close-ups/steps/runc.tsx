@@ -45,6 +45,7 @@ export const closeUp: CloseUp<Facts> = {
     return others && !failure && exitCode === undefined ? [others] : undefined;
   },
   ground: 'land',
+  canBeTall: true,
   description:
     'A process gets a glass, its cgroup. It moves into the Pod’s trays, and gets a tray for its own Linux namespaces. The image slides under it, and it gives up most of its keys, which are root’s privileges. Then it becomes nginx.',
   Controls: () => (

@@ -5,7 +5,7 @@ import { Drawing } from './sync-pod/drawing.tsx';
 import { type Facts, gapOf, isToken, read } from './sync-pod/facts.ts';
 import { millisOf } from './sync-pod/phases.ts';
 import { settings } from './sync-pod/settings.ts';
-import { stopNames, stops, timeOf } from './sync-pod/stops.tsx';
+import { longestPart, stopNames, stops, timeOf } from './sync-pod/stops.tsx';
 
 const volumeKinds: readonly Option[] = [
   ['', 'none'],
@@ -25,9 +25,11 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   tells: ({ mountError, isHeard }, { kind }) => mountError !== undefined || !isHeard || kind === 'no image',
+  reason: longestPart,
   ground: 'land',
+  canBeTall: true,
   description:
-    'The kubelet works through a list of what the Pod needs. It mounts the volume itself, and asks containerd for the rest. Each thing fills its outline on the node, and a bar shows how long that takes.',
+    'The kubelet works through a list of what the Pod needs. It mounts the volume itself. The rest are still outlines on the node, each with a request to containerd, and a bar for how long that will take.',
   details: ({ phases }) =>
     phases.map(({ name, millis }) => `${stopNames[name]}: ${timeOf(millis)}.`).join(' '),
   Controls: () => (

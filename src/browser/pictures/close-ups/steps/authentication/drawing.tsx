@@ -78,7 +78,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 }
 
 /** The username and the groups. Those from the certificate slide down from its lines. */
-function Identity(props: Omit<DrawingProps<Facts>, 'time'> & { top: number }): ComponentChildren {
+function Identity(props: Omit<DrawingProps<Facts>, 'time' | 'height'> & { top: number }): ComponentChildren {
   const {
     facts: { certificate, user },
     progress,

@@ -1,53 +1,70 @@
 /** Step 18's drawing: a plugin lays a cable to the Pod's network, and gives it an address. Later, a packet uses both. */
 import type { ComponentChildren } from 'preact';
-import { between, eased, pop } from '../../../clock/motion.ts';
+import { between, eased } from '../../../clock/motion.ts';
 import { type TrayArea, TrayHalf } from '../../../shapes/tray.tsx';
-import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { Ball } from '../../kit/linux.tsx';
-import { At, Wire } from '../../kit/place.tsx';
+import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { fitted } from '../../kit/text.tsx';
 import { Reason } from '../../kit/things.tsx';
-import { CABLE, type Camera, PAUSE_SEAT, seatAt, seen, trayAt } from '../node/floor-plan.ts';
+import { CABLE, type Camera, forSize, GEAR, PAUSE_SEAT, seatAt, seen, trayAt } from '../node/floor-plan.ts';
 import { EDGE, Label, LeftOut } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
-import {
-  Faint,
-  Kubelet,
-  MountedVolumes,
-  NodeStage,
-  Runtime,
-  StoredImage,
-  Trays,
-  VethPair,
-} from '../node/stage.tsx';
+import { NodeStage, Runtime, Trays, VethPair } from '../node/stage.tsx';
 import type { Facts } from './facts.ts';
-import { ON_NODE, Trip } from './trip.tsx';
+import { Plugin } from './plugin.tsx';
+import { Trip } from './trip.tsx';
 
-const wide: Camera = { origin: [-36, 122], zoom: 1.3 };
-const narrow: Camera = { origin: [-108, 122], zoom: 1.1 };
+interface Layout {
+  readonly camera: Camera;
+  /** The places of the labels. */
+  readonly network: Spot;
+  readonly address: Spot;
+  readonly cable: Spot;
+  readonly route: Spot;
+}
+
+const layouts: Readonly<Record<'tall' | 'wide' | 'narrow', Layout>> = {
+  tall: {
+    camera: { origin: [-28, 164], zoom: 1.35 },
+    network: [480, 92],
+    address: [462, 292],
+    cable: [306, 388],
+    route: [92, 388],
+  },
+  wide: {
+    camera: { origin: [-6, 122], zoom: 1.15 },
+    network: [476, 84],
+    address: [462, 222],
+    cable: [306, 312],
+    route: [90, 312],
+  },
+  narrow: {
+    camera: { origin: [-62, 124], zoom: 1 },
+    network: [302, 62],
+    address: [289, 210],
+    cable: [200, 312],
+    route: [74, 312],
+  },
+};
 const NODE_NETWORK: TrayArea = { at: [2, 178, 0], width: 54, depth: 92 };
 
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
-  const { facts, progress, width } = props;
+  const { facts, progress, width, height } = props;
   const { backdrop, cable, failure, packet, running } = facts;
-  const camera = width === WIDE ? wide : narrow;
+  const layout = forSize(props, layouts);
+  const { camera } = layout;
   const laying = progress('Cable');
   const started = progress('Start');
   const changed = eased(progress('Send'), 0, 0.3);
   const hasNetwork = Boolean(cable ?? failure);
-  const laid = eased(laying, 0.2, 1) * (failure ? 0.5 : 1);
+  const laid = eased(laying, 0, 1) * (failure ? 0.5 : 1);
   const names = [...new Set([...running, ...backdrop.containers])].slice(0, PAUSE_SEAT);
   return (
     <>
-      <NodeStage camera={camera}>
-        <Faint>
-          <StoredImage made={backdrop.isCached ? 1 : facts.hasImage ? between(started, 0.3, 0.5) : 0} />
-          <Runtime />
-          <Kubelet />
-        </Faint>
+      <NodeStage camera={camera} bounds={[0, 0, width, height]}>
+        <Runtime turns={progress('Plugin')} />
         {hasNetwork && <Trays grown={[1]} />}
         <NodeNetwork area={hasNetwork ? NODE_NETWORK : trayAt(0)} />
-        <MountedVolumes backdrop={backdrop} />
         {hasNetwork && (
           <VethPair
             laid={packet?.missing === 'cable' ? laid - changed : laid}
@@ -75,19 +92,14 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         />
       )}
       <Label
-        at={width === WIDE ? [476, 84] : [60, 120]}
-        to={seen(camera, width === WIDE ? [278, 206, 8] : [80, 130, 8])}
+        at={layout.network}
+        to={seen(camera, [284, 150, 12])}
         title={hasNetwork ? 'Pod’s network' : 'node’s network'}
         tone={hasNetwork ? 'runtime' : 'quiet'}
       />
-      <At
-        spot={seen(camera, ON_NODE)}
-        scale={pop(between(laying, 0, 0.2))}
-        opacity={1 - eased(progress('Address'), 0.8, 1)}
-      >
-        <Ball tone={failure && laying > 0.9 ? 'bad' : 'runtime'} radius={28} name="CNI" note="plugin" />
-      </At>
-      <CableLabels {...props} camera={camera} isChanged={changed > 0.5} />
+      <Label at={seen(camera, GEAR, 82, 4)} title="containerd" />
+      <CableLabels {...props} layout={layout} isChanged={changed > 0.5} />
+      <Plugin facts={facts} progress={progress} camera={camera} laid={laid} />
       <Label
         at={[width - EDGE, 26]}
         anchor="end"
@@ -96,9 +108,9 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         tone="kubectl"
         opacity={between(started, 0, 0.3)}
       />
-      <LeftOut at={[EDGE, 26]} anchor="start" backdrop={backdrop} drawn={names} />
+      <LeftOut at={[EDGE, width === WIDE ? 26 : 110]} anchor="start" backdrop={backdrop} drawn={names} />
       {failure && (
-        <At spot={[width / 2, HEIGHT - EDGE]} opacity={eased(laying, 0.85, 1)}>
+        <At spot={[width / 2, height - EDGE]} opacity={eased(laying, 0.85, 1)}>
           <Reason width={width - 2 * EDGE}>{failure.message}</Reason>
         </At>
       )}
@@ -124,13 +136,14 @@ const NodeNetwork = ({ area }: { area: TrayArea }): ComponentChildren => (
 );
 
 interface CableLabelsProps extends DrawingProps<Facts> {
-  readonly camera: Camera;
+  readonly layout: Layout;
   /** The program has made its changes to the cable and the route, if it makes any. */
   readonly isChanged: boolean;
 }
 
 /** Names the cable and its two ends. The Pod's address comes out of the node's range. */
-function CableLabels({ facts, progress, width, camera, isChanged }: CableLabelsProps): ComponentChildren {
+function CableLabels({ facts, progress, layout, isChanged }: CableLabelsProps): ComponentChildren {
+  const { camera } = layout;
   const { node, cable, range, packet } = facts;
   if (!cable) return null;
   const addressing = progress('Address');
@@ -140,13 +153,13 @@ function CableLabels({ facts, progress, width, camera, isChanged }: CableLabelsP
   const isCut = isDown || (isChanged && packet?.missing !== undefined);
   const hasCable = progress('Cable') > 0.9 && !isGone;
   const hasAddress = addressing > 0.6 && !isGone;
-  const x = width === WIDE ? 456 : 290;
+  const [x, y] = layout.address;
   const cableNote = hasCable ? 'a virtual cable' : isGone ? 'deleted' : 'not yet';
   const route = addressing > 0.75 && !isCut ? `route: ${cable.address}` : 'no route';
   return (
     <>
       <Label
-        at={[x, 196]}
+        at={layout.address}
         to={seen(camera, CABLE.at(1), 7, -1)}
         title={hasAddress ? cable.address : 'no address'}
         note={hasCable ? `${cable.podEnd}, the Pod’s end` : undefined}
@@ -157,25 +170,25 @@ function CableLabels({ facts, progress, width, camera, isChanged }: CableLabelsP
         <>
           <Wire
             way={[
-              [x, 242],
-              [x, 220],
+              [x, y + 42],
+              [x, y + 24],
             ]}
             tone="runtime"
             drawn={isGone ? 0 : between(addressing, 0, 0.6)}
             hasArrow
           />
-          <Label at={[x, 262]} title={range} note={`${fitted(node, 64)}’s range`} tone="quiet" />
+          <Label at={[x, y + 62]} title={range} note={`${fitted(node, 64)}’s range`} tone="quiet" />
         </>
       )}
       <Label
-        at={[width === WIDE ? 316 : 206, 312]}
+        at={layout.cable}
         to={seen(camera, CABLE.at(0.6))}
         title="veth pair"
         note={isDown && !isGone ? 'unplugged' : cableNote}
         tone={isGone || isDown ? 'bad' : hasCable ? 'runtime' : 'quiet'}
       />
       <Label
-        at={[width === WIDE ? 100 : 74, 312]}
+        at={layout.route}
         to={seen(camera, [2, 236, 6])}
         title={`${fitted(node, 56)}’s network`}
         note={route}

@@ -41,7 +41,6 @@ export interface Facts {
   readonly running: readonly string[];
   /** The first of the running containers. */
   readonly container?: string | undefined;
-  readonly hasImage: boolean;
   /** What kubectl shows at the end, such as `1/1 Running`. */
   readonly status: string;
 }
@@ -96,6 +95,5 @@ export function read(whole: Run, pod: string): Facts | undefined {
     hasPause: ofKind(call.events, 'container.state').some(({ data }) => isRunning(data.id)),
     running,
     container: running[0],
-    hasImage: created.length > 0,
   };
 }

@@ -1,10 +1,19 @@
-/** Step 18's stops: the network is connected, processes move in, and a packet may go there and back. */
+/** Step 18's stops: a plugin connects the network and exits, processes move in, and a packet may go there and back. */
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { Facts, Packet } from './facts.ts';
 
 export function stops({ cable, failure, packet, hasPause, container, running, isDeleted }: Facts): Stop[] {
   const empty: Stop = { name: 'Empty', caption: 'The Pod’s new network is empty, and cut off.' };
+  const plugin: Stop = {
+    name: 'Plugin',
+    caption: (
+      <>
+        <Name tone="runtime">containerd</Name> starts a small program, a CNI plugin, with the command ADD.
+      </>
+    ),
+    seconds: 1.6,
+  };
   const start: Stop = {
     name: 'Start',
     caption: container
@@ -19,7 +28,7 @@ export function stops({ cable, failure, packet, hasPause, container, running, is
         The CNI plugin <Name tone="bad">{failure.plugin}</Name> fails, so the Pod gets no network.
       </>
     );
-    return [empty, { name: 'Cable', caption, shows: failure }];
+    return [empty, plugin, { name: 'Cable', caption, shows: failure }];
   }
   if (!cable) {
     const caption = 'This Pod uses the node’s network, so it needs no veth pair.';
@@ -30,12 +39,22 @@ export function stops({ cable, failure, packet, hasPause, container, running, is
   }
   return [
     empty,
-    { name: 'Cable', caption: 'A network plugin (CNI) adds a veth pair, a virtual cable.', seconds: 1.8 },
+    plugin,
+    {
+      name: 'Cable',
+      caption: 'The plugin lays a veth pair, a virtual cable, from the node to the Pod.',
+      seconds: 2.2,
+    },
     {
       name: 'Address',
-      caption: 'The plugin gives the Pod an address, adds a route to it, and exits.',
+      caption: 'The plugin gives the Pod an address, and the node a route to it.',
       shows: cable.address,
       seconds: 2,
+    },
+    {
+      name: 'Exit',
+      caption: 'The plugin tells containerd the address, and exits. The cable stays.',
+      seconds: 1.8,
     },
     start,
     ...(packet ? packetStops(packet, running.length > 1 ? undefined : container) : []),

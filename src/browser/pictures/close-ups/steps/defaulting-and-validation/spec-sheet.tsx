@@ -37,7 +37,7 @@ export function shownLines(facts: Facts, most: number): readonly SpecLine[] {
   ];
 }
 
-interface Props extends Omit<DrawingProps<Facts>, 'time'> {
+interface Props extends Omit<DrawingProps<Facts>, 'time' | 'height'> {
   readonly lines: readonly SpecLine[];
   readonly pitch: number;
 }

@@ -1,46 +1,40 @@
 /** Step 19's drawing: the image's name grows, containerd sends a question to the registry, and layers fly back. */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
 import { between, eased } from '../../../clock/motion.ts';
-import { Block } from '../../../shapes/block.tsx';
+import { Block, Fade } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
-import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
 import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
 import { fitted, Text } from '../../kit/text.tsx';
 import { Reason, reasonHeight } from '../../kit/things.tsx';
-import { type Camera, GEAR, IMAGE, KUBELET_ROOF, seen, squareAround } from '../node/floor-plan.ts';
+import { type Camera, forSize, GEAR, IMAGE, KUBELET_ROOF, seen, squareAround } from '../node/floor-plan.ts';
 import { EDGE, Label, LeftOut, Plate } from '../node/labels.tsx';
-import {
-  BuiltSandbox,
-  blockOutline,
-  Faint,
-  Filling,
-  Kubelet,
-  MountedVolumes,
-  NodeStage,
-  Pale,
-  Runtime,
-  StoredImage,
-} from '../node/stage.tsx';
+import { blockOutline, Filling, Kubelet, NodeStage, Runtime, StoredImage } from '../node/stage.tsx';
+import { isThere, sizeOf } from './contents.ts';
 import type { Facts, Layer } from './facts.ts';
 import { FullName } from './full-name.tsx';
-import { Stack } from './stack.tsx';
+import { LayerNames, Stack } from './stack.tsx';
 import { Tries } from './tries.tsx';
 
-const wide: Camera = { origin: [-24, 316], zoom: 1.15 };
-const narrow: Camera = { origin: [-46, 300], zoom: 0.95 };
+const tall: Camera = { origin: [-26, 378], zoom: 1.2 };
+const wide: Camera = { origin: [-10, 294], zoom: 1 };
+const narrow: Camera = { origin: [-24, 288], zoom: 0.8 };
 const QUESTION_Y = 86;
 const ANSWER_Y = 114;
 
-export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
+export function Drawing({ facts, time, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
   const { backdrop, server, policy, requests, digest, layers, error } = facts;
-  const camera = width === WIDE ? wide : narrow;
+  const camera = forSize({ width, height }, { tall, wide, narrow });
+  const isTall = height === TALL;
+  const stackHeight = isTall ? 112 : 62;
   const store = seen(camera, IMAGE);
-  const registry: Spot = [width - 54 * camera.zoom, 212];
+  const registry: Spot = [width - 50 * camera.zoom, store[1] - 8];
+  const [gapLeft, gapRight] = [store[0] + 38 * camera.zoom, registry[0] - 36 * camera.zoom];
+  const gapMiddle = (gapLeft + gapRight) / 2;
   const named = eased(progress('Name'), 0.7, 1);
   const downloading = progress('Download');
   const asks = requests > 0 || (error !== undefined && policy !== 'Never');
-  const downloads = layers.filter(({ fate }) => fate !== 'already there');
+  const downloads = layers.filter((layer) => !isThere(layer));
   const ended = between(progress(downloads.length > 0 ? 'Unpack' : asks ? 'Ask' : 'Policy'), 0.85, 1);
   const isFailed = error !== undefined && ended > 0;
   const hasImage = error ? backdrop.isCached : downloads.length === 0 || ended > 0;
@@ -48,25 +42,19 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
   const triesLeft = seen(camera, GEAR)[0] + 44;
   const reasonWidth = registry[0] - 10 - (width === WIDE ? seen(camera, GEAR, 26)[0] : 102);
   const spotOf = (layer: Layer, index: number): Spot | undefined => {
-    if (layer.fate === 'already there') return store;
+    if (isThere(layer)) return store;
     const turn = downloads.indexOf(layer) / downloads.length;
     const flown = eased(downloading, 0.6 * turn, 0.6 * turn + 0.4);
     const loose = error ? 1 : 1 - eased(progress('Unpack'), 0.6 * turn, 0.6 * turn + 0.25);
-    const above: Spot = [store[0] + loose * (index % 2 ? 7 : -7), store[1] - loose * 16 * turn];
+    const above: Spot = [store[0] + loose * (index % 2 ? 4 : -4), store[1] - loose * 12 * turn];
     return flown > 0 ? thrown(registry, above, flown, 14) : undefined;
   };
   return (
     <>
-      <NodeStage camera={camera}>
+      <NodeStage camera={camera} bounds={[0, 0, width, height]}>
         {!hasLayers && <StoredImage made={Number(hasImage)} isFailed={isFailed} />}
         <Runtime turns={time} />
-        <Pale>
-          <Kubelet />
-        </Pale>
-        <Faint>
-          <BuiltSandbox backdrop={backdrop} />
-        </Faint>
-        <MountedVolumes backdrop={backdrop} />
+        <Kubelet />
       </NodeStage>
       <At spot={registry} scale={camera.zoom}>
         <Filling outline={blockOutline(squareAround([0, 0, -8], 66), 8)} made={named}>
@@ -75,7 +63,8 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
           </g>
           <Stack
             layers={error && !digest ? [] : layers}
-            tone="quiet"
+            tones={layers.map(() => 'quiet')}
+            height={stackHeight}
             zoom={1}
             spots={layers.map(() => [0, 0])}
           />
@@ -84,14 +73,14 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
       <Question
         facts={facts}
         from={seen(camera, GEAR, 6, -26)}
-        registryX={registry[0]}
+        to={[registry[0], layers.length > 0 ? ANSWER_Y + 18 : registry[1] - 40]}
         asking={progress('Ask')}
         isFailed={isFailed}
       />
       <Wire
         way={[
-          [registry[0] - 46 * camera.zoom, 204],
-          [store[0] + 42 * camera.zoom, 204],
+          [gapRight - 8, store[1] + 6],
+          [gapLeft, store[1] + 6],
         ]}
         tone="runtime"
         width={4}
@@ -100,7 +89,10 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
       />
       <Stack
         layers={layers}
-        tone={isFailed ? 'bad' : 'runtime'}
+        tones={layers.map((layer) =>
+          isFailed ? 'bad' : isThere(layer) && downloads.length > 0 ? 'good' : 'runtime',
+        )}
+        height={stackHeight}
         zoom={camera.zoom}
         spots={layers.map(spotOf)}
       />
@@ -112,7 +104,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
         <FullName name={facts.name} width={width - 28} completed={between(progress('Name'), 0, 0.8)} />
       </At>
       <Label
-        at={[EDGE, 186]}
+        at={[EDGE, store[1] - 42]}
         anchor="start"
         to={seen(camera, KUBELET_ROOF)}
         title={policy}
@@ -120,9 +112,13 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
         tone="kubelet"
         opacity={eased(progress('Policy'), 0, 0.8)}
       />
-      <Label at={seen(camera, GEAR, -10, 72)} to={seen(camera, GEAR, -4, 44)} title="containerd" />
       <Label
-        at={[store[0] + 20, 272]}
+        at={seen(camera, GEAR, -10, 74 / camera.zoom)}
+        to={seen(camera, GEAR, -4, 44)}
+        title="containerd"
+      />
+      <Label
+        at={[store[0] + 20, store[1] + 50]}
         to={seen(camera, IMAGE, 0, 18)}
         title={hasLayers && !hasImage ? 'layers' : 'the image'}
         note={hasImage || hasLayers ? `on ${facts.node}` : 'not pulled'}
@@ -130,26 +126,32 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
         maxWidth={92}
       />
       <Label
-        at={[width - EDGE - 4, 272]}
+        at={[width - EDGE - 4, store[1] + 50]}
         anchor="end"
-        to={[registry[0], 240]}
+        to={[registry[0], registry[1] + 24 * camera.zoom]}
         title={named > 0 ? server : 'Which server?'}
         note={named > 0 ? (server === 'docker.io' ? 'Docker Hub' : 'a registry') : undefined}
         tone={named > 0 ? 'runtime' : 'quiet'}
         maxWidth={width === WIDE ? 220 : 116}
         isMain={named > 0 && asks}
       />
-      <Label
-        at={[(store[0] + registry[0]) / 2, 174]}
-        title={counted(downloads.length, 'layer')}
-        note={sizeOf(downloads)}
-        opacity={eased(downloading, 0.85, 1)}
-      />
-      {facts.isMadeUp && downloading === 1 && (
-        <Text x={(store[0] + registry[0]) / 2} y={143}>
-          (made up)
-        </Text>
-      )}
+      <Fade to={eased(downloading, 0.85, 1)}>
+        <Label at={[gapMiddle, store[1] + 6]} title={sizeOf(downloads)} isMain />
+        {facts.isMadeUp && (
+          <Text x={gapMiddle} y={store[1] - 18}>
+            (made up)
+          </Text>
+        )}
+        <LayerNames
+          facts={facts}
+          height={stackHeight}
+          zoom={camera.zoom}
+          store={store}
+          at={[gapMiddle, store[1] - (isTall ? 34 : 22)]}
+          width={gapRight - gapLeft + 16}
+          hasNotes={isTall}
+        />
+      </Fade>
       <LeftOut at={[EDGE, 92]} anchor="start" backdrop={backdrop} drawn={backdrop.containers.slice(0, 1)} />
       {error && (
         <At
@@ -160,7 +162,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
         </At>
       )}
       {facts.waits.length > 0 && (
-        <At spot={[triesLeft, 297]} opacity={ended}>
+        <At spot={[triesLeft, height - 43]} opacity={ended}>
           <Tries waits={facts.waits} width={width - EDGE - triesLeft} />
         </At>
       )}
@@ -171,7 +173,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
 interface QuestionProps {
   readonly facts: Facts;
   readonly from: Spot;
-  readonly registryX: number;
+  readonly to: Spot;
   readonly asking: number;
   /** The error takes the answer's place. */
   readonly isFailed: boolean;
@@ -179,12 +181,12 @@ interface QuestionProps {
 
 /** containerd's request for the digest, and the registry's answer. */
 const Question = memo<QuestionProps>(
-  ({ facts: { version, digest, error }, from: [x, y], registryX, asking, isFailed }) => {
+  ({ facts: { version, digest, error }, from: [x, y], to: [registryX, registryY], asking, isFailed }) => {
     const arch = (top: number, inset: number): Spot[] => [
       [x + inset, y],
       [x + inset, top],
       [registryX + 10 - inset, top],
-      [registryX + 10 - inset, 132],
+      [registryX + 10 - inset, registryY],
     ];
     const middle = (x + registryX + 10) / 2;
     const name = fitted(version, registryX - x - 110);
@@ -214,8 +216,3 @@ const Question = memo<QuestionProps>(
     );
   },
 );
-
-function sizeOf(layers: readonly Layer[]): string {
-  const bytes = layers.reduce((sum, layer) => sum + layer.bytes, 0);
-  return bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
-}

@@ -31,6 +31,8 @@ export interface Facts {
   readonly digest?: string | undefined;
   /** The base first. */
   readonly layers: readonly Layer[];
+  /** The program in the image's `CMD`, once there's a container. */
+  readonly program?: string | undefined;
   /** The simulated registry doesn't know this image, and serves a placeholder under its name. */
   readonly isMadeUp: boolean;
   /** The end of containerd's message, or the kubelet's if it may not pull. */
@@ -64,6 +66,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     requests: requests.length,
     digest: /sha256:\w{6}/.exec(requests.find(({ data }) => data.method === 'GET')?.data.uri ?? '')?.[0],
     layers: layersOf(pull, pull?.answer?.error ? undefined : created?.data.image?.layerBytes),
+    program: created?.data.image?.cmd[0],
     isMadeUp: created?.data.image?.entrypoint[0] === '/stand-in',
     waits: pull?.answer?.error ? waitsOf(pulls.slice(0, MAX_TRIES)) : [],
     error:

@@ -2,11 +2,12 @@
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
+import { isThere } from './contents.ts';
 import type { Facts } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { name, server, policy, requests, digest, layers, error } = facts;
-  const downloads = layers.filter(({ fate }) => fate !== 'already there');
+  const downloads = layers.filter((layer) => !isThere(layer));
   const typed: Stop = { name: 'Typed', caption: 'The Pod only says which image it wants.', shows: name };
   const isDefault = name.some(({ role, author }) => role === 'server' && author !== 'you');
   const named: Stop = {
@@ -42,7 +43,11 @@ export function stops(facts: Facts): Stop[] {
   const unpacked = facts.isMadeUp
     ? `The image is from ${source}. We made up its contents.`
     : `containerd unpacks the image. It’s from ${source}.`;
-  const downloaded = `containerd downloads ${counted(downloads.length, 'layer')} from ${server}.`;
+  const kept = layers.length - downloads.length;
+  const downloaded =
+    kept > 0
+      ? `${facts.node} has ${kept} of the ${layers.length} layers from another image, so containerd downloads only ${downloads.length}.`
+      : `containerd downloads ${counted(downloads.length, 'layer')} from ${server}.`;
   return [
     typed,
     named,

@@ -2,16 +2,13 @@
 import type { Node, Pod } from '#engine';
 import { fullImageName } from '../../../../../engine/api/image-reference.ts';
 import { containersOf, criCallsFor } from '../../../../../explain/questions/containers.ts';
-import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 
 export interface Backdrop {
   readonly node: string;
-  /** The names of the mounted volumes. */
-  readonly volumes: readonly string[];
   /** How many of the namespaces for the network, the hostname, shared memory and process IDs belong to the Pod. */
   readonly trays: number;
-  readonly hasCable: boolean;
   /** The node had the Pod's images from the start. */
   readonly isCached: boolean;
   /** The names of the Pod's containers, with the init containers last. */
@@ -20,14 +17,11 @@ export interface Backdrop {
 
 export function backdropOf(run: Run, pod: string): Backdrop {
   const spec = (writesOf(run, pod).at(-1)?.data.value as Pod | undefined)?.spec;
-  const { nodeName = '', volumes = [], containers = [], initContainers = [] } = spec ?? {};
-  const mounted = ofKind(aboutPod(run, pod), 'volume.mounted').map(({ data }) => data.volume);
+  const { nodeName = '', containers = [], initContainers = [] } = spec ?? {};
   return {
     node: nodeName,
-    volumes: volumes.map(({ name }) => name).filter((name) => mounted.includes(name)),
     // A Pod that uses the node's network also uses the node's hostname.
     trays: (spec?.hostNetwork ? 0 : 2) + (spec?.hostIPC ? 0 : 1) + (spec?.shareProcessNamespace ? 1 : 0),
-    hasCable: !spec?.hostNetwork,
     isCached:
       (containersOf(run, pod).length > 0 || listsImage(run, nodeName, containers[0]?.image ?? '')) &&
       !hasDownloaded(run, pod),

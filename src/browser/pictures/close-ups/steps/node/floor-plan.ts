@@ -4,6 +4,7 @@ import type { Footprint } from '../../../shapes/outline.ts';
 import { type Point, project, shifted } from '../../../shapes/projection.ts';
 import type { TrayArea } from '../../../shapes/tray.tsx';
 import { type Way, wayThrough } from '../../../world/way.ts';
+import { TALL, WIDE } from '../../close-up.ts';
 import type { Spot } from '../../kit/place.tsx';
 
 export const KUBELET: Point = [20, 18, 0];
@@ -58,6 +59,12 @@ export interface Camera {
   readonly origin: Spot;
   readonly zoom: number;
 }
+
+/** Picks a step's camera, or another part of its layout, for the drawing's size. */
+export const forSize = <Layout>(
+  { width, height }: { readonly width: number; readonly height: number },
+  layouts: Readonly<Record<'tall' | 'wide' | 'narrow', Layout>>,
+): Layout => layouts[height === TALL ? 'tall' : width === WIDE ? 'wide' : 'narrow'];
 
 /** Where a point of the node is in the drawing. `dx` and `dy` move it on the screen, before the zoom. */
 export function seen({ origin, zoom }: Camera, point: Point, dx = 0, dy = 0): Spot {

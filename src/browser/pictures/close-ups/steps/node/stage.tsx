@@ -20,29 +20,38 @@ import {
   IMAGE,
   IMAGE_SIDE,
   KUBELET,
-  MAX_VOLUMES,
   PAUSE_SEAT,
   seatAt,
   squareAround,
   trayAt,
   volumeAt,
 } from './floor-plan.ts';
+import { type Bounds, SoftEdges } from './soft-edges.tsx';
 
 const WIDTH = 300;
 const DEPTH = 272;
 
+interface NodeStageProps {
+  readonly camera: Camera;
+  /** If the floor doesn't fit into the drawing, it fades out toward these edges. */
+  readonly bounds?: Bounds | undefined;
+  /** Parts that fade out with the floor. */
+  readonly scenery?: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
 /** Draws the node's floor, with its children on it. List them from the back to the front. */
-export const NodeStage = ({
-  camera,
-  children,
-}: {
-  camera: Camera;
-  children: ComponentChildren;
-}): ComponentChildren => (
-  <At spot={camera.origin} scale={camera.zoom}>
-    <NodeFloor />
-    {children}
-  </At>
+export const NodeStage = ({ camera, bounds, scenery, children }: NodeStageProps): ComponentChildren => (
+  <>
+    <At spot={camera.origin} scale={camera.zoom}>
+      <NodeFloor />
+      {scenery}
+    </At>
+    {bounds && <SoftEdges bounds={bounds} />}
+    <At spot={camera.origin} scale={camera.zoom}>
+      {children}
+    </At>
+  </>
 );
 
 const NodeFloor = memo<object>(() => (
@@ -56,13 +65,6 @@ const NodeFloor = memo<object>(() => (
 
 export const Pale = ({ children }: { children: ComponentChildren }): ComponentChildren => (
   <g class="built-earlier">{children}</g>
-);
-
-/** For parts that the step isn't about, and that would compete with its labels. */
-export const Faint = ({ children }: { children: ComponentChildren }): ComponentChildren => (
-  <g class="built-earlier" opacity=".3">
-    {children}
-  </g>
 );
 
 /** The outline of a missing part. It's red if the part has failed. */
@@ -133,14 +135,6 @@ export const Volume = memo<Making & { name: string; index: number }>(({ name, in
   </Filling>
 ));
 
-export const MountedVolumes = memo<{ backdrop: Backdrop }>(({ backdrop }) => (
-  <Faint>
-    {backdrop.volumes.slice(0, MAX_VOLUMES).map((name, index) => (
-      <Volume key={name} name={name} index={index} made={1} />
-    ))}
-  </Faint>
-));
-
 /** The sandbox's Linux namespaces. `grown` says how far each tray has risen, from the lowest tray up. */
 export const Trays = memo<{ grown: readonly number[]; isFailed?: boolean | undefined }>(
   ({ grown, isFailed }) => {
@@ -179,9 +173,9 @@ export const VethPair = memo<{ laid: number; unplugged?: number }>(({ laid, unpl
   );
 });
 
-/** The sandbox as steps 17 and 18 leave it, or its outline once it has stopped. */
+/** The sandbox as step 17 leaves it, or its outline once it has stopped. */
 export const BuiltSandbox = memo<{ backdrop: Backdrop; isStopped?: boolean }>(
-  ({ backdrop: { trays, hasCable }, isStopped }) =>
+  ({ backdrop: { trays }, isStopped }) =>
     isStopped ? (
       <Trays grown={[0]} />
     ) : (
@@ -190,11 +184,6 @@ export const BuiltSandbox = memo<{ backdrop: Backdrop; isStopped?: boolean }>(
         <g transform={facing(seatAt(PAUSE_SEAT, trays))}>
           <Process tone="quiet" radius={15} mark="asleep" />
         </g>
-        {hasCable && (
-          <Faint>
-            <VethPair laid={1} />
-          </Faint>
-        )}
       </Pale>
     ),
 );

@@ -6,35 +6,37 @@ import { between, clamp, eased, pop, pulse } from '../../../clock/motion.ts';
 import { Fade } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { memo } from '../../../shapes/memo.tsx';
-import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { PassOrFail } from '../../kit/things.tsx';
-import { type Camera, GEAR, KUBELET, KUBELET_ROOF, seatAt, seen } from '../node/floor-plan.ts';
+import { type Camera, forSize, GEAR, KUBELET, KUBELET_ROOF, seatAt, seen } from '../node/floor-plan.ts';
 import { CallArrow, EDGE, Label, Leader, LeftOut, Plate } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
-import { BuiltSandbox, Faint, Kubelet, NodeStage, Runtime, StoredImage } from '../node/stage.tsx';
+import { BuiltSandbox, Kubelet, NodeStage, Runtime } from '../node/stage.tsx';
 import { only, type Played, playedAt } from '../pod-status/beats.ts';
 import { type Facts, isSuccess, STRIKES } from './facts.ts';
-import { endOfWait, History } from './history.tsx';
+import { endOfWait, HISTORY_HEIGHT, History } from './history.tsx';
 import { Hourglass } from './hourglass.tsx';
 import { isWithin } from './intervals.ts';
 import { Lists } from './lists.tsx';
 import { type LifeMoment, momentOf } from './moment.ts';
 import { type Happening, stops } from './stops.tsx';
 
-const wide: Camera = { origin: [128, 178], zoom: 0.93 };
+const tall: Camera = { origin: [126, 216], zoom: 1.06 };
+const wide: Camera = { origin: [136, 172], zoom: 0.9 };
 const narrow: Camera = { origin: [-14, 162], zoom: 0.8 };
 const RADIUS = 35;
 /** In fast motion, this many lists stand for all the checks on the way to the last stop. */
 const LISTS_PER_MOVE = 4;
 
-export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
+export function Drawing({ facts, time, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
   const { backdrop, container } = facts;
   const scenes = useMemo(() => stops(facts), [facts]);
   const { now, played } = playedAt(scenes, time);
   const moment = momentOf(facts, played, now);
-  const camera = width === WIDE ? wide : narrow;
+  const camera = forSize({ width, height }, { tall, wide, narrow });
+  const extraHeight = height - HEIGHT;
   const { exit, wait } = facts.lives[moment.life] ?? {};
   const report = only(played, 'report').findLast(({ share }) => share > 0.6);
   const outage = facts.outages.find((each) => isWithin(each, now));
@@ -53,23 +55,20 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
   };
   return (
     <>
-      <NodeStage camera={camera}>
-        <Faint>
-          <StoredImage made={1} />
-        </Faint>
+      <NodeStage camera={camera} bounds={[0, 48, width, height - HISTORY_HEIGHT]}>
         <Runtime turns={1.5 * fetched} />
         <Kubelet isStopped={outage && outage.component !== 'containerd'} />
         <BuiltSandbox backdrop={backdrop} isStopped={!hasSandbox} />
       </NodeStage>
       <Label at={seen(camera, KUBELET, width === WIDE ? 26 : 36, 46)} title="kubelet" tone="kubelet" />
-      <Label at={seen(camera, GEAR, -4, 68)} to={seen(camera, GEAR, -4, 40)} title="containerd" />
+      <Label at={seen(camera, GEAR, 6, 57)} title="containerd" />
       <Fade to={time > 0 ? 1 : 0}>
         <CallArrow
           camera={camera}
           drawn={isWaiting || isBetweenChecks || outage ? 0 : between(time, 0, 0.3)}
         />
         <Label
-          at={[roof[0] + (isWaiting ? 24 : -24), 70]}
+          at={[roof[0] + (isWaiting ? 24 : -24), 70 + extraHeight / 5]}
           anchor="start"
           title={activityOf()}
           tone={outage ? 'bad' : 'kubelet'}
@@ -98,16 +97,22 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
       )}
       {isAboutRequests(facts) && time > 1 && (
         <Service
-          at={[width - EDGE, width === WIDE ? 238 : 196]}
+          at={[width - EDGE, width === WIDE ? 238 + 0.8 * extraHeight : 196]}
           target={[seat[0] + 16, seat[1] - 4]}
           isReady={report?.isReady === true}
           works={moment.isAnswering && moment.exited < 0.5}
         />
       )}
       <LeftOut at={[width - EDGE, 132]} anchor="end" backdrop={backdrop} drawn={[container]} />
-      {isListed && <Lists container={container} found={moment.found} isWide={width === WIDE} />}
+      {isListed && (
+        <At spot={[0, extraHeight / 2]}>
+          <Lists container={container} found={moment.found} isWide={width === WIDE} />
+        </At>
+      )}
       <Columns width={width} ready={report?.ready} status={report?.status} restarts={report?.restarts} />
-      <History facts={facts} now={now} width={width} />
+      <At spot={[0, extraHeight]}>
+        <History facts={facts} now={now} width={width} />
+      </At>
     </>
   );
 }

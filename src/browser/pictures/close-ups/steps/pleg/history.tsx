@@ -13,7 +13,9 @@ import { spansOf } from '../pod-status/spans.ts';
 import { type Facts, isSuccess, type Life } from './facts.ts';
 import { CHECK_PERIOD_MILLIS } from './moment.ts';
 
-const TOP = 270;
+/** How much it takes of the drawing's bottom. */
+export const HISTORY_HEIGHT = 70;
+const TOP = HEIGHT - HISTORY_HEIGHT;
 const AXIS = 308;
 const SHORTEST_AXIS_MS = 65_000;
 const MARGIN = 20;

@@ -1,20 +1,30 @@
-/** Step 17's drawing: the sandbox's trays rise, and pause drops in. If pause ends, containerd builds new trays. */
+/** Step 17's drawing: a file holds the first tray, and pause holds the others. If pause ends, its trays go. */
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Fade, Line } from '../../../shapes/block.tsx';
-import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import type { Backdrop } from '../node/backdrop.ts';
-import { type Camera, GEAR, KUBELET_ROOF, onTray, PAUSE_SEAT, seatAt, seen } from '../node/floor-plan.ts';
+import {
+  type Camera,
+  forSize,
+  GEAR,
+  KUBELET_ROOF,
+  onTray,
+  PAUSE_SEAT,
+  seatAt,
+  seen,
+} from '../node/floor-plan.ts';
 import { EDGE, Label, LeftOut } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
-import { Faint, Kubelet, MountedVolumes, NodeStage, Runtime, StoredImage, Trays } from '../node/stage.tsx';
-import { type Facts, hasExited, hasOwnNetwork, type Sandbox, typesOf } from './facts.ts';
-import { TrayNames } from './tray-names.tsx';
+import { Kubelet, NodeStage, Runtime, Trays } from '../node/stage.tsx';
+import { type Facts, hasExited, isDeserted, type Sandbox, typesOf } from './facts.ts';
+import { Holders } from './holders.tsx';
 
 const SNORE = 'M0 0h7l-7 8h7m5-20h10l-10 11h10';
-const wide: Camera = { origin: [8, 152], zoom: 1.2 };
-const narrow: Camera = { origin: [-16, 126], zoom: 1 };
+const tall: Camera = { origin: [8, 200], zoom: 1.3 };
+const wide: Camera = { origin: [24, 158], zoom: 1.1 };
+const narrow: Camera = { origin: [-8, 134], zoom: 0.95 };
 
 /** The sandbox that's on the node at a moment of the animation. Each number goes from 0 to 1. */
 interface SandboxMoment {
@@ -53,14 +63,17 @@ function momentOf({ facts: { sandbox, previous }, progress }: DrawingProps<Facts
 }
 
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
-  const { facts, time, progress, width } = props;
+  const { facts, time, progress, width, height } = props;
   const { backdrop, isDeleted } = facts;
-  const camera = width === WIDE ? wide : narrow;
+  const camera = forSize(props, { tall, wide, narrow });
   const moment = momentOf(props);
   const { sandbox, network, pause, joined, exited, restarted } = moment;
-  const closed = sandbox.isReady ? 0 : eased(exited, 0.5, 1);
+  const closed = isDeserted(sandbox) ? eased(exited, 0.6, 1) : 0;
+  const removed = isDeleted && !facts.previous ? closed : progress('Remove');
   const grown = typesOf(sandbox, 'pod').map((type, level) =>
-    type === 'network' ? between(network, 0, 0.8) : between(pause, 0.1 * level, 0.1 * level + 0.3),
+    sandbox.inFiles.includes(type)
+      ? between(network, 0, 0.8) - removed
+      : between(pause, 0.1 * level, 0.1 * level + 0.3) - closed,
   );
   const trays = grown.reduce((sum, share) => sum + share, 0);
   const seat = (index: number): Spot => seen(camera, seatAt(index, trays));
@@ -69,44 +82,38 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const pauseEnded = sandbox.isReady ? 0 : between(exited, 0, 0.4);
   const isCalling = exited === 0 || restarted > 0;
   const callLeft = width === WIDE ? 30 : EDGE;
-  const holder = holderOf(moment, pauseEnded > 0);
+  const callY = height === TALL ? 40 : 18;
   return (
     <>
-      <NodeStage camera={camera}>
-        <Faint>
-          <StoredImage made={backdrop.isCached ? 1 : between(progress('Join'), 0, 0.3)} />
-        </Faint>
+      <NodeStage camera={camera} bounds={width === WIDE ? undefined : [0, -40, width, height]}>
         <Runtime turns={time} />
         <Kubelet />
-        <Fade to={1 - 0.75 * closed}>
-          <Trays grown={grown} />
-        </Fade>
-        <MountedVolumes backdrop={backdrop} />
+        <Trays grown={grown} />
       </NodeStage>
       <Fade to={Number(isCalling)}>
         <Wire
           way={[
-            [callLeft + 60, 18],
-            [callLeft + 228, 18],
+            [callLeft + 60, callY],
+            [callLeft + 228, callY],
           ]}
           tone="kubelet"
           width={3}
           hasArrow
         />
         <Label
-          at={[callLeft + 144, 18]}
+          at={[callLeft + 144, callY]}
           title={joined > 0 && !moment.isSecond ? 'StartContainer' : 'RunPodSandbox'}
           tone="kubelet"
         />
       </Fade>
       <Label
-        at={[callLeft, 18]}
+        at={[callLeft, callY]}
         anchor="start"
         to={seen(camera, KUBELET_ROOF, -10)}
         title="kubelet"
         tone="kubelet"
       />
-      <Label at={[callLeft + 232, 18]} anchor="start" to={seen(camera, GEAR, 26, -2)} title="containerd" />
+      <Label at={[callLeft + 232, callY]} anchor="start" to={seen(camera, GEAR, 26, -2)} title="containerd" />
       {names.map((name, index) => (
         <Resident
           key={name}
@@ -121,7 +128,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         spot={seat(PAUSE_SEAT)}
         radius={radius}
         name="pause"
-        note={pause <= 0.4 ? 'not yet' : undefined}
+        note={pause <= 0.4 ? 'not yet' : pauseEnded > 0.5 ? 'ended' : undefined}
         tone="quiet"
         started={between(pause, 0.4, 1)}
         ended={pauseEnded}
@@ -133,21 +140,11 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       >
         <Line d={SNORE} color="var(--ink)" width={1.8} />
       </At>
-      {holder && (
-        <Label
-          {...holder}
-          at={[width === WIDE ? 40 : EDGE, 310]}
-          anchor="start"
-          to={seen(camera, seatAt(PAUSE_SEAT, trays), pause > 0.5 ? -18 : -40, -8)}
-          isMain
-        />
-      )}
       <Label
-        at={[width - EDGE, 310]}
+        at={[width - EDGE, seen(camera, onTray(0, 270), 0, 52)[1]]}
         anchor="end"
         tone={trays === 0 ? 'quiet' : 'runtime'}
-        note={network > 0.6 ? sandbox.address : undefined}
-        to={network === 0 ? seen(camera, onTray(0, 200)) : undefined}
+        to={seen(camera, onTray(0, 250))}
         title={
           trays === 0 && pause === 0
             ? 'no sandbox yet'
@@ -158,14 +155,18 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
                 : 'sandbox'
         }
       />
-      <TrayNames
+      <Holders
         sandbox={sandbox}
         camera={camera}
         width={width}
-        hasNetwork={network > 0.6}
-        hasOthers={pause > 0.5}
+        height={height}
+        file={between(network, 0.5, 1)}
+        pause={between(pause, 0.8, 1)}
+        isFileRemoved={removed > 0.5}
+        hasPauseEnded={pauseEnded > 0.5}
+        isEmpty={closed > 0.5}
       />
-      <LeftOut at={[EDGE, 250]} anchor="start" backdrop={backdrop} drawn={names} />
+      <LeftOut at={[width - EDGE, callY + 36]} anchor="end" backdrop={backdrop} drawn={names} />
     </>
   );
 }
@@ -174,22 +175,6 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
 function namesToDraw(sandbox: Sandbox, { containers }: Backdrop): string[] {
   const names = new Set([...sandbox.containers.map(({ name }) => name), ...containers]);
   return [...names].slice(0, PAUSE_SEAT).sort((a, b) => containers.indexOf(a) - containers.indexOf(b));
-}
-
-/** The words that point to pause, or to its empty seat. */
-function holderOf(
-  { sandbox, network, pause }: SandboxMoment,
-  hasEnded: boolean,
-): { title: string; note: string } | undefined {
-  if (hasEnded) return { title: 'pause has ended', note: 'with its sandbox' };
-  if (pause > 0.5)
-    return {
-      title: 'pause sleeps',
-      note: typesOf(sandbox, 'pod').length > 0 ? 'to hold the sandbox' : 'with nothing to hold',
-    };
-  return network > 0.6 && hasOwnNetwork(sandbox)
-    ? { title: 'a Linux namespace', note: 'with no process yet' }
-    : undefined;
 }
 
 interface ResidentProps {
@@ -208,7 +193,7 @@ function Resident({ moment, isDeleted, ...seat }: ResidentProps): ComponentChild
   if (container.isFinishedInit) return <Seat {...seat} started={0} note="done" />;
   if (container.isRunning && container.isReplacement && restarted > 0)
     return <Seat {...seat} started={restarted} note="new" />;
-  const ended = hasExited(container) ? between(exited, 0.3, 0.9) : 0;
+  const ended = hasExited(container) ? between(exited, 0.3, 0.6) : 0;
   return (
     <Seat
       {...seat}

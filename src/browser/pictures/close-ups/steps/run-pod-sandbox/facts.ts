@@ -30,6 +30,10 @@ export interface Process {
 export interface Sandbox {
   readonly isReady: boolean;
   readonly address: string;
+  /** The namespaces that were there before pause, because a file keeps them open. */
+  readonly inFiles: readonly NamespaceType[];
+  /** containerd has taken down its network. */
+  readonly isCleared: boolean;
   readonly namespaces: readonly { readonly type: NamespaceType; readonly owner: Owner }[];
   /** Without pause, oldest first. */
   readonly containers: readonly Process[];
@@ -87,6 +91,10 @@ function sandboxOf(run: Run, pod: string, call: CriCall): Sandbox | undefined {
   return {
     isReady: containerStateOf(run, id)?.state === 'running',
     address: cableOf(call)?.address ?? stored?.status.hostIP ?? '',
+    inFiles: TYPES.filter((type) => pause.linux.namespaces.some((each) => each.type === type && each.path)),
+    isCleared: ofKind(run.events, 'cni.called').some(
+      ({ data }) => data.command === 'DEL' && data.env['CNI_CONTAINERID'] === id,
+    ),
     namespaces: TYPES.map((type) => ({ type, owner: ownerOf(type, pause, containers[0]?.spec) })),
     containers: processesToDraw(processes),
     moreContainers: Math.max(0, new Set(processes.map(({ name }) => name)).size - MAX_CONTAINERS),
@@ -109,6 +117,13 @@ function ownerOf(type: NamespaceType, pause: OciSpec, container: OciSpec | undef
 
 export const typesOf = ({ namespaces }: Sandbox, owner: Owner): NamespaceType[] =>
   namespaces.filter((each) => each.owner === owner).map(({ type }) => type);
+
+export const heldByPause = (sandbox: Sandbox): NamespaceType[] =>
+  typesOf(sandbox, 'pod').filter((type) => !sandbox.inFiles.includes(type));
+
+/** No process is left in it, so the namespaces that pause held are gone. */
+export const isDeserted = ({ isReady, containers }: Sandbox): boolean =>
+  !isReady && !containers.some(({ isRunning }) => isRunning);
 
 export const hasOwnNetwork = (sandbox: Sandbox): boolean => typesOf(sandbox, 'pod').includes('network');
 

@@ -35,6 +35,7 @@ const victim: Place = {
 
 export const settings: Places = {
   victim,
+  restartPolicy: field('pod.yaml', 'spec.restartPolicy', { absent: 'Always' }),
   hostNetwork: field('pod.yaml', 'spec.hostNetwork', { absent: false }),
   shareProcessNamespace: field('pod.yaml', 'spec.shareProcessNamespace', { absent: false }),
 };

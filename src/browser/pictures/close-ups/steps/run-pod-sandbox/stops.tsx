@@ -1,7 +1,16 @@
 /** Step 17's stops: the sandbox is built, and then a process may end and be replaced. */
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, hasExited, hasOwnNetwork, typesOf } from './facts.ts';
+import { namespaceNames } from '../node/namespaces.ts';
+import {
+  type Facts,
+  hasExited,
+  hasOwnNetwork,
+  heldByPause,
+  isDeserted,
+  type Sandbox,
+  typesOf,
+} from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
   const first = facts.previous ?? facts.sandbox;
@@ -22,21 +31,21 @@ export function stops(facts: Facts): Stop[] {
     {
       name: 'Network',
       caption: hasOwnNetwork(first)
-        ? 'containerd makes a network namespace, which gets the Pod’s address.'
+        ? 'containerd makes a network namespace. It has no process yet, so a file holds it open.'
         : 'This Pod uses the node’s own network.',
       shows: first.address,
       seconds: 1.5,
     },
     {
       name: 'pause',
-      caption: 'containerd starts pause, which sleeps and holds the shared namespaces open.',
+      caption: `containerd starts pause, which sleeps, and holds ${heldWords(first)} open.`,
       shows: namespaces,
       seconds: 1.8,
     },
     {
       name: 'Join',
       caption: hasOwnNetwork(first)
-        ? `Later, ${joiners} the namespaces that containerd’s pause keeps open.`
+        ? `Later, ${joiners} the namespaces that the file and containerd’s pause hold open.`
         : typesOf(first, 'pod').length === 0
           ? `Later, ${joiners} pause in the node’s own namespaces.`
           : `Later, ${joiners} pause’s namespaces, but the network is the node’s own.`,
@@ -48,13 +57,24 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
+function heldWords(sandbox: Sandbox): string {
+  const names = heldByPause(sandbox).map((type) => namespaceNames[type]);
+  return names.length > 2
+    ? `${names.length} namespaces`
+    : names.length > 0
+      ? `the ${names.join(' and ')}`
+      : 'nothing';
+}
+
 function laterStops({ sandbox, previous, isDeleted }: Facts): Stop[] {
   const fall: Stop = {
     name: 'Exit',
     caption:
       isDeleted && !previous
         ? 'The Pod is deleted, so the kubelet stops its containers and its sandbox.'
-        : 'pause ends, and so does the whole sandbox.',
+        : isDeserted(previous ?? sandbox)
+          ? 'pause and the containers have ended, so what pause held open is gone.'
+          : 'pause has ended, but a container is still running in its namespaces.',
     shows: 'pause',
     seconds: 2.2,
   };
@@ -63,12 +83,17 @@ function laterStops({ sandbox, previous, isDeleted }: Facts): Stop[] {
     const caption = `containerd starts another pause for a new sandbox, with ${address} address.`;
     return [fall, { name: 'Again', caption, shows: sandbox.address, seconds: 2.6 }];
   }
-  if (!sandbox.isReady) return [fall];
+  const clear = {
+    name: 'Remove',
+    caption: 'containerd gives up the sandbox, and removes the file and the network, too.',
+    seconds: 1.4,
+  };
+  if (!sandbox.isReady) return sandbox.isCleared && !isDeleted ? [fall, clear] : [fall];
   const exited = sandbox.containers.find(hasExited);
   if (!exited) return [];
   const exit = {
     ...fall,
-    caption: `${exited.name} ends, but pause keeps the namespaces open.`,
+    caption: `${exited.name} ends, but pause still holds ${heldWords(sandbox)}.`,
     shows: exited.name,
   };
   const again = {

@@ -10,15 +10,13 @@ import type { Facts, Stage } from './facts.ts';
 import { KeyBoard } from './keys.tsx';
 import { shortName } from './stops.tsx';
 
-const TOP = 48;
-const PITCH = 45;
-
 type Change = Extract<Stage, 'cgroup' | 'namespaces' | 'root' | 'privileges'>;
 
 interface ChangesProps {
   readonly facts: Facts;
   readonly left: number;
   readonly width: number;
+  readonly isTall: boolean;
   /** How many capabilities the process has at this moment. */
   readonly kept: number;
   /** The part that each card points to. */
@@ -26,7 +24,15 @@ interface ChangesProps {
   built(stage: Stage): number;
 }
 
-export function Changes({ facts, left, width, kept, targets, built }: ChangesProps): ComponentChildren {
+export function Changes({
+  facts,
+  left,
+  width,
+  isTall,
+  kept,
+  targets,
+  built,
+}: ChangesProps): ComponentChildren {
   const { processes, image, capabilities, uid } = facts;
   const isUnchanged: Partial<Record<Stage, boolean>> = {
     namespaces: processes === 'the node’s',
@@ -47,13 +53,13 @@ export function Changes({ facts, left, width, kept, targets, built }: ChangesPro
     const isDone = built(stage) > 0.7;
     const tone = !isDone ? 'quiet' : isUnchanged[stage] ? 'reader' : 'runtime';
     const hasKeys = stage === 'privileges';
-    const top = TOP + row * PITCH;
+    const top = isTall ? 76 + 60 * row : 48 + 45 * row;
     const target = targets[stage];
     return (
       <g key={stage}>
         {isDone && !isUnchanged[stage] && target && <Leader way={[[left, top + 20], target]} tone={tone} />}
         <At spot={[left, top]}>
-          <Plate width={width} height={hasKeys ? 92 : PITCH - 5} />
+          <Plate width={width} height={hasKeys ? 92 : 40} />
           <Text x={8} y={12} anchor="start" tone={tone} isBold>
             {title}
           </Text>

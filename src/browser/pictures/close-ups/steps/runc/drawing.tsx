@@ -8,22 +8,14 @@ import { lidOf, silhouetteOf, wallOf } from '../../../shapes/outline.ts';
 import { Badge, Cgroup } from '../../../shapes/process.tsx';
 import { mixPoints, type Point, project, shifted } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
 import { Ball } from '../../kit/linux.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { PassOrFail, Reason } from '../../kit/things.tsx';
-import { type Camera, IMAGE, onTray, seatAt, seen, squareAround } from '../node/floor-plan.ts';
+import { type Camera, forSize, IMAGE, onTray, seatAt, seen, squareAround } from '../node/floor-plan.ts';
 import { EDGE, Label, LeftOut, Plate } from '../node/labels.tsx';
-import {
-  BuiltSandbox,
-  blockOutline,
-  Faint,
-  NodeStage,
-  Outline,
-  Runtime,
-  StoredImage,
-} from '../node/stage.tsx';
+import { BuiltSandbox, blockOutline, NodeStage, Outline } from '../node/stage.tsx';
 import { Changes } from './changes.tsx';
 import { ALL_CAPABILITIES, limitsOf } from './differences.ts';
 import type { Facts, Stage } from './facts.ts';
@@ -31,6 +23,7 @@ import { KeyCount } from './keys.tsx';
 import { SEARCH_WIDTH, Search } from './search.tsx';
 import { programNameOf, shortName, stopNames } from './stops.tsx';
 
+const tall: Camera = { origin: [-296, 272], zoom: 1.85 };
 const wide: Camera = { origin: [-256, 218], zoom: 1.65 };
 const narrow: Camera = { origin: [-318, 218], zoom: 1.45 };
 /** Where the process stands until it joins the Pod's namespaces. */
@@ -40,11 +33,11 @@ const TRAY_SIDE = 80;
 const TRAY_HEIGHT = 11;
 const FILES_HEIGHT = 3 * LAYER_PITCH;
 
-export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
+export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
   const { backdrop, created, failure, program, exitCode, done } = facts;
   /** How far a stage has come. One that fails builds nothing. */
   const built = (stage: Stage): number => (done.includes(stage) ? progress(stopNames[stage]) : 0);
-  const camera = width === WIDE ? wide : narrow;
+  const camera = forSize({ width, height }, { tall, wide, narrow });
   const listWidth = width === WIDE ? 176 : 150;
   const seat = seatAt(0, backdrop.trays);
   const joined = eased(built('namespaces'), 0, 0.55);
@@ -72,16 +65,15 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     if (waits > 0.5 && !hasBecome) return 'waiting';
     return unshared > 0.5 && created.includes('pid') ? 'PID 1' : undefined;
   };
-  const corner: Spot = [width - EDGE, 312];
+  const corner: Spot = [width - EDGE, height - 28];
 
   return (
     <>
-      <NodeStage camera={camera}>
-        <Faint>
-          <StoredImage made={1} />
-          <Runtime />
-        </Faint>
-        <BuiltSandbox backdrop={backdrop} />
+      <NodeStage
+        camera={camera}
+        bounds={[0, 0, width, height]}
+        scenery={<BuiltSandbox backdrop={backdrop} />}
+      >
         {unshared < 1 && <Outline d={blockOutline(tray, TRAY_HEIGHT)} />}
         <Fade to={unshared}>
           <path data-tone="runtime" d={silhouetteOf(tray, rim)} fill="var(--deep)" stroke="var(--solid)" />
@@ -131,7 +123,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       />
       {backdrop.trays > 0 && (
         <Label
-          at={[EDGE, 322]}
+          at={[EDGE, height - 18]}
           anchor="start"
           to={seen(camera, onTray(backdrop.trays - 1, width === WIDE ? 124 : 138))}
           title="the Pod’s namespaces"
@@ -145,6 +137,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           facts={facts}
           left={width - EDGE - listWidth}
           width={listWidth}
+          isTall={height === TALL}
           kept={kept}
           built={built}
           targets={{
@@ -190,7 +183,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       )}
       <LeftOut at={[width - EDGE, 24]} anchor="end" backdrop={backdrop} drawn={[facts.container]} />
       {failure && (
-        <At spot={[width / 2, HEIGHT - EDGE]} opacity={error}>
+        <At spot={[width / 2, height - EDGE]} opacity={error}>
           <Reason width={width - 2 * EDGE}>{failure.message}</Reason>
         </At>
       )}

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { memo } from '../../../shapes/memo.tsx';
 import { rounded } from '../../../shapes/projection.ts';
-import { HEIGHT, NARROW } from '../../close-up.ts';
+import { HEIGHT, NARROW, WIDE } from '../../close-up.ts';
 import { At, slot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { PassOrFail } from '../../kit/things.tsx';
@@ -17,47 +17,57 @@ const BAR_MILLIS = 350;
 interface ChecklistProps {
   readonly facts: Facts;
   readonly needs: readonly Need[];
-  /** A wide drawing has the list at its left, and a narrow one at its bottom. */
-  readonly isWide: boolean;
+  /** The drawing's size. A low, wide one has the list at its left, and the others have it at their bottom. */
+  readonly width: number;
+  readonly height: number;
 }
 
-export function Checklist({ facts, needs, isWide }: ChecklistProps): ComponentChildren {
+/** How much of the drawing the list takes at its left, or at its bottom. */
+export const LIST_WIDTH = 186;
+export const LIST_HEIGHT = 126;
+
+export function Checklist({ facts, needs, width, height }: ChecklistProps): ComponentChildren {
+  const isColumn = width === WIDE && height === HEIGHT;
+  const indent = isColumn ? 0 : width - NARROW;
   const fullMillis = Math.max(BAR_MILLIS, ...facts.phases.map(({ millis }) => millis));
   const current = needs.findLast(({ called }) => called > 0);
   const count = needsOf(facts).length;
   const yOf = (row: number): number => {
-    if (!isWide) return slot(row, count, 4, 116);
+    if (!isColumn) return slot(row, count, 4, 116);
     return row === 0 ? 38 : 112 + ((row - 1) * 220) / (count - 1);
   };
   return (
-    <At spot={[EDGE, isWide ? EDGE : 214]}>
-      <Plate width={isWide ? 180 : NARROW - 2 * EDGE} height={isWide ? HEIGHT - 2 * EDGE : 120} />
-      {isWide && (
+    <At spot={[EDGE, isColumn ? EDGE : height - LIST_HEIGHT]}>
+      <Plate
+        width={isColumn ? LIST_WIDTH - EDGE : width - 2 * EDGE}
+        height={isColumn ? HEIGHT - 2 * EDGE : LIST_HEIGHT - EDGE}
+      />
+      {width === WIDE && (
         <>
-          <Text x={9} y={16} anchor="start" tone="kubelet">
+          <Text x={9} y={isColumn ? 16 : yOf(0)} anchor="start" tone="kubelet">
             The kubelet itself makes
           </Text>
-          <Text x={9} y={90} anchor="start" tone="runtime">
+          <Text x={9} y={isColumn ? 90 : yOf(1)} anchor="start" tone="runtime">
             {needs[0]?.isFailed ? 'Not asked for yet' : 'It asks containerd for'}
           </Text>
         </>
       )}
       {needs.map((need, row) => (
-        <At key={need.name} spot={[0, yOf(row)]}>
+        <At key={need.name} spot={[indent, yOf(row)]}>
           {need === current && (
             <rect
               data-tone={need.tone}
               x="3"
-              y={isWide ? -11 : -10}
-              width={isWide ? 174 : 342}
-              height={isWide ? 46 : 20}
+              y={isColumn ? -11 : -10}
+              width={isColumn ? 174 : 342}
+              height={isColumn ? 46 : 20}
               rx="5"
               fill="var(--wash)"
             />
           )}
           <Row
             need={need}
-            isWide={isWide}
+            isColumn={isColumn}
             fullMillis={fullMillis}
             busyMillis={(row === 0 && waitOf(facts)?.mounted) || fullMillis}
           />
@@ -69,16 +79,16 @@ export function Checklist({ facts, needs, isWide }: ChecklistProps): ComponentCh
 
 interface RowProps {
   readonly need: Need;
-  readonly isWide: boolean;
+  readonly isColumn: boolean;
   /** The time of a bar that takes all the room. */
   readonly fullMillis: number;
   /** The bar is hollow after this time, because the work is done and the kubelet only waits. */
   readonly busyMillis: number;
 }
 
-const Row = memo<RowProps>(({ need, isWide, fullMillis, busyMillis }) => {
-  const { title, call, tone, millis, isFailed } = need;
-  const lengthOf = (span: number): number => rounded(((isWide ? 140 : 56) * span) / fullMillis);
+const Row = memo<RowProps>(({ need, isColumn, fullMillis, busyMillis }) => {
+  const { title, call, tone, millis, millisToCome, isFailed } = need;
+  const lengthOf = (span: number): number => rounded(((isColumn ? 140 : 48) * span) / fullMillis);
   return (
     <g data-tone={tone}>
       <At spot={[16, 0]} scale={0.75}>
@@ -88,16 +98,24 @@ const Row = memo<RowProps>(({ need, isWide, fullMillis, busyMillis }) => {
       <Text x={30} anchor="start" tone={tone} width={94} isBold>
         {title}
       </Text>
-      <Text x={isWide ? 30 : 124} y={isWide ? 16 : 0} anchor="start">
+      <Text x={isColumn ? 30 : 124} y={isColumn ? 16 : 0} anchor="start">
         {call}
       </Text>
-      {need.called > 0 && !need.isIdle && (
+      {need.called + millisToCome > 0 && !need.isIdle && (
         <>
-          <Text x={isWide ? 172 : 341} anchor="end" tone={tone}>
-            {isFailed ? need.failure : timeOf(Math.round(millis))}
+          <Text x={isColumn ? 172 : 341} anchor="end" tone={millisToCome > 0 ? undefined : tone}>
+            {isFailed
+              ? need.failure
+              : `${millisToCome > 0 ? '+' : ''}${timeOf(Math.round(millis + millisToCome))}`}
           </Text>
-          <At spot={isWide ? [30, 27] : [234, -3]}>
-            <rect width={lengthOf(millis)} height="5" rx="2" fill="none" stroke="var(--solid)" />
+          <At spot={isColumn ? [30, 27] : [234, -3]}>
+            <rect
+              width={lengthOf(millis + millisToCome)}
+              height="5"
+              rx="2"
+              fill="none"
+              stroke="var(--solid)"
+            />
             <rect width={lengthOf(Math.min(millis, busyMillis))} height="5" rx="2" fill="var(--solid)" />
           </At>
         </>

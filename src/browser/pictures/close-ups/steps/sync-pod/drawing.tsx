@@ -1,12 +1,13 @@
-/** Step 16's drawing: the kubelet works through a list, and each row fills an outline on the node. */
+/** Step 16's drawing: the kubelet works through a list, and each row has an outline on the node. */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
-import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { type DrawingProps, HEIGHT, NARROW, TALL, WIDE } from '../../close-up.ts';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { Reason, reasonHeight } from '../../kit/things.tsx';
 import {
   type Camera,
+  forSize,
   GEAR,
   IMAGE,
   KUBELET,
@@ -18,33 +19,55 @@ import {
   volumeAt,
 } from '../node/floor-plan.ts';
 import { CallArrow, EDGE, Label } from '../node/labels.tsx';
-import { Checklist } from './checklist.tsx';
+import type { Bounds } from '../node/soft-edges.tsx';
+import { Checklist, LIST_HEIGHT, LIST_WIDTH } from './checklist.tsx';
 import { type Facts, gapOf, isToken, needsOf } from './facts.ts';
 import { type Need, needAt } from './needs.ts';
-import { descriptionAt, Parts, shownOf } from './parts.tsx';
+import { descriptionAt, otherProgramOf, Parts, shownOf } from './parts.tsx';
 import { stopNames, timeOf } from './stops.tsx';
 
 interface Layout {
   readonly camera: Camera;
+  readonly bounds?: Bounds;
+  /** The middle of an error's bottom edge. Without it, the error takes the place of the list's other rows. */
+  readonly error?: Spot;
   readonly labels: Readonly<Record<Need['name'] | 'kubelet' | 'containerd' | 'total', Spot>>;
 }
 
+const tall: Layout = {
+  camera: { origin: [50, 172], zoom: 1.12 },
+  bounds: [0, -40, WIDE, TALL - LIST_HEIGHT],
+  error: [WIDE / 2 + 90, TALL - LIST_HEIGHT - EDGE],
+  labels: {
+    kubelet: [62, 62],
+    containerd: [212, 36],
+    volumes: [84, 266],
+    sandbox: [362, 270],
+    init: [262, 296],
+    image: [372, 66],
+    container: [470, 222],
+    process: [470, 104],
+    total: [532, 40],
+  },
+};
 const wide: Layout = {
   camera: { origin: [188, 180], zoom: 0.865 },
+  error: [364, HEIGHT - 3],
   labels: {
     kubelet: [224, 74],
-    containerd: [310, 74],
+    containerd: [334, 58],
     volumes: [242, 266],
     sandbox: [432, 256],
     init: [372, 290],
-    image: [440, 64],
+    image: [440, 66],
     container: [484, 222],
-    process: [488, 100],
+    process: [486, 96],
     total: [532, 40],
   },
 };
 const narrow: Layout = {
   camera: { origin: [36, 126], zoom: 0.7 },
+  bounds: [0, -40, NARROW, HEIGHT - LIST_HEIGHT],
   labels: {
     kubelet: [38, 30],
     containerd: [122, 30],
@@ -53,16 +76,17 @@ const narrow: Layout = {
     init: [166, 198],
     image: [252, 43],
     container: [304, 148],
-    process: [305, 76],
+    process: [308, 72],
     total: [354, 200],
   },
 };
 
-export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
+export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
   const isWide = width === WIDE;
-  const { camera, labels } = isWide ? wide : narrow;
+  const { camera, bounds, labels, error: errorSpot } = forSize({ width, height }, { tall, wide, narrow });
+  const foreseen = progress('Requests');
   const arrived = facts.isHeard ? progress('Pod') : 0;
-  const needs = needsOf(facts).map((name) => needAt(facts, name, progress(stopNames[name])));
+  const needs = needsOf(facts).map((name) => needAt(facts, name, progress(stopNames[name]), foreseen));
   const current = needs.findLast(({ called }) => called > 0);
   const elapsed = needs.reduce((sum, { millis }) => sum + millis, 0);
   const isOver = current?.name === (gapOf(facts) ?? 'process') && current.answered > 0;
@@ -70,11 +94,16 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const error = isFailed ? (facts.mountError ?? facts.configError) : undefined;
   const report = facts.reports.findLast(({ millis }, index) => isOver || index === 0 || millis <= elapsed);
   const status = (arrived > 0.7 && report?.status) || 'Pending';
-  const calling = current && !current.isIdle ? between(current.called, 0, 0.4) : 0;
+  const calling = current?.isIdle === false && current.name !== 'volumes' ? current.called : foreseen;
   const trays = facts.backdrop.trays * (needs[1]?.made ?? 0);
   // While the kubelet works, only the thing that it's getting has a label.
   const othersNamed =
-    between(arrived, 0.6, 1) - between(progress(stopNames.volumes), 0, 0.2) + (needs.at(-1)?.made ?? 0);
+    between(arrived, 0.6, 1) - between(progress(stopNames.volumes), 0, 0.2) + between(foreseen, 0.3, 0.6);
+  const notes: Partial<Record<Need['name'], string | false | undefined>> = {
+    volumes:
+      !error && isWide && facts.volumes.length === 1 && facts.volumes.every(isToken) && 'for the token',
+    process: otherProgramOf(facts) && `named ${facts.containers[0]?.name}`,
+  };
   const targets: Record<Need['name'], Spot | undefined> = {
     volumes: facts.volumes.length > 0 ? seen(camera, volumeAt(0), -10, 6) : undefined,
     sandbox: seen(camera, onTray(0, 170)),
@@ -86,7 +115,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   return (
     <>
       <At opacity={facts.nodeExists ? 1 : 0.3}>
-        <Parts facts={facts} camera={camera} needs={needs} arrived={arrived} />
+        <Parts facts={facts} camera={camera} bounds={bounds} needs={needs} arrived={arrived} />
       </At>
 
       <Wire
@@ -100,7 +129,12 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         drawn={needs[0]?.isIdle ? 0 : between(needs[0]?.called ?? 0, 0, 0.4)}
         hasArrow
       />
-      {current?.name !== 'volumes' && <CallArrow camera={camera} drawn={calling} />}
+      <CallArrow camera={camera} drawn={between(calling, 0, 0.4)} />
+      <At spot={seen(camera, KUBELET_ROOF, 46, -34)} opacity={isWide ? between(calling, 0.2, 0.4) : 0}>
+        <Text tone="kubelet" isBold>
+          CRI
+        </Text>
+      </At>
       <Label at={labels.kubelet} to={seen(camera, KUBELET_ROOF, -28, 0)} title="kubelet" tone="kubelet" />
       <Label at={labels.containerd} to={seen(camera, GEAR, -4, -18)} title="containerd" />
       {needs.map(({ name, title, tone }) => (
@@ -112,20 +146,18 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           title={title}
           tone={tone}
           isMain={name === current?.name && !isFailed}
-          note={
-            shownOf(facts, name) ??
-            (name === 'volumes' &&
-            !error &&
-            isWide &&
-            facts.volumes.length === 1 &&
-            facts.volumes.every(isToken)
-              ? 'for the token'
-              : undefined)
-          }
+          note={shownOf(facts, name) ?? (notes[name] || undefined)}
+          maxWidth={name === 'process' ? 104 : 240}
         />
       ))}
       {isWide && (
-        <Text x={196} y={18} anchor="start" width={status.length > 20 ? 56 : 90} isBold>
+        <Text
+          x={height === TALL ? 12 : LIST_WIDTH + 10}
+          y={18}
+          anchor="start"
+          width={status.length > 20 ? 56 : 90}
+          isBold
+        >
           {facts.nodeExists ? facts.node : `no ${facts.node}`}
         </Text>
       )}
@@ -139,8 +171,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       />
       <Checklist
         facts={facts}
-        needs={error && !isWide ? needs.filter((need) => need.isFailed) : needs}
-        isWide={isWide}
+        needs={error && !errorSpot ? needs.filter((need) => need.isFailed) : needs}
+        width={width}
+        height={height}
       />
       {current && (
         <At spot={labels.total}>
@@ -149,11 +182,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
             color="var(--ink)"
             size={15}
             isBold
-          >{`${timeOf(Math.round(elapsed))} ${isOver && !gapOf(facts) ? 'in all' : 'so far'}`}</Text>
+          >{`${timeOf(Math.round(elapsed))} so far`}</Text>
         </At>
       )}
       {error && (
-        <At spot={isWide ? [364, HEIGHT - 3] : [width / 2, 284 + reasonHeight(error, 332) / 2]}>
+        <At spot={errorSpot ?? [width / 2, 284 + reasonHeight(error, 332) / 2]}>
           <Reason width={332}>{error}</Reason>
         </At>
       )}

@@ -110,6 +110,10 @@ export function gapOf(facts: Facts): Phase['name'] | undefined {
   return phases.some(({ name }) => name === 'process') ? 'process' : 'container';
 }
 
+/** The picture ends before the first request to containerd, unless a request fails or the run ends during one. */
+export const followsRequests = (facts: Facts): boolean =>
+  facts.isHeard && (gapOf(facts) ?? 'volumes') !== 'volumes';
+
 /** The phases that this Pod needs, in order. */
 export const needsOf = ({ initContainers }: Facts): Phase['name'][] =>
   phaseNames.filter((name) => name !== 'init' || initContainers.length > 0);

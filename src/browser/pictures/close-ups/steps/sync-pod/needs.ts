@@ -25,10 +25,13 @@ export interface Need {
   /** What the list says if it has failed. */
   readonly failure: string;
   readonly millis: number;
+  /** How long a call that hasn't been made yet will take. */
+  readonly millisToCome: number;
   readonly tone: Tone;
 }
 
-export function needAt(facts: Facts, name: Phase['name'], move: number): Need {
+/** @param foreseen how far the move to the stop that lists the requests has come */
+export function needAt(facts: Facts, name: Phase['name'], move: number, foreseen = 0): Need {
   const isGap = name === gapOf(facts);
   const called = between(move, 0, CALL);
   const answered = between(move, CALL, 1);
@@ -36,7 +39,7 @@ export function needAt(facts: Facts, name: Phase['name'], move: number): Need {
   const isIdle =
     name === 'volumes'
       ? usedVolumes(facts).length === 0
-      : move > 0 && facts.phases.every((phase) => phase.name !== name);
+      : move + foreseen > 0 && facts.phases.every((phase) => phase.name !== name);
   const [title, call] = wordsOf(facts, name, isIdle);
   const maker = name === 'volumes' ? 'kubelet' : 'runtime';
   return {
@@ -50,7 +53,8 @@ export function needAt(facts: Facts, name: Phase['name'], move: number): Need {
     failure: failureOf(facts, name),
     made: isGap ? 0 : answered,
     millis: millisIn(facts, name) * called,
-    tone: isFailed ? 'bad' : move > 0 ? maker : 'quiet',
+    millisToCome: move > 0 ? 0 : millisIn(facts, name) * between(foreseen, 0.3, 1),
+    tone: isFailed ? 'bad' : move + foreseen > 0 ? maker : 'quiet',
   };
 }
 
@@ -64,8 +68,8 @@ function failureOf(facts: Facts, name: Phase['name']): string {
 }
 
 function wordsOf(facts: Facts, name: Phase['name'], isIdle: boolean): [title: string, call: string] {
-  const some = ({ length }: readonly unknown[], one: string, many = `${one}s`): string =>
-    length === 1 ? one : `${length} ${many}`;
+  const some = ({ length }: readonly unknown[], one: string): string =>
+    length === 1 ? one : `${length} ${one}s`;
   switch (name) {
     case 'volumes':
       return isIdle
@@ -78,8 +82,8 @@ function wordsOf(facts: Facts, name: Phase['name'], isIdle: boolean): [title: st
     case 'image':
       return [some(facts.images, 'image'), 'PullImage'];
     case 'container':
-      return [some(facts.containers, 'container'), 'CreateContainer'];
+      return [some(facts.containers, 'description'), 'CreateContainer'];
     case 'process':
-      return [some(facts.containers, 'process', 'processes'), 'StartContainer'];
+      return [some(facts.containers, 'container'), 'StartContainer'];
   }
 }

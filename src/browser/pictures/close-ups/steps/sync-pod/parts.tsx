@@ -1,5 +1,6 @@
 /** The node in step 16, where each thing that the kubelet gets fills its outline. */
 import type { ComponentChildren } from 'preact';
+import { parseReference } from '../../../../../engine/api/image-reference.ts';
 import { between, eased } from '../../../clock/motion.ts';
 import { Document, SHEET } from '../../../shapes/document.tsx';
 import { facing, type Point, project, shifted } from '../../../shapes/projection.ts';
@@ -8,6 +9,7 @@ import { At, thrown } from '../../kit/place.tsx';
 import { PassOrFail } from '../../kit/things.tsx';
 import { type Camera, KUBELET_ROOF, MAX_VOLUMES, PAUSE_SEAT, seatAt, seen } from '../node/floor-plan.ts';
 import { Seat } from '../node/seat.tsx';
+import type { Bounds } from '../node/soft-edges.tsx';
 import { Filling, Kubelet, NodeStage, Runtime, StoredImage, Trays, Volume } from '../node/stage.tsx';
 import { type Facts, gapOf, isLacking, type Part } from './facts.ts';
 import { type Need, needAt } from './needs.ts';
@@ -18,6 +20,7 @@ export const descriptionAt = (trays: number): Point => shifted(seatAt(0, trays),
 interface PartsProps {
   readonly facts: Facts;
   readonly camera: Camera;
+  readonly bounds: Bounds | undefined;
   readonly needs: readonly Need[];
   /** How far the Pod's copy has come on its way to the kubelet, from 0 to 1. */
   readonly arrived: number;
@@ -27,7 +30,7 @@ interface PartsProps {
 const firstOf = (parts: readonly Part[], count: number): Part[] =>
   parts.toSorted((a, b) => Number(isLacking(b)) - Number(isLacking(a))).slice(0, count);
 
-export function Parts({ facts, camera, needs, arrived }: PartsProps): ComponentChildren {
+export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): ComponentChildren {
   const { trays, isCached } = facts.backdrop;
   const needOf = (name: Need['name']): Need =>
     needs.find((each) => each.name === name) ?? needAt(facts, name, 0);
@@ -40,7 +43,7 @@ export function Parts({ facts, camera, needs, arrived }: PartsProps): ComponentC
       <Seat
         spot={[0, 0]}
         radius={30 * camera.zoom}
-        name={name}
+        name={(index < PAUSE_SEAT && otherProgramOf(facts)) || name}
         started={state === 'there' ? answered : 0}
         isFailed={isFailed && isLacking({ name, state })}
       />
@@ -53,7 +56,7 @@ export function Parts({ facts, camera, needs, arrived }: PartsProps): ComponentC
   );
   return (
     <>
-      <NodeStage camera={camera}>
+      <NodeStage camera={camera} bounds={bounds}>
         <StoredImage made={isCached && gapOf(facts) !== 'image' ? 1 : image.made} isFailed={image.isFailed} />
         <Runtime turns={needs.slice(1).reduce((sum, { called, isIdle }) => sum + (isIdle ? 0 : called), 0)} />
         <Kubelet awake={eased(arrived, 0.3, 0.6)} isStopped={!facts.nodeExists} />
@@ -84,6 +87,12 @@ export function Parts({ facts, camera, needs, arrived }: PartsProps): ComponentC
       {firstOf(facts.initContainers, 1).map((part) => seat(part, PAUSE_SEAT, needOf('init')))}
     </>
   );
+}
+
+/** What a Pod's only container runs, if that isn't the container's name, such as `redis` for `redis:8`. */
+export function otherProgramOf({ containers, images: [image = ''] }: Facts): string | undefined {
+  const program = parseReference(image).repository.split('/').at(-1);
+  return containers.length === 1 && program !== containers[0]?.name ? program : undefined;
 }
 
 /** Such as "2 shown", if the node has no room for all the things of one kind. */

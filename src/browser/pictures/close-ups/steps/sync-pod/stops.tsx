@@ -1,9 +1,18 @@
-/** Step 16's stops: the Pod arrives, and then there's one for each thing that it needs. */
+/** Step 16's stops: the Pod arrives, gets its volumes, and is left to containerd. If that goes wrong, each request has a stop. */
 import type { ComponentChildren } from 'preact';
 import { timeWords } from '../../../../../runtime/time-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, gapOf, isLacking, isToken, millisIn, needsOf, waitOf } from './facts.ts';
+import {
+  type Facts,
+  followsRequests,
+  gapOf,
+  isLacking,
+  isToken,
+  millisIn,
+  needsOf,
+  waitOf,
+} from './facts.ts';
 import { millisOf, type Phase } from './phases.ts';
 
 export const stopNames: Readonly<Record<Phase['name'], string>> = {
@@ -24,6 +33,20 @@ export function stops(facts: Facts): Stop[] {
   const unheard = nodeExists
     ? `The kubelet on ${node} doesn’t know about ${pod}.`
     : `There’s no ${node}, so no kubelet gets ${pod}.`;
+  const needStops = needs.map((name, index) => ({
+    name: stopNames[name],
+    caption: name === gap ? gapCaption(facts, gap) : phaseCaption(facts, name),
+    shows: [name, millisIn(facts, name), name === gap],
+    isMissed: !isHeard || (gap !== undefined && index > needs.indexOf(gap)),
+    seconds: name === 'volumes' ? 2.4 : 1.5,
+  }));
+  const requests = {
+    name: 'Requests',
+    caption: outcome(facts),
+    shows: [facts.phases, facts.images],
+    isMissed: !isHeard || gap !== undefined,
+    seconds: 2,
+  };
   return [
     {
       name: 'Watch',
@@ -35,13 +58,7 @@ export function stops(facts: Facts): Stop[] {
       shows: [node, isHeard, facts.volumes.length],
       seconds: 1.8,
     },
-    ...needs.map((name, index) => ({
-      name: stopNames[name],
-      caption: name === gap ? gapCaption(facts, gap) : phaseCaption(facts, name),
-      shows: [name, millisIn(facts, name), name === gap],
-      isMissed: !isHeard || (gap !== undefined && index > needs.indexOf(gap)),
-      seconds: name === 'volumes' ? 2.4 : 1.5,
-    })),
+    ...(followsRequests(facts) ? needStops : [...needStops.slice(0, 1), requests]),
   ];
 }
 
@@ -52,7 +69,7 @@ function phaseCaption(facts: Facts, name: Phase['name']): ComponentChildren {
   if (name === 'sandbox') return <>The kubelet asks {containerd} for a sandbox, a place for containers.</>;
   if (name === 'init') return `Init containers go first, so the others wait for ${time}.`;
   if (name === 'container') return <>Next, {containerd} writes down how to run the image.</>;
-  if (name === 'process') return outcome(facts);
+  if (name === 'process') return <>Last, {containerd} starts the container.</>;
   if (facts.hasDownloaded) return <>The kubelet has {containerd} download the image.</>;
   return millisIn(facts, name) > 0
     ? `The node has the image. Checking that it’s up to date takes ${time}.`
@@ -71,20 +88,31 @@ function volumesCaption(facts: Facts, time: string): string {
     : 'With no volume, there’s nothing to wait for.';
 }
 
-function outcome(facts: Facts): string {
-  const { phases, containers, unusedClaim } = facts;
+function outcome({ phases, containers, unusedClaim }: Facts): ComponentChildren {
   if (unusedClaim) return `No container mounts the volume ${unusedClaim}, so nothing is saved in its claim.`;
+  const who = containers.length === 1 ? containers[0]?.name : 'the Pod';
+  return (
+    <>
+      The kubelet will ask <Name tone="runtime">containerd</Name> for the rest, and {who} will start after{' '}
+      {timeOf(millisOf(phases))}.
+    </>
+  );
+}
+
+/** Names the longest part of a start that works. */
+export function longestPart(facts: Facts): string[] | undefined {
+  const { phases, isHeard, unusedClaim } = facts;
+  if (!isHeard || unusedClaim || gapOf(facts)) return undefined;
   const [longest] = phases.toSorted((a, b) => b.millis - a.millis);
   const part = {
     volumes: `the wait for ${volumeWords(facts)}`,
     sandbox: 'the sandbox',
     init: 'the wait for init containers',
     image: 'the image',
-    container: 'the container',
+    container: 'the description',
     process: 'the start',
   }[longest?.name ?? 'process'];
-  const who = containers.length === 1 ? containers[0]?.name : 'The Pod';
-  return `${who} starts after ${timeOf(millisOf(phases))}. The longest part, ${timeOf(longest?.millis ?? 0)}, is ${part}.`;
+  return [`The longest part, ${timeOf(longest?.millis ?? 0)}, is ${part}.`];
 }
 
 function gapCaption(facts: Facts, gap: Phase['name']): ComponentChildren {
@@ -100,7 +128,8 @@ function gapCaption(facts: Facts, gap: Phase['name']): ComponentChildren {
     const init = initContainers.find(isLacking) ?? initContainers.at(-1);
     return `The init container ${init?.name} ${init?.state === 'failed' ? 'has failed' : 'isn’t done'}, so the others can’t start.`;
   }
-  if (gap !== 'process') return `The ${gap} is still missing: ${status}.`;
+  if (gap !== 'process')
+    return `The ${gap === 'container' ? 'container’s description' : gap} is still missing: ${status}.`;
   const container = containers.find(isLacking);
   return `The container ${container?.name} ${container?.state === 'failed' ? 'has failed' : 'isn’t running'}.`;
 }

@@ -1,0 +1,148 @@
+/** What holds each of the sandbox's namespaces open: a file, or pause. Each has a card that names its trays. */
+import type { ComponentChildren } from 'preact';
+import { Fade, Line } from '../../../shapes/block.tsx';
+import { Document } from '../../../shapes/document.tsx';
+import { memo } from '../../../shapes/memo.tsx';
+import { Process } from '../../../shapes/process.tsx';
+import { type Point, rounded } from '../../../shapes/projection.ts';
+import type { Tone } from '../../../shapes/tone.ts';
+import { WIDE } from '../../close-up.ts';
+import { At, type Spot } from '../../kit/place.tsx';
+import { Text } from '../../kit/text.tsx';
+import { type Camera, onTray, seen } from '../node/floor-plan.ts';
+import { EDGE, Leader, Plate } from '../node/labels.tsx';
+import { namespaceNames } from '../node/namespaces.ts';
+import { heldByPause, type Sandbox, typesOf } from './facts.ts';
+
+const FILE: Point = [4, 186, 0];
+const CARD_WIDTH = 150;
+const ROW = 19;
+const heightOf = (rows: number): number => 30 + ROW * rows;
+
+interface HoldersProps {
+  readonly sandbox: Sandbox;
+  readonly camera: Camera;
+  /** The drawing's size. */
+  readonly width: number;
+  readonly height: number;
+  /** How far the file and pause have appeared, from 0 to 1. */
+  readonly file: number;
+  readonly pause: number;
+  readonly isFileRemoved: boolean;
+  readonly hasPauseEnded: boolean;
+  /** The namespaces that pause held are gone. */
+  readonly isEmpty: boolean;
+}
+
+export const Holders = memo<HoldersProps>((props) => {
+  const { sandbox, camera, width, height, file, pause, isFileRemoved, hasPauseEnded, isEmpty } = props;
+  const own = typesOf(sandbox, 'pod');
+  const held = heldByPause(sandbox).toReversed();
+  const borrowed = typesOf(sandbox, 'node');
+  const hasFile = sandbox.inFiles.length > 0;
+  const bottom = height - EDGE;
+  const right = width - EDGE - CARD_WIDTH;
+  const icon = <Document bars={['runtime', 'runtime', 'runtime']} />;
+  return (
+    <>
+      <Fade to={hasFile ? file : 0}>
+        {!isFileRemoved && (
+          <>
+            <Rope from={seen(camera, FILE, 8, -16)} to={seen(camera, [62, 196, 7])} />
+            <At spot={seen(camera, FILE)} scale={0.85 * camera.zoom}>
+              {icon}
+            </At>
+          </>
+        )}
+        <Card
+          corner={[EDGE, bottom]}
+          title={isFileRemoved ? 'the file held' : 'a file holds'}
+          icon={<At scale={0.36}>{icon}</At>}
+          rows={[
+            isFileRemoved
+              ? { name: 'network: gone' }
+              : { name: `network, ${sandbox.address}`, to: seen(camera, FILE) },
+          ]}
+          tone={isFileRemoved ? 'bad' : 'runtime'}
+        />
+      </Fade>
+      <Fade to={borrowed.length > 0 ? file : 0}>
+        <Card
+          corner={[EDGE, bottom - (hasFile ? heightOf(1) + 4 : 0)]}
+          title="the node’s own"
+          rows={borrowed.map((type) => ({ name: namespaceNames[type] }))}
+          tone="quiet"
+        />
+      </Fade>
+      <Fade to={held.length > 0 ? pause : 0}>
+        <Card
+          corner={[right, bottom]}
+          title={hasPauseEnded ? 'pause held' : 'pause holds'}
+          icon={<Process tone="quiet" radius={9} mark="asleep" />}
+          rows={held.map((type, row) =>
+            isEmpty
+              ? { name: `${namespaceNames[type]}: gone` }
+              : {
+                  name: namespaceNames[type],
+                  to: seen(
+                    camera,
+                    onTray(own.indexOf(type), width === WIDE ? 168 - 26 * row : 100 - 12 * row),
+                  ),
+                },
+          )}
+          tone={isEmpty ? 'bad' : 'runtime'}
+        />
+      </Fade>
+    </>
+  );
+});
+
+/** It ends in a ring on a tray's wall. */
+const Rope = ({ from, to: [x, y] }: { from: Spot; to: Spot }): ComponentChildren => (
+  <>
+    <Line d={`M${[...from, x, y].map((value) => rounded(value)).join(' ')}`} color="var(--ink)" width={2.6} />
+    <circle
+      cx={rounded(x)}
+      cy={rounded(y)}
+      r="3.6"
+      fill="var(--card)"
+      stroke="var(--ink)"
+      stroke-width="2.2"
+    />
+  </>
+);
+
+interface CardProps {
+  /** The bottom left one. */
+  readonly corner: Spot;
+  readonly title: string;
+  readonly icon?: ComponentChildren;
+  /** Each namespace, and the spot that its line leads to. */
+  readonly rows: readonly { readonly name: string; readonly to?: Spot }[];
+  readonly tone: Tone;
+}
+
+function Card({ corner: [left, bottom], title, icon, rows, tone }: CardProps): ComponentChildren {
+  const top = bottom - heightOf(rows.length);
+  const yOf = (row: number): number => 36 + ROW * row;
+  return (
+    <>
+      {rows.map(({ name, to }, row) => {
+        const y = top + yOf(row);
+        return to && <Leader key={name} way={[[left, y], [to[0], y], to]} tone={tone} />;
+      })}
+      <At spot={[left, top]}>
+        <Plate width={CARD_WIDTH} height={heightOf(rows.length)} />
+        <At spot={[17, 24]}>{icon}</At>
+        <Text x={icon ? 32 : 8} y={15} anchor="start" size={15} tone={tone} isBold>
+          {title}
+        </Text>
+        {rows.map(({ name }, row) => (
+          <Text key={name} x={8} y={yOf(row)} anchor="start" color="var(--ink)">
+            {name}
+          </Text>
+        ))}
+      </At>
+    </>
+  );
+}
