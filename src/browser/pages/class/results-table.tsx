@@ -1,10 +1,10 @@
-/** Draws who has solved what, who is still trying, who used the solution, and each bill in the contest. */
+/** Draws who has solved what, who is still trying, who used the solution or gave a wrong answer, and each bill in the contest. */
 import type { VNode } from 'preact';
 import type { Participant } from '../../../cli/workshop/class/class-store.ts';
 import { isContestGoal, isForContest } from '../../../cli/workshop/class/contest-entries.ts';
 import type { Round } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission } from '../../../cli/workshop/class/shared-code.ts';
-import { kindOfKey } from '../../../explain/progress-keys.ts';
+import { countOfKind, kindOfKey } from '../../../explain/progress-keys.ts';
 import { totalOf } from '../../../explain/questions/bill.ts';
 import { inDollars } from '../../widgets/class/bill-words.ts';
 import type { Row } from './ranking.ts';
@@ -19,7 +19,7 @@ interface ResultsProps {
   readonly round: Round | undefined;
 }
 
-const fixedTitles = ['Name', 'Solved', 'Used the solution'];
+const fixedTitles = ['Name', 'Solved', 'Used the solution', 'First answer wrong'];
 
 export function ResultsTable({ groups, participants, submissions, rows, round }: ResultsProps): VNode {
   const columns = groups.flatMap((group) => group.columns);
@@ -73,11 +73,13 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
         {participants.map((participant) => {
           const name = labelOf(participant, participants);
           const sent = submissions.filter((each) => each.participant === participant.number);
+          const wrong = countOfKind(participant.usedSolutions, 'question');
           return (
             <tr key={participant.number}>
               <th scope="row">{name}</th>
               <td>{participant.solved.length}</td>
-              <td>{participant.usedSolutions.length}</td>
+              <td>{participant.usedSolutions.length - wrong}</td>
+              <td>{wrong}</td>
               {columns.map((column) =>
                 column === BILLS
                   ? billOf(participant, name, rows, sent)
@@ -124,10 +126,10 @@ function markOf(
   const isSolved = hasSolved(participant, cell);
   if (participant.usedSolutions.includes(cell)) {
     const help = isSolved ? 'solved with the solution' : 'opened the solution';
-    const words = kindOfKey(cell) === 'question' ? 'first gave a wrong answer' : help;
+    const [mark, words] = kindOfKey(cell) === 'question' ? ['✕', 'first gave a wrong answer'] : ['S', help];
     return (
       <td key={cell} class="helped" title={`${name}: ${title}, ${words}`} aria-label={words}>
-        {isSolved ? '✓ S' : 'S'}
+        {isSolved ? `✓ ${mark}` : mark}
       </td>
     );
   }
