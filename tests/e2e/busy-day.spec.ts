@@ -61,6 +61,15 @@ test('a picked day survives an edit, and the keyboard leads into one of its Pods
   await pod.press('Enter');
   await card.getByRole('button', { name: 'Calls and logs' }).click();
   await expect(page.locator('.opened-call h2')).toContainText('for web-1.');
+
+  await test.step('#contest shows the three bills, without a class', async () => {
+    await page.goto('workbench/score/#contest');
+    await page.reload();
+    const bills = page.getByRole('region', { name: 'Your bills' });
+    await expect(bills.getByRole('heading')).toHaveText('Your three bills add up to $96.77', {
+      timeout: 150_000,
+    });
+  });
 });
 
 test('a pasted export is cut down before it’s saved, a large one can be stopped, and a larger one is refused', async ({

@@ -79,6 +79,7 @@ test('a participant’s workbench opens with the default scheduler’s bills', a
   ada = await join('<b>Ada</b>', 'mysteries/', phone);
   sam = await join('Sam', 'workbench/score/');
   await expect(billsOf(sam)).toHaveText(['$124.80', '$42.40', '$41.40', '$41.00']);
+  await expect(sam.getByRole('region', { name: 'Your bills' })).toContainText('solution, which pays $45.08');
 });
 
 test('the instructor tries a starter on the clusters, and hands it out', async () => {
@@ -175,6 +176,7 @@ test('the finale is ranked on other days, and projected', async () => {
   await expect(view.getByText('Ran 2 of 2 in the finale')).toBeVisible();
   await expect(rows()).toHaveText(ranked);
   await expect(projector.locator('tbody tr')).toHaveText(ranked);
+  await expect(projector.locator('thead')).toContainText('To beat: $43.98');
   await expect(projector.getByRole('row', { name: 'Ada' })).toContainText('$22.65$27.07$24.32$74.03');
   await expect(view.locator('[data-part="results"] tbody tr')).toHaveText([/\$74\.03$/, /\$43\.98 S$/]);
 });

@@ -16,7 +16,7 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
         <p>The ranking appears here while it runs in the class view.</p>
       </div>
     );
-  const { isFinale, rows, rest } = board;
+  const { isFinale, rows, rest, toBeat } = board;
   const full = fullBarOf(
     rows.map(({ bill }) => bill),
     standard.bill,
@@ -30,7 +30,7 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
         <thead>
           <tr>
             <td />
-            <td class="name" />
+            <td class="name">{toBeat && `To beat: ${inDollars(toBeat)}, the book’s solution`}</td>
             <td />
             {[...contestClusters.map(({ title }) => title), 'Sum'].map((title) => (
               <th key={title} scope="col">

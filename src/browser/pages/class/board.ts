@@ -3,6 +3,7 @@ import { computed } from '@preact/signals';
 import type { Round } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Bill } from '../../../explain/questions/bill.ts';
 import { counted } from '../../base/words/count-words.ts';
+import { BOOKS_SUM } from '../../widgets/class/contest.ts';
 import type { Row } from './ranking.ts';
 
 /** It has no errors, because the whole room reads it. */
@@ -17,6 +18,8 @@ export interface Board {
     /** Each cluster's share of the bill. */
     readonly bills: readonly Bill[];
   }[];
+  /** The sum that the book's solution pays. Undefined if the instructor has changed the first cluster. */
+  readonly toBeat?: number | undefined;
   /** How many plugins aren't shown, and why. */
   readonly rest: string;
 }
@@ -40,6 +43,7 @@ export function boardOf(rows: readonly Row[], round: Round | undefined): Board |
   const withoutBill = rows.filter(({ bill }) => !bill).length;
   return {
     isFinale: round.isFinale,
+    toBeat: round.isBooksCluster ? BOOKS_SUM[round.isFinale ? 'finale' : 'practice'] : undefined,
     rows: rows.flatMap((row) => {
       const { submission, place, bill, bills = [] } = row;
       const mark = markOf(row);

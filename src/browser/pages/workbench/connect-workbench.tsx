@@ -7,6 +7,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
 import type { Colors } from '../../widgets/cell/code-lines.tsx';
 import { CallsButton } from './calls-button.tsx';
+import { watchContestLink } from './contest-link.ts';
 import { takeClusters } from './files/own-cluster.ts';
 import { forLargeCluster } from './large-cluster.ts';
 import { foldedIn, MoreFiles } from './more-files.tsx';
@@ -29,6 +30,7 @@ export function connectWorkbench(): void {
   customElements.define('one-pod-cell', CellElement);
   connectSides();
   connectTyping();
+  watchContestLink(cell);
   void whileOpening(
     cell.load('the results', async () => (await import('./connect-results.tsx')).connectResults(element)),
   );

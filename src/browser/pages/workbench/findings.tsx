@@ -36,7 +36,7 @@ interface Props extends FrameProps {
   /** The code is someone else's, so the picture isn't about it yet. */
   readonly waitsForRun?: boolean;
   readonly reachedGoals?: readonly boolean[];
-  /** A class's task, which hides the goal. */
+  /** A class's task, which leads the result and hides the goal. */
   readonly task?: ComponentChildren;
   readonly starters?: readonly Starter[] | undefined;
   readonly onStart?: (starter: Starter) => void;
@@ -59,6 +59,7 @@ export function Findings(props: Props): VNode {
   const note = props.isOld || trouble ? undefined : label;
   return (
     <>
+      {props.task}
       <div
         class="finding"
         data-failed={trouble && ''}
@@ -111,7 +112,6 @@ export function Findings(props: Props): VNode {
           isJudged={props.isJudged === true && !props.isOld && !label && !props.waitsForRun}
         />
       )}
-      {props.task}
     </>
   );
 }

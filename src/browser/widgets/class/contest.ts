@@ -17,6 +17,9 @@ export const PRACTICE_SEED = 1;
 export const FINALE_SEED = 2;
 export const DAYS = 30;
 
+/** The sum of the bills of the book's solution, on the book's clusters. finale.test.ts checks both against a run. */
+export const BOOKS_SUM = { practice: 45.08, finale: 43.98 } as const;
+
 /** The cluster in someone's own card, or else the book's. */
 export const contestCluster = (own: string | undefined, original: string): string =>
   fileIn(own ?? '', CONTEST_CLUSTER) ?? fileIn(original, CONTEST_CLUSTER) ?? '';

@@ -1,4 +1,5 @@
-/** The contest's task on the workbench: three bills, each of which puts its cluster into the picture. */
+/** The contest's task on the workbench: the sum that counts, and three bills, each of which puts its cluster into the picture. */
+import './own-bills.css';
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { sumOfBills, totalOf } from '../../../explain/questions/bill.ts';
@@ -12,11 +13,22 @@ import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import type { Cell } from '../cell/cell.ts';
 import { BILL_RULES, inDollars, partsInWords } from './bill-words.ts';
 import { classTask } from './class-task.ts';
-import { clusterInView, contestClusters, PRACTICE_SEED, withClusterInView } from './contest.ts';
+import {
+  BOOKS_SUM,
+  clusterInView,
+  contestCluster,
+  contestClusters,
+  PRACTICE_SEED,
+  withClusterInView,
+} from './contest.ts';
+import { followOwnRun } from './own-run.ts';
 import { Practice, type PracticeBill } from './practice.ts';
 import { NO_BUSY_DAY, runText } from './run-entry.ts';
 
-export function showOwnBills(cell: Cell, ownRun: ReadonlySignal<PageRun | undefined>): Practice {
+export function showOwnBills(
+  cell: Cell,
+  ownRun: ReadonlySignal<PageRun | undefined> = followOwnRun(cell),
+): Practice {
   const { original, key } = cell.source;
   const others: string[] = JSON.parse(document.getElementById(key)?.dataset['contest'] ?? '[]');
   const sandbox = createSandbox({ load: fetchAssets(runtimeFolder) });
@@ -55,23 +67,30 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   const sum = bills.length === contestClusters.length && inDollars(totalOf(sumOfBills(bills)));
   const isFinal = cell.runs.result.value !== undefined && known.every((each) => each?.text === text);
   useAnnouncement(isFinal && sum !== false && (() => `Your three bills add up to ${sum}.`));
+  const { original } = cell.source;
+  const hasBooksCluster = contestCluster(text, original) === contestCluster(undefined, original);
   const look = (index: number): void =>
     void cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]), 'typed');
   return (
     <section class="class-bills" aria-label="Your bills">
+      <h2>
+        Your three bills add up to <b data-old={known.map(isOld).find((old) => old === '')}>{sum || '…'}</b>
+      </h2>
       <p>
-        The lowest sum wins
-        <b data-old={known.map(isOld).find((old) => old === '')}>{sum || '…'}</b>
+        The lowest sum wins.
+        {hasBooksCluster && ` Can you beat the book’s solution, which pays ${inDollars(BOOKS_SUM.practice)}?`}
       </p>
-      {contestClusters.map(({ title }, index) => (
-        <button key={title} type="button" aria-pressed={index === viewed} onClick={() => look(index)}>
-          {title} <b data-old={isOld(known[index])}>{amountOf(known[index])}</b>
-        </button>
-      ))}
-      <details>
-        <summary>{wordsOn(known[viewed])}</summary>
-        {BILL_RULES} A bill is the mean of 30 days. The finale has 30 other days, and other node names.
-      </details>
+      <div>
+        {contestClusters.map(({ title }, index) => (
+          <button key={title} type="button" aria-pressed={index === viewed} onClick={() => look(index)}>
+            {title} <b data-old={isOld(known[index])}>{amountOf(known[index])}</b>
+          </button>
+        ))}
+        <details>
+          <summary>{wordsOn(known[viewed])}</summary>
+          {BILL_RULES} A bill is the mean of 30 days. The finale has 30 other days, and other node names.
+        </details>
+      </div>
     </section>
   );
 }

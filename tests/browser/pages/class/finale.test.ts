@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import { host } from '#engine';
-import { Ranking } from '../../../../src/browser/pages/class/ranking.ts';
+import { Ranking, type Row } from '../../../../src/browser/pages/class/ranking.ts';
 import { withStarter } from '../../../../src/browser/pages/workbench/files/with-rule.ts';
-import { CONTEST_CELL } from '../../../../src/browser/widgets/class/contest.ts';
+import { BOOKS_SUM, CONTEST_CELL } from '../../../../src/browser/widgets/class/contest.ts';
 import { otherClusters } from '../../../../src/build/book/contest-clusters.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
 import { totalOf } from '../../../../src/explain/questions/bill.ts';
@@ -16,7 +16,7 @@ import { booksAnswer, followHints, listsNames, namesNodes, original, readsPrices
 
 afterEach(() => void (host.seed = 1));
 
-async function ranked(texts: Readonly<Record<string, string>>, isFinale: boolean) {
+async function rowsOf(texts: Readonly<Record<string, string>>, isFinale: boolean): Promise<Row[]> {
   const submissions = Object.keys(texts).map((name, id) => {
     return { id, name, participant: id, cell: '', at: 0, task: '', verdict: '' };
   });
@@ -37,13 +37,16 @@ async function ranked(texts: Readonly<Record<string, string>>, isFinale: boolean
     parallelism: 1,
   });
   await ranking.run(submissions, isFinale);
-  return ranking
-    .rows(submissions)
-    .map(({ submission, bills, error }) => [
-      submission?.name ?? 'default',
-      ...(bills?.map(totalOf) ?? [error]),
-    ]);
+  return ranking.rows(submissions);
 }
+
+const inShort = ({ submission, bills, error }: Row) => [
+  submission?.name ?? 'default',
+  ...(bills?.map(totalOf) ?? [error]),
+];
+
+const ranked = async (texts: Readonly<Record<string, string>>, isFinale: boolean) =>
+  (await rowsOf(texts, isFinale)).map(inShort);
 
 const starters = startersOf(CONTEST_CELL).map((each) => [
   each.title,
@@ -63,7 +66,10 @@ const repetitions = ['MostAllocated', 'Save SSDs for db', 'booksAnswer', 'namesN
 async function expectRanking(round: 'practice' | 'finale', all: [string, ...number[]][]): Promise<void> {
   const isTried = ([name]: [string, ...unknown[]]): boolean => isSoak || !repetitions.includes(name);
   const tried = Object.fromEntries(Object.entries(texts).filter(isTried));
-  expect(await ranked(tried, round === 'finale')).toEqual(all.filter(isTried));
+  const rows = await rowsOf(tried, round === 'finale');
+  expect(rows.map(inShort)).toEqual(all.filter(isTried));
+  const solution = rows.find(({ submission }) => submission?.name === 'readsPrices')?.bill;
+  expect(solution && totalOf(solution)).toBe(BOOKS_SUM[round]);
 }
 
 test('practice ranks the plugins by their bills on all three clusters', async () => {
