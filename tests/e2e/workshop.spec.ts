@@ -150,7 +150,20 @@ test('a class: who takes part shows what they solve, who does not is left alone'
   await solve(cell(reader, 'handoff/gather.ts'));
   await expect(table.getByTitle(/^<img src=x onerror=alert\(1\)>: Keep them together/)).toHaveText('✓');
 
-  await reader.goto('your-work/');
+  await test.step('a member from an earlier release is asked again, and keeps their results', async () => {
+    await reader.evaluate(() => {
+      const { followsRoom: _, ...earlier } = JSON.parse(localStorage.getItem('one-pod.class') ?? '');
+      localStorage.setItem('one-pod.class', JSON.stringify(earlier));
+    });
+    await reader.goto('your-work/');
+    const bar = reader.getByRole('region', { name: 'Your class' });
+    await expect(invitation).toContainText('have an error');
+    await expect(bar).toHaveCount(0);
+    await invitation.getByRole('button', { name: 'Join' }).click();
+    await expect(bar).toContainText('<img src=x');
+    await expect(table.getByRole('rowheader', { name: '<img' })).toHaveCount(1);
+  });
+
   await expect(reader.getByRole('link', { name: 'download the book' })).toBeVisible();
   await reader.getByRole('button', { name: 'Leave', exact: true }).click();
   await expect(reader.getByRole('dialog')).toContainText('close the tab instead');

@@ -5,15 +5,15 @@ import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { seatsIn } from '../../../src/browser/state/class/seats-in.ts';
 import type { Participant } from '../../../src/cli/workshop/class/class-store.ts';
-import type { Moment, Room, Seat } from '../../../src/cli/workshop/class/room.ts';
+import type { Room, RoomMoment, Seat } from '../../../src/cli/workshop/class/room.ts';
 import { exampleIn, smallBook } from './small-book.ts';
 import { newFolder, spawnClass, startClass } from './started-class.ts';
 
 const QUESTION = 'questions/1-client/typo';
 const [WRONG, RIGHT] = [0, 1];
-const open: Moment = { kind: 'question', id: 'typo', isOpen: true };
-const closed: Moment = { ...open, isOpen: false };
-const robot: Moment = { kind: 'task', id: 'client/robot' };
+const open: RoomMoment = { kind: 'question', id: 'typo', isOpen: true };
+const closed: RoomMoment = { ...open, isOpen: false };
+const robot: RoomMoment = { kind: 'task', id: 'client/robot' };
 
 async function startRoom(folder = newFolder()) {
   const started = await startClass(folder);

@@ -4,7 +4,7 @@ import type { Participant } from '../../../cli/workshop/class/class-store.ts';
 import type { Plan } from '../../../cli/workshop/class/contents.ts';
 import { contestEntries } from '../../../cli/workshop/class/contest-entries.ts';
 import type { Choice } from '../../../cli/workshop/class/lesson.ts';
-import type { Moment, Room } from '../../../cli/workshop/class/room.ts';
+import type { Room, RoomMoment } from '../../../cli/workshop/class/room.ts';
 import { NO_RANKINGS, type SavedRankings } from '../../../cli/workshop/class/saved-ranking.ts';
 import type { Submission, WithText } from '../../../cli/workshop/class/shared-code.ts';
 import { YOUR_CLUSTER } from '../../../explain/course.ts';
@@ -72,7 +72,7 @@ export class Instructor {
     return room && this.#moments.isSameRow(room.moment) ? room : undefined;
   }
 
-  moveTo(moment: Moment): void {
+  moveTo(moment: RoomMoment): void {
     this.#moments.send(moment);
   }
 

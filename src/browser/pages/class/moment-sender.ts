@@ -1,18 +1,18 @@
 /** Tells the class's server the current row. Requests go one at a time, so that quick Nexts can't overtake each other. */
 import { signal } from '@preact/signals';
-import type { Moment } from '../../../cli/workshop/class/room.ts';
+import type { RoomMoment } from '../../../cli/workshop/class/room.ts';
 
 export class MomentSender {
-  readonly #put: (moment: Moment) => Promise<Response | undefined>;
-  readonly #wanted = signal<Moment | undefined>(undefined);
-  #confirmed: Moment | undefined;
+  readonly #put: (moment: RoomMoment) => Promise<Response | undefined>;
+  readonly #wanted = signal<RoomMoment | undefined>(undefined);
+  #confirmed: RoomMoment | undefined;
   #isSending = false;
 
-  constructor(put: (moment: Moment) => Promise<Response | undefined>) {
+  constructor(put: (moment: RoomMoment) => Promise<Response | undefined>) {
     this.#put = put;
   }
 
-  send(moment: Moment): void {
+  send(moment: RoomMoment): void {
     // Opening the class view in a second browser mustn't take the room away from its row.
     if (!this.#wanted.peek() && moment.kind === 'pause') this.#confirmed = moment;
     this.#wanted.value = moment;
@@ -32,8 +32,8 @@ export class MomentSender {
   }
 
   /** Whether the server's moment is in the row that was sent last. */
-  isSameRow(moment: Moment): boolean {
-    const rowOf = (each?: Moment): string => `${each?.kind} ${each && 'id' in each ? each.id : ''}`;
+  isSameRow(moment: RoomMoment): boolean {
+    const rowOf = (each?: RoomMoment): string => `${each?.kind} ${each && 'id' in each ? each.id : ''}`;
     return rowOf(moment) === rowOf(this.#wanted.value);
   }
 }

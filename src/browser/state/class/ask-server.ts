@@ -9,6 +9,11 @@ const KEPT_ALIVE_CHARS_MAX = 16_000;
 /** The address of a page, such as `3-handoff/score/`. */
 export const bookAddress = (path: string): string => new URL(`../../${path}`, api).href;
 
+const headersWith = (token: string | undefined): Record<string, string> => ({
+  'content-type': 'application/json',
+  ...(token && { authorization: `Bearer ${token}` }),
+});
+
 /**
  * Undefined if the server doesn't answer.
  * @param token a participant's token, or the instructor's key
@@ -22,12 +27,18 @@ export function askServer(
   const body = value ? JSON.stringify(value) : null;
   return fetch(new URL(path, api), {
     method,
-    headers: { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) },
+    headers: headersWith(token),
     body,
     keepalive: body !== null && body.length <= KEPT_ALIVE_CHARS_MAX,
     signal: AbortSignal.timeout(REQUEST_MS_MAX),
   }).catch(() => undefined);
 }
+
+/** Its response stays open until `signal` aborts. Undefined if the server doesn't answer. */
+export const openStream = (token: string, signal: AbortSignal): Promise<Response | undefined> =>
+  fetch(new URL('stream', api), { method: 'POST', headers: headersWith(token), body: '{}', signal }).catch(
+    () => undefined,
+  );
 
 /** Why a request failed, as a sentence. */
 export async function errorIn(response: Response | undefined): Promise<string> {

@@ -3,6 +3,7 @@ import { type ReadonlySignal, signal } from '@preact/signals';
 import type { Lesson } from '../../../cli/workshop/class/lesson.ts';
 import { askServer } from './ask-server.ts';
 import { hasClass } from './has-class.ts';
+import { savedMember } from './saved-member.ts';
 
 export type { Lesson };
 export { hasClass };
@@ -44,7 +45,8 @@ function pollLesson(): ReadonlySignal<Lesson | undefined> {
 export const folderMysteryText = (id: string): Promise<string | undefined> =>
   textOf(`mysteries/${encodeURIComponent(id)}`);
 
+/** With a token, the request doesn't count against the address, which the whole room may share. */
 const textOf = (path: string): Promise<string | undefined> =>
-  askServer('GET', path)
+  askServer('GET', path, savedMember()?.token)
     .then((response) => (response?.ok ? response.text() : undefined))
     .catch(() => undefined);

@@ -4,18 +4,11 @@
  */
 import { computed, type Signal, signal } from '@preact/signals';
 import type { TaskVerdict } from '../../../cli/workshop/class/shared-code.ts';
-import { browserStorage } from '../../base/dom/browser-storage.ts';
 import type { Progress } from '../saved-work/progress.ts';
 import { askServer, errorIn } from './ask-server.ts';
 import { pageLesson } from './lesson.ts';
+import { MEMBER, type Member, savedMember } from './saved-member.ts';
 
-export interface Member {
-  readonly token: string;
-  readonly number: number;
-  readonly name: string;
-}
-
-const MEMBER = 'one-pod.class';
 const DECLINED = 'one-pod.class-declined';
 const RETRY_MS_FIRST = 1_000;
 const RETRY_MS_MAX = 30_000;
@@ -49,10 +42,13 @@ export class Membership {
     });
   }
 
+  /** Someone who's already a member keeps their name and results, and only agrees to what's sent. */
   async join(name: string): Promise<void> {
+    const member = this.member.peek();
+    if (member) return this.#become({ ...member, followsRoom: true });
     const response = await this.#ask('POST', 'join', { name });
     if (!response?.ok) return this.#report(response, '');
-    this.#become((await response.json()) as Member);
+    this.#become({ ...((await response.json()) as Member), followsRoom: true });
     this.#send();
   }
 
@@ -68,6 +64,11 @@ export class Membership {
     const response = await this.#ask('POST', 'submissions', { cell, text, ...verdict });
     if (response?.status === 401) this.#become(undefined);
     return response;
+  }
+
+  /** The server no longer knows this token. */
+  forget(token: string): void {
+    if (this.member.peek()?.token === token) this.#become(undefined);
   }
 
   decline(): void {
@@ -125,9 +126,6 @@ async function aboutMissing(response: Response): Promise<string> {
   const names = new Intl.ListFormat('en', { type: 'disjunction' }).format(missing.map((id) => `“${id}”`));
   return `The class has no mystery ${names} right now. Your results are saved here, and will be sent later.`;
 }
-
-const savedMember = (): Member | undefined =>
-  (JSON.parse(browserStorage()?.getItem(MEMBER) ?? 'null') as Member | null) ?? undefined;
 
 function hasDeclinedBefore(): boolean {
   try {

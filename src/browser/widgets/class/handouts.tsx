@@ -7,6 +7,7 @@ import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { bookAddress, getJson } from '../../state/class/ask-server.ts';
 import { pageLesson } from '../../state/class/lesson.ts';
+import { savedMember } from '../../state/class/saved-member.ts';
 import { homeOf } from '../../state/saved-work/home.ts';
 import { FROM_OUTSIDE } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../cell/cell.ts';
@@ -103,7 +104,10 @@ function startOfTask(card: Element): Element {
 }
 
 export async function openHandout(id: number, cell: Cell): Promise<void> {
-  const [handout, saved] = await Promise.all([getJson<WithText<Handout>>(`handouts/${id}`), cell.keep()]);
+  const [handout, saved] = await Promise.all([
+    getJson<WithText<Handout>>(`handouts/${id}`, savedMember()?.token),
+    cell.keep(),
+  ]);
   if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', words: handout.error });
   const home = homeOf(handout.cell, handout.text);
   if (home !== cell.source.key) return void (await leadToCell(home, `#handout/${id}/${home}`));

@@ -6,7 +6,7 @@
  *     GET    lesson                            anybody         Lesson
  *     GET    mysteries/ID                      anybody         a file from the instructor's folder
  *     GET    handouts/ID                       anybody         Handout, with its text
- *     GET    moment                            anybody         Moment
+ *     GET    moment                            anybody         RoomMoment
  *     POST   join    { name }                  anybody         { token, number, name }
  *     PUT    solved  { cells, usedSolutions }  a participant   { missing }, if the folder lacks some of those mysteries
  *     POST   submissions { cell, text }        a participant   may also have a TaskVerdict's fields
@@ -14,7 +14,7 @@
  *     PUT    vote    { question, choice }      a participant   409 unless that question is open
  *     PUT    activity { task, activity }       a participant   `trying` or `error`; {} only says that they're online
  *     DELETE me                                a participant   leaves, and deletes their name, results, votes and code
- *     PUT    moment  Moment                    the instructor  moves the room
+ *     PUT    moment  RoomMoment                the instructor  moves the room
  *     GET    room                              the instructor  Room
  *     GET    submissions                       the instructor  Submission[]; submissions/ID is one, with its text
  *     POST   handouts { cell, text }           the instructor

@@ -7,7 +7,7 @@ import type { ClassStore, Participant } from './class-store.ts';
 import { contestEntries, isContestGoal } from './contest-entries.ts';
 import { type ClassResponse, refused } from './messages.ts';
 import { placesIn } from './places.ts';
-import type { Activity, Moment, Room, Seat } from './room.ts';
+import type { Activity, Room, RoomMoment, Seat } from './room.ts';
 import type { Rows } from './rows.ts';
 import { Streams } from './streams.ts';
 
@@ -30,7 +30,7 @@ export class LiveRoom {
   readonly #streams = new Streams();
   /** By the participant's number. */
   readonly #presences = new Map<number, Presence>();
-  #moment: Moment = { kind: 'pause' };
+  #moment: RoomMoment = { kind: 'pause' };
 
   /** @param elapsed milliseconds on a clock that never goes back */
   constructor(store: ClassStore, rows: Rows, elapsed: () => number) {
@@ -40,7 +40,7 @@ export class LiveRoom {
     this.#startedAt = elapsed();
   }
 
-  get moment(): Moment {
+  get moment(): RoomMoment {
     return this.#moment;
   }
 

@@ -13,8 +13,6 @@ import { MysteryFolder } from './mystery-folder.ts';
 import { ServerLock } from './server-lock.ts';
 import { troubleWithFile, whenUnlocked } from './store-errors.ts';
 
-const CATALOG = 'class/catalog.json';
-
 export interface OpenedClass {
   readonly requests: ClassRequests;
   readonly key: string;
@@ -39,7 +37,7 @@ export async function openClassOf(folder: string, book: BookFiles): Promise<Open
   const file = join(folder, 'class.sqlite');
   try {
     const contents = JSON.parse(String(await book.read('class/contents.json'))) as Contents;
-    const catalog = (await book.about(CATALOG)) && (JSON.parse(String(await book.read(CATALOG))) as Catalog);
+    const catalog = JSON.parse(String(await book.read('class/catalog.json'))) as Catalog;
     const lock = new ServerLock(new sqlite.DatabaseSync(join(folder, 'class.lock')));
     if (!lock.acquire()) {
       const where = lock.url ? `at ${lock.url}` : 'in another terminal';

@@ -2,7 +2,7 @@
 import type { CatalogQuestion, CatalogTask, PrintedCommand } from '../../../explain/agenda/catalog.ts';
 
 /** The current row, which the server tells anybody. It only has the catalog's IDs, and none of the instructor's words. */
-export type Moment =
+export type RoomMoment =
   /** With `pause`, the row has nothing for the participants. */
   | { readonly kind: 'pause' | 'story' | 'finale' | 'end' }
   | { readonly kind: 'step' | 'task'; readonly id: string }
@@ -14,7 +14,7 @@ export type Activity = 'not-started' | 'trying' | 'error' | 'done' | 'offline';
 
 /** What only the instructor gets. */
 export interface Room {
-  readonly moment: Moment;
+  readonly moment: RoomMoment;
   /** Everyone who has joined, by their number. */
   readonly people: readonly { readonly number: number; readonly activity: Activity }[];
   /** How many votes each choice of the current question has. Empty in any other row. */
@@ -23,7 +23,7 @@ export interface Room {
 
 /** What one participant gets: the current row in the book's words, and their own vote and place. */
 export interface Seat {
-  readonly moment: Moment;
+  readonly moment: RoomMoment;
   readonly link?: RowLink | undefined;
   readonly question?: AskedQuestion | undefined;
   /** The index of their choice. */

@@ -2,7 +2,7 @@
 import { type Catalog, type CatalogQuestion, CONTEST } from '../../../explain/agenda/catalog.ts';
 import { progressKey } from '../../../explain/mystery/mystery-progress.ts';
 import type { Folder } from './course.ts';
-import type { AskedQuestion, Moment, RowLink, Seat } from './room.ts';
+import type { AskedQuestion, RoomMoment, RowLink, Seat } from './room.ts';
 
 export type RowCatalog = Pick<Catalog, 'steps' | 'questions' | 'tasks' | 'publicAddress'>;
 
@@ -16,7 +16,7 @@ export class Rows {
   }
 
   /** Undefined if there's no such row. Any other fields are dropped, because everyone can read a moment. */
-  momentIn({ kind, id, isOpen }: Readonly<Record<string, unknown>>): Moment | undefined {
+  momentIn({ kind, id, isOpen }: Readonly<Record<string, unknown>>): RoomMoment | undefined {
     if (kind === 'pause' || kind === 'story' || kind === 'finale' || kind === 'end') return { kind };
     if (typeof id !== 'string') return undefined;
     if (kind === 'step' || kind === 'task') return this.linkOf({ kind, id }) && { kind, id };
@@ -24,13 +24,13 @@ export class Rows {
     return this.questionOf({ kind, id, isOpen }) && { kind, id, isOpen };
   }
 
-  questionOf(moment: Moment): CatalogQuestion | undefined {
+  questionOf(moment: RoomMoment): CatalogQuestion | undefined {
     return moment.kind === 'question'
       ? this.#catalog.questions.find(({ id }) => id === moment.id)
       : undefined;
   }
 
-  linkOf(moment: Moment): RowLink | undefined {
+  linkOf(moment: RoomMoment): RowLink | undefined {
     switch (moment.kind) {
       case 'story':
         return { title: 'The story', path: '' };
@@ -48,7 +48,7 @@ export class Rows {
   }
 
   /** The part of a seat that's the same for everyone. */
-  describe(moment: Moment): Seat {
+  describe(moment: RoomMoment): Seat {
     const question = this.questionOf(moment);
     return {
       moment,

@@ -1,13 +1,15 @@
 /** What a slide means to the class server, and what the button that leads to it says. */
-import type { Moment } from '../../../../cli/workshop/class/room.ts';
+import type { RoomMoment } from '../../../../cli/workshop/class/room.ts';
 import type { Agenda } from '../../../../explain/agenda/agenda.ts';
 import type { Slide } from '../../../../explain/agenda/slides.ts';
 
-export function momentOf({ rows }: Agenda, slide: Slide): Moment {
+export function momentOf({ rows }: Agenda, slide: Slide): RoomMoment {
   const row = rows[slide.row];
   switch (row?.kind) {
-    case 'story':
     case 'finale':
+      // Once the ranking runs, it's too late to send a plugin.
+      return { kind: slide.kind === 'last-call' ? 'finale' : 'pause' };
+    case 'story':
     case 'end':
       return { kind: row.kind };
     case 'step':

@@ -42,7 +42,7 @@ test('Next goes through every slide and says where it leads, and Back undoes eac
     ['Write a Score plugin', 'task contest'],
     ['Compare the bills', 'task contest'],
     ['The finale', 'finale'],
-    ['Show the final ranking', 'finale'],
+    ['Show the final ranking', 'pause'],
     ['Take it home', 'end'],
   ]);
   for (const _ of seen) show.move(-1);
