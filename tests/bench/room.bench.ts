@@ -1,0 +1,130 @@
+/**
+ * A hundred participants behind one address, as HTTP clients that send what a page sends. The instructor presses Next
+ * five times in a second, and asks a question, and everyone votes at once. The server has a process of its own.
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { seatsIn } from '../../src/browser/state/class/seats-in.ts';
+import type { Room, RoomMoment, Seat } from '../../src/cli/workshop/class/room.ts';
+import type { Catalog } from '../../src/explain/agenda/catalog.ts';
+import type { Bench, Measures } from './bench.ts';
+
+const PARTICIPANTS = 100;
+const NEXTS = 5;
+const NEXT_MS = 200;
+/** Whatever hasn't arrived by then counts as taking this long. */
+const WAIT_MS_MAX = 20_000;
+
+const SERVER = `
+  import { filesIn } from './src/cli/workshop/book-files.ts';
+  import { runWorkshop } from './src/cli/workshop/workshop.ts';
+  const folder = process.argv[1];
+  await runWorkshop({ port: 0, host: '127.0.0.1', class: true, book: filesIn(folder), folder });`;
+
+export const bench: Bench = {
+  name: 'room',
+  async run({ site }) {
+    const { url } = await site();
+    const folder = mkdtempSync(join(tmpdir(), 'one-pod-room-'));
+    mkdirSync(join(folder, 'class'));
+    for (const file of ['class/contents.json', 'class/catalog.json'])
+      writeFileSync(join(folder, file), await (await fetch(url + file)).text());
+    const server = spawn(process.execPath, ['--input-type=module', '-e', SERVER, folder]);
+    const exited = once(server, 'exit');
+    try {
+      let said = '';
+      let found: RegExpExecArray | null = null;
+      while (!found) {
+        said += await once(server.stdout, 'data');
+        found = /(http\S+)#key=([\w-]+)\n/.exec(said);
+      }
+      return await measureRoom(found[1] ?? '', found[2] ?? '');
+    } finally {
+      server.kill();
+      await exited;
+      rmSync(folder, { recursive: true });
+    }
+  },
+};
+
+/** @param classView the address of the class view, without its key */
+async function measureRoom(classView: string, key: string): Promise<Measures> {
+  const { steps, questions }: Catalog = await (await fetch(`${classView}catalog.json`)).json();
+  const stop = new AbortController();
+  const counts = { requests: 0, refused: 0 };
+  const ask = async (method: string, path: string, token: string, body?: object): Promise<Response> => {
+    const response = await fetch(`${classView}api/${path}`, {
+      method,
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
+      body: body ? JSON.stringify(body) : null,
+    });
+    counts.requests++;
+    if (!response.ok) counts.refused++;
+    return response;
+  };
+  const poll = async (everyMs: number, request: () => Promise<Response>): Promise<void> => {
+    for (; !stop.signal.aborted; await sleep(everyMs)) await (await request()).arrayBuffer();
+  };
+
+  /** For each participant, their seats and when each arrived. */
+  const arrivals: { seat: Seat; at: number }[][] = [];
+  const enter = async (): Promise<string> => {
+    await (await ask('GET', 'lesson', '')).arrayBuffer();
+    const { token }: { token: string } = await (await ask('POST', 'join', '', { name: '' })).json();
+    await ask('PUT', 'solved', token, { cells: [] });
+    const seats = seatsIn(await ask('POST', 'stream', token, {}));
+    const own: (typeof arrivals)[number] = [];
+    arrivals.push(own);
+    const listen = async (): Promise<void> => {
+      for await (const seat of seats) if (seat) own.push({ seat, at: performance.now() });
+    };
+    listen().catch(() => {}); // The stream breaks when the server stops.
+    return token;
+  };
+  /** Milliseconds from `since` until the last participant had such a seat. */
+  const slowest = async (since: number, isAwaited: (seat: Seat) => boolean): Promise<number> => {
+    const delays = (): number[] =>
+      arrivals.map((own) => (own.find(({ seat }) => isAwaited(seat))?.at ?? since + WAIT_MS_MAX) - since);
+    while (Math.max(...delays()) > performance.now() - since) await sleep(50);
+    return Math.round(Math.max(...delays()));
+  };
+  const move = async (moment: RoomMoment): Promise<number> => {
+    const since = performance.now();
+    await ask('PUT', 'moment', key, moment);
+    return slowest(since, (seat) => JSON.stringify(seat.moment) === JSON.stringify(moment));
+  };
+
+  const tokens = await Promise.all(Array.from({ length: PARTICIPANTS }, enter));
+  const ofWindow = ['room', 'participants', 'plan', 'submissions', 'ranking'];
+  const polls = [
+    ...[...ofWindow, ...ofWindow].map((path) => poll(1_000, () => ask('GET', path, key))),
+    ...tokens.map((token) => poll(5_000, () => ask('GET', 'lesson', token))),
+    // A page sends this at most every two seconds.
+    ...tokens.map((token) => poll(2_000, () => ask('PUT', 'activity', token, {}))),
+  ];
+  const nexts = await Promise.all(
+    steps
+      .slice(0, NEXTS)
+      .map(({ id }, index) => sleep(index * NEXT_MS).then(() => move({ kind: 'step', id }))),
+  );
+  const question = questions[0]?.id ?? '';
+  const questionMs = await move({ kind: 'question', id: question, isOpen: true });
+  const votedAt = performance.now();
+  await Promise.all(tokens.map((token, index) => ask('PUT', 'vote', token, { question, choice: index % 2 })));
+  const votesMs = await slowest(votedAt, ({ vote }) => vote !== undefined);
+  const { votes }: Room = await (await ask('GET', 'room', key)).json();
+  stop.abort();
+  await Promise.all(polls);
+  return {
+    participants: PARTICIPANTS,
+    slowestNextMs: Math.max(...nexts),
+    questionMs,
+    allVotesConfirmedMs: votesMs,
+    votes: votes.reduce((sum, count) => sum + count, 0),
+    ...counts,
+  };
+}
