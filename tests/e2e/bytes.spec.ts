@@ -50,10 +50,12 @@ const FIRST_RUN_MAX = 235_000;
 const saveData = (page: Page) =>
   page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
 
-for (const [path, file] of [
+const stepsWithCode = [
   ['2-gate/mutating-admission/', 'steps/mutating-admission.ts'],
   ['3-handoff/score/', 'steps/score.ts'],
-] as const) {
+] as const;
+
+for (const [path, file] of stepsWithCode) {
   test(`/${path}: at most 235 kB of script from opening the page to the first output of ${file}`, async ({
     page,
   }) => {
@@ -66,26 +68,27 @@ for (const [path, file] of [
   });
 }
 
-test('step 14 makes at most 70 requests, from opening it through a key press to its first result', async ({
-  page,
-}) => {
-  await page.goto('3-handoff/score/');
-  await page.keyboard.press('Shift');
-  // Everything that the key press fetches counts, however soon a reader presses Run.
-  await page.locator('one-pod-close-up[data-ready]').waitFor();
-  await fetchingRests(page, '/runtime/first-run.json');
-  const { outputAt } = await runCell(page, 'steps/score.ts');
-  const requests = await page.evaluate(
-    (end) =>
-      performance
-        .getEntries()
-        .filter(({ name, startTime }) => name.startsWith('http') && startTime < end)
-        .map(({ name }) => name),
-    outputAt,
-  );
-  expect(requests.filter((name) => name.endsWith('.css'))).toHaveLength(2);
-  expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(70);
-});
+for (const [path, file] of stepsWithCode)
+  test(`/${path}: at most 70 requests, from opening it through a key press to its first result`, async ({
+    page,
+  }) => {
+    await page.goto(path);
+    await page.keyboard.press('Shift');
+    // Everything that the key press fetches counts, however soon a reader presses Run.
+    await page.locator('one-pod-close-up[data-ready]').waitFor();
+    await fetchingRests(page, '/runtime/first-run.json');
+    const { outputAt } = await runCell(page, file);
+    const requests = await page.evaluate(
+      (end) =>
+        performance
+          .getEntries()
+          .filter(({ name, startTime }) => name.startsWith('http') && startTime < end)
+          .map(({ name }) => name),
+      outputAt,
+    );
+    expect(requests.filter((name) => name.endsWith('.css'))).toHaveLength(2);
+    expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(70);
+  });
 
 test('a step asks for its styles and scripts without waiting for its fonts, and for the engine while it’s read', async ({
   page,

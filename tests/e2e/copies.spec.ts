@@ -32,7 +32,16 @@ test.describe('opened from a file', () => {
 
   const stops = journey(
     () => copy,
-    ['an exercise', 'a workbench', 'a policy', 'the course', 'a mystery', 'the rehearsal', 'the search'],
+    [
+      'an exercise',
+      'a workbench',
+      'a policy',
+      'the course',
+      'a mystery',
+      'the rehearsal',
+      'the projector alone',
+      'the search',
+    ],
   );
   for (const stop of stops) test(...stop);
 });
@@ -50,7 +59,7 @@ test.describe('at a subpath', () => {
   });
 
   // The saved book is at a subpath too.
-  const stops = journey(() => copy, ['a policy']);
+  const stops = journey(() => copy, ['a policy', 'the projector alone', 'an edited agenda']);
   for (const stop of stops) test(...stop);
   test('the command can be downloaded', servesTheCommand);
 });

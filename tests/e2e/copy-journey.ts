@@ -49,6 +49,37 @@ const stops = {
     });
     await expect(page.locator('#terminal pre')).toContainText(`${root}one-pod.tgz`);
   },
+  async 'the projector alone'({ page, root }) {
+    await page.goto(`${addressIn(root, 'projector/')}#90-minutes`);
+    for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
+    await expect(page.locator('.slide svg text').first()).toBeVisible();
+    await page.reload();
+    await page.keyboard.press('PageUp');
+    await expect(page.locator('.slide')).toContainText('What happens next?');
+  },
+  async 'an edited agenda'({ page, root }) {
+    await page.goto(addressIn(root, 'workshop/'));
+    await page.getByRole('link', { name: 'Present', exact: true }).first().click();
+    await page.getByRole('button', { name: 'Edit this agenda' }).click();
+    const rows = page.getByRole('navigation', { name: 'Rows of the agenda' }).getByRole('listitem');
+    const text =
+      'format: 1\r\ntitle: Mine\r\nrows:\r\n  - { task: small/update, minutes: 9, title: <i>Go</i> }\r\n';
+    const dataTransfer = await page.evaluateHandle((yaml) => {
+      const dropped = new DataTransfer();
+      dropped.items.add(new File([yaml], 'mine.yaml'));
+      return dropped;
+    }, text);
+    const editor = page.getByRole('textbox', { name: 'The agenda’s YAML' });
+    await editor.dispatchEvent('drop', { dataTransfer });
+    await expect(rows).toHaveText(['0:00 Join', '0:00 <i>Go</i>', '0:09 Take it home']);
+    await editor.press('ControlOrMeta+End');
+    await page.keyboard.insertText('  - { show: scroe, minutes: 5 }');
+    await expect(page.getByRole('list', { name: 'Mistakes' })).toContainText(/Line 5.*Did you mean “score”/);
+    await page.reload();
+    await expect(rows).toHaveCount(3);
+    await page.goto(addressIn(root, 'workshop/handout/'));
+    await expect(page.getByRole('heading', { level: 3 })).toHaveText(['1. <i>Go</i>']);
+  },
   async 'the search'({ page, root }) {
     await page.goto(addressIn(root, 'search/'));
     await page.getByRole('searchbox').fill('score');

@@ -55,6 +55,14 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       expect(await page.evaluate(readStep, undefined)).toEqual([]);
     });
 
+    test('the projector goes from joining to a step’s picture', inFirefox, async () => {
+      await open('projector/#90-minutes');
+      await reader.press('Next');
+      await reader.sees('.slide', 'What happens next?');
+      await reader.press('Next');
+      await reader.sees('.slide svg text');
+    });
+
     test('a double click in step 19 selects the word that’s typed over', async () => {
       // WebKit's driver waits for the page between the clicks, so on a busy machine it may send two single ones.
       await expect(async () => {

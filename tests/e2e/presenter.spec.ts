@@ -1,0 +1,154 @@
+/** An instructor teaches the default agenda from the pack, with one participant on a phone. copies.spec.ts has it without a class. */
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
+import { cell, rewrite, run } from './cell-card.ts';
+import { errorsOf, expect, phone, violations, whenReady } from './fixtures.ts';
+import { test } from './own-pages.ts';
+import { ROOM_HOST, Room } from './room.ts';
+import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
+
+const LIMITS = `for (const c of [...(spec.initContainers ?? []), ...spec.containers])
+  c.resources = { ...c.resources, limits: { memory: '128Mi', ...c.resources?.limits } };`;
+
+test.describe.configure({ mode: 'serial' });
+
+let room: Room;
+let workshop: UnpackedWorkshop;
+let address: URL;
+let presenter: Page;
+let projector: Page;
+let ada: Page;
+let errors: string[][];
+
+test.beforeAll(async () => {
+  room = await Room.open();
+  workshop = unpackForServer();
+  address = await room.startClass(workshop.folder);
+  presenter = await room.page({ viewport: { width: 1280, height: 720 } });
+  ada = await room.page({ viewport: phone });
+  errors = [errorsOf(presenter), errorsOf(ada)];
+});
+test.afterAll(async () => {
+  await room.close();
+  workshop.remove();
+});
+
+const slide = (): Locator => projector.locator('.slide');
+const column = (): Locator => presenter.getByRole('region', { name: 'The room' });
+const next = (): Locator => presenter.getByRole('button', { name: /^Next/ });
+const press = (name: string | RegExp): Promise<void> => ada.getByRole('button', { name }).first().click();
+
+/** Presses Page Down until it has gone to the slide that this label leads to. */
+async function pageDownTo(label: string): Promise<void> {
+  for (let hasArrived = false; !hasArrived; ) {
+    hasArrived = (await next().textContent())?.includes(label) ?? false;
+    await presenter.keyboard.press('PageDown');
+  }
+}
+
+async function openTask(title: string): Promise<void> {
+  const bar = ada.getByRole('region', { name: 'Your class' });
+  await expect(bar).toContainText(title);
+  await bar.getByRole('link', { name: 'Open' }).click();
+  await ada.waitForURL(/workbench/);
+}
+
+test('Page Down takes the room through the default agenda, from joining to the end', async () => {
+  test.slow();
+  await presenter.goto(address.href);
+  const opening = presenter.context().waitForEvent('page');
+  await presenter.getByRole('link', { name: 'Open the projector' }).click();
+  projector = await opening;
+  errors.push(errorsOf(projector));
+  await expect(presenter.getByText('Projector is open')).toBeVisible();
+
+  await test.step('joining', async () => {
+    await ada.goto(`http://${ROOM_HOST}:${address.port}/`);
+    await ada.getByLabel('Name').fill('Ada');
+    await press('Join');
+    await expect(slide()).toContainText('1 has joined');
+  });
+
+  await test.step('a vote, which she changes', async () => {
+    await pageDownTo('Why does kubectl still say');
+    await press(/^A kubectl prints/);
+    await press(/^B The Pod is stored/);
+    await expect(ada.getByRole('dialog')).toContainText('Your vote for B has arrived');
+    await pageDownTo('Show the votes');
+    await expect(slide().locator('.slide-choices li > b:last-child')).toHaveText(['0', '1', '0']);
+    await pageDownTo('Show the answer');
+    await expect(ada.getByRole('dialog')).toContainText('Correct');
+  });
+
+  await test.step('a task, in which she asks for help', async () => {
+    await pageDownTo('Write a webhook');
+    await expect(column()).toContainText('1 hasn’t started');
+    expect(new URL(ada.url()).pathname).toBe('/');
+    await openTask('Write a webhook');
+    const card = cell(ada, 'workbench/mutate.ts');
+    await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'spec.nothing.here = 1;'));
+    await run(card);
+    await expect(column()).toContainText('1 has an error');
+    await press('Show the instructor');
+    await expect(column()).toContainText('1 asked for help');
+    expect(await violations(presenter)).toEqual([]);
+    await expect(slide()).not.toContainText(/Ada|let its authors explain|initContainers/);
+    await rewrite(card, (text) => text.replace(/metadata.labels = .*/, LIMITS));
+    await run(card);
+    await expect(slide()).toContainText('1 of 1 are done');
+  });
+
+  await test.step('the contest', async () => {
+    await pageDownTo('Write a Score plugin');
+    await openTask('Write a Score plugin');
+    await ada.waitForURL(/score/);
+    const card = cell(ada, CONTEST_CELL);
+    await rewrite(card, (text) =>
+      text.replace(/(score\(pod, node.*\{)/, '$1 return node.pods.length > 0 ? 100 : 0;'),
+    );
+    await run(card);
+    await press('Show the instructor');
+    await expect(column()).toContainText('1 of 1 has sent a plugin');
+    await pageDownTo('Run a practice ranking');
+    await expect(slide().getByRole('row', { name: /Ada/ })).toContainText('$58.55');
+  });
+
+  await test.step('the finale, and the end', async () => {
+    await pageDownTo('Run the finale');
+    await expect(slide()).toContainText(/finale.*Ada/s);
+    await pageDownTo('Take it home');
+    await expect(slide()).toContainText('Ada wins the contest');
+    await expect(ada.getByRole('dialog')).toContainText('You came 1st of 1.');
+    const download = ada.waitForEvent('download');
+    await press('Save my work');
+    expect(readFileSync(await (await download).path(), 'utf8')).toContain('128Mi');
+  });
+  expect(errors.flat()).toEqual([]);
+});
+
+test('Back and Next don’t restart the finale, and a reload or a crash loses no slide', async () => {
+  const finales: string[] = [];
+  presenter
+    .context()
+    .on('request', (request) => request.url().endsWith('/finale') && finales.push(request.url()));
+  for (const key of ['PageUp', 'PageUp']) await projector.keyboard.press(key);
+  await expect(next()).toContainText('Show the final ranking');
+  await projector.keyboard.press('PageDown');
+  await expect(next()).toContainText('Take it home');
+  await projector.reload();
+  await whenReady(projector);
+  await expect(slide()).toContainText(/finale.*Ada/s);
+
+  await room.crash();
+  await expect(presenter.getByRole('alert')).toContainText('Start it again in the same folder');
+  await projector.keyboard.press('PageDown');
+  await expect(slide()).toContainText('Ada wins the contest');
+  await presenter.goto((await room.startClass(workshop.folder, address.port)).href);
+  await expect(column()).toContainText('1 has joined');
+  await expect(ada.getByRole('dialog')).toContainText('You came 1st of 1.');
+  await presenter.reload();
+  await presenter.getByRole('button', { name: 'Why does kubectl still say' }).click();
+  await expect(slide()).toContainText('1 of 1 have voted');
+  expect(finales).toEqual([]);
+});
