@@ -11,7 +11,7 @@ claims:
     - { ledger: c02 }
     - { claim: mutating-admission/webhook-contract }
     - { claim: validating-admission/comes-after }
-    - { claim: validating-admission/never-stored }
+    - { source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, function: Store.Create }
   majority:
     - { claim: etcd-and-raft/majority }
     - { ledger: c12 }
