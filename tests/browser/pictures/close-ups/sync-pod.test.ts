@@ -14,7 +14,7 @@ test('the book’s run has the times of the headline run', async () => {
     ['process', 90],
   ]);
   expect(draw(closeUp, await runWith('')).facts.phases).toEqual(facts.phases);
-  expect(caption).toBe('The kubelet will ask containerd for the rest, and nginx will start after 992 ms.');
+  expect(caption).toBe('In the next steps, containerd builds the rest, and nginx will start after 992 ms.');
   expect(closeUp.reason?.(facts)).toEqual(['The longest part, 341 ms, is the wait for the token’s volume.']);
 });
 

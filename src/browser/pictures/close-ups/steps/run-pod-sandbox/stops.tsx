@@ -31,14 +31,14 @@ export function stops(facts: Facts): Stop[] {
     {
       name: 'Network',
       caption: hasOwnNetwork(first)
-        ? 'containerd makes a network namespace. It has no process yet, so a file holds it open.'
+        ? 'An unused namespace would vanish, so containerd holds the new network open with a file.'
         : 'This Pod uses the node’s own network.',
       shows: first.address,
       seconds: 1.5,
     },
     {
       name: 'pause',
-      caption: `containerd starts pause, which sleeps, and holds ${heldWords(first)} open.`,
+      caption: pauseCaption(first),
       shows: namespaces,
       seconds: 1.8,
     },
@@ -55,6 +55,12 @@ export function stops(facts: Facts): Stop[] {
     },
     ...laterStops(facts),
   ];
+}
+
+function pauseCaption(sandbox: Sandbox): string {
+  const { length } = heldByPause(sandbox);
+  if (length === 0) return 'containerd starts pause, which sleeps, and holds nothing open.';
+  return `containerd has no file for ${heldWords(sandbox)}, so it starts pause to hold ${length === 1 ? 'it' : 'them'} open.`;
 }
 
 function heldWords(sandbox: Sandbox): string {

@@ -93,7 +93,7 @@ function outcome({ phases, containers, unusedClaim }: Facts): ComponentChildren 
   const who = containers.length === 1 ? containers[0]?.name : 'the Pod';
   return (
     <>
-      The kubelet will ask <Name tone="runtime">containerd</Name> for the rest, and {who} will start after{' '}
+      In the next steps, <Name tone="runtime">containerd</Name> builds the rest, and {who} will start after{' '}
       {timeOf(millisOf(phases))}.
     </>
   );
