@@ -16,7 +16,7 @@ const WIDE_FROM = 500;
 const WIDE_RATIO = 1.55;
 /** A box needs this height in px, and a ratio below this one, for the tall drawing. */
 const TALL_FROM = 410;
-const TALL_RATIO = 1.35;
+const TALL_RATIO = 1.45;
 
 interface Size {
   readonly width: number;

@@ -97,7 +97,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         title={hasNetwork ? 'Pod’s network' : 'node’s network'}
         tone={hasNetwork ? 'runtime' : 'quiet'}
       />
-      <Label at={seen(camera, GEAR, 82, 4)} title="containerd" />
+      <Label at={seen(camera, GEAR, 82, -4)} to={seen(camera, GEAR, 27, -4)} title="containerd" />
       <CableLabels {...props} layout={layout} isChanged={changed > 0.5} />
       <Plugin facts={facts} progress={progress} camera={camera} laid={laid} />
       <Label

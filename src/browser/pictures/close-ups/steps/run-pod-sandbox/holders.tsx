@@ -14,7 +14,7 @@ import { EDGE, Leader, Plate } from '../node/labels.tsx';
 import { namespaceNames } from '../node/namespaces.ts';
 import { heldByPause, type Sandbox, typesOf } from './facts.ts';
 
-const FILE: Point = [4, 186, 0];
+const FILE: Point = [4, 180, 0];
 const CARD_WIDTH = 150;
 const ROW = 19;
 const heightOf = (rows: number): number => 30 + ROW * rows;
@@ -61,7 +61,7 @@ export const Holders = memo<HoldersProps>((props) => {
           rows={[
             isFileRemoved
               ? { name: 'network: gone' }
-              : { name: `network, ${sandbox.address}`, to: seen(camera, FILE) },
+              : { name: `network, ${sandbox.address}`, to: seen(camera, FILE, -10, -5) },
           ]}
           tone={isFileRemoved ? 'bad' : 'runtime'}
         />
