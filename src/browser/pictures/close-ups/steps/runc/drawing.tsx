@@ -27,7 +27,7 @@ const tall: Camera = { origin: [-296, 272], zoom: 1.85 };
 const wide: Camera = { origin: [-256, 218], zoom: 1.65 };
 const narrow: Camera = { origin: [-318, 218], zoom: 1.45 };
 /** Where the process stands until it joins the Pod's namespaces. */
-const OUTSIDE: Point = [224, 248, 0];
+const OUTSIDE: Point = [202, 246, 0];
 const GLASS_RADIUS = 28;
 const TRAY_SIDE = 80;
 const TRAY_HEIGHT = 11;
