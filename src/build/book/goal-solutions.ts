@@ -82,7 +82,7 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution?]>>
   // The runtime
   'run-pod-sandbox': [{ victim: 'pause' }, { victim: 'pause', hostNetwork: true }],
   'cni-add': [{ image: 'nginx:typo' }, { image: 'nginx:typo', tool: 'ping -c 1' }],
-  'image-pull': [{ image: 'example.com/nginx' }, { image: 'nginx:1.30', onNode: ['nginx:1.30'] }],
+  'image-pull': [{ image: 'example.com/nginx' }, { image: 'nginx:stable', onNode: ['nginx:stable'] }],
   'create-container': [
     { command: ['echo'], args: ['hello'] },
     { command: [], image: 'busybox', args: ['echo', 'hello'] },

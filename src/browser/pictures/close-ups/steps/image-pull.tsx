@@ -9,7 +9,6 @@ import { stops } from './image-pull/stops.tsx';
 
 const images: readonly Option[] = [
   ['nginx', 'nginx'],
-  ['nginx:1.30', ':1.30'],
   ['nginx:stable', ':stable'],
   ['nginx:typo', ':typo'],
   ['example.com/nginx', 'example.com/'],
@@ -17,7 +16,7 @@ const images: readonly Option[] = [
 const stocks: readonly Option[] = [
   [[], 'nothing'],
   [['nginx:latest'], 'nginx:latest'],
-  [['nginx:1.30'], 'nginx:1.30'],
+  [['nginx:stable'], 'nginx:stable'],
 ];
 
 export const closeUp: CloseUp<Facts> = {

@@ -23,9 +23,9 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="victim" label="kill" options={victims} />
-      <Choice setting="restartPolicy" label="restart" options={policies} />
       <Switch setting="hostNetwork" label="hostNetwork" />
-      <Switch setting="shareProcessNamespace" label="shareProcessNamespace" />
+      <Choice setting="restartPolicy" label="restart" options={policies} />
+      <Switch setting="shareProcessNamespace" label="share process IDs" />
     </>
   ),
   Drawing,

@@ -60,7 +60,7 @@ export function stops(facts: Facts): Stop[] {
 function pauseCaption(sandbox: Sandbox): string {
   const { length } = heldByPause(sandbox);
   if (length === 0) return 'containerd starts pause, which sleeps, and holds nothing open.';
-  return `containerd has no file for ${heldWords(sandbox)}, so it starts pause to hold ${length === 1 ? 'it' : 'them'} open.`;
+  return `No file holds ${heldWords(sandbox)}, so containerd starts pause to hold ${length === 1 ? 'it' : 'them'}.`;
 }
 
 function heldWords(sandbox: Sandbox): string {
