@@ -7,7 +7,7 @@ import type { Display } from '../../pictures/clock/clock.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import { createPlayback, type Playback } from '../../pictures/close-ups/playback.ts';
-import { withSettings } from '../../pictures/close-ups/settings.ts';
+import { type Setting, withSettings } from '../../pictures/close-ups/settings.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { BuiltWhatIf } from '../../widgets/close-up/step-runs.ts';
 import type { BuiltStep } from './built-pictures.ts';
@@ -49,12 +49,14 @@ export class StepShow {
     );
   }
 
-  /** A guess starts from the book's run, or from the what-if before it if it goes on with that one's settings. */
+  /** A guess starts from the book's run, or from the what-if before it if it keeps all of that one's values. */
   #whatIfOf(slide: StepMoment): BuiltWhatIf | undefined {
     if (slide.kind === 'stop') return undefined;
     const [before, own] = [this.#built.whatIfs[slide.whatIf - 1], this.#built.whatIfs[slide.whatIf]];
     if (slide.kind === 'outcome') return own;
-    return Object.keys(before?.set ?? {}).every((name) => name in (own?.set ?? {})) ? before : undefined;
+    const isKept = ([name, value]: [string, Setting]): boolean =>
+      [value].flat().every((item) => [own?.set[name]].flat().includes(item));
+    return Object.entries(before?.set ?? {}).every(isKept) ? before : undefined;
   }
 
   #copyOf(whatIf: BuiltWhatIf | undefined): CloseUpState {

@@ -49,6 +49,12 @@ test('a guess shows the run before its what-if, and only the outcome shows the w
   expect(scene.value, 'this what-if goes on from the first').toBe(built.whatIfs[0]?.scene);
 });
 
+test('a what-if that replaces the value of the one before it starts from the book’s run', async () => {
+  const { built, go, scene } = await showOf('pleg');
+  go('guess', 1);
+  expect(scene.value).toBe(built.scene);
+});
+
 test('a control runs a copy of the program, which the next slide drops', async () => {
   const { built, show, go, scene, clock } = await showOf('score');
   const [whatIf] = built.whatIfs;
