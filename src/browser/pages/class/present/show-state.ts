@@ -67,8 +67,9 @@ export function movedTo(state: ShowState, { row, part }: Position, agenda: Agend
   return { ...moved, clock, spentMs, enteredMs: elapsedMs({ ...state, clock }, now) };
 }
 
+/** A page's `now` can be a second older than the last Next. */
 const spentInRow = (state: ShowState, now: number): number =>
-  (state.spentMs[state.row] ?? 0) + elapsedMs(state, now) - state.enteredMs;
+  (state.spentMs[state.row] ?? 0) + Math.max(0, elapsedMs(state, now) - state.enteredMs);
 
 /** Starts a clock that stands still, and pauses one that runs. */
 export const withClockToggled = (state: ShowState, now: number): ShowState => ({

@@ -82,7 +82,10 @@ test('the clock starts on time with the first Next, can be paused, and moves no 
 });
 
 test('a task keeps its time and its hints when you leave it and come back', () => {
+  show.move(1);
+  wait(1);
   show.goTo({ row: 3, part: 0 });
+  expect(secondsLeft(show.state, show.agenda, Date.now() - 900)).toBe(600);
   wait(4);
   show.addMinutes();
   for (let press = 0; press < 3; press++) show.revealHint();
