@@ -13,8 +13,8 @@ import {
 /** The first sentence is the headline. There's none if we found nothing. */
 export function alarmsOf(table: Table, startups: Startups): string[] {
   const results = [...startups.results.values()];
-  const pods = (amount: number): string =>
-    `${uncheckedIn(table, startups) > 0 ? 'at least ' : ''}${count(amount, 'Pod')}`;
+  const pods = (amount: number, noun = 'Pod'): string =>
+    `${uncheckedIn(table, startups) > 0 ? 'at least ' : ''}${count(amount, noun)}`;
   const failures = groupsOf(
     results.filter((each) => each.kind === 'fails'),
     ({ symptom = '' }) => symptom,
@@ -23,7 +23,7 @@ export function alarmsOf(table: Table, startups: Startups): string[] {
   const clauses = [
     series(failures.map((same) => `${pods(same.length)} ${symptomWords(same[0].symptom, same.length)}`)),
     lossWords(table),
-    needy > 0 && `${pods(needy)} ${needy === 1 ? 'needs' : 'need'} something new to run`,
+    needy > 0 && `${pods(needy, failures.length > 0 ? 'other Pod' : 'Pod')} ${needy === 1 ? 'needs' : 'need'} something that your cluster may lack`,
   ].filter((clause): clause is string => Boolean(clause));
   return clauses.map((clause, index) =>
     index === 0 ? `With your ${table.outcome.ruleNoun}, ${clause}.` : `${capitalized(clause)}.`,
