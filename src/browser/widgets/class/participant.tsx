@@ -18,7 +18,6 @@ import { followOwnRun } from './own-run.ts';
 
 export async function takePart(): Promise<void> {
   followLesson(choiceFollower());
-  if (document.querySelector('one-pod-class')) return; // The instructor's own page.
   if (await isInstructor()) {
     for (const { cell } of await liveCards()) {
       if (cell.source.key === CONTEST_CELL) showOwnBills(cell);
