@@ -64,7 +64,9 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   const known = cell.origin.value.waitsForRun ? [] : practice.bills.value;
   const bills = known.flatMap((each) => (each && 'bill' in each.result ? each.result.bill : []));
   const isOld = (each: PracticeBill | undefined): '' | undefined => (each?.text === text ? undefined : '');
-  const sum = bills.length === contestClusters.length && inDollars(totalOf(sumOfBills(bills)));
+  // While a new plugin's bills come in, their sum with the last plugin's would be true of neither.
+  const isOnePlugin = known.every((each) => each?.text === known[0]?.text);
+  const sum = isOnePlugin && bills.length === contestClusters.length && inDollars(totalOf(sumOfBills(bills)));
   const isFinal = cell.runs.result.value !== undefined && known.every((each) => each?.text === text);
   useAnnouncement(isFinal && sum !== false && (() => `Your three bills add up to ${sum}.`));
   const { original } = cell.source;
