@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { type CatalogTask, CONTEST } from '../../../explain/agenda/catalog.ts';
 import { Words } from '../../base/code/words.tsx';
+import { BILL_RULES } from '../../widgets/class/bill-words.ts';
 import { addressOf, shortAddress } from './address.ts';
 import { Bar } from './question-slide.tsx';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
@@ -12,10 +13,12 @@ type Props = SlideProps & { readonly task: CatalogTask };
 export function TaskSlide(props: Props): VNode {
   const { title, task, room, hintsShown, secondsLeft } = props;
   const hints = task.hints.slice(0, hintsShown);
+  const isContest = task.id === CONTEST;
   return (
     <SlideFrame of={props} look="task" status={<TimeLeft seconds={secondsLeft} />}>
       <Paragraphs class="slide-topic" text={title} />
       <Assignment text={task.text} />
+      {isContest && hints.length === 0 && <p>{BILL_RULES}</p>}
       {hints.length > 0 && (
         <ol class="slide-hints" aria-label="Hints">
           {hints.map((hint) => (
@@ -30,7 +33,7 @@ export function TaskSlide(props: Props): VNode {
           <WayThere {...props} />
         </p>
         <p>
-          <b>Stuck?</b>{' '}
+          <b>{room && isContest ? 'Ready to enter, or stuck?' : 'Stuck?'}</b>{' '}
           {room && task.cell ? (
             <>
               Press <b>Show the instructor</b>.
@@ -45,9 +48,7 @@ export function TaskSlide(props: Props): VNode {
           </p>
         )}
       </div>
-      {room && task.id === CONTEST && (
-        <Progress count={room.plugins} of={room.joined} words="have sent a plugin" />
-      )}
+      {room && isContest && <Progress count={room.plugins} of={room.joined} words="have sent a plugin" />}
       {room && task.key && <Progress count={room.done} of={room.joined} words="are done" />}
     </SlideFrame>
   );
