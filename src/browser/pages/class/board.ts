@@ -40,7 +40,8 @@ export const markOf = ({ isBooksSolution, isUnrepeatable }: Row): string =>
 export function boardOf(rows: readonly Row[], round: Round | undefined): Board | undefined {
   if (!round) return undefined;
   const lower = rows.filter(({ place }) => place).slice(PLUGINS_MAX);
-  const withoutBill = rows.filter(({ bill }) => !bill).length;
+  const withoutBill = rows.filter(({ bill }) => !bill);
+  const isOver = withoutBill.every(({ error }) => error !== undefined);
   return {
     isFinale: round.isFinale,
     toBeat: round.isBooksCluster ? BOOKS_SUM[round.isFinale ? 'finale' : 'practice'] : undefined,
@@ -58,7 +59,8 @@ export function boardOf(rows: readonly Row[], round: Round | undefined): Board |
     }),
     rest: [
       lower.length > 0 && counted(lower.length, 'more plugin'),
-      withoutBill > 0 && `${counted(withoutBill, 'plugin')} without a bill yet`,
+      withoutBill.length > 0 &&
+        `${counted(withoutBill.length, 'plugin')} without a bill${isOver ? '' : ' yet'}`,
     ]
       .filter(Boolean)
       .join(', and '),

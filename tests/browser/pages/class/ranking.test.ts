@@ -305,7 +305,7 @@ test('the board has the ten best and the default scheduler, and names no one who
         .map((name) => ({ name, place: 1, bill: billOf(4), bills: [2, 1, 1].map(billOf) })),
       { name: 'The default scheduler', bill: billOf(12), bills: [5, 3, 4].map(billOf) },
     ],
-    rest: '2 more plugins, and 1 plugin without a bill yet',
+    rest: '2 more plugins, and 1 plugin without a bill',
   });
   const small = contest({ a: [0] });
   await small.start();

@@ -24,6 +24,7 @@ export function MomentColumn({ teaching }: Props): VNode {
       <Preview teaching={teaching} />
       <section class="notes" tabIndex={0} aria-label="Notes" key={show.slide.row}>
         <Actions show={show} />
+        {show.state.overlay?.kind === 'code' && <p>To run or edit this code, use the projector’s window.</p>}
         {row.kind === 'join' && <Preparation teaching={teaching} />}
         {row.kind === 'question' && <RightChoice question={row.question} />}
         {row.notes.split(/\n\s*\n/).map((paragraph, index) => (

@@ -66,7 +66,17 @@ function Class({ teaching: { show }, ...props }: ClassProps & { readonly teachin
     return <ContestPanel {...props} isFinale={row.kind === 'finale'} isRanking={slide.kind === 'ranking'} />;
   if (row.kind === 'question') return <Votes {...props} question={row.question} />;
   if (row.kind === 'task') return <Progress {...props} task={row.task} />;
-  return <Attendance {...props} />;
+  return (
+    <>
+      {row.kind === 'join' && props.instructor.ranking.hasFinale && (
+        <p role="alert">
+          This class has already had its finale. To start a new class, press <b>Delete all</b> in the tab
+          Results.
+        </p>
+      )}
+      <Attendance {...props} />
+    </>
+  );
 }
 
 function Attendance({ instructor, state }: ClassProps): VNode {
@@ -157,7 +167,12 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
         </div>
       )}
       {others.map((group) => (
-        <Group key={group.activity} {...props} {...group} />
+        <Group
+          key={group.activity}
+          {...props}
+          {...group}
+          words={isContest && group.activity === 'done' ? 'entered' : undefined}
+        />
       ))}
       {sent.length > 0 && (
         <p class="note">Names in a frame have sent their code. Select one to read or project it.</p>
@@ -168,10 +183,14 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
 
 type NamesProps = ClassProps & { readonly people: readonly Person[] };
 
-const Group = ({ activity, ...props }: NamesProps & { readonly activity: Activity }): VNode => (
+const Group = ({
+  activity,
+  words,
+  ...props
+}: NamesProps & { readonly activity: Activity; readonly words?: string | undefined }): VNode => (
   <div data-activity={activity}>
     <h3>
-      {props.people.length} {wordsFor(activity, props.people.length)}
+      {props.people.length} {words ?? wordsFor(activity, props.people.length)}
     </h3>
     <Names {...props} />
   </div>

@@ -93,7 +93,13 @@ export class Show {
   useText({ id, text: original }: BookAgenda, text: string): void {
     const { [id]: before = original, ...others } = this.state.edited;
     const edited = text === original ? others : { ...others, [id]: text };
-    if (text !== before) this.#store.change((state) => ({ ...state, edited }));
+    if (text === before) return;
+    const { title, kind } = this.row;
+    this.#store.change((state) => ({ ...state, edited }));
+    // If rows above it have come or gone, the room stays on the same row.
+    const isSame = (each: Row): boolean => each.title === title && each.kind === kind;
+    const row = this.agenda.rows.findIndex(isSame);
+    if (row >= 0 && !isSame(this.row)) this.#store.change((state) => ({ ...state, row }));
   }
 
   cover(overlay: Overlay | undefined): void {

@@ -73,7 +73,12 @@ export class Teaching {
       // Only a task's slide shows the time, so the others aren't drawn again every second.
       secondsLeft: slide.kind === 'task' ? secondsLeft(state, agenda, this.now.value) : 0,
       hintsShown,
-      room: this.class && countsOf(this.class),
+      room:
+        this.class &&
+        countsOf(
+          this.class,
+          agenda.rows.some(({ kind }) => kind === 'finale'),
+        ),
       isPreview,
     };
   }
@@ -93,11 +98,12 @@ export class Teaching {
   }
 }
 
-function countsOf(instructor: Instructor): RoomCounts {
+/** @param hasFinale false for an agenda without one, whose end mustn't name an earlier workshop's winner */
+function countsOf(instructor: Instructor, hasFinale: boolean): RoomCounts {
   const { participants = [], submissions = [] } = instructor.state.value ?? {};
   const { people = [], votes = [] } = instructor.room ?? {};
   const [rows, { round, running }] = [instructor.contestRows, instructor.ranking];
-  const best = round?.isFinale && !running.value ? rows.filter(({ place }) => place === 1) : [];
+  const best = hasFinale && round?.isFinale && !running.value ? rows.filter(({ place }) => place === 1) : [];
   return {
     // With `--host 127.0.0.1`, the server has no address in the network.
     address: instructor.address.value || bookAddress(''),

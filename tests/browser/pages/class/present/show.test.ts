@@ -98,6 +98,12 @@ test('a task keeps its time and its hints when you leave it and come back', () =
   expect(minutesLeft()).toBe(0);
 });
 
+test('an edit that removes an earlier row keeps the slide', () => {
+  show.goTo({ row: 2, part: 1 });
+  show.useText(show.file, SMALL_AGENDA.replace(/.*show: score.*\n/, ''));
+  expect(show.slide).toMatchObject({ kind: 'votes', row: 1 });
+});
+
 test('an edit that removes the current row goes to the last slide, and survives starting over', () => {
   show.goTo({ row: 5, part: 1 });
   show.useText(show.file, SMALL_AGENDA.split('\n').slice(0, 5).join('\n'));
