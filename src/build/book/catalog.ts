@@ -9,7 +9,7 @@ import { chapterQuestions } from './chapter-questions.ts';
 import { chapterSlugs } from './chapters.ts';
 import { runQuestion } from './question-run.ts';
 import { readText } from './read-text.ts';
-import { slidePartsOf, storyScenes } from './slide-parts.ts';
+import { sceneNotes, slidePartsOf, storyScenes } from './slide-parts.ts';
 import { bookSteps } from './steps.ts';
 import { talkingPoints } from './talking-points.ts';
 import { untilFilesChange } from './until-files-change.ts';
@@ -22,6 +22,7 @@ const fileOf = (id: string): string => `content/workshop/agendas/${id}.yaml`;
 export const bookCatalog = untilFilesChange(
   async (): Promise<Catalog> => ({
     scenes: await storyScenes(),
+    sceneNotes: await sceneNotes(),
     steps: await catalogSteps(),
     questions: await catalogQuestions(),
     tasks: await catalogTasks(),

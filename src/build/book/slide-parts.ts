@@ -22,6 +22,10 @@ export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 
 /** The titles of the scenes that the plain Pod goes through. */
 export const storyScenes = async (): Promise<string[]> => (await sceneTexts()).map(({ title }) => title);
 
+/** The first paragraph of each of those scenes. */
+export const sceneNotes = async (): Promise<string[]> =>
+  (await sceneTexts()).map(({ paragraphs }) => (paragraphs[0] ?? '').replaceAll('**', ''));
+
 async function sceneTexts(): Promise<SceneText[]> {
   const written = childrenOf(mdxToMdast(readText('content/story/story.mdx')));
   return (await exampleStory(plainPod.id)).scenes.map(({ id }) => {
@@ -61,14 +65,23 @@ export function questionsIn(text: string): CatalogWhatIf[] {
       const question = attribute(node, 'question') ?? (heading.startsWith('What if') ? heading : ofButton);
       const before = nodes.slice(0, nodes.indexOf(node)).findLast((each) => componentNameOf(each) !== 'Cue');
       const setup = before?.type === 'paragraph' ? markedText(before) : '';
-      return { question, button, ...(setup.endsWith('?') && { setup }) };
+      return { question, button, answer: answerIn(node), ...(setup.endsWith('?') && { setup }) };
     });
   });
 }
 
+/** The text of a what-if, as one paragraph. YAML is left out, because it needs its line breaks. */
+const answerIn = (whatIf: MdastNode): string =>
+  childrenOf(whatIf)
+    .filter((child) => !('lang' in child && child.lang === 'yaml'))
+    .map((child) => markedText(child))
+    .join(' ')
+    .replace(/\s+/g, ' ')
+    .trim();
+
 /** The words of a node, with its code in backticks, and `bold` around its bold words. */
 function markedText(node: MdastNode, bold = ''): string {
-  if (node.type === 'inlineCode') return `\`${textOf(node)}\``;
+  if (node.type === 'inlineCode' || node.type === 'code') return `\`${textOf(node)}\``;
   if (node.type === 'text')
     return textOf(node)
       .replaceAll("'", '’')

@@ -6,6 +6,8 @@
 export interface Catalog {
   /** The titles of the story's scenes. */
   readonly scenes: readonly string[];
+  /** The first paragraph of each scene, for the presenter's notes. */
+  readonly sceneNotes?: readonly string[];
   readonly steps: readonly CatalogStep[];
   readonly questions: readonly CatalogQuestion[];
   readonly tasks: readonly CatalogTask[];
@@ -45,6 +47,8 @@ export interface CatalogWhatIf {
   readonly setup?: string;
   /** The text of its button. */
   readonly button: string;
+  /** The step's answer, as one paragraph, for the presenter's notes. */
+  readonly answer?: string;
 }
 
 export interface CatalogQuestion {

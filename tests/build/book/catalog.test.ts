@@ -23,6 +23,20 @@ test('no two things have the same ID', async () => {
   expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
 });
 
+test('each scene and each what-if has its own note', async () => {
+  const { scenes, sceneNotes, steps } = await bookCatalog();
+  expect(new Set(sceneNotes).size).toBe(scenes.length);
+  expect(steps.flatMap(({ whatIfs }) => whatIfs).filter(({ answer }) => !answer)).toEqual([]);
+  expect(steps.find(({ id }) => id === 'created')?.whatIfs[0]?.answer).toMatch(
+    /^Yes\. kubectl still says `created`\..* ready: `.*kubectl wait.*`$/,
+  );
+});
+
+test('the notes leave out what only the page of talking points shows', async () => {
+  const { steps } = await bookCatalog();
+  expect(steps.filter(({ notes }) => /Press |workbench|this program|on the left/.test(notes))).toEqual([]);
+});
+
 test('each step has stops and notes, and each task says what to do', async () => {
   const { steps, tasks } = await bookCatalog();
   expect(steps.filter(({ stops, notes }) => stops.length === 0 || notes === '')).toEqual([]);

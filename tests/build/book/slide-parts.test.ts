@@ -8,7 +8,12 @@ const whatIf = (attributes: string): string => `<WhatIf ${attributes} set={{}}>\
 test('a what-if takes its question from its heading, and the paragraph that asks for a guess', () => {
   const text = ["## What if it's `gone`?", 'Delete **it**. Does it return?', whatIf('button="Delete it"')];
   expect(questionsIn(text.join('\n\n'))).toEqual([
-    { question: 'What if it’s `gone`?', button: 'Delete it', setup: 'Delete it. Does it return?' },
+    {
+      question: 'What if it’s `gone`?',
+      button: 'Delete it',
+      answer: 'The answer.',
+      setup: 'Delete it. Does it return?',
+    },
   ]);
 });
 
@@ -20,8 +25,8 @@ test('what-ifs that share a heading ask about their buttons, unless they have a 
     whatIf('button="Go" question="Why?"'),
   ];
   expect(questionsIn(text.join('\n\n'))).toEqual([
-    { question: 'What if you cordon it?', button: 'Cordon it' },
-    { question: 'Why?', button: 'Go' },
+    { question: 'What if you cordon it?', button: 'Cordon it', answer: 'The answer.' },
+    { question: 'Why?', button: 'Go', answer: 'The answer.' },
   ]);
 });
 

@@ -5,6 +5,7 @@ import { Words } from '../../../base/code/words.tsx';
 import type { Overlay } from '../../slides/slide-props.ts';
 import { SlideView } from '../../slides/slide-view.tsx';
 import { EXTRA_MINUTES, type Show } from './show.ts';
+import { noteOf } from './slide-note.ts';
 import type { Teaching } from './teaching.tsx';
 
 const JOIN_LINE_CHARS_MAX = 80;
@@ -16,6 +17,7 @@ interface Props {
 export function MomentColumn({ teaching }: Props): VNode {
   const { show, nextLabel } = teaching;
   const { row } = show;
+  const note = noteOf(show.slide, show.catalog.value);
   return (
     <section class="moment-column" aria-label="This moment">
       <h1 class="visually-hidden" aria-live="polite">
@@ -27,6 +29,11 @@ export function MomentColumn({ teaching }: Props): VNode {
         {show.state.overlay?.kind === 'code' && <p>To run or edit this code, use the projector’s window.</p>}
         {row.kind === 'join' && <Preparation teaching={teaching} />}
         {row.kind === 'question' && <RightChoice question={row.question} />}
+        {note && (
+          <p>
+            <Words of={note} />
+          </p>
+        )}
         {row.notes.split(/\n\s*\n/).map((paragraph, index) => (
           <p key={index}>
             <Words of={paragraph} />
