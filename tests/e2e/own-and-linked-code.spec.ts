@@ -70,7 +70,7 @@ test('a slider edits a link’s text, which still waits for Run', async ({ page 
   const closeUp = await closeUpOf(page);
   await setControl(closeUp, 'taintWeight', 1, 'keyboard');
   await expect.poll(() => codeOf(card)).toBe(moved);
-  await expect(closeUp).toContainText('Press Run to see the card’s.');
+  await expect(closeUp).toContainText('Press Run to see the card’s program.');
   await button(card, 'Show the book’s program').click();
   await button(card, 'Undo reset').click();
   await page.reload();

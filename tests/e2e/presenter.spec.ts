@@ -111,7 +111,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
     await press('Show the instructor');
     await expect(column()).toContainText('1 of 1 has sent a plugin');
     await pageDownTo('Run a practice ranking');
-    await expect(slide().getByRole('row', { name: /Ada/ })).toContainText('$58.55');
+    await expect(slide().getByRole('row', { name: /Ada/ })).toContainText('$59.00');
   });
 
   await test.step('the finale, and the end', async () => {
