@@ -49,7 +49,7 @@ test('without the headers, the rest is skipped, and the result can be copied', a
   });
   const { report, hasPassed } = await smokeTest(page, bare.url);
   expect(report).toMatch(/two headers that this server doesn’t send.*\n.*the guide “Publish the book”/);
-  expect(report.match(/^- skipped: /gm)).toHaveLength(11);
+  expect(report.match(/^- skipped: /gm)).toHaveLength(12);
   expect(hasPassed).toBe(false);
   await page.getByRole('button', { name: 'Copy the result' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(report);
