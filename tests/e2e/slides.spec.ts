@@ -86,7 +86,10 @@ test('only the projector may frame the book, and its sandbox still lets nothing 
       const response = await route.fetch();
       await route.fulfill({ response, body: (await response.text()).replace('script-src ', `$&${hash} `) });
     });
-    await page.goto('projector/');
+    // The guards also time the page's answers, so it shows a slide without a picture to draw.
+    await page.goto('projector/#90-minutes');
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.slide')).toContainText('What happens next?');
     // The tests' driver and their small engine, which the book doesn't have.
     await page.route(
       (url) => url.origin === origin && /^\/[^/]+\.js(?:on)?$/.test(url.pathname),

@@ -41,6 +41,8 @@ Replace \`one\` with \`two\`.
 
 ## Your turn: Keep them together
 
+Change \`score\`.
+
 <Exercise file="a/c.ts" />
 `;
   expect(cellsIn(text)).toEqual([
@@ -56,6 +58,7 @@ Replace \`one\` with \`two\`.
     },
     {
       file: 'a/c.ts',
+      task: 'Change `score`.',
       opens: undefined,
       edits: [],
       change: '',

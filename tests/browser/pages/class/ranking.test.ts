@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
 import { boardOf } from '../../../../src/browser/pages/class/board.ts';
 import { Ranking, type RankingOptions } from '../../../../src/browser/pages/class/ranking.ts';
+import { BOOKS_SUM } from '../../../../src/browser/widgets/class/contest.ts';
 import { NO_RANKINGS } from '../../../../src/cli/workshop/class/saved-ranking.ts';
 import { totalOf } from '../../../../src/explain/questions/bill.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
@@ -299,6 +300,7 @@ test('the board has the ten best and the default scheduler, and names no one who
   await start(true);
   expect(board()).toEqual({
     isFinale: true,
+    toBeat: BOOKS_SUM.finale,
     rows: [
       ...Object.keys(good)
         .slice(0, 10)

@@ -50,7 +50,7 @@ test('the text has the picture’s numbers of lines', async () => {
   const { at } = await play(closeUp);
   const linesAt = (stop: string): string | undefined => /Pod nginx, (\d+) lines/.exec(at(stop).text)?.[1];
   expect(readFileSync('content/steps/mutating-admission.mdx', 'utf8')).toContain(
-    `Your ${linesAt('Sent')} lines are about to become ${linesAt('Done')}.`,
+    `You sent ${linesAt('Sent')} lines, and they're about to become ${linesAt('Done')}.`,
   );
 });
 
