@@ -1,6 +1,6 @@
 /** What the built files say by themselves. These tests read `dist`, and start no browser. */
-import { existsSync, globSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { guidePath, guides } from '../../src/build/book/guides.ts';
 import { builtPack, PACK_BYTES_MAX } from '../../src/build/workshop-pack/pack.ts';
@@ -102,12 +102,20 @@ test('every link within the book arrives', () => {
     'workshop/questions/',
     ...guides.map(({ name }) => guidePath(name)),
   ];
+  // A script reads these fragments.
+  const forScripts = [
+    '/workbench/score/#contest',
+    ...readdirSync('content/workshop/agendas').flatMap((file) =>
+      ['present', 'edit'].map((verb) => `/class/#${verb}/${basename(file, '.yaml')}`),
+    ),
+  ];
   const arrives = ({ pathname, hash }: URL): boolean =>
     existsSync(fileOf(pathname)) &&
     (/^(#projector|$)/.test(hash) ||
       hasLine(pathname, hash) ||
       isMystery(pathname, hash) ||
       isTerminal(pathname, hash) ||
+      forScripts.includes(pathname + hash) ||
       textOf(pathname).includes(`id="${decodeURI(hash.slice(1))}"`));
   const links = [...pages, ...stepPages, ...lookups, ...others].flatMap((from) =>
     [...textOf(from).matchAll(/<a\b[^>]*?\shref="([^"]+)"/g)]
