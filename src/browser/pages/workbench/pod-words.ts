@@ -23,7 +23,8 @@ export function alarmsOf(table: Table, startups: Startups): string[] {
   const clauses = [
     series(failures.map((same) => `${pods(same.length)} ${symptomWords(same[0].symptom, same.length)}`)),
     lossWords(table),
-    needy > 0 && `${pods(needy, failures.length > 0 ? 'other Pod' : 'Pod')} ${needy === 1 ? 'needs' : 'need'} something that your cluster may lack`,
+    needy > 0 &&
+      `${pods(needy, failures.length > 0 ? 'other Pod' : 'Pod')} ${needy === 1 ? 'needs' : 'need'} something that your cluster may lack`,
   ].filter((clause): clause is string => Boolean(clause));
   return clauses.map((clause, index) =>
     index === 0 ? `With your ${table.outcome.ruleNoun}, ${clause}.` : `${capitalized(clause)}.`,
