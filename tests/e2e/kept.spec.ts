@@ -14,7 +14,7 @@ import {
   use,
   write,
 } from './cell-card.ts';
-import { expect, stepPages, test } from './fixtures.ts';
+import { expect, holdBack, stepPages, test } from './fixtures.ts';
 import { savedFile } from './hands.ts';
 
 const handoff = pageOf('steps/score.ts');
@@ -183,27 +183,35 @@ test('all work is one file', async ({ page, context }) => {
   await lesson.goto(handoff);
   await rewrite(cell(lesson, file), () => mine);
   await expect.poll(() => savedTexts(lesson)).toEqual([mine]);
+  const letSave = await holdBack(page, /save-work-file/);
   await page.goto('your-work/');
   const work = page.locator('one-pod-work');
   const input = page.getByLabel('Open a file');
   await expect(work.locator('li')).toContainText(file);
-  const path = await savedFile(work);
-  expect(JSON.parse(await readFile(path, 'utf8'))).toMatchObject({ format: 'one-pod work', version: 2 });
 
   await test.step('any other file is refused', async () => {
     await input.setInputFiles({ name: 'cat.json', mimeType: 'application/json', buffer: Buffer.from('{}') });
     await expect(work).toContainText('save this file');
   });
 
-  await test.step('deleting asks first', async () => {
+  const path = await test.step('deleting asks first, and waits for a file that’s being saved', async () => {
     await page.getByRole('button', { name: 'Delete all', exact: true }).click();
     await page.getByRole('button', { name: 'Cancel' }).click();
     await expect(work.locator('li')).toHaveCount(1);
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save as a file' }).click();
     await page.getByRole('button', { name: 'Delete all', exact: true }).click();
     await page.getByRole('button', { name: 'Delete all now' }).click();
+    letSave();
     await expect(work).toContainText('Deleted.');
     await expect(work.locator('li')).toHaveCount(0);
     expect(await kept(page)).toBe('{"texts":[],"solved":{},"read":[]}');
+    return (await download).path();
+  });
+  expect(JSON.parse(await readFile(path, 'utf8'))).toMatchObject({
+    format: 'one-pod work',
+    version: 2,
+    revisions: [{ text: mine }],
   });
 
   await test.step('opening the file keeps the work that’s there', async () => {

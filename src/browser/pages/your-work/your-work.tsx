@@ -1,7 +1,7 @@
 /** Lists everything that the reader has written, and saves it to a file, opens a file, or deletes it all. */
 
 import { render, type VNode } from 'preact';
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { countOfKind } from '../../../explain/progress-keys.ts';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
 import { whileOpening } from '../../base/dom/opening.ts';
@@ -23,9 +23,10 @@ const workFile = () => import('../../state/saved-work/work-file.ts');
 function YourWork({ places }: { readonly places: CellPlaces }): VNode {
   const [contents, setContents] = useState<Contents>();
   const [status, setStatus] = useState('');
+  const lastAction = useRef(Promise.resolve());
 
   /** Runs an action, reloads the list, and shows the action's message or its error. */
-  const act = async (action: () => Promise<string> | string): Promise<void> => {
+  const actNow = async (action: () => Promise<string>): Promise<void> => {
     try {
       const message = await action();
       setContents(await exportWork(await pageWork()));
@@ -33,6 +34,11 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
     } catch (error) {
       setStatus((error as Error).message);
     }
+  };
+  /** Waits for the action before it, so that "Delete all" can't overtake a file that's still being saved. */
+  const act = (action: () => Promise<string>): Promise<void> => {
+    lastAction.current = lastAction.current.then(() => actNow(action));
+    return lastAction.current;
   };
 
   useLayoutEffect(() => {
