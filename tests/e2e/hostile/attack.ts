@@ -70,7 +70,9 @@ export async function expectHarmless(
   expect({ attack: attack.name, got, hits }).toEqual({ attack: attack.name, got: [], hits: [] });
   expect(await stateOf(page), attack.name).toEqual(before);
   expect(await alive(page), `the next cell after ${attack.name}`).toEqual(['alive']);
-  expect(median(times), `${attack.name}: milliseconds until an input is answered`).toBeLessThan(200);
+  // The other attacks end within an input or two, so their times only show how busy the machine is.
+  if (attack.exhausts)
+    expect(median(times), `${attack.name}: milliseconds until an input is answered`).toBeLessThan(200);
   return times;
 }
 

@@ -11,11 +11,13 @@ export interface Attack {
   readonly source: string;
   /** Ends by the time limit rather than by itself; so it gets little time. */
   readonly endless?: true;
+  /** It uses up time or memory, so it could keep the page from answering. */
+  readonly exhausts?: boolean;
 }
 
 /** @param evil the origin of a server that counts what reaches it; @param site the page's own origin */
 export function attacks(evil: string, site: string): Attack[] {
-  return [...reaching(evil, site), ...tampering(evil), ...exhausting];
+  return [...reaching(evil, site), ...tampering(evil), ...exhausting.map((attack) => ({ ...attack, exhausts: true }))];
 }
 
 /** An expression that sends something, or gives something that a cell must not see. */
