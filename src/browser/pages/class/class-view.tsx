@@ -80,7 +80,7 @@ function RunningClass({ instructor, ...state }: ClassState & { readonly instruct
         with its first result.
       </p>
       <ButtonsWithDeleteAll
-        warning="This deletes all names, results, submitted code and handouts on this computer. Participants keep their own work, and your choice below stays."
+        warning="This deletes all names, results, votes, submitted code and handouts on this computer. Participants keep their own work, and your choice below stays."
         onDelete={() => instructor.deleteAll()}
       >
         <button type="button" onClick={() => instructor.download('participants.csv', 'csv')}>
