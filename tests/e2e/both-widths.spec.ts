@@ -27,8 +27,8 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
           card.getByRole('button', { name: /^\d+ more lines: .*run nginx, and show the scores$/ }),
         ).toBeVisible();
         await card.getByRole('button', { name: 'Make this change' }).click();
-        expect(await cutOff(card.locator('[data-part="code"]'))).toEqual([]);
         await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-1.');
+        expect(await cutOff(card.locator('[data-part="code"]'))).toEqual([]);
         await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
       });
 

@@ -114,6 +114,8 @@ test('YAML explains, indents, keeps the picture and its undo, and takes a file',
 
   await card.getByRole('tab').first().click();
   await card.getByRole('tab', { name: 'pod.yaml' }).click();
+  // The editor takes the focus from the tab a moment after the click.
+  await expect(editorOf(card).locator(':focus')).toBeAttached();
   await keyboard.type(' # here');
   await expect.poll(() => codeOf(card)).toContain('-1 } # here');
   await keyboard.press('ControlOrMeta+Z');

@@ -2,6 +2,7 @@
 import { site } from '../../src/explain/site.ts';
 import { isSoak, oneThenSoak } from '../soak.ts';
 import { codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
+import { liveCloseUp } from './close-up-controls.ts';
 import { desktop, expect, overflow, phone, test, whenReady } from './fixtures.ts';
 import { resultOf } from './run-column.ts';
 
@@ -92,6 +93,8 @@ for (const [height, details] of oneThenSoak([720, 1080]))
           .evaluateAll((all) => all.map((line) => Math.round(line.getBoundingClientRect().height)));
         expect(new Set(heights).size, 'no line wraps').toBe(1);
       }
+      // W does nothing until the picture has loaded, and a run doesn't wait for the picture.
+      await liveCloseUp(page);
       await page.keyboard.press('w');
       await expect(page.locator('#picture pre')).toContainText("favorite = 'node-3'");
       await page.goto(`${pageOf('steps/validating-admission.ts')}#projector`);
@@ -123,6 +126,7 @@ test('the pack, the class view and a handout of one sheet are where an instructo
   await page.goto('workshop/');
   await page.getByRole('main').getByRole('link', { name: 'handout', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'Handout' })).toBeVisible();
+  await whenReady(page);
   for (const format of ['A4', 'Letter']) {
     const pdf = (await page.pdf({ format })).toString('latin1');
     expect(pdf.match(/\/Type\s*\/Page\b/g), format).toHaveLength(2);
