@@ -130,6 +130,8 @@ test('an edited program runs after a reload, and Reset brings back the book’s'
   await expect(lab.keyboard).toBeFocused();
   await lab.type('kubectl get nodes -o name');
   await expect(lab.terminal).toContainText('node/alone');
+  // If the next line were typed before the prompt, its output would share a line with that prompt.
+  await expect(lab.line('❯')).toBeVisible();
   await lab.page.getByRole('button', { name: 'Reset', exact: true }).click();
   await lab.type('while grep -q alone cluster.ts; do sleep 0.1; done; echo restored');
   await expect(lab.line('restored')).toBeVisible();

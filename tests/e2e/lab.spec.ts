@@ -7,7 +7,7 @@ import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/serv
 import { cell, pageOf, run, statusOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage, oneNode } from './lab-page.ts';
-import { containersAt } from './runtime-menu.ts';
+import { closeAfterPage, containersAt } from './runtime-menu.ts';
 
 let standIn: StandIn;
 test.beforeAll(async () => {
@@ -80,7 +80,7 @@ test.describe('not started', () => {
       const { status } = new LabPage(page);
       await expect(status).toContainText(/StackBlitz didn’t answer|start within 60 s/);
       await expect(status).toContainText('for the programs in the steps.');
-      await silent.close();
+      await closeAfterPage(page, silent);
       consoleErrors.length = 0; // The frame's 404.
     });
   });

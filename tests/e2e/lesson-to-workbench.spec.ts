@@ -99,6 +99,7 @@ test('webhook.ts goes from step 7 through the workbench into a download', async 
   await expect(lesson.locator('.result')).toContainText('points: All');
   await expect(link).toHaveAttribute('href', /#from-lesson$/);
   await link.click();
+  await page.waitForURL(/workbench\//);
   await expect(page.locator('#picture')).toContainText('points');
   const [file = ''] = await download(page, 'webhook.ts');
   expect(file).toBe(WEBHOOK);
@@ -115,6 +116,7 @@ test('plugin.ts goes from step 14 through the workbench into a download, and rep
   await expect(linkOf(page)).toHaveAttribute('href', /#from-lesson$/);
   await expect(lesson.locator('.result')).toContainText('Mine');
   await linkOf(page).click();
+  await page.waitForURL(/workbench\//);
   await expect(noticeOf(page, 'lesson')).toContainText('Your plugin.ts from step 14 came along.');
   const filled = withFile(readCardText(WORKBENCH), 'plugin.ts', PLUGIN);
   expect(await codeOf(workbench)).toBe(filled);

@@ -43,7 +43,11 @@ for (const [size, details] of oneThenSoak([desktop, phone]))
       await scrubberOf(page).press('ArrowRight');
       await expect(wordsOf(page)).toHaveText('kubectl creates a Pod');
       await button(page, 'Play').click();
-      await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
+      // These words only stay for two seconds, so this looks in every frame.
+      await page.waitForFunction(() => {
+        const words = document.querySelector('one-pod-column .player .player-words')?.textContent;
+        return words?.replaceAll(/\s+/g, ' ').trim() === 'The scheduler places a Pod';
+      });
       await button(page, 'Pause').click();
       await expect(page.locator('#terminal .moment')).toContainText('a new run starts from here');
       expect((await layoutShift(page)) - opened).toBeLessThan(0.01);

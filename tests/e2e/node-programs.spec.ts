@@ -3,7 +3,7 @@ import { freePort } from '../../scripts/free-port.ts';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { serveStandIn, type TestServer } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, holdBack, test } from './fixtures.ts';
 import { answerOf } from './run-column.ts';
 
 const webhook = 'gate/webhook-server.ts';
@@ -58,11 +58,14 @@ test('a webhook server runs in a WebContainer, next to a terminal with kubectl a
   const card = await openOnFreePort(page, webhook);
   const prerendered = await outputOf(card).textContent();
   expect(prerendered).toContain('AdmissionReview');
+  // The notice goes away once the container has started.
+  const release = await holdBack(page, /\/headless\?/);
   await runBy(card, async () => {
     await card.getByRole('button', { name: 'Run', exact: true }).click();
     await expect(notice(card)).toContainText(
       'This program imports node:events, node:http and node:stream/consumers, so it needs Node.js.',
     );
+    release();
   });
   await expect(notice(card)).not.toContainText('needs Node.js');
   await expect(statusOf(card)).toHaveText('Ran with your change');

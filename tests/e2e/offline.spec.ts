@@ -15,6 +15,7 @@ import {
 import { writeReleasedWorker } from '../browser/widgets/offline/write-released-worker.ts';
 import { cell, codeOf, pageOf, write } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
+import { closeAfterPage } from './runtime-menu.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
 
@@ -27,8 +28,9 @@ test.beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'offline-'));
   server = await start();
 });
-test.afterEach(async () => {
-  await server.close();
+test.afterEach(async ({ page }) => {
+  // The page may still be loading files that aren't saved.
+  await closeAfterPage(page, server);
   rmSync(folder, { recursive: true, force: true });
 });
 
@@ -96,6 +98,8 @@ test('a host that adds a script to pages, and replaces one, costs nothing but th
   await server.close();
   await page.goto(`${server.url}3-handoff/score/`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
+  // After three seconds, the page would ask for the engine, which isn't saved.
+  await page.close();
   expect(consoleErrors.filter((error) => !/inline script/.test(error))).toEqual([]);
   consoleErrors.length = 0;
 });

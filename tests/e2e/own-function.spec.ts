@@ -19,9 +19,11 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
 
   await test.step('Monaco’s text is in the accessibility tree', async () => {
     const devtools = await page.context().newCDPSession(page);
-    const { nodes } = await devtools.send('Accessibility.getFullAXTree');
-    const box = nodes.find(({ name }) => `${name?.value}`.startsWith('Editor for plugin.ts'));
-    expect(box?.value?.value).toBe(fileIn(await codeOf(card), 'plugin.ts'));
+    const textInTree = async (): Promise<unknown> => {
+      const { nodes } = await devtools.send('Accessibility.getFullAXTree');
+      return nodes.find(({ name }) => `${name?.value}`.startsWith('Editor for plugin.ts'))?.value?.value;
+    };
+    await expect.poll(textInTree).toBe(fileIn(await codeOf(card), 'plugin.ts'));
   });
 
   await test.step('an error waits while the list of completions is open', async () => {

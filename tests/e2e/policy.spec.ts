@@ -55,6 +55,8 @@ for (const [policy, directive] of [
     await expect(output).toContainText("Programs can't run here. The server sends a Content-Security-Policy");
     await expect(output).toContainText(directive);
     await page.unrouteAll({ behavior: 'ignoreErrors' });
+    // Once it's idle, the page loads more, and the policy may refuse that too.
+    await page.close();
     consoleErrors.length = 0;
   });
 }

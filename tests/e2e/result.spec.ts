@@ -40,8 +40,11 @@ for (const [[name, size], details] of oneThenSoak(sizes))
     });
 
     await test.step('it’s back after a reload', async () => {
-      // The result is saved before the two runs are compared.
       await expect(resultOf(page).locator('.sides')).toBeAttached();
+      // The card shows the result before it's saved.
+      const savedRun = () =>
+        card.evaluate(async ({ cell }: CellElement) => (await cell.keep())?.lastRun(cell.source.key));
+      await expect.poll(savedRun).toBeDefined();
       await page.reload();
       await expect(resultOf(page)).toContainText(
         'From your last visit. Run it again to see it in the picture.',

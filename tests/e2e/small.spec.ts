@@ -192,6 +192,8 @@ async function takeANewerAnswer(page: Page): Promise<void> {
   await page.goto(MACHINE);
   await expect(page.locator('.small-download [data-own]')).toHaveText([/Edited/, /Edited/, /Edited/]);
   await press(page, 'Use my latest answer');
+  // Until the answer is saved, the button still downloads the old files.
+  await expect(page.locator('.small-download li', { hasText: 'schedule.ts' })).toContainText('Your answer');
   expect(await ownFilesIn(page)).toEqual({
     'schedule.ts': newer,
     'custom.ts': challengeSolution('lost-node'),
@@ -280,6 +282,8 @@ test('a class hands out a cluster, checks a challenge, and projects what’s sen
       await expect(sheet).toContainText('creates nginx');
       expect((await sheet.boundingBox())?.width).toBeGreaterThan(400);
     }
+    // The page keeps asking the class server, and would log an error once it's gone.
+    await page.close();
   } finally {
     await ana.close();
     await server.close();
