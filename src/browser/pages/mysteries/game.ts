@@ -14,7 +14,7 @@ import {
   saveAttempt,
   variantFor,
 } from '../../state/saved-work/mystery-attempts.ts';
-import { pageWork } from '../../state/saved-work/page-work.ts';
+import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import { Terminal } from '../../state/terminal/terminal.ts';
 import { checkGoal, startCluster } from './mystery-run.ts';
@@ -213,8 +213,7 @@ export class Game {
     }
     if (!verdict.solved || this.state.value.attempt.ending === 'solved') return;
     this.#end('solved');
-    const solved = { cell: this.opened.key, at: Date.now(), step: 0 };
-    void pageWork().then((work) => work.solve(solved));
+    noteSolved(this.opened.key, 0);
     const seconds = Math.ceil(verdict.waited / 1_000_000);
     this.#note(
       seconds > 0

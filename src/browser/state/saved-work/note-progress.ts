@@ -13,7 +13,7 @@ export function noteRead(step: number): void {
   store((work) => work.store({ read: [{ step, at: Date.now() }] }));
 }
 
-/** `cell` is a goal's or a question's key, and `step` is 0 for a question. */
+/** `cell` is the key of a goal, a question or a mystery. Only a goal has a `step` other than 0. */
 export function noteSolved(cell: string, step: number): void {
   const marker = readMarker();
   if (cell in marker.solved) return;
