@@ -5,7 +5,7 @@
  */
 import { type Signal, useSignal } from '@preact/signals';
 import type { ComponentChildren, RefObject } from 'preact';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Icon } from './icon.tsx';
 
 export type Place = 'drawer' | 'pane';
@@ -43,7 +43,7 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
     cameFrom.current = null;
   };
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     const over = new AbortController();
     const { signal } = over;
     const isShortcut = (key: KeyboardEvent): boolean =>
