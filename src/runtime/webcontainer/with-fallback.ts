@@ -30,6 +30,7 @@ export function withFallback(
   container: CellRuntime,
   sandbox: CellRuntime,
   health: AbortController,
+  silentMs: number = SILENT_MS,
 ): CellRuntime {
   let slowRunsInARow = 0;
   const run = (program: Program, options: RunOptions): RunningProgram => {
@@ -44,11 +45,11 @@ export function withFallback(
     });
 
     // The store then finds the realm gone, and repeats the run and its commands in the sandbox.
-    const terminal = watchTerminal(SILENT_MS, () => answering === first && health.abort());
+    const terminal = watchTerminal(silentMs, () => answering === first && health.abort());
     const watch = (message?: RunMessage): void => {
       terminal.heard(message);
       clearTimeout(silence);
-      if (!answering) silence = setTimeout(repeat, SILENT_MS);
+      if (!answering) silence = setTimeout(repeat, silentMs);
     };
     const start = (runtime: CellRuntime): Attempt => {
       const held: RunMessage[] = [];

@@ -2,7 +2,7 @@ import { RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 
 declare global {
   interface Document {
-    /** Replaces the usual time limit. Browser tests set it, because several of them share one machine. */
+    /** Replaces the usual time limits of a run. Browser tests set it, because several of them share one machine. */
     runLimitMs?: number | undefined;
   }
 }

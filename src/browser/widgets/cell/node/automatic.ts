@@ -32,7 +32,8 @@ export async function tryContainer(runtimes: Runtimes): Promise<void> {
     await container.boot(health.signal);
     await prove(container, sandbox);
     container.onStuck = () => health.abort(READERS_LOOP);
-    if (!health.signal.aborted) automatic.value = withFallback(container, sandbox, health);
+    if (!health.signal.aborted)
+      automatic.value = withFallback(container, sandbox, health, document.runLimitMs);
   } catch (error) {
     console.info('Programs stay in the sandbox.', error);
     health.abort();
