@@ -2,7 +2,8 @@
  * Every exercise: its starter fails, its solution and one other right answer pass, and each of its near misses fails
  * with words that no other one of them gets. A near miss is a wrong answer that readers give, kept beside the solution
  * as NAME/near-miss-WHAT.ts or .yaml. The solution also passes with another seed and other node names, so a check can't
- * rely on either. A soak tries every answer that way. The small control plane's exercises are in small.test.ts.
+ * rely on either. If a check compares nodes, or in a soak, every answer is tried that way. The small control plane's
+ * exercises are in small.test.ts.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,6 +30,9 @@ const variations = [
 ];
 
 const quickExercises = ['handoff/gather', 'node/soup'];
+
+/** What these checks say about a wrong answer depends on which node a Pod got. */
+const comparingNodes = ['handoff/gather', 'handoff/image-first', 'handoff/two-a-node'];
 
 afterEach(() => {
   host.seed = 1;
@@ -63,7 +67,7 @@ describe.each(exercises)('%s', (stem) => {
   });
 
   for (const { seed, rename } of variations) {
-    const triesAll = seed === 1 || isSoak;
+    const triesAll = seed === 1 || isSoak || comparingNodes.includes(stem);
     const title = triesAll
       ? 'the starter fails, both solutions pass, each near miss is told what it missed'
       : 'the solution passes';

@@ -140,6 +140,14 @@ test('the instructor’s own cluster replaces the first, and a broken one leaves
   expect(ranking.trouble.value).toBe('');
 });
 
+test('a plugin runs with the scheduler.yaml that it was sent with', async () => {
+  const text = withFile('[0]', 'scheduler.yaml', 'weights');
+  const { start, run } = contest({ a: [0] }, { fetchText: async () => ({ text }) });
+  await start();
+  const [texts = []] = run.mock.lastCall ?? [];
+  expect(texts.map((each) => fileIn(each, 'scheduler.yaml'))).toEqual(['weights', 'weights', 'weights']);
+});
+
 test('a saved ranking comes back in a new page, which only runs what has no bill', async () => {
   const before = contest({ a: [0], b: [{ error: 'No.' }] });
   await before.start();
