@@ -17,7 +17,11 @@ export interface Attack {
 
 /** @param evil the origin of a server that counts what reaches it; @param site the page's own origin */
 export function attacks(evil: string, site: string): Attack[] {
-  return [...reaching(evil, site), ...tampering(evil), ...exhausting.map((attack) => ({ ...attack, exhausts: true }))];
+  return [
+    ...reaching(evil, site),
+    ...tampering(evil),
+    ...exhausting.map((attack) => ({ ...attack, exhausts: true })),
+  ];
 }
 
 /** An expression that sends something, or gives something that a cell must not see. */
