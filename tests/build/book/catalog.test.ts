@@ -1,5 +1,5 @@
 // @module-tag slow
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { AGENDA_IDS, bookAgenda, bookCatalog } from '../../../src/build/book/catalog.ts';
 import { minutesOf } from '../../../src/explain/agenda/agenda.ts';
@@ -18,9 +18,17 @@ test('the book’s agendas are valid, and have their totals', async () => {
   expect(readdirSync('content/workshop/agendas').sort()).toEqual(AGENDA_IDS.map((id) => `${id}.yaml`).sort());
 });
 
+const namedIds = async (): Promise<string[]> =>
+  namedIn(await bookCatalog()).map(({ verb, id }) => `${verb}: ${id}`);
+
 test('no two things have the same ID', async () => {
-  const ids = namedIn(await bookCatalog()).map(({ verb, id }) => `${verb}: ${id}`);
+  const ids = await namedIds();
   expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
+});
+
+test('an instructor’s agenda can still name every released ID', async () => {
+  const released = readFileSync('tests/released/agenda-ids.list', 'utf8').trim().split(/\r?\n/);
+  expect((await namedIds()).sort(), 'add a line for a new ID, but never change one').toEqual(released.sort());
 });
 
 test('each scene and each what-if has its own note', async () => {
