@@ -1,6 +1,6 @@
 /** Builds the book into `dist`, unless that's where it already is. */
 import { resolve } from 'node:path';
-import type { BuildMessage } from '../src/cli/workshop/build-message.ts';
+import type { BuildMessage } from '../src/cli/site/build-message.ts';
 import { runAstro } from './run-astro.ts';
 import { hashOfInputs, isUpToDate, rememberBuild } from './up-to-date.ts';
 

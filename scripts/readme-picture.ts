@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { chromium } from 'playwright';
 import sharp from 'sharp';
-import { serve } from '../src/cli/workshop/site-server.ts';
+import { serve } from '../src/cli/site/site-server.ts';
 import { installedChromium } from './chromium.ts';
 
 const folder = resolve('dist');

@@ -17,7 +17,7 @@ import { retiredPrograms } from '../src/build/book/retired.ts';
 import { bookSteps } from '../src/build/book/steps.ts';
 import * as engine from '../src/engine/index.ts';
 import { coursePages } from '../src/explain/course.ts';
-import { formerPrograms } from '../src/explain/mystery/mystery-progress.ts';
+import { formerPrograms } from '../src/explain/mystery-keys.ts';
 
 export const LISTS = 'tests/released';
 

@@ -13,9 +13,9 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { otherPortWarning } from '../src/cli/workshop/greeting.ts';
-import { serve } from '../src/cli/workshop/site-server.ts';
-import { UnfinishedBook } from '../src/cli/workshop/unfinished-book.ts';
+import { otherPortWarning } from '../src/cli/site/greeting.ts';
+import { serve } from '../src/cli/site/site-server.ts';
+import { UnfinishedBook } from '../src/cli/site/unfinished-book.ts';
 import { site } from '../src/explain/site.ts';
 import { startHeaders } from '../src/runtime/site-marks.ts';
 import { buildBook } from './build-book.ts';

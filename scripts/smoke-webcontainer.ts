@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
-import { serve } from '../src/cli/workshop/site-server.ts';
+import { serve } from '../src/cli/site/site-server.ts';
 import { buildBook } from './build-book.ts';
 import { installedChromium } from './chromium.ts';
 

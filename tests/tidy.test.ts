@@ -11,6 +11,7 @@ import {
   contentDoesNotImportThePage,
   importsNameTheirFiles,
   noImportCycles,
+  pagesDoNotImportServers,
   partsImportWhatTheyMay,
 } from '../scripts/lint/source-structure.ts';
 import {
@@ -28,6 +29,7 @@ import { projectFiles } from './project-files.ts';
 
 const root = resolve(import.meta.dirname, '..');
 const rules = {
+  pagesDoNotImportServers,
   noUnfinishedWork,
   oneWordOneMeaning,
   tellingNames,
@@ -172,6 +174,29 @@ describe('the rules', () => {
     expect(findings('src/build/a.astro', page)).toEqual([
       expect.stringContaining('a.astro:2: imports scripts/a.ts'),
       expect.stringContaining('a.astro:6: imports tests/b.ts'),
+    ]);
+  });
+
+  test.each(['engine', 'runtime', 'explain', 'browser', 'cli'])(
+    'src/%s may not import the workshop or an extra',
+    (part) => {
+      const text = "import '../workshop/b.ts';\nimport type { C } from '../extras/mysteries/c.ts';";
+      expect(partsImportWhatTheyMay([file(`src/${part}/a.ts`, text)])).toHaveLength(2);
+    },
+  );
+
+  test('code that runs in a page may not import the command or the class server', () => {
+    const tree = [
+      file('src/workshop/slides/a.ts', "import '../protocol/b.ts';\nimport '../server/c.ts';"),
+      file('src/workshop/server/c.ts', "import '../../cli/d.ts';"),
+      file(
+        'components/A.astro',
+        "---\nimport '../src/cli/d.ts';\n---\n<script>import '../src/cli/e.ts';</script>",
+      ),
+    ];
+    expect(pagesDoNotImportServers(tree)).toEqual([
+      'src/workshop/slides/a.ts:2: imports src/workshop/server/c.ts, which only runs in Node.js',
+      'components/A.astro:4: imports src/cli/e.ts, which only runs in Node.js',
     ]);
   });
 

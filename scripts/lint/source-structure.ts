@@ -1,29 +1,36 @@
 /** Which part of src may import which. engine-structure.ts has the same for the folders of the engine. */
 import { importsOf, isCode } from './imports.ts';
-import type { Rule } from './tidy.ts';
+import type { Rule, SourceFile } from './tidy.ts';
 
-/** What each part may import besides itself. No part imports from `scripts` or `tests`. */
+const CORE = ['src/engine', 'src/runtime', 'src/explain'];
+
+/** The command's entry points, which connect it to the workshop and the extras. */
+const COMMAND_ENTRY = [...CORE, 'src/cli', 'src/workshop', 'src/extras', 'package.json'];
+
+/**
+ * What each part may import besides itself. A file belongs to the first part that contains it. No part imports
+ * from `scripts` or `tests`.
+ */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
   'src/engine': [],
   'src/runtime': ['src/engine'],
   'src/explain': ['src/engine', 'src/runtime'],
-  'src/cli': ['src/engine', 'src/runtime', 'src/explain', 'package.json'],
-  // The class view shows what the workshop's server stores, and the Lab starts with programs from the book.
-  'src/browser': [
-    'src/engine',
-    'src/runtime',
-    'src/explain',
-    'src/cli/workshop/class',
-    'content/cells',
-    'package.json',
-  ],
+  'src/cli/main.ts': COMMAND_ENTRY,
+  'src/cli/book/command.ts': COMMAND_ENTRY,
+  'src/cli': [...CORE, 'package.json'],
+  // The Lab starts with programs from the book.
+  'src/browser': [...CORE, 'content/cells', 'package.json'],
+  'src/extras/rehearsal': [...CORE, 'src/cli', 'src/browser', 'package.json'],
+  // An instructor can hide mysteries and add their own, which the class server checks.
+  'src/extras/mysteries': [...CORE, 'src/cli', 'src/browser', 'src/workshop/client'],
+  'src/workshop': [...CORE, 'src/cli', 'src/browser', 'src/extras/mysteries/core', 'package.json'],
   // The build renders pages with the same code that updates them in the browser.
   'src/build': [
-    'src/engine',
-    'src/runtime',
-    'src/explain',
+    ...CORE,
     'src/cli',
     'src/browser',
+    'src/extras',
+    'src/workshop',
     'components',
     'content',
     'package.json',
@@ -36,7 +43,7 @@ export const partsImportWhatTheyMay: Rule = (files) =>
   files.flatMap((file) => {
     const { path } = file;
     if (!isIn(path, 'src') || !isCode(path)) return [];
-    const part = path.split('/', 2).join('/');
+    const part = Object.keys(mayImport).find((each) => isIn(path, each)) ?? path.split('/', 2).join('/');
     const allowed = mayImport[part];
     if (!allowed) return `${path}:1: ${part} needs a place in the table (scripts/lint/source-structure.ts)`;
     return importsOf(file)
@@ -46,6 +53,31 @@ export const partsImportWhatTheyMay: Rule = (files) =>
           `${path}:${line}: imports ${imported}, but ${part} may import ${allowed.join(', ') || 'nothing else'} (scripts/lint/source-structure.ts)`,
       );
   });
+
+/** The command and the servers, which only run in Node.js. */
+const NODE_ONLY = /^src\/(?:cli|workshop\/(?:server|pack)|extras\/[\w-]+\/cli)\//;
+
+export const runsInPage = (path: string): boolean =>
+  /^src\/(?:browser|workshop|extras)\//.test(path) && !NODE_ONLY.test(path);
+
+/** Code that runs in a page, including an Astro file's scripts, can't import the command or a server. */
+export const pagesDoNotImportServers: Rule = (files) =>
+  files
+    .flatMap((file) => {
+      if (file.path.endsWith('.astro')) return withoutFrontmatter(file);
+      return runsInPage(file.path) && isCode(file.path) ? file : [];
+    })
+    .flatMap((file) =>
+      importsOf(file)
+        .filter(({ imported }) => NODE_ONLY.test(imported))
+        .map(({ imported, line }) => `${file.path}:${line}: imports ${imported}, which only runs in Node.js`),
+    );
+
+/** Blanks an Astro file's frontmatter, which runs in the build. The other lines keep their numbers. */
+const withoutFrontmatter = ({ path, text }: SourceFile): SourceFile => ({
+  path,
+  text: text.replace(/^---\r?\n[\s\S]*?\n---/, (frontmatter) => frontmatter.replace(/[^\n]/g, '')),
+});
 
 /** The page imports programs from `content`, so those can't import the page. */
 export const contentDoesNotImportThePage: Rule = (files) =>

@@ -1,36 +1,35 @@
 /** Keeps the page from making a link, an embed, a handout or a submission without the question in base/dom/way-out.ts. */
 import ts from 'typescript';
 import { importsOf } from './imports.ts';
+import { runsInPage } from './source-structure.ts';
 import type { Rule } from './tidy.ts';
 
 /** These ask the reader, and then call the function that they were given. */
 const GATES = ['sendOut', 'sendCard'];
 
-/** The functions that put a reader's text where others can get it, by their files below src/browser. */
+/** The functions that put a reader's text where others can get it, by file. */
 const EXITS: Readonly<Record<string, string>> = {
-  'widgets/permalink/packing.ts': 'pack',
-  'widgets/permalink/link.ts': 'encodeLink',
-  'pictures/close-ups/share/embed-link.ts': 'embedAddress',
-  'state/class/membership.ts': 'submit',
-  'pages/story/link.ts': 'fragmentOf',
-  'pages/rehearsal/link.ts': 'rehearsalFragment',
-  'pages/mysteries/address.ts': 'packFile',
+  'src/browser/widgets/permalink/packing.ts': 'pack',
+  'src/browser/widgets/permalink/link.ts': 'encodeLink',
+  'src/browser/pictures/close-ups/share/embed-link.ts': 'embedAddress',
+  'src/workshop/client/membership.ts': 'submit',
+  'src/browser/pages/story/link.ts': 'fragmentOf',
+  'src/extras/rehearsal/page/link.ts': 'rehearsalFragment',
+  'src/extras/mysteries/page/address.ts': 'packFile',
 };
-
-const exitOf = (path: string): string | undefined => EXITS[path.replace('src/browser/', '')];
 
 /** An exit may only be used in a gate's callback, or by another exit. */
 export const oneWayOut: Rule = (files) =>
   files.flatMap((file) => {
     const { path, text } = file;
-    if (!path.startsWith('src/browser/') || !/\.tsx?$/.test(path)) return [];
+    if (!runsInPage(path) || !/\.tsx?$/.test(path)) return [];
     const paths = [path, ...importsOf(file).map(({ imported }) => imported)];
-    const exits = ['CompressionStream', ...paths.flatMap((each) => exitOf(each) ?? [])];
+    const exits = ['CompressionStream', ...paths.flatMap((each) => EXITS[each] ?? [])];
     if (![...exits, 'POST'].some((word) => text.includes(word))) return [];
     const source = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
     const findings: string[] = [];
     const visit = (node: ts.Node): void => {
-      if (isCallbackOfGate(node) || declares(node, exitOf(path))) return;
+      if (isCallbackOfGate(node) || declares(node, EXITS[path])) return;
       if (ts.isImportSpecifier(node) && !node.propertyName) return;
       if ((ts.isIdentifier(node) && exits.includes(node.text)) || postsCode(node))
         findings.push(

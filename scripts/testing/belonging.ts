@@ -35,7 +35,7 @@ const testsOfContent: Readonly<Record<string, readonly string[]>> = {
   'content/cells/small': ['tests/content/small'],
   'content/cells/workbench': ['tests/content/starters', `${CLOSE_UPS}/workbenches`],
   'content/glossary': ['tests/build/book/glossary'],
-  'content/mysteries': ['tests/explain/mystery/'],
+  'content/mysteries': ['tests/extras/mysteries/core/'],
   'content/questions': ['tests/content/questions'],
   'content/recipes': ['tests/build/book/recipes'],
   'content/story': ['tests/explain/story/', 'tests/build/book/prose'],
@@ -107,7 +107,7 @@ function ofContent(path: string, testFiles: readonly string[]): Belonging {
   const below = (...starts: readonly string[]): string[] =>
     testFiles.filter((file) => starts.some((start) => file.startsWith(start)));
   const mystery = /^content\/mysteries\/([\w-]+)/.exec(path)?.[1];
-  if (mystery) return { sweeps: below('tests/explain/mystery/'), cases: [`^${whole(mystery)}`] };
+  if (mystery) return { sweeps: below('tests/extras/mysteries/core/'), cases: [`^${whole(mystery)}`] };
   const named = Object.entries(testsOfContent).find(([start]) => path.startsWith(start))?.[1];
   if (named) return { own: below(...named) };
   const program = /^content\/cells\/([\w-]+(?:\/[\w-]+|$))/.exec(path)?.[1];

@@ -36,11 +36,11 @@ const commands: Readonly<Record<string, Command>> = {
   },
   rehearse: {
     summary: 'Try a manifest in a rollout, a drain and the loss of a node',
-    load: () => import('./rehearse/command.ts'),
+    load: () => import('../extras/rehearsal/cli/command.ts'),
   },
   mystery: {
     summary: "Check a mystery that you've written, and try its fixes",
-    load: () => import('./mystery/command.ts'),
+    load: () => import('../extras/mysteries/cli/command.ts'),
   },
 };
 

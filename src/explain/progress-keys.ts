@@ -1,5 +1,5 @@
 /** The names under which goals and chapter questions are saved, in the same list as solved exercises and mysteries. */
-import { isMysteryKey } from './mystery/mystery-progress.ts';
+import { isMysteryKey } from './mystery-keys.ts';
 
 /** Such as `goals/score/1`. A step's goals count from 1. */
 export const goalKey = (step: string, goal: number): string => `goals/${step}/${goal}`;

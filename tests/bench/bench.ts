@@ -1,6 +1,6 @@
 /** A benchmark is a file tests/bench/NAME.bench.ts that exports `bench`. */
 import type { Browser } from '@playwright/test';
-import type { RunningServer } from '../../src/cli/workshop/site-server.ts';
+import type { RunningServer } from '../../src/cli/site/site-server.ts';
 
 export type Measures = Record<string, number | string>;
 

@@ -1,10 +1,10 @@
 /** The class view ranks 30 plugins in the finale. One of them loops. The goal is about a minute. */
 import { DatabaseSync } from 'node:sqlite';
-import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
-import { ClassRequests } from '../../src/cli/workshop/class/class-requests.ts';
-import { ClassStore } from '../../src/cli/workshop/class/class-store.ts';
-import { serve } from '../../src/cli/workshop/site-server.ts';
-import { booksAnswer, namesNodes, readsPrices, scoring } from '../browser/pages/class/plugins.ts';
+import { serve } from '../../src/cli/site/site-server.ts';
+import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
+import { ClassRequests } from '../../src/workshop/server/class-requests.ts';
+import { ClassStore } from '../../src/workshop/server/class-store.ts';
+import { booksAnswer, namesNodes, readsPrices, scoring } from '../workshop/instructor/plugins.ts';
 import type { Bench } from './bench.ts';
 
 const plugins = [

@@ -1,7 +1,7 @@
 /** All four events of a Deployment with three replicas, and of ten. The goals are two seconds, and ten times one's CPU time. */
-import { rehearse } from '../../src/explain/rehearsal/rehearse.ts';
-import { usualSetup } from '../../src/explain/rehearsal/report.ts';
-import { app, budget } from '../explain/rehearsal/manifests.ts';
+import { rehearse } from '../../src/extras/rehearsal/core/rehearse.ts';
+import { usualSetup } from '../../src/extras/rehearsal/core/report.ts';
+import { app, budget } from '../extras/rehearsal/core/manifests.ts';
 import { type Bench, median } from './bench.ts';
 
 async function measure(deployments: number): Promise<{ ms: number; cpuMs: number }> {

@@ -8,9 +8,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { seatsIn } from '../../src/browser/state/class/seats-in.ts';
-import type { Room, RoomMoment, Seat } from '../../src/cli/workshop/class/room.ts';
-import type { Catalog } from '../../src/explain/agenda/catalog.ts';
+import type { Catalog } from '../../src/workshop/agenda/catalog.ts';
+import { seatsIn } from '../../src/workshop/client/seats-in.ts';
+import type { Room, RoomMoment, Seat } from '../../src/workshop/protocol/room.ts';
 import type { Bench, Measures } from './bench.ts';
 
 const PARTICIPANTS = 100;
@@ -20,8 +20,8 @@ const NEXT_MS = 200;
 const WAIT_MS_MAX = 20_000;
 
 const SERVER = `
-  import { filesIn } from './src/cli/workshop/book-files.ts';
-  import { runWorkshop } from './src/cli/workshop/workshop.ts';
+  import { filesIn } from './src/cli/site/book-files.ts';
+  import { runWorkshop } from './src/workshop/pack/workshop.ts';
   const folder = process.argv[1];
   await runWorkshop({ port: 0, host: '127.0.0.1', class: true, book: filesIn(folder), folder });`;
 

@@ -12,7 +12,7 @@ import { cpus } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Browser } from '@playwright/test';
-import type { RunningServer } from '../../src/cli/workshop/site-server.ts';
+import type { RunningServer } from '../../src/cli/site/site-server.ts';
 import type { Bench, Book, Measures, Surroundings } from './bench.ts';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -84,6 +84,6 @@ async function serveBook(path: string): Promise<RunningServer> {
   const folder = resolve(path);
   if (!existsSync(join(folder, 'index.html')))
     throw new Error(`${folder} isn't a built book: it has no index.html.`);
-  const { serve } = await import('../../src/cli/workshop/site-server.ts');
+  const { serve } = await import('../../src/cli/site/site-server.ts');
   return serve({ folder, port: 0, host: 'localhost', base: '/', isolation: true, strictPort: true });
 }

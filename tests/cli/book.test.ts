@@ -7,8 +7,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { archiveOfPack } from '../../scripts/package-book.ts';
 import { filesInArchive } from '../../src/cli/book/archive.ts';
 import { withTarball } from '../../src/cli/book/tarball.ts';
-import { filesIn } from '../../src/cli/workshop/book-files.ts';
-import { serve } from '../../src/cli/workshop/site-server.ts';
+import { filesIn } from '../../src/cli/site/book-files.ts';
+import { serve } from '../../src/cli/site/site-server.ts';
 import { folderWith, removeFolder } from './running-service.ts';
 
 test('the package has the pack’s book and the engine’s parts, and nothing else of the pack', async () => {

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { freePort } from '../../scripts/free-port.ts';
-import { serve } from '../../src/cli/workshop/site-server.ts';
+import { serve } from '../../src/cli/site/site-server.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
 import { expect, overflow, smallest, test, violations, whenReady } from './fixtures.ts';

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
-import { readsPrices, scoring } from '../browser/pages/class/plugins.ts';
+import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
+import { readsPrices, scoring } from '../workshop/instructor/plugins.ts';
 import { cell, codeOf, rewrite, run, statusOf } from './cell-card.ts';
 import { openResults } from './class-view.ts';
 import { desktop, overflow, phone, expect as quickExpect, setRunLimit, violations } from './fixtures.ts';

@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
+import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
 import { type Copy, journey } from './copy-journey.ts';
 import { expect } from './fixtures.ts';
 import { openPage, test } from './own-pages.ts';

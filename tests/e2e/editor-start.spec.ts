@@ -4,7 +4,7 @@ import { type Locator, type Page, test as plainTest } from '@playwright/test';
 import { parse } from 'acorn';
 import { recursive } from 'acorn-walk';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { serve } from '../../src/cli/workshop/site-server.ts';
+import { serve } from '../../src/cli/site/site-server.ts';
 import { Reader } from './browsers/reader.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { codeOf, editorOf, openEditor } from './cell-card.ts';

@@ -1,7 +1,7 @@
 /** The built book on hosts that aren't ours. */
 
 import { readdirSync } from 'node:fs';
-import { serve } from '../../src/cli/workshop/site-server.ts';
+import { serve } from '../../src/cli/site/site-server.ts';
 import { cell, run } from './cell-card.ts';
 import { expect } from './fixtures.ts';
 import { test } from './own-pages.ts';

@@ -2,8 +2,8 @@
 import { devices, type Locator, type Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
-import { unpackParts } from '../../src/cli/workshop/unpack-parts.ts';
+import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
+import { unpackParts } from '../../src/cli/site/unpack-parts.ts';
 import { startHeaders } from '../../src/runtime/site-marks.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, codeOf, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';

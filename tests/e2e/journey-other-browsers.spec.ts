@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts';
 import { bookMystery } from '../../src/build/book/mysteries.ts';
-import { variantOf } from '../../src/explain/mystery/variant.ts';
+import { variantOf } from '../../src/extras/mysteries/core/variant.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
 import { soakUnless } from '../soak.ts';
 import type { InteractivePage } from './browsers/driven-page.ts';

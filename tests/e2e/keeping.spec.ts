@@ -1,5 +1,5 @@
 /** Ways to lose work that aren't the reader's fault: a closed page, another port, a browser that cleans up. */
-import { serve } from '../../src/cli/workshop/site-server.ts';
+import { serve } from '../../src/cli/site/site-server.ts';
 import { cell, pageOf, programOf, write } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { savedFile } from './hands.ts';

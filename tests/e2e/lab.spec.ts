@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path';
 import { writeWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
+import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, pageOf, run, statusOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';

@@ -1,9 +1,9 @@
-/** The list of mysteries, playing one, and an instructor's own. tests/explain/mystery solves each of them in Node.js. */
+/** The list of mysteries, playing one, and an instructor's own. tests/extras/mysteries/core solves each of them in Node.js. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { bookMysteries, bookMystery } from '../../src/build/book/mysteries.ts';
-import { variantOf } from '../../src/explain/mystery/variant.ts';
+import { variantOf } from '../../src/extras/mysteries/core/variant.ts';
 import { oneThenSoak } from '../soak.ts';
 import { cell, outputOf } from './cell-card.ts';
 import {

@@ -4,14 +4,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Page } from '@playwright/test';
 import { writeWorker } from '../../src/build/integrations/offline.ts';
-import { type BookFiles, filesIn } from '../../src/cli/workshop/book-files.ts';
-import { asClassEdition } from '../../src/cli/workshop/class/class-edition.ts';
-import {
-  type Beside,
-  type RunningServer,
-  type ServeOptions,
-  serve,
-} from '../../src/cli/workshop/site-server.ts';
+import { type BookFiles, filesIn } from '../../src/cli/site/book-files.ts';
+import { type Beside, type RunningServer, type ServeOptions, serve } from '../../src/cli/site/site-server.ts';
+import { asClassEdition } from '../../src/workshop/server/class-edition.ts';
 import { writeReleasedWorker } from '../browser/widgets/offline/write-released-worker.ts';
 import { cell, codeOf, pageOf, write } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';

@@ -1,7 +1,7 @@
 /** An instructor teaches the default agenda from the pack, with one participant on a phone. copies.spec.ts has it without a class. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { CONTEST_CELL } from '../../src/browser/widgets/class/contest.ts';
+import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
 import { cell, rewrite, run } from './cell-card.ts';
 import { errorsOf, expect, phone, violations, whenReady } from './fixtures.ts';
 import { test } from './own-pages.ts';

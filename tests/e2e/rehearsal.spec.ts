@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { WITHOUT_MANIFEST } from '../../src/browser/state/saved-work/rehearsed-manifest.ts';
-import { app, object, overlays } from '../explain/rehearsal/manifests.ts';
+import { app, object, overlays } from '../extras/rehearsal/core/manifests.ts';
 import { expect, test, violations } from './fixtures.ts';
 
 test('the first example shows its stuck rollout, and a removed API gets a message', async ({ page }) => {

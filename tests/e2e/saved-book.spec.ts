@@ -1,7 +1,7 @@
 /** After a first visit, the whole book is saved, and works without its server. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { type RunningServer, serve } from '../../src/cli/workshop/site-server.ts';
+import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
 import { cell, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { journey } from './copy-journey.ts';

@@ -1,7 +1,7 @@
 /** The page that checks StackBlitz's service, driven as `npm run smoke:webcontainer` does it, on the stand-in. */
 import { resolve } from 'node:path';
 import { smokeTest } from '../../scripts/smoke-webcontainer.ts';
-import { serve } from '../../src/cli/workshop/site-server.ts';
+import { serve } from '../../src/cli/site/site-server.ts';
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { expect, test, violations } from './fixtures.ts';
 import { closeAfterPage, containersAt } from './runtime-menu.ts';

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { app } from '../explain/rehearsal/manifests.ts';
+import { app } from '../extras/rehearsal/core/manifests.ts';
 import { expect, test } from './fixtures.ts';
 
 test('the page’s npx line runs the command from this site', async ({ page, baseURL }) => {

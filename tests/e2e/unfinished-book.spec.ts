@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { serve } from '../../src/cli/workshop/site-server.ts';
-import { UnfinishedBook } from '../../src/cli/workshop/unfinished-book.ts';
+import { serve } from '../../src/cli/site/site-server.ts';
+import { UnfinishedBook } from '../../src/cli/site/unfinished-book.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ javaScriptEnabled: false });

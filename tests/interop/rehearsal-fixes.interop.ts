@@ -1,8 +1,8 @@
 /** A rehearsal's fix has to work on the live object, also with server-side apply, which Helm 4 uses. */
 import { expect, test } from 'vitest';
-import { rehearse } from '../../src/explain/rehearsal/rehearse.ts';
-import { usualSetup } from '../../src/explain/rehearsal/report.ts';
-import { app, budget, object } from '../explain/rehearsal/manifests.ts';
+import { rehearse } from '../../src/extras/rehearsal/core/rehearse.ts';
+import { usualSetup } from '../../src/extras/rehearsal/core/report.ts';
+import { app, budget, object } from '../extras/rehearsal/core/manifests.ts';
 import { realCluster } from './real-cluster.ts';
 
 const pod = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'web' } }] };

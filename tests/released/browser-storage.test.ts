@@ -6,7 +6,7 @@ import { filesPrefix, newAttempt } from '../../src/browser/state/saved-work/myst
 import type { Revision } from '../../src/browser/state/saved-work/revision.ts';
 import { PageFiles } from '../../src/browser/state/terminal/page-files.ts';
 import { wantsAllControls } from '../../src/browser/widgets/close-up/controls-choice.ts';
-import { progressKey } from '../../src/explain/mystery/mystery-progress.ts';
+import { progressKey } from '../../src/explain/mystery-keys.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
 import { textOf } from './recordings.ts';
 

@@ -7,12 +7,12 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { homeOf } from '../../src/browser/state/saved-work/home.ts';
 import { GET } from '../../src/build/pages/cells.json.ts';
-import { filesIn } from '../../src/cli/workshop/book-files.ts';
-import type { Plan } from '../../src/cli/workshop/class/contents.ts';
-import { openClassOf } from '../../src/cli/workshop/class/open-class.ts';
-import { serve } from '../../src/cli/workshop/site-server.ts';
-import { contents, smallBook } from '../cli/workshop/small-book.ts';
-import { newFolder } from '../cli/workshop/started-class.ts';
+import { filesIn } from '../../src/cli/site/book-files.ts';
+import { serve } from '../../src/cli/site/site-server.ts';
+import type { Plan } from '../../src/workshop/protocol/contents.ts';
+import { openClassOf } from '../../src/workshop/server/open-class.ts';
+import { contents, smallBook } from '../workshop/server/small-book.ts';
+import { newFolder } from '../workshop/server/started-class.ts';
 import { textOf } from './recordings.ts';
 
 interface RecordedClass {

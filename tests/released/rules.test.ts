@@ -1,7 +1,7 @@
 /** Each line of rules.list has a name that teams may have in an annotation, and the id of a finding that it accepts. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { accepts, rules } from '../../src/explain/rehearsal/rules.ts';
+import { accepts, rules } from '../../src/extras/rehearsal/core/rules.ts';
 
 test("the rehearsal's rule names keep their meaning", () => {
   const released = readFileSync(new URL('rules.list', import.meta.url), 'utf8')

@@ -17,7 +17,7 @@ test.each([
   ['src/browser/pictures/close-ups/steps/score.tsx', 'sweeps', 'browser/pictures/close-ups/every-close-up'],
   ['content/cells/handoff/gather/check.ts', 'sweeps', 'content/exercises'],
   ['content/cells/plugins/node-name.ts', 'own', 'content/plugin-cells'],
-  ['content/mysteries/refused.yaml', 'sweeps', 'explain/mystery/solve'],
+  ['content/mysteries/refused.yaml', 'sweeps', 'extras/mysteries/core/solve'],
   ['README.md', 'near', 'build/book/readme'],
 ] as const)('%s has, as %s, %s', (path, kind, name) => {
   const found = belongingTo(path, files)?.[kind] ?? [];

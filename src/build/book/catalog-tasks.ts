@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { challenges } from '../../../content/cells/small/challenges/texts.ts';
-import { type CatalogTask, CONTEST } from '../../explain/agenda/catalog.ts';
 import { challengeKey, LOOP_EXERCISE, YOUR_CLUSTER } from '../../explain/course.ts';
-import { progressKey } from '../../explain/mystery/mystery-progress.ts';
-import { variantOf } from '../../explain/mystery/variant.ts';
+import { progressKey } from '../../explain/mystery-keys.ts';
 import { type Workbench, workbenchKey, workbenchOf, workbenchPath } from '../../explain/workbenches.ts';
+import { variantOf } from '../../extras/mysteries/core/variant.ts';
+import { type CatalogTask, CONTEST } from '../../workshop/agenda/catalog.ts';
 import { exerciseAnswer } from './exercise-answer.ts';
 import { hintsIn } from './hints.ts';
 import { bookMysteries } from './mysteries.ts';

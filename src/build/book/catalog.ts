@@ -1,9 +1,9 @@
 /** Collects everything that an agenda can name, and reads the book's agendas. */
 import { parse } from 'yaml';
 import { surroundings } from '../../cli/surroundings.ts';
-import type { Agenda } from '../../explain/agenda/agenda.ts';
-import type { BookAgenda, Catalog, CatalogQuestion, CatalogStep } from '../../explain/agenda/catalog.ts';
-import { parseAgenda } from '../../explain/agenda/parse.ts';
+import type { Agenda } from '../../workshop/agenda/agenda.ts';
+import type { BookAgenda, Catalog, CatalogQuestion, CatalogStep } from '../../workshop/agenda/catalog.ts';
+import { parseAgenda } from '../../workshop/agenda/parse.ts';
 import { catalogTasks } from './catalog-tasks.ts';
 import { chapterQuestions } from './chapter-questions.ts';
 import { chapterSlugs } from './chapters.ts';

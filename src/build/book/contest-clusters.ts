@@ -1,5 +1,5 @@
 /** The texts of the workshop contest's second and third cluster. The first one is the workbench's cluster.yaml. */
-import { CONTEST_CELL, contestClusters } from '../../browser/widgets/class/contest.ts';
+import { CONTEST_CELL, contestClusters } from '../../workshop/participant/contest.ts';
 import { readCardText } from './card-files.ts';
 import { readText } from './read-text.ts';
 import { finaleAnswer, scoreAnswers } from './scheduler-answers.ts';

@@ -1,8 +1,8 @@
 /** What a class can work on in "Build your own". */
 import { basename } from 'node:path';
 import { challenges } from '../../../content/cells/small/challenges/texts.ts';
-import type { Contents } from '../../cli/workshop/class/contents.ts';
 import { COURSE, challengeKey, courseExercises, YOUR_CLUSTER } from '../../explain/course.ts';
+import type { Contents } from '../../workshop/protocol/contents.ts';
 import { placedThings } from './placed-things.ts';
 
 export function courseInClass(): Pick<Contents, 'exercises' | 'goals' | 'cards'> {

@@ -1,9 +1,9 @@
 /** The book's mysteries: content/mysteries/ID.yaml. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { Mystery } from '../../explain/mystery/format.ts';
-import { parseMystery } from '../../explain/mystery/parse.ts';
-import { difficulties } from '../../explain/mystery/topics.ts';
+import type { Mystery } from '../../extras/mysteries/core/format.ts';
+import { parseMystery } from '../../extras/mysteries/core/parse.ts';
+import { difficulties } from '../../extras/mysteries/core/topics.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
 export interface BookMystery {

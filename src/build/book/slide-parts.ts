@@ -1,10 +1,10 @@
 /** What the slides of a step and of the story go through. It's all read from the book's runs and texts. */
 import { type MdastNode, mdxToMdast } from 'satteri';
-import type { BuiltPictures, BuiltStep, SceneText } from '../../browser/pages/slides/built-pictures.ts';
 import { plainPod } from '../../browser/pages/story/examples.ts';
 import { stopsOf } from '../../browser/pictures/close-ups/scene.ts';
 import type { Tone } from '../../browser/pictures/shapes/tone.ts';
-import type { CatalogStep, CatalogWhatIf } from '../../explain/agenda/catalog.ts';
+import type { CatalogStep, CatalogWhatIf } from '../../workshop/agenda/catalog.ts';
+import type { BuiltPictures, BuiltStep, SceneText } from '../../workshop/slides/built-pictures.ts';
 import { attribute, childrenOf, componentNameOf, textOf } from './mdx.ts';
 import { readText } from './read-text.ts';
 import { bookSteps } from './steps.ts';

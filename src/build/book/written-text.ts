@@ -10,7 +10,9 @@ const CODE = [
   'src/browser',
   'src/build/layouts',
   'src/build/pages',
-  'src/cli/workshop',
+  'src/cli/site',
+  'src/workshop',
+  'src/extras',
   'src/runtime',
   'src/explain',
 ];

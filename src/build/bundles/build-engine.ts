@@ -75,7 +75,7 @@ export async function buildRuntimeAssets(
     engine,
     ...(engine === ENGINE && {
       story: join(src, 'explain/story/show.ts'),
-      rehearsal: join(src, 'explain/rehearsal/show.ts'),
+      rehearsal: join(src, 'extras/rehearsal/core/show.ts'),
       startup: join(src, 'explain/admission/startup/check.ts'),
     }),
   };

@@ -20,7 +20,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/base/dom/opening.ts',
     'browser/base/dom/page-address.ts',
     'browser/base/dom/short-hash.ts',
-    'browser/state/class/has-class.ts',
+    'browser/base/dom/has-class.ts',
     'browser/state/saved-work/other-port.ts',
     'browser/state/saved-work/used-solutions.ts',
     'engine/sim/memoized.ts',

@@ -10,7 +10,10 @@ export const drafts = (): AstroIntegration => ({
   hooks: {
     'astro:config:setup': ({ updateConfig }) => {
       // Vite reloads the page when it meets a new package, so it has to find those that load on demand in advance.
-      const optimizeDeps = { entries: ['src/browser/**/*.{ts,tsx}'], exclude: ['virtual:book-scripts'] };
+      const optimizeDeps = {
+        entries: ['src/{browser,workshop,extras}/**/*.{ts,tsx}', '!**/{server,pack,cli}/**'],
+        exclude: ['virtual:book-scripts'],
+      };
       updateConfig({ vite: { environments: { client: { optimizeDeps } } } });
     },
     'astro:server:setup': ({ server }) => {

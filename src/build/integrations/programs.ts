@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
-import { isolationHeaders } from '../../cli/workshop/isolation-headers.ts';
+import { isolationHeaders } from '../../cli/site/isolation-headers.ts';
 import { typesInText } from '../../runtime/link/types-in-text.ts';
 import { importedText, readText } from '../book/read-text.ts';
 import { buildRuntimeAssets, bundledModules } from '../bundles/build-engine.ts';

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { PACK_FILE } from '../../cli/workshop/pack-zip.ts';
+import { PACK_FILE } from '../../workshop/pack/pack-zip.ts';
 import { addFromFile } from '../bundles/from-file.ts';
 import { pack } from '../workshop-pack/pack.ts';
 

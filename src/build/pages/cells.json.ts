@@ -1,6 +1,6 @@
 /** Which page has which program: read where a link names a program that the open page doesn't have. */
 import { YOUR_CLUSTER } from '../../explain/course.ts';
-import { formerPrograms } from '../../explain/mystery/mystery-progress.ts';
+import { formerPrograms } from '../../explain/mystery-keys.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../explain/workbenches.ts';
 import { MYSTERY_PROGRAMS, placedThings } from '../book/placed-things.ts';
 

@@ -8,14 +8,14 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { rolldown } from 'rolldown';
-import { asInPack, PACK_FILE, zipOf } from '../../cli/workshop/pack-zip.ts';
 import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
+import { asInPack, PACK_FILE, zipOf } from '../../workshop/pack/pack-zip.ts';
 import { noticeOf, packagesOf } from '../book/third-party-notices.ts';
 import { packedDocs } from './packed-docs.ts';
 import { withPlainSource } from './plain-source.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
-const workshop = join(root, 'src/cli/workshop');
+const workshop = join(root, 'src/workshop/pack');
 
 /** Small enough to download over a bad network. */
 export const PACK_BYTES_MAX = 22_000_000;

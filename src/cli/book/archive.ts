@@ -4,7 +4,7 @@
  */
 import { brotliCompressSync, brotliDecompressSync, constants, crc32 } from 'node:zlib';
 import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
-import type { BookFiles } from '../workshop/book-files.ts';
+import type { BookFiles } from '../site/book-files.ts';
 
 /** Next to the command's code. */
 export const ARCHIVE = 'book.br';

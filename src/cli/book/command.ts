@@ -1,11 +1,11 @@
 /** `one-pod book`: the workshop's server, with the book from the package. */
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { parseOptions } from '../../workshop/pack/options.ts';
+import { asInPack, contentsOf, PACK_FILE, zipOf } from '../../workshop/pack/pack-zip.ts';
+import { runWorkshop, type Workshop } from '../../workshop/pack/workshop.ts';
+import { filesIn } from '../site/book-files.ts';
 import { UserError } from '../user-error.ts';
-import { filesIn } from '../workshop/book-files.ts';
-import { parseOptions } from '../workshop/options.ts';
-import { asInPack, contentsOf, PACK_FILE, zipOf } from '../workshop/pack-zip.ts';
-import { runWorkshop, type Workshop } from '../workshop/workshop.ts';
 import { ARCHIVE, filesInArchive } from './archive.ts';
 import { withTarball } from './tarball.ts';
 

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { packTar } from 'modern-tar';
-import { type BookFiles, withMadeFile } from '../workshop/book-files.ts';
+import { type BookFiles, withMadeFile } from '../site/book-files.ts';
 import { ARCHIVE } from './archive.ts';
 
 /** Next to the book's title page. */

@@ -55,6 +55,13 @@ export interface Fleet {
   readonly hasReadyPeers?: boolean;
 }
 
+/** The Pods at the start of an outage, and a sentence about why none of them was ready. */
+export interface OutageEvidence {
+  readonly fleet: Fleet;
+  readonly words: string;
+  readonly idleBudget?: string | undefined;
+}
+
 export const workloadKey = ({ kind, metadata }: Pick<KubeObject, 'kind' | 'metadata'>): string =>
   `${kind}/${metadata.namespace || 'default'}/${metadata.name}`;
 

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { AGENDA_IDS, bookAgenda, bookCatalog } from '../../../src/build/book/catalog.ts';
-import { minutesOf } from '../../../src/explain/agenda/agenda.ts';
-import { namedIn } from '../../../src/explain/agenda/subjects.ts';
+import { minutesOf } from '../../../src/workshop/agenda/agenda.ts';
+import { namedIn } from '../../../src/workshop/agenda/subjects.ts';
 
 test('the book’s agendas are valid, and have their totals', async () => {
   const totals = await Promise.all(AGENDA_IDS.map(async (id) => [id, minutesOf(await bookAgenda(id))]));

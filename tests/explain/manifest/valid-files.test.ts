@@ -4,13 +4,13 @@
 import { expect, test } from 'vitest';
 import { adapted } from '../../../src/explain/manifest/adapt.ts';
 import { readManifest } from '../../../src/explain/manifest/read.ts';
-import { start } from '../../../src/explain/rehearsal/events.ts';
-import { planOf } from '../../../src/explain/rehearsal/plan.ts';
-import { rehearse } from '../../../src/explain/rehearsal/rehearse.ts';
-import { isFatal, usualSetup } from '../../../src/explain/rehearsal/report.ts';
-import { Stage } from '../../../src/explain/rehearsal/stage.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
-import { app, budget, object } from '../rehearsal/manifests.ts';
+import { start } from '../../../src/extras/rehearsal/core/events.ts';
+import { planOf } from '../../../src/extras/rehearsal/core/plan.ts';
+import { rehearse } from '../../../src/extras/rehearsal/core/rehearse.ts';
+import { isFatal, usualSetup } from '../../../src/extras/rehearsal/core/report.ts';
+import { Stage } from '../../../src/extras/rehearsal/core/stage.ts';
+import { app, budget, object } from '../../extras/rehearsal/core/manifests.ts';
 
 const quick = (text: string) => rehearse(text, usualSetup, { isQuick: true });
 const single: typeof app = (changes) => app({ spec: { replicas: 1 }, ...changes });

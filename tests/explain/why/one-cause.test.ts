@@ -1,16 +1,16 @@
 // @module-tag slow
 /** The story, the rehearsal and `why` give the same cause for the same stuck Pod. */
 import { expect, test } from 'vitest';
-import { rehearsalExamples } from '../../../src/browser/pages/rehearsal/examples.ts';
-import { start } from '../../../src/explain/rehearsal/events.ts';
-import { faultOf } from '../../../src/explain/rehearsal/faults.ts';
-import { planOf } from '../../../src/explain/rehearsal/plan.ts';
-import { usualSetup } from '../../../src/explain/rehearsal/report.ts';
-import { Stage } from '../../../src/explain/rehearsal/stage.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
 import type { Cause } from '../../../src/explain/why/causes/cause.ts';
 import { EXPORTED } from '../../../src/explain/why/words.ts';
-import { app, labels, object } from '../rehearsal/manifests.ts';
+import { start } from '../../../src/extras/rehearsal/core/events.ts';
+import { faultOf } from '../../../src/extras/rehearsal/core/faults.ts';
+import { planOf } from '../../../src/extras/rehearsal/core/plan.ts';
+import { usualSetup } from '../../../src/extras/rehearsal/core/report.ts';
+import { Stage } from '../../../src/extras/rehearsal/core/stage.ts';
+import { rehearsalExamples } from '../../../src/extras/rehearsal/page/examples.ts';
+import { app, labels, object } from '../../extras/rehearsal/core/manifests.ts';
 import { cases } from '../story/stuck-manifests.ts';
 import { explain } from './objects.ts';
 

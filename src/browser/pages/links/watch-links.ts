@@ -2,23 +2,20 @@ import { whileReading } from '../../base/dom/first-interaction.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 
-/** Opens a permalink, a lesson's work or the projector when the page's address asks for one. Their code loads only then. */
-export function watchLinks(): void {
-  let leaveProjector: (() => void) | undefined;
+/** Opens the view that a URL fragment names, if any, and returns a function that closes that view. */
+export type ViewOpener = (hash: string) => Promise<(() => void) | undefined>;
+
+/** Opens a permalink, a lesson's work or another view when the URL asks for one. Their code loads only then. */
+export function watchLinks(openView: ViewOpener): void {
+  let closeView: (() => void) | undefined;
   const open = async (): Promise<void> => {
     const { hash } = location;
-    leaveProjector?.();
+    closeView?.();
     // The cards have to be live first.
     if (document.querySelector('one-pod-cell')) await customElements.whenDefined('one-pod-cell');
     if (/^#v\d+\./.test(hash)) await (await import('./open-link.tsx')).openLink(hash);
     if (hash.startsWith('#from-lesson')) await (await import('./from-lesson.ts')).bringLessonAlong(hash);
-    if (hash.startsWith('#projector'))
-      leaveProjector = (await import('../projector/projector.ts')).project(hash);
-    if (hash.startsWith('#submission/')) {
-      const opened = await (await import('../projector/submission.ts')).projectSubmission(hash);
-      if (typeof opened === 'string') (await import('./open-link.tsx')).showError(opened);
-      else if (opened) leaveProjector = opened;
-    }
+    closeView = (await openView(hash)) ?? closeView;
   };
   addEventListener('hashchange', () => whileOpening(open()));
   void whileOpening(open());

@@ -3,8 +3,13 @@
 import type { KubeObject } from '#engine';
 import type { Deployment } from '../../../engine/api/types/apps-v1.ts';
 import { objectsAt } from '../../../engine/history/history.ts';
+import {
+  drainTurn,
+  nodeLossCommand,
+  rolloutCommand,
+  targetOf,
+} from '../../../explain/disruption-commands.ts';
 import { type Fleet, fleetsAt, workloadKey } from '../../../explain/questions/fleet.ts';
-import { drainTurn, nodeLossCommand, rolloutCommand, targetOf } from '../../../explain/rehearsal/commands.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
 export const experiments = {

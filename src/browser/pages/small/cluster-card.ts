@@ -1,6 +1,6 @@
 /** The card of "Your cluster". It takes the reader's answers into its tabs, and keeps their commands. */
 import { computed, signal } from '@preact/signals';
-import type { TaskVerdict } from '../../../cli/workshop/class/shared-code.ts';
+import type { TaskVerdict } from '../../../explain/exercise/task-verdict.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';

@@ -7,7 +7,6 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
 import type { Colors } from '../../widgets/cell/code-lines.tsx';
 import { CallsButton } from './calls-button.tsx';
-import { watchContestLink } from './contest-link.ts';
 import { takeClusters } from './files/own-cluster.ts';
 import { forLargeCluster } from './large-cluster.ts';
 import { foldedIn, MoreFiles } from './more-files.tsx';
@@ -15,7 +14,7 @@ import { connectSides } from './sides.ts';
 import { Starters } from './starters.tsx';
 import { connectTyping } from './typing.ts';
 
-export function connectWorkbench(): void {
+export function connectWorkbench(): Cell {
   const element = document.querySelector('one-pod-cell') as CellElement;
   const cell = cellOf(element);
   cell.extensions.add({
@@ -30,10 +29,10 @@ export function connectWorkbench(): void {
   customElements.define('one-pod-cell', CellElement);
   connectSides();
   connectTyping();
-  watchContestLink(cell);
   void whileOpening(
     cell.load('the results', async () => (await import('./connect-results.tsx')).connectResults(element)),
   );
+  return cell;
 }
 
 interface Props {

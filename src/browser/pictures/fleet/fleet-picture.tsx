@@ -1,10 +1,12 @@
-/** Pods on their nodes, the requests that go to them, and every "no" that holds them up. Its time counts stops. */
+/**
+ * Draws a fleet: Pods on their nodes, the requests to them, and whatever blocks them. `time` is measured in
+ * stops, so 1.5 is halfway from stop 1 to stop 2.
+ */
 import '../shapes/tones.css';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { Fleet, FleetPod } from '../../../explain/questions/fleet.ts';
+import type { Fleet, FleetPod, OutageEvidence } from '../../../explain/questions/fleet.ts';
 import { nameOf } from '../../../explain/questions/run.ts';
-import type { Shot } from '../../../explain/rehearsal/report.ts';
 import { clamp, eased, mix } from '../clock/motion.ts';
 import { At } from '../close-ups/kit/place.tsx';
 import { Text, unbrokenTime } from '../close-ups/kit/text.tsx';
@@ -21,8 +23,8 @@ export interface FleetStop {
   readonly seconds?: number | undefined;
   readonly failedMicros?: number | undefined;
   readonly outageMicros?: number;
-  readonly deadEnd?: Shot['deadEnd'];
-  readonly evidence?: Shot['evidence'];
+  readonly deadEnd?: string | undefined;
+  readonly evidence?: OutageEvidence | undefined;
 }
 
 interface FleetProps {
@@ -30,19 +32,19 @@ interface FleetProps {
   readonly time: number;
   readonly width: number;
   readonly height: number;
-  /** Without it, no requests are drawn. */
+  /** The Service whose requests are drawn, if any. */
   readonly service?: string | undefined;
-  /** Pods have their names instead of their versions, and each node lists its own. */
+  /** Whether to label Pods with their names instead of their versions, and list them below each node. */
   readonly namesPods?: boolean;
 }
 
-/** A Pod has arrived after this share of a move. The rest shows the new state. */
-const MOVE = 0.35;
+/** The fraction of a transition in which Pods move. The rest of it holds the new state. */
+const MOVE_FRACTION = 0.35;
 const SNAPSHOT_PODS_MAX = 6;
 
 const bottomOf = ({ x, y, width, height }: Area): Spot => [x + width / 2, y + height];
 
-/** Its Pods have `data-pod="namespace/name"`, inside their node's `data-node`. */
+/** Draws the fleet as an SVG. Each Pod has `data-pod="namespace/name"`, inside its node's `data-node`. */
 export function FleetPicture({
   stops,
   time,
@@ -65,7 +67,7 @@ export function FleetPicture({
   if (!stop) return null;
   const { fleet } = stop;
   const before = stops[index - 1]?.fleet ?? fleet;
-  const share = eased(time - index + 1, 0, MOVE);
+  const share = eased(time - index + 1, 0, MOVE_FRACTION);
   const gone = share < 1 ? before.pods.filter(({ uid }) => !fleet.pods.some((pod) => pod.uid === uid)) : [];
   const podsOn = (node: string | undefined): ComponentChildren =>
     [...gone, ...fleet.pods]
@@ -146,8 +148,8 @@ export function FleetPicture({
         );
       })}
       {podsOn(undefined)}
-      <Waiting stops={stops.slice(0, index + 1)} area={layout.waiting} />
-      <Evidence stop={stop} area={layout.waiting} />
+      <WaitingNote stops={stops.slice(0, index + 1)} area={layout.waiting} />
+      <OutageSnapshot stop={stop} area={layout.waiting} />
       <Losses stop={stop} area={layout.budget} hasService={Boolean(service)} />
     </svg>
   );
@@ -155,7 +157,10 @@ export function FleetPicture({
 
 const isStuck = ({ state, trouble }: FleetPod): boolean => state === 'unschedulable' || trouble !== undefined;
 
-/** A request is green on its way. Only its arrival shows whether it fails. */
+/**
+ * Draws requests flowing through the Service to the nodes. All are green in transit, and a failure shows on
+ * arrival.
+ */
 function Requests({
   stop: { fleet, deadEnd },
   layout,
@@ -196,15 +201,15 @@ function Requests({
   return (
     <g>
       {[...layout.floors].map(([name, floor]) => {
-        const own = fleet.pods.filter(({ node, requests }) => node === name && requests && !deadEnd);
+        const targetPods = fleet.pods.filter(({ node, requests }) => node === name && requests && !deadEnd);
         const [toX, toY] = bottomOf(floor);
         return (
-          own.length > 0 &&
+          targetPods.length > 0 &&
           pipe(
             name,
             [x, y],
             [toX, toY + EDGE],
-            own.some(({ requests }) => requests === 'failed'),
+            targetPods.some(({ requests }) => requests === 'failed'),
           )
         );
       })}
@@ -223,15 +228,15 @@ function Requests({
   );
 }
 
-/** The words under the Pods that have no node, or under the one that the API server rejects. */
-function Waiting({ stops, area }: { stops: readonly FleetStop[]; area: Area }): ComponentChildren {
+/** Draws the note below unschedulable Pods, or below a Pod that the API server rejected. */
+function WaitingNote({ stops, area }: { stops: readonly FleetStop[]; area: Area }): ComponentChildren {
   const stop = stops.at(-1);
   const waiting = stop?.fleet.pods.filter(({ state }) => state === 'unschedulable') ?? [];
   const [first] = waiting;
   const rejection = stop?.fleet.rejection;
   if (!stop || (!first && !rejection)) return null;
   const since = stops.find(({ fleet }) => fleet.pods.some(({ uid }) => uid === first?.uid)) ?? stop;
-  const long =
+  const durationSuffix =
     stop.micros - since.micros > 5e6 ? `, even after ${unbrokenTime(stop.micros - since.micros)}` : '';
   const who =
     waiting.length > 1
@@ -256,14 +261,20 @@ function Waiting({ stops, area }: { stops: readonly FleetStop[]; area: Area }): 
         </At>
       )}
       <Note tone="bad" width={Math.min(area.width, 190)}>
-        {first ? `${who}: no node fits${long}` : rejectionWords(rejection ?? '')}
+        {first ? `${who}: no node fits${durationSuffix}` : rejectionWords(rejection ?? '')}
       </Note>
     </At>
   );
 }
 
-/** A snapshot of the Pods when an outage began. Pods that wait for a node have the same place, and come first. */
-function Evidence({ stop: { evidence, fleet }, area }: { stop: FleetStop; area: Area }): ComponentChildren {
+/** Draws a snapshot of the Pods from when an outage began, unless waiting or rejected Pods need that area. */
+function OutageSnapshot({
+  stop: { evidence, fleet },
+  area,
+}: {
+  stop: FleetStop;
+  area: Area;
+}): ComponentChildren {
   if (!evidence || fleet.rejection || fleet.pods.some(({ node }) => !node)) return null;
   const { pods, nodes } = evidence.fleet;
   const width = Math.min(area.width, 190);
@@ -300,7 +311,9 @@ function Evidence({ stop: { evidence, fleet }, area }: { stop: FleetStop; area: 
   );
 }
 
-/** The budget's barrier, which is open if it selects no Pod, or else the requests that have failed so far. */
+/**
+ * Draws a PodDisruptionBudget as a barrier (open if it selects no Pod), or else the failed requests so far.
+ */
 function Losses({
   stop,
   area,
@@ -313,7 +326,7 @@ function Losses({
   const { fleet, failedMicros = 0, outageMicros = 0, micros } = stop;
   const isHeld = fleet.pods.some((pod) => pod.isHeld);
   const idleBudget = stop.evidence?.idleBudget;
-  const words = isHeld
+  const message = isHeld
     ? 'The budget refuses the eviction'
     : idleBudget
       ? `The budget ${idleBudget} selects no Pod`
@@ -339,9 +352,9 @@ function Losses({
           failedMicros > 0 && <Heap micros={failedMicros} />
         )}
       </At>
-      {(words || hasRun) && (
-        <Note tone={words ? 'bad' : 'good'} width={Math.min(area.width, 190)}>
-          {words || 'No request failed'}
+      {(message || hasRun) && (
+        <Note tone={message ? 'bad' : 'good'} width={Math.min(area.width, 190)}>
+          {message || 'No request failed'}
         </Note>
       )}
     </At>

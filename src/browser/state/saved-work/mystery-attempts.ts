@@ -1,5 +1,4 @@
 /** What a reader has done in each variant of a mystery. The cluster comes back by running the commands again. */
-import type { Variant } from '../../../explain/mystery/variant.ts';
 import type { CommandResult } from '../../../runtime/protocol.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
@@ -40,8 +39,10 @@ export const readAttempt = (key: string, seed: number): Attempt =>
   read(`${PREFIX}${key}/${seed}`) ?? newAttempt;
 
 /** The variant that an attempt's commands were typed on. */
-export const variantFor = ({ withoutKubeSystem }: Attempt, variant: Variant): Variant =>
-  withoutKubeSystem ? { ...variant, kubeSystem: false } : variant;
+export const variantFor = <Variant extends { readonly kubeSystem: boolean }>(
+  { withoutKubeSystem }: Attempt,
+  variant: Variant,
+): Variant => (withoutKubeSystem ? { ...variant, kubeSystem: false } : variant);
 
 /** What the keys of the terminal's files start with. */
 export const filesPrefix = (key: string, seed: number, { round }: Attempt): string =>

@@ -14,7 +14,7 @@ const bytes = __BYTES__;
 const root = new URL('./', self.location.href).href;
 const cacheName = `one-pod ${root}`;
 const isolates = new URL(self.location.href).searchParams.has('isolated');
-/** The server of a class puts a line before this script (src/cli/workshop/class/class-edition.ts). */
+/** The server of a class puts a line before this script (src/workshop/server/class-edition.ts). */
 const hasClass = self.hasClass === true;
 const isLocal = /^(?:(?:.*\.)?localhost|127(?:\.\d+){3}|\[::1\])$/.test(new URL(root).hostname);
 const LOCAL_CHECK_MS = 500;

@@ -2,7 +2,6 @@
 import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { countOfKind, kindOfKey } from '../../../explain/progress-keys.ts';
-import { pageLesson } from '../../state/class/lesson.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { solvedWords, stepsRead, stepToContinue } from './steps-read.ts';
 
@@ -15,15 +14,20 @@ export interface BookSize {
   readonly optional: string;
 }
 
-function ProgressLine({ steps, exercises, optional }: BookSize): VNode | null {
+interface Props extends BookSize {
+  /** Returns the numbers of the steps that an instructor has left out of the class. */
+  readonly hiddenSteps: () => readonly number[];
+}
+
+function ProgressLine({ steps, exercises, optional, hiddenSteps }: Props): VNode | null {
   const marker = pageProgress().marker.value;
   const read = stepsRead(marker);
   const solved = Object.keys(marker.solved).filter((key) => key !== optional);
   if (read.length + solved.length === 0) return null;
   const mysteries = countOfKind(solved, 'mystery');
   const others = solvedWords(solved.filter((key) => kindOfKey(key) !== 'exercise'));
-  const leftOut = leftOutSteps();
-  const next = stepToRead(steps);
+  const leftOut = hiddenSteps();
+  const next = stepToRead(steps, leftOut);
   return (
     <>
       Read: {read.filter((step) => !leftOut.includes(step)).length} of {steps.length - leftOut.length} steps.
@@ -42,25 +46,25 @@ function ProgressLine({ steps, exercises, optional }: BookSize): VNode | null {
   );
 }
 
-/** An instructor can leave steps out of a class. */
-const leftOutSteps = (): readonly number[] => pageLesson().value?.hiddenSteps ?? [];
-
 /** Undefined if the reader hasn't started, or has read everything. */
-function stepToRead(steps: BookSize['steps']): (BookSize['steps'][number] & { number: number }) | undefined {
-  const number = stepToContinue(pageProgress().marker.value, steps.length, leftOutSteps());
+function stepToRead(
+  steps: BookSize['steps'],
+  leftOut: readonly number[],
+): (BookSize['steps'][number] & { number: number }) | undefined {
+  const number = stepToContinue(pageProgress().marker.value, steps.length, leftOut);
   if (number === undefined) return undefined;
   const step = steps[number - 1];
   return step && { ...step, number };
 }
 
 /** Also fills in the "Continue" link, if the page has one. */
-export function showProgress(line: HTMLElement): void {
+export function showProgress(line: HTMLElement, hiddenSteps: Props['hiddenSteps']): void {
   const book = JSON.parse(line.dataset['book'] ?? '') as BookSize;
-  render(<ProgressLine {...book} />, line);
+  render(<ProgressLine {...book} hiddenSteps={hiddenSteps} />, line);
   const link = document.querySelector<HTMLAnchorElement>('a.continue');
   if (!link) return;
   effect(() => {
-    const next = stepToRead(book.steps);
+    const next = stepToRead(book.steps, hiddenSteps());
     link.hidden = !next;
     if (next) Object.assign(link, { href: next.href, textContent: `Continue with step ${next.number}` });
   });

@@ -1,7 +1,7 @@
 /** The book's steps, tasks and cards, for the server of a class. */
 import { isStepProgram } from '../../../browser/widgets/cell/source.ts';
-import type { Contents } from '../../../cli/workshop/class/contents.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../../explain/workbenches.ts';
+import type { Contents } from '../../../workshop/protocol/contents.ts';
 import { workbenchTaskTitles } from '../../book/catalog-tasks.ts';
 import { courseInClass } from '../../book/course-in-class.ts';
 import { exercisesOf } from '../../book/exercises.ts';

@@ -1,9 +1,6 @@
 /** The contract for every place that saves a reader's code or YAML. If you add such a place, add it to `places`. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { OwnAgenda } from '../../../../src/browser/pages/class/present/own-agenda.ts';
-import type { Show } from '../../../../src/browser/pages/class/present/show.ts';
 import { LabSession } from '../../../../src/browser/pages/lab/lab-session.ts';
-import { OwnMystery } from '../../../../src/browser/pages/mysteries/own-mystery.ts';
 import { pageOf, type StoryPage } from '../../../../src/browser/pages/story/page.ts';
 import type { Telling } from '../../../../src/browser/pages/story/telling.ts';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
@@ -18,6 +15,9 @@ import { readWorkFile, writeWorkFile } from '../../../../src/browser/state/saved
 import { PageFiles } from '../../../../src/browser/state/terminal/page-files.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { YOUR_CLUSTER } from '../../../../src/explain/course.ts';
+import { OwnMystery } from '../../../../src/extras/mysteries/page/own-mystery.ts';
+import { OwnAgenda } from '../../../../src/workshop/presenter/own-agenda.ts';
+import type { Show } from '../../../../src/workshop/presenter/show.ts';
 import { allSaved, openBrowser, openFile, openTab, saveAsFile } from './fake-browser.ts';
 
 interface Place {

@@ -1,6 +1,6 @@
 /** The service worker on servers that change files, refuse them, or fail. tests/e2e/offline.spec.ts has it in a browser. */
 import { beforeEach, expect, test } from 'vitest';
-import { asClassEdition } from '../../../../src/cli/workshop/class/class-edition.ts';
+import { asClassEdition } from '../../../../src/workshop/server/class-edition.ts';
 import { asBuilt, built, type Host, WorkerHost } from './worker-host.ts';
 
 const text = (title: string) =>

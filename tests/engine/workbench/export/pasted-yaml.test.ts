@@ -6,8 +6,8 @@ import { manifestsIn } from '../../../../src/engine/workbench/trial/manifest-fil
 import { adapted } from '../../../../src/explain/manifest/adapt.ts';
 import { lineOf } from '../../../../src/explain/manifest/lines.ts';
 import { readManifest } from '../../../../src/explain/manifest/read.ts';
-import { planOf } from '../../../../src/explain/rehearsal/plan.ts';
-import { usualSetup } from '../../../../src/explain/rehearsal/report.ts';
+import { planOf } from '../../../../src/extras/rehearsal/core/plan.ts';
+import { usualSetup } from '../../../../src/extras/rehearsal/core/report.ts';
 
 const pod = (name: string): string =>
   `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers:\n  - name: web\n    image: nginx`;

@@ -1,0 +1,73 @@
+/** `one-pod mystery`: checks a mystery's file, and plays it for its author. */
+import { createReadStream } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
+import { parseArgs, stripVTControlCharacters } from 'node:util';
+import { oneFile, wholeNumber } from '../../../cli/arguments.ts';
+import { UsageError, UserError } from '../../../cli/user-error.ts';
+import type { Problem } from '../../../explain/yaml-file/file-format.ts';
+import { mysteryJsonSchema } from '../core/format.ts';
+import { parseMystery, READ_BYTES_MAX } from '../core/parse.ts';
+import { seedsToCover, variantOf } from '../core/variant.ts';
+import { play, startThread } from './play.ts';
+import type { Played } from './thread.ts';
+
+export const help = `Usage: one-pod mystery FILE [OPTIONS]
+
+Plays a mystery once for each of its causes, in a simulated cluster. It has to
+start unsolved, its fix has to solve it, and its wrong fixes must not.
+
+Options:
+  --seed NUMBER  play only this seed, and show each command with its output
+  --schema       print the JSON Schema of the format instead`;
+
+/** The file may be someone else's, so it doesn't get to control the terminal. */
+const plain = (text: string): string =>
+  stripVTControlCharacters(text)
+    .replace(/(?![\n\t])\p{Cc}/gu, '')
+    .trimEnd();
+
+export async function run(args: string[]): Promise<void> {
+  const { values, positionals } = parseArgs({
+    args,
+    allowPositionals: true,
+    options: { seed: { type: 'string' }, schema: { type: 'boolean' } },
+  });
+  if (values.schema) return console.log(JSON.stringify(mysteryJsonSchema(), null, 2));
+  if (positionals.length === 0) throw new UsageError('Specify the file that contains your mystery.');
+  const file = oneFile(positionals);
+  const only = values.seed === undefined ? undefined : wholeNumber('--seed', values.seed, 1, 2 ** 31 - 1);
+
+  const parsed = parseMystery(await buffer(createReadStream(file, { end: READ_BYTES_MAX })));
+  const tell = (problems: readonly Problem[], label = ''): void => {
+    for (const { line, column, message } of problems)
+      console.error(plain(`${file}:${line}:${column}: ${label}${message}`));
+  };
+  if ('problems' in parsed) {
+    tell(parsed.problems);
+    throw new UserError(`${file} isn't a valid mystery.`);
+  }
+  tell(parsed.warnings, 'Warning: ');
+  const seeds = only ? [only] : Array.from({ length: seedsToCover(parsed.mystery) }, (_, index) => index + 1);
+  let works = true;
+  const thread = startThread();
+  try {
+    for (const seed of seeds) {
+      const played = await play(thread, variantOf(parsed.mystery, seed), (stage) =>
+        console.error(`Seed ${seed}: ${stage}…`),
+      );
+      if (only) showCommands(played);
+      for (const words of played.flaws.length > 0 ? played.flaws : ['It works.'])
+        console.log(plain(`Seed ${seed}: ${words}`));
+      works &&= played.flaws.length === 0;
+    }
+  } finally {
+    await thread.terminate();
+  }
+  if (!works) throw new UserError(`${file} doesn't work as it says.`);
+}
+
+function showCommands({ transcript, rejected }: Played): void {
+  for (const { line, output } of transcript) console.log(plain(`$ ${line}\n${output}`));
+  for (const { lines, misses } of rejected)
+    console.log(plain([`The wrong fix “${lines.join('; ')}” misses:`, ...misses].join('\n  ')));
+}

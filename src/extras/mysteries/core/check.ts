@@ -1,0 +1,149 @@
+/**
+ * Checks whether a mystery is solved. Runs are deterministic, so the check repeats the reader's commands on a copy of
+ * the cluster. There it can let time pass, send requests and delete Pods. Like run.ts, this file runs in the sandbox.
+ */
+import { type Duration, type Micros, parseDuration } from '#engine';
+import { retype } from '../../../runtime/replay/rewind.ts';
+import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
+import { lapseOf, mismatch, objectsIn, unmetCondition, wasDeleted } from './conditions.ts';
+import type { Goal } from './format.ts';
+import { type Ran, runLine, type Started, startMystery, unchangedFields } from './run.ts';
+import { isAboutSettings, restoreSettings } from './settings.ts';
+import type { Variant } from './variant.ts';
+
+export interface GoalVerdict {
+  readonly says: string;
+  readonly met: boolean;
+  /** Nothing that the reader does can meet it anymore. */
+  readonly isLost?: true;
+}
+
+export interface MysteryVerdict {
+  readonly solved: boolean;
+  /** In the order of the file. */
+  readonly goals: readonly GoalVerdict[];
+  /** How long the copy took to reach the goal. The reader's cluster will take about as long. */
+  readonly waited: Micros;
+}
+
+/** The last time that a goal was checked. */
+interface Look {
+  readonly met: boolean;
+  readonly ran: Ran;
+  /** What's missing, if the goal isn't met. */
+  readonly why?: string;
+  readonly isForGood?: boolean;
+}
+
+export interface ExplainedGoal extends Look, GoalVerdict {
+  readonly after: readonly Ran[];
+}
+
+/** For the mystery's author. The goals' commands would give the cause away to a reader. */
+export interface ExplainedVerdict extends MysteryVerdict {
+  readonly goals: readonly ExplainedGoal[];
+}
+
+/** A container that's about to fail its liveness probe looks healthy for half a minute. */
+const HOLDS_FOR = '45s';
+const FIRST_PAUSE = parseDuration('5s');
+/** The fields that can't get an old value again. */
+const NEVER_COMES_BACK = /\.(uid|containerID)$/;
+
+export async function checkMystery(
+  variant: Variant,
+  typed: readonly TypedCommand[],
+): Promise<MysteryVerdict> {
+  const started = await startMystery(variant);
+  // The prompt sends a file from its editor along with each command, and the goal's commands need it too.
+  const edited = new Map<string, string>();
+  for (const command of typed) {
+    for (const [name, text] of Object.entries(command.files ?? {})) edited.set(name, text);
+    const { files = {}, removed = [] } = (await retype(started.cluster, command)) ?? {};
+    for (const name of [...Object.keys(files), ...removed]) edited.delete(name);
+  }
+  for (const [name, stdin] of edited)
+    await started.cluster.kubectl(`cat > ${name.replace(/[^\w./~-]/g, '\\$&')};`, { stdin });
+  const { goals, ...verdict } = await verdictOn(started, variant);
+  return {
+    ...verdict,
+    goals: goals.map(({ says, met, isLost }) => ({ says, met, ...(isLost && { isLost }) })),
+  };
+}
+
+/** Changes the cluster, so it's only for one that isn't needed afterward. */
+export async function verdictOn(started: Started, variant: Variant): Promise<ExplainedVerdict> {
+  const { cluster } = started;
+  if (!isAboutSettings(variant)) await restoreSettings(started);
+  const looks = new Map<Goal, Look>();
+  const lost = new Set<Goal>();
+  const unmetAmong = async (goals: readonly Goal[]): Promise<Goal[]> => {
+    for (const goal of goals) {
+      const look = await lookAt(goal, started, variant);
+      // A later look sees a future that the reader can still prevent.
+      if (look.isForGood && !looks.has(goal) && !goal.after) lost.add(goal);
+      looks.set(goal, look);
+    }
+    return goals.filter((goal) => !looks.get(goal)?.met);
+  };
+  const waitFor = async (goals: readonly Goal[]): Promise<Goal[]> => {
+    const deadline = cluster.now + parseDuration(variant.patience as Duration);
+    let unmet = await unmetAmong(goals);
+    for (let pause: number = FIRST_PAUSE; unmet.length > 0 && cluster.now < deadline; pause *= 3) {
+      await cluster.sleep(Math.min(pause, deadline - cluster.now) as Micros);
+      unmet = await unmetAmong(unmet);
+    }
+    return unmet;
+  };
+
+  const startedAt = cluster.now;
+  const plain = variant.goal.filter(({ after }) => !after);
+  const unmet = await waitFor(plain);
+  const waited = (cluster.now - startedAt) as Micros;
+  if (unmet.length === 0) await cluster.sleep(HOLDS_FOR);
+  await unmetAmong(plain.filter((goal) => !unmet.includes(goal)));
+  const goals: ExplainedGoal[] = [];
+  for (const goal of variant.goal) {
+    const after: Ran[] = [];
+    for (const line of goal.after ?? []) after.push(await runLine(cluster, line));
+    if (goal.after) await waitFor([goal]);
+    goals.push({
+      says: goal.says,
+      after,
+      ...(looks.get(goal) as Look),
+      ...(lost.has(goal) && { isLost: true }),
+    });
+  }
+  return { solved: goals.every(({ met }) => met), goals, waited };
+}
+
+async function lookAt(goal: Goal, started: Started, variant: Variant): Promise<Look> {
+  const { cluster, before, handedOverAt } = started;
+  if (goal.request !== undefined) {
+    const ran = await runLine(cluster, goal.request);
+    if ((ran.exitCode !== 0) !== (goal.fails ?? false))
+      return { met: false, ran, why: goal.fails ? 'It should fail.' : 'It should succeed.' };
+    if (!ran.output.includes(goal.prints ?? ''))
+      return { met: false, ran, why: `It should print: ${goal.prints}` };
+    return { met: true, ran };
+  }
+  const { stdout, stderr, exitCode } = await cluster.kubectl(`get ${goal.object} --ignore-not-found -o json`);
+  const ran = { line: `kubectl get ${goal.object}`, output: stderr, exitCode };
+  const objects = objectsIn(stdout);
+  const since = cluster.trace.events.slice(handedOverAt);
+  const lapse = (goal.always ? objects : [])
+    .map((object) => lapseOf(object, goal.always, since))
+    .find(Boolean);
+  let why = exitCode === 0 ? unmetCondition(objects, goal) : 'It should succeed.';
+  for (const object of goal.always ? objects : []) why ??= mismatch(object, goal.always);
+  why ??= lapse;
+  const mustStay = goal.always !== undefined || goal.unchanged?.includes('.metadata.uid') === true;
+  let isForGood = lapse !== undefined || (mustStay && wasDeleted(goal, since));
+  if (!why && goal.unchanged?.length) {
+    const [was, is] = [before[variant.goal.indexOf(goal)], await unchangedFields(cluster, goal)];
+    if (was === undefined) why = '“unchanged” can’t read these fields after the setup.';
+    else if (was !== is) why = `The fields were ${was}, and now they’re ${is}.`;
+    isForGood ||= was !== undefined && goal.unchanged.every((path) => NEVER_COMES_BACK.test(path));
+  }
+  return why ? { met: false, ran, why, isForGood } : { met: true, ran };
+}

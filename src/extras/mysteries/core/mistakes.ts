@@ -1,0 +1,74 @@
+/** What can be wrong with a mystery that fits the schema, in words for its author. */
+import type { Mistake, Path } from '../../../explain/yaml-file/file-format.ts';
+import { at } from '../../../explain/yaml-file/schema-mistakes.ts';
+import type { Goal, Mystery } from './format.ts';
+import { NAME_CHARS_MAX } from './limits.ts';
+import { placeholder } from './variant.ts';
+
+export function mistakesBetweenFields(mystery: Mystery): Mistake[] {
+  return [
+    ...mystery.goal.flatMap((goal, index) => mistakesInGoal(goal, ['goal', index])),
+    ...mistakesInNames(mystery),
+    ...(mystery.title.match(placeholder)?.some((name) => Object.hasOwn(mystery.names, name.slice(1, -1)))
+      ? [at(['title'], 'is the same for every seed, so it can’t use a name.')]
+      : []),
+  ];
+}
+
+function mistakesInGoal(goal: Goal, path: Path): Mistake[] {
+  if ((goal.object === undefined) === (goal.request === undefined))
+    return [at(path, 'needs either “object” or “request”.')];
+  const [fields, needed] = goal.object
+    ? [['prints', 'fails'], 'request']
+    : [['count', 'ready', 'has', 'always', 'unchanged'], 'object'];
+  return fields
+    .filter((field) => field in goal)
+    .map((field) => at([...path, field], `only works with “${needed}”.`));
+}
+
+/** A cause only replaces values, and a value only uses earlier names. So every seed has a value for every name. */
+function mistakesInNames({ names, causes, ...others }: Mystery): Mistake[] {
+  const mistakes: Mistake[] = [];
+  const declared = Object.keys(names);
+  const sources = [
+    { names, path: ['names'] },
+    ...causes.map((cause, index) => ({ names: cause.names, path: ['causes', index, 'names'] })),
+  ];
+  for (const { names: own, path } of sources)
+    for (const name of Object.keys(own).filter((each) => !declared.includes(each)))
+      mistakes.push(at([...path, name], 'also needs a value in the mystery’s own “names”.'));
+
+  const longest = new Map<string, number>();
+  for (const name of declared) {
+    let length = 0;
+    for (const { names: own, path } of sources)
+      for (const value of Object.hasOwn(own, name) ? [own[name]].flat().map(String) : []) {
+        const used = [...value.matchAll(placeholder)].map(([, each = '']) => each);
+        const later = used.find((each) => declared.includes(each) && !longest.has(each));
+        const filled = used.reduce((sum, each) => sum + (longest.get(each) ?? 0), value.length);
+        if (later)
+          mistakes.push(at([...path, name], `uses <${later}>, which has to come before it in “names”.`));
+        if (filled > NAME_CHARS_MAX)
+          mistakes.push(at([...path, name], `can have at most ${NAME_CHARS_MAX} characters.`));
+        else length = Math.max(length, filled);
+      }
+    longest.set(name, length);
+  }
+  return mistakes.length > 0 ? mistakes : misspelledNames({ ...others, causes }, declared, []);
+}
+
+/** Other words in angle brackets stay as they are, since kubectl prints `<none>` and pages have HTML. */
+function misspelledNames(value: unknown, declared: readonly string[], path: Path): Mistake[] {
+  if (typeof value === 'object' && value !== null)
+    return Object.entries(value).flatMap(([key, item]) =>
+      misspelledNames(item, declared, [...path, Array.isArray(value) ? Number(key) : key]),
+    );
+  const used = new Set([...String(value).matchAll(placeholder)].map(([, name = '']) => name));
+  const sorted = (name: string): string => [...name.toLowerCase()].sort().join('');
+  return [...used].slice(0, 50).flatMap((name) => {
+    const meant = declared.includes(name)
+      ? undefined
+      : declared.find((each) => each.length === name.length && sorted(each) === sorted(name));
+    return meant ? [at(path, `uses <${name}>, which isn’t in “names”. Did you mean <${meant}>?`)] : [];
+  });
+}

@@ -1,0 +1,49 @@
+/** Reads a mystery's file, and says what's wrong with it, line by line. Nothing in the file is run. */
+import type { FileFormat, Problem } from '../../../explain/yaml-file/file-format.ts';
+import { readBytesMaxOf } from '../../../explain/yaml-file/file-text.ts';
+import { type Refused, readYamlFile } from '../../../explain/yaml-file/read-file.ts';
+import { A_DURATION, FORMAT_VERSION, type Mystery, mysteryJsonSchema, mysterySchema } from './format.ts';
+import { MYSTERY_BYTES_MAX } from './limits.ts';
+import { mistakesBetweenFields } from './mistakes.ts';
+import { cutByComments, errorsInManifests, keepSpellingOfNames } from './yaml-mistakes.ts';
+
+export interface Valid {
+  readonly mystery: Mystery;
+  /** The file without a byte order mark, and with \n between its lines. */
+  readonly text: string;
+  /** What's probably a mistake, although the mystery can be played. */
+  readonly warnings: readonly Problem[];
+}
+
+export type Parsed = Valid | Refused;
+
+const AS_TEXT = 'should be text. Write “manifests: |”, and indent them below it.';
+
+export const mysteryFormat: FileFormat<Mystery> = {
+  name: 'mystery',
+  version: FORMAT_VERSION,
+  bytesMax: MYSTERY_BYTES_MAX,
+  sizeMax: `${MYSTERY_BYTES_MAX / 1024} kB`,
+  schema: mysterySchema,
+  jsonSchema: mysteryJsonSchema,
+  secondDocumentAdvice: 'Indent your manifests below “manifests: |”.',
+  likelyCauses: [[/^[ -]*manifests: *\n/m, `“manifests” ${AS_TEXT}`]],
+  typeAdvice(path) {
+    if (path.at(-1) === 'manifests') return AS_TEXT;
+    return path.length === 1 && (path[0] === 'wait' || path[0] === 'patience') ? `${A_DURATION}.` : undefined;
+  },
+};
+
+export const READ_BYTES_MAX = readBytesMaxOf(mysteryFormat);
+
+export function parseMystery(input: Uint8Array | string): Parsed {
+  const file = readYamlFile(input, mysteryFormat, keepSpellingOfNames);
+  if ('problems' in file) return file;
+  const { value: mystery, text, document, problemsOf } = file;
+  const mistakes = mistakesBetweenFields(mystery);
+  if (mistakes.length > 0) return { problems: problemsOf(mistakes) };
+  const bySeed = errorsInManifests(mystery, document, text);
+  const errors = bySeed.filter((each) => each !== undefined);
+  if (errors.length === bySeed.length) return { problems: problemsOf(errors) };
+  return { mystery, text, warnings: problemsOf([...errors, ...cutByComments(document, text)]) };
+}

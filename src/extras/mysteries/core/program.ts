@@ -1,0 +1,68 @@
+/** A mystery and its check as programs for the sandbox. The mystery is in them as JSON, so its text stays data. */
+import { shellWords } from '../../../engine/kubectl/command-line/shell-words.ts';
+import type { Output, Program } from '../../../runtime/protocol.ts';
+import rewind from '../../../runtime/replay/rewind.ts?raw';
+import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
+import type { MysteryVerdict } from './check.ts';
+import check from './check.ts?raw';
+import conditions from './conditions.ts?raw';
+import type { Ran } from './run.ts';
+import run from './run.ts?raw';
+import settings from './settings.ts?raw';
+import type { Repeated } from './show.ts';
+import show from './show.ts?raw';
+import type { Variant } from './variant.ts';
+
+const ENTRY = 'extras/mysteries/core/main.ts';
+const VERDICT = 'verdict ';
+
+const asCode = (value: unknown): string => `JSON.parse(${JSON.stringify(JSON.stringify(value))})`;
+
+/** Sets the cluster up, and repeats what was typed. `transcriptIn` reads its output, and then the prompt can talk to it. */
+export const mysteryProgram = (variant: Variant, typed: readonly TypedCommand[] = []): Program => ({
+  entry: ENTRY,
+  files: {
+    'runtime/replay/rewind.ts': rewind,
+    'extras/mysteries/core/run.ts': run,
+    'extras/mysteries/core/show.ts': show,
+    [ENTRY]: `import { showMystery } from './show.ts';
+
+await showMystery(${asCode(variant)}, ${asCode(typed.map(withShownLine))});
+`,
+  },
+});
+
+/** The prompt leaves out the word kubectl, unless the line needs a shell. Then it may add a semicolon. */
+const withShownLine = (command: TypedCommand): Repeated => ({
+  ...command,
+  shown: shellWords(command.line) ? `kubectl ${command.line}` : command.line.replace(/(?<![\\;]);$/, ''),
+});
+
+/** The symptom's commands and the repeated ones, with their output. */
+export const transcriptIn = (outputs: readonly Output[]): Ran[] =>
+  outputs.flatMap((output) =>
+    output.kind === 'log' && /^\{.*\}$/s.test(output.text) ? [JSON.parse(output.text) as Ran] : [],
+  );
+
+/** A run of its own, beside the reader's. `verdictIn` reads its output. */
+export const checkProgram = (variant: Variant, typed: readonly TypedCommand[]): Program => ({
+  entry: ENTRY,
+  files: {
+    'runtime/replay/rewind.ts': rewind,
+    'extras/mysteries/core/run.ts': run,
+    'extras/mysteries/core/check.ts': check,
+    'extras/mysteries/core/conditions.ts': conditions,
+    'extras/mysteries/core/settings.ts': settings,
+    [ENTRY]: `import { checkMystery } from './check.ts';
+
+const verdict = await checkMystery(${asCode(variant)}, ${asCode(typed)});
+console.log('${VERDICT}' + JSON.stringify(verdict));
+`,
+  },
+});
+
+/** Undefined if the check didn't finish. */
+export function verdictIn(outputs: readonly Output[]): MysteryVerdict | undefined {
+  const last = outputs.findLast((output) => output.kind === 'log' && output.text.startsWith(VERDICT));
+  return last?.kind === 'log' ? (JSON.parse(last.text.slice(VERDICT.length)) as MysteryVerdict) : undefined;
+}

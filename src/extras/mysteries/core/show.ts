@@ -1,0 +1,34 @@
+/** Starts the cluster that the reader's prompt talks to. Like run.ts, this file runs in the sandbox. */
+import { retype } from '../../../runtime/replay/rewind.ts';
+import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
+import { type Ran, startMystery } from './run.ts';
+import type { Variant } from './variant.ts';
+
+/** A reader's command, and how the console shows it. */
+export interface Repeated extends TypedCommand {
+  readonly shown: string;
+}
+
+/** A program's output is limited, so only the end of a long attempt is printed. */
+const PRINTED_MAX = 60;
+const CHARS_MAX = 8_000;
+
+/** Sets the mystery up, and repeats the reader's commands. Prints the symptom and each command as a line of JSON. */
+export async function showMystery(variant: Variant, commands: readonly Repeated[]): Promise<void> {
+  const { cluster, symptom } = await startMystery(variant);
+  const repeated: Ran[] = [];
+  for (const command of commands) {
+    const result = await retype(cluster, command);
+    if (result)
+      repeated.push({
+        line: command.shown,
+        output: result.stdout + result.stderr,
+        exitCode: command.exitCode,
+      });
+  }
+  for (const { line, output, exitCode } of [...symptom, ...repeated.slice(-PRINTED_MAX)])
+    console.log(JSON.stringify({ line: shortened(line), output: shortened(output), exitCode }));
+}
+
+const shortened = (text: string): string =>
+  text.length > CHARS_MAX ? `${text.slice(0, CHARS_MAX)}\n…` : text;

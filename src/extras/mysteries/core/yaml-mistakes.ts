@@ -1,0 +1,79 @@
+/** Mistakes in how a mystery's YAML is written, which the parser either accepts or blames on something else. */
+import { type Document, isPair, isScalar, Scalar, visit } from 'yaml';
+import { ParseError } from '../../../engine/api/go-json/json-values.ts';
+import { readYaml } from '../../../engine/api/go-yaml/read-yaml.ts';
+import type { Found } from '../../../explain/yaml-file/file-format.ts';
+import type { Mystery } from './format.ts';
+import { seedsToCover, variantOf } from './variant.ts';
+
+/** Names go into text, so they keep their spelling. As numbers, 1.30 would become 1.3, and 0644 would become 644. */
+export function keepSpellingOfNames(document: Document): void {
+  visit(document, {
+    Pair(_key, { key, value }, ancestors) {
+      const outer = ancestors.filter(isPair).map((pair) => String(pair.key));
+      if (String(key) !== 'names' || !['', 'causes'].includes(outer.join())) return;
+      visit(value as Scalar, {
+        Scalar(_key, scalar) {
+          if (['number', 'boolean'].includes(typeof scalar.value)) scalar.value = scalar.source;
+        },
+      });
+    },
+  });
+}
+
+const PROSE = ['title', 'story', 'hints', 'says', 'explanation', 'prints', 'shows'];
+
+/** A space and a # end a text without quotes. That's seldom meant in prose, or when a word follows the # directly. */
+export function cutByComments(document: Document, text: string): Found[] {
+  const found: Found[] = [];
+  visit(document, {
+    Scalar(key, { type, value, range }, ancestors) {
+      if (key === 'key' || type !== Scalar.PLAIN || typeof value !== 'string' || !range) return;
+      const [comment] = /^[ \t]+#.{0,40}/.exec(text.slice(range[1])) ?? [];
+      if (comment && (PROSE.includes(String(ancestors.findLast(isPair)?.key)) || /^\s+#\S/.test(comment)))
+        found.push([
+          range[1],
+          `YAML drops “${comment.trim()}” as a comment. If it’s part of the text, put the text in quotes.`,
+        ]);
+    },
+  });
+  return found;
+}
+
+/** For each seed that it takes to see every cause, the first syntax error that kubectl would find in the manifests. */
+export function errorsInManifests(mystery: Mystery, document: Document, text: string): (Found | undefined)[] {
+  // The explanation isn't needed here, so it carries each cause's place in the file into the variant.
+  const numbered = mystery.causes.map((cause, index) => ({ ...cause, explanation: String(index) }));
+  return Array.from({ length: seedsToCover(mystery) }, (_, index) => {
+    const variant = variantOf({ ...mystery, causes: numbered }, index + 1);
+    for (const part of [variant, ...variant.causes]) {
+      const error = syntaxError(part.manifests ?? '');
+      if (!error) continue;
+      const path = 'explanation' in part ? ['causes', Number(part.explanation)] : [];
+      const node = document.getIn([...path, 'manifests'], true);
+      let offset = (isScalar(node) && node.range?.[0]) || 0;
+      if (isScalar(node) && node.type === Scalar.BLOCK_LITERAL)
+        for (let line = 0; line < error.line; line++) offset = text.indexOf('\n', offset) + 1 || offset;
+      return [offset, `The manifests aren’t valid YAML: ${error.message}.`];
+    }
+    return undefined;
+  });
+}
+
+/** kubectl counts lines from the start of each manifest. This counts them from the start of the first. */
+function syntaxError(manifests: string): { line: number; message: string } | undefined {
+  // Several JSON objects in a row are fine for kubectl, but they aren't YAML.
+  if (/^\s*\{/.test(manifests)) return undefined;
+  let linesBefore = 0;
+  for (const manifest of manifests.split(/^---.*$/m)) {
+    try {
+      readYaml(`${manifest}\n`);
+    } catch (error) {
+      if (!(error instanceof ParseError)) throw error;
+      const [, line = '1', message = ''] = /^(?:yaml: )?(?:line (\d+): )?(.*)/s.exec(error.message) ?? [];
+      return { line: linesBefore + Number(line), message };
+    }
+    linesBefore += manifest.split('\n').length - 1;
+  }
+  return undefined;
+}

@@ -1,0 +1,45 @@
+/** `<one-pod-mysteries>`: adds the reader's progress and the instructor's choice to the list that the build drew. */
+import { signal } from '@preact/signals';
+import { type ComponentChildren, hydrate } from 'preact';
+import { unfinishedSeeds } from '../../../browser/state/saved-work/mystery-attempts.ts';
+import { pageProgress } from '../../../browser/state/saved-work/progress.ts';
+import { progressKey } from '../../../explain/mystery-keys.ts';
+import { followLesson } from '../../../workshop/client/lesson.ts';
+import type { Progress, Summary } from './card.tsx';
+import { ListView } from './list-view.tsx';
+
+export class ListElement extends HTMLElement {
+  connectedCallback(): void {
+    const all = JSON.parse(this.dataset['mysteries'] ?? '[]') as Summary[];
+    const book = signal(all);
+    const instructors = signal<Summary[]>([]);
+    const progress = signal<(id: string) => Progress>();
+    const List = (): ComponentChildren => (
+      <ListView book={book.value} instructors={instructors.value} progressOf={progress.value} />
+    );
+    hydrate(<List />, this);
+
+    const update = (): void => {
+      progress.value = readProgress();
+    };
+    update();
+    // The reader may have played in another tab, or have come back with the Back button.
+    for (const type of ['storage', 'pageshow']) addEventListener(type, update);
+    followLesson(async ({ hiddenMysteries, mysteries }) => {
+      book.value = all.filter(({ id }) => !hiddenMysteries.includes(id));
+      const { instructorsMysteries } = await import('./instructors-mysteries.ts');
+      instructors.value = await instructorsMysteries(
+        mysteries.filter(({ id }) => !hiddenMysteries.includes(id)),
+      );
+    });
+  }
+}
+
+function readProgress(): (id: string) => Progress {
+  const { marker, usedSolutions } = pageProgress();
+  const [{ solved }, used, seeds] = [marker.peek(), usedSolutions.peek(), unfinishedSeeds()];
+  return (id) => {
+    const key = progressKey(id);
+    return { isSolved: key in solved, sawSolution: used.includes(key), unfinishedSeed: seeds.get(key) };
+  };
+}

@@ -1,0 +1,88 @@
+/** The list of mysteries, with a filter by topic. The build draws it too, without the reader's progress. */
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { topics, topicTitles } from '../core/topics.ts';
+import { hashOf } from './address.ts';
+import { Card, type Progress, type Summary } from './card.tsx';
+
+const SURPRISE_SEEDS = 9_999;
+const groupTitles = {
+  easy: 'Start here',
+  medium: 'Look closer',
+  hard: 'Take your time',
+  last: 'The last one',
+};
+
+interface Props {
+  readonly book: readonly Summary[];
+  readonly instructors?: readonly Summary[];
+  readonly progressOf?: ((id: string) => Progress) | undefined;
+}
+
+export function ListView({ book, instructors = [], progressOf }: Props): ComponentChildren {
+  const [topic, setTopic] = useState('');
+  const all = [...instructors, ...book];
+  const isShown = (mystery: Summary): boolean => topic === '' || mystery.topic === topic;
+  const isSolved = ({ id }: Summary): boolean => progressOf?.(id).isSolved ?? false;
+  const groups = [
+    { title: 'From your instructor', mysteries: instructors.filter(isShown) },
+    ...Object.entries(groupTitles).map(([name, title]) => ({
+      title,
+      mysteries: book.filter((each) => isShown(each) && (each.last ? 'last' : each.difficulty) === name),
+    })),
+  ].filter(({ mysteries }) => mysteries.length > 0);
+  return (
+    <>
+      <p class="buttons">
+        <button
+          type="button"
+          class="button main-button"
+          id="surprise-me"
+          disabled={!progressOf || groups.length === 0}
+          onClick={() => location.assign(surprise(all.filter(isShown), isSolved))}
+        >
+          Surprise me
+        </button>
+        <a href="#symptoms">What should I run first?</a>
+        <a href="#your-own">Write your own</a>
+        <span class="label">
+          {progressOf && `You’ve solved ${all.filter(isSolved).length} of ${all.length}.`}
+        </span>
+      </p>
+      <fieldset class="topics">
+        <legend>CKA topic</legend>
+        {(['', ...topics] as const).map((each) => (
+          <label key={each}>
+            <input
+              type="radio"
+              name="topic"
+              value={each}
+              checked={each === topic}
+              onChange={() => setTopic(each)}
+            />
+            {each === '' ? 'All' : topicTitles[each]}
+          </label>
+        ))}
+      </fieldset>
+      {groups.map(({ title, mysteries }) => (
+        <div class="group" key={title}>
+          <h2>{title}</h2>
+          <div class="cards">
+            {mysteries.map((mystery) => (
+              <Card key={mystery.id} mystery={mystery} progress={progressOf?.(mystery.id)} />
+            ))}
+          </div>
+        </div>
+      ))}
+    </>
+  );
+}
+
+/** The address of a random variant. It prefers a mystery that isn't solved, and keeps the book's last one for the end. */
+function surprise(mysteries: readonly Summary[], isSolved: (mystery: Summary) => boolean): string {
+  const unsolved = mysteries.filter((mystery) => !isSolved(mystery));
+  const choices =
+    [unsolved.filter(({ last }) => !last), unsolved].find(({ length }) => length > 0) ?? mysteries;
+  const name = choices[Math.floor(Math.random() * choices.length)]?.id ?? '';
+  return `play/${hashOf({ name, seed: 1 + Math.floor(Math.random() * SURPRISE_SEEDS) })}`;
+}

@@ -1,0 +1,53 @@
+/** Finds the mystery that an address names: in the book, in the instructor's folder, or in the address itself. */
+
+import { shortHash } from '../../../browser/base/dom/short-hash.ts';
+import { hasStoragePerPage } from '../../../browser/base/dom/storage-per-page.ts';
+import { LinkError } from '../../../browser/widgets/permalink/packing.ts';
+import { linkedProgressKey, progressKey } from '../../../explain/mystery-keys.ts';
+import { folderMysteryText, hasClass } from '../../../workshop/client/lesson.ts';
+import type { Mystery } from '../core/format.ts';
+import { DRAFT, isPackedFile, unpackFile } from './address.ts';
+import { draftToTry } from './mystery-draft.ts';
+
+export interface OpenedMystery {
+  readonly mystery: Mystery;
+  readonly origin: 'book' | 'instructor' | 'link';
+  /** The name under which progress is saved. */
+  readonly key: string;
+}
+
+export interface Shelf {
+  readonly ids: readonly string[];
+  /** The address of the list. The book's mysteries are in `files` below it. */
+  readonly list: URL;
+}
+
+/** Rejects with a LinkError if there's no such mystery, or with another Error if something couldn't be loaded. */
+export async function openMystery(name: string, { ids, list }: Shelf): Promise<OpenedMystery> {
+  if (isPackedFile(name) || name === DRAFT) {
+    const text = name === DRAFT ? draftToTry() : await unpackFile(name);
+    if (text === undefined)
+      throw new LinkError(
+        hasStoragePerPage()
+          ? 'From a file, Firefox keeps your draft on its own page. Go back, press “Copy link”, and open that link.'
+          : 'This address only works for the mystery’s author. Ask them to press “Copy link”.',
+      );
+    return { mystery: await parsed(text), origin: 'link', key: linkedProgressKey(shortHash(text)) };
+  }
+  const key = progressKey(name);
+  if (ids.includes(name)) {
+    const response = await fetch(new URL(`files/${name}.json`, list));
+    return { mystery: (await response.json()) as Mystery, origin: 'book', key };
+  }
+  const text = name !== '' && hasClass() ? await folderMysteryText(name) : undefined;
+  if (text === undefined) throw new LinkError('There’s no mystery at this address.');
+  return { mystery: await parsed(text), origin: 'instructor', key };
+}
+
+async function parsed(text: string): Promise<Mystery> {
+  const { parseMystery } = await import('../core/parse.ts');
+  const result = parseMystery(text);
+  if ('mystery' in result) return result.mystery;
+  const [first] = result.problems;
+  throw new LinkError(`This mystery has a mistake in line ${first?.line}. ${first?.message}`);
+}

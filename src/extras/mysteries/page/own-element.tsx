@@ -1,0 +1,97 @@
+/** `<one-pod-own-mystery>`: an editor for an instructor's mystery, its mistakes, and the link that plays it. */
+
+import { type ComponentChildren, render } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { copyText } from '../../../browser/base/dom/copy-text.ts';
+import { download } from '../../../browser/base/dom/download.ts';
+import { whileOpening } from '../../../browser/base/dom/opening.ts';
+import { pageWork } from '../../../browser/state/saved-work/page-work.ts';
+import { OpenFileButton, YamlField } from '../../../browser/widgets/editor/yaml-field.tsx';
+import { DRAFT, hashOf } from './address.ts';
+import { keepToTry } from './mystery-draft.ts';
+import { OwnMystery } from './own-mystery.ts';
+
+export class OwnElement extends HTMLElement {
+  connectedCallback(): void {
+    // The build has put the example here, for readers without JavaScript.
+    const own = new OwnMystery(this.querySelector('pre')?.textContent ?? '');
+    void whileOpening(pageWork().then((work) => own.draft.open(work)));
+    this.replaceChildren();
+    render(<OwnView own={own} play={new URL(this.dataset['playUrl'] ?? '', location.href)} />, this);
+  }
+}
+
+interface Props {
+  readonly own: OwnMystery;
+  /** The page where mysteries are played. */
+  readonly play: URL;
+}
+
+function OwnView({ own, play }: Props): ComponentChildren {
+  const save = (): void => download(new Blob([own.text.value], { type: 'text/yaml' }), 'mystery', 'yaml');
+  const replaced = own.replaced.value;
+  return (
+    <>
+      <p class="buttons">
+        <OpenFileButton class="button" onOpen={(file) => own.open(file)} />
+        <button type="button" class="button" onClick={save}>
+          Save as a file
+        </button>
+        {replaced !== undefined && (
+          <button type="button" class="button" onClick={() => own.replace(replaced)}>
+            Back to the text before
+          </button>
+        )}
+      </p>
+      <YamlField
+        draft={own.draft}
+        label="The mystery’s YAML"
+        status={own.status.value}
+        problems={own.checked.value?.problems ?? []}
+      />
+      <Link own={own} play={play} />
+    </>
+  );
+}
+
+function Link({ own, play }: Props): ComponentChildren {
+  const field = useRef<HTMLInputElement>(null);
+  const [made, setMade] = useState<{ readonly text: string; readonly href: string }>();
+  useLayoutEffect(() => field.current?.select(), [made]);
+  const [checked, text] = [own.checked.value, own.text.value];
+  if (!checked?.isPlayable) return null;
+  const copy = async (): Promise<string> => {
+    const making = own.link().then((hash) => {
+      if (!hash) throw new Error('Nothing was copied.');
+      return new URL(hash, play).href;
+    });
+    const copied = `${(await copyText(making)) ? 'Copied the link.' : 'Copy the selected link.'} It holds the whole file, with its commands and its answer.`;
+    setMade({ text, href: await making });
+    const isLocal =
+      location.protocol === 'file:' || /^(?:localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname);
+    return isLocal
+      ? `${copied} It only works on this computer. For others, open this page at the address that they use.`
+      : copied;
+  };
+  const press = async (): Promise<void> => {
+    own.status.value = await copy().catch(({ message }: Error) => message);
+  };
+  return (
+    // The new text may have mistakes.
+    <p class="buttons" inert={checked.text !== text}>
+      <a
+        class="button main-button"
+        href={new URL(hashOf({ name: DRAFT, seed: 1 }), play).href}
+        onClick={() => keepToTry(text)}
+      >
+        Try it
+      </a>
+      <button type="button" class="button" onClick={press}>
+        Copy link
+      </button>
+      {made?.text === text && (
+        <input type="text" aria-label="Link to this mystery" readOnly value={made.href} ref={field} />
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,82 @@
+/** The mystery that an instructor is writing: checks it as they type, and makes its link. Nothing in it runs. */
+import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { sendOut } from '../../../browser/base/dom/way-out.ts';
+import { counted } from '../../../browser/base/words/count-words.ts';
+import { Draft } from '../../../browser/state/saved-work/draft.ts';
+import { MYSTERY_KEY } from '../../../browser/state/saved-work/mirrors.ts';
+import { FROM_OUTSIDE } from '../../../browser/state/saved-work/origin.ts';
+import type { Problem } from '../../../explain/yaml-file/file-format.ts';
+import { textOfPickedFile } from '../../../explain/yaml-file/file-text.ts';
+import { mysteryFormat, parseMystery } from '../core/parse.ts';
+import { seedsToCover } from '../core/variant.ts';
+import { hashOf, packFile } from './address.ts';
+
+const CHECK_AFTER_MS = 300;
+
+export interface Checked {
+  /** The text that was checked. */
+  readonly text: string;
+  readonly problems: readonly Problem[];
+  readonly isPlayable: boolean;
+}
+
+export class OwnMystery {
+  readonly draft: Draft;
+  readonly text: ReadonlySignal<string>;
+  readonly checked: Signal<Checked | undefined> = signal();
+  readonly status: Signal<string> = signal('');
+  /** The text from before a file was opened. */
+  readonly replaced: Signal<string | undefined> = signal();
+  readonly #example: string;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(example: string) {
+    this.#example = example;
+    this.draft = new Draft({ key: MYSTERY_KEY, original: example });
+    this.text = this.draft.text;
+    this.#check();
+    this.text.subscribe((text) => {
+      clearTimeout(this.#timer);
+      if (text !== this.checked.peek()?.text) this.#timer = setTimeout(() => this.#check(), CHECK_AFTER_MS);
+    });
+  }
+
+  replace(text: string): void {
+    this.replaced.value = this.text.value;
+    this.draft.write(text.replace(/\r\n?/g, '\n'), 'restored', FROM_OUTSIDE);
+  }
+
+  /** Refuses the files that `one-pod mystery` can't read either. */
+  async open(file: File): Promise<void> {
+    const text = await textOfPickedFile(file, mysteryFormat);
+    if (typeof text === 'string') this.replace(text);
+    else this.status.value = `${file.name} wasn’t opened. ${text.error}`;
+  }
+
+  /** The hash that plays this mystery. Undefined if the reader canceled. Rejects with a LinkError. */
+  link(): Promise<string | undefined> {
+    const text = this.text.value;
+    return sendOut({ way: 'link', files: { 'mystery.yaml': text }, known: [this.#example] }, async () =>
+      hashOf({ name: await packFile(text), seed: 1 }),
+    );
+  }
+
+  #check(): void {
+    const text = this.text.value;
+    const result = parseMystery(text);
+    if (!('mystery' in result)) {
+      this.checked.value = { text, problems: result.problems, isPlayable: false };
+      this.status.value = `This file has ${counted(result.problems.length, 'mistake')}.`;
+      return;
+    }
+    const variants = seedsToCover(result.mystery);
+    const advice = variants > 1 ? ` Try variants 1 to ${variants} to see every cause.` : '';
+    this.checked.value = { text, problems: result.warnings, isPlayable: true };
+    const { length } = result.warnings;
+    const verdict =
+      length > 0
+        ? `The file can be played, but it has ${counted(length, 'warning')}.`
+        : '✓ The file is valid.';
+    this.status.value = verdict + advice;
+  }
+}

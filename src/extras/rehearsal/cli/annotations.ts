@@ -1,0 +1,121 @@
+/** Findings as notes on the lines of a pull request: in SARIF 2.1.0, or as GitHub's workflow commands. */
+import { isAbsolute, relative, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import manifest from '../../../../package.json' with { type: 'json' };
+import type { BadInput } from '../../../explain/manifest/bad-input.ts';
+import { type Finding, type Report, worstFirst } from '../core/report.ts';
+import { acceptHint, descriptionOf, ruleOf, rules } from '../core/rules.ts';
+import { BadFile, type FileLine } from '../core/sources/disk.ts';
+import type { Sources } from '../core/sources/sources.ts';
+import { STDIN } from './files.ts';
+
+export interface Annotation {
+  readonly rule: string;
+  /** What the rule is about, whatever the workload. */
+  readonly description: string;
+  readonly level: 'error' | 'warning' | 'note';
+  readonly title: string;
+  readonly text: string;
+  readonly at: FileLine | undefined;
+  readonly isAccepted?: boolean | undefined;
+}
+
+/** @param fails whether a finding fails the command, which makes it an error */
+export function annotationsOf(
+  report: Report,
+  { locate }: Sources,
+  fails: (finding: Finding) => boolean,
+): Annotation[] {
+  return worstFirst(report).flatMap(({ kind, name, findings, results }) =>
+    findings.map((finding): Annotation => {
+      const { title, text, rank, fix, line, events, isAccepted } = finding;
+      const level = fails(finding) ? 'error' : rank === 'quiet' ? 'note' : 'warning';
+      const verdict = results.find(({ event, ending }) => event === events[0] && ending !== 'ok')?.sentence;
+      const paragraphs = [
+        [verdict, text].filter(Boolean).join(' '),
+        fix && [`The fix: ${fix.title}. ${fix.cost}`, ...fix.diff].join('\n'),
+        level !== 'note' && acceptHint(kind, finding),
+      ];
+      return {
+        rule: ruleOf(finding),
+        description: descriptionOf(finding),
+        level,
+        title: `${kind} ${name}${isAccepted ? ' (accepted)' : ''}: ${title}`,
+        text: paragraphs.filter(Boolean).join('\n\n'),
+        at: locate(line),
+        isAccepted,
+      };
+    }),
+  );
+}
+
+export const annotationOfError = (error: BadInput, sources: Sources | undefined): Annotation => ({
+  rule: rules.input[0],
+  description: rules.input[1],
+  level: 'error',
+  title: error.message,
+  text: error.quote ?? '',
+  at: error instanceof BadFile ? error.at : sources?.locate(error.line ?? 1),
+});
+
+/** A pull request knows its files by their paths from the repository's root. */
+const repositoryPath = (file: string): string =>
+  relative(process.env['GITHUB_WORKSPACE'] || '.', file).replaceAll(sep, '/');
+
+function uriOf(file: string): string {
+  const path = file === STDIN ? file : repositoryPath(file);
+  return path.startsWith('../') || isAbsolute(path)
+    ? pathToFileURL(file).href
+    : path.split('/').map(encodeURIComponent).join('/');
+}
+
+export function sarifOf(annotations: readonly Annotation[], assumptions: readonly string[]): string {
+  // In SARIF's plain text, brackets make a link.
+  const messageOf = (text: string): object => ({ text: text.trim().replace(/[[\]]/g, '\\$&') });
+  // GitHub ignores SARIF's `suppressions`. It only closes an alert whose result is gone.
+  const open = annotations.filter(({ isAccepted }) => !isAccepted);
+  const accepted = annotations.filter(({ isAccepted }) => isAccepted).map(({ title }) => title);
+  const described = [...new Map(open.map(({ rule, description }) => [rule, description]))].map(
+    ([id, text]) => ({
+      id,
+      shortDescription: { text },
+      fullDescription: { text },
+      help: { text: `${text} Each result's message has the details.` },
+    }),
+  );
+  const results = open.map(({ rule, level, title, text, at }) => ({
+    ruleId: rule,
+    level,
+    message: messageOf(`${title}\n\n${text}`),
+    locations: at && [
+      { physicalLocation: { artifactLocation: { uri: uriOf(at.file) }, region: { startLine: at.line } } },
+    ],
+    suppressions: [],
+  }));
+  const tool = { driver: { name: 'one-pod rehearse', version: manifest.version, rules: described } };
+  return JSON.stringify(
+    {
+      $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
+      version: '2.1.0',
+      runs: [{ tool, results, properties: { assumptions, accepted } }],
+    },
+    null,
+    2,
+  );
+}
+
+/** Line breaks are escaped, so a manifest's text can't start a command of its own. */
+export function workflowCommandsOf(
+  annotations: readonly Annotation[],
+  assumptions: readonly string[],
+): string {
+  const data = (text: string): string => text.replace(/[%\r\n]/g, encodeURIComponent);
+  const property = (text: string): string => data(text).replace(/[:,]/g, encodeURIComponent);
+  const commands = annotations.map(({ rule, level, title, text, at }) => {
+    const place = at && at.file !== STDIN ? `file=${property(repositoryPath(at.file))},line=${at.line},` : '';
+    return `::${level === 'note' ? 'notice' : level} ${place}title=${property(`Rehearsal (${rule})`)}::${data(`${title}\n\n${text}`.trim())}`;
+  });
+  if (assumptions.length > 0)
+    commands.push(`::notice title=What the rehearsal assumed::${data(assumptions.join('\n'))}`);
+  return commands.join('\n');
+}

@@ -1,0 +1,43 @@
+/** kubectl applies a second copy of an object over the first, so one in `staging/` would hide a fault in `prod/`. */
+import { deepEqual } from '../../../engine/api/object.ts';
+import { BadInput } from '../../../explain/manifest/bad-input.ts';
+import { builtInType, groupVersionOf } from '../../../explain/manifest/kinds.ts';
+import { lineOf } from '../../../explain/manifest/lines.ts';
+import type { Manifest } from '../../../explain/manifest/read.ts';
+import { isHelmHook } from '../../../explain/manifest/workloads.ts';
+import { code } from '../../../explain/words.ts';
+
+export class DifferentCopies extends BadInput {
+  /** Where the first copy is. `line` has the second. */
+  readonly firstLine: number;
+
+  constructor(what: string, firstLine: number, line: number) {
+    super(
+      `There are two different copies of ${what}, and a cluster can only have one. Rehearse each environment by itself, or remove a copy.`,
+      undefined,
+      line,
+    );
+    this.firstLine = firstLine;
+  }
+}
+
+/** Throws DifferentCopies. Equal copies are fine, and so are Helm's hooks, which exist at different times. */
+export function checkCopies(manifest: Manifest, defaultNamespace: string): void {
+  const seen = new Map<string, { readonly document: number; readonly copy: object }>();
+  const lineAt = (document: number): number => lineOf(manifest, { document, path: ['kind'] }) ?? 1;
+  for (const [document, object] of manifest.objects.entries()) {
+    const { apiVersion, kind, metadata } = object;
+    if (!metadata.name || isHelmHook(object)) continue;
+    const namespace =
+      builtInType(String(kind))?.namespaced === false ? '' : metadata.namespace || defaultNamespace;
+    const key = [groupVersionOf(apiVersion)[0], kind, namespace, metadata.name].join('/');
+    const [first, copy] = [seen.get(key), { ...object, metadata: { ...metadata, namespace } }];
+    if (!first) seen.set(key, { document, copy });
+    else if (!deepEqual(first.copy, copy))
+      throw new DifferentCopies(
+        `the ${kind} ${code(metadata.name)}`,
+        lineAt(first.document),
+        lineAt(document),
+      );
+  }
+}

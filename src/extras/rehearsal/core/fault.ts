@@ -1,0 +1,15 @@
+import type { PodDisruptionBudget } from '#engine';
+import type { Place } from '../../../explain/manifest/lines.ts';
+import type { Remedy } from './remedies.ts';
+import type { Finding } from './report.ts';
+
+/** A finding before its lines are quoted and its remedies are tried. */
+export interface Fault extends Pick<Finding, 'id' | 'rank' | 'title' | 'text' | 'step'> {
+  /** The field that's most to blame comes last. */
+  readonly places: readonly Place[];
+  readonly remedies: readonly Remedy[];
+  /** Set if more Pods might avoid the fault. If there's a `budget`, any Pods that it selects would do. */
+  readonly needsMorePods?: { readonly budget?: PodDisruptionBudget } | undefined;
+  /** The name of a budget that would have prevented the outage, if it selected any Pod. */
+  readonly idleBudget?: string | undefined;
+}

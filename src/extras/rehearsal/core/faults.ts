@@ -1,0 +1,328 @@
+/** Finds the cause of an event's ending, the fields behind it, and what might help. */
+import type { PodDisruptionBudget } from '#engine';
+import { labelSelector } from '../../../engine/api/selectors.ts';
+import type { Place } from '../../../explain/manifest/lines.ts';
+import { namespaceOf, wellFormed } from '../../../explain/manifest/templates.ts';
+import { workloadKey } from '../../../explain/questions/fleet.ts';
+import { type Cause, cause, withBestFix } from '../../../explain/why/causes/cause.ts';
+import { code, count } from '../../../explain/words.ts';
+import { timeWords } from '../../../runtime/time-words.ts';
+import { deadEndOf, type Played } from './events.ts';
+import type { Fault } from './fault.ts';
+import { hasDeadRoute, hasEarlyPod, hasOutage, microsWhile } from './measures.ts';
+import { impatientProbe, readyTooEarly } from './probe-faults.ts';
+import * as remedies from './remedies.ts';
+import { field, strategyOf } from './remedies.ts';
+import { hasLastingVolume, sharesFolder } from './volumes.ts';
+
+const replicasOf = ({ subject }: Played): Place =>
+  subject.autoscaler
+    ? field(subject.autoscaler[1], 'spec.minReplicas')
+    : field(subject.document, 'spec.replicas');
+
+export function faultOf(played: Played): Fault | undefined {
+  const { ending, event, stage, subject, takes } = played;
+  if (ending === 'stuck' && stage.killedByProbe(subject)) return impatientProbe(played);
+  if (ending === 'unreachable') return unreachable(played);
+  if (ending === 'stuck') return stuck(played);
+  if (ending === 'blocked') return blocked(played);
+  const isEarly = stage.plan.setup.startSeconds > 0 && microsWhile(takes, hasEarlyPod) > 0;
+  if (
+    isEarly &&
+    (ending === 'loses-requests' || (ending === 'outage' && microsWhile(takes, hasOutage) === 0))
+  )
+    return unreadyAddresses(played, readyTooEarly(played));
+  if (ending === 'loses-requests')
+    return unreadyAddresses(
+      played,
+      stage.wanted(subject) === 1 ? quiet('race', 'A rollout can lose a few requests.') : losing(played),
+    );
+  const isDown = ending === 'never-recovers' || (ending === 'outage' && event !== 'rollout');
+  if (isDown && stage.plan.setup.nodes === 1)
+    return quiet('one node', 'With one node, its Pods have nowhere else to go.');
+  if (ending === 'never-recovers') return lost(played);
+  if (ending !== 'outage') return undefined;
+  if (event === 'rollout' && (subject.kind === 'Deployment' || stage.wanted(subject) > 1))
+    return allAtOnce(played);
+  if (stage.wanted(subject) === 1)
+    return quiet('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
+  return event === 'drain' ? unprotected(played) : together(played);
+}
+
+const quiet = (id: string, title: string): Fault => ({
+  id,
+  rank: 'quiet',
+  title,
+  text: '',
+  step: 28,
+  places: [],
+  remedies: [],
+});
+
+/** Only a mistake's fix is passed on. Advice such as "add a node" is about our cluster. */
+function faultFrom(cause: Cause, rank: Fault['rank']): Fault {
+  const { kind, title, step, places, blame, quote = '' } = cause;
+  const said = step < 12 ? ` The API server says: ${code(quote.replace(/.*forbidden: /, ''))}.` : '';
+  const text = blame === 'mistake' && kind !== 'attached elsewhere' ? withBestFix(cause) : cause.text;
+  return {
+    id: kind,
+    rank,
+    title: `${title}.`,
+    text: text + said,
+    step,
+    places: places.toReversed(),
+    remedies: [],
+  };
+}
+
+function unreachable({ stage, subject }: Played): Fault | undefined {
+  const end = deadEndOf(stage, subject);
+  if (!end) return undefined;
+  const [{ document }] = end.places;
+  const [service] = subject.services.find(([, index]) => index === document) ?? [];
+  const ofPort = service ? remedies.probedPort(subject, service, document) : [];
+  const own =
+    end.kind === 'not selected'
+      ? remedies.selectPods(stage.plan, subject, field(document, 'spec.selector'))
+      : ofPort;
+  return { ...faultFrom(end, 'fatal'), remedies: own };
+}
+
+/** The mismatches that no ending is blamed on. The first workload also gets those that belong to none. */
+export function warningsOf({ stage, subject, event, ending, cause }: Played): Fault[] {
+  const { mismatches, allSubjects: subjects } = stage.plan;
+  const blamed = ending === 'unreachable' ? deadEndOf(stage, subject) : cause;
+  return mismatches.flatMap((each, index) => {
+    const owner = subjects.find(({ document }) => document === each.workload) ?? subjects[0];
+    // An outage in a drain already names a budget that selects nothing.
+    const isDue = each.step === 28 ? event === 'drain' && ending !== 'outage' : event === 'start';
+    if (owner !== subject || !isDue || each.blame !== 'mistake' || each.places === blamed?.places) return [];
+    return { ...faultFrom(each, 'depends'), id: `${each.kind} ${code(index)}` };
+  });
+}
+
+function stuck(played: Played): Fault {
+  const { subject, event } = played;
+  const found = played.cause ?? cause({ step: 23, title: "The Pods don't all get ready" });
+  const { text, places, ...fault } = faultFrom(found, 'fatal');
+  const isRollout = event === 'rollout';
+  const canReorder = isRollout && subject.kind !== 'StatefulSet';
+  const isSingle = played.stage.wanted(subject) === 1;
+  return {
+    ...fault,
+    text: canReorder ? `An old Pod only goes once a new one is ready. ${text}` : text,
+    step: isRollout ? 27 : fault.step,
+    places: [
+      replicasOf(played),
+      ...(isRollout ? [field(subject.document, strategyOf(subject))] : []),
+      ...places,
+    ],
+    remedies: !canReorder
+      ? []
+      : isSingle && subject.kind === 'Deployment'
+        ? [remedies.onlyPodFirst(subject)]
+        : [remedies.oldPodFirst(subject)],
+  };
+}
+
+/** The manifest's budgets in the workload's namespace, as they're stored. */
+function budgetsOf({ stage, subject }: Played) {
+  return wellFormed(stage.plan.manifest.objects, 'PodDisruptionBudget').flatMap(([written, document]) => {
+    const budget = stage.watch
+      .list<PodDisruptionBudget>(written.kind)
+      .find((each) => workloadKey(each) === workloadKey(written));
+    if (!budget || namespaceOf(written) !== subject.namespace) return [];
+    const limits = [field(document, 'spec.minAvailable'), field(document, 'spec.maxUnavailable')];
+    return [
+      { budget, document, limits, selects: labelSelector(budget.spec?.selector).matches(subject.labels) },
+    ];
+  });
+}
+
+function blocked(played: Played): Fault {
+  const { subject, stage } = played;
+  const common = { rank: 'fatal', step: 28 } as const;
+  if (subject.kind === 'Pod')
+    return {
+      ...common,
+      id: 'bare',
+      title: 'No controller would replace this Pod.',
+      text: "kubectl won't drain its node without `--force`, and then the Pod is gone for good.",
+      places: [field(subject.document, 'kind')],
+      remedies: [],
+    };
+  const budgets = budgetsOf(played).filter(({ selects }) => selects);
+  const [first] = budgets;
+  if (!first) return { ...stuck(played), title: "A Pod doesn't leave its node.", step: 28 };
+  if (budgets.some(({ budget }) => budget !== first.budget))
+    return {
+      ...common,
+      id: 'budgets',
+      title: `${budgets.length} budgets select the same Pods.`,
+      text: 'The API server refuses to evict a Pod that has more than one budget. Keep one of them.',
+      places: budgets.map(({ document }) => field(document, 'spec.selector')),
+      remedies: [],
+    };
+  const { currentHealthy = 0, desiredHealthy = 0 } = first.budget.status ?? {};
+  const { minAvailable } = first.budget.spec ?? {};
+  const obstacle = played.cause && faultFrom(played.cause, 'fatal');
+  const isSingle = stage.wanted(subject) === 1;
+  const second = isSingle ? remedies.secondReplica(subject) : [];
+  const looser = remedies.oneAtATime(subject, first.document);
+  return {
+    ...common,
+    id: 'budget',
+    title: `The budget needs ${count(desiredHealthy, 'ready Pod')}, and you have ${currentHealthy}.`,
+    text: obstacle
+      ? `The drain waits for a replacement that can't start. ${obstacle.title} ${obstacle.text}`
+      : `So it refuses every eviction, and the node can't be emptied for an upgrade.${isSingle ? ' With one replica, a drain can only finish if the budget allows an outage.' : ''}`,
+    places: [replicasOf(played), ...first.limits, ...(obstacle?.places ?? [])],
+    remedies: [...second, ...looser],
+    needsMorePods: minAvailable && minAvailable !== '100%' ? { budget: first.budget } : undefined,
+  };
+}
+
+function allAtOnce(played: Played): Fault {
+  const { subject } = played;
+  const isRecreate =
+    (subject.workload.spec as { strategy?: { type?: string } }).strategy?.type === 'Recreate';
+  const isSingle = played.stage.wanted(subject) === 1;
+  const hasPort =
+    subject.services.length > 0 || subject.containers.some(({ container }) => container.ports?.length);
+  // A Pod with a disk or a device has to stop first, and one without a port has no clients.
+  if (isSingle && (sharesFolder(subject) || remedies.deviceOf(subject) || !hasPort))
+    return quiet('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
+  return {
+    id: 'strategy',
+    rank: 'outage',
+    title: isRecreate
+      ? '`Recreate` stops every old Pod first.'
+      : 'The strategy lets every Pod be unavailable at once.',
+    text: `No old Pod is left by the time a new one is ready.${remedies.stopsFirst(subject) ? ` That's the right choice if two ${isSingle ? 'copies' : 'versions'} of your app must not run at once.` : ''}`,
+    step: 27,
+    places: [replicasOf(played), field(subject.document, strategyOf(subject))],
+    remedies: remedies.newPodFirst(subject),
+    needsMorePods: isRecreate ? undefined : {},
+  };
+}
+
+function unprotected(played: Played): Fault {
+  const { subject } = played;
+  const budgets = budgetsOf(played);
+  const own = budgets.find(({ selects }) => selects);
+  const idle = budgets.find(({ budget }) => !budget.status?.expectedPods);
+  const common = {
+    id: 'unprotected',
+    rank: 'outage',
+    step: 28,
+    text: 'If nodes are drained without a pause, the last ready Pod goes before any replacement is ready.',
+  } as const;
+  if (own)
+    return {
+      ...common,
+      title: 'The budget lets every Pod go.',
+      places: [replicasOf(played), ...own.limits],
+      remedies: remedies.oneAtATime(subject, own.document),
+    };
+  if (!idle)
+    return {
+      ...common,
+      title: 'No budget makes the drain wait.',
+      places: [replicasOf(played)],
+      remedies: remedies.newBudget(played.stage.plan, subject),
+    };
+  return {
+    ...common,
+    title: `The budget ${code(idle.budget.metadata.name)} selects no Pod.`,
+    places: [field(subject.document, 'spec.template.metadata.labels'), field(idle.document, 'spec.selector')],
+    remedies: remedies.selectPods(
+      played.stage.plan,
+      subject,
+      field(idle.document, 'spec.selector.matchLabels'),
+    ),
+    idleBudget: idle.budget.metadata.name,
+  };
+}
+
+function together(played: Played): Fault {
+  const { subject } = played;
+  return {
+    id: 'together',
+    rank: 'outage',
+    title: 'All the Pods are on one node.',
+    text: 'They go down together, and by default Kubernetes waits five minutes before it replaces them.',
+    step: 28,
+    places: [
+      replicasOf(played),
+      subject.at('affinity'),
+      subject.at('nodeSelector'),
+      subject.at('nodeName'),
+      subject.at('volumes'),
+    ],
+    remedies: remedies.spreadOut(subject),
+  };
+}
+
+function lost(played: Played): Fault {
+  const { subject, stage } = played;
+  const isDown = hasOutage(stage.fleetOf(subject));
+  if (subject.kind === 'StatefulSet') {
+    const hasDisk = hasLastingVolume(subject);
+    return {
+      id: 'stateful',
+      needsMorePods: {},
+      rank: isDown ? 'outage' : 'quiet',
+      title: "A StatefulSet's Pod on a dead node isn't replaced until you step in.",
+      text: `If the node is off for good, delete its Node, give it the taint \`node.kubernetes.io/out-of-service\`, or delete the Pod with \`--force\`.${hasDisk ? ' With a zonal disk, the new Pod also needs another node in that zone.' : ''}`,
+      step: 28,
+      places: [field(subject.document, 'kind'), replicasOf(played)],
+      remedies: [],
+    };
+  }
+  if (subject.kind === 'Pod') return quiet('bare', 'Nothing replaces a bare Pod.');
+  const obstacle =
+    played.cause && played.cause.kind !== 'node not ready' ? faultFrom(played.cause, 'outage') : undefined;
+  return {
+    id: 'stranded',
+    rank: 'outage',
+    title: obstacle?.title ?? "The dead node's Pods are never evicted.",
+    text: obstacle?.text ?? "They tolerate a node that's unreachable, so nothing replaces them.",
+    step: 28,
+    places: obstacle?.places ?? [subject.at('tolerations')],
+    remedies: [],
+  };
+}
+
+function losing({ subject, takes }: Played): Fault {
+  const window = `In this run, that added up to ${timeWords(microsWhile(takes, hasDeadRoute))}.`;
+  const apps = subject.containers.filter(({ isInit }) => !isInit);
+  const places = apps.flatMap(({ place }) =>
+    [['name'], ['lifecycle', 'preStop']].map((path) => ({ ...place, path: [...place.path, ...path] })),
+  );
+  return {
+    id: 'race',
+    rank: 'depends',
+    title: 'The app stops listening before the Service stops using it.',
+    text: `SIGTERM gets there before every node has removed its rule for the Pod. ${window}`,
+    step: 25,
+    places: [...places, subject.at('terminationGracePeriodSeconds')],
+    remedies: [remedies.sleepFirst(subject)],
+  };
+}
+
+/** If a Service ignores readiness, neither a probe nor a hook can help, so that Service gets the blame for `fault`. */
+function unreadyAddresses({ subject }: Played, fault: Fault): Fault {
+  const found = subject.services.find(
+    ([{ spec }]) => spec?.publishNotReadyAddresses && spec.clusterIP !== 'None',
+  );
+  if (!found) return fault;
+  return {
+    id: 'unready addresses',
+    rank: fault.rank,
+    title: '`publishNotReadyAddresses` keeps starting and stopping Pods in the Service.',
+    text: `So ${code(found[0].metadata.name)} sends requests to Pods that aren't listening. That's fine if the Pods only use this Service to find each other.`,
+    step: 24,
+    places: [field(found[1], 'spec.publishNotReadyAddresses')],
+    remedies: [],
+  };
+}

@@ -1,0 +1,146 @@
+/**
+ * Splits a manifest into groups of workloads that can affect each other. Each group gets a cluster of its own, because a
+ * neighbor that's slow to stop holds up a drain, and that can hide an outage.
+ */
+import type { LabelSelector, PodDisruptionBudget } from '#engine';
+import type { PodAffinityTerm, Service } from '../../../engine/api/generated/core-v1.ts';
+import type { KubeObject } from '../../../engine/api/object.ts';
+import { labelSelector } from '../../../engine/api/selectors.ts';
+import { customPodOwner } from '../../../explain/manifest/custom-resources.ts';
+import { isCustom } from '../../../explain/manifest/kinds.ts';
+import { referencesOf, refersTo } from '../../../explain/manifest/references.ts';
+import { ADDED_LABELS, selectedBy } from '../../../explain/manifest/service-mismatches.ts';
+import { namespaceOf, type Template, templatesOf, wellFormed } from '../../../explain/manifest/templates.ts';
+import { workloadKey } from '../../../explain/questions/fleet.ts';
+import { type Plan, refitted } from './plan.ts';
+import { claimsOf } from './unlucky-node.ts';
+
+/** These kinds change nothing for a stand-in. The check of the whole manifest still applies them. */
+const INERT_KINDS = /^(?:CustomResourceDefinition|(?:Cluster)?Role(?:Binding)?|Ingress)$/;
+
+/** A plan for each group, in the manifest's order. The API server must have accepted the manifest. */
+export function groupsOf(plan: Plan): Plan[] {
+  const { objects } = plan.manifest;
+  const templates = templatesOf(objects);
+  const covered = coveredWorkloads(plan, templates);
+  const groups = new Map(templates.map(({ document }) => [document, new Set([document])]));
+  for (const tied of [
+    ...covered.values(),
+    ...sharing(templates),
+    ...templates.map((each) => placedWith(each, templates)),
+  ]) {
+    const merged = new Set(tied.flatMap(({ document }) => [...(groups.get(document) ?? [])]));
+    for (const document of merged) groups.set(document, merged);
+  }
+
+  const references = templates.map(referencesOf);
+  // A policy can have any object as its parameter.
+  const hasPolicy = objects.some(({ kind }) => /AdmissionPolicy$/.test(kind));
+  /** The workloads that need an object. Undefined if every group gets it. */
+  const usersOf = (object: KubeObject): readonly Template[] | undefined => {
+    if (hasPolicy) return undefined;
+    if (isCustom(object) || INERT_KINDS.test(object.kind)) return [];
+    const users = templates.filter((_, index) => references[index]?.some((each) => refersTo(each, object)));
+    // A PriorityClass and the ServiceAccount `default` can also apply to Pods that don't name them.
+    const isImplied = object.kind === 'PriorityClass' || object.metadata.name === 'default';
+    return users.length > 0 && !isImplied ? users : undefined;
+  };
+  const ofManifest = objects.map((object, document) => covered.get(document) ?? usersOf(object));
+  const ofFit = plan.fit.objects.map(usersOf);
+  return [...new Set(plan.subjects.flatMap(({ document }) => groups.get(document) ?? []))].map((group) => {
+    const kept = <T>(all: readonly T[], users: typeof ofFit): T[] =>
+      all.filter((_, index) => users[index]?.some(({ document }) => group.has(document)) ?? true);
+    const own = kept(objects, ofManifest);
+    const applied = own.map((object) => JSON.stringify(object)).join('\n');
+    return refitted({
+      ...plan,
+      subjects: plan.subjects.filter(({ document }) => group.has(document)),
+      applied: {
+        ...plan.manifest,
+        objects: own,
+        origins: kept(plan.manifest.origins, ofManifest),
+        applied,
+        guesses: [],
+      },
+      fit: { ...plan.fit, objects: kept(plan.fit.objects, ofFit) },
+    });
+  });
+}
+
+/** Whether a selector can match a workload's Pods, once their controller has added its labels. */
+function maySelect(selector: LabelSelector | undefined, { labels }: Template): boolean {
+  if (!selector) return false;
+  return labelSelector({
+    matchLabels: Object.fromEntries(
+      Object.entries(selector.matchLabels ?? {}).filter(([key]) => !ADDED_LABELS.test(key)),
+    ),
+    matchExpressions: (selector.matchExpressions ?? []).filter(({ key }) => !ADDED_LABELS.test(key)),
+  }).matches(labels);
+}
+
+/** For the document of each workload, autoscaler, Service, budget and quota, the workloads that it's for. */
+function coveredWorkloads(
+  { manifest: { objects }, subjects, mismatches }: Plan,
+  templates: readonly Template[],
+): Map<number, readonly Template[]> {
+  const covered = new Map<number, readonly Template[]>(templates.map((each) => [each.document, [each]]));
+  const nextTo = (object: KubeObject): Template[] =>
+    templates.filter(({ namespace }) => namespace === namespaceOf(object));
+  for (const subject of subjects) if (subject.autoscaler) covered.set(subject.autoscaler[1], [subject]);
+  for (const [quota, document] of wellFormed(objects, 'ResourceQuota')) covered.set(document, nextTo(quota));
+  for (const [service, document] of wellFormed<Service>(objects, 'Service')) {
+    const { selector = {} } = service.spec ?? {};
+    if (Object.keys(selector).length > 0) covered.set(document, selectedBy(service, selector, templates));
+  }
+  for (const [budget, document] of wellFormed<PodDisruptionBudget>(objects, 'PodDisruptionBudget')) {
+    const { selector } = budget.spec ?? {};
+    const selected = nextTo(budget).filter((each) => maySelect(selector, each));
+    // A budget that selects nothing may be meant for any group.
+    if (selected.length > 0 || customPodOwner(budget, selector?.matchLabels ?? {}, objects))
+      covered.set(document, selected);
+  }
+  for (const { kind, workload, places } of mismatches)
+    if (kind === 'not selected' && workload !== undefined)
+      covered.set(places[0].document, covered.get(workload) ?? []);
+  return covered;
+}
+
+/** The sets of workloads that have the same claim, host port or name. */
+function sharing(templates: readonly Template[]): Template[][] {
+  const users = new Map<string, Template[]>();
+  const claims = templates.flatMap(claimsOf);
+  for (const template of templates) {
+    const { workload, namespace, spec, containers } = template;
+    const ports = containers
+      .flatMap(({ container }) => container.ports ?? [])
+      .flatMap(({ hostPort, containerPort }) => (spec.hostNetwork ? containerPort : hostPort || []));
+    // A StatefulSet creates claims such as `data-db-0`, which another workload can name.
+    const created = claims.filter((claim) =>
+      workload.spec?.volumeClaimTemplates?.some(({ metadata }) =>
+        claim.startsWith(`${metadata?.name}-${workload.metadata.name}-`),
+      ),
+    );
+    const own = [...claimsOf(template), ...created].map((claim) => `${namespace}/${claim}`);
+    for (const key of [workloadKey(workload), ...own, ...ports.map(String)])
+      users.set(key, [...(users.get(key) ?? []), template]);
+  }
+  return [...users.values()];
+}
+
+/** A workload, and those that its affinity, anti-affinity or spreading counts. */
+function placedWith(template: Template, templates: readonly Template[]): Template[] {
+  const { affinity, topologySpreadConstraints = [] } = template.spec;
+  const terms: PodAffinityTerm[] = [affinity?.podAffinity, affinity?.podAntiAffinity].flatMap((rules) => [
+    ...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
+    ...(rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map((each) => each.podAffinityTerm),
+  ]);
+  terms.push(...topologySpreadConstraints);
+  const counts = (
+    { labelSelector: selector, namespaces, namespaceSelector }: PodAffinityTerm,
+    other: Template,
+  ): boolean =>
+    maySelect(selector, other) &&
+    (namespaceSelector !== undefined ||
+      (namespaces?.length ? namespaces : [template.namespace]).includes(other.namespace));
+  return templates.filter((other) => other === template || terms.some((term) => counts(term, other)));
+}

@@ -1,0 +1,288 @@
+/**
+ * Rehearses a manifest. In order:
+ *
+ * 1. plan.ts fits a cluster to the manifest, whole-manifest.ts applies it once, and groups.ts splits it up.
+ * 2. For each group, day.ts plays the four events of events.ts. faults.ts finds the cause of each ending.
+ * 3. The day runs again with another app, to see how far each ending holds.
+ * 4. It runs once more for each of a fault's remedies. The first one that passes is the fix.
+ */
+import { stringify } from 'yaml';
+import { host } from '#engine';
+import { BadInput } from '../../../explain/manifest/bad-input.ts';
+import { count } from '../../../explain/words.ts';
+import { type Day, type DayListener, type Entry, playDay } from './day.ts';
+import { edited } from './edit.ts';
+import { groupsOf } from './groups.ts';
+import { type Plan, planOf, type Subject } from './plan.ts';
+import { blamedLine, quotedLines } from './quoted-lines.ts';
+import type { Remedy } from './remedies.ts';
+import {
+  appWords,
+  badness,
+  type EventResult,
+  eventNames,
+  eventTitles,
+  type Finding,
+  type Fix,
+  isFatal,
+  type Report,
+  type Setup,
+  urgencyOf,
+  type WorkloadReport,
+} from './report.ts';
+import { ACCEPT_ANNOTATION, accepts } from './rules.ts';
+import { uncheckedWords } from './unchecked.ts';
+import { touchesGuess } from './unknowns.ts';
+import { checkWhole } from './whole-manifest.ts';
+
+/** A liveness probe with the default settings allows 20 seconds. */
+const SLOW_START_SECONDS = 15;
+/** Each remedy takes another day for its group, and another reading of the whole manifest. */
+const GROUP_REMEDIES_MAX = 6;
+const REMEDIES_MAX = 20;
+
+export interface RehearsalOptions {
+  /** Leaves out the other app and the fixes. */
+  readonly isQuick?: boolean | undefined;
+  onProgress?(report: Report): void;
+  /** Is called many times a second, with words such as "Trying a fix: a rollout". */
+  onStatus?(status: string): void;
+}
+
+/** Throws BadInput if the text can't be used. */
+export async function rehearse(text: string, setup: Setup, options: RehearsalOptions = {}): Promise<Report> {
+  const { note = () => {} } = host;
+  const gaps = new Set<string>();
+  host.note = (gap) => void gaps.add(gap);
+  try {
+    return await run(planOf(text, setup), gaps, options);
+  } finally {
+    host.note = note;
+  }
+}
+
+/** @param gaps grows whenever the engine meets something that it doesn't simulate */
+async function run(
+  plan: Plan,
+  gaps: ReadonlySet<string>,
+  { isQuick, onProgress, onStatus }: RehearsalOptions,
+): Promise<Report> {
+  const { groups, assumptions, amend } = await checkWhole(plan, () => onStatus?.('Applying the manifest'));
+  const runs = groups.map((group): GroupRun => ({ plan: group, day: { entries: [] }, fixes: new Map() }));
+  const report = (stage: Report['stage']): Report => ({
+    setup: plan.setup,
+    workloads: plan.subjects.flatMap((subject) =>
+      runs
+        .filter((group) => group.plan.subjects.includes(subject))
+        .map((group) => workloadReport(group, subject, amend)),
+    ),
+    assumptions: [...assumptions, ...[...gaps].slice(0, 3)],
+    stage,
+  });
+  const listener = (task: string, group: GroupRun): DayListener => {
+    const which = runs.length > 1 ? ` for group ${runs.indexOf(group) + 1} of ${runs.length}` : '';
+    return { onNews: (event) => onStatus?.(`${task}${which}: ${eventTitles[event].toLowerCase()}`) };
+  };
+
+  for (const group of runs)
+    await playDay(group.plan, {
+      ...listener('Playing the events', group),
+      onEvent(day) {
+        group.day = day;
+        onProgress?.(report('events'));
+      },
+    });
+  if (!isQuick) {
+    onProgress?.(report('other app'));
+    for (const group of runs)
+      group.other = await playDay(
+        { ...group.plan, setup: contrastTo(plan.setup) },
+        listener('Trying another app', group),
+      );
+    onProgress?.(report('fixes'));
+    const candidates = runs.flatMap((group) =>
+      candidatesOf(group).sort(mostUrgentFirst).slice(0, GROUP_REMEDIES_MAX),
+    );
+    for (const candidate of candidates.sort(mostUrgentFirst).slice(0, REMEDIES_MAX)) {
+      const { group, key, finding } = candidate;
+      const fix =
+        !group.fixes.has(`${key} ${finding.id}`) &&
+        (await proven(candidate, listener('Trying a fix', group)));
+      if (!fix) continue;
+      group.fixes.set(`${key} ${finding.id}`, fix);
+      onProgress?.(report('fixes'));
+    }
+  }
+  const done = report('done');
+  onProgress?.(done);
+  return done;
+}
+
+/** What we know so far about a group of workloads. */
+interface GroupRun {
+  readonly plan: Plan;
+  day: Day;
+  /** The day with the other app. */
+  other?: Day;
+  /** By a workload's key and a finding's id. */
+  readonly fixes: Map<string, Fix>;
+}
+
+function workloadReport(
+  { plan, day, other, fixes }: GroupRun,
+  subject: Subject,
+  amend: (entry: Entry) => Entry,
+): WorkloadReport {
+  const { key, kind, name, services } = subject;
+  const entries = entriesOf(day, key).map(amend);
+  const contrast = other && { entries: other.entries.map(amend) };
+  const results = entries.map(({ result }) =>
+    contrast ? scoped(result, entryIn(contrast, key, result.event)?.result, contrastTo(plan.setup)) : result,
+  );
+  const findings = findingsOf(plan, subject, entries, contrast).map((finding) => {
+    const fix = fixes.get(`${key} ${finding.id}`);
+    return fix ? { ...finding, fix } : finding;
+  });
+  const service = services.find(([{ spec }]) => spec?.clusterIP !== 'None')?.[0].metadata.name;
+  const unchecked = uncheckedWords(
+    subject,
+    services.map(([each]) => each),
+    plan.manifest.objects,
+  );
+  return { key, kind, name, service, results, findings, unchecked };
+}
+
+/** A remedy that might fix a finding of the workload with this key. */
+interface Candidate {
+  readonly group: GroupRun;
+  readonly key: string;
+  readonly finding: Finding;
+  readonly remedy: Remedy;
+}
+
+const mostUrgentFirst = (a: Candidate, b: Candidate): number => urgencyOf(a.finding) - urgencyOf(b.finding);
+
+const candidatesOf = (group: GroupRun): Candidate[] =>
+  group.plan.subjects.flatMap((subject) => {
+    const entries = entriesOf(group.day, subject.key);
+    return findingsOf(group.plan, subject, entries, group.other)
+      .filter(({ isAccepted }) => !isAccepted)
+      .flatMap((finding) => {
+        const fault = entries.flatMap(({ faults }) => faults).find(({ id }) => id === finding.id);
+        return (fault?.remedies ?? []).map((remedy) => ({ group, key: subject.key, finding, remedy }));
+      });
+  });
+
+const entriesOf = (day: Day, key: string): Entry[] =>
+  eventNames.flatMap((event) => entryIn(day, key, event) ?? []);
+
+const entryIn = ({ entries }: Day, key: string, event: string): Entry | undefined =>
+  entries.find((entry) => entry.key === key && entry.result.event === event);
+
+const contrastTo = ({ startSeconds, sigterm, ...cluster }: Setup): Setup => ({
+  ...cluster,
+  startSeconds: startSeconds > 0 ? 0 : SLOW_START_SECONDS,
+  sigterm: sigterm === 'stops' ? 'lingers' : 'stops',
+});
+
+function scoped(result: EventResult, other: EventResult | undefined, setup: Setup): EventResult {
+  if (!result.ending || !other?.ending) return result;
+  const scope =
+    other.ending === result.ending
+      ? `It ends the same way for a fast and a slow app, on ${count(setup.nodes, 'node')}.`
+      : `It depends on your app. If it ${appWords(setup)}: ${other.sentence}`;
+  return {
+    ...result,
+    scope,
+    dependsOnApp: other.ending !== result.ending,
+    isWorseForOtherApp: badness(other.ending) > badness(result.ending),
+  };
+}
+
+/** A fault that shows in several events is one finding, with the words of the worst one. */
+function findingsOf(
+  { manifest, setup }: Plan,
+  subject: Subject,
+  entries: readonly Entry[],
+  other: Day | undefined,
+): Finding[] {
+  const sightings = entries.flatMap(({ key, result: { event, ending }, faults }) => {
+    const second = other && entryIn(other, key, event);
+    // An outage that the other app avoids is only a warning, unless the reader has said how slowly theirs starts.
+    const isAvoidable =
+      setup.startSeconds === 0 &&
+      ending === 'outage' &&
+      second?.result.ending &&
+      badness(second.result.ending) < badness(ending);
+    // What only hurts the other app, such as an impatient liveness probe, is a warning too.
+    const risks =
+      ending && !isFatal(ending) && second && badness(second.result.ending) > badness(ending)
+        ? second.faults.filter(({ rank }) => rank === 'fatal' || rank === 'outage')
+        : [];
+    return [...faults, ...risks].map((fault): Finding => {
+      const { id, rank, title, text, step, places } = fault;
+      return {
+        id,
+        rank: risks.includes(fault) || (rank === 'outage' && isAvoidable) ? 'depends' : rank,
+        title,
+        text,
+        step,
+        events: [event],
+        lines: quotedLines(manifest, places),
+        line: blamedLine(manifest, [{ document: subject.document, path: ['kind'] }, ...places]),
+      };
+    });
+  });
+  const byUrgency = (a: Finding, b: Finding): number => urgencyOf(a) - urgencyOf(b);
+  const findings = new Map<string, Finding>();
+  for (const each of sightings.sort(byUrgency)) {
+    const known = findings.get(each.id) ?? each;
+    findings.set(each.id, { ...known, events: [...new Set([...known.events, ...each.events])] });
+  }
+  const accepted = String(subject.workload.metadata.annotations?.[ACCEPT_ANNOTATION] ?? '');
+  return [...findings.values()]
+    .map((each): Finding => (accepts(accepted, each) ? { ...each, rank: 'quiet', isAccepted: true } : each))
+    .sort(byUrgency);
+}
+
+/** A remedy passes if the fault is gone, its events end well, and nothing else gets worse. */
+async function proven(
+  { group, key, finding, remedy }: Candidate,
+  listener: DayListener,
+): Promise<Fix | undefined> {
+  const { plan, day: before } = group;
+  const { title, cost, edits, adds, settlesFor = 'loses-requests' } = remedy;
+  if (touchesGuess(remedy, plan.manifest.guesses)) return undefined;
+  try {
+    const change = edited(plan.manifest.text, edits);
+    const added = adds ? `---\n${stringify(adds, { version: '1.1' })}` : '';
+    if (!change || change.diff.length + added.length === 0) return undefined;
+    const manifest = added ? `${change.manifest.trimEnd()}\n${added}` : change.manifest;
+    const changed = groupsOf(planOf(manifest, plan.setup)).find(({ subjects }) =>
+      subjects.some((each) => each.key === key),
+    );
+    if (!changed) return undefined;
+    const after = await playDay(changed, listener);
+    const passes = before.entries.every((was) => {
+      const { result, observed, faults = [] } = entryIn(after, was.key, was.result.event) ?? {};
+      const ending = result?.ending;
+      if (was.key === key && finding.events.includes(was.result.event))
+        return (
+          observed && badness(observed) <= badness(settlesFor) && !faults.some(({ id }) => id === finding.id)
+        );
+      if (was.result.ending === null) return !isFatal(ending);
+      return ending && badness(ending) <= Math.max(badness(was.result.ending), badness('loses-requests'));
+    });
+    const diff = [
+      ...change.diff,
+      ...added
+        .split('\n')
+        .filter(Boolean)
+        .map((line) => `+${line}`),
+    ];
+    return passes ? { title, cost, diff, manifest } : undefined;
+  } catch (error) {
+    if (error instanceof BadInput) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,249 @@
+/**
+ * Changes that might help. None is shown until all four events have run with it. A stand-in has no data to corrupt and
+ * no next release, so each remedy also rules out the harm that a run can't show.
+ */
+import type { Service } from '../../../engine/api/generated/core-v1.ts';
+import { labelSelector } from '../../../engine/api/selectors.ts';
+import type { Place } from '../../../explain/manifest/lines.ts';
+import { pathOf, valueAt } from '../../../explain/manifest/lines.ts';
+import { isNear } from '../../../explain/manifest/near-names.ts';
+import { type Template, templatesOf } from '../../../explain/manifest/templates.ts';
+import type { Edit } from './edit.ts';
+import type { Plan, Subject } from './plan.ts';
+import type { Ending } from './report.ts';
+import { sharesFolder } from './volumes.ts';
+
+export interface Remedy {
+  readonly title: string;
+  readonly cost: string;
+  readonly edits: readonly Edit[];
+  /** More documents, to add at the end. */
+  readonly adds?: object;
+  /** The worst ending that counts as fixed. By default, it's `loses-requests`, which is a finding of its own. */
+  readonly settlesFor?: Ending;
+}
+
+export const field = (document: number, path: string): Place => ({ document, path: pathOf(path) });
+const set = (document: number, path: string, value?: unknown): Edit => ({ ...field(document, path), value });
+
+export const strategyOf = ({ kind }: Subject): string =>
+  kind === 'Deployment' ? 'spec.strategy' : 'spec.updateStrategy';
+
+type Labels = Readonly<Record<string, string>>;
+
+const MONITORING_PORTS = /metric|prom|health|probe|live|read[iy]|debug|pprof|telemetry|monitor|admin|manage/;
+/** Labels that tell an app's Pods apart on purpose, as in `color: green` or `role: primary`. */
+const VARIANT_LABELS = /version|revision|track|colou?r|slot|role|component|tier|env/;
+const SLEEP_SECONDS = 5;
+
+/** A device that the Pod asks for, such as `nvidia.com/gpu`. Our nodes have a spare one, but few real clusters do. */
+export const deviceOf = ({ containers }: Template): string | undefined =>
+  containers
+    .flatMap(({ container }) => Object.entries(container.resources?.limits ?? {}))
+    .find(([resource, amount]) => resource.includes('/') && Number(amount) !== 0)?.[0];
+
+const fewestReplicas = ({ autoscaler, replicas }: Subject): number =>
+  autoscaler?.[0].spec?.minReplicas ?? replicas;
+
+/** With `Recreate` or no surge, the author may be keeping two Pods or two versions apart on purpose. */
+export function stopsFirst({ workload }: Subject): boolean {
+  const { strategy } = workload.spec as {
+    strategy?: { type?: string; rollingUpdate?: { maxSurge?: unknown } };
+  };
+  return strategy?.type === 'Recreate' || /^0%?$/.test(String(strategy?.rollingUpdate?.maxSurge));
+}
+
+/** Whether the Deployment already starts a new Pod next to an old one, and the two compete for nothing. */
+const hasRoomForAnother = (subject: Subject): boolean =>
+  subject.kind === 'Deployment' &&
+  !stopsFirst(subject) &&
+  !sharesFolder(subject) &&
+  !deviceOf(subject) &&
+  !subject.spec.hostNetwork &&
+  !subject.containers.some(({ container }) => container.ports?.some(({ hostPort }) => hostPort));
+
+/** `spec.selector` can't change, while a template's label such as `version: v1.4.2` does with each release. */
+function selectorOf({ kind, workload, labels }: Subject): { readonly matchLabels?: Labels } {
+  const selector = (workload.spec as { selector?: Labels }).selector;
+  return selector && kind !== 'ReplicationController' ? selector : { matchLabels: selector ?? labels };
+}
+
+const selectsOthers = (
+  { manifest }: Plan,
+  subject: Subject,
+  selector: ReturnType<typeof selectorOf>,
+): boolean =>
+  templatesOf(manifest.objects).some(
+    ({ document, namespace, labels }) =>
+      document !== subject.document &&
+      namespace === subject.namespace &&
+      labelSelector(selector).matches(labels),
+  );
+
+export const oldPodFirst = (subject: Subject): Remedy => ({
+  title: 'Remove an old Pod first',
+  cost: "You'll have one Pod fewer during a rollout.",
+  edits: [
+    set(subject.document, `${strategyOf(subject)}.rollingUpdate.maxSurge`, 0),
+    set(subject.document, `${strategyOf(subject)}.rollingUpdate.maxUnavailable`, 1),
+  ],
+});
+
+/** Server-side apply refuses a change to `Recreate`, because the live Deployment keeps its default `rollingUpdate`. */
+export const onlyPodFirst = (subject: Subject): Remedy => ({
+  ...oldPodFirst(subject),
+  title: 'Stop the old Pod first',
+  cost: 'With one Pod, each rollout has an outage. On the same node, the new Pod can start while the old one is still shutting down.',
+  settlesFor: 'outage',
+});
+
+export function newPodFirst(subject: Subject): Remedy[] {
+  if (!hasRoomForAnother(subject)) return [];
+  return [
+    {
+      title: 'Start a new Pod before an old one stops',
+      cost: "Two versions of your app will run side by side. Don't do this if they can't, as during some database migrations.",
+      edits: [set(subject.document, 'spec.strategy.rollingUpdate.maxUnavailable', 0)],
+    },
+  ];
+}
+
+/** We only know that an app works with two copies if its autoscaler may already run two. */
+export function secondReplica(subject: Subject): Remedy[] {
+  const { autoscaler } = subject;
+  if (!autoscaler || (autoscaler[0].spec?.maxReplicas ?? 1) < 2 || !hasRoomForAnother(subject)) return [];
+  const edits = [set(autoscaler[1], 'spec.minReplicas', 2)];
+  return [{ title: 'Run a second Pod', cost: 'Two Pods then run even when the app is idle.', edits }];
+}
+
+export function oneAtATime(subject: Subject, budget: number): Remedy[] {
+  // The budget may be all that protects an only Pod, a Pod's data on its node, or a quorum of two.
+  if (subject.nodeData || fewestReplicas(subject) < (subject.kind === 'StatefulSet' ? 3 : 2)) return [];
+  return [
+    {
+      title: 'Let one Pod go at a time',
+      cost: "You'll have one Pod fewer during a drain.",
+      edits: [set(budget, 'spec.maxUnavailable', 1), set(budget, 'spec.minAvailable')],
+    },
+  ];
+}
+
+export function newBudget(plan: Plan, subject: Subject): Remedy[] {
+  const {
+    name,
+    workload: {
+      metadata: { namespace },
+    },
+  } = subject;
+  const selector = selectorOf(subject);
+  const isNameTaken = plan.manifest.objects.some(
+    ({ kind, metadata }) => kind === 'PodDisruptionBudget' && metadata.name === name,
+  );
+  if (isNameTaken || selectsOthers(plan, subject, selector)) return [];
+  return [
+    {
+      title: 'Add a budget that lets one Pod go at a time',
+      cost: 'A drain then waits for each new Pod. Check that these Pods have no budget in another file, because two block every drain.',
+      edits: [],
+      adds: {
+        apiVersion: 'policy/v1',
+        kind: 'PodDisruptionBudget',
+        metadata: { name, namespace: namespace === plan.setup.namespace ? undefined : namespace },
+        spec: { maxUnavailable: 1, selector },
+      },
+    },
+  ];
+}
+
+/** Only for a slip, such as `app: biling`. With `version: v2`, a Service may be meant for Pods in another file. */
+export function selectPods(plan: Plan, subject: Subject, place: Place): Remedy[] {
+  const owner = plan.manifest.objects[place.document];
+  const withoutDigits = (label: readonly unknown[]): string => label.join('=').replace(/\d/g, '');
+  const isSlip = Object.entries(valueAt(plan.manifest.objects, place) ?? {}).every(
+    ([key, value]) =>
+      subject.labels[key] === value ||
+      (!VARIANT_LABELS.test(key) &&
+        (owner?.metadata.name === subject.name ||
+          Object.entries(subject.labels).some((label) =>
+            isNear(withoutDigits(label), withoutDigits([key, value])),
+          ))),
+  );
+  const { matchLabels } = selectorOf(subject);
+  if (!isSlip || !matchLabels || selectsOthers(plan, subject, { matchLabels })) return [];
+  return [
+    {
+      title: "Select the Pods' labels",
+      cost: 'Check that no other Pods were meant.',
+      edits: [{ ...place, value: matchLabels }],
+    },
+  ];
+}
+
+/** A `containerPort` proves nothing about where an app listens, so the readiness probe has to use that port, too. */
+export function probedPort({ containers }: Subject, service: Service, document: number): Remedy[] {
+  const [port, ...others] = containers.flatMap(({ container }) => container.ports ?? []);
+  // With several ports, a run can't tell which one is meant.
+  if (!port || others.length > 0 || service.spec?.ports?.length !== 1) return [];
+  const { name = '', containerPort } = port;
+  const isProbed = containers.some(({ container: { readinessProbe: probe } }) => {
+    const asked = (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port;
+    return asked === name || asked === containerPort;
+  });
+  if (!isProbed || MONITORING_PORTS.test(name)) return [];
+  const edits = [set(document, 'spec.ports[0].targetPort', name || containerPort)];
+  return [
+    {
+      title: 'Send requests to the port that the probe uses',
+      cost: 'Check that this port is meant for clients.',
+      edits,
+    },
+  ];
+}
+
+export function sleepFirst({ containers, spec, at }: Subject): Remedy {
+  // Every container waits, or a database proxy would be gone while the app still answers.
+  const hooks = containers
+    .filter(({ isInit, container }) => !isInit && !container.lifecycle?.preStop)
+    .map(({ place }) => ({
+      ...place,
+      path: [...place.path, 'lifecycle', 'preStop'],
+      value: { sleep: { seconds: SLEEP_SECONDS } },
+    }));
+  // The sleep counts toward the grace period, and the app may need all of that.
+  const grace = {
+    ...at('terminationGracePeriodSeconds'),
+    value: (spec.terminationGracePeriodSeconds ?? 30) + SLEEP_SECONDS,
+  };
+  return {
+    title: `Keep answering for ${SLEEP_SECONDS} more seconds`,
+    cost: "It needs Kubernetes 1.30 or later. The rollout that adds it still loses requests, because the old Pods don't have it. We tested the rollout after that.",
+    edits: [...hooks, grace],
+    settlesFor: 'ok',
+  };
+}
+
+export const longerGrace = ({ at }: Subject, seconds: number): Remedy => ({
+  title: 'Allow more time to stop',
+  cost: 'Rollouts and drains take longer.',
+  edits: [{ ...at('terminationGracePeriodSeconds'), value: seconds }],
+});
+
+export function spreadOut(subject: Subject): Remedy[] {
+  const { spec, at } = subject;
+  // Pods with a shared folder or with Pod affinity are together on purpose.
+  if (spec.topologySpreadConstraints || spec.affinity?.podAffinity || sharesFolder(subject)) return [];
+  const constraint = {
+    maxSkew: 1,
+    topologyKey: 'kubernetes.io/hostname',
+    // With `DoNotSchedule`, one full node could keep new Pods off all the others.
+    whenUnsatisfiable: 'ScheduleAnyway',
+    labelSelector: selectorOf(subject),
+  };
+  return [
+    {
+      title: 'Spread the Pods over the nodes',
+      cost: 'They can still end up together if the other nodes are full.',
+      edits: [{ ...at('topologySpreadConstraints'), value: [constraint] }],
+    },
+  ];
+}

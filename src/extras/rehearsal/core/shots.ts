@@ -1,0 +1,107 @@
+/** Cuts a recording down to a picture's stops. The first change of each kind plays slowly, and the others hurry. */
+import type { Fleet, FleetPod } from '../../../explain/questions/fleet.ts';
+import type { Played } from './events.ts';
+import type { Fault } from './fault.ts';
+import { hasNoListener, hasOutage, losesRequests, microsWhile } from './measures.ts';
+import type { EventName, Shot } from './report.ts';
+
+const SLOW_SECONDS = 1.7;
+const QUICK_SECONDS = 0.4;
+const QUICK_SHOTS_MAX = 10;
+
+const openings: Readonly<Record<EventName, string>> = {
+  start: 'You apply the manifest.',
+  rollout: 'You roll out a new version.',
+  drain: 'An upgrade drains one node after the other.',
+  'node-loss': 'All is well, until a node loses power.',
+};
+
+type Beat = readonly [name: string, caption: string];
+
+function beatBetween(before: Fleet, after: Fleet): Beat | undefined {
+  for (const [index, { name, isDown, isReady, isCordoned }] of after.nodes.entries()) {
+    const was = before.nodes[index];
+    if (isDown && !was?.isDown) return ['Power off', `${name} dies. The control plane doesn't know yet.`];
+    if (!isReady && was?.isReady)
+      return ['NotReady', `${name} has sent no heartbeat, so it's marked NotReady.`];
+    if (isCordoned && !was?.isCordoned) return ['Drain', `The drain closes ${name} to new Pods.`];
+  }
+  if (after.rejection && !before.rejection) return ['Rejected', 'The API server rejects the next Pod.'];
+  for (const pod of after.pods) {
+    const beat = beatOfPod(
+      before.pods.find(({ uid }) => uid === pod.uid),
+      pod,
+    );
+    if (beat) return beat;
+  }
+  return after.pods.length < before.pods.length ? ['Gone', 'The old Pod is gone.'] : undefined;
+}
+
+function beatOfPod(
+  was: FleetPod | undefined,
+  { state, node, isHeld, requests, trouble }: FleetPod,
+): Beat | undefined {
+  if (requests === 'failed' && was?.requests !== 'failed')
+    return ['Failing', "A Pod isn't listening, but the Service sends it requests. They fail."];
+  if (was?.requests === 'failed' && !requests)
+    return ['Rule off', 'The Service catches up, and stops using that Pod.'];
+  if (isHeld && !was?.isHeld) return ['Refused', `The budget refuses to let a Pod on ${node} go.`];
+  if (trouble && trouble !== was?.trouble) return ['Trouble', `A Pod on ${node} can't start: ${trouble}.`];
+  if (node && !was?.node) return ['Placed', `A new Pod starts on ${node}.`];
+  if (state === was?.state) return undefined;
+  if (state === 'unschedulable') return ['No node', 'The scheduler finds no node for a new Pod.'];
+  if (state === 'stopping') return ['Stopping', `A Pod on ${node} is told to stop.`];
+  return state === 'ready' ? ['Ready', `A new Pod on ${node} is ready.`] : undefined;
+}
+
+/** By the end, the Pods are usually back, so the last shot keeps the outage's first moment. */
+function evidenceOf(
+  { event, ending, takes }: Played,
+  idleBudget: string | undefined,
+): Pick<Shot, 'evidence'> {
+  if (ending !== 'outage') return {};
+  const take = takes.find(({ fleet }) => hasOutage(fleet)) ?? takes.find(({ fleet }) => hasNoListener(fleet));
+  if (!take) return {};
+  if (!hasOutage(take.fleet))
+    return { evidence: { fleet: take.fleet, words: 'Ready, but not listening yet' } };
+  const { nodes, pods } = take.fleet;
+  const dead = nodes.find(({ isDown }) => isDown)?.name;
+  const isSingle = pods.filter(({ state }) => state === 'stopping' || state === 'ready').length === 1;
+  const words = dead
+    ? `${isSingle ? 'The only Pod was' : 'All Pods were'} on ${dead}`
+    : event === 'drain'
+      ? 'The last ready Pod was evicted'
+      : `The old ${isSingle ? 'Pod' : 'Pods'} stopped first`;
+  return { evidence: { fleet: take.fleet, words, idleBudget } };
+}
+
+export function shotsOf(played: Played, sentence: string, fault: Fault | undefined): Shot[] {
+  const { event, takes } = played;
+  const beats = takes.flatMap(({ fleet }, index) => {
+    const before = takes[index - 1];
+    const beat = before && beatBetween(before.fleet, fleet);
+    return beat ? [{ index, name: beat[0], caption: beat[1] }] : [];
+  });
+  const firsts = beats.filter((beat) => beats.find(({ name }) => name === beat.name) === beat);
+  const others = beats.filter((beat) => !firsts.includes(beat));
+  const stride = Math.ceil(others.length / QUICK_SHOTS_MAX);
+  const kept = beats.filter((beat) => firsts.includes(beat) || others.indexOf(beat) % stride === 0);
+  const hasRequests = event !== 'start' && takes[0]?.fleet.pods.some(({ requests }) => requests);
+  return [
+    { index: 0, name: 'Before', caption: openings[event], seconds: 0 },
+    ...kept.map((beat) => ({ ...beat, seconds: firsts.includes(beat) ? SLOW_SECONDS : QUICK_SECONDS })),
+    {
+      index: takes.length - 1,
+      name: 'The end',
+      caption: sentence,
+      seconds: 1,
+      ...evidenceOf(played, fault?.idleBudget),
+      deadEnd: played.ending === 'unreachable' ? fault?.title.replace(/`|\.$/g, '') : undefined,
+    },
+  ].flatMap(({ index, ...shot }) => {
+    const [take, past] = [takes[index], takes.slice(0, index + 1)];
+    const failedMicros = hasRequests ? microsWhile(past, losesRequests) : undefined;
+    const outageMicros = event === 'start' ? 0 : microsWhile(past, hasOutage);
+    return take ? [{ ...shot, ...take, failedMicros, outageMicros }] : [];
+  });
+}

@@ -1,0 +1,50 @@
+/** The entry of rehearsal.js, which rehearses a manifest in the sandbox and sends the page each report. */
+import { host } from '#engine';
+import { BadInput, type Problem } from '../../../explain/manifest/bad-input.ts';
+import { rehearse } from './rehearse.ts';
+import { NOTHING_PLAYED, type Report, type Setup } from './report.ts';
+import type { Disk } from './sources/disk.ts';
+import { SeveralOverlays } from './sources/kustomize.ts';
+import { filesOfFolder, readSources } from './sources/sources.ts';
+
+export type Rehearsed = { readonly report: Report } | { readonly problem: Problem };
+
+/** The manifest that a reader's files add up to. If there's a problem, they may have to pick one of the overlays. */
+export interface Built {
+  readonly manifest?: string;
+  readonly problem?: Problem | undefined;
+  readonly overlays?: readonly string[];
+}
+
+/**
+ * @param texts by path, such as `/shop/prod/patch.yaml`
+ * @param folder such as `shop/prod`, or empty for all files
+ */
+export async function showBuilt(texts: Readonly<Record<string, string>>, folder: string): Promise<void> {
+  const send = (built: Built): void => host.output({ kind: 'object', value: { built } }, '');
+  const disk: Disk = { read: async (path) => texts[path], nameOf: (path) => path.slice(1) };
+  const paths = Object.keys(texts)
+    .filter((path) => !/\/\.[^/]*$/.test(path))
+    .sort();
+  host.clusterCreated = () => {};
+  try {
+    send({ manifest: (await readSources(disk, filesOfFolder(folder && `/${folder}`, paths))).text });
+  } catch (error) {
+    if (!(error instanceof BadInput)) throw error;
+    const overlays = error instanceof SeveralOverlays ? error.folders : [];
+    send({ problem: { message: error.message, quote: error.quote }, overlays });
+  }
+}
+
+export async function showRehearsal(manifest: string, setup: Setup): Promise<void> {
+  const send = (rehearsed: Rehearsed): void => host.output({ kind: 'object', value: { rehearsed } }, '');
+  // The page has no use for the traces, and they'd keep every cluster in memory.
+  host.clusterCreated = () => {};
+  try {
+    const { workloads } = await rehearse(manifest, setup, { onProgress: (report) => send({ report }) });
+    if (workloads.length === 0) send({ problem: { message: NOTHING_PLAYED } });
+  } catch (error) {
+    if (!(error instanceof BadInput)) throw error;
+    send({ problem: { message: error.message, quote: error.quote } });
+  }
+}

@@ -1,0 +1,65 @@
+/** Faults that show in a run, but don't change an event's ending. */
+import { workloadKey } from '../../../explain/questions/fleet.ts';
+import { missingRequestIn } from '../../../explain/why/messages/clues.ts';
+import { code } from '../../../explain/words.ts';
+import type { Played } from './events.ts';
+import type { Fault } from './fault.ts';
+import type { Autoscaler } from './plan.ts';
+import { field, longerGrace } from './remedies.ts';
+
+export function sideFaultOf(played: Played): Fault | undefined {
+  if (played.event === 'start') return blindAutoscaler(played);
+  return played.event === 'rollout' ? slowHook(played) : undefined;
+}
+
+function blindAutoscaler({ stage, subject: { autoscaler, containers } }: Played): Fault | undefined {
+  if (!autoscaler) return undefined;
+  const stored = stage.watch
+    .list<Autoscaler>('HorizontalPodAutoscaler')
+    .find((each) => workloadKey(each) === workloadKey(autoscaler[0]));
+  const resource = missingRequestIn(JSON.stringify(stored?.status));
+  if (!resource) return undefined;
+  return {
+    id: 'autoscaler',
+    rank: 'depends',
+    title: "The autoscaler can't measure the Pods.",
+    text: `Its target is a share of the ${code(resource)} request, and a container has none. It won't add Pods for that.`,
+    step: 26,
+    places: [
+      ...containers.map(({ place }) => ({ ...place, path: [...place.path, 'resources'] })),
+      field(autoscaler[1], 'spec.metrics'),
+    ],
+    remedies: [],
+  };
+}
+
+/** The kubelet sends SIGTERM when the hook is done, or else when the grace period is over. */
+function slowHook({ stage, subject, takes }: Played): Fault | undefined {
+  const grace = subject.spec.terminationGracePeriodSeconds ?? 30;
+  const hooked = subject.containers.filter(({ container }) => container.lifecycle?.preStop);
+  const take = takes.find(({ fleet }) => fleet.pods.some(({ state }) => state === 'stopping'));
+  const pod = take?.fleet.pods.find(({ state }) => state === 'stopping');
+  const began = stage.cluster.now - (takes.at(-1)?.micros ?? 0);
+  const late = hooked.find(({ container }) => {
+    const signal = stage.cluster.trace
+      .ofKind('container.signaled')
+      .find(({ data }) => data.pod === pod?.key && data.container === container.name);
+    return signal && take && signal.at - began - take.micros >= grace * 1e6;
+  });
+  if (!late) return undefined;
+  const sleep = Number(
+    /sleep\D{1,12}(\d+)/.exec(JSON.stringify(late.container.lifecycle?.preStop))?.[1] ?? grace,
+  );
+  return {
+    id: 'slow hook',
+    rank: 'depends',
+    title: 'The preStop hook uses up the grace period.',
+    text: `After ${grace} s, the kubelet gives up on the hook. Your app then has 2 s between SIGTERM and SIGKILL.`,
+    step: 25,
+    places: [
+      subject.at('terminationGracePeriodSeconds'),
+      { ...late.place, path: [...late.place.path, 'lifecycle', 'preStop'] },
+    ],
+    remedies: [longerGrace(subject, sleep + 30)],
+  };
+}

@@ -1,0 +1,121 @@
+/** Builds a folder that has a kustomization, with the engine's `kubectl kustomize`. */
+import { Cluster } from '#engine';
+import { absolute } from '../../../../engine/kubectl/load-kubeconfig.ts';
+import { BadInput } from '../../../../explain/manifest/bad-input.ts';
+import { code, series } from '../../../../explain/words.ts';
+import { BadFile, type Disk, type FileLine, parsedFile } from './disk.ts';
+import { sourceLines } from './source-lines.ts';
+
+const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+const FIELDS_WITH_FOLDERS = ['resources', 'bases', 'components'];
+const FIELDS_WITH_FILES = [
+  'patchesStrategicMerge',
+  'patches',
+  'patchesJson6902',
+  'configMapGenerator',
+  'secretGenerator',
+];
+
+export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
+export const isKustomization = (path: string): boolean => NAMES.some((name) => path.endsWith(`/${name}`));
+
+interface Overlay {
+  readonly folder: string;
+  /** The path of its kustomization. */
+  readonly path: string;
+  readonly isComponent: boolean;
+  /** The text of every file that it needs, by path. A base comes before the patches that change it. */
+  readonly files: ReadonlyMap<string, string>;
+}
+
+/** Overlays of one base, such as `staging` and `prod`, would overwrite each other's objects. */
+export class SeveralOverlays extends BadInput {
+  readonly folders: readonly string[];
+
+  constructor(folders: readonly string[]) {
+    super(`These overlays share a base: ${series(folders.map(code), 'and', 12)}. Rehearse one at a time.`);
+    this.folders = folders;
+  }
+}
+
+/** Leaves out the folders that are only another one's base or component. Rejects with BadInput. */
+export async function overlaysAmong(disk: Disk, folders: readonly string[]): Promise<Overlay[]> {
+  const all: Overlay[] = [];
+  for (const folder of folders) {
+    const overlay = await readOverlay(disk, folder, new Map());
+    if (overlay) all.push(overlay);
+  }
+  // Two folders that include each other both stay, so that neither is dropped without a word.
+  const tops = all.filter(
+    ({ path, files, isComponent }) =>
+      !isComponent && !all.some((other) => other.files.has(path) && !files.has(other.path)),
+  );
+  const rivals = tops.filter((one) =>
+    tops.some((other) => other !== one && [...one.files.keys()].some((path) => other.files.has(path))),
+  );
+  if (rivals.length > 0) throw new SeveralOverlays(rivals.map(({ folder }) => disk.nameOf(folder)));
+  return tops;
+}
+
+const stringsIn = (value: unknown): string[] =>
+  typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(stringsIn);
+
+/** Adds to `files`. If one is missing, kubectl says so later. */
+async function readOverlay(
+  disk: Disk,
+  folder: string,
+  files: Map<string, string>,
+): Promise<Overlay | undefined> {
+  for (const path of NAMES.map((name) => `${folder}/${name}`)) {
+    if (files.has(path) || (await disk.read(path)) === undefined) continue;
+    const { text, parts } = await parsedFile(disk, path);
+    const fields: Record<string, unknown> = Object(parts.find(({ value }) => value)?.value);
+    files.set(path, text);
+    for (const field of [...FIELDS_WITH_FOLDERS, ...FIELDS_WITH_FILES])
+      for (const name of stringsIn(fields[field])) {
+        // A generator may name its key, as in `nginx.conf=prod.conf`.
+        const target = absolute(name.replace(/^[\w.-]+=/, ''), folder);
+        // Kustomize only leaves its folder for another kustomization.
+        const content = target.startsWith(`${folder}/`) ? await contentOf(disk, target) : undefined;
+        if (content !== undefined) files.set(target, content);
+        else if (FIELDS_WITH_FOLDERS.includes(field)) await readOverlay(disk, target, files);
+      }
+    return { folder, path, files, isComponent: fields['kind'] === 'Component' };
+  }
+  return undefined;
+}
+
+/** A generator's file may be binary, such as a keystore. No stand-in reads it, so it can be empty. */
+const contentOf = (disk: Disk, path: string): Promise<string | undefined> =>
+  disk.read(path).catch((error) => {
+    if (!(error instanceof BadInput)) throw error;
+    if (/\.(?:ya?ml|json)$/i.test(path)) throw new BadFile(disk.nameOf(path), error);
+    return '';
+  });
+
+/** Rejects with BadFile. */
+export async function buildOverlay(
+  disk: Disk,
+  { folder, path, files }: Overlay,
+): Promise<{ text: string; locate(line: number): FileLine }> {
+  const { stdout, stderr, exitCode } = await new Cluster().kubectl(
+    `kustomize '${folder.replaceAll("'", "'\\''")}/'`,
+    { files: Object.fromEntries(files) },
+  );
+  if (exitCode !== 0)
+    throw new BadFile(
+      disk.nameOf(path),
+      new BadInput(
+        "We can't build this kustomization. If `kubectl kustomize` can, rehearse its output.",
+        stderr.replace(/^# Warning.*\n/gm, '').trim(),
+      ),
+    );
+  const sourceOf = sourceLines(stdout, files);
+  return {
+    text: stdout,
+    locate(builtLine) {
+      const { file, line } = sourceOf(builtLine) ?? { file: path, line: 1 };
+      return { file: disk.nameOf(file), line };
+    },
+  };
+}

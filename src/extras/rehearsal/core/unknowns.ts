@@ -1,0 +1,131 @@
+/** A failure only counts if the manifest alone proves it. Otherwise, it's a warning. */
+import type { KubeObject } from '../../../engine/api/object.ts';
+import {
+  customPodOwner,
+  customResourcesIn,
+  customScaler,
+} from '../../../explain/manifest/custom-resources.ts';
+import { type Guess, guessesIn } from '../../../explain/manifest/placeholders.ts';
+import type { Cause } from '../../../explain/why/causes/cause.ts';
+import { code, count, named } from '../../../explain/words.ts';
+import type { Played } from './events.ts';
+import type { Fault } from './fault.ts';
+import type { Remedy } from './remedies.ts';
+
+/** The workload's own Pods are in the way. `withNodeCount` decides whether that's a failure. */
+const ownRules: readonly Cause['kind'][] = ['ports', 'antiAffinity', 'avoided', 'spread', 'volumePlace'];
+const references: readonly Cause['kind'][] = ['no object', 'no key', 'not admitted', 'claim'];
+
+/** A sentence about what a failure depends on, if we can't know it. */
+export function unknownBehind(played: Played, fault: Fault): string | undefined {
+  const custom = customResourceBehind(played, fault);
+  if (custom)
+    return `It depends on the ${custom.kind} ${code(custom.metadata.name)}, whose operator we don't run.`;
+  if (fault.rank !== 'fatal') return undefined;
+  const variables = [...new Set(guessesBehind(played, fault).flatMap((guess) => guess.variables))];
+  if (variables.length > 0) return `It depends on ${named('placeholder', variables)}.`;
+  const { cause, event, ending } = played;
+  const namespace = namespaceBehind(played, fault);
+  if (namespace) return `It depends on whether you apply the manifest in ${code(namespace)}.`;
+  if (cause?.kind === 'resources' && cause.blame === 'missing')
+    return 'It depends on the size of your nodes.';
+  if (!cause || ending !== 'stuck') return undefined;
+  if (cause.blame === 'not simulated') return "It depends on something that we don't simulate.";
+  // No image has a program called `npm start`, but any other name may be right.
+  const isProgramUnknown = cause.kind === 'no program' && !cause.clues[0]?.value?.includes(' ');
+  if (cause.step === 19 || isProgramUnknown) return "It depends on your image, which we don't have.";
+  const isMissing = event === 'start' && cause.blame === 'missing' && !ownRules.includes(cause.kind);
+  return isMissing ? 'Your cluster may have what ours lacks.' : undefined;
+}
+
+/** A custom resource that may add Pods, or create what a Pod is waiting for. */
+function customResourceBehind({ stage, subject, cause }: Played, fault: Fault): KubeObject | undefined {
+  const { objects } = stage.plan.manifest;
+  if (fault.rank === 'quiet') return undefined;
+  if (fault.needsMorePods) {
+    const { budget } = fault.needsMorePods;
+    const labels = budget?.spec?.selector?.matchLabels;
+    return customScaler(subject, objects) ?? (budget && labels && customPodOwner(budget, labels, objects));
+  }
+  const { object, name } = (cause && references.includes(cause.kind) && cause.clues[0]) || {};
+  if (!object || !name) return undefined;
+  return customResourcesIn(objects, subject.namespace).find((each) => {
+    const text = JSON.stringify(each).toLowerCase();
+    return text.includes(`"${name}"`) && text.includes(object.toLowerCase());
+  });
+}
+
+/** Says so if more nodes might avoid a failure. It's then a warning, unless the reader chose the number. */
+export function withNodeCount({ stage, subject, cause, event }: Played, fault: Fault): Fault {
+  const { setup, subjects } = stage.plan;
+  // A DaemonSet grows with the cluster, and a Pod that names its nodes has no use for others.
+  const { nodeName, nodeSelector, affinity } = subject.spec;
+  const required = [nodeSelector, affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution];
+  const isPinned =
+    subject.kind === 'DaemonSet' ||
+    nodeName ||
+    /kubernetes\.io\/hostname"(?!,"operator":"NotIn)/.test(JSON.stringify(required));
+  // Another node in a disk's zone helps in a drain. A dead node keeps its disk either way.
+  const lacksNode =
+    cause?.kind === 'volumePlace'
+      ? event === 'drain'
+      : cause && [...ownRules, 'podCount'].includes(cause.kind);
+  if (!lacksNode || isPinned || (fault.rank !== 'fatal' && fault.id !== 'stranded')) return fault;
+  const isOnePerNode = subjects.length === 1 && (fault.id === 'ports' || fault.id === 'antiAffinity');
+  const needed = stage.wanted(subject) + (event === 'start' ? 0 : 1);
+  const need =
+    isOnePerNode && needed > setup.nodes
+      ? `It needs at least ${count(needed, 'node')}`
+      : 'It may work with more nodes or zones';
+  return setup.guessesNodes
+    ? {
+        ...fault,
+        rank: 'depends',
+        text: `${fault.text} ${need}, and we guessed that you have ${setup.nodes}. Give your own number with \`--nodes\`.`,
+      }
+    : { ...fault, text: `${fault.text} ${need}.` };
+}
+
+/** The `--namespace` that would end a failure. A manifest that creates its namespace is meant to work without the flag. */
+function namespaceBehind({ stage: { plan }, subject }: Played, fault: Fault): string | undefined {
+  const obstacles = plan.mismatches.filter(
+    ({ workload, isDeadEnd, blocks }) => workload === subject.document && (isDeadEnd || blocks),
+  );
+  const name = obstacles.find(({ places }) => fault.places.includes(places[0]))?.matchesIn;
+  const isCreated = plan.manifest.objects.some(
+    ({ kind, metadata }) => kind === 'Namespace' && metadata.name === name,
+  );
+  return !isCreated && obstacles.every(({ matchesIn }) => matchesIn) ? name : undefined;
+}
+
+function guessesBehind({ stage, cause, ending }: Played, { places }: Fault): Guess[] {
+  const { guesses } = stage.plan.manifest;
+  // A mismatch that depends on a guess is never a dead end.
+  if (ending === 'unreachable') return [];
+  // A reference's place is its `name`, and its `key` is next to that.
+  if (cause && references.includes(cause.kind))
+    return guessesIn(
+      guesses,
+      cause.places.map((place) =>
+        place.path.at(-1) === 'name' ? { ...place, path: place.path.slice(0, -1) } : place,
+      ),
+    );
+  // A made-up number can block a drain, but a made-up name can't.
+  return guessesIn(guesses, places).filter(({ value }) => typeof value !== 'string');
+}
+
+export const asWarning = (fault: Fault, unknown: string): Fault => ({
+  ...fault,
+  rank: 'depends',
+  text: `${fault.text} ${unknown}`,
+  remedies: [],
+});
+
+/** Whether a fix would overwrite a placeholder, or copy our made-up name or port into the reader's file. */
+export function touchesGuess({ edits, adds }: Remedy, guesses: readonly Guess[]): boolean {
+  const written = JSON.stringify([edits.map(({ value }) => value), adds]);
+  const isCopied = ({ value, place }: Guess): boolean =>
+    (typeof value === 'string' || place.path.at(-1) === 'containerPort') &&
+    written.includes(JSON.stringify(value));
+  return guessesIn(guesses, edits).length > 0 || guesses.some(isCopied);
+}

@@ -1,0 +1,98 @@
+/** Faults that a run survives, because a stand-in has no data and starts on time, and our cluster has room for it. */
+import { code } from '../../../explain/words.ts';
+import type { Played } from './events.ts';
+import type { Fault } from './fault.ts';
+import { impatientProbe } from './probe-faults.ts';
+import { deviceOf, field, strategyOf } from './remedies.ts';
+import { isFatal } from './report.ts';
+import { readyPods } from './stage.ts';
+import { hasLastingVolume, outsideClaimOf } from './volumes.ts';
+
+/** Unlike Redis, these are rarely used as a cache. */
+const DURABLE_DATABASES = /(?:^|\/)(?:postgres(?:ql)?|postgis|mysql|mariadb|mongo(?:db)?)(?:[:@]|$)/;
+
+export function unnoticedFaultOf(played: Played): Fault | undefined {
+  const { event, ending } = played;
+  if (event === 'drain') return dataLeftBehind(played) ?? dataLost(played);
+  if (event === 'rollout')
+    return !isFatal(ending) && waitsForNewPod(played) ? (heldDisk(played) ?? heldDevice(played)) : undefined;
+  return event === 'start' && ending !== 'stuck' ? impatientProbe(played) : undefined;
+}
+
+function dataLeftBehind({ subject: { nodeData, spec }, takes }: Played): Fault | undefined {
+  const nodes = new Set(takes.flatMap(({ fleet }) => fleet.pods.flatMap(({ node }) => node ?? [])));
+  if (!nodeData || nodes.size < 2) return undefined;
+  // All our nodes get the labels that a Pod asks for, but only one of the reader's may have them.
+  const picksNodes =
+    Object.keys(spec.nodeSelector ?? {}).some((key) => !/kubernetes\.io\/(?:os|arch)$/.test(key)) ||
+    spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+  return {
+    id: 'host path',
+    rank: picksNodes ? 'depends' : 'outage',
+    title: `A drain moves the Pod away from its data in ${code(nodeData.path)}.`,
+    text: `A \`hostPath\` is a folder on one node, so the new Pod starts on another node without the old one's files. That's fine if the Pod recreates them, or if ${picksNodes ? 'only one node has the labels that it asks for' : 'all your nodes mount the same storage there'}.`,
+    step: 28,
+    places: [nodeData.place],
+    remedies: [],
+  };
+}
+
+function dataLost({ subject }: Played): Fault | undefined {
+  // With a `command`, the image is often only there for a client such as `psql`.
+  const database = subject.containers.find(
+    ({ container: { image = '', command }, isInit }) => !isInit && !command && DURABLE_DATABASES.test(image),
+  );
+  if (!database || hasLastingVolume(subject)) return undefined;
+  return {
+    id: 'empty database',
+    rank: 'depends',
+    title: 'Each new Pod starts with an empty database.',
+    text: `${code(database.container.name)} has no volume that outlasts its Pod, so a rollout or a drain deletes its data. That's fine if you don't need to keep it.`,
+    step: 28,
+    places: [{ ...database.place, path: [...database.place.path, 'image'] }],
+    remedies: [],
+  };
+}
+
+/** Whether the rollout kept all its old Pods until a new one was ready. */
+const waitsForNewPod = ({ takes, stage, subject }: Played): boolean =>
+  takes.every(({ fleet }) => readyPods(fleet).length >= stage.wanted(subject));
+
+/** A team that runs several replicas on one claim already knows that they can share it. */
+function heldDisk({ stage, subject }: Played): Fault | undefined {
+  const { manifest, setup } = stage.plan;
+  const claim = outsideClaimOf(subject, manifest.objects);
+  const { nodeName, nodeSelector, volumes = [] } = subject.spec;
+  const hasOneNode = setup.nodes === 1 || nodeName || nodeSelector?.['kubernetes.io/hostname'];
+  if (!claim || hasOneNode || stage.wanted(subject) > 1) return undefined;
+  const volume = volumes.findIndex((each) => each.persistentVolumeClaim?.claimName === claim);
+  return {
+    id: 'attached elsewhere',
+    rank: 'depends',
+    title: `A rollout can get stuck if ${code(claim)} is a ReadWriteOnce disk.`,
+    text: "The old Pod keeps the disk until the new one is ready, and the new one can't get it on another node. That's fine if several nodes can mount that volume.",
+    step: 27,
+    places: [field(subject.document, strategyOf(subject)), subject.at('volumes', volume)],
+    remedies: [],
+  };
+}
+
+function heldDevice({ subject }: Played): Fault | undefined {
+  const device = deviceOf(subject);
+  if (!device) return undefined;
+  return {
+    id: 'spare device',
+    rank: 'depends',
+    title: `A rollout needs a spare ${code(device)}.`,
+    text: 'An old Pod keeps its device until a new one is ready. If no node has a free one, the rollout never finishes.',
+    step: 27,
+    places: [
+      field(subject.document, strategyOf(subject)),
+      ...subject.containers.map(({ place }) => ({
+        ...place,
+        path: [...place.path, 'resources', 'limits', device],
+      })),
+    ],
+    remedies: [],
+  };
+}

@@ -1,0 +1,90 @@
+/** Where a workload keeps its files, which decides whether its Pod can move or run twice. */
+
+import { isDiskDriver } from '../../../engine/api/attachable-volumes.ts';
+import type { PersistentVolume, PersistentVolumeClaim } from '../../../engine/api/generated/core-v1.ts';
+import type { KubeObject } from '../../../engine/api/object.ts';
+import type { Place } from '../../../explain/manifest/lines.ts';
+import { namespaceOf, type Template, wellFormed } from '../../../explain/manifest/templates.ts';
+import { claimsOf } from './unlucky-node.ts';
+
+/** Each Pod gets its own copy of these. */
+const PRIVATE_VOLUMES = ['emptyDir', 'ephemeral', 'configMap', 'secret', 'projected', 'downwardAPI', 'image'];
+
+/** What belongs to the node, such as its sockets and logs. A Pod wants those of whichever node it's on. */
+const NODE_PATHS =
+  /^\/(?:$|(?:dev|proc|sys|run|etc|boot|lib|lib64|s?bin|usr\/(?:s?bin|lib|src|share)|opt\/cni|var\/(?:run|log|cache|lib\/(?:kubelet|docker|containerd)))(?:\/|$)|tmp\/?$)|\.sock$/;
+
+const isWritten = ({ containers }: Template, volume: string): boolean =>
+  containers.some(({ container }) =>
+    container.volumeMounts?.some(({ name, readOnly }) => name === volume && !readOnly),
+  );
+
+/** Two Pods that write to one folder can pass every event, and still corrupt their data. */
+export const sharesFolder = (template: Template): boolean =>
+  (template.spec.volumes ?? []).some(
+    (volume) =>
+      volume.persistentVolumeClaim ||
+      (isWritten(template, volume.name) && !PRIVATE_VOLUMES.some((type) => type in volume)),
+  );
+
+/** Whether one of a Pod's volumes is still there after the Pod is deleted. */
+export const hasLastingVolume = (template: Template): boolean =>
+  sharesFolder(template) || Boolean(template.workload.spec?.volumeClaimTemplates?.length);
+
+export interface NodeData {
+  /** Such as `/srv/ledger`. */
+  readonly path: string;
+  readonly place: Place;
+}
+
+/** A `hostPath` that the app writes to: its own, or that of a PersistentVolume that isn't tied to a node. */
+export function nodeDataOf(template: Template, objects: readonly KubeObject[]): NodeData | undefined {
+  const { spec, workload, namespace, at } = template;
+  const written = (spec.volumes ?? [])
+    .map((volume, index) => ({ ...volume, place: at('volumes', index) }))
+    .filter(({ name }) => isWritten(template, name));
+  const claims = [
+    ...(workload.spec?.volumeClaimTemplates ?? []),
+    ...wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim')
+      .map(([claim]) => claim)
+      .filter(
+        (claim) =>
+          namespaceOf(claim) === namespace &&
+          written.some((each) => each.persistentVolumeClaim?.claimName === claim.metadata.name),
+      ),
+  ];
+  const claimed = wellFormed<PersistentVolume>(objects, 'PersistentVolume')
+    .filter(([volume]) => !volume.spec?.nodeAffinity && claims.some((claim) => canBind(claim, volume)))
+    .map(([volume, document]) => ({
+      hostPath: volume.spec?.hostPath,
+      place: { document, path: ['spec', 'hostPath'] },
+    }));
+  return [...written, ...claimed].flatMap(({ hostPath, place }) =>
+    hostPath && !NODE_PATHS.test(hostPath.path) && !/Socket|Device/.test(hostPath.type ?? '')
+      ? { path: hostPath.path, place }
+      : [],
+  )[0];
+}
+
+/** A PersistentVolumeClaim whose disk exists outside the manifest. The engine only attaches the disks that it has created. */
+export function outsideClaimOf(template: Template, objects: readonly KubeObject[]): string | undefined {
+  const claims = wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
+  const disks = wellFormed<PersistentVolume>(objects, 'PersistentVolume').filter(([{ spec = {} }]) =>
+    spec.csi ? isDiskDriver(spec.csi.driver) : !(spec.hostPath || spec.local || spec.nfs),
+  );
+  return claimsOf(template).find((name) => {
+    const [claim] =
+      claims.find(([each]) => each.metadata.name === name && namespaceOf(each) === template.namespace) ?? [];
+    return !claim || disks.some(([disk]) => canBind(claim, disk));
+  });
+}
+
+function canBind(claim: Partial<PersistentVolumeClaim>, { metadata, spec }: PersistentVolume): boolean {
+  const { volumeName, selector, storageClassName = '' } = claim.spec ?? {};
+  if (volumeName) return volumeName === metadata.name;
+  if (spec?.claimRef) return String(spec.claimRef.name).startsWith(String(claim.metadata?.name));
+  return (
+    storageClassName === (spec?.storageClassName ?? '') &&
+    Object.entries(selector?.matchLabels ?? {}).every(([key, value]) => metadata.labels?.[key] === value)
+  );
+}

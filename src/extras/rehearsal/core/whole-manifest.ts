@@ -1,0 +1,70 @@
+/** Applies the whole manifest once, to see that it's valid, and that its groups fit into one cluster. */
+import { BadInput } from '../../../explain/manifest/bad-input.ts';
+import { isCustom, skippedWords } from '../../../explain/manifest/kinds.ts';
+import { templatesOf } from '../../../explain/manifest/templates.ts';
+import { makesPods } from '../../../explain/manifest/workloads.ts';
+import { code } from '../../../explain/words.ts';
+import { type Entry, entryOf } from './day.ts';
+import type { Fault } from './fault.ts';
+import { groupsOf } from './groups.ts';
+import type { Plan } from './plan.ts';
+import { isFatal, NOTHING_PLAYED } from './report.ts';
+import { Stage } from './stage.ts';
+import { uncheckedWorkloads } from './unchecked.ts';
+
+export interface WholeManifest {
+  readonly groups: readonly Plan[];
+  readonly assumptions: readonly string[];
+  /** Adds what only the whole manifest shows to an entry from a group's day. */
+  amend(entry: Entry): Entry;
+}
+
+/** Throws BadInput if kubectl rejects an object, or if nothing in the manifest could lead to a Pod. */
+export async function checkWhole(plan: Plan, onNews: () => void): Promise<WholeManifest> {
+  const { subjects, manifest } = plan;
+  const stage = new Stage(plan, onNews);
+  const { skipped, tooLarge } = await stage.apply();
+  if (!manifest.objects.some((object) => makesPods(object) || isCustom(object)))
+    throw new BadInput(
+      "There's nothing to rehearse. Add a Deployment, StatefulSet, DaemonSet or Pod that keeps running.",
+    );
+  const groups = groupsOf(plan);
+  const warnings = tooLarge.map((document) => tooLargeFault(plan, document));
+  const assumptions =
+    subjects.length === 0
+      ? [
+          NOTHING_PLAYED,
+          ...uncheckedWorkloads(templatesOf(manifest.objects)),
+          ...warnings.map(({ title }) => title),
+        ]
+      : [...plan.assumptions];
+  if (skipped.length > 0) assumptions.push(skippedWords(skipped));
+  const stuck: Entry[] = [];
+  if (groups.length > 1) {
+    assumptions.push(
+      'Workloads that share no Service, budget, claim, quota, host port or affinity each had a cluster of their own. We also started all of them on one cluster.',
+    );
+    await stage.until(() => subjects.every((each) => stage.isWhole(each)));
+    for (const subject of subjects)
+      if (!stage.isWhole(subject)) stuck.push(await entryOf(stage, subject, 'start', 'stuck'));
+  }
+  const amend = (alone: Entry): Entry => {
+    if (alone.result.event !== 'start') return alone;
+    const entry = (!isFatal(alone.observed) && stuck.find(({ key }) => key === alone.key)) || alone;
+    return entry.key === subjects[0]?.key ? { ...entry, faults: [...entry.faults, ...warnings] } : entry;
+  };
+  return { groups, assumptions, amend };
+}
+
+function tooLargeFault({ manifest }: Plan, document: number): Fault {
+  const { kind, metadata } = manifest.objects[document] ?? {};
+  return {
+    id: `too large to apply ${code(document)}`,
+    rank: 'depends',
+    title: `The ${kind} ${code(metadata?.name)} is too large for a plain \`kubectl apply\`.`,
+    text: "That command copies the object into an annotation, and annotations are limited to 256 KiB. That's fine if you use Helm or `kubectl apply --server-side`.",
+    step: 8,
+    places: [{ document, path: ['kind'] }],
+    remedies: [],
+  };
+}

@@ -1,0 +1,189 @@
+/** What a reader can change: the manifest, and the assumptions. */
+import type { ComponentChildren } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import { Sentence } from '../../../browser/pages/why/sentence.tsx';
+import { keepForRehearsal } from '../../../browser/state/saved-work/rehearsed-manifest.ts';
+import { textOfFiles } from '../../../explain/manifest/file-text.ts';
+import { NODES_MAX, type Setup, sigterms } from '../core/report.ts';
+import type { Built } from '../core/show.ts';
+import { type ChosenFile, droppedFiles, isProject, pickedFiles, textsOf } from './chosen-files.ts';
+import { rehearsalExamples } from './examples.ts';
+import type { StoreProps } from './rehearsal-store.ts';
+
+const START_CHOICES = [0, 5, 15, 60];
+
+/** The address no longer says what's on the page. */
+const leaveLink = (): void => history.replaceState(history.state, '', location.href.replace(/#.*/, ''));
+
+export function ManifestChoice({ store }: StoreProps): ComponentChildren {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const area = useRef<HTMLTextAreaElement>(null);
+  const chosen = useRef<readonly ChosenFile[]>([]);
+  const [{ problem, overlays = [] }, setBuilt] = useState<Built>({});
+  const [isReading, setIsReading] = useState(false);
+  const write = (text: string): void => {
+    if (area.current) area.current.value = text;
+    setBuilt({});
+  };
+  const read = async (found: readonly ChosenFile[] | Promise<ChosenFile[]>, overlay = ''): Promise<void> => {
+    setIsReading(true);
+    try {
+      const files = (chosen.current = await found);
+      if (files.length === 0) return;
+      const built: Built = isProject(files)
+        ? await store.build(await textsOf(files), overlay)
+        : { manifest: await textOfFiles(files.map(([, file]) => file)) };
+      if (built.manifest === undefined) setBuilt(built);
+      else write(built.manifest);
+    } catch (error) {
+      setBuilt({ problem: { message: (error as Error).message } });
+    } finally {
+      setIsReading(false);
+    }
+  };
+  const pick = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
+    void read(pickedFiles(currentTarget.files));
+    // The same folder can then be chosen again, after an edit.
+    currentTarget.value = '';
+  };
+  const open = (manifest: string): void => {
+    leaveLink();
+    void store.open(manifest);
+  };
+  const isExample = rehearsalExamples.some(({ manifest }) => manifest === store.manifest.value);
+  const edit = (): void => {
+    // A draft outlasts a look at the examples.
+    if (!isExample || !area.current?.value) write(store.manifest.value);
+    dialog.current?.showModal();
+    if (isExample) area.current?.select();
+  };
+  const submit = (): void => {
+    keepForRehearsal(area.current?.value);
+    open(area.current?.value ?? '');
+  };
+  return (
+    <div class="choice">
+      <button type="button" aria-pressed={!isExample} onClick={edit}>
+        Your own YAML
+      </button>
+      {rehearsalExamples.map(({ title, manifest }) => (
+        <button
+          key={title}
+          type="button"
+          aria-pressed={manifest === store.manifest.value}
+          onClick={() => open(manifest)}
+        >
+          {title}
+        </button>
+      ))}
+      <dialog
+        ref={dialog}
+        aria-label="Your own YAML"
+        onDragOver={(event) => event.preventDefault()}
+        onDrop={(event) => {
+          if (!event.dataTransfer?.files.length) return;
+          event.preventDefault();
+          void read(droppedFiles(event.dataTransfer));
+        }}
+      >
+        <form method="dialog" onSubmit={submit}>
+          <label for="rehearsed-yaml">
+            Paste a manifest, or drop files or a folder here. Nothing leaves this tab.
+          </label>
+          <textarea
+            id="rehearsed-yaml"
+            ref={area}
+            spellcheck={false}
+            autoCorrect="off"
+            autocapitalize="off"
+            wrap="off"
+            onInput={({ currentTarget }) => keepForRehearsal(currentTarget.value)}
+          />
+          <div class="problem" role="alert">
+            {problem && <Sentence text={problem.message} />}
+            {problem?.quote && <pre>{problem.quote}</pre>}
+          </div>
+          <p class="act">
+            {overlays.map((overlay) => (
+              <button key={overlay} type="button" onClick={() => read(chosen.current, overlay)}>
+                {overlay}
+              </button>
+            ))}
+          </p>
+          <p class="act">
+            <button type="submit" class="main-button" disabled={isReading}>
+              {isReading ? 'Reading…' : 'Rehearse it'}
+            </button>
+            <button type="button" onClick={() => dialog.current?.close()}>
+              Close
+            </button>
+            <label class="picker">
+              Choose files
+              <input type="file" multiple onChange={pick} />
+            </label>
+            <label class="picker">
+              Choose a folder
+              <input
+                type="file"
+                ref={(input) => input?.setAttribute('webkitdirectory', '')}
+                onChange={pick}
+              />
+            </label>
+          </p>
+        </form>
+      </dialog>
+    </div>
+  );
+}
+
+export function Assumptions({ store }: StoreProps): ComponentChildren {
+  const setup = store.setup.value;
+  const choice = <Key extends keyof Setup>(
+    key: Key,
+    label: string,
+    options: readonly (readonly [Setup[Key], string])[],
+  ) => (
+    <select
+      data-tone="reader"
+      aria-label={label}
+      value={String(setup[key])}
+      onChange={({ currentTarget: { selectedIndex } }) => {
+        leaveLink();
+        store.assume({ ...setup, [key]: options[selectedIndex]?.[0] });
+      }}
+    >
+      {options.map(([value, words]) => (
+        <option key={value} value={String(value)}>
+          {words}
+        </option>
+      ))}
+    </select>
+  );
+  const starts = [...new Set([...START_CHOICES, setup.startSeconds])].map(
+    (seconds) => [seconds, seconds ? `in ${seconds} s` : 'at once'] as const,
+  );
+  const stops = Object.entries(sigterms).map(([key, { words }]) => [key as Setup['sigterm'], words] as const);
+  const nodes = Array.from(
+    { length: NODES_MAX },
+    (_, index) => [index + 1, index ? `${index + 1} nodes` : '1 node'] as const,
+  );
+  return (
+    <section class="assumed" aria-label="Assumptions">
+      <p>
+        <b>We don’t run your image.</b> We assume that your app starts{' '}
+        {choice('startSeconds', 'Time to start', starts)} and {choice('sigterm', 'On SIGTERM', stops)} on
+        SIGTERM, in a cluster of {choice('nodes', 'Number of nodes', nodes)}
+      </p>
+      <details>
+        <summary>What else we assumed</summary>
+        <ul>
+          {store.report.value?.assumptions.map((text) => (
+            <li key={text}>
+              <Sentence text={text} />
+            </li>
+          ))}
+        </ul>
+      </details>
+    </section>
+  );
+}

@@ -1,0 +1,86 @@
+/** A link to a rehearsal: `#rehearsal1.`, and then packed JSON with the manifest and the setup. The number is the version. */
+
+import {
+  broken,
+  LINK_CHARS_MAX,
+  LinkError,
+  pack,
+  unpack,
+} from '../../../browser/widgets/permalink/packing.ts';
+import type { Cleaned } from '../../../explain/story/without-secrets.ts';
+import { NODES_MAX, type Setup, START_SECONDS_MAX, sigterms, usualSetup } from '../core/report.ts';
+import { rehearsalExamples } from './examples.ts';
+
+const VERSION = 1;
+const UNPACKED_BYTES_MAX = 2_000_000;
+const MANIFEST_CHARS_MAX = 600_000;
+const TOO_LARGE = 'This manifest is too large for a link. Send the file instead.';
+
+export interface RehearsalLink {
+  readonly manifest: string;
+  readonly setup: Setup;
+}
+
+interface Made {
+  readonly fragment: string;
+  readonly hadSecrets: boolean;
+}
+
+/** Undefined if the reader canceled. Rejects with a LinkError if the link would be too long. */
+export async function sendRehearsal(link: RehearsalLink): Promise<Made | undefined> {
+  const [{ sendOut }, { input }] = await Promise.all([
+    import('../../../browser/base/dom/way-out.ts'),
+    cleaned(link.manifest),
+  ]);
+  const examples = rehearsalExamples.map(({ manifest }) => manifest);
+  // A changed example has been written again, so it's compared with examples that were too.
+  const known = examples.includes(link.manifest)
+    ? examples
+    : (await Promise.all(examples.map(rewrite))).map((each) => each.input.manifest ?? '');
+  const files = { 'manifest.yaml': input.manifest ?? '' };
+  return sendOut({ way: 'link', files, known, isCleaned: true }, () => rehearsalFragment(link));
+}
+
+const rewrite = async (manifest: string): Promise<Cleaned> =>
+  (await import('../../../explain/story/without-secrets.ts')).withoutSecrets({ command: '', manifest });
+
+async function cleaned(manifest: string): Promise<Cleaned> {
+  if (manifest.length > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
+  return rehearsalExamples.some((example) => example.manifest === manifest)
+    ? { input: { command: '', manifest }, hadSecrets: false }
+    : rewrite(manifest);
+}
+
+/** Rejects with a LinkError if the link would be too long. */
+export async function rehearsalFragment({ manifest, setup }: RehearsalLink): Promise<Made> {
+  const { input, hadSecrets } = await cleaned(manifest);
+  const json = JSON.stringify({ manifest: input.manifest, ...setup });
+  const fragment = `#rehearsal${VERSION}.${await pack(json)}`;
+  if (fragment.length > LINK_CHARS_MAX || new Blob([json]).size > UNPACKED_BYTES_MAX)
+    throw new LinkError(TOO_LARGE);
+  return { fragment, hadSecrets };
+}
+
+/** Rejects with a LinkError. */
+export async function rehearsalIn(fragment: string): Promise<RehearsalLink> {
+  const [, version, packed = ''] = /^#rehearsal(\d+)\.(.*)$/.exec(fragment) ?? [];
+  if (Number(version) > VERSION)
+    throw new LinkError('This link is from a newer version of the book. Reload the page.');
+  const { manifest, nodes, startSeconds, sigterm } = parsed(
+    await unpack(packed, UNPACKED_BYTES_MAX, 'manifest'),
+  );
+  const isIn = (value: unknown, min: number, max: number): value is number =>
+    Number.isInteger(value) && Number(value) >= min && Number(value) <= max;
+  if (typeof manifest !== 'string' || !isIn(nodes, 1, NODES_MAX) || !isIn(startSeconds, 0, START_SECONDS_MAX))
+    throw new LinkError(broken);
+  const known = Object.hasOwn(sigterms, String(sigterm)) ? (sigterm as Setup['sigterm']) : usualSetup.sigterm;
+  return { manifest, setup: { nodes, startSeconds, sigterm: known } };
+}
+
+function parsed(json: string): Record<string, unknown> {
+  try {
+    return { ...JSON.parse(json) };
+  } catch {
+    throw new LinkError(broken);
+  }
+}

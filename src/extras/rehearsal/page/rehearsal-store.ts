@@ -1,0 +1,169 @@
+/** What the page shows: a manifest, the assumptions, and the report so far. */
+import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { Runtimes } from '../../../browser/state/run/runtimes.ts';
+import { keepForRehearsal } from '../../../browser/state/saved-work/rehearsed-manifest.ts';
+import type { Problem } from '../../../explain/manifest/bad-input.ts';
+import { REHEARSAL } from '../../../runtime/assets.ts';
+import { exitCodes, type RunningProgram } from '../../../runtime/protocol.ts';
+import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
+import {
+  badness,
+  type EventName,
+  type Finding,
+  type Report,
+  type Setup,
+  usualSetup,
+  type WorkloadReport,
+  worstFirst,
+} from '../core/report.ts';
+import type { Built, Rehearsed } from '../core/show.ts';
+
+const TIMEOUT_MINUTES = 5;
+
+/** The state before a fix, and the event that the fix was for. */
+interface Earlier {
+  readonly manifest: string;
+  readonly workload: WorkloadReport;
+  readonly title: string;
+  readonly cost: string;
+}
+
+export class RehearsalStore {
+  readonly manifest = signal('');
+  readonly setup = signal<Setup>(usualSetup);
+  readonly report = signal<Report | undefined>(undefined);
+  readonly problem = signal<Problem | undefined>(undefined);
+  readonly isRunning = signal(false);
+  readonly earlier = signal<readonly Earlier[]>([]);
+  /** What the reader has picked. Until then, the page follows the worst workload and event. */
+  readonly pickedKey = signal<string | undefined>(undefined);
+  readonly pickedEvent = signal<EventName | undefined>(undefined);
+  readonly #runtimes: Runtimes;
+  #running: RunningProgram | undefined;
+  #turn = 0;
+
+  readonly workload: ReadonlySignal<WorkloadReport | undefined> = computed(() => {
+    const workloads = this.report.value ? worstFirst(this.report.value) : [];
+    return workloads.find(({ key }) => key === this.pickedKey.value) ?? workloads[0];
+  });
+
+  readonly event: ReadonlySignal<EventName> = computed(() => {
+    const { findings = [], results = [] } = this.workload.value ?? {};
+    const [worst] = results.toSorted((a, b) => badness(b.ending) - badness(a.ending));
+    return this.pickedEvent.value ?? findings[0]?.events[0] ?? worst?.event ?? 'start';
+  });
+
+  constructor(runtimes: Runtimes) {
+    this.#runtimes = runtimes;
+  }
+
+  open(manifest: string, setup = this.setup.peek()): Promise<void> {
+    this.earlier.value = [];
+    this.pickedKey.value = this.pickedEvent.value = undefined;
+    return this.run(manifest, setup);
+  }
+
+  /** Stays with the workload and the event on the screen, so that the reader sees what the change does to them. */
+  assume(setup: Setup): void {
+    const workload = this.workload.peek();
+    if (workload) [this.pickedKey.value, this.pickedEvent.value] = [workload.key, this.event.peek()];
+    void this.run(this.manifest.peek(), setup);
+  }
+
+  tryFix({ fix }: Finding): void {
+    const workload = this.workload.peek();
+    if (!fix || !workload) return;
+    this.earlier.value = [
+      ...this.earlier.value,
+      { manifest: this.manifest.peek(), workload, title: fix.title, cost: fix.cost },
+    ];
+    this.pickedEvent.value = this.event.peek();
+    this.pickedKey.value = workload.key;
+    keepForRehearsal(fix.manifest);
+    void this.run(fix.manifest);
+  }
+
+  undoFix(): void {
+    const last = this.earlier.value.at(-1);
+    this.earlier.value = this.earlier.value.slice(0, -1);
+    if (!last) return;
+    keepForRehearsal(last.manifest);
+    void this.run(last.manifest);
+  }
+
+  async run(manifest: string, setup = this.setup.peek()): Promise<void> {
+    const turn = ++this.#turn;
+    this.#running?.kill();
+    batch(() => {
+      this.manifest.value = manifest;
+      this.setup.value = setup;
+      this.report.value = this.problem.value = undefined;
+      this.isRunning.value = true;
+    });
+    const problem = await this.#call(
+      'showRehearsal',
+      [manifest, setup],
+      () => turn === this.#turn,
+      ({ rehearsed }) => {
+        if (rehearsed && 'report' in rehearsed) this.report.value = rehearsed.report;
+        else if (rehearsed) this.problem.value = rehearsed.problem;
+      },
+    ).catch(({ message }: Error) => ({ message }));
+    if (turn !== this.#turn) return;
+    this.problem.value ??= problem;
+    this.isRunning.value = false;
+  }
+
+  /** Makes one manifest out of a folder's files. Kustomize is part of the engine, so this runs in the sandbox. */
+  async build(texts: Readonly<Record<string, string>>, folder: string): Promise<Built> {
+    let result: Built | undefined;
+    const problem = await this.#call(
+      'showBuilt',
+      [texts, folder],
+      () => true,
+      ({ built }) => (result = built),
+    );
+    return result ?? { problem };
+  }
+
+  /** Calls a function of show.ts in the sandbox. */
+  async #call(
+    name: 'showRehearsal' | 'showBuilt',
+    args: readonly unknown[],
+    isCurrent: () => boolean,
+    onValue: (value: { rehearsed?: Rehearsed; built?: Built }) => void,
+  ): Promise<Problem | undefined> {
+    const runtimes = this.#runtimes;
+    await Promise.all([runtimes.load(REHEARSAL), runtimes.warmEngine()]);
+    if (!isCurrent()) return undefined;
+    // The manifest is in the program as JSON, so it stays data.
+    const main = `const { ${name} } = await ${CHUNK_LOADER}('${REHEARSAL}');\nawait ${name}(...${JSON.stringify(args)});`;
+    const program = { entry: 'main.js', files: { 'main.js': main } };
+    let quote: string | undefined;
+    const running = runtimes.sandbox.run(program, {
+      timeoutMs: TIMEOUT_MINUTES * 60_000,
+      onMessage: (message) => {
+        if (message.type !== 'output' || !isCurrent()) return;
+        if (message.output.kind === 'view' && message.output.view.kind === 'object')
+          onValue(Object(message.output.view.value));
+        if (message.output.kind === 'error') quote ??= message.output.error.message;
+      },
+    });
+    if (name === 'showRehearsal') this.#running = running;
+    const exitCode = await running.exit;
+    running.kill();
+    if (exitCode === 0) return undefined;
+    if (exitCode === exitCodes.timedOut)
+      return {
+        message: `This took more than ${TIMEOUT_MINUTES} minutes, so we stopped it. Try fewer workloads or fewer replicas.`,
+      };
+    return {
+      message: "Couldn't finish this rehearsal.",
+      quote,
+    };
+  }
+}
+
+export interface StoreProps {
+  readonly store: RehearsalStore;
+}

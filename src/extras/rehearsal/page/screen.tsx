@@ -1,0 +1,49 @@
+/** Plays the selected event. */
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useSize } from '../../../browser/base/dom/use-size.ts';
+import { Sentence } from '../../../browser/pages/why/sentence.tsx';
+import { browserDisplay, createClock } from '../../../browser/pictures/clock/clock.ts';
+import { ClockBar } from '../../../browser/pictures/clock/clock-bar.tsx';
+import { FleetPicture } from '../../../browser/pictures/fleet/fleet-picture.tsx';
+import { timeWords } from '../../../runtime/time-words.ts';
+import type { Shot } from '../core/report.ts';
+
+/** A longer move is shown as a skip. */
+const SKIP_MICROS = 10e6;
+
+/** Give it a `key`. It keeps the shots that it starts with, because each later report has a copy of them. */
+export function Screen(props: {
+  readonly shots: readonly Shot[];
+  readonly service: string | undefined;
+}): ComponentChildren {
+  const { current: shots } = useRef(props.shots);
+  const clock = useMemo(() => createClock(shots), [shots]);
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  useLayoutEffect(() => {
+    if (!browserDisplay.prefersReducedMotion()) clock.play();
+    return () => clock.pause();
+  }, [clock]);
+  const time = clock.time.value;
+  const index = Math.ceil(time);
+  const { caption = '', micros = 0 } = shots[index] ?? {};
+  const skipped = micros - (shots[index - 1]?.micros ?? 0);
+  return (
+    <>
+      <p class="caption">
+        <span>
+          <Sentence text={caption} />
+        </span>
+        <time>
+          {micros > 0 ? timeWords(micros) : '0 s'}
+          {skipped > SKIP_MICROS && <small>skips {timeWords(skipped)}</small>}
+        </time>
+      </p>
+      <div class="fleet-box" ref={box}>
+        {size && <FleetPicture stops={shots} time={time} service={props.service} {...size} />}
+      </div>
+      {shots.length > 1 ? <ClockBar clock={clock} /> : <div class="clock" />}
+    </>
+  );
+}

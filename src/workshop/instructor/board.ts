@@ -1,0 +1,87 @@
+/** What the projector shows of a ranking, and the channel that takes it from the class view to the projector's window. */
+import { computed } from '@preact/signals';
+import { counted } from '../../browser/base/words/count-words.ts';
+import { BOOKS_SUM } from '../participant/contest.ts';
+import type { Bill } from '../protocol/bill.ts';
+import type { Round } from '../protocol/saved-ranking.ts';
+import type { Row } from './ranking.ts';
+
+/** It has no errors, because the whole room reads it. */
+export interface Board {
+  readonly isFinale: boolean;
+  /** The best plugins, and the default scheduler, which has no place. */
+  readonly rows: readonly {
+    readonly name: string;
+    readonly place?: number;
+    readonly mark?: string;
+    readonly bill: Bill;
+    /** Each cluster's share of the bill. */
+    readonly bills: readonly Bill[];
+  }[];
+  /** The sum that the book's solution pays. Undefined if the instructor has changed the first cluster. */
+  readonly toBeat?: number | undefined;
+  /** How many plugins aren't shown, and why. */
+  readonly rest: string;
+}
+
+export const BOARD_HASH = '#board';
+export const DEFAULT_SCHEDULER = 'The default scheduler';
+const PLUGINS_MAX = 10;
+const CHANNEL = 'one-pod.board';
+const ASK = 'ask';
+
+/** What a ranking says next to a plugin's name, or `''`. */
+export const markOf = ({ isBooksSolution, isUnrepeatable }: Row): string =>
+  [isBooksSolution && 'the book’s solution', isUnrepeatable && 'day 1 doesn’t repeat']
+    .filter(Boolean)
+    .join(', ');
+
+/** Undefined until the default scheduler has run. */
+export function boardOf(rows: readonly Row[], round: Round | undefined): Board | undefined {
+  if (!round) return undefined;
+  const lower = rows.filter(({ place }) => place).slice(PLUGINS_MAX);
+  const withoutBill = rows.filter(({ bill }) => !bill);
+  const isOver = withoutBill.every(({ error }) => error !== undefined);
+  return {
+    isFinale: round.isFinale,
+    toBeat: round.isBooksCluster ? BOOKS_SUM[round.isFinale ? 'finale' : 'practice'] : undefined,
+    rows: rows.flatMap((row) => {
+      const { submission, place, bill, bills = [] } = row;
+      const mark = markOf(row);
+      if (!bill || lower.includes(row)) return [];
+      return {
+        name: submission?.name ?? DEFAULT_SCHEDULER,
+        bill,
+        bills,
+        ...(place && { place }),
+        ...(mark && { mark }),
+      };
+    }),
+    rest: [
+      lower.length > 0 && counted(lower.length, 'more plugin'),
+      withoutBill.length > 0 &&
+        `${counted(withoutBill.length, 'plugin')} without a bill${isOver ? '' : ' yet'}`,
+    ]
+      .filter(Boolean)
+      .join(', and '),
+  };
+}
+
+/** A class view that has ranked nothing stays silent, so a second tab doesn't clear the board. */
+export function sendBoard(read: () => Board | undefined): void {
+  const channel = new BroadcastChannel(CHANNEL);
+  const board = computed(() => JSON.stringify(read() ?? null));
+  let hasRanked = false;
+  const send = (): void => {
+    hasRanked ||= board.peek() !== 'null';
+    if (hasRanked) channel.postMessage(board.peek());
+  };
+  board.subscribe(send);
+  channel.onmessage = ({ data }) => data === ASK && send();
+}
+
+export function receiveBoard(show: (board: Board | undefined) => void): void {
+  const channel = new BroadcastChannel(CHANNEL);
+  channel.onmessage = ({ data }) => data !== ASK && show((JSON.parse(data) as Board | null) ?? undefined);
+  channel.postMessage(ASK);
+}

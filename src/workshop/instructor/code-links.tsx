@@ -1,0 +1,47 @@
+/** What the instructor can do with a submission: read it, or project it. */
+import { createContext, type VNode } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { ClassCard, Submission } from '../protocol/shared-code.ts';
+import type { Instructor } from './instructor.ts';
+
+/** Every link opens in this window, so it can stay on the projector. */
+export const PROJECTOR_WINDOW = 'one-pod-projector';
+
+/** While the slides are on the projector, this shows a page of the book over them. */
+export const OverSlides = createContext<((path: string) => void) | undefined>(undefined);
+
+export interface CardProps {
+  readonly instructor: Instructor;
+  readonly card: ClassCard;
+}
+
+export function CodeLinks({
+  instructor,
+  card,
+  submission,
+}: CardProps & { readonly submission: Submission }): VNode {
+  const { id, name } = submission;
+  const showOverSlides = useContext(OverSlides);
+  const link = (label: string, path: string): VNode => (
+    <a
+      href={`../${path}`}
+      target={PROJECTOR_WINDOW}
+      aria-label={`${label}: ${name}`}
+      onClick={(event) => {
+        if (showOverSlides) event.preventDefault();
+        showOverSlides?.(path);
+      }}
+    >
+      {label}
+    </a>
+  );
+  const unnamed = `${card.path}#submission/${id}`;
+  return (
+    <span class="code-links">
+      <button type="button" aria-label={`Read: ${name}`} onClick={() => instructor.read(submission)}>
+        Read
+      </button>{' '}
+      {link('Project', `${unnamed}/named`)} {link('Project unnamed', unnamed)}
+    </span>
+  );
+}

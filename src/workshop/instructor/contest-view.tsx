@@ -1,0 +1,131 @@
+/** The contest's ranking in the class view, with the buttons that run it. */
+import type { VNode } from 'preact';
+import { counted } from '../../browser/base/words/count-words.ts';
+import { BILL_RULES, inDollars } from '../participant/bill-words.ts';
+import { contestClusters } from '../participant/contest.ts';
+import { rankedVerdict, totalOf } from '../protocol/bill.ts';
+import type { Round } from '../protocol/saved-ranking.ts';
+import type { Submission } from '../protocol/shared-code.ts';
+import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
+import { BOARD_HASH, DEFAULT_SCHEDULER, markOf } from './board.ts';
+import { type CardProps, CodeLinks, PROJECTOR_WINDOW } from './code-links.tsx';
+import type { Ranking, Row } from './ranking.ts';
+
+type ContestProps = CardProps & { readonly submissions: readonly Submission[] };
+
+export function ContestView({ instructor, card, submissions }: ContestProps): VNode {
+  const { ranking } = instructor;
+  const [running, rows] = [ranking.running.value, instructor.contestRows];
+  const newer = submissions.filter(({ id }) => !rows.some(({ submission }) => submission?.id === id));
+  const finished = rows.filter(({ submission, bill, error }) => submission && (bill || error !== undefined));
+  return (
+    <>
+      <p class="explanation">
+        Each plugin gets the same 30 days on <a href={`../${card.path}`}>your cluster.yaml</a> and on two
+        other clusters, and the lowest sum of the three bills wins. {BILL_RULES} The finale has 30 other days,
+        and renames the book’s nodes. Its result stays until you run it again.
+      </p>
+      <p class="buttons">
+        <button
+          type="button"
+          class="run"
+          onClick={() => (running ? running.abort() : ranking.run(submissions, false))}
+        >
+          {running ? 'Stop' : 'Run'}
+        </button>
+        <button type="button" aria-disabled={Boolean(running)} onClick={() => ranking.run(submissions, true)}>
+          {ranking.hasFinale ? 'Run the finale again' : 'Run the finale'}
+        </button>
+        <a href={BOARD_HASH} target={PROJECTOR_WINDOW}>
+          Project the ranking
+        </a>
+        <span role="status">
+          {ranking.trouble.value || `Ran ${finished.length} of ${rows.length - 1}${whereOf(ranking.round)}.`}
+          {newer.length > 0 && ` The room has sent ${counted(newer.length, 'newer plugin')}.`}
+        </span>
+      </p>
+      {ranking.hasFinale && <RoundChoice ranking={ranking} />}
+      <RankingTable instructor={instructor} card={card} rows={rows} />
+      <BillLegend />
+    </>
+  );
+}
+
+const RoundChoice = ({ ranking: { shown, running } }: { readonly ranking: Ranking }): VNode => (
+  <fieldset class="buttons" aria-label="Which ranking to show" disabled={Boolean(running.value)}>
+    {(['finale', 'practice'] as const).map((round) => (
+      <label key={round}>
+        <input
+          type="radio"
+          name="round"
+          checked={shown.value === round}
+          onChange={() => (shown.value = round)}
+        />{' '}
+        {round === 'finale' ? 'Show the finale' : 'Show practice'}
+      </label>
+    ))}
+  </fieldset>
+);
+
+function whereOf(round: Round | undefined): string {
+  if (!round) return '';
+  return ` in ${round.isFinale ? 'the finale' : 'practice'}${round.isBooksCluster ? '' : ', with your own cluster first'}`;
+}
+
+function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: readonly Row[] }): VNode {
+  const { running } = instructor.ranking;
+  const parts = contestClusters.map(({ title }) => title);
+  const standard = rows.find(({ submission }) => !submission)?.bill;
+  const bills = rows.flatMap(({ bill }) => bill ?? []);
+  const full = standard ? fullBarOf(bills, standard) : 1;
+  return (
+    <table aria-label="Ranking">
+      <thead>
+        <tr>
+          {['Place', 'Name', 'Bill', ...parts, 'Code'].map((title) => (
+            <th key={title} scope="col" class={parts.includes(title) ? 'part' : undefined}>
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ submission, place, bill, bills = [], error, isRunning, ...row }) => (
+          <tr key={submission?.id ?? 0} class={submission ? undefined : 'default'}>
+            <td>{place}</td>
+            <th scope="row">
+              {submission?.name ?? DEFAULT_SCHEDULER}
+              {markOf(row) && <small class="helped">{markOf(row)}</small>}
+            </th>
+            {bill ? (
+              <td class="bill">
+                <BillBar bill={bill} full={full} />
+                {inDollars(totalOf(bill))}
+              </td>
+            ) : (
+              <td class={error === undefined ? 'note' : 'failed'}>
+                {error ?? ((submission ? isRunning : running.value) ? 'Running…' : 'Not run yet')}
+              </td>
+            )}
+            {parts.map((name, at) => (
+              <td key={name} class="part">
+                {bills[at] && inDollars(totalOf(bills[at]))}
+              </td>
+            ))}
+            <td>
+              {submission && (
+                <CodeLinks
+                  instructor={instructor}
+                  card={card}
+                  submission={
+                    bill ? { ...submission, verdict: rankedVerdict(submission.verdict, bills) } : submission
+                  }
+                />
+              )}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

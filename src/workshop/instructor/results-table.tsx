@@ -1,0 +1,154 @@
+/** Draws who has solved what, who is still trying, who used the solution or gave a wrong answer, and each bill in the contest. */
+import type { VNode } from 'preact';
+import { countOfKind, kindOfKey } from '../../explain/progress-keys.ts';
+import { inDollars } from '../participant/bill-words.ts';
+import { totalOf } from '../protocol/bill.ts';
+import { isContestGoal, isForContest } from '../protocol/contest-entries.ts';
+import type { Participant } from '../protocol/participant.ts';
+import type { Round } from '../protocol/saved-ranking.ts';
+import type { Submission } from '../protocol/shared-code.ts';
+import type { Row } from './ranking.ts';
+import { BILLS, type Column, type ColumnGroup, hasSolved, labelOf } from './results.ts';
+
+interface ResultsProps {
+  readonly groups: readonly ColumnGroup[];
+  readonly participants: readonly Participant[];
+  readonly submissions: readonly Submission[];
+  /** The ranking that's shown. */
+  readonly rows: readonly Row[];
+  readonly round: Round | undefined;
+}
+
+const fixedTitles = ['Name', 'Solved', 'Used the solution', 'First answer wrong'];
+
+export function ResultsTable({ groups, participants, submissions, rows, round }: ResultsProps): VNode {
+  const columns = groups.flatMap((group) => group.columns);
+  const lowest = rows.find(({ place }) => place)?.bill;
+  const when = round && (round.isFinale ? ' in the finale' : ' in practice');
+  return (
+    <table>
+      <thead>
+        <tr>
+          {fixedTitles.map((title) => (
+            <th key={title} scope="col" rowSpan={columns.length > 0 ? 2 : 1} class="fixed">
+              {title}
+            </th>
+          ))}
+          {groups.map((group) => (
+            <th key={group.columns[0]?.cell} scope="colgroup" colSpan={group.columns.length}>
+              {group.title}
+            </th>
+          ))}
+        </tr>
+        {columns.length > 0 && (
+          <>
+            <tr>
+              {groups.flatMap((group) =>
+                group.columns.map(({ cell, title }) => (
+                  <th key={cell} scope="col" class={group.isAssigned ? 'assigned' : 'task'} title={title}>
+                    <span>
+                      {title}
+                      {cell === BILLS.cell && when}
+                    </span>
+                  </th>
+                )),
+              )}
+            </tr>
+            <tr class="totals">
+              <th scope="row" colSpan={fixedTitles.length}>
+                Everyone
+              </th>
+              {columns.map(({ cell }) => (
+                <td key={cell}>
+                  {cell === BILLS.cell
+                    ? lowest && `from ${inDollars(totalOf(lowest))}`
+                    : participants.filter((each) => hasSolved(each, cell)).length}
+                </td>
+              ))}
+            </tr>
+          </>
+        )}
+      </thead>
+      <tbody>
+        {participants.map((participant) => {
+          const name = labelOf(participant, participants);
+          const sent = submissions.filter((each) => each.participant === participant.number);
+          const wrong = countOfKind(participant.usedSolutions, 'question');
+          return (
+            <tr key={participant.number}>
+              <th scope="row">{name}</th>
+              <td>{participant.solved.length}</td>
+              <td>{participant.usedSolutions.length - wrong}</td>
+              <td>{wrong}</td>
+              {columns.map((column) =>
+                column === BILLS
+                  ? billOf(participant, name, rows, sent)
+                  : markOf(participant, name, column, sent),
+              )}
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
+/** Only a plugin that fails is stuck. */
+function billOf(
+  { number, usedSolutions }: Participant,
+  name: string,
+  rows: readonly Row[],
+  sent: readonly Submission[],
+): VNode {
+  const { bill, error, isBooksSolution } = rows.find((row) => row.submission?.participant === number) ?? {};
+  if (error !== undefined)
+    return (
+      <td key={BILLS.cell} class="trying" title={`${name}: ${error}`}>
+        no bill
+      </td>
+    );
+  const words = bill ? inDollars(totalOf(bill)) : sent.some(isForContest) ? 'sent' : '';
+  if (!isBooksSolution && !usedSolutions.some(isContestGoal)) return <td key={BILLS.cell}>{words}</td>;
+  const help = isBooksSolution ? 'sent the book’s solution' : 'opened the solution';
+  return (
+    <td key={BILLS.cell} class="helped" title={`${name}: ${help}`}>
+      {`${words} S`.trim()}
+    </td>
+  );
+}
+
+function markOf(
+  participant: Participant,
+  name: string,
+  { cell, title }: Column,
+  sent: readonly Submission[],
+): VNode {
+  const isSolved = hasSolved(participant, cell);
+  if (participant.usedSolutions.includes(cell)) {
+    const help = isSolved ? 'solved with the solution' : 'opened the solution';
+    const [mark, words] = kindOfKey(cell) === 'question' ? ['✕', 'first gave a wrong answer'] : ['S', help];
+    return (
+      <td key={cell} class="helped" title={`${name}: ${title}, ${words}`} aria-label={words}>
+        {isSolved ? `✓ ${mark}` : mark}
+      </td>
+    );
+  }
+  const attempt = !isSolved && sent.find(({ task }) => task === cell);
+  if (attempt)
+    return (
+      <td
+        key={cell}
+        class="trying"
+        title={`${name}: ${attempt.verdict}`}
+        aria-label="sent code, not solved yet"
+      >
+        ?
+      </td>
+    );
+  if (!isSolved) return <td key={cell} />;
+  return (
+    <td key={cell} class="solved" title={`${name}: ${title}`}>
+      ✓
+    </td>
+  );
+}

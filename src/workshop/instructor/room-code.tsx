@@ -1,0 +1,96 @@
+/** The code that participants have sent, card by card and grouped by its verdict, and what the instructor has handed out. */
+import type { VNode } from 'preact';
+import { counted } from '../../browser/base/words/count-words.ts';
+import { pageLesson } from '../client/lesson.ts';
+import { CONTEST_CELL, contestEntries } from '../participant/contest.ts';
+import { rankedVerdict } from '../protocol/bill.ts';
+import type { Submission } from '../protocol/shared-code.ts';
+import { type CardProps, CodeLinks } from './code-links.tsx';
+import { ContestView } from './contest-view.tsx';
+import type { ClassState, Instructor } from './instructor.ts';
+import { type VerdictGroup, verdictGroups } from './results.ts';
+
+export function RoomCode({
+  instructor,
+  plan,
+  participants,
+  submissions,
+}: ClassState & { readonly instructor: Instructor }): VNode {
+  const entries = contestEntries(submissions);
+  const sentFor = (key: string): Submission[] =>
+    key === CONTEST_CELL
+      ? entries
+      : submissions.filter((each) => each.cell === key && !entries.includes(each));
+  const rows = instructor.contestRows;
+  const asRanked = (sent: Submission): Submission => {
+    const bills = rows.find(({ submission }) => submission?.id === sent.id)?.bills;
+    return bills ? { ...sent, verdict: rankedVerdict(sent.verdict, bills) } : sent;
+  };
+  // A class goes through the book in order, so the card that it's working on comes first.
+  const cards = plan.cards
+    .toReversed()
+    .map((card) => ({ card, sent: sentFor(card.cell) }))
+    .filter(({ sent }) => sent.length > 0);
+  return (
+    <section data-part="code">
+      <h2>The room’s code</h2>
+      {cards.length === 0 && (
+        <p class="explanation">
+          When participants press <b>Show the instructor</b> below a program, it appears here. To give them
+          yours, open its page in this browser, and press <b>Hand to the room</b>.
+        </p>
+      )}
+      {cards.map(({ card, sent }) => (
+        <section key={card.cell} aria-label={card.title}>
+          <h3>{card.title}</h3>
+          {card.cell === CONTEST_CELL && (
+            <ContestView instructor={instructor} card={card} submissions={sent} />
+          )}
+          {verdictGroups(sent.map(asRanked), participants).map((group) => (
+            <Senders key={group.verdict} instructor={instructor} card={card} {...group} />
+          ))}
+        </section>
+      ))}
+      {pageLesson().value?.handouts.map(({ id, title, at }) => (
+        <p key={id} class="buttons">
+          <span>
+            At {timeOf(at)}, you handed out <b>{title}</b>.
+          </span>
+          <button type="button" onClick={() => instructor.takeBack(id)}>
+            Take back
+          </button>
+        </p>
+      ))}
+    </section>
+  );
+}
+
+const timeOf = (at: number): string => new Date(at).toLocaleTimeString([], { timeStyle: 'short' });
+
+function Senders({ instructor, card, verdict, isSolved, submissions }: CardProps & VerdictGroup): VNode {
+  return (
+    <div
+      class="verdict"
+      data-solved={isSolved || undefined}
+      data-contest={card.cell === CONTEST_CELL || undefined}
+    >
+      <p>
+        <b>{counted(submissions.length, 'participant')}</b>
+        {verdict && `: ${verdict}`}
+      </p>
+      {card.cell === CONTEST_CELL ? (
+        // The ranking has their links.
+        <p class="note">{submissions.map(({ name }) => name).join(', ')}</p>
+      ) : (
+        <ul role="list">
+          {submissions.map((submission) => (
+            <li key={submission.id}>
+              <span>{submission.name}</span> <span class="note">{timeOf(submission.at)}</span>{' '}
+              <CodeLinks instructor={instructor} card={card} submission={submission} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

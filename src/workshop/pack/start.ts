@@ -1,0 +1,43 @@
+/** The pack's server. The build makes one file of it for Node 18 or later, with the book in the folder next to it. */
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { filesIn } from '../../cli/site/book-files.ts';
+import { unpackParts } from '../../cli/site/unpack-parts.ts';
+import { UsageError, UserError } from '../../cli/user-error.ts';
+import { parseOptions } from './options.ts';
+import { contentsOf, zipOf } from './pack-zip.ts';
+import { runWorkshop } from './workshop.ts';
+
+const usage = `Serves the book to a room.
+
+  node serve.mjs [--port 4321] [--host ADDRESS] [--class]
+
+  --port    where to listen; if that port is in use, the server takes the next free one
+  --host    listen on one address, such as 127.0.0.1, instead of on all of them
+  --class   adds the class view, and your own mysteries from the folder “mysteries” (Node 22.18 or later)`;
+
+async function start(args: string[]): Promise<void> {
+  if (args.includes('--help')) return console.log(usage);
+  const options = parseOptions(args);
+  const folder = dirname(fileURLToPath(import.meta.url));
+  const book = join(folder, 'book');
+  if (!existsSync(join(book, 'index.html')))
+    throw new UserError(
+      'The book isn’t in this folder. Unpack the whole zip file, and start the server there.',
+    );
+  unpackParts(join(book, 'runtime'));
+  const zip = async (): Promise<Buffer> =>
+    zipOf(await contentsOf(folder, ['README.txt', 'LICENSE', 'serve.mjs', 'serve.py', 'book']));
+  await runWorkshop({ ...options, book: filesIn(book), zip, folder });
+}
+
+try {
+  await start(process.argv.slice(2));
+} catch (error) {
+  const { code, message } = error as NodeJS.ErrnoException;
+  const isUsage = error instanceof UsageError || String(code).startsWith('ERR_PARSE_ARGS');
+  if (!isUsage && !(error instanceof UserError)) throw error;
+  console.error(isUsage ? `${message}\n\n${usage}` : message);
+  process.exitCode = 1;
+}

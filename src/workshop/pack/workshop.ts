@@ -1,0 +1,88 @@
+/** Serves the book, and a class if it's asked for. The pack's `serve.mjs` and `one-pod book` both run this. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { type BookFiles, withMadeFile } from '../../cli/site/book-files.ts';
+import { greeting, otherPortWarning } from '../../cli/site/greeting.ts';
+import { reachOf } from '../../cli/site/lan-addresses.ts';
+import { type RunningServer, serve } from '../../cli/site/site-server.ts';
+import { UserError } from '../../cli/user-error.ts';
+import { asClassEdition } from '../server/class-edition.ts';
+import type { OpenedClass } from '../server/open-class.ts';
+import type { WorkshopOptions } from './options.ts';
+import { PACK_FILE } from './pack-zip.ts';
+
+export interface Workshop extends WorkshopOptions {
+  readonly book: BookFiles;
+  /** Where class.sqlite and the folder `mysteries` are. */
+  readonly folder: string;
+  /** Makes the zip that a class's participants can take home. */
+  zip(): Promise<Buffer>;
+}
+
+/** Resolves after Ctrl+C. Rejects with a UserError if the server can't start. */
+export async function runWorkshop(workshop: Workshop): Promise<void> {
+  const opened = workshop.class ? await openClass(workshop) : undefined;
+  try {
+    const server = await listen(workshop, opened);
+    // A signal that's handled can't interrupt a write.
+    const interrupted = new Promise((resolve) => {
+      for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, resolve);
+    });
+    const { port, address } = server;
+    const reach = reachOf(address);
+    console.log(greeting(port, reach));
+    if (workshop.port !== 0 && port !== workshop.port)
+      console.log(`\n${otherPortWarning(workshop.port, port)}`);
+    if (opened) {
+      console.log(classGreeting(opened, `http://${reach.own}:${port}/`));
+      await opened.begin(server);
+    } else if (!workshop.class && existsSync(join(workshop.folder, 'mysteries'))) {
+      console.log('\nTo hand out the files in the folder “mysteries”, add --class.');
+    }
+    await interrupted;
+    await server.close();
+  } finally {
+    opened?.close();
+  }
+}
+
+async function listen({ book, zip, port, host }: Workshop, opened?: OpenedClass): Promise<RunningServer> {
+  try {
+    const beside = opened && { beside: opened.requests };
+    return await serve({
+      folder: opened ? withMadeFile(asClassEdition(book), PACK_FILE, zip) : book,
+      port,
+      host,
+      base: '/',
+      isolation: true,
+      strictPort: false,
+      ...beside,
+    });
+  } catch (error) {
+    const { code, syscall, message } = error as NodeJS.ErrnoException;
+    if (syscall === 'getaddrinfo' || code === 'EADDRNOTAVAIL' || code === 'EAFNOSUPPORT')
+      throw new UserError(`--host ${host} isn’t an address of this computer.`);
+    throw syscall ? new UserError(`Couldn’t start the server: ${message}`) : error;
+  }
+}
+
+async function openClass({ book, folder }: Workshop): Promise<OpenedClass | undefined> {
+  const { openClassOf } = await import('../server/open-class.ts');
+  const opened = await openClassOf(folder, book);
+  if (!('trouble' in opened)) return opened;
+  if (opened.hasServer) throw new UserError(opened.trouble);
+  console.log(`${opened.trouble} The book is served without it.\n`);
+  return undefined;
+}
+
+const classGreeting = ({ key, file, mysteries }: OpenedClass, url: string): string => `
+The class view is at this address. It contains your key, so don’t share it:
+
+  ${url}class/#key=${key}
+
+When people open the book, it asks if they want to join the class. Their results are saved in
+${file}
+
+To add your own mysteries, save them in this folder. You don’t need to restart.
+${mysteries.path}
+`;

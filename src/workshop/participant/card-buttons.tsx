@@ -1,0 +1,138 @@
+/** What a class adds to each card: "Show the instructor" for participants, and "Hand to the room" for the instructor. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { PageRun } from '../../browser/state/run/run.ts';
+import type { Cell } from '../../browser/widgets/cell/cell.ts';
+import { sendCard } from '../../browser/widgets/cell/send-card.ts';
+import { askServer, errorIn } from '../client/ask-server.ts';
+import { savedKey } from '../client/instructor-key.ts';
+import { pageLesson } from '../client/lesson.ts';
+import type { Membership } from '../client/membership.ts';
+import { whyTooLong } from '../protocol/shared-code.ts';
+import { openHandout } from './handouts.tsx';
+import type { Practice } from './practice.ts';
+import { filesToSend } from './sent-files.ts';
+import { sendWithVerdict, verdictOf } from './verdict.ts';
+
+interface ParticipantProps {
+  readonly cell: Cell;
+  readonly ownRun: ReadonlySignal<PageRun | undefined>;
+  /** Only the contest's card has it. */
+  readonly practice: Practice | undefined;
+  readonly membership: Membership;
+}
+
+/** Resolves to what to tell the reader, or to undefined if they canceled. */
+type Send = (
+  text: string,
+  onSending: (leftOut: readonly string[]) => void,
+  asksAgain: boolean,
+) => Promise<string | undefined>;
+
+/** A late verdict mustn't replace a newer submission. */
+const lastJudging = new WeakMap<Cell, Promise<unknown>>();
+
+export function ParticipantButtons({ cell, ownRun, practice, membership }: ParticipantProps): VNode {
+  const { key } = cell.source;
+  const handout = pageLesson().value?.handouts.find((each) => each.cell === key);
+  const send: Send = async (whole, onSending) => {
+    if (!membership.member.peek()) {
+      membership.hasDeclined.value = false;
+      return 'Join the class first, and then press this again.';
+    }
+    const { text, tooLarge } = filesToSend(key, whole);
+    const except = tooLarge.map((name) => ` ${name} was too large, so they’ll use their own.`).join('');
+    return (
+      whyTooLong('submissions', text) ??
+      sendCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
+        onSending([]);
+        const judging = verdictOf(cell, whole, ownRun, practice);
+        lastJudging.set(cell, judging);
+        const response = await sendWithVerdict(
+          judging,
+          (verdict) => membership.submit(key, cleared, verdict),
+          // A contest's entry is only sent once, because the instructor may be ranking it by then.
+          (first) => first?.ok === true && !practice && lastJudging.get(cell) === judging,
+        );
+        return outcomeOf(response, `Sent. Your instructor has this version.${except}`);
+      })
+    );
+  };
+  return (
+    <>
+      {handout && (
+        <button type="button" onClick={() => void openHandout(handout.id, cell)}>
+          Open the handout
+        </button>
+      )}
+      <SendButton cell={cell} label="Show the instructor" send={send} />
+    </>
+  );
+}
+
+export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
+  const { key } = cell.source;
+  const send: Send = async (text, onSending, asksAgain) => {
+    if (cell.origin.peek().waitsForRun)
+      return 'Someone else wrote this program. Read it, and press Run first.';
+    return sendCard({ way: 'handout', source: cell.source, text, asksAgain }, async (cleared, leftOut) => {
+      onSending(leftOut);
+      const except =
+        leftOut.length > 0 ? ` They get the book’s ${leftOut.join(' and ')} instead of yours.` : '';
+      return (
+        whyTooLong('handouts', cleared) ??
+        outcomeOf(
+          await askServer('POST', 'handouts', savedKey(), { cell: key, text: cleared }),
+          `The room can open this version now.${except}`,
+        )
+      );
+    });
+  };
+  return <SendButton cell={cell} label="Hand to the room" send={send} />;
+}
+
+const outcomeOf = async (response: Response | undefined, success: string): Promise<string> =>
+  response?.ok ? success : `Couldn’t send it. ${await errorIn(response)}`;
+
+interface SendProps {
+  readonly cell: Cell;
+  readonly label: string;
+  readonly send: Send;
+}
+
+/** What the last press did. It's about one text, so it goes away with the next edit. */
+interface Press {
+  readonly text: string;
+  readonly words: string;
+  readonly hasLeftOut?: boolean;
+}
+
+function SendButton({ cell, label, send }: SendProps): VNode {
+  const [last, setLast] = useState<Press>({ text: '', words: '' });
+  const press = async (asksAgain: boolean): Promise<void> => {
+    await cell.keep();
+    const text = cell.text.peek();
+    let hasLeftOut = false;
+    const onSending = (leftOut: readonly string[]): void => {
+      hasLeftOut = leftOut.length > 0;
+      setLast({ text, words: 'Sending…' });
+    };
+    const words = (await send(text, onSending, asksAgain)) ?? 'Nothing was sent.';
+    setLast({ text, words, hasLeftOut });
+  };
+  const isCurrent = last.text === cell.text.value;
+  return (
+    <>
+      <button type="button" onClick={() => press(false)}>
+        {label}
+      </button>
+      <span role="status">{isCurrent && last.words}</span>
+      {isCurrent && last.hasLeftOut && (
+        <button type="button" onClick={() => press(true)}>
+          Choose files again
+        </button>
+      )}
+    </>
+  );
+}

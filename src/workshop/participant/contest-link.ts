@@ -1,0 +1,18 @@
+/** Shows the contest's bills at `workbench/score/#contest`. In a class, the Score workbench always has them. */
+
+import { hasClass } from '../../browser/base/dom/has-class.ts';
+import { whileOpening } from '../../browser/base/dom/opening.ts';
+import type { Cell } from '../../browser/widgets/cell/cell.ts';
+
+export function watchContestLink(cell: Cell): void {
+  if (hasClass() || !document.querySelector('one-pod-cell[data-contest]')) return;
+  const open = (): void => {
+    if (location.hash !== '#contest') return;
+    removeEventListener('hashchange', open);
+    void whileOpening(
+      cell.load('the bills', async () => (await import('./own-bills.tsx')).showOwnBills(cell)),
+    );
+  };
+  addEventListener('hashchange', open);
+  open();
+}

@@ -1,0 +1,63 @@
+/** The last row on a participant's own device: their place, and how to take their work home. */
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { bookAddress } from '../client/ask-server.ts';
+import type { Seat } from '../protocol/room.ts';
+import { inDollars } from './bill-words.ts';
+import { SheetTitle } from './room-sheet.tsx';
+
+const endings: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
+const ordinal = (place: number): string =>
+  place + (endings[new Intl.PluralRules('en', { type: 'ordinal' }).select(place)] ?? 'th');
+
+export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Seat }): VNode {
+  const [status, setStatus] = useState('');
+  const save = (): Promise<void> =>
+    saveWork().then(setStatus, () => setStatus('Couldn’t save your work. Check your connection and reload.'));
+  return (
+    <>
+      <SheetTitle>
+        {place
+          ? `You came ${ordinal(place.place)} of ${place.of}${place.isFinale ? '' : ' in practice'}.`
+          : 'Take your work home'}
+      </SheetTitle>
+      {place && (
+        <>
+          <p>
+            Your plugin pays {inDollars(place.sum)}. The default scheduler pays {inDollars(place.standard)}.
+          </p>
+          <h3>Take your work home</h3>
+        </>
+      )}
+      <p>This address stops working after the class. Save your work on the device that has your code.</p>
+      <button type="button" class="main-button" onClick={save}>
+        Save my work
+      </button>
+      <p role="status">{status || null}</p>
+      <p>
+        To keep going at home,{' '}
+        {publicAddress && (
+          <>
+            visit <a href={publicAddress}>{publicAddress}</a> or{' '}
+          </>
+        )}
+        <a href={bookAddress('one-pod.zip')} download="one-pod.zip">
+          download the book
+        </a>
+        . Then open your file under “Your work”.
+      </p>
+    </>
+  );
+}
+
+/** Resolves to what to tell the reader. */
+async function saveWork(): Promise<string> {
+  const [{ pageWork }, { saveWorkFile }] = await Promise.all([
+    import('../../browser/state/saved-work/page-work.ts'),
+    import('../../browser/widgets/cell/save-work-file.ts'),
+  ]);
+  const { revisions } = await saveWorkFile(await pageWork());
+  return revisions.length > 0
+    ? 'Saved. The file is in your downloads.'
+    : 'Saved, but this browser has no code of yours. If you wrote code on another device, save there too.';
+}

@@ -1,0 +1,126 @@
+/** The invitation to a class, which says what's sent, and the footer's line for leaving it. */
+import '../../browser/base/dom/way-out-dialog.css';
+import type { VNode } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import { announce } from '../../browser/base/dom/announce.ts';
+import type { Membership } from '../client/membership.ts';
+import { memberName } from '../client/saved-member.ts';
+
+const NAME_CHARS_MAX = 40;
+
+export function Invitation({ membership }: { readonly membership: Membership }): VNode | null {
+  const [name, setName] = useState('');
+  const [isJoining, setJoining] = useState(false);
+  const member = membership.member.value;
+  if (member?.followsRoom || membership.hasDeclined.value) return null;
+  const join = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (isJoining) return;
+    setJoining(true);
+    await membership.join(name);
+    setJoining(false);
+    if (!membership.member.peek()) return;
+    announce('You’ve joined the class.');
+    moveFocusOn();
+  };
+  const decline = (): void => {
+    membership.decline();
+    moveFocusOn();
+  };
+  return (
+    <form class="class-invitation" aria-label="Join the class" onSubmit={join}>
+      <h2>{member ? `Join the class again, ${memberName(member)}?` : 'Join the class?'}</h2>
+      <p>
+        Your instructor will see your name, what you’ve solved, your votes and wrong answers, and where you
+        opened the solution. During a task, they see whether you haven’t started, are trying, have an error,
+        are done or are offline.
+      </p>
+      <p>
+        Your code and its errors stay here until you press “Show the instructor”. They may then show that code
+        to the room.
+      </p>
+      {!member && (
+        <label>
+          Name{' '}
+          <input
+            maxLength={NAME_CHARS_MAX}
+            autocomplete="off"
+            placeholder="optional"
+            value={name}
+            onInput={({ currentTarget }) => setName(currentTarget.value)}
+          />
+        </label>
+      )}
+      <button type="submit" class="main-button" aria-disabled={isJoining}>
+        Join
+      </button>
+      <button type="button" onClick={decline}>
+        Not now
+      </button>
+      <p role="status">{membership.trouble.value || null}</p>
+    </form>
+  );
+}
+
+/** For a button that's about to disappear. The focus goes to the offer of a handout, or else to the text. */
+function moveFocusOn(): void {
+  const next =
+    document.querySelector<HTMLElement>('section.class-invitation button') ?? document.querySelector('main');
+  next?.focus({ preventScroll: true });
+}
+
+export function MemberLine({ membership }: { readonly membership: Membership }): VNode | null {
+  const question = useRef<HTMLDialogElement>(null);
+  const member = membership.member.value;
+  if (!member) return <JoinLater membership={membership} />;
+  const trouble = membership.trouble.value;
+  const leave = async (): Promise<void> => {
+    question.current?.close();
+    await membership.leave();
+    if (membership.member.peek()) return;
+    announce('You’ve left the class.');
+    moveFocusOn();
+  };
+  return (
+    <>
+      <p class="class-membership">
+        In the class as {memberName(member)}{' '}
+        <button type="button" onClick={() => question.current?.showModal()}>
+          Leave
+        </button>
+        <span role="status">{trouble && ` ${trouble}`}</span>
+      </p>
+      <dialog ref={question} class="way-out" aria-label="Leave the class?">
+        <h2>Leave the class?</h2>
+        <p>
+          Your instructor’s computer deletes your name, your results and votes, the code that you sent, and
+          your place in the finale. You can’t undo that.
+        </p>
+        <p>If you’re done for today, close the tab instead. That keeps them all.</p>
+        <div class="answers">
+          <button type="button" class="main-button" onClick={() => question.current?.close()}>
+            Stay
+          </button>
+          <button type="button" class="plain-button" onClick={leave}>
+            Leave and delete
+          </button>
+        </div>
+      </dialog>
+    </>
+  );
+}
+
+function JoinLater({ membership }: { readonly membership: Membership }): VNode | null {
+  if (!membership.hasDeclined.value) return null;
+  const invite = (): void => {
+    membership.hasDeclined.value = false;
+    requestAnimationFrame(() => document.querySelector<HTMLElement>('form.class-invitation input')?.focus());
+  };
+  return (
+    <p class="class-membership">
+      <button type="button" onClick={invite}>
+        Join the class
+      </button>
+    </p>
+  );
+}

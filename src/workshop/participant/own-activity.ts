@@ -1,0 +1,47 @@
+/** Tells the server that a participant is online, and whether they're trying the current task or have an error in it. */
+import type { ReadonlySignal } from '@preact/signals';
+import { unfinishedSeeds } from '../../browser/state/saved-work/mystery-attempts.ts';
+import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
+import { CONTEST } from '../agenda/catalog.ts';
+import { askServer } from '../client/ask-server.ts';
+import { HEARTBEAT_MS, type RowLink, type Seat } from '../protocol/room.ts';
+
+/** Half-typed code fails all the time, so an error only counts if the text has stayed the same for this long. */
+const LOOK_MS = 2_000;
+
+/** Returns a function that stops it. */
+export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefined>): () => void {
+  /** Each card's text at the last look. */
+  const texts = new WeakMap<object, string>();
+  /** The cards that the reader has worked on. After Reset, they're still trying. */
+  const tried = new WeakSet<object>();
+  let last = { report: '{}', at: performance.now() };
+
+  const activityOn = ({ key = '', cell: program }: RowLink): 'trying' | 'error' | undefined => {
+    if (!program) return unfinishedSeeds().has(key) ? 'trying' : undefined;
+    const { cell } = (document.getElementById(program) ?? {}) as Partial<CellElement>;
+    if (!cell) return undefined;
+    const [text, result] = [cell.text.peek(), cell.runs.result.peek()];
+    const isSettled = texts.get(cell) === text && result?.code === text;
+    const isEdited = text !== cell.source.original;
+    texts.set(cell, text);
+    // Some exercises are solved in the terminal.
+    if (isEdited || result?.wasAskedFor || cell.store.answer.peek()) tried.add(cell);
+    if (isEdited && isSettled && result?.outputs.some(({ kind }) => kind === 'error')) return 'error';
+    return tried.has(cell) ? 'trying' : undefined;
+  };
+
+  const look = (): void => {
+    // A hidden tab has no stream, so its row may be old.
+    const { moment, link } = (!document.hidden && seat.peek()) || {};
+    const task = moment?.kind === 'task' ? moment.id : moment?.kind === 'finale' && CONTEST;
+    const activity = task && link && activityOn(link);
+    const sent = activity ? { task, activity } : {};
+    const now = { report: JSON.stringify(sent), at: performance.now() };
+    if (now.report === last.report && now.at - last.at < HEARTBEAT_MS) return;
+    last = now;
+    void askServer('PUT', 'activity', token, sent);
+  };
+  const timer = setInterval(look, LOOK_MS);
+  return () => clearInterval(timer);
+}

@@ -1,0 +1,108 @@
+/** The contest's task on the workbench: the sum that counts, and three bills, each of which puts its cluster into the picture. */
+import './own-bills.css';
+import type { ReadonlySignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useAnnouncement } from '../../browser/base/dom/announce.ts';
+import { classTask } from '../../browser/pages/workbench/class-task.ts';
+import { firstError, type PageRun } from '../../browser/state/run/run.ts';
+import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
+import type { Cell } from '../../browser/widgets/cell/cell.ts';
+import { comparisonOf } from '../../explain/questions/comparison.ts';
+import { fetchAssets } from '../../runtime/assets.ts';
+import { BOOK_RUN_TIMEOUT_MS } from '../../runtime/protocol.ts';
+import { createSandbox } from '../../runtime/sandbox/sandbox.ts';
+import { sumOfBills, totalOf } from '../protocol/bill.ts';
+import { BILL_RULES, inDollars, partsInWords } from './bill-words.ts';
+import {
+  BOOKS_SUM,
+  clusterInView,
+  contestCluster,
+  contestClusters,
+  PRACTICE_SEED,
+  withClusterInView,
+} from './contest.ts';
+import { followOwnRun } from './own-run.ts';
+import { Practice, type PracticeBill } from './practice.ts';
+import { NO_BUSY_DAY, runText } from './run-entry.ts';
+
+export function showOwnBills(
+  cell: Cell,
+  ownRun: ReadonlySignal<PageRun | undefined> = followOwnRun(cell),
+): Practice {
+  const { original, key } = cell.source;
+  const others: string[] = JSON.parse(document.getElementById(key)?.dataset['contest'] ?? '[]');
+  const sandbox = createSandbox({ load: fetchAssets(runtimeFolder) });
+  const practice = new Practice({
+    original,
+    others,
+    // The card's own run has found most loops, and a slow laptop shouldn't cost anyone a bill.
+    run: (text, stop) =>
+      runText(sandbox, text, { seed: PRACTICE_SEED, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop }),
+  });
+  ownRun.subscribe((run) => {
+    if (!run?.cell) return;
+    const error = firstError(run)?.message;
+    void practice.update(run.cell.code, error ? { error } : (comparisonOf(run) ?? NO_BUSY_DAY));
+  });
+  // The book's program opens on the build's result, without a run.
+  void cell
+    .keep()
+    .then(() => (cell.text.peek() === original && !ownRun.peek() ? practice.update(original) : undefined));
+  classTask.value = <OwnBills cell={cell} practice={practice} others={others} />;
+  return practice;
+}
+
+interface Props {
+  readonly cell: Cell;
+  readonly practice: Practice;
+  readonly others: readonly string[];
+}
+
+function OwnBills({ cell, practice, others }: Props): VNode {
+  const [text, viewed] = [withClusterInView(cell.text.value, 0), clusterInView(cell.text.value)];
+  // Someone else's code has no bills until it has run.
+  const known = cell.origin.value.waitsForRun ? [] : practice.bills.value;
+  const bills = known.flatMap((each) => (each && 'bill' in each.result ? each.result.bill : []));
+  const isOld = (each: PracticeBill | undefined): '' | undefined => (each?.text === text ? undefined : '');
+  // While a new plugin's bills come in, their sum with the last plugin's would be true of neither.
+  const isOnePlugin = known.every((each) => each?.text === known[0]?.text);
+  const sum = isOnePlugin && bills.length === contestClusters.length && inDollars(totalOf(sumOfBills(bills)));
+  const isFinal = cell.runs.result.value !== undefined && known.every((each) => each?.text === text);
+  useAnnouncement(isFinal && sum !== false && (() => `Your three bills add up to ${sum}.`));
+  const { original } = cell.source;
+  const hasBooksCluster = contestCluster(text, original) === contestCluster(undefined, original);
+  const look = (index: number): void =>
+    void cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]), 'typed');
+  return (
+    <section class="class-bills" aria-label="Your bills">
+      <h2>
+        Your three bills add up to <b data-old={known.map(isOld).find((old) => old === '')}>{sum || '…'}</b>
+      </h2>
+      <p>
+        The lowest sum wins.
+        {hasBooksCluster && ` Can you beat the book’s solution, which pays ${inDollars(BOOKS_SUM.practice)}?`}
+      </p>
+      <div>
+        {contestClusters.map(({ title }, index) => (
+          <button key={title} type="button" aria-pressed={index === viewed} onClick={() => look(index)}>
+            {title} <b data-old={isOld(known[index])}>{amountOf(known[index])}</b>
+          </button>
+        ))}
+        <details>
+          <summary>{wordsOn(known[viewed])}</summary>
+          {BILL_RULES} A bill is the mean of 30 days. The finale has 30 other days, and other node names.
+        </details>
+      </div>
+    </section>
+  );
+}
+
+const amountOf = (known: PracticeBill | undefined): string =>
+  !known ? '…' : 'error' in known.result ? 'No bill' : inDollars(totalOf(known.result.bill));
+
+function wordsOn(known: PracticeBill | undefined): string {
+  if (!known) return 'What’s on a bill';
+  if ('error' in known.result) return known.result.error;
+  const { bill, standard } = known.result;
+  return `You pay ${partsInWords(bill)}. The default scheduler pays ${inDollars(totalOf(standard))}.`;
+}

@@ -1,0 +1,60 @@
+/** What a participant sees of a class: the invitation, the room's bar, handouts, and a line in the footer. It only loads if there's a class. */
+import { whileOpening } from '../../browser/base/dom/opening.ts';
+import './participant.css';
+import { mount } from '../../browser/base/dom/mount.ts';
+import { pageProgress } from '../../browser/state/saved-work/progress.ts';
+import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
+import { isInstructor } from '../client/instructor-key.ts';
+import { followLesson } from '../client/lesson.ts';
+import { Membership } from '../client/membership.ts';
+import { InstructorButtons, ParticipantButtons } from './card-buttons.tsx';
+import { CONTEST_CELL } from './contest.ts';
+import { choiceFollower } from './follow-choice.tsx';
+import { AllHandouts, HandoutOffer, openLinkedHandout } from './handouts.tsx';
+import { followRoom } from './in-room.tsx';
+import { Invitation, MemberLine } from './joining.tsx';
+import { showOwnBills } from './own-bills.tsx';
+import { followOwnRun } from './own-run.ts';
+
+export async function takePart(): Promise<void> {
+  followLesson(choiceFollower());
+  if (await isInstructor()) {
+    for (const { cell } of await liveCards()) {
+      if (cell.source.key === CONTEST_CELL) showOwnBills(cell);
+      cell.extensions.add({ classButtons: <InstructorButtons cell={cell} /> });
+    }
+    return;
+  }
+  const membership = new Membership(pageProgress());
+  // Near the top, so that Tab gets there before the text.
+  mount(
+    <div class="class-messages">
+      <Invitation membership={membership} />
+      <HandoutOffer />
+    </div>,
+    (host) => document.querySelector('.skip')?.after(host),
+  );
+  mount(<MemberLine membership={membership} />, (host) =>
+    document.querySelector('body > footer')?.prepend(host),
+  );
+  mount(<AllHandouts />, (host) => document.querySelector('.contents-menu .side')?.prepend(host));
+  membership.start();
+  followRoom(membership);
+  const cards = await liveCards();
+  for (const { cell } of cards) {
+    const ownRun = followOwnRun(cell);
+    const practice = cell.source.key === CONTEST_CELL ? showOwnBills(cell, ownRun) : undefined;
+    cell.extensions.add({ classButtons: <ParticipantButtons {...{ cell, ownRun, practice, membership }} /> });
+  }
+  addEventListener('hashchange', () => whileOpening(openLinkedHandout(cards)));
+  await openLinkedHandout(cards);
+}
+
+/** The cards in a step's text, and the course's. The server doesn't know those of other pages, such as the playground. */
+async function liveCards(): Promise<CellElement[]> {
+  const cards = [
+    ...document.querySelectorAll<CellElement>('[data-step] one-pod-cell, one-pod-cell[id^="small/"]'),
+  ];
+  if (cards.length > 0) await customElements.whenDefined('one-pod-cell');
+  return cards;
+}

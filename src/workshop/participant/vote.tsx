@@ -1,0 +1,90 @@
+/** A question on a participant's own device: its commands and choices, whether their vote has arrived, and the answer. */
+import type { VNode } from 'preact';
+import { Words } from '../../browser/base/code/words.tsx';
+import type { PrintedCommand } from '../agenda/catalog.ts';
+import type { Attendance } from '../client/attendance.ts';
+import type { AskedQuestion } from '../protocol/room.ts';
+import { SheetTitle } from './room-sheet.tsx';
+
+interface Props {
+  readonly id: string;
+  readonly question: AskedQuestion;
+  readonly attendance: Attendance;
+}
+
+const letterOf = (index: number): string => String.fromCharCode(65 + index);
+
+export function Vote({ id, question, attendance }: Props): VNode {
+  const { title, commands, choices, answer } = question;
+  const vote = attendance.seat.value?.vote;
+  const ballot = !answer && attendance.ballot.value?.question === id ? attendance.ballot.value : undefined;
+  const chosen = ballot?.choice ?? vote;
+  const status = (): string => {
+    if (answer) return verdictOn(vote, answer.right);
+    if (ballot)
+      return ballot.trouble
+        ? `Your vote hasn’t arrived yet. ${ballot.trouble} This page keeps trying.`
+        : 'Sending…';
+    if (vote === undefined) return 'Pick an answer. The projector only shows how many picked each one.';
+    return `Your vote for ${letterOf(vote)} has arrived. You can change it until the answer is shown.`;
+  };
+  return (
+    <>
+      <SheetTitle>
+        <Words of={title} />
+      </SheetTitle>
+      <Transcript commands={commands} />
+      <div class="class-choices">
+        {choices.map((says, index) => (
+          <button
+            key={says}
+            type="button"
+            aria-pressed={index === chosen}
+            aria-disabled={answer !== undefined}
+            data-right={answer && String(index === answer.right)}
+            onClick={() => answer || attendance.vote(id, index)}
+          >
+            <b>{letterOf(index)}</b>{' '}
+            <span>
+              <Words of={says} />
+            </span>
+          </button>
+        ))}
+      </div>
+      <p role="status" data-verdict={answer && ''}>
+        {status()}
+      </p>
+      {answer && (
+        <>
+          {[...new Set([answer.right, vote ?? answer.right])].map((index) => (
+            <p key={index}>
+              <b>{index === answer.right ? `Why ${letterOf(index)}?` : `Why not ${letterOf(index)}?`}</b>{' '}
+              <Words of={answer.reasons[index] ?? ''} />
+            </p>
+          ))}
+          <Transcript commands={answer.proof} />
+        </>
+      )}
+    </>
+  );
+}
+
+function verdictOn(vote: number | undefined, right: number): string {
+  if (vote === right) return `✓ Correct. The answer is ${letterOf(right)}.`;
+  const own = vote === undefined ? 'No vote arrived from you.' : `✕ You picked ${letterOf(vote)}.`;
+  return `${own} The answer is ${letterOf(right)}.`;
+}
+
+function Transcript({ commands }: { readonly commands: readonly PrintedCommand[] }): VNode | null {
+  if (commands.length === 0) return null;
+  return (
+    <div class="class-transcript" translate={false} tabIndex={0}>
+      {commands.map(({ command, output }, index) => (
+        <pre key={index}>
+          <b>$ {command}</b>
+          <span data-table={/^\S+ {2,}\S/.test(output) || undefined}>{output}</span>
+        </pre>
+      ))}
+    </div>
+  );
+}

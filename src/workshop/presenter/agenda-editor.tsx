@@ -1,0 +1,96 @@
+/** "Edit this agenda": its YAML, its mistakes, and the IDs that it can use. */
+import type { VNode } from 'preact';
+import { Words } from '../../browser/base/code/words.tsx';
+import { downloadAs } from '../../browser/base/dom/download.ts';
+import { counted } from '../../browser/base/words/count-words.ts';
+import { OpenFileButton, YamlField } from '../../browser/widgets/editor/yaml-field.tsx';
+import { minutesOf } from '../agenda/agenda.ts';
+import type { Catalog } from '../agenda/catalog.ts';
+import { namedIn, type Verb } from '../agenda/subjects.ts';
+import type { OwnAgenda } from './own-agenda.ts';
+import type { Show } from './show.ts';
+
+export interface EditorProps {
+  readonly show: Show;
+  readonly own: OwnAgenda;
+  onClose(): void;
+}
+
+export function AgendaEditor({ show, own, onClose }: EditorProps): VNode {
+  const { draft, file } = own;
+  const problems = own.problems.value;
+  const save = (): void => downloadAs(new Blob([draft.text.value], { type: 'text/yaml' }), `${file.id}.yaml`);
+  const verdict =
+    problems.length > 0
+      ? `This file has ${counted(problems.length, 'mistake')}, so the last agenda that worked is still in use.`
+      : `✓ This agenda takes ${counted(minutesOf(show.agenda), 'minute')}.`;
+  return (
+    <section class="agenda-editor" aria-label="Edit this agenda">
+      <p class="presenter-buttons">
+        <button type="button" class="main-button" onClick={onClose}>
+          Done
+        </button>
+        <button type="button" class="plain-button" onClick={save}>
+          Download
+        </button>
+        <OpenFileButton class="plain-button" onOpen={(picked) => own.openFile(picked)} />
+        {draft.undoable ? (
+          <button type="button" class="plain-button" onClick={() => draft.write(draft.replacedText, 'typed')}>
+            Back to the text before
+          </button>
+        ) : (
+          draft.text.value !== file.text && (
+            <button type="button" class="plain-button" onClick={() => draft.write(file.text, 'reset')}>
+              Reset
+            </button>
+          )
+        )}
+        <a href="../workshop/class/#write-your-own-agenda" target="_blank" rel="noopener">
+          How to write a row
+        </a>
+      </p>
+      <YamlField
+        draft={draft}
+        label="The agenda’s YAML"
+        status={own.refusal.value || verdict}
+        problems={problems}
+      />
+      <Ids catalog={show.catalog.value} />
+    </section>
+  );
+}
+
+const headings: Readonly<Record<Verb, string>> = {
+  show: 'What you can show',
+  ask: 'What you can ask',
+  task: 'The tasks',
+};
+
+function Ids({ catalog }: { readonly catalog: Catalog }): VNode {
+  const named = namedIn(catalog);
+  return (
+    <div>
+      {Object.entries(headings).map(([verb, heading]) => (
+        <details key={verb}>
+          <summary>{heading}</summary>
+          <dl>
+            {named
+              .filter((each) => each.verb === verb)
+              .map(({ id, title, subject }) => (
+                <div key={id}>
+                  <dt>
+                    <code>{`${verb}: ${id}`}</code>
+                  </dt>
+                  <dd>
+                    <Words
+                      of={subject.kind === 'task' && id.startsWith('goals/') ? subject.task.text : title}
+                    />
+                  </dd>
+                </div>
+              ))}
+          </dl>
+        </details>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,22 @@
+/** The presenter's clock, and whether the workshop is on time. It never moves a slide. */
+import type { VNode } from 'preact';
+import { clockOf } from '../agenda/agenda.ts';
+import { elapsedMs, minutesLate } from './show-state.ts';
+import type { Teaching } from './teaching.tsx';
+
+export function ClockView({ teaching: { show, now } }: { readonly teaching: Teaching }): VNode {
+  const { state, agenda } = show;
+  const isRunning = state.clock?.since !== undefined;
+  const late = minutesLate(state, agenda, now.value);
+  const verdict = late === 0 ? 'on time' : `${Math.abs(late)} min ${late > 0 ? 'late' : 'early'}`;
+  return (
+    <p class="presenter-clock" data-late={late > 0 || undefined}>
+      <b>{clockOf(elapsedMs(state, now.value) / 60_000)}</b>{' '}
+      <span>{isRunning ? verdict : state.clock && 'paused'}</span>{' '}
+      <button type="button" class="link-button" onClick={() => show.toggleClock()}>
+        {isRunning ? 'Pause' : 'Start'}
+        <span class="visually-hidden"> the clock</span>
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,115 @@
+/** What the presenter says about the contest: who has sent a plugin, how far the ranking is, and who leads. */
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { counted } from '../../browser/base/words/count-words.ts';
+import { pageLesson } from '../client/lesson.ts';
+import { CodeLinks } from '../instructor/code-links.tsx';
+import type { ClassState, Instructor } from '../instructor/instructor.ts';
+import { labelOf } from '../instructor/results.ts';
+import { inDollars } from '../participant/bill-words.ts';
+import { CONTEST_CELL, contestCluster, contestEntries } from '../participant/contest.ts';
+import { totalOf } from '../protocol/bill.ts';
+
+interface ContestProps {
+  readonly instructor: Instructor;
+  readonly state: ClassState;
+  readonly isFinale: boolean;
+  /** Whether the projector shows the ranking. */
+  readonly isRanking: boolean;
+}
+
+export function ContestPanel(props: ContestProps): VNode {
+  const { instructor, state, isFinale, isRanking } = props;
+  const { participants } = state;
+  const entries = contestEntries(state.submissions);
+  const missing = participants.filter(
+    ({ number }) => !entries.some(({ participant }) => participant === number),
+  );
+  return (
+    <>
+      <h2>
+        {entries.length} of {participants.length} {entries.length === 1 ? 'has' : 'have'} sent a plugin
+      </h2>
+      <OwnClusterWarning instructor={instructor} />
+      {isRanking && entries.length > 0 && <RankingStatus {...props} />}
+      {isFinale && !isRanking && missing.length > 0 && (
+        <p>Still missing: {missing.map((each) => labelOf(each, participants)).join(', ')}</p>
+      )}
+    </>
+  );
+}
+
+/** The ranking uses the instructor's cluster.yaml, so people need that file to see the right bill. */
+function OwnClusterWarning({ instructor }: { readonly instructor: Instructor }): VNode | null {
+  const isUnshared = useSignal(false);
+  const handout = pageLesson().value?.handouts.find(({ cell }) => cell === CONTEST_CELL)?.id;
+  useEffect(() => {
+    const check = async (): Promise<void> => {
+      const own = await instructor.ranking.ownCluster();
+      const handedOut = own && handout !== undefined ? await instructor.handoutText(handout) : undefined;
+      isUnshared.value = own !== undefined && own !== contestCluster(handedOut, '');
+    };
+    void check();
+    // The instructor changes that file in another tab.
+    addEventListener('focus', check);
+    return () => removeEventListener('focus', check);
+  }, [instructor, handout, isUnshared]);
+  if (!isUnshared.value) return null;
+  return (
+    <p role="alert">
+      You’ve changed <code>cluster.yaml</code>, and the ranking uses your version, but the room doesn’t have
+      it. On{' '}
+      <a href="../workbench/score/" target="_blank" rel="noopener">
+        the workbench
+      </a>
+      , press <b>Hand to the room</b> or <b>Reset</b>.
+    </p>
+  );
+}
+
+function RankingStatus({ instructor, state, isFinale }: ContestProps): VNode {
+  const { ranking } = instructor;
+  const entries = contestEntries(state.submissions);
+  const rows = instructor.contestRows.filter(({ submission }) => submission);
+  const finished = rows.filter(({ bill, error }) => bill || error !== undefined);
+  const newer = entries.filter(({ id }) => !rows.some(({ submission }) => submission?.id === id));
+  const card = state.plan.cards.find(({ cell }) => cell === CONTEST_CELL);
+  const total = rows.length || entries.length;
+  const button = (label: string, onClick: () => void): VNode => (
+    <p>
+      <button type="button" class="plain-button" onClick={onClick}>
+        {label}
+      </button>
+    </p>
+  );
+  // The other window may be running the rest, so only a finished finale can be started again.
+  const isUnfinished = finished.length < total;
+  return (
+    <>
+      <p role="status">
+        {ranking.trouble.value || `Ran ${finished.length} of ${total}.`}
+        {!isUnfinished && newer.length > 0 && ` The room has sent ${counted(newer.length, 'newer plugin')}.`}
+      </p>
+      {isUnfinished &&
+        !ranking.running.value &&
+        button(finished.length > 0 ? 'Run the rest' : 'Run', () => instructor.rank(isFinale))}
+      {!isUnfinished && newer.length > 0 && button('Run the finale again', () => ranking.run(entries, true))}
+      <ul class="ranked" role="list">
+        {finished.map(
+          ({ submission, place, bill, error }) =>
+            submission && (
+              <li key={submission.id}>
+                <p>
+                  {place && `${place}. `}
+                  <b>{submission.name}</b>{' '}
+                  {bill ? inDollars(totalOf(bill)) : <span class="failed">{error}</span>}
+                </p>
+                {card && <CodeLinks instructor={instructor} card={card} submission={submission} />}
+              </li>
+            ),
+        )}
+      </ul>
+    </>
+  );
+}

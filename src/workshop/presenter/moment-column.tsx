@@ -1,0 +1,186 @@
+/** The middle of the presenter: the slide, what else can be shown, the notes, and Back and Next. */
+import type { ComponentChildren, VNode } from 'preact';
+import { Words } from '../../browser/base/code/words.tsx';
+import type { CatalogQuestion, CatalogTask } from '../agenda/catalog.ts';
+import type { Overlay } from '../slides/slide-props.ts';
+import { SlideView } from '../slides/slide-view.tsx';
+import { EXTRA_MINUTES, type Show } from './show.ts';
+import { noteOf } from './slide-note.ts';
+import type { Teaching } from './teaching.tsx';
+
+const JOIN_LINE_CHARS_MAX = 80;
+
+interface Props {
+  readonly teaching: Teaching;
+}
+
+export function MomentColumn({ teaching }: Props): VNode {
+  const { show, nextLabel } = teaching;
+  const { row } = show;
+  const note = noteOf(show.slide, show.catalog.value);
+  return (
+    <section class="moment-column" aria-label="This moment">
+      <h1 class="visually-hidden" aria-live="polite">
+        <Words of={row.title} />
+      </h1>
+      <Preview teaching={teaching} />
+      <section class="notes" tabIndex={0} aria-label="Notes" key={show.slide.row}>
+        <Actions show={show} />
+        {show.state.overlay?.kind === 'code' && <p>To run or edit this code, use the projector’s window.</p>}
+        {row.kind === 'join' && <Preparation teaching={teaching} />}
+        {row.kind === 'question' && <RightChoice question={row.question} />}
+        {note && (
+          <p>
+            <Words of={note} />
+          </p>
+        )}
+        {row.notes.split(/\n\s*\n/).map((paragraph, index) => (
+          <p key={index}>
+            <Words of={paragraph} />
+          </p>
+        ))}
+        {row.kind === 'task' && <Hints show={show} task={row.task} />}
+      </section>
+      <p class="back-and-next">
+        <button
+          type="button"
+          class="plain-button"
+          aria-disabled={!show.neighbor(-1)}
+          onClick={() => show.move(-1)}
+        >
+          ← Back
+        </button>
+        <button
+          type="button"
+          class="main-button"
+          aria-disabled={nextLabel === undefined}
+          onClick={() => teaching.next()}
+        >
+          <span>
+            {nextLabel === undefined ? 'That was the last slide' : <Words of={`Next: ${nextLabel}`} />}
+          </span>
+          {nextLabel !== undefined && '→'}
+        </button>
+      </p>
+    </section>
+  );
+}
+
+const Preview = ({ teaching }: Props): VNode => (
+  <div class="preview" inert>
+    <SlideView {...teaching.slideProps(true)} />
+  </div>
+);
+
+const overlayNames: Readonly<Record<Overlay['kind'], string>> = {
+  code: 'the code',
+  answer: 'the book’s answer',
+  join: 'how to join',
+};
+
+function Actions({ show }: { readonly show: Show }): VNode {
+  const { row, state } = show;
+  const kinds = (['code', 'answer', 'join'] as const).filter(
+    (kind) => show.overlayOf(kind) && kind !== row.kind,
+  );
+  return (
+    <p class="presenter-buttons">
+      {kinds.map((kind) => (
+        <Action key={kind} shortcut={kind} onClick={() => show.toggle(kind)}>
+          {state.overlay?.kind === kind ? 'Hide' : 'Show'} {overlayNames[kind]}
+        </Action>
+      ))}
+      {row.kind === 'task' && (
+        <>
+          <Action shortcut="m" onClick={() => show.addMinutes()}>
+            Add {EXTRA_MINUTES} minutes
+          </Action>
+          <a href={`../${row.task.path}`} target="_blank" rel="noopener">
+            Open the task’s page
+          </a>
+        </>
+      )}
+    </p>
+  );
+}
+
+/** @param shortcut its first letter is the key that does the same */
+function Action({
+  shortcut,
+  onClick,
+  children,
+}: {
+  readonly shortcut: string;
+  onClick(): void;
+  readonly children: ComponentChildren;
+}): VNode {
+  const key = shortcut.charAt(0).toUpperCase();
+  return (
+    <button type="button" class="plain-button" aria-keyshortcuts={key} onClick={onClick}>
+      {children} <kbd>{key}</kbd>
+    </button>
+  );
+}
+
+const Preparation = ({ teaching: { show, shared } }: Props): VNode => (
+  <>
+    <p>
+      {shared.hasProjector.value
+        ? 'Drag the projector’s window to the other screen, and press F there for full screen.'
+        : 'Press “Open the projector”, and drag its window to the other screen.'}{' '}
+      Page Down and Page Up work in both windows, and so does a clicker. If your screens are mirrored, you
+      only need the projector’s window.
+    </p>
+    <label class="join-line">
+      A line for this slide, such as the Wi-Fi’s name
+      <input
+        type="text"
+        maxLength={JOIN_LINE_CHARS_MAX}
+        value={show.state.joinLine}
+        onInput={({ currentTarget }) => show.setJoinLine(currentTarget.value)}
+      />
+    </label>
+  </>
+);
+
+const RightChoice = ({ question: { choices } }: { readonly question: CatalogQuestion }): VNode => (
+  <p>
+    {choices.map(
+      ({ isRight, because }, index) =>
+        isRight && (
+          <span key={index}>
+            <b>The answer is {String.fromCharCode(65 + index)}.</b> <Words of={because} />
+          </span>
+        ),
+    )}
+  </p>
+);
+
+function Hints({ show, task: { hints } }: { readonly show: Show; readonly task: CatalogTask }): VNode | null {
+  const { hintsShown } = show;
+  if (hints.length === 0) return null;
+  return (
+    <div class="presenter-hints">
+      <p class="presenter-buttons">
+        <b>Hints</b>
+        {hintsShown < hints.length && (
+          <Action shortcut="h" onClick={() => show.revealHint()}>
+            Show hint {hintsShown + 1}
+          </Action>
+        )}
+        {hintsShown > 0 && (
+          <button type="button" class="link-button" onClick={() => show.revealHint(-1)}>
+            Hide hint {hintsShown}
+          </button>
+        )}
+      </p>
+      <ol>
+        {hints.map((hint, index) => (
+          <li key={index} data-shown={index < hintsShown || undefined}>
+            <Words of={hint} />
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

@@ -1,0 +1,174 @@
+/** The instructor's tab: the agenda, this moment and the room. Its second tab has the class's results. */
+import { type Signal, signal } from '@preact/signals';
+import { render, type VNode } from 'preact';
+import { forgetHash } from '../../browser/base/dom/page-address.ts';
+import { pageWork } from '../../browser/state/saved-work/page-work.ts';
+import { site } from '../../explain/site.ts';
+import { ClassView } from '../instructor/class-view.tsx';
+import { OverSlides } from '../instructor/code-links.tsx';
+import { ReadCode } from '../instructor/read-code.tsx';
+import { AgendaColumn } from './agenda-column.tsx';
+import type { EditorProps } from './agenda-editor.tsx';
+import { ClockView } from './clock-view.tsx';
+import { listenToKeys } from './keys.ts';
+import { MomentColumn } from './moment-column.tsx';
+import { OwnAgenda } from './own-agenda.ts';
+import { RoomColumn } from './room-column.tsx';
+import type { Show } from './show.ts';
+import type { Teaching } from './teaching.tsx';
+
+const RESULTS_HASH = '#results';
+
+type View = 'present' | 'edit' | 'results';
+
+interface PresenterProps {
+  readonly teaching: Teaching;
+  readonly view: Signal<View>;
+  /** By the ID of the book's agenda. */
+  readonly owns: ReadonlyMap<string, OwnAgenda>;
+}
+
+/** The editor loads when it's first opened. */
+const Editor = signal<((props: EditorProps) => VNode) | undefined>(undefined);
+
+export async function showPresenter(host: HTMLElement, teaching: Teaching): Promise<void> {
+  const { show, shared } = teaching;
+  const view = signal<View>('present');
+  const owns = new Map(show.catalog.peek().agendas.map((file) => [file.id, new OwnAgenda(show, file)]));
+  const work = await pageWork();
+  await Promise.all([...owns.values()].map((own) => own.draft.open(work).then(() => own.follow())));
+  followAddress(show, view);
+  view.subscribe(async (shown) => {
+    if (shown === 'edit') Editor.value = (await import('./agenda-editor.tsx')).AgendaEditor;
+  });
+  acceptDrops((file) => {
+    view.value = 'edit';
+    void owns.get(show.file.id)?.openFile(file);
+  });
+  shared.watchProjector();
+  listenToKeys(teaching, {}, () => view.value === 'present');
+  host.replaceChildren();
+  render(<Presenter teaching={teaching} view={view} owns={owns} />, host);
+}
+
+/** `#present/ID` starts an agenda, `#edit/ID` opens its editor, and `#results` opens the second tab. */
+function followAddress(show: Show, view: Signal<View>): void {
+  const read = (): void => {
+    if (location.hash === RESULTS_HASH) view.value = 'results';
+    const [, verb, id] = /^#(present|edit)\/(.+)$/.exec(location.hash) ?? [];
+    if (!id) return;
+    const isKnown = show.catalog.peek().agendas.some((each) => each.id === id);
+    if (isKnown && (verb === 'present' || id !== show.file.id)) show.start(id);
+    view.value = verb as View;
+    forgetHash();
+  };
+  read();
+  addEventListener('hashchange', read);
+  view.subscribe((shown) => {
+    // Without storage, the address holds the key.
+    if (shown === 'results' && !location.hash) history.replaceState(undefined, '', RESULTS_HASH);
+    if (shown !== 'results' && location.hash === RESULTS_HASH) forgetHash();
+  });
+}
+
+function acceptDrops(open: (file: File) => void): void {
+  addEventListener(
+    'dragover',
+    (event) => event.dataTransfer?.types.includes('Files') && event.preventDefault(),
+  );
+  const drop = (event: DragEvent): void => {
+    const file = event.dataTransfer?.files[0];
+    if (!file) return;
+    // Otherwise, the editor would insert the file at the pointer.
+    event.stopPropagation();
+    event.preventDefault();
+    open(file);
+  };
+  addEventListener('drop', drop, { capture: true });
+}
+
+function Presenter({ teaching, view, owns }: PresenterProps): VNode {
+  const { show, shared } = teaching;
+  const instructor = teaching.instructor.value;
+  const showOverSlides = (path: string): void => show.cover({ kind: 'code', path });
+  const LoadedEditor = view.value === 'edit' && Editor.value;
+  return (
+    <OverSlides.Provider value={shared.hasProjector.value ? showOverSlides : undefined}>
+      <div class="presenter">
+        <Header teaching={teaching} view={view} />
+        {view.value === 'results' ? (
+          <div class="presenter-results">
+            <ClassView instructor={instructor} />
+          </div>
+        ) : (
+          <div class="presenter-columns">
+            <AgendaColumn show={show} onEdit={() => (view.value = 'edit')} />
+            {LoadedEditor ? (
+              <LoadedEditor
+                show={show}
+                own={owns.get(show.file.id) as OwnAgenda}
+                onClose={() => (view.value = 'present')}
+              />
+            ) : (
+              <>
+                <MomentColumn teaching={teaching} />
+                <RoomColumn teaching={teaching} />
+              </>
+            )}
+          </div>
+        )}
+      </div>
+      {instructor && <ReadCode reading={instructor.reading} />}
+    </OverSlides.Provider>
+  );
+}
+
+function Header({ teaching, view }: Omit<PresenterProps, 'owns'>): VNode {
+  const { show, shared } = teaching;
+  const isResults = view.value === 'results';
+  const openProjector = (event: Event): void => {
+    // A window of its own can be dragged to the other screen. If the browser refuses one, the link opens a tab.
+    const { href, target } = event.currentTarget as HTMLAnchorElement;
+    if (open(href, target, 'popup,width=1280,height=720')) event.preventDefault();
+  };
+  return (
+    <header>
+      <a class="book" href="../workshop/" target="_blank" rel="noopener">
+        {site.name}
+      </a>
+      <select
+        aria-label="Agenda"
+        value={show.file.id}
+        onChange={({ currentTarget }) => show.start(currentTarget.value)}
+      >
+        {show.catalog.value.agendas.map(({ id, title }) => (
+          <option key={id} value={id}>
+            {id === show.file.id ? show.agenda.title : title}
+            {Object.hasOwn(show.state.edited, id) && ' (edited)'}
+          </option>
+        ))}
+      </select>
+      <nav aria-label="Class view">
+        <button type="button" aria-current={!isResults} onClick={() => (view.value = 'present')}>
+          Present
+        </button>
+        <button type="button" aria-current={isResults} onClick={() => (view.value = 'results')}>
+          Results
+        </button>
+      </nav>
+      <ClockView teaching={teaching} />
+      {shared.hasProjector.value ? (
+        <p class="projector-is-open">Projector is open</p>
+      ) : (
+        <a
+          class="main-button"
+          href={`../projector/#${show.file.id}`}
+          target="one-pod-slides"
+          onClick={openProjector}
+        >
+          Open the projector
+        </a>
+      )}
+    </header>
+  );
+}

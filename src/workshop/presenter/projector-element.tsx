@@ -1,0 +1,72 @@
+/** `<one-pod-projector>`: the slides. It never navigates, because that would end full screen. */
+import { render, type VNode } from 'preact';
+import { whileOpening } from '../../browser/base/dom/opening.ts';
+import { forgetHash } from '../../browser/base/dom/page-address.ts';
+import { followKey } from '../instructor/follow-key.ts';
+import { SlideView } from '../slides/slide-view.tsx';
+import { fetchCatalog, NO_CATALOG } from './fetch-catalog.ts';
+import { listenToKeys } from './keys.ts';
+import { Teaching } from './teaching.tsx';
+
+export class ProjectorElement extends HTMLElement {
+  connectedCallback(): void {
+    void whileOpening(this.#open());
+  }
+
+  async #open(): Promise<void> {
+    const catalog = await fetchCatalog(this);
+    if (!catalog) return this.replaceChildren(NO_CATALOG);
+    const teaching = new Teaching(catalog, followKey(this.dataset));
+    const { show, shared } = teaching;
+    const startNamedAgenda = (): void => {
+      const id = location.hash.slice(1);
+      if (catalog.agendas.some((each) => each.id === id) && id !== show.file.id) show.start(id);
+      forgetHash();
+    };
+    startNamedAgenda();
+    addEventListener('hashchange', startNamedAgenda);
+    shared.beProjector();
+    listenToKeys(teaching, {
+      ArrowDown: () => teaching.next(),
+      ArrowUp: () => void show.move(-1),
+      f: toggleFullScreen,
+      t: toggleTheme,
+    });
+    this.replaceChildren();
+    render(<Projector teaching={teaching} />, this);
+  }
+}
+
+const Projector = ({ teaching }: { readonly teaching: Teaching }): VNode => (
+  <>
+    <SlideView {...teaching.slideProps(false)} />
+    <p class="projector-buttons">
+      <button type="button" class="plain-button" onClick={() => teaching.show.move(-1)}>
+        Back
+      </button>
+      <button type="button" class="plain-button" onClick={() => teaching.next()}>
+        Next
+      </button>
+      <button type="button" class="plain-button" onClick={toggleFullScreen}>
+        Full screen (F)
+      </button>
+    </p>
+  </>
+);
+
+function toggleFullScreen(): void {
+  // A browser may refuse, and an iPhone has no such function.
+  const toggled = document.fullscreenElement
+    ? document.exitFullscreen()
+    : document.documentElement.requestFullscreen?.();
+  toggled?.catch(() => undefined);
+}
+
+/** A bright room needs the light theme, even if the laptop has the dark one. */
+function toggleTheme(): void {
+  const { dataset } = document.documentElement;
+  const isDark = dataset['theme']
+    ? dataset['theme'] === 'dark'
+    : matchMedia('(prefers-color-scheme: dark)').matches;
+  dataset['theme'] = isDark ? 'light' : 'dark';
+}

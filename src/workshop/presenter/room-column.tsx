@@ -1,0 +1,225 @@
+/** The presenter's view of the room: who has joined, how they've voted, and who needs help. */
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { Words } from '../../browser/base/code/words.tsx';
+import { hasClass } from '../../browser/base/dom/has-class.ts';
+import { type CatalogQuestion, type CatalogTask, CONTEST } from '../agenda/catalog.ts';
+import { CodeLinks } from '../instructor/code-links.tsx';
+import type { ClassState, Instructor } from '../instructor/instructor.ts';
+import { contestEntries } from '../protocol/contest-entries.ts';
+import type { Activity } from '../protocol/room.ts';
+import { ContestPanel } from './contest-panel.tsx';
+import { type Person, roomGroups } from './room-groups.ts';
+import type { Teaching } from './teaching.tsx';
+
+interface ClassProps {
+  readonly instructor: Instructor;
+  readonly state: ClassState;
+}
+
+export function RoomColumn({ teaching }: { readonly teaching: Teaching }): VNode {
+  const instructor = teaching.instructor.value;
+  const [state, trouble] = [instructor?.state.value, instructor?.trouble.value];
+  return (
+    <section class="room-column" aria-label="The room" tabIndex={0}>
+      {trouble && (
+        <p role="alert">
+          <Words of={`${trouble} The slides keep working.`} />
+        </p>
+      )}
+      {instructor && state ? (
+        <Class teaching={teaching} instructor={instructor} state={state} />
+      ) : (
+        !trouble && <NoClass />
+      )}
+    </section>
+  );
+}
+
+const NoClass = (): VNode =>
+  hasClass() ? (
+    <>
+      <h2>This browser doesn’t have the key</h2>
+      <p>
+        To move the room, open the address that ends in <code>#key=…</code>. The server’s terminal shows it.
+      </p>
+    </>
+  ) : (
+    <>
+      <h2>No class server</h2>
+      <p>The slides work without one. People vote by a show of hands, and open the tasks themselves.</p>
+      <p>
+        With the server, they vote on their own devices, you see who is stuck, and their plugins are ranked.
+        Start it in the <a href="../workshop/#what-you-need">workshop pack</a>, and open the address that it
+        prints:
+      </p>
+      <pre>
+        <code>node serve.mjs --class</code>
+      </pre>
+    </>
+  );
+
+function Class({ teaching: { show }, ...props }: ClassProps & { readonly teaching: Teaching }): VNode {
+  const { row, slide } = show;
+  const isContest = row.kind === 'finale' || (row.kind === 'task' && row.task.id === CONTEST);
+  if (isContest && slide.kind !== 'task')
+    return <ContestPanel {...props} isFinale={row.kind === 'finale'} isRanking={slide.kind === 'ranking'} />;
+  if (row.kind === 'question') return <Votes {...props} question={row.question} />;
+  if (row.kind === 'task') return <Progress {...props} task={row.task} />;
+  return (
+    <>
+      {row.kind === 'join' && props.instructor.ranking.hasFinale && (
+        <p role="alert">
+          This class has already had its finale. To start a new class, press <b>Delete all</b> in the tab
+          Results.
+        </p>
+      )}
+      <Attendance {...props} />
+    </>
+  );
+}
+
+function Attendance({ instructor, state }: ClassProps): VNode {
+  const { participants } = state;
+  const { others } = roomGroups(instructor.room?.people ?? [], participants, []);
+  const peopleWho = (isOffline: boolean): Person[] =>
+    others.filter(({ activity }) => (activity === 'offline') === isOffline).flatMap(({ people }) => people);
+  const offline = peopleWho(true);
+  return (
+    <>
+      <h2>
+        {participants.length === 0
+          ? 'No one has joined yet'
+          : `${participants.length} ${participants.length === 1 ? 'has' : 'have'} joined`}
+      </h2>
+      {instructor.address.value && (
+        <p>
+          People join at <b>{instructor.address}</b>
+        </p>
+      )}
+      <Names instructor={instructor} state={state} people={peopleWho(false)} />
+      {offline.length > 0 && (
+        <Group instructor={instructor} state={state} activity="offline" people={offline} />
+      )}
+    </>
+  );
+}
+
+function Votes({ instructor, state, question }: ClassProps & { readonly question: CatalogQuestion }): VNode {
+  const votes = instructor.room?.votes ?? [];
+  const total = votes.reduce((sum, count) => sum + count, 0);
+  return (
+    <>
+      <h2>
+        {total} of {state.participants.length} {total === 1 ? 'has' : 'have'} voted
+      </h2>
+      <ol class="votes" type="A">
+        {question.choices.map(({ says, isRight }, index) => (
+          <li key={index} data-right={isRight || undefined}>
+            <Words of={says} /> {isRight && '✓'}
+            <span>
+              <meter aria-hidden="true" max={Math.max(1, total)} value={votes[index] ?? 0} />{' '}
+              <b>{votes[index] ?? 0}</b>
+            </span>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+/** What one person does, and what several do. */
+const activityWords: Readonly<Record<Activity, readonly [string, string]>> = {
+  error: ['has an error', 'have an error'],
+  trying: ['is trying', 'are trying'],
+  'not-started': ['hasn’t started', 'haven’t started'],
+  offline: ['is offline', 'are offline'],
+  done: ['is done', 'are done'],
+};
+
+const wordsFor = (activity: Activity, count: number): string => activityWords[activity][count === 1 ? 0 : 1];
+
+function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask }): VNode {
+  const { participants, submissions } = props.state;
+  const isContest = task.id === CONTEST;
+  const sent = isContest ? contestEntries(submissions) : submissions.filter(({ cell }) => cell === task.cell);
+  const { askedForHelp, others } = roomGroups(props.instructor.room?.people ?? [], participants, sent);
+  const done = others.find(({ activity }) => activity === 'done')?.people.length ?? 0;
+  const asking = askedForHelp.flatMap(({ people }) => people).length;
+  return (
+    <>
+      {isContest ? (
+        <ContestPanel {...props} isFinale={false} isRanking={false} />
+      ) : (
+        <h2>
+          {done} of {participants.length} {wordsFor('done', done)}
+        </h2>
+      )}
+      {asking > 0 && (
+        <div class="asked-for-help">
+          <h3>{asking} asked for help</h3>
+          {askedForHelp.map(({ verdict, people }) => (
+            <div key={verdict}>
+              <p>{verdict}</p>
+              <Names {...props} people={people} />
+            </div>
+          ))}
+        </div>
+      )}
+      {others.map((group) => (
+        <Group
+          key={group.activity}
+          {...props}
+          {...group}
+          words={isContest && group.activity === 'done' ? 'entered' : undefined}
+        />
+      ))}
+      {sent.length > 0 && (
+        <p class="note">Names in a frame have sent their code. Select one to read or project it.</p>
+      )}
+    </>
+  );
+}
+
+type NamesProps = ClassProps & { readonly people: readonly Person[] };
+
+const Group = ({
+  activity,
+  words,
+  ...props
+}: NamesProps & { readonly activity: Activity; readonly words?: string | undefined }): VNode => (
+  <div data-activity={activity}>
+    <h3>
+      {props.people.length} {words ?? wordsFor(activity, props.people.length)}
+    </h3>
+    <Names {...props} />
+  </div>
+);
+
+function Names({ instructor, state, people }: NamesProps): VNode {
+  const selected = useSignal<number | undefined>(undefined);
+  const submission = people.find(({ number }) => number === selected.value)?.submission;
+  const card = state.plan.cards.find(({ cell }) => cell === submission?.cell);
+  return (
+    <>
+      <ul class="names" role="list">
+        {people.map(({ number, name, submission: sent }) => (
+          <li key={number}>
+            {sent ? (
+              <button
+                type="button"
+                aria-expanded={number === selected.value}
+                onClick={() => (selected.value = number === selected.value ? undefined : number)}
+              >
+                {name}
+              </button>
+            ) : (
+              <span>{name}</span>
+            )}
+          </li>
+        ))}
+      </ul>
+      {submission && card && <CodeLinks instructor={instructor} card={card} submission={submission} />}
+    </>
+  );
+}

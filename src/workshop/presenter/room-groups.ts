@@ -1,0 +1,50 @@
+/** Groups a class by what its people need during a task. */
+
+import type { ClassState } from '../instructor/instructor.ts';
+import { labelOf } from '../instructor/results.ts';
+import type { Activity, Room } from '../protocol/room.ts';
+import type { Submission } from '../protocol/shared-code.ts';
+
+export interface Person {
+  readonly number: number;
+  readonly name: string;
+  /** The code that they've sent for this task. */
+  readonly submission: Submission | undefined;
+}
+
+export interface RoomGroups {
+  /** Those who have sent code and aren't done, by their mistake. The largest group comes first. */
+  readonly askedForHelp: readonly { readonly verdict: string; readonly people: readonly Person[] }[];
+  readonly others: readonly { readonly activity: Activity; readonly people: readonly Person[] }[];
+}
+
+/** Those who need the instructor most come first. */
+const ORDER: readonly Activity[] = ['error', 'trying', 'not-started', 'offline', 'done'];
+
+/** @param sent the submissions for the task's card */
+export function roomGroups(
+  people: Room['people'],
+  participants: ClassState['participants'],
+  sent: readonly Submission[],
+): RoomGroups {
+  const all = participants.map((participant) => ({
+    number: participant.number,
+    name: labelOf(participant, participants),
+    submission: sent.find((each) => each.participant === participant.number),
+    activity: people.find(({ number }) => number === participant.number)?.activity ?? 'not-started',
+  }));
+  const asking = all.filter(({ submission, activity }) => submission && activity !== 'done');
+  const verdicts = new Set(asking.map(({ submission }) => submission?.verdict ?? ''));
+  return {
+    askedForHelp: [...verdicts]
+      .map((verdict) => ({
+        verdict,
+        people: asking.filter(({ submission }) => submission?.verdict === verdict),
+      }))
+      .sort((a, b) => b.people.length - a.people.length),
+    others: ORDER.map((activity) => ({
+      activity,
+      people: all.filter((person) => person.activity === activity && !asking.includes(person)),
+    })).filter((group) => group.people.length > 0),
+  };
+}

@@ -1,0 +1,61 @@
+/** Keeps a presentation's state across a reload, and the same in the presenter and the projector. */
+import { type ReadonlySignal, signal } from '@preact/signals';
+import { SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
+import { savedState, saveState } from './saved-state.ts';
+import { atStart, type ShowState } from './show-state.ts';
+
+const ASK_MS = 3_000;
+
+type Message = { readonly state: ShowState } | { readonly projector: 'asked' | 'open' | 'closed' };
+
+export class SharedState {
+  readonly #state;
+  readonly #hasProjector = signal(false);
+  readonly #channel = new BroadcastChannel(SHOW_ITEM);
+  #hasAnswered = false;
+  readonly hasProjector: ReadonlySignal<boolean> = this.#hasProjector;
+
+  constructor(defaultAgenda: string) {
+    this.#state = signal(savedState() ?? atStart(defaultAgenda));
+    this.#channel.addEventListener('message', ({ data }: MessageEvent<Message>) => {
+      if ('state' in data) this.#take(data.state);
+      else if (data.projector !== 'asked')
+        this.#hasProjector.value = this.#hasAnswered = data.projector === 'open';
+    });
+  }
+
+  get value(): ShowState {
+    return this.#state.value;
+  }
+
+  change(changed: (state: ShowState) => ShowState): void {
+    this.#take(changed(this.#state.peek()));
+    this.#send({ state: this.#state.peek() });
+  }
+
+  /** Tells the presenter that this window is the projector. */
+  beProjector(): void {
+    this.#send({ projector: 'open' });
+    addEventListener('pagehide', () => this.#send({ projector: 'closed' }));
+    this.#channel.addEventListener('message', ({ data }: MessageEvent<Message>) => {
+      if ('projector' in data && data.projector === 'asked') this.#send({ projector: 'open' });
+    });
+  }
+
+  /** Keeps asking, because a window that crashes doesn't say so. */
+  watchProjector(): void {
+    this.#hasProjector.value = this.#hasAnswered;
+    this.#hasAnswered = false;
+    this.#send({ projector: 'asked' });
+    setTimeout(() => this.watchProjector(), ASK_MS);
+  }
+
+  #take(state: ShowState): void {
+    this.#state.value = state;
+    saveState(state);
+  }
+
+  #send(message: Message): void {
+    this.#channel.postMessage(message);
+  }
+}

@@ -1,0 +1,142 @@
+/** A presentation: the agenda, its slides, and what the instructor can do with them. It needs no class server. */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Agenda, Row } from '../agenda/agenda.ts';
+import type { BookAgenda, Catalog } from '../agenda/catalog.ts';
+import { parseAgenda } from '../agenda/parse.ts';
+import { type Position, type Slide, slidesOf } from '../agenda/slides.ts';
+import { answerPages } from '../slides/answer-pages.ts';
+import type { Overlay } from '../slides/slide-props.ts';
+import type { SharedState } from './shared-state.ts';
+import { atStart, indexIn, movedTo, type ShowState, withClockToggled, withMore } from './show-state.ts';
+
+export const EXTRA_MINUTES = 2;
+
+type Store = Pick<SharedState, 'value' | 'change'>;
+
+export class Show {
+  readonly catalog: ReadonlySignal<Catalog>;
+  readonly #store: Store;
+  readonly #file = computed(() => {
+    const { agendas } = this.catalog.value;
+    return agendas.find(({ id }) => id === this.state.agenda) ?? (agendas[0] as BookAgenda);
+  });
+  readonly #text = computed(() => this.state.edited[this.file.id] ?? this.file.text);
+  /** An edited agenda stops working if it names a mystery that's gone. The book's own always works. */
+  readonly #agenda = computed(() => {
+    const edited = parseAgenda(this.#text.value, this.catalog.value);
+    const parsed = 'agenda' in edited ? edited : parseAgenda(this.file.text, this.catalog.value);
+    return (parsed as { agenda: Agenda }).agenda;
+  });
+  readonly #slides = computed(() => slidesOf(this.agenda));
+  readonly #index = computed(() => indexIn(this.#slides.value, this.state));
+
+  constructor(catalog: ReadonlySignal<Catalog>, store: Store) {
+    this.catalog = catalog;
+    this.#store = store;
+  }
+
+  get state(): ShowState {
+    return this.#store.value;
+  }
+
+  /** The book's version of the agenda. */
+  get file(): BookAgenda {
+    return this.#file.value;
+  }
+
+  get agenda(): Agenda {
+    return this.#agenda.value;
+  }
+
+  get slide(): Slide {
+    return this.neighbor(0) as Slide;
+  }
+
+  get row(): Row {
+    return this.agenda.rows[this.slide.row] as Row;
+  }
+
+  get hintsShown(): number {
+    return this.state.hintsShown[this.slide.row] ?? 0;
+  }
+
+  neighbor(by: -1 | 0 | 1): Slide | undefined {
+    return this.#slides.value[this.#index.value + by];
+  }
+
+  /** The answer's next or previous page, while the answer is shown and has one. */
+  answerPage(by: -1 | 1): Overlay | undefined {
+    const [{ overlay }, { row }] = [this.state, this];
+    if (overlay?.kind !== 'answer' || row.kind !== 'task') return undefined;
+    const page = (overlay.page ?? 0) + by;
+    return answerPages(row.task.answer)[page] && { ...overlay, page };
+  }
+
+  /** Next or Back. An overlay closes first, after its last page. Returns the slide, if it's another one. */
+  move(by: -1 | 1): Slide | undefined {
+    const slide = this.state.overlay ? undefined : this.neighbor(by);
+    if (slide) this.goTo(slide);
+    else this.cover(this.answerPage(by));
+    return slide;
+  }
+
+  goTo(position: Position): void {
+    this.#store.change((state) => movedTo(state, position, this.agenda, Date.now()));
+  }
+
+  /** Goes to the first slide of one of the book's agendas, and resets the clock. */
+  start(id: string): void {
+    this.#store.change((state) => atStart(id, state));
+  }
+
+  /** From now on, this text stands for the book's agenda. It must have no mistakes. */
+  useText({ id, text: original }: BookAgenda, text: string): void {
+    const { [id]: before = original, ...others } = this.state.edited;
+    const edited = text === original ? others : { ...others, [id]: text };
+    if (text === before) return;
+    const { title, kind } = this.row;
+    this.#store.change((state) => ({ ...state, edited }));
+    // If rows above it have come or gone, the room stays on the same row.
+    const isSame = (each: Row): boolean => each.title === title && each.kind === kind;
+    const row = this.agenda.rows.findIndex(isSame);
+    if (row >= 0 && !isSame(this.row)) this.#store.change((state) => ({ ...state, row }));
+  }
+
+  cover(overlay: Overlay | undefined): void {
+    this.#store.change((state) => ({ ...state, overlay }));
+  }
+
+  /** Shows or hides an overlay, if the row has one of that kind. */
+  toggle(kind: Overlay['kind']): void {
+    const overlay = this.overlayOf(kind);
+    if (overlay) this.cover(this.state.overlay?.kind === kind ? undefined : overlay);
+  }
+
+  overlayOf(kind: Overlay['kind']): Overlay | undefined {
+    const { row } = this;
+    if (kind === 'join') return { kind };
+    if (kind === 'answer') return row.kind === 'task' && row.task.answer.length > 0 ? { kind } : undefined;
+    if (row.kind === 'step') return { kind, path: `${row.step.path}#projector/steps/${row.step.id}.ts` };
+    if (row.kind !== 'task' || !row.task.cell) return undefined;
+    return { kind, path: `${row.task.path.split('#')[0]}#projector/${row.task.cell}` };
+  }
+
+  /** Shows the task's next hint, or with -1, hides its last. */
+  revealHint(by: -1 | 1 = 1): void {
+    const [{ row }, count] = [this, this.hintsShown + by];
+    if (row.kind === 'task' && count >= 0 && count <= row.task.hints.length)
+      this.#store.change((state) => withMore(state, 'hintsShown', by));
+  }
+
+  addMinutes(): void {
+    this.#store.change((state) => withMore(state, 'extraMinutes', EXTRA_MINUTES));
+  }
+
+  toggleClock(): void {
+    this.#store.change((state) => withClockToggled(state, Date.now()));
+  }
+
+  setJoinLine(joinLine: string): void {
+    this.#store.change((state) => ({ ...state, joinLine }));
+  }
+}

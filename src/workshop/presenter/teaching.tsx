@@ -1,0 +1,133 @@
+/**
+ * Joins a presentation with the class, if there is one. The presenter and the projector each have one of these, so
+ * either window can move the room, and the projector works alone.
+ */
+import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import { progressKey } from '../../explain/mystery-keys.ts';
+import type { Catalog } from '../agenda/catalog.ts';
+import type { Slide } from '../agenda/slides.ts';
+import { bookAddress } from '../client/ask-server.ts';
+import { boardOf } from '../instructor/board.ts';
+import { BoardView } from '../instructor/board-view.tsx';
+import type { Instructor } from '../instructor/instructor.ts';
+import type { ClassMystery } from '../protocol/contents.ts';
+import { contestEntries } from '../protocol/contest-entries.ts';
+import type { RoomCounts, SlideProps } from '../slides/slide-props.ts';
+import { SharedState } from './shared-state.ts';
+import { Show } from './show.ts';
+import { secondsLeft } from './show-state.ts';
+import { destinationOf, momentOf } from './slide-words.ts';
+
+export class Teaching {
+  readonly shared: SharedState;
+  readonly show: Show;
+  /** Undefined without a key. A new key brings a new one. */
+  readonly instructor: ReadonlySignal<Instructor | undefined>;
+  /** Ticks once a second. */
+  readonly now = signal(Date.now());
+
+  constructor(catalog: Catalog, instructor: ReadonlySignal<Instructor | undefined>) {
+    this.instructor = instructor;
+    this.shared = new SharedState(catalog.agendas[0]?.id ?? '');
+    // As text, so that the agenda is only read again when the instructor's mysteries change.
+    const own = computed(() => JSON.stringify(instructor.value?.state.value?.plan.own ?? []));
+    this.show = new Show(
+      computed(() => withOwnMysteries(catalog, JSON.parse(own.value))),
+      this.shared,
+    );
+    setInterval(() => (this.now.value = Date.now()), 1000);
+    const moment = computed(() => JSON.stringify(momentOf(this.show.agenda, this.show.slide)));
+    effect(() => instructor.value?.moveTo(JSON.parse(moment.value)));
+    effect(() => this.#showRound());
+  }
+
+  /** Undefined unless a class server has accepted the key. */
+  get class(): Instructor | undefined {
+    const instructor = this.instructor.value;
+    return instructor?.state.value && instructor;
+  }
+
+  /** Only Next starts a ranking. Back, a reload or a click on a row just shows it. */
+  next(): void {
+    const slide = this.show.move(1);
+    if (slide?.kind === 'ranking') void this.class?.rank(slide.isFinale);
+  }
+
+  /** Undefined on the last slide. */
+  get nextLabel(): string | undefined {
+    const { show } = this;
+    if (show.state.overlay) return show.answerPage(1) ? 'The answer’s next page' : 'Back to the slide';
+    const slide = show.neighbor(1);
+    return slide && (this.#startedBy(slide) ?? destinationOf(show.agenda, slide));
+  }
+
+  slideProps(isPreview: boolean): SlideProps {
+    const { catalog, agenda, row, slide, state, hintsShown } = this.show;
+    return {
+      catalog: catalog.value,
+      agendaTitle: agenda.title,
+      title: row.title,
+      slide,
+      overlay: state.overlay,
+      joinLine: state.joinLine,
+      // Only a task's slide shows the time, so the others aren't drawn again every second.
+      secondsLeft: slide.kind === 'task' ? secondsLeft(state, agenda, this.now.value) : 0,
+      hintsShown,
+      room:
+        this.class &&
+        countsOf(
+          this.class,
+          agenda.rows.some(({ kind }) => kind === 'finale'),
+        ),
+      isPreview,
+    };
+  }
+
+  #startedBy(slide: Slide): string | undefined {
+    if (slide.kind !== 'ranking' || !this.class) return undefined;
+    if (!slide.isFinale) return 'Run a practice ranking';
+    return this.class.ranking.hasFinale ? undefined : 'Run the finale';
+  }
+
+  /** A slide decides which of the two rankings is shown, unless one is running. */
+  #showRound(): void {
+    const [{ slide }, ranking] = [this.show, this.class?.ranking];
+    if (!ranking || ranking.running.value) return;
+    if (slide.kind === 'ranking') ranking.shown.value = slide.isFinale ? 'finale' : 'practice';
+    else if (slide.kind === 'end' && ranking.hasFinale) ranking.shown.value = 'finale';
+  }
+}
+
+/** @param hasFinale false for an agenda without one, whose end mustn't name an earlier workshop's winner */
+function countsOf(instructor: Instructor, hasFinale: boolean): RoomCounts {
+  const { participants = [], submissions = [] } = instructor.state.value ?? {};
+  const { people = [], votes = [] } = instructor.room ?? {};
+  const [rows, { round, running }] = [instructor.contestRows, instructor.ranking];
+  const best = hasFinale && round?.isFinale && !running.value ? rows.filter(({ place }) => place === 1) : [];
+  return {
+    // With `--host 127.0.0.1`, the server has no address in the network.
+    address: instructor.address.value || bookAddress(''),
+    joined: participants.length,
+    done: people.filter(({ activity }) => activity === 'done').length,
+    votes,
+    plugins: contestEntries(submissions).length,
+    board: <BoardView board={boardOf(rows, round)} />,
+    winners: best.flatMap(({ submission }) => submission?.name ?? []),
+  };
+}
+
+const withOwnMysteries = (catalog: Catalog, own: readonly ClassMystery[]): Catalog => ({
+  ...catalog,
+  tasks: [
+    ...catalog.tasks,
+    ...own.map(({ id, title }) => ({
+      id: `mysteries/${id}`,
+      key: progressKey(id),
+      title,
+      text: 'Find out what’s wrong with this cluster, and repair it.',
+      path: `mysteries/play/#${id}/1`,
+      hints: [],
+      answer: [],
+    })),
+  ],
+});

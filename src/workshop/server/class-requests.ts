@@ -1,0 +1,346 @@
+/**
+ * The class view's requests, below `class/api/`. A participant sends the token that they got when they joined, and can
+ * only reach their own data. The instructor sends the key from the terminal. Neither is a cookie, so other sites can't
+ * make a browser send them.
+ *
+ *     GET    lesson                            anybody         Lesson
+ *     GET    mysteries/ID                      anybody         a file from the instructor's folder
+ *     GET    handouts/ID                       anybody         Handout, with its text
+ *     GET    moment                            anybody         RoomMoment
+ *     POST   join    { name }                  anybody         { token, number, name }
+ *     PUT    solved  { cells, usedSolutions }  a participant   { missing }, if the folder lacks some of those mysteries
+ *     POST   submissions { cell, text }        a participant   may also have a TaskVerdict's fields
+ *     POST   stream  {}                        a participant   their Seat as a server-sent event, and again when it changes
+ *     PUT    vote    { question, choice }      a participant   409 unless that question is open
+ *     PUT    activity { task, activity }       a participant   `trying` or `error`; {} only says that they're online
+ *     DELETE me                                a participant   leaves, and deletes their name, results, votes and code
+ *     PUT    moment  RoomMoment                the instructor  moves the room
+ *     GET    room                              the instructor  Room
+ *     GET    submissions                       the instructor  Submission[]; submissions/ID is one, with its text
+ *     POST   handouts { cell, text }           the instructor
+ *     DELETE handouts/ID                       the instructor
+ *     GET    ranking                           the instructor  SavedRankings
+ *     PUT    ranking SavedRanking              the instructor  saves the results of the practice or the finale
+ *     POST   finale  { round }                 the instructor  SavedRanking, with everyone's newest plugin
+ *     GET    plan                              the instructor  Plan
+ *     PUT    choice  Choice                    the instructor
+ *     GET    participants                      the instructor  Participant[]; participants.csv is the same as a table
+ *     GET    backup                            the instructor  a copy of class.sqlite
+ *     DELETE participants                      the instructor
+ */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Beside } from '../../cli/site/site-server.ts';
+import type { Contents } from '../protocol/contents.ts';
+import { contestEntries, isContestGoal } from '../protocol/contest-entries.ts';
+import { rankingIn } from '../protocol/saved-ranking.ts';
+import { SUBMISSIONS_MAX, TEXT_BYTES_MAX, whyTooLong } from '../protocol/shared-code.ts';
+import type { ClassStore } from './class-store.ts';
+import { Course, type Folder } from './course.ts';
+import { csvOf } from './csv.ts';
+import { LiveRoom } from './live-room.ts';
+import { type Body, type ClassResponse, found, isSame, jsonOf, refused, tokenOf } from './messages.ts';
+import { NAME_LETTERS_MAX, shownName } from './participant-name.ts';
+import { RequestLimit } from './request-limit.ts';
+import { type RowCatalog, Rows } from './rows.ts';
+import { troubleWithFile, whenUnlocked } from './store-errors.ts';
+
+const PATH = 'class/api/';
+const BODY_BYTES_MAX = 16_000;
+/** Enough for a full class in which every plugin has a long error. */
+const RANKING_BYTES_MAX = 400_000;
+/** JSON writes a control character as six bytes. */
+const JSON_GROWTH_MAX = 6;
+/** A single address cannot take every place. */
+const PARTICIPANTS_MAX = 300;
+const PARTICIPANTS_OF_AN_ADDRESS_MAX = 100;
+
+/** Pages whose results weren't saved try again more often than this. */
+const TROUBLE_LASTS_MS = 60_000;
+
+export interface ClassOptions {
+  readonly store: ClassStore;
+  /** The instructor's secret key. */
+  readonly key: string;
+  /** Only results for the book's contents and the folder's mysteries are saved. */
+  readonly contents: Contents;
+  readonly mysteries: Folder;
+  /** Without it, the room can't move to the book's steps, questions and tasks. */
+  readonly catalog?: RowCatalog | undefined;
+  /** Where others in the room reach this computer, if it's in a network. */
+  readonly lanAddress?: () => string | undefined;
+  /** Milliseconds since 1970. */
+  readonly now?: () => number;
+  /** Milliseconds on a clock that never goes back, for the limit on requests and for who's offline. */
+  readonly elapsed?: () => number;
+  /** How long a request waits while another program has locked the file. */
+  readonly lockWaitMs?: number;
+}
+
+export class ClassRequests implements Beside {
+  /**
+   * This cookie tells a page that there's a class. It expires soon, because the next server at this address may not
+   * have one.
+   */
+  readonly pageHeaders = { 'set-cookie': 'one-pod-class=1; Path=/; Max-Age=300; SameSite=Strict' };
+  readonly #options: ClassOptions;
+  readonly #course: Course;
+  readonly #room: LiveRoom;
+  readonly #limit = new RequestLimit();
+  readonly #joined = new Map<string, number>();
+  /** The last time that the file couldn't be used. */
+  #trouble: { readonly words: string; readonly at: number } | undefined;
+
+  constructor(options: ClassOptions) {
+    this.#options = options;
+    this.#course = new Course(options.contents, options.mysteries);
+    this.#room = new LiveRoom(options.store, new Rows(options.catalog, options.mysteries), () =>
+      this.#elapsed(),
+    );
+  }
+
+  async answer(request: IncomingMessage, response: ServerResponse, path: string): Promise<boolean> {
+    if (!path.startsWith(PATH)) return false;
+    const address = request.socket.remoteAddress ?? '';
+    const {
+      status,
+      body,
+      type = 'application/json; charset=utf-8',
+      headers,
+      stream,
+    } = this.#allows(tokenOf(request), address)
+      ? await this.#answerTo(request, path.slice(PATH.length), address)
+      : refused(429, 'Too many requests. Try again in a few seconds.');
+    const trouble = this.#recentTrouble();
+    const text =
+      typeof body === 'string' || body instanceof Uint8Array
+        ? body
+        : body === undefined
+          ? ''
+          : JSON.stringify(body);
+    response.writeHead(status, {
+      'cache-control': 'no-store',
+      ...(!stream && { 'content-length': Buffer.byteLength(text) }),
+      'content-type': type,
+      'x-content-type-options': 'nosniff',
+      ...headers,
+      // With a full disk, the instructor's page can still read, and has to learn that results are missing.
+      ...(trouble && { 'one-pod-trouble': encodeURIComponent(trouble) }),
+      ...(status === 429 && { 'retry-after': '2' }),
+      // Otherwise, the unread rest of this request would be taken for the next one.
+      ...(!request.complete && { connection: 'close' }),
+    });
+    if (stream) stream(response);
+    else response.end(text);
+    return true;
+  }
+
+  #elapsed(): number {
+    return this.#options.elapsed?.() ?? performance.now();
+  }
+
+  /** A whole room may share one address, so each participant has a limit of their own. The instructor has none. */
+  #allows(token: string, address: string): boolean {
+    if (isSame(token, this.#options.key)) return true;
+    let isMember = false;
+    try {
+      isMember = token !== '' && this.#options.store.numberOf(token) !== undefined;
+    } catch {
+      // The request's own route waits for the file, or says what's wrong with it.
+    }
+    return this.#limit.allows(isMember ? token : address, this.#elapsed());
+  }
+
+  async #answerTo(request: IncomingMessage, path: string, address: string): Promise<ClassResponse> {
+    const body = /^(?:POST|PUT)$/.test(request.method ?? '')
+      ? await jsonOf(request, this.#bytesMax(request, path))
+      : { value: {} };
+    try {
+      return await whenUnlocked(() => this.#route(request, path, address, body), this.#options.lockWaitMs);
+    } catch (error) {
+      const words = troubleWithFile(error);
+      if (words === undefined) throw error;
+      if (words !== this.#recentTrouble())
+        console.error(`${words} Results wait in the participants’ browsers until you fix that.`);
+      this.#trouble = { words, at: performance.now() };
+      return refused(503, words);
+    }
+  }
+
+  #bytesMax(request: IncomingMessage, path: string): number {
+    const isInstructor = isSame(tokenOf(request), this.#options.key);
+    if (path === 'ranking' && isInstructor) return RANKING_BYTES_MAX;
+    const hasCode = path === 'submissions' || (path === 'handouts' && isInstructor);
+    return BODY_BYTES_MAX + (hasCode ? JSON_GROWTH_MAX * TEXT_BYTES_MAX[path] : 0);
+  }
+
+  #recentTrouble(): string | undefined {
+    const trouble = this.#trouble;
+    return trouble && performance.now() - trouble.at < TROUBLE_LASTS_MS ? trouble.words : undefined;
+  }
+
+  /** Safe to call again after it has thrown. */
+  #route(request: IncomingMessage, path: string, address: string, body: Body): ClassResponse {
+    const { store, now = Date.now } = this.#options;
+    const course = this.#course;
+    const shown = tokenOf(request);
+    const id = Number(path.split('/')[1]);
+    const route = `${request.method} ${path.replace(/\/\d{1,15}$/, '/ID')}`;
+    if (request.method === 'GET' && path.startsWith('mysteries/')) {
+      const text = course.textOf(path.slice('mysteries/'.length), store.choice);
+      if (text === undefined) return refused(404, 'The class has no such mystery.');
+      return { status: 200, body: text, type: 'text/plain; charset=utf-8' };
+    }
+    switch (route) {
+      case 'GET lesson':
+        // An open page keeps the cookie alive.
+        return {
+          status: 200,
+          body: course.lesson(store.choice, store.code.handouts()),
+          headers: this.pageHeaders,
+        };
+      case 'GET moment':
+        return { status: 200, body: this.#room.moment };
+      case 'GET handouts/ID':
+        return found(store.code.handout(id), 'Your instructor has replaced these files, or taken them back.');
+      case 'POST join': {
+        if ('status' in body) return body;
+        const name = shownName(body.value['name']);
+        if (name === undefined) return refused(400, `A name can have up to ${NAME_LETTERS_MAX} characters.`);
+        const already = this.#joined.get(address) ?? 0;
+        if (store.size >= PARTICIPANTS_MAX || already >= PARTICIPANTS_OF_AN_ADDRESS_MAX)
+          return refused(503, 'The class is full.');
+        const joined = store.join(name, now());
+        this.#joined.set(address, already + 1);
+        this.#room.hear(joined.number);
+        return { status: 201, body: { ...joined, name } };
+      }
+    }
+    const ofMember = this.#membersRoutes(body)[route];
+    if (ofMember) {
+      const number = store.numberOf(shown);
+      return number === undefined
+        ? refused(401, 'You’re no longer in the class. Join it again.')
+        : ofMember(number);
+    }
+    const answer = this.#instructorsRoutes(request, id, body)[route];
+    if (!answer) return refused(404, 'The class view has no such request.');
+    if (isSame(shown, this.#options.key)) return answer();
+    return refused(
+      401,
+      'This page is for the instructor. Open the address with the key, which the server’s terminal shows.',
+    );
+  }
+
+  #membersRoutes(body: Body): Record<string, (number: number) => ClassResponse> {
+    const { store, now = Date.now } = this.#options;
+    const [course, room] = [this.#course, this.#room];
+    return {
+      'PUT solved': (number) => {
+        if ('status' in body) return body;
+        const { cells, usedSolutions = [] } = body.value;
+        if (!Array.isArray(cells) || !Array.isArray(usedSolutions))
+          return refused(400, 'Send { "cells": [ … ] }, the files of the exercises.');
+        const solved = course.known(cells).filter((cell) => !isContestGoal(cell));
+        store.solve(number, solved, now(), course.known(usedSolutions));
+        const missing = course.missingMysteries([...cells, ...usedSolutions]);
+        return missing.length > 0 ? { status: 202, body: { missing } } : { status: 204 };
+      },
+      'POST submissions': (number) => {
+        if ('status' in body) return body;
+        const card = this.#cardIn(body.value, 'submissions');
+        if ('status' in card) return card;
+        if (store.code.submit(number, card.cell, card.text, now(), course.verdictIn(body.value)))
+          return { status: 204 };
+        return refused(
+          409,
+          `You’ve sent ${SUBMISSIONS_MAX} programs, which is the limit. You can still send new versions of those.`,
+        );
+      },
+      // The book's service worker only handles GET, so it can't hold this connection open after its page has gone.
+      'POST stream': (number) => ('status' in body ? body : room.follow(number)),
+      'PUT vote': (number) => ('status' in body ? body : room.vote(number, body.value, now())),
+      'PUT activity': (number) => ('status' in body ? body : room.report(number, body.value)),
+      'DELETE me': (number) => {
+        store.leave(number);
+        room.forget(number);
+        return { status: 204 };
+      },
+    };
+  }
+
+  #instructorsRoutes(request: IncomingMessage, id: number, body: Body): Record<string, () => ClassResponse> {
+    const { store, lanAddress, now = Date.now } = this.#options;
+    const [course, room] = [this.#course, this.#room];
+    return {
+      'PUT moment': () => ('status' in body ? body : room.move(body.value)),
+      'GET room': () => ({ status: 200, body: room.overview() }),
+      'GET plan': () => ({ status: 200, body: course.plan(store.choice) }),
+      'PUT choice': () => {
+        if ('status' in body) return body;
+        const choice = course.choiceIn(body.value);
+        if (!choice) return refused(400, 'Send { "hiddenSteps": [ … ], "hiddenMysteries": [ … ] }.');
+        store.choose(choice);
+        return { status: 204 };
+      },
+      'GET participants': () => {
+        const host = lanAddress?.();
+        const headers = host ? { 'one-pod-address': `http://${host}:${request.socket.localPort}` } : {};
+        return { status: 200, body: store.participants(), headers };
+      },
+      'GET participants.csv': () => ({
+        status: 200,
+        body: csvOf(store.participants(), course.tasks(), store.code.submissions(), store.ranking.read()),
+        type: 'text/csv; charset=utf-8',
+      }),
+      'GET ranking': () => ({ status: 200, body: store.ranking.read() }),
+      'PUT ranking': () => {
+        if ('status' in body) return body;
+        const ranking = rankingIn(body.value);
+        if (!ranking) return refused(400, 'Send { "round": …, "results": … }, with a bill for each cluster.');
+        store.ranking.write(ranking);
+        room.tellEveryone();
+        return { status: 204 };
+      },
+      'POST finale': () => {
+        if ('status' in body) return body;
+        const round = rankingIn({ round: body.value['round'], results: {} })?.round;
+        if (!round?.isFinale) return refused(400, 'Send { "round": … }, with a bill for each cluster.');
+        store.ranking.startFinale(round, contestEntries(store.code.submissions()));
+        return { status: 200, body: store.ranking.read().finale };
+      },
+      'GET backup': () => ({ status: 200, body: store.backup(), type: 'application/vnd.sqlite3' }),
+      'DELETE participants': () => {
+        store.deleteAll();
+        room.forgetEveryone();
+        this.#joined.clear();
+        return { status: 204 };
+      },
+      'GET submissions': () => ({ status: 200, body: store.code.submissions() }),
+      'GET submissions/ID': () =>
+        found(store.code.submission(id), 'This code has been deleted, or replaced by a newer version.'),
+      'POST handouts': () => {
+        if ('status' in body) return body;
+        const card = this.#cardIn(body.value, 'handouts');
+        if ('status' in card) return card;
+        store.code.handOut(card.cell, card.text, now());
+        return { status: 204 };
+      },
+      'DELETE handouts/ID': () => {
+        store.code.takeBack(id);
+        return { status: 204 };
+      },
+    };
+  }
+
+  #cardIn(
+    sent: Readonly<Record<string, unknown>>,
+    kind: keyof typeof TEXT_BYTES_MAX,
+  ): { cell: string; text: string } | ClassResponse {
+    const [card, text] = [this.#course.card(sent['cell']), sent['text']];
+    if (!card || typeof text !== 'string')
+      return refused(400, 'Send { "cell": …, "text": … } for one of the book’s programs.');
+    if (text.trim() === '') return refused(400, 'The program is empty.');
+    const tooLong = whyTooLong(kind, text);
+    return tooLong ? refused(413, tooLong) : { cell: card.cell, text };
+  }
+}

@@ -1,0 +1,126 @@
+/**
+ * Who takes part in the class, what they have solved, and what the instructor has chosen: an SQLite file on the
+ * instructor's machine, and nowhere else. A participant is known by a token, of which only the hash is kept.
+ */
+import { createHash, randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { DatabaseSync } from 'node:sqlite';
+import type { Choice } from '../protocol/lesson.ts';
+import type { Participant } from '../protocol/participant.ts';
+import { CodeStore } from './code-store.ts';
+import { RankingStore } from './ranking-store.ts';
+import { migrate } from './schema.ts';
+import { VoteStore } from './vote-store.ts';
+
+export class ClassStore {
+  readonly code: CodeStore;
+  readonly ranking: RankingStore;
+  readonly votes: VoteStore;
+  readonly #database: DatabaseSync;
+
+  constructor(database: DatabaseSync) {
+    this.#database = database;
+    // Without a write-ahead log, the one file is complete after each write. SQLite merges a log that it finds.
+    database.exec(`
+      PRAGMA journal_mode = DELETE;
+      PRAGMA secure_delete = ON;
+      PRAGMA foreign_keys = ON;
+    `);
+    migrate(database);
+    this.code = new CodeStore(database);
+    this.ranking = new RankingStore(database);
+    this.votes = new VoteStore(database);
+  }
+
+  get size(): number {
+    const row = this.#database.prepare('SELECT count(*) AS size FROM participants').get();
+    return Number(row?.['size']);
+  }
+
+  join(name: string, now: number): { readonly token: string; readonly number: number } {
+    const token = randomBytes(18).toString('base64url');
+    const { lastInsertRowid } = this.#database
+      .prepare('INSERT INTO participants (token, name, joined) VALUES (?, ?, ?)')
+      .run(hashOf(token), name, now);
+    return { token, number: Number(lastInsertRowid) };
+  }
+
+  /** The number of the participant with this token, if there is one. */
+  numberOf(token: string): number | undefined {
+    const row = this.#database.prepare('SELECT number FROM participants WHERE token = ?').get(hashOf(token));
+    return row && Number(row['number']);
+  }
+
+  /** What was known already keeps its time. After a vote, a wrong answer is no longer the first. */
+  solve(number: number, cells: readonly string[], now: number, usedSolutions: readonly string[] = []): void {
+    // These come first, so that nothing ever looks as if it was solved without help.
+    this.#database
+      .prepare(
+        `INSERT OR IGNORE INTO used_solutions (participant, cell) SELECT ?, value FROM json_each(?)
+        WHERE value NOT IN (SELECT question FROM votes WHERE participant = ?)`,
+      )
+      .run(number, JSON.stringify(usedSolutions), number);
+    const insert = this.#database.prepare(
+      'INSERT OR IGNORE INTO solved (participant, cell, at) SELECT ?, value, ? FROM json_each(?)',
+    );
+    insert.run(number, now, JSON.stringify(cells));
+  }
+
+  get choice(): Choice {
+    const row = this.#database.prepare("SELECT value FROM settings WHERE name = 'choice'").get();
+    return row ? (JSON.parse(String(row['value'])) as Choice) : { hiddenSteps: [], hiddenMysteries: [] };
+  }
+
+  choose(choice: Choice): void {
+    this.#database.prepare("REPLACE INTO settings VALUES ('choice', ?)").run(JSON.stringify(choice));
+  }
+
+  leave(number: number): void {
+    this.#database.prepare('DELETE FROM participants WHERE number = ?').run(number);
+  }
+
+  participants(): Participant[] {
+    const solved = this.#database.prepare(
+      'SELECT cell, at FROM solved WHERE participant = ? ORDER BY at, cell',
+    );
+    const used = this.#database.prepare(
+      'SELECT cell FROM used_solutions WHERE participant = ? ORDER BY cell',
+    );
+    return this.#database
+      .prepare('SELECT number, name, joined FROM participants ORDER BY number')
+      .all()
+      .map(({ number = 0, name, joined }) => ({
+        number: Number(number),
+        name: String(name),
+        joined: Number(joined),
+        solved: solved.all(number).map(({ cell, at }) => ({ cell: String(cell), at: Number(at) })),
+        usedSolutions: used.all(number).map(({ cell }) => String(cell)),
+      }));
+  }
+
+  /** Deletes everybody, and lets the file forget what it held. The instructor's choice stays. */
+  deleteAll(): void {
+    this.#database.exec(
+      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale'); VACUUM",
+    );
+  }
+
+  /** A copy of the file. It needs no room on the disk. */
+  backup(): Uint8Array {
+    const file = String(this.#database.prepare('PRAGMA database_list').get()?.['file']);
+    this.#database.exec('BEGIN');
+    try {
+      // Reading takes the lock that keeps other programs from writing.
+      this.#database.exec('SELECT count(*) FROM participants');
+      return readFileSync(file);
+    } finally {
+      this.#database.exec('ROLLBACK');
+    }
+  }
+
+  close(): void {
+    this.#database.close();
+  }
+}
+
+const hashOf = (token: string): string => createHash('sha256').update(token).digest('base64url');

@@ -1,0 +1,90 @@
+/** The book's contents and the instructor's mysteries together: what participants get, and what they can report. */
+
+import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
+import { progressKey } from '../../explain/mystery-keys.ts';
+import type { Contents, Plan } from '../protocol/contents.ts';
+import type { Choice, Lesson } from '../protocol/lesson.ts';
+import type { ClassCard, Handout } from '../protocol/shared-code.ts';
+import { type Task, tasksOf } from '../protocol/tasks.ts';
+import { isMysteryId, type MysteryFolder, type OwnMystery } from './mystery-folder.ts';
+
+export type Folder = Pick<MysteryFolder, 'all' | 'problems'> & Partial<Pick<MysteryFolder, 'brokenIds'>>;
+
+const VERDICT_CHARS_MAX = 300;
+
+export class Course {
+  readonly #book: Contents;
+  readonly #folder: Folder;
+
+  constructor(book: Contents, folder: Folder) {
+    this.#book = book;
+    this.#folder = folder;
+  }
+
+  lesson(choice: Choice, handouts: readonly Handout[]): Lesson {
+    return {
+      ...choice,
+      mysteries: this.#handedOut(choice).map(({ id, title, version }) => ({ id, title, version })),
+      handouts: handouts.flatMap((handout) => {
+        const card = this.card(handout.cell);
+        return card ? [{ ...handout, ...card }] : [];
+      }),
+    };
+  }
+
+  /** Undefined if the folder has no such mystery, or it's hidden. */
+  textOf(id: string, choice: Choice): string | undefined {
+    return this.#handedOut(choice).find((mystery) => mystery.id === id)?.text;
+  }
+
+  plan(choice: Choice): Plan {
+    const own = this.#folder.all.map(({ id, title, difficulty }) => ({ id, title, difficulty }));
+    return { ...this.#book, choice, own, problems: this.#folder.problems };
+  }
+
+  tasks(): Map<string, Task> {
+    return tasksOf(this.#book, this.#folder.all);
+  }
+
+  card(cell: unknown): ClassCard | undefined {
+    return this.#book.cards.find((card) => card.cell === cell);
+  }
+
+  /** A submission is about its card's task, unless it names another. Its verdict becomes one short line. */
+  verdictIn({ cell, task, verdict }: Readonly<Record<string, unknown>>): TaskVerdict {
+    const line = typeof verdict === 'string' ? verdict.replace(/[\s\p{Cc}]+/gu, ' ').trim() : '';
+    return {
+      task: this.known([task])[0] ?? this.card(cell)?.task ?? '',
+      verdict: [...line].slice(0, VERDICT_CHARS_MAX).join(''),
+    };
+  }
+
+  /** The cells that name a task. A typo in a mystery's file doesn't cost anyone their result. */
+  known(cells: readonly unknown[]): string[] {
+    const broken = (this.#folder.brokenIds ?? []).map(progressKey);
+    return [...new Set([...this.tasks().keys(), ...broken])].filter((cell) => cells.includes(cell));
+  }
+
+  /** The IDs of the mysteries among these cells that the class has no file for. */
+  missingMysteries(cells: readonly unknown[]): string[] {
+    const known = this.known(cells);
+    const ids = [...new Set(cells)].flatMap((cell) =>
+      typeof cell === 'string' && !known.includes(cell) ? (/^mysteries\/(.*)$/.exec(cell)?.[1] ?? []) : [],
+    );
+    return ids.filter(isMysteryId);
+  }
+
+  /** An ID doesn't have to be known: a hidden mystery stays hidden while its file is broken or gone. */
+  choiceIn({ hiddenSteps, hiddenMysteries }: Readonly<Record<string, unknown>>): Choice | undefined {
+    if (!Array.isArray(hiddenSteps) || !Array.isArray(hiddenMysteries)) return undefined;
+    if (!hiddenMysteries.every((id) => typeof id === 'string')) return undefined;
+    return {
+      hiddenSteps: this.#book.steps.map(({ number }) => number).filter((step) => hiddenSteps.includes(step)),
+      hiddenMysteries: [...new Set(hiddenMysteries)].sort(),
+    };
+  }
+
+  #handedOut({ hiddenMysteries }: Choice): OwnMystery[] {
+    return this.#folder.all.filter(({ id }) => !hiddenMysteries.includes(id));
+  }
+}

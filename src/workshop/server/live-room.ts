@@ -1,0 +1,161 @@
+/**
+ * The room while the server runs: its row, who's online, and how they're doing. Only the votes are saved. After a
+ * restart, the instructor's page sends the row again, and the participants' pages send their activities.
+ */
+import { CONTEST } from '../agenda/catalog.ts';
+import { contestEntries, isContestGoal } from '../protocol/contest-entries.ts';
+import type { Participant } from '../protocol/participant.ts';
+import type { Activity, Room, RoomMoment, Seat } from '../protocol/room.ts';
+import type { ClassStore } from './class-store.ts';
+import { type ClassResponse, refused } from './messages.ts';
+import { placesIn } from './places.ts';
+import type { Rows } from './rows.ts';
+import { Streams } from './streams.ts';
+
+/** A phone that's locked for a moment, or a page that's loading, doesn't count as offline. */
+const OFFLINE_MS = 30_000;
+
+interface Presence {
+  heardAt: number;
+  /** By the task's ID. They stay when the room moves on, because the instructor may go back. */
+  readonly activities: Map<string, Activity>;
+}
+
+type Sent = Readonly<Record<string, unknown>>;
+
+export class LiveRoom {
+  readonly #store: ClassStore;
+  readonly #rows: Rows;
+  readonly #elapsed: () => number;
+  readonly #startedAt: number;
+  readonly #streams = new Streams();
+  /** By the participant's number. */
+  readonly #presences = new Map<number, Presence>();
+  #moment: RoomMoment = { kind: 'pause' };
+
+  /** @param elapsed milliseconds on a clock that never goes back */
+  constructor(store: ClassStore, rows: Rows, elapsed: () => number) {
+    this.#store = store;
+    this.#rows = rows;
+    this.#elapsed = elapsed;
+    this.#startedAt = elapsed();
+  }
+
+  get moment(): RoomMoment {
+    return this.#moment;
+  }
+
+  move(sent: Sent): ClassResponse {
+    const moment = this.#rows.momentIn(sent);
+    if (!moment) return refused(400, 'The class has no such row. Send { "kind": …, "id": … }.');
+    this.#moment = moment;
+    this.tellEveryone();
+    return { status: 204 };
+  }
+
+  tellEveryone(): void {
+    this.#streams.tell(this.#seats());
+  }
+
+  /** Notes that a participant is online. An open stream doesn't prove that, because it outlasts a lost network. */
+  hear(number: number): Presence {
+    const presence = this.#presences.get(number) ?? { heardAt: 0, activities: new Map() };
+    presence.heardAt = this.#elapsed();
+    this.#presences.set(number, presence);
+    return presence;
+  }
+
+  follow(number: number): ClassResponse {
+    this.hear(number);
+    const seat = this.#seats()(number);
+    return {
+      status: 200,
+      type: 'text/event-stream',
+      stream: (response) => this.#streams.add(number, response, seat),
+    };
+  }
+
+  vote(participant: number, { question: id, choice }: Sent, now: number): ClassResponse {
+    this.hear(participant);
+    const moment = this.#moment;
+    const question = this.#rows.questionOf(moment);
+    if (!question || question.id !== id || !('isOpen' in moment && moment.isOpen))
+      return refused(409, 'This vote is closed.');
+    const chosen = typeof choice === 'number' ? question.choices[choice] : undefined;
+    if (!chosen) return refused(400, 'Send { "question": …, "choice": … }. The first choice is 0.');
+    this.#store.votes.cast(
+      { participant, question: question.key, choice: Number(choice) },
+      chosen.isRight,
+      now,
+    );
+    this.#streams.tell(this.#seats(), participant);
+    return { status: 204 };
+  }
+
+  /** A report about another task is late, and only shows that its sender is online. */
+  report(number: number, { task, activity }: Sent): ClassResponse {
+    if (activity !== undefined && activity !== 'trying' && activity !== 'error')
+      return refused(400, 'An activity is "trying" or "error".');
+    const { activities } = this.hear(number);
+    const current = this.#task;
+    if (activity && current && task === current) activities.set(current, activity);
+    return { status: 204 };
+  }
+
+  /** Someone who joins later can get the same number. */
+  forget(number: number): void {
+    this.#presences.delete(number);
+    this.#streams.end(number);
+  }
+
+  forgetEveryone(): void {
+    this.#presences.clear();
+    this.#streams.end();
+  }
+
+  overview(): Room {
+    const question = this.#rows.questionOf(this.#moment);
+    const votes = question ? this.#store.votes.on(question.key) : new Map<number, number>();
+    const participants = this.#store.participants();
+    const done = new Set(question ? votes.keys() : this.#finishers(participants));
+    const now = this.#elapsed();
+    const activityOf = (number: number): Activity => {
+      const { heardAt = this.#startedAt, activities } = this.#presences.get(number) ?? {};
+      if (done.has(number)) return 'done';
+      if (now - heardAt >= OFFLINE_MS) return 'offline';
+      return activities?.get(this.#task ?? '') ?? 'not-started';
+    };
+    return {
+      moment: this.#moment,
+      people: participants.map(({ number }) => ({ number, activity: activityOf(number) })),
+      votes: question?.choices.map((_, at) => [...votes.values()].filter((each) => each === at).length) ?? [],
+    };
+  }
+
+  /** The ID of the task that the room is working on. */
+  get #task(): string | undefined {
+    const moment = this.#moment;
+    if (moment.kind === 'finale') return CONTEST;
+    return moment.kind === 'task' ? moment.id : undefined;
+  }
+
+  /** The numbers of those who are done with the current task. */
+  #finishers(participants: readonly Participant[]): number[] {
+    const key = this.#rows.linkOf(this.#moment)?.key;
+    if (this.#task === CONTEST || isContestGoal(key))
+      return contestEntries(this.#store.code.submissions()).map(({ participant }) => participant);
+    return participants
+      .filter(({ solved }) => solved.some(({ cell }) => cell === key))
+      .map(({ number }) => number);
+  }
+
+  /** Reads the file once, however many seats are asked for. */
+  #seats(): (number: number) => Seat {
+    const { votes, ranking, code } = this.#store;
+    const row = this.#rows.describe(this.#moment);
+    const choices = row.question && votes.on(row.question.key);
+    const places =
+      row.moment.kind === 'end' ? placesIn(ranking.read(), contestEntries(code.submissions())) : undefined;
+    return (number) => ({ ...row, vote: choices?.get(number), place: places?.get(number) });
+  }
+}

@@ -1,0 +1,79 @@
+/** Opens a class: the book's contents, the class's file, the instructor's mysteries, and a new key. */
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import type { BookFiles } from '../../cli/site/book-files.ts';
+import { reachOf } from '../../cli/site/lan-addresses.ts';
+import type { RunningServer } from '../../cli/site/site-server.ts';
+import type { Catalog } from '../agenda/catalog.ts';
+import type { Contents } from '../protocol/contents.ts';
+import { ClassRequests } from './class-requests.ts';
+import { ClassStore } from './class-store.ts';
+import { loadSqlite } from './load-sqlite.ts';
+import { MysteryFolder } from './mystery-folder.ts';
+import { ServerLock } from './server-lock.ts';
+import { troubleWithFile, whenUnlocked } from './store-errors.ts';
+
+export interface OpenedClass {
+  readonly requests: ClassRequests;
+  readonly key: string;
+  readonly file: string;
+  readonly mysteries: MysteryFolder;
+  /** Call this when the server listens. */
+  begin(server: Pick<RunningServer, 'address' | 'port'>): Promise<void>;
+  close(): void;
+}
+
+interface NotOpened {
+  /** For the instructor. */
+  readonly trouble: string;
+  readonly hasServer?: true;
+}
+
+/** `folder` is where class.sqlite and the folder `mysteries` are. */
+export async function openClassOf(folder: string, book: BookFiles): Promise<OpenedClass | NotOpened> {
+  const sqlite = await loadSqlite();
+  if (!sqlite)
+    return { trouble: `The class view needs Node 22.18 or later, and this is ${process.versions.node}.` };
+  const file = join(folder, 'class.sqlite');
+  try {
+    const contents = JSON.parse(String(await book.read('class/contents.json'))) as Contents;
+    const catalog = JSON.parse(String(await book.read('class/catalog.json'))) as Catalog;
+    const lock = new ServerLock(new sqlite.DatabaseSync(join(folder, 'class.lock')));
+    if (!lock.acquire()) {
+      const where = lock.url ? `at ${lock.url}` : 'in another terminal';
+      lock.release();
+      return {
+        trouble: `A server for this class is already running ${where}\nUse that one, or press Ctrl+C in its terminal first.`,
+        hasServer: true,
+      };
+    }
+    const database = new sqlite.DatabaseSync(file);
+    const store = await whenUnlocked(() => new ClassStore(database));
+    const key = randomBytes(12).toString('base64url');
+    const bookIds = contents.mysteries.map(({ id }) => id);
+    const mysteries = new MysteryFolder(join(folder, 'mysteries'), bookIds);
+    // A participant's page may send results as soon as the server listens.
+    await mysteries.refresh();
+    let listensOn = '127.0.0.1';
+    const lanAddress = (): string | undefined => reachOf(listensOn).others[0];
+    return {
+      requests: new ClassRequests({ store, key, contents, catalog, mysteries, lanAddress }),
+      key,
+      file,
+      mysteries,
+      async begin({ address, port }) {
+        listensOn = address;
+        lock.announce(reachOf(address).own, port);
+        await mysteries.watch(console.log);
+      },
+      close() {
+        mysteries.stop();
+        store.close();
+        lock.release();
+      },
+    };
+  } catch (error) {
+    const why = troubleWithFile(error) ?? `${error instanceof Error ? error.message : error}.`;
+    return { trouble: `Couldn’t open the class view. ${why}` };
+  }
+}

@@ -1,0 +1,80 @@
+/** Looks up the rows that the room can move to, in the book's catalog and the instructor's mysteries. */
+
+import { progressKey } from '../../explain/mystery-keys.ts';
+import { type Catalog, type CatalogQuestion, CONTEST } from '../agenda/catalog.ts';
+import type { AskedQuestion, RoomMoment, RowLink, Seat } from '../protocol/room.ts';
+import type { Folder } from './course.ts';
+
+export type RowCatalog = Pick<Catalog, 'steps' | 'questions' | 'tasks' | 'publicAddress'>;
+
+export class Rows {
+  readonly #catalog: RowCatalog;
+  readonly #folder: Folder;
+
+  constructor(catalog: RowCatalog | undefined, folder: Folder) {
+    this.#catalog = catalog ?? { steps: [], questions: [], tasks: [] };
+    this.#folder = folder;
+  }
+
+  /** Undefined if there's no such row. Any other fields are dropped, because everyone can read a moment. */
+  momentIn({ kind, id, isOpen }: Readonly<Record<string, unknown>>): RoomMoment | undefined {
+    if (kind === 'pause' || kind === 'story' || kind === 'finale' || kind === 'end') return { kind };
+    if (typeof id !== 'string') return undefined;
+    if (kind === 'step' || kind === 'task') return this.linkOf({ kind, id }) && { kind, id };
+    if (kind !== 'question' || typeof isOpen !== 'boolean') return undefined;
+    return this.questionOf({ kind, id, isOpen }) && { kind, id, isOpen };
+  }
+
+  questionOf(moment: RoomMoment): CatalogQuestion | undefined {
+    return moment.kind === 'question'
+      ? this.#catalog.questions.find(({ id }) => id === moment.id)
+      : undefined;
+  }
+
+  linkOf(moment: RoomMoment): RowLink | undefined {
+    switch (moment.kind) {
+      case 'story':
+        return { title: 'The story', path: '' };
+      case 'step': {
+        const step = this.#catalog.steps.find(({ id }) => id === moment.id);
+        return step && { title: step.title, path: step.path };
+      }
+      case 'task':
+        return this.#task(moment.id);
+      case 'finale':
+        return this.#task(CONTEST);
+      default:
+        return undefined;
+    }
+  }
+
+  /** The part of a seat that's the same for everyone. */
+  describe(moment: RoomMoment): Seat {
+    const question = this.questionOf(moment);
+    return {
+      moment,
+      link: this.linkOf(moment),
+      question: question && asked(question, 'isOpen' in moment && moment.isOpen),
+      publicAddress: moment.kind === 'end' ? this.#catalog.publicAddress : undefined,
+    };
+  }
+
+  #task(id: string): RowLink | undefined {
+    const task = this.#catalog.tasks.find((each) => each.id === id);
+    if (task) {
+      const { title, path, key, cell } = task;
+      return { title, path, ...(key && { key }), ...(cell && { cell }) };
+    }
+    const own = this.#folder.all.find((mystery) => `mysteries/${mystery.id}` === id);
+    return own && { title: own.title, path: `mysteries/play/#${own.id}/1`, key: progressKey(own.id) };
+  }
+}
+
+function asked({ key, title, commands, choices, proof }: CatalogQuestion, isOpen: boolean): AskedQuestion {
+  const answer = {
+    right: choices.findIndex(({ isRight }) => isRight),
+    reasons: choices.map(({ because }) => because),
+    proof,
+  };
+  return { key, title, commands, choices: choices.map(({ says }) => says), ...(!isOpen && { answer }) };
+}

@@ -1,0 +1,36 @@
+/** A program in the projector view of its own page. That page is in a frame, because leaving this one would end full screen. */
+import type { VNode } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { leadToPage } from '../../browser/base/dom/page-address.ts';
+import { type PassedKey, SLIDE_FRAME } from '../projector/slide-frame-name.ts';
+import { bookFolder } from './address.ts';
+import { SlideFrame } from './slide-frame.tsx';
+import type { SlideProps } from './slide-props.ts';
+
+export function CodeFrame(props: SlideProps & { readonly path: string }): VNode {
+  const frame = useRef<HTMLIFrameElement>(null);
+  useEffect(() => {
+    if (!frame.current) return;
+    const pressAgain = ({ source, data }: MessageEvent<PassedKey>): void => {
+      if (source === frame.current?.contentWindow && typeof data?.key === 'string')
+        document.body.dispatchEvent(
+          new KeyboardEvent('keydown', { key: data.key, bubbles: true, cancelable: true }),
+        );
+    };
+    addEventListener('message', pressAgain);
+    return () => {
+      removeEventListener('message', pressAgain);
+      // The frame had the keyboard.
+      focus();
+    };
+  }, []);
+  if (props.isPreview)
+    return (
+      <SlideFrame of={props} look="say">
+        <p class="slide-lead">The projector shows the code.</p>
+        <p>Edit and run it in that window. Your changes there aren’t saved.</p>
+      </SlideFrame>
+    );
+  const { href } = leadToPage(new URL(props.path, bookFolder));
+  return <iframe ref={frame} class="slide-code" name={SLIDE_FRAME} title="The code" src={href} />;
+}

@@ -1,0 +1,54 @@
+/** The contest's last call and its rankings. Without a class server, people compare their own totals. */
+import type { VNode } from 'preact';
+import { CONTEST } from '../agenda/catalog.ts';
+import { Paragraphs, SlideFrame } from './slide-frame.tsx';
+import type { SlideProps } from './slide-props.ts';
+import { Progress, WayThere } from './task-slide.tsx';
+
+export function LastCallSlide(props: SlideProps): VNode {
+  const { title, room } = props;
+  return (
+    <SlideFrame of={props} look="task">
+      <Paragraphs class="slide-topic" text={title} />
+      <p class="slide-lead">Last call: {room ? 'send' : 'run'} your best Score plugin.</p>
+      {room ? (
+        <>
+          <div class="slide-directions">
+            <p>
+              On the Score workbench, press <b>Show the instructor</b>. The finale runs your plugin on 30 days
+              that you haven’t seen.
+            </p>
+          </div>
+          <Progress count={room.plugins} of={room.joined} words="have sent a plugin" />
+        </>
+      ) : (
+        <WayToContest {...props} />
+      )}
+    </SlideFrame>
+  );
+}
+
+export function RankingSlide(props: SlideProps & { readonly isFinale: boolean }): VNode {
+  const { room, isFinale } = props;
+  if (room)
+    return (
+      <SlideFrame of={props} look="ranking">
+        {room.board}
+      </SlideFrame>
+    );
+  return (
+    <SlideFrame of={props} look="task">
+      <p class="slide-topic">The lowest bill wins</p>
+      <p class="slide-lead">
+        Compare the totals on your Score workbench. {isFinale ? 'Who has won?' : 'Who pays the least so far?'}
+      </p>
+      <p>Call out your total for the three clusters. If yours is lower, raise your hand.</p>
+      <WayToContest {...props} />
+    </SlideFrame>
+  );
+}
+
+function WayToContest(props: SlideProps): VNode {
+  const task = props.catalog.tasks.find(({ id }) => id === CONTEST);
+  return <p>{task && <WayThere {...props} task={task} />}</p>;
+}

@@ -1,0 +1,90 @@
+/** A scene of the story, with the title page's text. What the instructor touches in it lasts until the next slide. */
+import type { VNode } from 'preact';
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { Words } from '../../browser/base/code/words.tsx';
+import { plainPod } from '../../browser/pages/story/examples.ts';
+import { resultIn } from '../../browser/pages/story/words/interventions.ts';
+import { createClock } from '../../browser/pictures/clock/clock.ts';
+import { scriptOf } from '../../browser/pictures/world/story/frame.ts';
+import type { Handle } from '../../browser/pictures/world/story/handles.ts';
+import { StoryWorld, type StoryWorldProps } from '../../browser/pictures/world/story/story-world.tsx';
+import type { Story } from '../../explain/story/story.ts';
+import { loadPictures, loadStory, useLoaded } from './built-pictures.ts';
+import { Scaled } from './scaled.tsx';
+import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
+import type { SlideProps } from './slide-props.ts';
+import { returnKeys, useMovingPointer } from './use-pointer.ts';
+
+/** The story with an intervention, or a sentence while there is none to show. */
+type Trial = { readonly scene: number; readonly story?: Story; readonly words?: string };
+
+export function SceneSlide(props: SlideProps & { readonly scene: number }): VNode {
+  const { catalog, scene, isPreview } = props;
+  const { value: [plain, built] = [], trouble } = useLoaded(() => Promise.all([loadStory(), loadPictures()]));
+  const [lastTrial, setTrial] = useState<Trial>();
+  if (lastTrial && lastTrial.scene !== scene) setTrial(undefined);
+  const trial = lastTrial?.scene === scene ? lastTrial : undefined;
+  const story = trial?.story ?? plain;
+  const script = useMemo(() => story && scriptOf(story), [story]);
+  const text = built?.scenes[scene];
+  const box = useRef<HTMLDivElement>(null);
+  const isPointing = useMovingPointer(!isPreview);
+
+  const touch = async ({ leadsTo }: Handle): Promise<void> => {
+    if (leadsTo.length === 0) return setTrial(undefined);
+    setTrial({ ...trial, scene, words: 'Running it again…' });
+    const told = await tell(box.current as Element, leadsTo).catch(() => undefined);
+    setTrial(told ? { scene, story: told } : { scene, words: 'Couldn’t run this story.' });
+  };
+  const picture = (
+    <div class="slide-picture" ref={box} data-pointing={isPointing || undefined} onClickCapture={returnKeys}>
+      {script && text && (
+        <SceneWorld script={script} scene={text.id} onTouch={isPreview ? undefined : touch} />
+      )}
+      {trouble && <p class="slide-caption">{trouble}</p>}
+    </div>
+  );
+  const result = trial?.words ?? (trial?.story && resultOf(trial.story, text?.id));
+  return (
+    <SlideFrame of={props} look="scene" picture={picture}>
+      <Title text={catalog.scenes[scene] ?? ''} />
+      {result ? (
+        <Paragraphs class="slide-result" text={result} />
+      ) : (
+        text?.paragraphs.map((paragraph) => (
+          <p key={paragraph} data-tone={text.tone}>
+            {paragraph.split('**').map((part, index) =>
+              index % 2 ? (
+                <b key={part}>
+                  <Words of={part} />
+                </b>
+              ) : (
+                <Words key={part} of={part} />
+              ),
+            )}
+          </p>
+        ))
+      )}
+    </SlideFrame>
+  );
+}
+
+async function tell(element: Element, interventions: Handle['leadsTo']): Promise<Story | undefined> {
+  const { runInSandbox } = await import('../../browser/pages/story/run-in-sandbox.ts');
+  const { told } = await runInSandbox(element, { input: plainPod.input, programs: {}, interventions });
+  return told && 'story' in told ? told.story : undefined;
+}
+
+function resultOf(story: Story, id: string | undefined): string | undefined {
+  const scene = story.scenes.find((each) => each.id === id);
+  return scene && Object.values(resultIn(story, scene)).join(' ').trim();
+}
+
+export function SceneWorld(props: Omit<StoryWorldProps, 'clock'>): VNode {
+  const clock = useMemo(() => createClock([]), []);
+  return (
+    <Scaled>
+      <StoryWorld {...props} clock={clock} />
+    </Scaled>
+  );
+}

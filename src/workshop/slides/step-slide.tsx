@@ -1,0 +1,97 @@
+/** A step's picture at one of its stops, or before and after one of its what-ifs. */
+import type { VNode } from 'preact';
+import { useEffect, useLayoutEffect, useMemo } from 'preact/hooks';
+import { Controls, WithSettings } from '../../browser/pictures/close-ups/frame.tsx';
+import { actionsOf } from '../../browser/pictures/close-ups/live-close-up.tsx';
+import { ToolButton } from '../../browser/pictures/close-ups/menu.tsx';
+import { Caption, Stage } from '../../browser/pictures/close-ups/stage.tsx';
+import { PageStore } from '../../browser/state/run/page-store.ts';
+import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
+import { Runtimes } from '../../browser/state/run/runtimes.ts';
+import { fetchAssets } from '../../runtime/assets.ts';
+import { loadStep, useLoaded } from './built-pictures.ts';
+import { Scaled } from './scaled.tsx';
+import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
+import type { SlideProps } from './slide-props.ts';
+import { type StepMoment, StepShow } from './step-show.ts';
+import { returnKeys, useMovingPointer } from './use-pointer.ts';
+
+type Props = SlideProps & { readonly slide: StepMoment };
+
+/** All slides share one sandbox. */
+let runtimes: Runtimes | undefined;
+
+export function StepSlide(props: Props): VNode {
+  const { title, slide, isPreview } = props;
+  const { value: built, trouble } = useLoaded(() => loadStep(slide.step.id));
+  const store = useMemo(() => new PageStore((runtimes ??= new Runtimes(fetchAssets(runtimeFolder)))), []);
+  const show = useMemo(() => built && new StepShow(built, store), [built]);
+  useLayoutEffect(() => show?.show(slide), [show, slide.row, slide.part]);
+  useEffect(() => () => store.end(), []);
+  const isPointing = useMovingPointer(!isPreview);
+  // If this fails, the first run says why.
+  useEffect(() => void (isPointing && store.runtimes.warm().catch(() => {})), [isPointing]);
+
+  const picture = (
+    <div class="slide-picture" data-tone={show?.closeUp.ground} data-pointing={isPointing || undefined}>
+      {show ? <Picture {...props} show={show} /> : <p class="slide-caption">{trouble}</p>}
+    </div>
+  );
+  if (slide.kind === 'stop')
+    return (
+      <SlideFrame of={props} look="stop" picture={picture}>
+        <Title text={title} />
+        <ol class="slide-stops">
+          {slide.step.stops.map((name, index) => (
+            <li
+              key={name}
+              aria-current={index === slide.stop && 'step'}
+              data-passed={index <= slide.stop || undefined}
+            >
+              {name}
+            </li>
+          ))}
+        </ol>
+      </SlideFrame>
+    );
+  const { question = '', setup } = slide.step.whatIfs[slide.whatIf] ?? {};
+  return (
+    <SlideFrame of={props} look="what-if" picture={picture}>
+      <p class="slide-tag">{slide.kind === 'guess' ? 'Take a guess' : 'What happens'}</p>
+      <Title text={question} />
+      {setup && <Paragraphs text={setup} />}
+    </SlideFrame>
+  );
+}
+
+function Picture({ show, slide, isPreview }: Props & { readonly show: StepShow }): VNode {
+  const { closeUp, playback } = show;
+  const state = show.state.value;
+  const actions = actionsOf({ state: show.state, set: (settings) => state.set(settings) }, playback);
+  const stage = { closeUp, scene: playback.scene.value, clock: playback.clock };
+  const settings = { closeUp, program: state.controlled.value, set: isPreview ? undefined : actions.set };
+  const isChanged = settings.program !== state.original;
+  return (
+    <>
+      <Scaled>
+        <figure class="close-up" aria-busy={state.isPending.value || undefined} onClickCapture={returnKeys}>
+          <div class="close-up-picture" data-waiting={state.isPending.value || undefined}>
+            <WithSettings {...settings}>
+              <Stage {...stage} pick={isPreview ? undefined : actions.pick} />
+            </WithSettings>
+          </div>
+          {!isPreview && (
+            <div class="slide-controls" data-changed={isChanged || undefined}>
+              <Controls {...settings} />
+              {isChanged && <ToolButton label="Reset" press={() => show.show(slide)} />}
+            </div>
+          )}
+        </figure>
+      </Scaled>
+      <p class="slide-caption" aria-live={isPreview ? 'off' : 'polite'}>
+        {slide.kind === 'guess' && !isChanged && <i>Before: </i>}
+        {state.label.value?.words ?? <Caption {...stage} />}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,114 @@
+/** A task: what to do, how to get there, how to get help, and how far the room has come. */
+import type { VNode } from 'preact';
+import { Words } from '../../browser/base/code/words.tsx';
+import { type CatalogTask, CONTEST } from '../agenda/catalog.ts';
+import { BILL_RULES } from '../participant/bill-words.ts';
+import { addressOf, shortAddress } from './address.ts';
+import { Bar } from './question-slide.tsx';
+import { Paragraphs, SlideFrame } from './slide-frame.tsx';
+import type { SlideProps } from './slide-props.ts';
+
+type Props = SlideProps & { readonly task: CatalogTask };
+
+export function TaskSlide(props: Props): VNode {
+  const { title, task, room, hintsShown, secondsLeft } = props;
+  const hints = task.hints.slice(0, hintsShown);
+  const isContest = task.id === CONTEST;
+  return (
+    <SlideFrame of={props} look="task" status={<TimeLeft seconds={secondsLeft} />}>
+      <Paragraphs class="slide-topic" text={title} />
+      <Assignment text={task.text} />
+      {isContest && hints.length === 0 && <p>{BILL_RULES}</p>}
+      {hints.length > 0 && (
+        <ol class="slide-hints" aria-label="Hints">
+          {hints.map((hint) => (
+            <li key={hint}>
+              <Words of={hint} />
+            </li>
+          ))}
+        </ol>
+      )}
+      <div class="slide-directions">
+        <p>
+          <WayThere {...props} />
+        </p>
+        <p>
+          <b>{room && isContest ? 'Ready to enter, or stuck?' : 'Stuck?'}</b>{' '}
+          {room && task.cell ? (
+            <>
+              Press <b>Show the instructor</b>.
+            </>
+          ) : (
+            'Raise your hand.'
+          )}
+        </p>
+        {task.next && (
+          <p>
+            <b>Done early?</b> <Words of={task.next} />
+          </p>
+        )}
+      </div>
+      {room && isContest && <Progress count={room.plugins} of={room.joined} words="have sent a plugin" />}
+      {room && task.key && <Progress count={room.done} of={room.joined} words="are done" />}
+    </SlideFrame>
+  );
+}
+
+/** The most characters that a slide sets as a headline, and the most that leave room for hints. */
+const HEADLINE_MAX = 220;
+const TEXT_MAX = 600;
+
+function Assignment({ text }: { readonly text: string }): VNode {
+  if (text.length <= HEADLINE_MAX) return <Paragraphs class="slide-lead" text={text} />;
+  const [first, ...rest] = text.split('\n\n');
+  const isCut = text.length > TEXT_MAX && rest.length > 0;
+  return <Paragraphs text={isCut ? `${first} The details are on the task’s page.` : text} />;
+}
+
+export function WayThere(props: Props): VNode {
+  const { task, room, catalog } = props;
+  if (room)
+    return (
+      <>
+        Press <b>Open</b> at the top of your page.
+      </>
+    );
+  const address = addressOf(props);
+  const step = catalog.steps.find(({ path }) => task.path === `${path}#try-it`);
+  if (step)
+    return (
+      <>
+        Open <b>step {step.number}</b>, and scroll to <b>Try it</b>.
+      </>
+    );
+  return (
+    <>
+      {address ? 'Open ' : 'In your copy of the book, open '}
+      <b translate={false}>{address ? `${shortAddress(address)}/${task.path}` : task.path}</b>.
+    </>
+  );
+}
+
+interface ProgressProps {
+  readonly count: number;
+  readonly of: number;
+  readonly words: string;
+}
+
+export const Progress = ({ count, of, words }: ProgressProps): VNode => (
+  <p class="slide-progress">
+    <span>
+      <b>{count}</b> of {Math.max(count, of)} {words}
+    </span>
+    <Bar share={count / Math.max(1, of)} />
+  </p>
+);
+
+function TimeLeft({ seconds }: { readonly seconds: number }): VNode {
+  const [count, unit] = seconds > 60 ? [Math.ceil(seconds / 60), 'minute'] : [Math.ceil(seconds), 'second'];
+  return (
+    <p class="slide-time" role="timer">
+      <b>{count || 'Time’s up.'}</b> {count > 0 && `${unit}${count === 1 ? '' : 's'} left`}
+    </p>
+  );
+}

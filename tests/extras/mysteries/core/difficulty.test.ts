@@ -1,0 +1,16 @@
+/** The part of the rule in docs/mysteries.md that can be counted. */
+import { expect, test } from 'vitest';
+import { seedsToCover, variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
+import { bookMystery, ids } from './book-mysteries.ts';
+
+test.each(ids)('%s takes as many commands as its rating says', (id) => {
+  const mystery = bookMystery(id);
+  const counts = Array.from({ length: seedsToCover(mystery) }, (_, index) => {
+    const { causes } = variantOf(mystery, index + 1);
+    const lines = causes.flatMap(({ find, fix }) => [...find.map(({ run }) => run), ...fix]);
+    return lines.filter((line) => !line.startsWith('sleep ')).length;
+  });
+  const [least, most] = { easy: [2, 3], medium: [2, Infinity], hard: [5, Infinity] }[mystery.difficulty];
+  expect(Math.max(...counts)).toBeGreaterThanOrEqual(least ?? 0);
+  expect(Math.max(...counts)).toBeLessThanOrEqual(most ?? 0);
+});

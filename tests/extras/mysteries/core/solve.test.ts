@@ -1,0 +1,90 @@
+import { describe, expect, test, vi } from 'vitest';
+import { host } from '#engine';
+import { rehearse } from '../../../../src/extras/mysteries/core/rehearse.ts';
+import { difficulties, topics } from '../../../../src/extras/mysteries/core/topics.ts';
+import { seedsToCover, variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
+import { fewUnlessSoak, slowUnless } from '../../../soak.ts';
+import { bookMystery, ids } from './book-mysteries.ts';
+import { pictureOf } from './picture.ts';
+
+const seeds = [1, 2, 3];
+const quickMysteries = ['forbidden', 'no-image', 'stuck-pending'];
+
+/** The causes that no close-up can draw, counted from 1. Their solution has no picture. */
+const withoutPicture: Readonly<Record<string, readonly number[]>> = {
+  'bad-address': [2, 3], // The lookup never reaches CoreDNS.
+  'half-the-time': [1, 2, 3], // The lookup never reaches CoreDNS.
+  'keeps-coming-back': [2, 3], // Step 26 doesn't draw DaemonSets or Jobs.
+  'lost-files': [1, 3], // A mount path, and what an init container does.
+  'missing-agent': [1, 2], // There's no Pod for the scheduler to filter.
+  'never-placed': [1, 2], // No scheduler looks at the Pods.
+  'no-report': [1, 2, 3], // A CronJob.
+  'no-scaling': [1, 2, 3], // An autoscaler.
+  'not-ready': [1], // A stopped containerd.
+  'now-and-then': [3], // A 403 counts as an answer.
+  'old-version': [1, 2], // The Pod runs, from the wrong file.
+  refused: [1, 2, 3], // There's no connection to draw.
+  'scale-ignored': [3], // No controller acts.
+  'still-terminating': [1, 2], // The finalizer isn't on a Pod.
+  'stuck-rollout': [3], // A paused Deployment changes no Pod.
+  'wont-drain': [1, 2], // A refused eviction deletes nothing.
+};
+
+/** What the picture says, in close-ups that can also draw a run in which all is well. */
+const faultWords: Readonly<Record<string, RegExp>> = {
+  'bad-address': /CoreDNS finds no address/,
+  'lost-files': /No container mounts the volume data/,
+  'never-up': /The liveness probe ends every container/,
+  'no-color': /(couldn't find key|not found).*can’t prepare the container/,
+  'no-image': /the pull fails|pull policy of Never/,
+  'no-last-words': /exits with 137|LimitRanger annotation/,
+  'no-logs': /logs is refused|Authorization error/,
+  'timed-out': /the connection is dropped/,
+};
+
+describe.each(ids)('%s', (id) => {
+  const mystery = bookMystery(id);
+
+  test('has two or three causes, each with hints, a step, a way to find it and a wrong fix, and a cheat', () => {
+    expect(mystery.kubeSystem).toBe(true);
+    expect([2, 3]).toContain(seedsToCover(mystery));
+    expect(mystery.causes.flatMap(({ cheats = [] }) => cheats)).not.toEqual([]);
+    for (const { hints, step, find, wrongFix } of mystery.causes) {
+      expect(Math.min(hints.length, step ?? 0, find.length, wrongFix.length)).toBeGreaterThan(0);
+      expect(find.filter(({ shows }) => !shows)).toEqual([]);
+    }
+  });
+
+  for (const seed of fewUnlessSoak(seeds, seedsToCover(mystery)))
+    test(
+      `starts unsolved, shows and draws its cause, and only accepts the right fix with seed ${seed}`,
+      slowUnless(seed === 1 && quickMysteries.includes(id)),
+      async () => {
+        const variant = variantOf(mystery, seed);
+        const note = vi.spyOn(host, 'note').mockClear();
+        const { flaws, untilSymptom } = await rehearse(variant);
+        expect(flaws).toEqual([]);
+        expect(note).not.toHaveBeenCalled();
+
+        const hasPicture = !withoutPicture[id]?.includes(((seed - 1) % seedsToCover(mystery)) + 1);
+        for (const index of variant.causes.keys()) {
+          const picture = await pictureOf(variant, index, index === 0 ? untilSymptom : undefined);
+          expect(picture !== undefined, `fault ${index + 1} has a picture`).toBe(hasPicture);
+          if (!picture) continue;
+          expect(picture.html).not.toContain('close-up-empty');
+          expect(picture.text).toMatch(faultWords[id] ?? /./);
+        }
+      },
+    );
+});
+
+test('the mysteries cover every topic, every difficulty, and part two', () => {
+  const all = ids.map(bookMystery);
+  expect(new Set(all.map(({ title }) => title)).size).toBe(36);
+  expect(new Set(all.map(({ topic }) => topic))).toEqual(new Set(topics));
+  expect(new Set(all.map(({ difficulty }) => difficulty))).toEqual(new Set(difficulties));
+  expect(all.flatMap(({ causes }) => causes.map(({ step }) => step))).toEqual(
+    expect.arrayContaining([24, 25, 26, 27, 28, 29]),
+  );
+  expect(all.filter(({ last }) => last).map((mystery) => variantOf(mystery, 1).causes.length)).toEqual([3]);
+});

@@ -1,0 +1,85 @@
+/** The parts of the mysteries' pages that don't need a browser. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { type Facts, wrongFor } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
+import { bookMystery } from '../../../../src/build/book/mysteries.ts';
+import { places } from '../../../../src/build/book/symptoms.ts';
+import { Cluster } from '../../../../src/engine/index.ts';
+import { MYSTERY_BYTES_MAX } from '../../../../src/extras/mysteries/core/limits.ts';
+import { parseMystery } from '../../../../src/extras/mysteries/core/parse.ts';
+import { rehearse } from '../../../../src/extras/mysteries/core/rehearse.ts';
+import { variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
+import { addressIn, hashOf, packFile, unpackFile } from '../../../../src/extras/mysteries/page/address.ts';
+import { pictureOf } from '../core/picture.ts';
+
+describe('an address', () => {
+  test.each([
+    ['#never-up/12', 'never-up', 12],
+    ['#never-up', 'never-up', 1],
+    ['#never-up/0', 'never-up', 1],
+    ['#never-up/3).', 'never-up', 3],
+    ['#never-up.', 'never-up', 1],
+    ['#m1.d.ab%0Ac_/2', 'm1.d.abc_', 2],
+    ['', '', 1],
+  ])('%s', (hash, name, seed) => expect(addressIn(hash)).toEqual({ name, seed }));
+
+  test('holds a file', async () => {
+    const text = 'title: Größe ✓\n';
+    expect(await unpackFile(addressIn(hashOf({ name: await packFile(text), seed: 4 })).name)).toBe(text);
+  });
+
+  test('of version 1 is read forever', async () => {
+    expect(await unpackFile('m1.d.S8svyk0ssVIw5AIA')).toBe('format: 1\n');
+  });
+
+  test('that is too long, cut off or newer gets a message', async () => {
+    await expect(unpackFile(await packFile('a'.repeat(MYSTERY_BYTES_MAX + 1)))).rejects.toThrow('too long');
+    await expect(unpackFile('m1.d.S8svyk0s')).rejects.toThrow('missing');
+    await expect(unpackFile('m2.d.S8svyk0ssVIw5AIA')).rejects.toThrow('newer version');
+  });
+});
+
+test('the example for instructors works', async () => {
+  const result = parseMystery(readFileSync('content/pages/own-mystery.yaml'));
+  if ('problems' in result) throw new Error(JSON.stringify(result.problems));
+  expect((await rehearse(variantOf(result.mystery, 1))).flaws).toEqual([]);
+});
+
+test('kubectl knows every command in the symptom picture', async () => {
+  const cluster = new Cluster();
+  for (const { command } of places.flatMap(({ leads }) => leads)) {
+    const { stderr } = await cluster.kubectl(command.replace('NAME', 'missing').replace('FIELD', 'spec'));
+    expect(stderr, command).toMatch(/^$|not found|No (resources|events) found/);
+  }
+});
+
+async function sceneIn(id: string, seed: number, index = 0) {
+  const variant = variantOf(bookMystery(id), seed);
+  return { app: variant.story.split('`')[1], ...(await pictureOf(variant, index))?.scene };
+}
+
+describe('the close-up of the failed step', () => {
+  test.each([
+    ['stuck-pending', 1, 0],
+    ['opening-day', 1, 1],
+    ['opening-day', 2, 1],
+  ])('is about the Pod that failed: %s, seed %d, fault %d', async (id, seed, index) => {
+    const { app, subject, facts } = await sceneIn(id, seed, index);
+    expect(subject).toContain(`/${app}-`);
+    expect(facts).toBeDefined();
+  });
+
+  test('shows the request that was refused', async () => {
+    expect((await sceneIn('forbidden', 1)).subject).toMatch(/^✕ system:serviceaccount:.* create pods/);
+  });
+
+  test('shows the write that etcd never stored', async () => {
+    const { facts } = await sceneIn('kubectl-hangs', 1);
+    expect(facts).toMatchObject({ pod: 'test' });
+    expect(facts).not.toHaveProperty('storedAt');
+  });
+
+  test('counts a restart in the status as news of the exit', async () => {
+    expect(wrongFor((await sceneIn('never-up', 1)).facts as Facts)).toBeLessThan(2_000);
+  });
+});

@@ -1,0 +1,139 @@
+// @module-tag slow
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import schema from '@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json' with { type: 'json' };
+import Ajv from 'ajv-draft-04';
+import { afterAll, expect, test } from 'vitest';
+import { app, avoiding, budget, object } from '../core/manifests.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'rehearse-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const rehearse = (args: readonly string[], input = '') =>
+  spawnSync(process.execPath, ['src/cli/main.ts', 'rehearse', '--quick', ...args], {
+    input,
+    env: { ...process.env, GITHUB_WORKSPACE: folder },
+    encoding: 'utf8',
+  });
+
+test('a folder with files from Windows fails with 1, and names the line', () => {
+  writeFileSync(join(folder, 'app.yaml'), Buffer.from(`\ufeff${app().replaceAll('\n', '\r\n')}`, 'utf16le'));
+  writeFileSync(join(folder, 'budget.yml'), budget({ minAvailable: 3 }));
+  writeFileSync(join(folder, 'values.yaml'), 'replicas: 3\n');
+  const { status, stdout } = rehearse([folder, '--json']);
+  const { outcomes, workloads } = JSON.parse(stdout);
+  expect([status, outcomes]).toEqual([
+    1,
+    { start: 'ok', rollout: 'ok', drain: 'blocked', 'node-loss': 'ok' },
+  ]);
+  expect(workloads[0].findings[0].rule).toBe('budget');
+  expect(workloads[0].findings[0].lines).toContainEqual({
+    at: `${join(folder, 'budget.yml')}:10`,
+    text: '  minAvailable: 3',
+  });
+});
+
+test('one replica on stdin gets one quiet line, and 0', () => {
+  const { status, stdout } = rehearse(['-'], app({ spec: { replicas: 1 } }));
+  expect(status).toBe(0);
+  expect(stdout).toContain('We played the first start, a rollout, a drain and the loss of a node');
+  expect(stdout).not.toContain('###');
+});
+
+const blocked = app({ spec: { replicas: 1 } }) + budget({ minAvailable: 1 });
+const blamed = blocked.split('\n').indexOf('  minAvailable: 1') + 1;
+function saved(text: string): string {
+  writeFileSync(join(folder, 'a, b.txt'), text);
+  return join(folder, 'a, b.txt');
+}
+
+test.for([
+  [blocked, 1, { ruleId: 'budget', level: 'error' }, blamed],
+  ['a: [', 2, { ruleId: 'input', level: 'error' }, 1],
+] as const)('SARIF follows its schema, and has the line (%#)', ([text, exitCode, result, startLine]) => {
+  const { status, stdout } = rehearse([saved(text), '--format', 'sarif']);
+  const log = JSON.parse(stdout);
+  const ajv = new Ajv({ strict: false, unicodeRegExp: false, validateFormats: false });
+  ajv.validate(schema, log);
+  expect([status, ajv.errors]).toEqual([exitCode, null]);
+  const physicalLocation = { artifactLocation: { uri: 'a%2C%20b.txt' }, region: { startLine } };
+  expect(log.runs[0].results[0]).toMatchObject({ ...result, locations: [{ physicalLocation }] });
+  const words = { text: expect.stringMatching(/\w/) };
+  expect(log.runs[0].tool.driver.rules[0]).toEqual({
+    id: result.ruleId,
+    shortDescription: words,
+    fullDescription: words,
+    help: words,
+  });
+});
+
+test('an accepted finding passes, and has no result in SARIF', () => {
+  const text = blocked.replace('metadata:', 'metadata:\n  annotations: {one-pod/accept: "race, budget"}');
+  const { status, stdout } = rehearse(['-', '--format', 'sarif'], text);
+  expect(status).toBe(0);
+  expect(JSON.parse(stdout).runs[0]).toMatchObject({
+    results: [{ ruleId: 'one-replica', level: 'note' }],
+    properties: { accepted: [expect.stringContaining('The budget needs')] },
+  });
+});
+
+test('too few nodes only fail if the number is the reader’s', () => {
+  const text = app({ pod: avoiding('web'), spec: { replicas: 5 } });
+  expect(rehearse(['-', '--format', 'github'], text)).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^::warning .*at least 5 nodes/),
+  });
+  expect(rehearse(['-', '--nodes', '3'], text).status).toBe(1);
+});
+
+test.for(['text', 'json'])('in %s, a manifest’s value can’t be a command for GitHub’s runner', (format) => {
+  const custom = object('example.com/v1', 'Note', {}, 'a\n  ::notice::b ##[warning]c');
+  const { stdout } = rehearse(['-', '--format', format], custom);
+  expect(stdout).toContain('::notice::b');
+  expect(stdout).not.toMatch(/^\s*::|##\[/m);
+});
+
+test('for GitHub, each finding is one command', () => {
+  const lines = rehearse([saved(blocked), '--format', 'github'])
+    .stdout.trim()
+    .split('\n');
+  expect(lines[0]).toContain(`::error file=a%2C b.txt,line=${blamed},title=`);
+  expect(lines.map((line) => line.split(' ')[0])).toEqual(['::error', '::notice', '::notice']);
+});
+
+test('an outage only fails with --fail-on', () => {
+  const text = app({ spec: { replicas: 1, strategy: { type: 'Recreate' } } });
+  expect([rehearse(['-'], text).status, rehearse(['-', '--fail-on', 'outage'], text).status]).toEqual([0, 1]);
+});
+
+test('--namespace is for the objects that name none, and refuses another one', () => {
+  const text = blocked.replace('metadata:', 'metadata:\n  namespace: shop');
+  const { outcomes, setup } = JSON.parse(rehearse(['-', '-n', 'shop', '--json'], text).stdout);
+  expect(outcomes).toMatchObject({ start: 'ok', drain: 'blocked' });
+  expect(Object.keys(setup)).toEqual(['nodes', 'startSeconds', 'sigterm']);
+  expect(rehearse(['-', '-n', 'other'], text)).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('does not match'),
+  });
+});
+
+test.for([
+  ['-', 'a: [', "stdin: That isn't valid YAML"],
+  ['-', '[{"kind": "Pod"}]', 'stdin:1: This is an array of objects'],
+  ['-', budget({}), 'nothing to rehearse'],
+  ['-', app({ spec: { replica: 2 } }), 'unknown field'],
+  ['-', blocked + budget({}), 'The other copy is at stdin:'],
+  ['missing.yaml', '', "There's no file or folder missing.yaml"],
+] as const)('input that it cannot use fails with 2 (%#)', ([path, input, message]) => {
+  const { status, stderr } = rehearse([path], input);
+  expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
+});
+
+test('kubectl’s error names the file with the mistake', () => {
+  const file = saved(app({ name: 'api', container: { imag: 'nginx' } }));
+  const { status, stderr } = rehearse(['-', file], app());
+  expect(status).toBe(2);
+  expect(stderr).toContain(`error when creating "${file}"`);
+});

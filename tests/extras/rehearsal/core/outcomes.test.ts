@@ -1,0 +1,211 @@
+// @module-tag slow
+/** One manifest for each class of fault, and healthy ones that look like them. */
+import { expect, test } from 'vitest';
+import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
+import { type Report, usualSetup, worstFirst } from '../../../../src/extras/rehearsal/core/report.ts';
+import { reportText } from '../../../../src/extras/rehearsal/core/report-text.ts';
+import { rehearsalExamples } from '../../../../src/extras/rehearsal/page/examples.ts';
+import { pasted, rightsOnPods } from '../../../explain/story/manifests.ts';
+import { app, budget, labels, object } from './manifests.ts';
+import { rehearseUntilFix } from './rehearse-until.ts';
+
+const quick = (text: string, setup = usualSetup): Promise<Report> => rehearse(text, setup, { isQuick: true });
+const endingsOf = (report: Report, index = 0): string =>
+  (worstFirst(report)[index]?.results ?? []).map(({ ending }) => String(ending)).join(' ');
+const idsOf = (report: Report): string[] => worstFirst(report)[0]?.findings.map(({ id }) => id) ?? [];
+
+const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } };
+const hostPort = { ports: [{ containerPort: 8080, hostPort: 8080 }] };
+const slow = { readinessProbe: { httpGet: { port: 8080 }, initialDelaySeconds: 200 } };
+const together = {
+  affinity: {
+    podAffinity: {
+      preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: term }],
+    },
+  },
+};
+const spread = { topologySpreadConstraints: [{ ...term, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }] };
+const disk = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
+const server = { name: 'web', image: 'nginx' };
+const one = budget({ maxUnavailable: 1 });
+const leader = { ...labels, role: 'leader' };
+const mayLabel = pasted(...rightsOnPods('patch')).manifest;
+
+const cases: readonly (readonly [name: string, manifest: string, endings: string, ids: string[]])[] = [
+  ['nothing wrong', app() + one, 'ok ok ok ok', []],
+  ['a host port on every node', app({ container: hostPort }) + one, 'ok stuck ok ok', ['ports']],
+  [
+    'more host ports than nodes',
+    app({ container: hostPort, spec: { replicas: 4 } }),
+    'stuck null null null',
+    ['ports'],
+  ],
+  ['a budget that rounds up to all', app() + budget({ minAvailable: '70%' }), 'ok ok blocked ok', ['budget']],
+  ['a budget that leaves one', app() + budget({ minAvailable: '60%' }), 'ok ok ok ok', []],
+  ['two budgets', app() + one + budget({ minAvailable: 1 }, 'other'), 'ok ok blocked ok', ['budgets']],
+  [
+    'a replacement without a node',
+    app({ pod: spread, spec: { replicas: 6 } }) + one,
+    'ok ok blocked ok',
+    ['budget'],
+  ],
+  ['slow probes, with a budget', app({ container: slow, spec: { replicas: 2 } }) + one, 'ok ok ok ok', []],
+  [
+    'slow probes, without one',
+    app({ container: slow, spec: { replicas: 2 } }),
+    'ok ok outage ok',
+    ['unprotected'],
+  ],
+  ['minReadySeconds', app({ spec: { minReadySeconds: 200 } }) + one, 'ok ok ok ok', []],
+  ['Recreate', app({ spec: { strategy: { type: 'Recreate' } } }) + one, 'ok outage ok ok', ['strategy']],
+  [
+    'all may be unavailable',
+    app({ spec: { strategy: { rollingUpdate: { maxUnavailable: '100%' } } } }) + one,
+    'ok outage ok ok',
+    ['strategy'],
+  ],
+  ['a wrong port', app({ service: { ports: [{ port: 80 }] } }) + one, 'ok ok ok ok', ['undeclared port `0`']],
+  [
+    'a second port that is not declared',
+    app({ service: { ports: [8080, 8443].map((port) => ({ name: `p${port}`, port })) } }) + one,
+    'ok ok ok ok',
+    ['undeclared port `0`'],
+  ],
+  [
+    'a port without a name',
+    app({ service: { ports: [{ port: 80, targetPort: 'http' }] } }) + one,
+    'unreachable ok ok ok',
+    ['no port name'],
+  ],
+  [
+    'a label that no Pod has',
+    app({ service: { selector: leader } }) + one,
+    'unreachable ok ok ok',
+    ['not selected'],
+  ],
+  [
+    'a Service for a label that the app may add',
+    app({ service: { selector: leader } }) + one + mayLabel,
+    'null ok ok ok',
+    [],
+  ],
+  [
+    'a budget for a label that the app may add',
+    app() + budget({ minAvailable: 1, selector: { matchLabels: leader } }) + mayLabel,
+    'ok ok null ok',
+    [],
+  ],
+  [
+    'no hook',
+    app({ container: { lifecycle: undefined, readinessProbe: undefined }, spec: { replicas: 2 } }) + one,
+    'ok loses-requests loses-requests ok',
+    ['race'],
+  ],
+  [
+    'a hook that we cannot run',
+    app({ container: { lifecycle: { preStop: { exec: { command: ['/drain'] } } } } }) + one,
+    'ok null null ok',
+    [],
+  ],
+  [
+    'all on one node',
+    app({ pod: together, spec: { replicas: 2 } }),
+    'ok ok outage outage',
+    ['unprotected', 'together'],
+  ],
+  ['a StatefulSet', app({ kind: 'StatefulSet' }) + one, 'ok ok ok never-recovers', ['stateful']],
+  [
+    'a DaemonSet that surges onto its host port',
+    app({
+      kind: 'DaemonSet',
+      container: hostPort,
+      spec: { updateStrategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } },
+    }),
+    'ok stuck ok ok',
+    ['ports'],
+  ],
+  ['a bare Pod', object('v1', 'Pod', { containers: [server] }), 'ok null blocked never-recovers', ['bare']],
+];
+
+test.for(cases)('%s', async ([, manifest, endings, ids]) => {
+  const report = await quick(manifest);
+  expect([endingsOf(report), idsOf(report)]).toEqual([endings, ids]);
+});
+
+test('the number of nodes and the app are the reader’s', async () => {
+  const manifest = app({ container: { ...hostPort, lifecycle: undefined } }) + one;
+  expect(endingsOf(await quick(manifest, { ...usualSetup, nodes: 4, sigterm: 'lingers' }))).toBe(
+    'ok ok ok ok',
+  );
+  const late = await quick(app({ container: { readinessProbe: undefined } }), {
+    ...usualSetup,
+    startSeconds: 15,
+  });
+  expect(idsOf(late)).toEqual(['early']);
+});
+
+test('with one node, no line of the manifest gets the blame for an outage', async () => {
+  const report = await quick(app(), { ...usualSetup, nodes: 1 });
+  expect([endingsOf(report), idsOf(report)]).toEqual(['ok ok outage never-recovers', ['one node']]);
+});
+
+test.for<[object, string]>([
+  [{ volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'web' } }] }, "can't leave its zone"],
+  [
+    {
+      nodeSelector: { 'node-role.kubernetes.io/control-plane': '' },
+      tolerations: [{ operator: 'Exists', effect: 'NoSchedule' }],
+    },
+    'one control-plane node',
+  ],
+])('if our cluster is why Pod %# stays down, an assumption says so', async ([pod, assumption]) => {
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const spec = { replicas: 1, strategy: { type: 'Recreate' } };
+  const report = await quick(app({ pod, spec }) + object('v1', 'PersistentVolumeClaim', claim));
+  expect(endingsOf(report)).toMatch(/never-recovers$/);
+  expect(report.assumptions).toContainEqual(expect.stringContaining(assumption));
+});
+
+test('an outage’s last shot keeps the Pods as they were when it began', async () => {
+  const report = await quick(app({ pod: together, spec: { replicas: 2, strategy: { type: 'Recreate' } } }));
+  const kept = report.workloads[0]?.results.map(({ shots }) => shots.at(-1)?.evidence) ?? [];
+  expect(kept.map((evidence) => evidence?.words)).toEqual([
+    undefined,
+    'The old Pods stopped first',
+    'The last ready Pod was evicted',
+    expect.stringMatching(/^All Pods were on node-\d$/),
+  ]);
+  expect(kept[1]?.fleet.pods.map(({ state }) => state)).toEqual(['stopping', 'stopping']);
+});
+
+test('a blocked drain doesn’t count against another workload', async () => {
+  const report = await quick(app({ name: 'other' }) + app() + budget({ maxUnavailable: 0 }));
+  expect(worstFirst(report).map(({ name }) => name)).toEqual(['web', 'other']);
+  expect([endingsOf(report), endingsOf(report, 1)]).toEqual(['ok ok blocked ok', 'ok ok ok ok']);
+});
+
+test('a disk that one replica has doesn’t get a second one as its fix', async () => {
+  const report = await rehearse(
+    app({ pod: disk, spec: { replicas: 1 } }) + budget({ minAvailable: 1 }),
+    usualSetup,
+  );
+  expect(reportText(report)).not.toContain('replicas: 2');
+  expect(idsOf(report)).toContain('budget');
+});
+
+test('the first example is mended fix by fix, and keeps its comment', async () => {
+  let manifest = rehearsalExamples[0]?.manifest ?? '';
+  const seen: string[] = [];
+  for (let round = 0; round < 3; round++) {
+    const report = await rehearseUntilFix(manifest);
+    seen.push(endingsOf(report));
+    manifest = report.workloads[0]?.findings[0]?.fix?.manifest ?? manifest;
+  }
+  expect(seen).toEqual([
+    'ok stuck blocked ok',
+    'ok loses-requests blocked ok',
+    'ok loses-requests loses-requests ok',
+  ]);
+  expect(endingsOf(await quick(manifest))).toBe('ok ok ok ok');
+  expect(manifest).toContain('# Never two on one node.');
+});

@@ -1,0 +1,34 @@
+/** Ends a rehearsal when a test has seen enough. The last event, a node's loss, simulates many minutes. */
+import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
+import { type EventName, type Report, usualSetup } from '../../../../src/extras/rehearsal/core/report.ts';
+
+type Condition = (report: Report) => boolean;
+
+/** Resolves with the first report that meets the condition, or else with the final one. */
+export async function rehearseUntil(
+  isEnough: Condition,
+  text: string,
+  { setup = usualSetup, isQuick = true } = {},
+): Promise<Report> {
+  let enough: Report | undefined;
+  const onProgress = (report: Report): void => {
+    if (!isEnough(report)) return;
+    enough = report;
+    throw new Error('The test has seen enough.');
+  };
+  try {
+    return await rehearse(text, setup, { isQuick, onProgress });
+  } catch (error) {
+    if (enough) return enough;
+    throw error;
+  }
+}
+
+export const hasPlayed =
+  (last: EventName): Condition =>
+  ({ workloads }) =>
+    workloads.every(({ results }) => results.some(({ event }) => event === last));
+
+/** Leaves out the fixes for all but the most urgent finding. */
+export const rehearseUntilFix = (text: string): Promise<Report> =>
+  rehearseUntil(({ workloads }) => workloads[0]?.findings[0]?.fix !== undefined, text, { isQuick: false });

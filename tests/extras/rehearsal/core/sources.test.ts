@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import {
+  filesOfFolder,
+  readSources,
+  type Sources,
+} from '../../../../src/extras/rehearsal/core/sources/sources.ts';
+import { overlays } from './manifests.ts';
+
+function read(folder: string, files = overlays): Promise<Sources> {
+  const nameOf = (path: string): string => path.replace("/team's shop/", '');
+  const paths = Object.keys(files).map((name) => `/team's shop/${name}`);
+  return readSources(
+    { nameOf, read: async (path) => files[nameOf(path)] },
+    filesOfFolder(`/team's shop${folder}`, paths),
+  );
+}
+
+test('an overlay is built, and its lines lead back to the patch and the base', async () => {
+  const { text, locate } = await read('/prod');
+  for (const [wanted, source] of [
+    ['  replicas: 1', 'prod/patch.yaml'],
+    ['  minAvailable: 1', 'base/app.yaml'],
+  ] as const) {
+    const { file, line } = locate(text.split('\n').indexOf(wanted) + 1);
+    expect([file, overlays[file]?.split('\n')[line - 1]]).toEqual([source, wanted]);
+  }
+});
+
+test('the folder above stands for its only overlay, and is refused if there are two', async () => {
+  const { 'staging/kustomization.yml': _, ...files } = overlays;
+  expect((await read('', files)).text).toBe((await read('/prod')).text);
+  await expect(read('')).rejects.toMatchObject({ folders: ['prod', 'staging'] });
+});
+
+test('generators get their files', async () => {
+  const { text } = await read('', {
+    'kustomization.yaml': '\ufeffconfigMapGenerator:\r\n- {name: a, files: [key=a.conf], envs: [.env]}',
+    'a.conf': 'a: [',
+    '.env': 'MODE=prod',
+  });
+  expect(text).toMatch(/MODE: prod.*key: /s);
+});
+
+test.for([
+  'resources: [../missing]',
+  'resources: [.]',
+  'helmCharts: [{name: a}]',
+  'resources: [https://example.com/base]',
+])('what we cannot build is refused: %s', (text) =>
+  expect(read('/prod', { ...overlays, 'prod/kustomization.yaml': text })).rejects.toThrow(
+    'kubectl kustomize',
+  ),
+);

@@ -1,0 +1,52 @@
+/** The board's way from the class view to the projector's window. */
+import { signal } from '@preact/signals';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { type Board, receiveBoard, sendBoard } from '../../../src/workshop/instructor/board.ts';
+
+beforeEach(() => {
+  const open: { onmessage?: (event: { data: unknown }) => void }[] = [];
+  // This one delivers at once, so a test can tell that nothing was sent.
+  class Channel {
+    constructor() {
+      open.push(this as object);
+    }
+    postMessage(data: unknown): void {
+      for (const other of open) if (other !== this) other.onmessage?.({ data });
+    }
+  }
+  vi.stubGlobal('BroadcastChannel', Channel);
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+const boardWith = (rest: number): Board => ({ isFinale: false, rows: [], rest: `${rest}` });
+
+/** Returns what it has shown so far. */
+function openProjector(): (Board | undefined)[] {
+  const shown: (Board | undefined)[] = [];
+  receiveBoard((board) => void shown.push(board));
+  return shown;
+}
+
+test('the projector follows the ranking, and is cleared when that starts over', () => {
+  const board = signal<Board | undefined>(undefined);
+  const shown = openProjector();
+  sendBoard(() => board.value);
+  for (const next of [boardWith(1), undefined, boardWith(3)]) board.value = next;
+  expect(shown).toEqual([boardWith(1), undefined, boardWith(3)]);
+});
+
+test('a window that opens later gets the board, and a class view that has ranked nothing leaves it alone', () => {
+  sendBoard(() => boardWith(1));
+  const first = openProjector();
+  sendBoard(() => undefined);
+  expect(first).toEqual([boardWith(1)]);
+  expect(openProjector()).toEqual([boardWith(1)]);
+  expect(first).toEqual([boardWith(1), boardWith(1)]);
+});
+
+test('two class views don’t answer each other', () => {
+  const shown = openProjector();
+  sendBoard(() => boardWith(1));
+  sendBoard(() => boardWith(3));
+  expect(shown).toEqual([boardWith(1), boardWith(3)]);
+});

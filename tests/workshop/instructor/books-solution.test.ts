@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { finaleAnswer, scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
+import { isBooksSolution } from '../../../src/workshop/instructor/books-solution.ts';
+import { classCode } from '../../released/recordings.ts';
+import { booksAnswer, followHints, listsNames, original, readsPrices } from './plugins.ts';
+
+const isMarked = (program: string): boolean => isBooksSolution(program, [finaleAnswer, ...scoreAnswers]);
+
+test.each([
+  ['as it is', readsPrices],
+  ...classCode
+    .filter(({ kind, cell }) => kind === 'submission' && cell === 'workbench/score.ts')
+    .map(({ text }): [string, string] => ['as a release sent it', text]),
+  ['the answer to the goal', booksAnswer],
+  ['without comments, on one line', readsPrices.replace(/\/\/.*/g, '').replace(/\s+/g, ' ')],
+  ['with CRLF and other quotes', readsPrices.replaceAll('\n', '\r\n').replaceAll("'", '"')],
+  [
+    'with another name and other numbers',
+    readsPrices.replaceAll('points', 'sum').replace('170', '165').replace('+= 80', '+= 70'),
+  ],
+])('the book’s solution is marked: %s', (_, program) => {
+  expect(isMarked(program)).toBe(true);
+});
+
+test('a participant’s own plugin isn’t, even if it follows every hint, or has the solution in a comment', () => {
+  const own = [original, listsNames, ...followHints, `${original}\n/*\n${finaleAnswer}\n*/`];
+  expect(own.filter(isMarked)).toEqual([]);
+});

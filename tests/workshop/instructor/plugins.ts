@@ -1,0 +1,45 @@
+/** The contest's card, as participants might send it. */
+
+import { readCardText } from '../../../src/build/book/card-files.ts';
+import { finaleAnswer, scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
+import { withFile } from '../../../src/runtime/card-text.ts';
+import { CONTEST_CELL } from '../../../src/workshop/participant/contest.ts';
+
+export const original = readCardText(CONTEST_CELL);
+
+/** The first two meet step 14's goal on every day, with the same nodes. */
+export const [booksAnswer = '', namesNodes = '', readsPrices = ''] = [...scoreAnswers, finaleAnswer].map(
+  (answer) => withFile(original, 'plugin.ts', answer),
+);
+
+export const scoring = (body: string): string =>
+  original.replace('return node.name === favorite ? 100 : 0;', body);
+
+/** It tells the three clusters apart, and has a list of good nodes for each. */
+export const listsNames =
+  scoring(`const lists: Record<number, number[]> = { 6: [1, 3, 4, 5], 7: [1, 2, 6, 7], 8: [2, 3, 7, 8] };
+  const list = lists[state.handle.nodes().length];
+  return list?.some((number) => node.name === 'node-' + number) ? 100 : 0;`);
+
+const openCheapest = (used: number, more = ''): string =>
+  scoring(`const pricePerCpu = Number(node.labels['price']) / (node.allocatable.milliCpu / 1000);
+  let points = node.pods.length > 0 ? ${used} : Math.max(0, Math.round(50 - 20 * pricePerCpu));
+  ${more}
+  return points;`);
+const outvoting = (text: string): string => text.replace('weight = 3;', 'weight = 100;');
+
+/** The plugin after each of the agenda's hints. */
+export const followHints = [
+  scoring('return node.pods.length > 0 ? 100 : 0;'),
+  openCheapest(100),
+  outvoting(openCheapest(100)),
+  outvoting(
+    openCheapest(
+      70,
+      `const zone = (each: NodeInfo) => each.labels['topology.kubernetes.io/zone'];
+  const app = (each: ReadonlyPod) => each.metadata.labels?.['app'];
+  const zones = new Set(state.handle.nodes().filter((each) => each.pods.some((other) => app(other) === app(pod))).map(zone));
+  if (zones.size === 1 && !zones.has(zone(node))) points += 30;`,
+    ),
+  ),
+];

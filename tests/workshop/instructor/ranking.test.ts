@@ -1,0 +1,323 @@
+/** The contest's ranking, with runs that the test makes up. finale.test.ts has real ones. */
+import { effect } from '@preact/signals';
+import { expect, test, vi } from 'vitest';
+import type { Comparison } from '#engine';
+import { fileIn, withFile } from '../../../src/runtime/card-text.ts';
+import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../src/runtime/protocol.ts';
+import { boardOf } from '../../../src/workshop/instructor/board.ts';
+import { Ranking, type RankingOptions } from '../../../src/workshop/instructor/ranking.ts';
+import { BOOKS_SUM } from '../../../src/workshop/participant/contest.ts';
+import { totalOf } from '../../../src/workshop/protocol/bill.ts';
+import { NO_RANKINGS } from '../../../src/workshop/protocol/saved-ranking.ts';
+
+/** A cluster is its nodes' prices, and has one Pod. The default scheduler puts that on node 1. */
+const original = withFile('[1, 1, 1]', 'cluster.yaml', '2 5 9\nname: node-1');
+const others = ['0 0 0\nname: node-2', '0 0 0\nname: node-3'];
+const priced = ['8 3 1', '7 4 1'];
+
+/** A plugin lists the Pod's place on each cluster, or what's wrong with that run. */
+function runOf(text: string, at: number, seed: number): Comparison | { error: string } {
+  const [cluster = '', step] = [fileIn(text, 'cluster.yaml'), JSON.parse(fileIn(text) ?? '')[at] ?? 0];
+  if (cluster === 'broken') return { error: 'Bad YAML.' };
+  if (step.error) return step;
+  const day = { without: { places: [1] }, with: { places: [step], error: step.fails } };
+  return {
+    nodes: cluster
+      .replace(/\n.*/, '')
+      .split(' ')
+      .map((price) => ({ metadata: { labels: { price } } })),
+    pods: [{ app: 'web' }],
+    digest: `${cluster} ${seed}`,
+    days: [day, day],
+    ...step.claims,
+  };
+}
+
+function contest(
+  plugins: Readonly<Record<string, readonly unknown[] | undefined>>,
+  given: Partial<RankingOptions> = {},
+) {
+  const submissions = Object.keys(plugins).map((name, id) => {
+    return { id, name, participant: id, cell: '', at: 0, task: '', verdict: '' };
+  });
+  const ownText = vi.fn(async (): Promise<string | undefined> => undefined);
+  const run = vi.fn<RankingOptions['run']>(async (texts, { seed }) =>
+    texts.map((text, at) => runOf(text, at, seed)),
+  );
+  const save = vi.fn<RankingOptions['save']>(async () => undefined);
+  const fetchText = async (id: number) => {
+    const plugin = Object.values(plugins)[id];
+    return plugin
+      ? { text: withFile(JSON.stringify(plugin), 'cluster.yaml', '0 0 0') }
+      : { error: 'Deleted.' };
+  };
+  const startFinale: RankingOptions['startFinale'] = async (round) => ({
+    round,
+    results: {},
+    entries: submissions,
+  });
+  const options = {
+    original,
+    others,
+    solutions: [],
+    ownText,
+    fetchText,
+    run,
+    startFinale,
+    save,
+    parallelism: 1,
+  };
+  const ranking = new Ranking({ ...options, ...given });
+  const rows = () =>
+    ranking.rows(submissions).map(({ submission, place = '', bill, error = '', isRunning }) => {
+      const result = bill ? totalOf(bill) : isRunning ? 'running' : error;
+      return `${place} ${submission?.name ?? 'default'} ${result}`.trim();
+    });
+  const start = (isFinale = false) => ranking.run(submissions, isFinale);
+  return {
+    ranking,
+    submissions,
+    ownText,
+    run,
+    save,
+    rows,
+    start,
+    board: () => boardOf(ranking.rows(submissions), ranking.round),
+  };
+}
+
+test('the lowest bill wins, and equal bills share a place', async () => {
+  const { ranking, start, rows, run } = contest({ drops: ['pending'], big: [2], same: [1], a: [0], b: [0] });
+  expect(rows()).toEqual(['default', 'drops', 'big', 'same', 'a', 'b']);
+  expect([run.mock.calls, ranking.trouble.value]).toEqual([[], '']);
+  await start();
+  expect(rows()).toEqual(['1 a 2', '1 b 2', 'default 5', '3 same 5', '4 big 9', '5 drops 18']);
+  expect(ranking.round).toMatchObject({ isFinale: false, isBooksCluster: true });
+  expect(run.mock.calls.slice(0, 2).map(([, { timeoutMs }]) => timeoutMs)).toEqual([
+    BOOK_RUN_TIMEOUT_MS,
+    RUN_TIMEOUT_MS,
+  ]);
+});
+
+test.each([false, true])('the sum of three clusters counts, with isFinale = %s', async (isFinale) => {
+  const plugins = { names: [0, 0, 0], reads: [1, 2, 2], late: [0, { error: 'No.' }, 0] };
+  const { ranking, start, rows } = contest(plugins, { others: priced });
+  await start(isFinale);
+  expect(rows()).toEqual(['1 reads 7', 'default 12', '2 names 17', 'late On memory-runs-out.yaml: No.']);
+  expect(ranking.rows([])[0]?.bills?.map(totalOf)).toEqual([5, 3, 4]);
+});
+
+test('the finale has other days and other names, but the instructor’s own cluster keeps its names', async () => {
+  const { start, run, ownText } = contest({ a: [0] });
+  const lastRun = (): unknown[] => {
+    const [texts = [], options] = run.mock.lastCall ?? [];
+    return [options?.seed, ...texts.map((text) => fileIn(text, 'cluster.yaml')?.split('name: ')[1])];
+  };
+  await start();
+  expect(lastRun()).toEqual([1, 'node-1', 'node-2', 'node-3']);
+  await start(true);
+  expect(lastRun()).toEqual([2, 'maple', 'birch', 'willow']);
+  ownText.mockResolvedValue(withFile('', 'cluster.yaml', '1 1 1\nname: node-1'));
+  await start(true);
+  expect(lastRun()).toEqual([2, 'node-1', 'birch', 'willow']);
+  expect(run).toHaveBeenCalledTimes(6);
+});
+
+test('the instructor’s own cluster replaces the first, and a broken one leaves the ranking as it was', async () => {
+  const { ranking, start, rows, ownText } = contest({ first: [0], last: [2] });
+  await start();
+  ownText.mockResolvedValue(withFile('', 'cluster.yaml', '2.004 2.02 2.001'));
+  await start();
+  expect(rows()).toEqual(['1 first 2', '1 last 2', 'default 2.02']);
+  expect(ranking.round?.isBooksCluster).toBe(false);
+
+  ownText.mockResolvedValue(withFile('', 'cluster.yaml', 'broken'));
+  await start();
+  expect(ranking.trouble.value).toBe('Couldn’t run the default scheduler on your cluster. Bad YAML.');
+  expect(rows()).toEqual(['1 first 2', '1 last 2', 'default 2.02']);
+  ownText.mockResolvedValue(undefined);
+  await start();
+  expect(ranking.trouble.value).toBe('');
+});
+
+test('a plugin runs with the scheduler.yaml that it was sent with', async () => {
+  const text = withFile('[0]', 'scheduler.yaml', 'weights');
+  const { start, run } = contest({ a: [0] }, { fetchText: async () => ({ text }) });
+  await start();
+  const [texts = []] = run.mock.lastCall ?? [];
+  expect(texts.map((each) => fileIn(each, 'scheduler.yaml'))).toEqual(['weights', 'weights', 'weights']);
+});
+
+test('a saved ranking comes back in a new page, which only runs what has no bill', async () => {
+  const before = contest({ a: [0], b: [{ error: 'No.' }] });
+  await before.start();
+  const { ranking, start, rows, run, save } = contest({ a: [2], b: [2] });
+  ranking.restore({ ...NO_RANKINGS, practice: JSON.parse(JSON.stringify(before.save.mock.lastCall?.[0])) });
+  expect(rows()).toEqual(['1 a 2', 'default 5', 'b No.']);
+  save.mockResolvedValue('The disk is full.');
+  await start();
+  expect(rows()).toEqual(['1 a 2', 'default 5', '2 b 9']);
+  expect(run).toHaveBeenCalledTimes(2);
+  expect(ranking.trouble.value).toContain('The ranking wasn’t saved. The disk is full.');
+});
+
+test('a practice run leaves the finale as it was, and a new page opens on the finale', async () => {
+  const { ranking, start, rows, save, ownText } = contest({ a: [0], b: [2] });
+  await start(true);
+  const finale = save.mock.lastCall?.[0] ?? NO_RANKINGS.finale;
+  save.mockClear();
+  ownText.mockResolvedValue(withFile('', 'cluster.yaml', '8 4 1'));
+  await start();
+  expect(rows()).toEqual(['1 b 1', 'default 4', '2 a 8']);
+  expect(new Set(save.mock.calls.map(([{ round }]) => round?.isFinale))).toEqual(new Set([false]));
+  ranking.shown.value = 'finale';
+  expect(rows()).toEqual(['1 a 2', 'default 5', '2 b 9']);
+
+  const reloaded = contest({ a: [0], b: [2] });
+  reloaded.ranking.restore({ finale, practice: save.mock.lastCall?.[0] ?? finale });
+  expect(reloaded.rows()).toEqual(rows());
+  // The winner has left.
+  expect(reloaded.ranking.rows(reloaded.submissions.slice(1)).map(({ place }) => place)).toEqual([
+    undefined,
+    2,
+  ]);
+});
+
+test('a finale that a reload has cut short is finished, and never started again', async () => {
+  const first = contest({ a: [0], b: [2] });
+  await first.start(true);
+  const { round, results } = first.save.mock.lastCall?.[0] ?? NO_RANKINGS.finale;
+  const startFinale = vi.fn<RankingOptions['startFinale']>();
+  const { ranking, submissions, rows, run } = contest({ a: [0], b: [2] }, { startFinale });
+  ranking.refresh({
+    ...NO_RANKINGS,
+    finale: { round, entries: submissions, results: { 0: results[0] ?? {} } },
+  });
+  await ranking.finishFinale();
+  await ranking.finishFinale();
+  expect(rows()).toEqual(first.rows());
+  // The default scheduler, and b.
+  expect(run).toHaveBeenCalledTimes(2);
+  expect(startFinale).not.toHaveBeenCalled();
+});
+
+test('the finale runs the plugins that the server has, and only those without a bill', async () => {
+  const bills = [1, 0, 0].map((nodes) => ({ nodes, pods: 0, zones: 0 }));
+  const startFinale = vi.fn<RankingOptions['startFinale']>(async () => ({ error: 'The disk is full.' }));
+  const { ranking, submissions, rows, run } = contest({ known: [2], late: [0] }, { startFinale });
+  await ranking.run([], true);
+  expect([ranking.trouble.value, ranking.hasFinale]).toEqual([
+    'Couldn’t start the finale. The disk is full.',
+    false,
+  ]);
+  startFinale.mockImplementation(async (round) => ({
+    round,
+    entries: submissions,
+    results: { 0: { bills } },
+  }));
+  await ranking.run([], true);
+  expect(rows()).toEqual(['1 known 1', '2 late 2', 'default 5']);
+  expect(run).toHaveBeenCalledTimes(2);
+});
+
+test('the book’s solution is marked, and so is a plugin whose first day doesn’t repeat on one cluster', async () => {
+  const day = { with: { places: [0] } };
+  const remembers = [0, { claims: { repeats: false, days: [day, day] } }, 0];
+  const { start, board, save } = contest(
+    { own: [0, 1, 2], copied: [2, 2, 2], remembers },
+    { solutions: ['2, 2, 2'] },
+  );
+  await start();
+  expect(board()?.rows.filter(({ mark }) => mark)).toMatchObject([
+    { name: 'remembers', place: 1, mark: 'day 1 doesn’t repeat' },
+    { name: 'copied', mark: 'the book’s solution' },
+  ]);
+  expect(save.mock.lastCall?.[0].results).toMatchObject({
+    1: { isBooksSolution: true },
+    2: { isUnrepeatable: true },
+  });
+});
+
+test('a plugin that fails or changes the rules only loses its own row', async () => {
+  const day = { with: { places: [0] } };
+  const { start, rows } = contest({
+    long: [{ error: 'x'.repeat(300) }],
+    fails: [{ fails: 'no idea' }],
+    first: [{ claims: { days: [{ with: { error: 'at once' } }] } }],
+    seeded: [{ claims: { digest: 'another' } }],
+    short: [{ claims: { days: [day] } }],
+    empty: [{ claims: { days: [] } }],
+    garbled: [{ claims: { days: 7 } }],
+    deleted: undefined,
+    free: [{ claims: { days: [day, day], nodes: [{ metadata: { labels: { price: '0' } } }] } }],
+  });
+  await start();
+  const changed = 'It changes the cluster or the days, so it can’t be compared.';
+  expect(rows()).toEqual([
+    '1 free 2',
+    'default 5',
+    `long ${'x'.repeat(200)}`,
+    'fails Day 2: no idea',
+    'first Day 1: at once',
+    `seeded ${changed}`,
+    `short ${changed}`,
+    `empty ${changed}`,
+    'garbled Its result can’t be read.',
+    'deleted Deleted.',
+  ]);
+});
+
+test('rows appear as they finish, Stop keeps them, and Run goes on', async () => {
+  const { ranking, start, rows, run } = contest({ a: [0], b: [2], c: [2] });
+  const stop = effect(() => void (rows().includes('b running') && ranking.running.peek()?.abort()));
+  await start();
+  stop();
+  expect(rows()).toEqual(['1 a 2', 'default 5', 'b', 'c']);
+  expect(run).toHaveBeenCalledTimes(3);
+  await Promise.all([start(), start(true)]);
+  expect(rows()).toEqual(['1 a 2', 'default 5', '2 b 9', '2 c 9']);
+  expect(run).toHaveBeenCalledTimes(5);
+});
+
+test('Stop during the default scheduler’s run is no error', async () => {
+  const { ranking, start, run } = contest({ a: [0] });
+  run.mockImplementation(async () => ranking.running.peek()?.abort() ?? [{ error: 'Stopped.' }]);
+  await start();
+  expect([ranking.trouble.value, ranking.round]).toEqual(['', undefined]);
+});
+
+test('several plugins run at once', async () => {
+  const { start, rows } = contest({ a: [0], b: [0], c: [0] }, { parallelism: 2 });
+  let most = 0;
+  const stop = effect(
+    () => void (most = Math.max(most, rows().filter((row) => row.endsWith('running')).length)),
+  );
+  await start();
+  stop();
+  expect(most).toBe(2);
+});
+
+test('the board has the ten best and the default scheduler, and names no one whose plugin failed', async () => {
+  const billOf = (nodes: number) => ({ nodes, pods: 0, zones: 0 });
+  const good = Object.fromEntries(Array.from({ length: 11 }, (_, at) => [`pair ${at}`, [0, 2, 2]]));
+  const { start, board } = contest(
+    { Sam: [{ error: 'Oops.' }], big: [2, 0, 0], ...good },
+    { others: priced },
+  );
+  expect(board()).toBeUndefined();
+  await start(true);
+  expect(board()).toEqual({
+    isFinale: true,
+    toBeat: BOOKS_SUM.finale,
+    rows: [
+      ...Object.keys(good)
+        .slice(0, 10)
+        .map((name) => ({ name, place: 1, bill: billOf(4), bills: [2, 1, 1].map(billOf) })),
+      { name: 'The default scheduler', bill: billOf(12), bills: [5, 3, 4].map(billOf) },
+    ],
+    rest: '2 more plugins, and 1 plugin without a bill',
+  });
+  const small = contest({ a: [0] });
+  await small.start();
+  expect(small.board()).toMatchObject({ isFinale: false, rest: '' });
+});

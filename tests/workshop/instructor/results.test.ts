@@ -1,0 +1,110 @@
+/** The columns and the summary of the class view. */
+import { expect, test } from 'vitest';
+import {
+  columnGroups,
+  stillInClass,
+  summaryOf,
+  verdictGroups,
+} from '../../../src/workshop/instructor/results.ts';
+import type { Plan } from '../../../src/workshop/protocol/contents.ts';
+import { contents } from '../server/small-book.ts';
+
+const plan: Plan = {
+  ...contents,
+  own: ['shop', 'later'].map((id) => ({ id, title: id, difficulty: 'easy' })),
+  choice: { hiddenSteps: [2], hiddenMysteries: ['later'] },
+  problems: [],
+};
+const ada = {
+  number: 1,
+  name: 'Ada',
+  joined: 0,
+  solved: ['client/robot.ts', 'gate/forbidden.ts', 'mysteries/deleted'].map((cell) => ({ cell, at: 0 })),
+  usedSolutions: ['mysteries/no-answer'],
+};
+const titles = (participants: (typeof ada)[], assigned: string[] = []) =>
+  columnGroups(plan, participants, assigned).map(({ title, columns }) => [
+    title,
+    ...columns.map((each) => each.title),
+  ]);
+
+test('without results, only the mysteries that the instructor hands out have a column', () => {
+  expect(titles([])).toEqual([['Your mysteries', 'shop']]);
+});
+
+test('every result has a column, also if its step is hidden or its file is gone', () => {
+  expect(titles([ada])).toEqual([
+    ['Step 2', 'A robot'],
+    ['Mysteries', 'Forbidden', 'No answer'],
+    ['Your mysteries', 'shop'],
+    ['Removed', 'deleted'],
+  ]);
+  expect(summaryOf(plan, [ada])).toBe('1 participant, 1 exercise and 2 mysteries solved');
+});
+
+test('the tasks that the room works on come first, even without a result', () => {
+  const people = [{ ...ada, solved: [], usedSolutions: ['goals/kubeconfig/1'] }];
+  expect(titles(people, ['client/robot.ts', ''])).toEqual([
+    ['Step 2', 'A robot'],
+    ['Step 2', 'Reach prod.'],
+    ['Your mysteries', 'shop'],
+  ]);
+  expect(titles([ada], ['client/robot.ts'])).toEqual(titles([ada]));
+});
+
+test('equal verdicts are one group, and the largest one that’s stuck comes first', () => {
+  const sent = ['Solved.', 'Solved.', 'Solved.', 'Typo', 'No limit', 'No limit'].map((verdict, id) => {
+    return { id, participant: id, name: `${id}`, cell: '', at: 0, task: 'client/robot.ts', verdict };
+  });
+  const people = [0, 1, 2, 4].map((number) => ({ ...ada, number }));
+  expect(
+    verdictGroups(sent, people).map(({ verdict, isSolved, submissions }) => [
+      verdict,
+      isSolved,
+      submissions.length,
+    ]),
+  ).toEqual([
+    ['No limit', false, 2],
+    ['Typo', false, 1],
+    ['Solved.', true, 3],
+  ]);
+});
+
+test('goals and questions have columns, and are counted', () => {
+  const solved = [...contents.goals.slice(0, 1), ...contents.questions].map(({ cell }) => ({ cell, at: 0 }));
+  const people = [{ ...ada, solved, usedSolutions: [] }];
+  expect(titles(people)).toEqual([
+    ['Step 2', 'Reach prod.'],
+    ['The client', 'Who noticed?'],
+    ['Your mysteries', 'shop'],
+  ]);
+  expect(summaryOf(plan, people)).toBe('1 participant, 1 goal and 1 question solved');
+});
+
+test('the contest has one column for the bills, and none for the workbench’s goals', () => {
+  const expected = [
+    ['The contest', 'Bill'],
+    ['Your mysteries', 'shop'],
+  ];
+  expect(titles([], ['goals/score/2'])).toEqual(expected);
+  expect(titles([{ ...ada, solved: [], usedSolutions: ['goals/score/2', 'goals/score/3'] }])).toEqual(
+    expected,
+  );
+});
+
+test('the finale doesn’t show someone who has left, even if a newcomer has their number', () => {
+  const entries = [1, 2, 3].map((id) => ({
+    id,
+    participant: id,
+    name: '',
+    cell: '',
+    at: 5,
+    task: '',
+    verdict: '',
+  }));
+  const people = [
+    { ...ada, name: '' },
+    { ...ada, number: 3, joined: 9 },
+  ];
+  expect(stillInClass(entries, people)).toMatchObject([{ id: 1, name: 'Participant 1' }]);
+});

@@ -1,0 +1,291 @@
+/** The project's server and the one in Python answer alike, with the files of their folder and no others. */
+import { spawn, spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { type IncomingHttpHeaders, request } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { gunzipSync } from 'node:zlib';
+import { encode, renderUnicodeCompact } from 'uqr';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { contentTypes } from '../../../src/cli/site/content-types.ts';
+import { greeting } from '../../../src/cli/site/greeting.ts';
+import { isolationHeaders } from '../../../src/cli/site/isolation-headers.ts';
+import { lanAddresses, reachOf } from '../../../src/cli/site/lan-addresses.ts';
+import { serve } from '../../../src/cli/site/site-server.ts';
+
+interface TestedServer {
+  readonly port: number;
+  close(): unknown;
+}
+
+const folder = mkdtempSync(join(tmpdir(), 'one-pod-serve-'));
+const book = join(folder, 'book');
+const python = ['python3', 'python'].find(
+  (name) => spawnSync(name, ['-c', 'import http.server']).status === 0,
+);
+const script = 'run();\n'.repeat(1_000);
+
+const options = {
+  folder: book,
+  port: 0,
+  host: 'localhost',
+  base: '/',
+  isolation: true,
+  strictPort: true,
+};
+
+beforeAll(() => {
+  mkdirSync(join(book, '2-gate'), { recursive: true });
+  mkdirSync(join(book, '_astro'));
+  writeFileSync(join(folder, 'secret.txt'), 'secret');
+  writeFileSync(join(folder, 'book-of-others'), 'secret');
+  writeFileSync(join(book, 'index.html'), 'first page');
+  writeFileSync(join(book, '2-gate/index.html'), 'the gate');
+  writeFileSync(join(book, '404.html'), 'no such page');
+  writeFileSync(join(book, 'a b.js'), 'run()');
+  writeFileSync(join(book, '_astro/page.DF1abBS2.js'), script);
+  for (const extension of Object.keys(contentTypes)) writeFileSync(join(book, `type${extension}`), script);
+  cpSync(resolve(import.meta.dirname, '../../../src/workshop/pack/serve.py'), join(folder, 'serve.py'));
+});
+
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const servers: Readonly<Record<string, (() => Promise<TestedServer>) | undefined>> = {
+  'site-server.ts': () => serve(options),
+  'serve.py': python === undefined ? undefined : () => startPython(python),
+};
+
+for (const [name, start] of Object.entries(servers)) {
+  describe.skipIf(!start)(name, () => {
+    let server: TestedServer;
+    const ask = (path: string, headers = {}, method = 'GET') => get(server.port, path, headers, method);
+    beforeAll(async () => {
+      server = await (start as () => Promise<TestedServer>)();
+    });
+    afterAll(() => server?.close());
+
+    test.each([
+      ['/', 200, 'first page'],
+      ['/2-gate/', 200, 'the gate'],
+      ['/a%20b.js?x=1', 200, 'run()'],
+      ['/nothing', 404, 'no such page'],
+      ['/2-gate/index.html/', 404, 'no such page'],
+      ['/../secret.txt', 404, 'no such page'],
+      ['/../book-of-others', 404, 'no such page'],
+      ['/%2e%2e/secret.txt', 404, 'no such page'],
+      ['/..%2fsecret.txt', 404, 'no such page'],
+      ['/2-gate/..%5c..%5c..%5csecret.txt', 404, 'no such page'],
+      ['/%00', 404, 'no such page'],
+      ['/%E0%A4%A', 404, 'no such page'],
+    ])('%s is answered with %i', async (path, status, body) => {
+      expect(await ask(path)).toMatchObject({ status, body });
+    });
+
+    test('a folder is sent on to its page, with the query, and never to another host', async () => {
+      expect(await ask('/2-gate?seed=7')).toMatchObject({
+        status: 308,
+        headers: { location: '/2-gate/?seed=7' },
+      });
+      expect((await ask('//2-gate')).headers.location ?? '/').toMatch(/^\/(?!\/)/);
+    });
+
+    test.each(['POST', 'PUT', 'DELETE', 'OPTIONS', 'TRACE'])('%s is refused', async (method) => {
+      expect(await ask('/', {}, method)).toMatchObject({ status: 405, headers: { allow: 'GET, HEAD' } });
+    });
+
+    test('pages are isolated where a browser heeds it: at localhost and behind https', async () => {
+      const isolated = {
+        'cross-origin-opener-policy': 'same-origin',
+        'cross-origin-embedder-policy': 'require-corp',
+      };
+      const headers = { host: '192.168.1.17:4321' };
+      expect((await ask('/')).headers).toMatchObject(isolated);
+      expect((await ask('/', headers)).headers).not.toHaveProperty('cross-origin-opener-policy');
+      expect((await ask('/', { ...headers, 'x-forwarded-proto': 'https' })).headers).toMatchObject(isolated);
+    });
+
+    test('text is compressed for who takes it, and every type is the same', async () => {
+      for (const [extension, type] of Object.entries(contentTypes)) {
+        const path = `/type${extension}`;
+        const plain = await ask(path);
+        expect(plain, path).toMatchObject({ body: script, headers: { 'content-type': type } });
+        const { headers, raw } = await ask(path, { 'accept-encoding': 'gzip, deflate' });
+        const isPicture = ['.jpg', '.png', '.webp', '.woff2'].includes(extension);
+        expect(headers['content-encoding'], path).toBe(isPicture ? undefined : 'gzip');
+        expect(String(isPicture ? raw : gunzipSync(raw))).toBe(script);
+        expect((await ask(path, { 'accept-encoding': 'gzip;q=0' })).headers).not.toHaveProperty(
+          'content-encoding',
+        );
+      }
+    });
+
+    test('what a reader has is not sent again', async () => {
+      const { headers } = await ask('/');
+      expect(headers['cache-control']).toBe('no-cache');
+      expect(await ask('/', { 'if-none-match': headers.etag })).toMatchObject({ status: 304, body: '' });
+      expect((await ask('/_astro/page.DF1abBS2.js')).headers['cache-control']).toContain('immutable');
+      expect(await ask('/', {}, 'HEAD')).toMatchObject({ status: 200, body: '' });
+    });
+  });
+}
+
+test('a book below a path is answered there, and nowhere else', async () => {
+  const server = await serve({ ...options, base: '/book' });
+  expect(server.url).toBe(`http://localhost:${server.port}/book/`);
+  expect(await get(server.port, '/book/2-gate/')).toMatchObject({ status: 200, body: 'the gate' });
+  expect(await get(server.port, '/2-gate/')).toMatchObject({ status: 404 });
+  expect(await get(server.port, '/book')).toMatchObject({ status: 308, headers: { location: '/book/' } });
+  await server.close();
+});
+
+test('a taken port leads to the next free one', async () => {
+  const first = await serve(options);
+  const second = await serve({ ...options, port: first.port, strictPort: false });
+  expect(second.port).toBeGreaterThan(first.port);
+  await second.close();
+  await expect(serve({ ...options, port: first.port })).rejects.toThrow('EADDRINUSE');
+  await first.close();
+});
+
+test('what public hosts read gives the same headers', () => {
+  for (const file of ['public/_headers', 'public/.htaccess', 'docs/deploy.md']) {
+    const text = readFileSync(resolve(import.meta.dirname, '../../..', file), 'utf8').replaceAll('"', '');
+    for (const [name, value] of Object.entries(isolationHeaders))
+      expect(text, file).toMatch(new RegExp(`${name}:? ${value}`));
+    expect(text, 'other sites can show the preview pictures').not.toMatch(/Resource-Policy:? same/);
+  }
+});
+
+describe('what the terminal shows', () => {
+  const address = (ip: string, family: 'IPv4' | 'IPv6' = 'IPv4') =>
+    ({ address: ip, family, internal: ip.startsWith('127.') }) as never;
+
+  const everywhere = (others: string[]) => ({ only: undefined, own: 'localhost', others });
+
+  test('the addresses of the network, those of virtual ones last', () => {
+    expect(
+      lanAddresses({
+        lo: [address('127.0.0.1')],
+        docker0: [address('172.17.0.1')],
+        wlan0: [address('fe80::1', 'IPv6'), address('192.168.1.17')],
+        eth0: [address('169.254.7.7')],
+      }),
+    ).toEqual(['192.168.1.17', '172.17.0.1']);
+  });
+
+  test('who is in no network is told so', () => {
+    expect(greeting(4321, everywhere([]))).toContain('connected to a network');
+  });
+
+  test('where the server listens, and only addresses that work', () => {
+    expect(greeting(4321, everywhere([]))).toContain(
+      'It listens on every address of this computer, port 4321',
+    );
+    expect(greeting(4321, reachOf('127.0.0.1'))).toMatch(/on 127.0.0.1 only.*localhost:4321.*can’t open it/s);
+    expect(greeting(4321, reachOf('192.168.1.17'))).not.toContain('localhost');
+    expect(greeting(4321, reachOf('fd00::7'))).toContain('in this network   http://[fd00::7]:4321/');
+  });
+
+  const codeIn = (said: string): string =>
+    said
+      .split('\n')
+      .filter((line) => line.startsWith('\u001b'))
+      .map(stripVTControlCharacters)
+      .join('\n');
+
+  test('the QR code has the first address in the network, which a phone can open', () => {
+    for (const reach of [everywhere(['192.168.1.17', '10.0.0.2']), reachOf('192.168.1.17')])
+      expect(codeIn(greeting(5000, reach))).toBe(
+        renderUnicodeCompact('http://192.168.1.17:5000/', { border: 2 }),
+      );
+    for (const reach of [everywhere([]), reachOf('127.0.0.1')])
+      expect(codeIn(greeting(5000, reach))).toBe('');
+  });
+
+  test.skipIf(!python)('so does the QR code of the server in Python', () => {
+    const program = `import json, serve
+said = serve.greeting(5000, None, "localhost", ["192.168.1.17", "10.0.0.2"])
+print(json.dumps([said, serve.drawn(serve.qr_code("http://192.168.1.17:5000/"))]))`;
+    const { stdout } = spawnSync(python ?? '', ['-B', '-c', program], { cwd: folder, encoding: 'utf8' });
+    const [said, code] = JSON.parse(stdout) as [string, string];
+    expect(codeIn(said)).toBe(stripVTControlCharacters(code));
+  });
+
+  test.skipIf(!python)('both say the same with --host', () => {
+    const hosts = ['127.0.0.1', '127.0.0.2', '::1', '192.168.1.17', 'fd00::7'];
+    const program = `import json, serve
+print(json.dumps([serve.greeting(4321, *serve.reach_of(host)) for host in ${JSON.stringify(hosts)}]))`;
+    const { stdout } = spawnSync(python ?? '', ['-B', '-c', program], { cwd: folder, encoding: 'utf8' });
+    const words = (said: string) => said.split('\n').filter((line) => !line.startsWith('\u001b'));
+    expect(JSON.parse(stdout).map(words)).toEqual(hosts.map((host) => words(greeting(4321, reachOf(host)))));
+  });
+
+  test.skipIf(!python)(
+    'both say the same, and the QR codes drawn in Python are those of uqr, at every size',
+    () => {
+      const addresses = ['192.168.1.17', '10.0.0.2'];
+      const texts = [8, 17, 18, 32, 33, 53, 54, 78, 79, 106].map((length) =>
+        'http://'.padEnd(length, 'a.b/c'),
+      );
+      const program = [
+        'import json, serve, sys',
+        `codes = [serve.qr_code(text) for text in ${JSON.stringify(texts)}]`,
+        `print(json.dumps([serve.greeting(4321, None, "localhost", ${JSON.stringify(addresses)}), codes]))`,
+      ].join('\n');
+      const { stdout, stderr } = spawnSync(python ?? '', ['-B', '-c', program], {
+        cwd: folder,
+        encoding: 'utf8',
+      });
+      expect(stderr).toBe('');
+      const [said, codes] = JSON.parse(stdout) as [string, boolean[][][]];
+      const isCode = (line: string) => line.startsWith('\u001b');
+      const ours = greeting(4321, everywhere(addresses)).split('\n');
+      expect(said.split('\n').filter((line) => !isCode(line))).toEqual(ours.filter((line) => !isCode(line)));
+      expect(ours).toContain('                    http://10.0.0.2:4321/');
+      expect(said.split('\n').filter(isCode)).toHaveLength(ours.filter(isCode).length);
+      const theirs = texts.map(
+        (text) => encode(text, { ecc: 'L', boostEcc: false, maskPattern: 0, border: 0 }).data,
+      );
+      expect(codes).toEqual(theirs);
+    },
+  );
+});
+
+async function startPython(command: string): Promise<TestedServer> {
+  const child = spawn(command, ['-B', 'serve.py', '--port', '0', '--host', '127.0.0.1'], {
+    cwd: folder,
+    stdio: ['ignore', 'pipe', 'inherit'],
+    env: { ...process.env, PYTHONIOENCODING: 'utf-8' },
+  });
+  let said = '';
+  for await (const part of child.stdout.iterator({ destroyOnReturn: false })) {
+    said += part;
+    const port = /localhost:(\d+)/.exec(said)?.[1];
+    if (port) return { port: Number(port), close: () => child.kill() };
+  }
+  throw new Error(`serve.py has ended: ${said}`);
+}
+
+interface Answer {
+  readonly status: number | undefined;
+  readonly headers: IncomingHttpHeaders;
+  readonly raw: Buffer;
+  readonly body: string;
+}
+
+/** fetch would resolve the dots of a path itself. */
+function get(port: number, path: string, headers = {}, method = 'GET'): Promise<Answer> {
+  return new Promise((resolve, reject) => {
+    request({ host: 'localhost', port, path, headers, method }, (response) => {
+      const parts: Buffer[] = [];
+      response.on('data', (part: Buffer) => parts.push(part));
+      response.on('end', () => {
+        const raw = Buffer.concat(parts);
+        resolve({ status: response.statusCode, headers: response.headers, raw, body: raw.toString() });
+      });
+    })
+      .on('error', reject)
+      .end();
+  });
+}

@@ -1,0 +1,82 @@
+/** The verdict that a submission carries. */
+import { signal } from '@preact/signals';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { CloseUp } from '../../../src/browser/pictures/close-ups/close-up.ts';
+import { closeUp } from '../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
+import { closeUp as score } from '../../../src/browser/pictures/close-ups/workbench/score.tsx';
+import type { PageRun } from '../../../src/browser/state/run/run.ts';
+import type { Cell } from '../../../src/browser/widgets/cell/cell.ts';
+import { Extensions } from '../../../src/browser/widgets/cell/extensions.ts';
+import { readCardText } from '../../../src/build/book/card-files.ts';
+import { workbenchSolutions } from '../../../src/build/book/goal-solutions.ts';
+import { goalVerdict, sendWithVerdict, verdictOf } from '../../../src/workshop/participant/verdict.ts';
+import { runText } from '../../content/run-cell.ts';
+import { scoring } from '../instructor/plugins.ts';
+
+const step = 'mutating-admission';
+const original = readCardText(closeUp.program);
+const solve = workbenchSolutions.mutate[0];
+const solved = typeof solve === 'function' ? solve(original, closeUp.settings) : '';
+const task = `goals/${step}/2`;
+
+async function verdictOn(text: string, outputs: PageRun['outputs'] = []) {
+  return goalVerdict(step, closeUp as CloseUp, { ...(await runText(text)), outputs } as unknown as PageRun);
+}
+
+test('a webhook that misses init containers differs from one that never started', {
+  tags: ['slow'],
+}, async () => {
+  expect(await verdictOn(solved)).toEqual({ task, verdict: 'Reached goal 2.' });
+  expect(await verdictOn(solved.replace('...(spec.initContainers ?? []), ', ''))).toEqual({
+    task,
+    verdict: expect.stringMatching(/init/i),
+  });
+  expect(await verdictOn(original)).toEqual({ task: '', verdict: 'Not close to a goal yet.' });
+  const error = {
+    kind: 'error',
+    error: { name: 'SyntaxError', message: 'Unexpected token', line: 3 },
+  } as const;
+  expect(await verdictOn('', [error])).toEqual({ task: '', verdict: 'Error: Unexpected token' });
+});
+
+test('plugins with the same problem get the same verdict', { tags: ['slow'] }, async () => {
+  const verdicts = [];
+  // The first has no good day, and the second has three.
+  for (const rule of ["node.name <= 'node-4'", 'node.allocatable.milliCpu >= 6000']) {
+    const text = scoring(`return ${rule} ? 100 : 0;`);
+    const run = { ...(await runText(text)), outputs: [] } as unknown as PageRun;
+    verdicts.push(goalVerdict('score', score as CloseUp, run));
+  }
+  const same = { task: 'goals/score/2', verdict: 'On a busy day, there’s no node for 1 Pod.' };
+  expect(verdicts).toEqual([same, same]);
+});
+
+test.for([
+  [2, true, ['Solved.']],
+  [15, true, ['The program was still running when it was sent.', 'Solved.']],
+  [15, false, ['The program was still running when it was sent.']],
+] as const)(
+  'an answer is sent %i s before its run ends (newest: %s)',
+  async ([seconds, isNewest, wanted]) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const [running, checks, ownRun] = [signal(true), signal([{ passed: false }]), signal<PageRun>()];
+    const cell = {
+      source: { key: 'small/update.ts' },
+      runs: { running, checks },
+      extensions: new Extensions(),
+    } as unknown as Cell;
+    const sent: string[] = [];
+    void sendWithVerdict(
+      verdictOf(cell, 'code', ownRun),
+      async ({ verdict }) => sent.push(verdict),
+      () => isNewest,
+    );
+    await vi.advanceTimersByTimeAsync(seconds * 1000);
+    ownRun.value = { status: 'done', cell: { code: 'code' } } as PageRun;
+    await vi.advanceTimersByTimeAsync(1);
+    [checks.value, running.value] = [[{ passed: true }], false];
+    await vi.advanceTimersByTimeAsync(1);
+    expect(sent).toEqual(wanted);
+  },
+);

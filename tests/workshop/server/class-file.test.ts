@@ -1,0 +1,162 @@
+/** class.sqlite when it's locked, full, copied, or opened by a second server. */
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { filesIn } from '../../../src/cli/site/book-files.ts';
+import { serve } from '../../../src/cli/site/site-server.ts';
+import { ClassRequests } from '../../../src/workshop/server/class-requests.ts';
+import { ClassStore } from '../../../src/workshop/server/class-store.ts';
+import { loadSqlite } from '../../../src/workshop/server/load-sqlite.ts';
+import { openClassOf } from '../../../src/workshop/server/open-class.ts';
+import { smallBook, withExercises } from './small-book.ts';
+
+const cells = Array.from({ length: 400 }, (_, at) => `gate/exercise-${at}.ts`);
+
+function newPack(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'one-pod-class-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  mkdirSync(join(folder, 'book/class'), { recursive: true });
+  for (const [path, text] of Object.entries(smallBook)) writeFileSync(join(folder, 'book', path), text);
+  return folder;
+}
+
+function open(file: string): DatabaseSync {
+  const database = new DatabaseSync(file);
+  onTestFinished(() => database.close());
+  return database;
+}
+
+const namesIn = (file: string) => new ClassStore(open(file)).participants().map(({ name }) => name);
+
+async function classWithAda(lockWaitMs = 60_000) {
+  const folder = newPack();
+  const file = join(folder, 'class.sqlite');
+  const database = open(file);
+  const store = new ClassStore(database);
+  const { token } = store.join('Ada', 1);
+  const beside = new ClassRequests({ store, key: 'key', ...withExercises(cells), lockWaitMs });
+  const options = { port: 0, host: 'localhost', base: '/', isolation: false, strictPort: true, beside };
+  const { url, close } = await serve({ folder: join(folder, 'book'), ...options });
+  const printed = vi.spyOn(console, 'error').mockImplementation(() => {});
+  onTestFinished(close);
+  onTestFinished(() => printed.mockRestore());
+  const solve = () =>
+    fetch(`${url}class/api/solved`, {
+      method: 'PUT',
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
+      body: JSON.stringify({ cells }),
+    });
+  const get = (path: string, key = 'key') =>
+    fetch(`${url}class/api/${path}`, { headers: { authorization: `Bearer ${key}` } });
+  return { url, file, database, store, token, printed, solve, get };
+}
+
+test('a request waits for a lock, and pages are served in the meantime', async () => {
+  const { url, file, store, solve } = await classWithAda();
+  const other = open(file);
+  other.exec('BEGIN IMMEDIATE');
+  const tries = vi.spyOn(store, 'solve');
+  const answer = solve();
+  await vi.waitFor(() => expect(tries).toHaveBeenCalled(), 30_000);
+  expect(await (await fetch(url)).text()).toBe('first page');
+  other.exec('COMMIT');
+  expect((await answer).status).toBe(204);
+  expect(store.participants()[0]?.solved).toHaveLength(400);
+});
+
+test('if the lock stays, the answer says so', async () => {
+  const { file, solve } = await classWithAda(100);
+  open(file).exec('BEGIN EXCLUSIVE');
+  expect(await (await solve()).json()).toEqual({
+    error: 'Another program on the instructor’s computer has locked class.sqlite.',
+  });
+});
+
+test('a full disk is reported to participants and the class view, and once in the terminal', async () => {
+  const { database, printed, solve, get } = await classWithAda();
+  const error = 'The disk of the instructor’s computer is full.';
+  database.exec('PRAGMA max_page_count = 1');
+  for (const answer of [await solve(), await solve()])
+    expect([answer.status, await answer.json()]).toEqual([503, { error }]);
+  expect(printed.mock.calls).toEqual([[expect.stringContaining(error)]]);
+  expect((await get('participants')).headers.get('one-pod-trouble')).toBe(encodeURIComponent(error));
+  database.exec('PRAGMA max_page_count = 1000');
+  expect((await solve()).status).toBe(204);
+});
+
+test('a copy of the file and the instructor’s backup have the results', async () => {
+  const { file, token, get } = await classWithAda();
+  copyFileSync(file, `${file}.copy`);
+  writeFileSync(`${file}.backup`, await (await get('backup')).bytes());
+  expect([namesIn(`${file}.copy`), namesIn(`${file}.backup`)]).toEqual([['Ada'], ['Ada']]);
+  expect((await get('backup', token)).status).toBe(401);
+});
+
+test('results in the write-ahead log of the first release end up in the file', async () => {
+  const { file, database, store } = await classWithAda();
+  database.exec('PRAGMA journal_mode = WAL');
+  store.join('Grace', 2);
+  for (const end of ['', '-wal']) copyFileSync(`${file}${end}`, `${file}.killed${end}`);
+  expect(namesIn(`${file}.killed`)).toEqual(['Ada', 'Grace']);
+  copyFileSync(`${file}.killed`, `${file}.copy`);
+  expect(namesIn(`${file}.copy`)).toEqual(['Ada', 'Grace']);
+});
+
+test('a second server says where the first one is, and can start after it has stopped', async () => {
+  const folder = newPack();
+  const book = filesIn(join(folder, 'book'));
+  for (const [address, port, url] of [
+    ['127.0.0.1', 4321, 'http://localhost:4321/'],
+    ['192.0.2.7', 5000, 'http://192.0.2.7:5000/'],
+  ] as const) {
+    const first = await openClassOf(folder, book);
+    if ('trouble' in first) throw new Error(first.trouble);
+    await first.begin({ address, port });
+    expect(await openClassOf(folder, book)).toEqual({
+      hasServer: true,
+      trouble: expect.stringContaining(`already running at ${url}`),
+    });
+    first.close();
+  }
+});
+
+test('a backup is intact if it’s restored after a crash as the docs say', async () => {
+  const { file, database, store } = await classWithAda();
+  const backup = store.backup();
+  for (let count = 0; count < 20; count++) store.solve(store.join('Later', 2).number, cells, 2);
+  // With a tiny cache, SQLite writes in the middle of the transaction, so copying the journal now is like a crash.
+  database.exec('PRAGMA cache_size = 1; BEGIN; DELETE FROM participants');
+  const restored = (deleted: string | undefined): string => {
+    const folder = newPack();
+    copyFileSync(`${file}-journal`, join(folder, 'class.sqlite-journal'));
+    if (deleted) rmSync(join(folder, deleted));
+    writeFileSync(join(folder, 'class.sqlite'), backup);
+    try {
+      return namesIn(join(folder, 'class.sqlite')).join();
+    } catch {
+      return 'damaged';
+    }
+  };
+  expect(restored(undefined)).not.toBe('Ada');
+  expect(restored(/To restore one.*? delete `(.*?)`/.exec(readFileSync('docs/class.md', 'utf8'))?.[1])).toBe(
+    'Ada',
+  );
+});
+
+test('Node 22’s warning about SQLite is dropped, and other warnings aren’t', async () => {
+  const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warned.mockRestore());
+  const sqlite = await loadSqlite(() => {
+    process.emitWarning(
+      'SQLite is an experimental feature and might change at any time',
+      'ExperimentalWarning',
+    );
+    process.emitWarning('Something else');
+    return import('node:sqlite');
+  });
+  expect(sqlite?.DatabaseSync).toBe(DatabaseSync);
+  expect(warned.mock.calls).toEqual([['Something else']]);
+  expect(process.emitWarning).toBe(warned);
+});

@@ -1,0 +1,268 @@
+/** The class view's server: what it is for, and what it does not answer. */
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { request } from 'node:http';
+import { connect } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { type RunningServer, serve } from '../../../src/cli/site/site-server.ts';
+import { ClassRequests } from '../../../src/workshop/server/class-requests.ts';
+import { ClassStore } from '../../../src/workshop/server/class-store.ts';
+import { RequestLimit } from '../../../src/workshop/server/request-limit.ts';
+import { type Attacker, attacks, type Sent } from './class-attacks.ts';
+import { withExercises } from './small-book.ts';
+
+const KEY = 'the-instructors-key';
+const folder = mkdtempSync(join(tmpdir(), 'one-pod-class-'));
+const file = join(folder, 'class.sqlite');
+let store: ClassStore;
+let server: RunningServer;
+let now = Date.UTC(2026, 9, 1, 9);
+let requests = 0;
+
+/** By default, a second passes with each request, so that the limit on requests holds back none. */
+async function start(elapsed = () => 1_000 * requests++): Promise<void> {
+  const exercises = withExercises(['gate/door.ts', 'gate/once.ts', 'handoff/gather.ts']);
+  server = await serve({
+    folder: join(folder, 'book'),
+    port: 0,
+    host: 'localhost',
+    base: '/',
+    isolation: true,
+    strictPort: true,
+    beside: new ClassRequests({
+      store,
+      key: KEY,
+      ...exercises,
+      now: () => now,
+      elapsed,
+      lanAddress: () => '192.0.2.7',
+    }),
+  });
+}
+
+beforeAll(async () => {
+  mkdirSync(join(folder, 'book'));
+  writeFileSync(join(folder, 'book/index.html'), 'first page');
+  writeFileSync(join(folder, 'book/404.html'), 'no such page');
+  store = new ClassStore(new DatabaseSync(file));
+  await start();
+});
+afterAll(async () => {
+  await server.close();
+  store.close();
+  rmSync(folder, { recursive: true });
+});
+
+const call = (method: string, path: string, body?: unknown, token?: string) =>
+  send({
+    method,
+    path: `/class/api/${path}`,
+    headers: { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) },
+    ...(body !== undefined && { body: JSON.stringify(body) }),
+  });
+const joined = async (name?: string): Promise<{ token: string; number: number; name: string }> =>
+  JSON.parse((await call('POST', 'join', { name })).body);
+const seen = async () => JSON.parse((await call('GET', 'participants', undefined, KEY)).body);
+
+describe('a class', () => {
+  beforeEach(async () => {
+    await call('DELETE', 'participants', undefined, KEY);
+  });
+
+  test('pages say that there is one, and the files of the book are there', async () => {
+    expect(await send({ path: '/' })).toMatchObject({ status: 200, body: 'first page' });
+    expect((await send({ path: '/' })).headers['set-cookie']?.[0]).toContain('one-pod-class=1');
+  });
+
+  test('names and none, what each has solved, and when it was told first', async () => {
+    const ada = await joined(' Ada \u202e Lovelace\n');
+    const nobody = await joined();
+    expect([ada.name, nobody.name]).toEqual(['Ada Lovelace', '']);
+    await call('PUT', 'solved', { cells: ['gate/once.ts', 'gate/unknown.ts'] }, ada.token);
+    const first = now;
+    now += 60_000;
+    expect(await call('PUT', 'solved', { cells: ['gate/once.ts', 'gate/door.ts'] }, ada.token)).toMatchObject(
+      {
+        status: 204,
+      },
+    );
+    expect(await seen()).toEqual([
+      {
+        number: ada.number,
+        name: 'Ada Lovelace',
+        joined: first,
+        solved: [
+          { cell: 'gate/once.ts', at: first },
+          { cell: 'gate/door.ts', at: now },
+        ],
+        usedSolutions: [],
+      },
+      { number: nobody.number, name: '', joined: first, solved: [], usedSolutions: [] },
+    ]);
+  });
+
+  test.each([
+    ['Persian', 'علی\u200cرضا', undefined],
+    ['an emoji with a joiner', '👩🏽\u200d💻', undefined],
+    ['a flag with tags', '🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}', undefined],
+    ['joiners that only hide something', '\u200dA\u200cda\u200b\u{e0067} \u200d', 'Ada'],
+  ])('a name keeps its spelling: %s', async (_, name, shown) => {
+    expect((await joined(name)).name).toBe(shown ?? name);
+  });
+
+  test('the class view is told where people can join', async () => {
+    const { headers } = await call('GET', 'participants', undefined, KEY);
+    expect(headers['one-pod-address']).toBe(`http://192.0.2.7:${server.port}`);
+  });
+
+  test('thirty who solve at the same time are all seen', async () => {
+    const readers = await Promise.all(Array.from({ length: 30 }, (_, at) => joined(`Reader ${at}`)));
+    const cells = ['gate/door.ts', 'gate/once.ts', 'handoff/gather.ts'];
+    const answers = await Promise.all(
+      readers.flatMap(({ token }) => cells.map((cell) => call('PUT', 'solved', { cells: [cell] }, token))),
+    );
+    expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([204]));
+    const all: { solved: unknown[] }[] = await seen();
+    expect(all.map(({ solved }) => solved.length)).toEqual(readers.map(() => cells.length));
+  });
+
+  test('who leaves is gone; after "delete all" the file holds no name', async () => {
+    const ada = await joined('Ada');
+    await joined('Grace');
+    expect(await call('DELETE', 'me', {}, ada.token)).toMatchObject({ status: 204 });
+    expect(await seen()).toMatchObject([{ name: 'Grace' }]);
+    expect(await call('DELETE', 'participants', undefined, KEY)).toMatchObject({ status: 204 });
+    expect(await seen()).toEqual([]);
+    expect(readdirSync(folder).sort()).toEqual(['book', 'class.sqlite']);
+    expect(readFileSync(file, 'latin1')).not.toMatch(/Ada|Grace/);
+    expect(await call('PUT', 'solved', { cells: [] }, ada.token)).toMatchObject({ status: 401 });
+  });
+
+  test('the table opens in a spreadsheet, where no name is a formula', async () => {
+    for (const name of ['=HYPERLINK("http://evil","x")', 'a,b', '<script>alert(1)</script>'])
+      await joined(name);
+    const { token } = await joined('@SUM(A1)');
+    await call('PUT', 'solved', { cells: ['gate/door.ts'] }, token);
+    const { body, headers } = await call('GET', 'participants.csv', undefined, KEY);
+    expect(headers).toMatchObject({
+      'content-type': 'text/csv; charset=utf-8',
+      'x-content-type-options': 'nosniff',
+    });
+    const at = new Date(now).toISOString();
+    expect(body.split('\r\n').map((line) => line.replace(/^\d+/, 'N'))).toEqual([
+      '\uFEFFnumber,name,joined,exercise,solved,used_solution,title,kind,round,place,bill,bill_1,bill_2,bill_3,verdict,books_solution,stuck',
+      `N,"'=HYPERLINK(""http://evil"",""x"")",${at},,,,,,,,,,,,,,`,
+      `N,"a,b",${at},,,,,,,,,,,,,,`,
+      `N,<script>alert(1)</script>,${at},,,,,,,,,,,,,,`,
+      `N,"'@SUM(A1)",${at},gate/door.ts,${at},no,Title,exercise,,,,,,,,,`,
+      '',
+    ]);
+  });
+});
+
+describe('nobody gets or changes what is another’s by', () => {
+  let attacker: Attacker;
+  let victimToken: string;
+  const hits: string[] = [];
+  beforeAll(async () => {
+    const victim = await joined('Victim');
+    victimToken = victim.token;
+    await call('PUT', 'solved', { cells: ['gate/door.ts'] }, victimToken);
+    attacker = { token: (await joined('Mallory')).token, victim: victim.number };
+  });
+
+  test.each(attacks)('$name', async ({ name, sent }) => {
+    const before = store.participants();
+    const { status, headers, body } = await send(sent(attacker));
+    const after = store.participants();
+    const secrets = new RegExp(`Victim|Mallory|SQLite format|${KEY}|${victimToken}|gate/`);
+    const isHit =
+      secrets.test(body) ||
+      'access-control-allow-origin' in headers ||
+      JSON.stringify(after[0]) !== JSON.stringify(before[0]) ||
+      after.length !== before.length ||
+      (status !== undefined && status >= 500);
+    if (isHit) hits.push(name);
+    expect({ isHit, status, body: body.slice(0, 200) }).toMatchObject({ isHit: false });
+  });
+
+  test('50 attacks and more, 0 hits', () => {
+    expect(attacks.length).toBeGreaterThanOrEqual(50);
+    expect(hits).toEqual([]);
+  });
+});
+
+describe('a flood', () => {
+  beforeAll(async () => {
+    // What the tests before have asked for is no part of it.
+    await server.close();
+    store.deleteAll();
+    // With a clock that stands still, a slow machine allows as many requests as a fast one.
+    await start(() => 0);
+  });
+
+  test('an address is held back, another is not, and soon the first may go on', () => {
+    const limit = new RequestLimit();
+    const allowed = Array.from({ length: 1_000 }, () => limit.allows('10.0.0.1', 0)).filter(Boolean).length;
+    expect(allowed).toBe(200);
+    expect(limit.allows('10.0.0.2', 0)).toBe(true);
+    expect(limit.allows('10.0.0.1', 1_000)).toBe(true);
+  });
+
+  test('of requests leaves the pages readable, and ends in words', async () => {
+    const flood = Promise.all(Array.from({ length: 400 }, () => call('POST', 'join', { name: 'Flood' })));
+    expect(await send({ path: '/' })).toMatchObject({ status: 200 });
+    const answers = await flood;
+    const counts = [201, 503, 429].map((each) => answers.filter(({ status }) => status === each).length);
+    // One address takes a part of the places.
+    expect(counts).toEqual([100, 100, 200]);
+    expect(store.participants().filter(({ name }) => name === 'Flood')).toHaveLength(100);
+  });
+
+  test('of connections that ask for nothing leaves the pages readable', async () => {
+    const idle = Array.from({ length: 300 }, () => connect(server.port, 'localhost').on('error', () => {}));
+    for (const socket of idle) socket.write('POST /class/api/join HTTP/1.1\r\n');
+    expect(await send({ path: '/' })).toMatchObject({ status: 200 });
+    for (const socket of idle) socket.destroy();
+  });
+});
+
+interface Answer {
+  readonly status: number | undefined;
+  readonly headers: Readonly<Record<string, string | string[] | undefined>>;
+  readonly body: string;
+}
+
+/** What was answered, or nothing where the server has hung up. */
+function send({ method = 'GET', path, headers = {}, body }: Sent): Promise<Answer> {
+  return new Promise((resolve) => {
+    const none: Answer = { status: undefined, headers: {}, body: '' };
+    // Node says the length of a DELETE's body only when it is told to.
+    const length =
+      body === undefined || 'transfer-encoding' in headers
+        ? {}
+        : { 'content-length': Buffer.byteLength(body) };
+    const options = {
+      host: 'localhost',
+      port: server.port,
+      method,
+      path,
+      headers: { ...headers, ...length },
+    };
+    const sent = request(options, (response) => {
+      let text = '';
+      response.setEncoding('utf8');
+      response.on('data', (part: string) => {
+        text += part;
+      });
+      response.on('error', () => resolve(none));
+      response.on('end', () =>
+        resolve({ status: response.statusCode, headers: response.headers, body: text }),
+      );
+    });
+    sent.on('error', () => resolve(none));
+    sent.end(body);
+  });
+}

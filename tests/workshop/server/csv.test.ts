@@ -1,0 +1,72 @@
+/** Who's stuck according to the CSV, and that names stay text in a spreadsheet. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { CONTEST_CELL } from '../../../src/workshop/protocol/contest-entries.ts';
+import { NO_RANKINGS } from '../../../src/workshop/protocol/saved-ranking.ts';
+import { tasksOf } from '../../../src/workshop/protocol/tasks.ts';
+import { csvOf } from '../../../src/workshop/server/csv.ts';
+import { contents } from './small-book.ts';
+
+const ada = { number: 1, name: 'Ada', joined: 0, solved: [], usedSolutions: [] };
+const lineOf = (name: string): string =>
+  csvOf([{ ...ada, name }], new Map(), [], NO_RANKINGS).split('\r\n')[1] ?? '';
+
+test('someone is stuck on each task that they’ve sent code for and haven’t solved, but not on the contest', () => {
+  const sent = [
+    ['card-0.ts', 'goals/kubeconfig/1', 'It was close.'],
+    ['card-1.ts', 'client/robot.ts', '=1+1'],
+    ['card-2.ts', 'client/other.ts', ''],
+    ['card-3.ts', '', 'The program runs without an error.'],
+    [CONTEST_CELL, 'goals/score/2', 'It pays no fines.'],
+  ].map(([cell = '', task = '', verdict = ''], id) => ({
+    id,
+    cell,
+    task,
+    verdict,
+    participant: 1,
+    name: '',
+    at: 0,
+  }));
+  const people = [
+    { ...ada, solved: [{ cell: 'goals/kubeconfig/1', at: 0 }] },
+    { ...ada, number: 2 },
+  ];
+  const lines = csvOf(people, tasksOf(contents, []), sent, NO_RANKINGS).trim().split('\r\n');
+  expect(lines.slice(1).map((line) => line.replaceAll('1970-01-01T00:00:00.000Z', 'TIME'))).toEqual([
+    '1,Ada,TIME,goals/kubeconfig/1,TIME,no,Reach prod.,goal,,,,,,,It pays no fines.,,',
+    `1,Ada,TIME,client/robot.ts,,no,A robot,exercise,,,,,,,It pays no fines.,,"'=1+1"`,
+    '1,Ada,TIME,client/other.ts,,no,,,,,,,,,It pays no fines.,,The code doesn’t solve it yet.',
+    '2,Ada,TIME,,,,,,,,,,,,,,',
+  ]);
+});
+
+test.each([',', ';', '\t', ' ', '|', ':'])(
+  'no cell starts a formula if lines are split at %j',
+  (separator) => {
+    const names = fc.string({ unit: fc.constantFrom(...'a1=+-@,;\t |:"\'') });
+    const property = fc.property(names, (name) => {
+      const cells = lineOf(name).split(separator);
+      // A sign between two spaces has nothing to calculate with.
+      for (const cell of separator === ' ' ? cells.filter(({ length }) => length > 1) : cells)
+        expect(cell).not.toMatch(/^["\s]*[=+\-@]/);
+    });
+    fc.assert(property, { seed: 1, numRuns: 2_000 });
+  },
+);
+
+test.each([
+  ['Anne-Marie', 'Anne-Marie'],
+  ['ada@example.org', 'ada@example.org'],
+  ['Ada + Bo', 'Ada + Bo'],
+  ['Ada B. - Bo @ Acme', 'Ada B. - Bo @ Acme'],
+  ['Team C++', 'Team C++'],
+  ['+ Bo', `"'+ Bo"`],
+  ['Ada +Bo', `"Ada '+Bo"`],
+  ['Ada; + Bo', `"Ada; '+ Bo"`],
+  ['=1 + 1', `"'=1 + 1"`],
+  ['a;=1+1;', `"a;'=1+1;"`],
+  ['007', `"'007"`],
+  ['True', `"'True"`],
+])('%s is written as %s', (name, written) => {
+  expect(lineOf(name)).toBe(`1,${written},1970-01-01T00:00:00.000Z,,,,,,,,,,,,,,`);
+});

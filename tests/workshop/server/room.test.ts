@@ -1,0 +1,332 @@
+/** The room on the class's server: its row, votes, activities and places, and who may see them. */
+import { copyFileSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { seatsIn } from '../../../src/workshop/client/seats-in.ts';
+import type { Participant } from '../../../src/workshop/protocol/participant.ts';
+import type { Room, RoomMoment, Seat } from '../../../src/workshop/protocol/room.ts';
+import { exampleIn, smallBook } from './small-book.ts';
+import { newFolder, spawnClass, startClass } from './started-class.ts';
+
+const QUESTION = 'questions/1-client/typo';
+const [WRONG, RIGHT] = [0, 1];
+const open: RoomMoment = { kind: 'question', id: 'typo', isOpen: true };
+const closed: RoomMoment = { ...open, isOpen: false };
+const robot: RoomMoment = { kind: 'task', id: 'client/robot' };
+
+async function startRoom(folder = newFolder()) {
+  const started = await startClass(folder);
+  const { ask, get, key } = started;
+  const statusOf = async (...request: Parameters<typeof ask>) => (await ask(...request)).status;
+  const room = (): Promise<Room> => get('room');
+  return {
+    ...started,
+    statusOf,
+    room,
+    move: (moment: object) => statusOf('PUT', 'moment', key, moment),
+    vote: (token: string, choice: unknown) => statusOf('PUT', 'vote', token, { question: 'typo', choice }),
+    activities: async () => (await room()).people.map(({ activity }) => activity),
+    /** Returns a function that waits for the stream's next seat. That gives undefined once the stream has ended. */
+    async follow(token: string): Promise<() => Promise<Seat | undefined>> {
+      const seats = seatsIn(await ask('POST', 'stream', token, {}));
+      return async () => {
+        for (;;) {
+          const { done, value } = await seats.next();
+          if (done || value) return value;
+        }
+      };
+    },
+  };
+}
+
+/** Stops the server's clock. Returns a function that moves it by some seconds. */
+function stopClock(): (seconds: number) => void {
+  let now = Math.ceil(performance.now());
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  return (seconds) => void (now += seconds * 1_000);
+}
+
+describe('the row', () => {
+  test('reaches each stream once, with its link, and without any other field', async () => {
+    const { enter, follow, move, get } = await startRoom();
+    const next = await follow(await enter('Ada'));
+    expect(await next()).toEqual({ moment: { kind: 'pause' } });
+    for (const sent of [robot, { ...robot, notes: 'Watch Sam.' }]) expect(await move(sent)).toBe(204);
+    expect(await get('moment', '')).toEqual(robot);
+    await move({ kind: 'step', id: 'kubectl' });
+    expect([await next(), await next()]).toEqual([
+      {
+        moment: robot,
+        link: { title: 'A robot', path: 'step/', key: 'client/robot.ts', cell: 'client/robot.ts' },
+      },
+      { moment: { kind: 'step', id: 'kubectl' }, link: { title: 'kubectl', path: 'step/' } },
+    ]);
+  });
+
+  test('can be one of the instructor’s mysteries', async () => {
+    const folder = newFolder({ 'mysteries/shop.yaml': exampleIn('docs/mysteries.md') });
+    const { enter, follow, move } = await startRoom(folder);
+    await move({ kind: 'task', id: 'mysteries/shop' });
+    const next = await follow(await enter('Ada'));
+    expect((await next())?.link).toMatchObject({ path: 'mysteries/play/#shop/1', key: 'mysteries/shop' });
+  });
+
+  test('stays if the catalog lacks the new one', async () => {
+    const { move, room } = await startRoom();
+    await move(robot);
+    for (const sent of [
+      {},
+      { kind: 'say' },
+      { kind: 'task', id: 'https://example.com/' },
+      { kind: 'task', id: 'mysteries/gone' },
+      { kind: 'step', id: 'typo' },
+      { kind: 'question', id: 'typo' },
+    ])
+      expect(await move(sent), JSON.stringify(sent)).toBe(400);
+    expect((await room()).moment).toEqual(robot);
+  });
+});
+
+test('only the instructor moves and sees the room, and only a participant votes and follows it', async () => {
+  const { enter, statusOf, key } = await startRoom();
+  for (const token of ['', await enter('Ada')]) {
+    expect(await statusOf('PUT', 'moment', token, robot)).toBe(401);
+    expect(await statusOf('GET', 'room', token)).toBe(401);
+  }
+  for (const token of ['', key])
+    for (const [method, path] of [
+      ['POST', 'stream'],
+      ['PUT', 'vote'],
+      ['PUT', 'activity'],
+    ] as const)
+      expect(await statusOf(method, path, token, {}), path).toBe(401);
+});
+
+describe('a vote', () => {
+  test('can change until the answer is shown, and again after Back', async () => {
+    const { enter, move, vote, room, activities } = await startRoom();
+    const [ada, sam] = [await enter('Ada'), await enter('Sam'), await enter('Kim')];
+    expect(await vote(ada, RIGHT)).toBe(409);
+    await move(open);
+    for (const choice of [3, -1, 0.5, '1', 'length', null]) expect(await vote(ada, choice)).toBe(400);
+    expect([await vote(ada, WRONG), await vote(ada, RIGHT), await vote(sam, RIGHT)]).toEqual([204, 204, 204]);
+    await move(closed);
+    expect(await vote(sam, WRONG)).toBe(409);
+    expect((await room()).votes).toEqual([0, 2, 0]);
+    expect(await activities()).toEqual(['done', 'done', 'not-started']);
+    await move(robot);
+    expect((await room()).votes).toEqual([]);
+    await move(open);
+    await vote(sam, 2);
+    expect((await room()).votes).toEqual([0, 1, 1]);
+  });
+
+  test('only goes to its own streams, and the right choice only comes with the answer', async () => {
+    const { enter, move, vote, follow } = await startRoom();
+    const [ada, sam] = [await enter('Ada'), await enter('Sam')];
+    await move(open);
+    const [ofAda, ofSam] = [await follow(ada), await follow(sam)];
+    const question = {
+      key: QUESTION,
+      title: 'Who noticed?',
+      commands: [{ command: 'kubectl get pdos', output: 'error' }],
+      choices: ['etcd', 'kubectl', 'The kubelet'],
+    };
+    await vote(ada, WRONG);
+    await move(closed);
+    const answer = {
+      right: RIGHT,
+      reasons: question.choices.map((each) => `Because of ${each}.`),
+      proof: [],
+    };
+    expect([await ofAda(), await ofAda()]).toEqual([
+      { moment: open, question },
+      { moment: open, question, vote: WRONG },
+    ]);
+    expect([await ofSam(), await ofSam()]).toEqual([
+      { moment: open, question },
+      { moment: closed, question: { ...question, answer } },
+    ]);
+  });
+
+  test.each([
+    [['vote right'], { isSolved: true, wasFirstWrong: false }],
+    [['vote wrong'], { isSolved: false, wasFirstWrong: true }],
+    [['vote wrong', 'vote right'], { isSolved: true, wasFirstWrong: true }],
+    [['vote right', 'vote wrong'], { isSolved: true, wasFirstWrong: false }],
+    [['page right', 'vote wrong'], { isSolved: true, wasFirstWrong: false }],
+    [['page wrong', 'vote right'], { isSolved: true, wasFirstWrong: true }],
+    [['vote right', 'page wrong'], { isSolved: true, wasFirstWrong: false }],
+  ])('counts as an answer: %j', async (answers, expected) => {
+    const { enter, move, vote, ask, get } = await startRoom();
+    const ada = await enter('Ada');
+    await move(open);
+    for (const answer of answers) {
+      const isRight = answer.endsWith('right');
+      if (answer.startsWith('vote')) await vote(ada, isRight ? RIGHT : WRONG);
+      else
+        await ask(
+          'PUT',
+          'solved',
+          ada,
+          isRight ? { cells: [QUESTION] } : { cells: [], usedSolutions: [QUESTION] },
+        );
+    }
+    const [{ solved, usedSolutions }]: [Participant] = await get('participants');
+    expect({ isSolved: solved.length > 0, wasFirstWrong: usedSolutions.length > 0 }).toEqual(expected);
+  });
+
+  test('outlasts kill -9, and the key doesn’t', { tags: ['slow'] }, async () => {
+    const folder = newFolder(smallBook);
+    const before = await startRoom(folder);
+    const tokens = await Promise.all(Array.from({ length: 20 }, () => before.enter('')));
+    await before.stop();
+    const { server, exited, classView, key = '' } = await spawnClass(folder);
+    const put = (path: string, token: string, body: object) =>
+      fetch(`${classView}api/${path}`, {
+        method: 'PUT',
+        headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
+        body: JSON.stringify(body),
+      });
+    await put('moment', key, open);
+    const votes = tokens.map((token) => put('vote', token, { question: 'typo', choice: RIGHT }));
+    await Promise.any(votes);
+    server.kill('SIGKILL');
+    await exited;
+    const confirmed = (await Promise.allSettled(votes)).flatMap((each, at) =>
+      each.status === 'fulfilled' && each.value.ok ? (tokens[at] ?? []) : [],
+    );
+    const { move, follow, statusOf } = await startRoom(folder);
+    await move(open);
+    expect(confirmed).not.toEqual([]);
+    for (const token of confirmed) expect((await (await follow(token))())?.vote).toBe(RIGHT);
+    expect(await statusOf('GET', 'room', key)).toBe(401);
+    expect(readFileSync(join(folder, 'class.sqlite'), 'latin1')).not.toContain(key);
+  });
+
+  test('is saved in a file of version 6, whose results stay', async () => {
+    const folder = newFolder();
+    const file = join(folder, 'class.sqlite');
+    copyFileSync('tests/released/c78be430/class-6.sqlite', file);
+    const { members, answers } = JSON.parse(readFileSync('tests/released/c78be430/class.json', 'utf8'));
+    const { get, move, vote, room, stop } = await startRoom(folder);
+    expect(await get('participants')).toEqual(answers.instructor.participants);
+    await move(open);
+    await vote(members[0].token, RIGHT);
+    expect((await room()).votes).toEqual([0, 1, 0]);
+    await stop();
+    const database = new DatabaseSync(file);
+    expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 7 });
+    database.close();
+  });
+});
+
+describe('an activity', () => {
+  test('belongs to its task, and offline takes 30 seconds and never replaces done', async () => {
+    const wait = stopClock();
+    const { enter, move, ask, statusOf, activities } = await startRoom();
+    const [ada, sam, kim, lee] = [
+      await enter('Ada'),
+      await enter('Sam'),
+      await enter('Kim'),
+      await enter('Lee'),
+    ];
+    await move(robot);
+    await ask('PUT', 'activity', ada, { task: 'client/robot', activity: 'trying' });
+    await ask('PUT', 'activity', sam, { task: 'client/robot', activity: 'error' });
+    await ask('PUT', 'solved', kim, { cells: ['client/robot.ts'] });
+    await ask('PUT', 'activity', lee, { task: 'contest', activity: 'trying' });
+    for (const activity of ['done', 'TypeError: x is undefined'])
+      expect(await statusOf('PUT', 'activity', lee, { task: 'client/robot', activity })).toBe(400);
+    await move({ kind: 'task', id: 'contest' });
+    expect(await activities()).toEqual(Array(4).fill('not-started'));
+    await move(robot);
+    wait(29);
+    expect(await activities()).toEqual(['trying', 'error', 'done', 'not-started']);
+    wait(1);
+    expect(await activities()).toEqual(['offline', 'offline', 'done', 'offline']);
+    await ask('PUT', 'activity', sam, {});
+    expect(await activities()).toEqual(['offline', 'error', 'done', 'offline']);
+  });
+
+  test('in the contest and its finale is done once a plugin is sent', async () => {
+    const { enter, move, ask, activities } = await startRoom();
+    const [ada] = [await enter('Ada'), await enter('Sam')];
+    await ask('POST', 'submissions', ada, { cell: 'workbench/score.ts', text: '// Mine.' });
+    for (const moment of [{ kind: 'task', id: 'contest' }, { kind: 'finale' }]) {
+      await move(moment);
+      expect(await activities()).toEqual(['done', 'not-started']);
+    }
+  });
+});
+
+test.each([
+  ['Leave', 'me'],
+  ['Delete all', 'participants'],
+])('%s removes votes and activities, and ends the stream', async (_, path) => {
+  const { enter, move, vote, ask, follow, room, key } = await startRoom();
+  const ada = await enter('Ada');
+  await move(robot);
+  await ask('PUT', 'activity', ada, { task: 'client/robot', activity: 'error' });
+  await move(open);
+  await vote(ada, RIGHT);
+  const next = await follow(ada);
+  await next();
+  await ask('DELETE', path, path === 'me' ? ada : key);
+  expect(await next()).toBeUndefined();
+  await enter('Sam');
+  expect((await room()).votes).toEqual([0, 0, 0]);
+  await move(robot);
+  expect((await room()).people).toEqual([{ number: 1, activity: 'not-started' }]);
+});
+
+test('the last row has one’s own place: in practice, and then in the finale', async () => {
+  const { enter, move, ask, follow, key } = await startRoom();
+  const [ada, sam, kim] = [await enter('Ada'), await enter('Sam'), await enter('Kim')];
+  for (const token of [ada, sam])
+    await ask('POST', 'submissions', token, { cell: 'workbench/score.ts', text: '1' });
+  const billsOf = (nodes: number) => Array(3).fill({ nodes, pods: 0, zones: 0 });
+  const roundOf = (isFinale: boolean) => ({ isFinale, digests: `${isFinale}`, bills: billsOf(40) });
+  const rank = (isFinale: boolean, ofAda: number) =>
+    ask('PUT', 'ranking', key, {
+      round: roundOf(isFinale),
+      results: { 1: { bills: billsOf(ofAda) }, 2: { bills: billsOf(20) } },
+    });
+  await rank(false, 10);
+  await move({ kind: 'end' });
+  const next = await follow(ada);
+  const place = { place: 1, of: 2, sum: 30, standard: 120, isFinale: false };
+  expect(await next()).toEqual({ moment: { kind: 'end' }, place });
+  await ask('POST', 'finale', key, { round: roundOf(true) });
+  await rank(true, 30);
+  expect((await next())?.place).toEqual({ ...place, place: 2, sum: 90, isFinale: true });
+  expect(await (await follow(kim))()).toEqual({ moment: { kind: 'end' } });
+  await ask('DELETE', 'me', sam);
+  expect((await (await follow(ada))())?.place).toMatchObject({ place: 2, of: 2 });
+});
+
+test('each participant has their own limit on requests, and the instructor has none', async () => {
+  stopClock();
+  const { enter, statusOf, key } = await startRoom();
+  const [ada, sam] = [await enter('Ada'), await enter('Sam')];
+  const refusals = async (token: string): Promise<number> => {
+    let count = 0;
+    for (let sent = 0; sent < 201; sent++) count += Number((await statusOf('GET', 'moment', token)) === 429);
+    return count;
+  };
+  // The two requests to join came from the address.
+  expect([await refusals(''), await refusals(ada), await refusals(sam), await refusals(key)]).toEqual([
+    3, 1, 1, 0,
+  ]);
+});
+
+test('a participant’s oldest stream makes way for their seventh', async () => {
+  const { enter, follow } = await startRoom();
+  const ada = await enter('Ada');
+  const oldest = await follow(ada);
+  await oldest();
+  for (let count = 0; count < 6; count++) await follow(ada);
+  expect(await oldest()).toBeUndefined();
+});

@@ -1,0 +1,124 @@
+/** Submissions and handouts on the server of a class. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../../../src/workshop/protocol/shared-code.ts';
+import { smallBook } from './small-book.ts';
+import { newFolder, spawnClass, startClass } from './started-class.ts';
+
+const cell = 'card-0.ts';
+
+async function classWithAda() {
+  const started = await startClass(newFolder());
+  const ada = await started.enter('Ada');
+  const submit = (text: unknown, card = cell, token = ada) =>
+    started.ask('POST', 'submissions', token, { cell: card, text });
+  return { ...started, ada, submit };
+}
+
+test('a submission arrives unchanged, and a newer one replaces it under a new ID', async () => {
+  const { submit, get, ask } = await classWithAda();
+  const text = '\uFEFF</script>\0 é 😀\r\n//# file=cluster.yaml\n';
+  await submit('first');
+  await submit(text);
+  expect(await get('submissions')).toEqual([
+    { id: 2, cell, at: expect.any(Number), participant: 1, name: 'Ada', task: '', verdict: '' },
+  ]);
+  expect((await get('submissions/2')).text).toBe(text);
+  expect((await ask('GET', 'submissions/1')).status).toBe(404);
+});
+
+test.for<[object, string, string]>([
+  [{ task: 'goals/kubeconfig/1', verdict: '<b>No</b> limit' }, 'goals/kubeconfig/1', '<b>No</b> limit'],
+  [{ task: 'unknown', verdict: ' two\r\n\0lines ' }, 'client/robot.ts', 'two lines'],
+  [{ verdict: '😀'.repeat(301) }, 'client/robot.ts', '😀'.repeat(300)],
+  [{ task: 7, verdict: {} }, 'client/robot.ts', ''],
+])('verdict %# is one short line, about a task that the class knows', async ([sent, task, verdict]) => {
+  const { ask, get, ada } = await classWithAda();
+  await ask('POST', 'submissions', ada, { cell: 'card-1.ts', text: 'code', ...sent });
+  expect(await get('submissions')).toMatchObject([{ task, verdict }]);
+});
+
+test('only participants submit, and only the instructor reads submissions or changes handouts', async () => {
+  const { submit, ask, ada } = await classWithAda();
+  await submit('code');
+  const answers = await Promise.all([
+    submit('code', cell, ''),
+    ask('GET', 'submissions', ada),
+    ask('GET', 'submissions/1', ada),
+    ask('POST', 'handouts', ada, { cell, text: 'code' }),
+    ask('DELETE', 'handouts/1', ada),
+  ]);
+  expect(answers.map(({ status }) => status)).toEqual([401, 401, 401, 401, 401]);
+});
+
+test('the size and the number of a participant’s submissions are limited', async () => {
+  const { submit, enter } = await classWithAda();
+  const longest = 'é'.repeat(TEXT_BYTES_MAX.submissions / 2);
+  expect((await submit(longest)).status).toBe(204);
+  expect((await (await submit(`${longest}.`)).json()).error).toContain('65 kB, and you can send up to 64 kB');
+  for (const answer of [await submit(' '), await submit(7), await submit('code', 'unknown.ts')])
+    expect(answer.status).toBe(400);
+  for (let at = 1; at <= SUBMISSIONS_MAX; at++)
+    expect((await submit('code', `card-${at}.ts`)).status).toBe(at < SUBMISSIONS_MAX ? 204 : 409);
+  expect((await submit('a new version')).status).toBe(204);
+  expect((await submit('code', 'card-24.ts', await enter('Grace'))).status).toBe(204);
+});
+
+test('everyone can open a handout until it’s taken back', async () => {
+  const { ask, get, key } = await classWithAda();
+  const text = '\n'.repeat(TEXT_BYTES_MAX.handouts - 1).concat('.');
+  await ask('POST', 'handouts', key, { cell, text });
+  expect((await get('lesson', '')).handouts).toEqual([
+    { id: 1, cell, at: expect.any(Number), title: 'Card 0', path: 'step/' },
+  ]);
+  expect((await get('handouts/1', '')).text).toBe(text);
+  await ask('DELETE', 'handouts/1');
+  expect((await get('lesson', '')).handouts).toEqual([]);
+  expect((await ask('GET', 'handouts/1', '')).status).toBe(404);
+});
+
+test('Leave and Delete all remove the code from the file, and its IDs aren’t used again', async () => {
+  const { submit, ask, get, enter, ada, key, file } = await classWithAda();
+  const inFile = () => readFileSync(file, 'latin1').match(/code of \w+\./g) ?? [];
+  await submit('code of Ada.');
+  await submit('code of Grace.', cell, await enter('Grace'));
+  await ask('DELETE', 'me', ada);
+  expect(inFile()).toEqual(['code of Grace.']);
+  await ask('POST', 'handouts', key, { cell, text: 'code of Grace.' });
+  await ask('DELETE', 'participants');
+  expect(inFile()).toEqual([]);
+  await submit('code', cell, await enter('Kim'));
+  expect(await get('submissions')).toMatchObject([{ id: 3 }]);
+});
+
+test.for([5, 23, 61])(
+  'kill -9 after %i submissions loses none that was acknowledged',
+  { tags: ['slow'] },
+  async (count) => {
+    const folder = newFolder(smallBook);
+    const { server, exited, classView } = await spawnClass(folder);
+    const post = (path: string, body: object, token = '') =>
+      fetch(`${classView}api/${path}`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
+        body: JSON.stringify(body),
+      });
+    const acknowledged: string[] = [];
+    await Promise.allSettled(
+      Array.from({ length: 8 }, async () => {
+        const { token, number } = await (await post('join', {})).json();
+        for (let at = 0; at < SUBMISSIONS_MAX; at++) {
+          const text = `${number}/${at} `.repeat(2_000);
+          const { ok } = await post('submissions', { cell: `card-${at}.ts`, text }, token);
+          if (ok && acknowledged.push(text) === count) server.kill('SIGKILL');
+        }
+      }),
+    );
+    await exited;
+    const { get } = await startClass(folder);
+    const kept: string[] = [];
+    for (const { id } of await get('submissions')) kept.push((await get(`submissions/${id}`)).text);
+    expect(acknowledged.length).toBeGreaterThanOrEqual(count);
+    expect(acknowledged.filter((text) => !kept.includes(text))).toEqual([]);
+  },
+);

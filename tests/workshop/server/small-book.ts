@@ -1,0 +1,82 @@
+/** The files of a book with two steps, an exercise and two mysteries, and a mystery for an instructor's folder. */
+import { readFileSync } from 'node:fs';
+import type { Contents } from '../../../src/workshop/protocol/contents.ts';
+import type { RowCatalog } from '../../../src/workshop/server/rows.ts';
+
+export const contents: Contents = {
+  steps: [
+    { number: 1, title: 'kubectl', chapter: 'The client' },
+    { number: 2, title: 'kubeconfig', chapter: 'The client' },
+  ],
+  exercises: [{ cell: 'client/robot.ts', title: 'A robot', step: 2 }],
+  goals: [
+    { cell: 'goals/kubeconfig/1', title: 'Reach prod.', step: 2 },
+    { cell: 'goals/score/2', title: 'Use four nodes.', step: 2 },
+  ],
+  questions: [{ cell: 'questions/1-client/typo', title: 'Who noticed?', step: 2 }],
+  cards: [
+    ...Array.from({ length: 25 }, (_, at) => ({
+      cell: `card-${at}.ts`,
+      title: `Card ${at}`,
+      path: 'step/',
+      ...(at === 1 && { task: 'client/robot.ts' }),
+    })),
+    { cell: 'workbench/score.ts', title: 'The contest', path: 'step/', task: 'goals/score/2' },
+  ],
+  mysteries: [
+    { id: 'forbidden', title: 'Forbidden', difficulty: 'medium' },
+    { id: 'no-answer', title: 'No answer', difficulty: 'easy' },
+  ],
+};
+
+const task = { text: 'Do it.', path: 'step/', hints: ['A hidden hint.'], answer: [] };
+
+export const catalog: RowCatalog = {
+  steps: [
+    { id: 'kubectl', number: 1, title: 'kubectl', path: 'step/', stops: [], whatIfs: [], notes: 'A note.' },
+  ],
+  questions: [
+    {
+      id: 'typo',
+      key: 'questions/1-client/typo',
+      title: 'Who noticed?',
+      path: 'questions/',
+      commands: [{ command: 'kubectl get pdos', output: 'error' }],
+      choices: ['etcd', 'kubectl', 'The kubelet'].map((says) => ({
+        says,
+        because: `Because of ${says}.`,
+        isRight: says === 'kubectl',
+      })),
+      proof: [],
+    },
+  ],
+  tasks: [
+    { ...task, id: 'client/robot', key: 'client/robot.ts', cell: 'client/robot.ts', title: 'A robot' },
+    { ...task, id: 'contest', cell: 'workbench/score.ts', title: 'The contest' },
+  ],
+};
+
+export const smallBook: Readonly<Record<string, string>> = {
+  'index.html': 'first page',
+  '404.html': 'no such page',
+  'class/contents.json': JSON.stringify(contents),
+  'class/catalog.json': JSON.stringify(catalog),
+};
+
+/** For a class that has these exercises, and no mysteries. */
+export const withExercises = (cells: readonly string[]) => ({
+  contents: {
+    ...contents,
+    exercises: cells.map((cell) => ({ cell, title: 'Title', step: 1 })),
+    mysteries: [],
+  },
+  mysteries: { all: [], problems: [] },
+});
+
+/** The first YAML block of a guide, without its indentation. */
+export function exampleIn(guide: string): string {
+  const text = readFileSync(new URL(`../../../${guide}`, import.meta.url), 'utf8');
+  const [, indentation = '', block = ''] =
+    [...text.matchAll(/^( *)```yaml\r?\n(.*?)^ *```/gms)].find(([all]) => all.includes('story:')) ?? [];
+  return block.replace(new RegExp(`^${indentation}`, 'gm'), '');
+}

@@ -1,0 +1,52 @@
+/** A class with the small book, opened as the server opens it. It stops when the test ends. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { onTestFinished, vi } from 'vitest';
+import { filesIn } from '../../../src/cli/site/book-files.ts';
+import { serve } from '../../../src/cli/site/site-server.ts';
+import { openClassOf } from '../../../src/workshop/server/open-class.ts';
+import { type Files, folderWith, removeFolder } from '../../cli/running-service.ts';
+import { smallBook } from './small-book.ts';
+
+export function newFolder(files: Files = {}): string {
+  const folder = folderWith(files);
+  onTestFinished(() => removeFolder(folder));
+  return folder;
+}
+
+export async function startClass(folder: string) {
+  const book = filesIn(newFolder(smallBook));
+  const opened = await openClassOf(folder, book);
+  if ('trouble' in opened) throw new Error(opened.trouble);
+  const options = { port: 0, host: '127.0.0.1', base: '/', isolation: false, strictPort: true };
+  const server = await serve({ ...options, folder: book, beside: opened.requests });
+  let stopped: Promise<void> | undefined;
+  const stop = () => (stopped ??= server.close().then(opened.close));
+  onTestFinished(stop);
+  const ask = (method: string, path: string, token = opened.key, body?: object) =>
+    fetch(`${server.url}class/api/${path}`, {
+      method,
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
+      body: body ? JSON.stringify(body) : null,
+    });
+  const get = async (path: string, token?: string) => (await ask('GET', path, token)).json();
+  const enter = async (name: string): Promise<string> =>
+    (await (await ask('POST', 'join', '', { name })).json()).token;
+  return { ...opened, ask, get, enter, stop };
+}
+
+/** The same in a process of its own, which a test can kill. The folder needs the small book's files. */
+export async function spawnClass(folder: string) {
+  const script = `
+    import { filesIn } from './src/cli/site/book-files.ts';
+    import { runWorkshop } from './src/workshop/pack/workshop.ts';
+    const folder = process.argv[1];
+    await runWorkshop({ port: 0, host: '127.0.0.1', class: true, book: filesIn(folder), folder });`;
+  const server = spawn(process.execPath, ['--input-type=module', '-e', script, folder]);
+  onTestFinished(() => void server.kill());
+  const exited = once(server, 'exit');
+  let said = '';
+  server.stdout.on('data', (part) => (said += part));
+  const [, classView, key] = await vi.waitUntil(() => /(http\S+)#key=([\w-]+)\n/.exec(said), 60_000);
+  return { server, exited, classView, key };
+}
