@@ -83,7 +83,10 @@ export const closeUp: CloseUp<Facts> = {
   ],
 };
 
-/** The kubelet rounds preStop's time down, and leaves a SIGTERM handler at least two seconds. */
+/**
+ * Whether the container exited after the grace period. That can happen because the kubelet rounds preStop's
+ * time down, and gives a SIGTERM handler at least two seconds.
+ */
 const endsLate = ({ exit, graceSeconds }: Facts): boolean =>
   Math.round((exit?.at ?? 0) / 1000) > graceSeconds;
 

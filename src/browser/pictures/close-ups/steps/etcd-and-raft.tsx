@@ -1,4 +1,7 @@
-/** Step 10: the leader sends the Pod across to the other members' disks. It's ticked once a majority has it. */
+/**
+ * Step 10: etcd's leader replicates the Pod to the other members' disks. The Pod gets a check mark once a
+ * majority has it.
+ */
 
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';

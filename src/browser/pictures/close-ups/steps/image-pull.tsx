@@ -13,7 +13,7 @@ const images: readonly Option[] = [
   ['nginx:typo', ':typo'],
   ['example.com/nginx', 'example.com/'],
 ];
-const stocks: readonly Option[] = [
+const cachedImages: readonly Option[] = [
   [[], 'nothing'],
   [['nginx:latest'], 'nginx:latest'],
   [['nginx:stable'], 'nginx:stable'],
@@ -41,7 +41,7 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />
-      <Choice setting="onNode" label="cached" options={stocks} />
+      <Choice setting="onNode" label="cached" options={cachedImages} />
     </>
   ),
   Drawing,

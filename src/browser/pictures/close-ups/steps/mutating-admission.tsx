@@ -12,7 +12,7 @@ const optsOut = ({ text }: { text: string }): boolean => text.includes('automoun
 const podOptsOut = ({ lines }: Facts): boolean => lines.some((line) => line.added === 0 && optsOut(line));
 const hadToken = ({ lines }: Facts): boolean => lines.some(({ tokenOf }) => tokenOf);
 
-/** The picture without the table of requests. */
+/** The base of the close-up, which follows one Pod. `closeUp` adds a table of requests to it. */
 export const onePod = {
   program: 'steps/mutating-admission.ts',
   subject: 'nginx',
@@ -28,7 +28,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   ...withTable(onePod, (requests) => ({ limits: judgeLimits(requests) })),
   settings,
   tells: (facts) => !facts.table && (facts.rejection ?? facts.invalid) !== undefined,
-  reason: (facts) => (facts.table ? undefined : whyNoEffect(facts)),
+  reason: (facts) => (facts.table ? undefined : explainNoEffect(facts)),
   Controls: () => (
     <>
       <Switch setting="swapsImage" label="swap the image" />
@@ -60,7 +60,7 @@ const optsOutLate = ({ lines, containers }: Facts): boolean =>
   lines.some((line) => line.added > 0 && optsOut(line)) && containers.some(({ hasToken }) => hasToken);
 
 /** Why the stored Pod isn't what the webhook asked for. */
-function whyNoEffect(facts: Facts): string[] | undefined {
+function explainNoEffect(facts: Facts): string[] | undefined {
   const { mutators, rejection, invalid } = facts;
   if ((rejection ?? invalid) !== undefined) return undefined;
   if (mutators.every(({ kind }) => kind === 'plugin')) return ['No webhook was called for this Pod.'];

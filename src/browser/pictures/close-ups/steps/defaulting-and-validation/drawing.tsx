@@ -1,4 +1,7 @@
-/** Step 8's drawing: the Pod's spec close up, and the Pod at the gate that validates it. If it reserves anything, its node follows. */
+/**
+ * Draws step 8: the Pod's spec as YAML, and the Pod at the validation gate. If the Pod requests resources,
+ * its node replaces the gate at the end.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
@@ -60,7 +63,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         </Text>
       </At>
       <At spot={isWide ? [436, 140] : [96, (below + HEIGHT) / 2 - 10]} opacity={between(placed, 0.3, 0.5)}>
-        <Reserved facts={facts} landed={between(placed, 0.5, 1)} isWide={isWide} />
+        <NodeReservation facts={facts} landed={between(placed, 0.5, 1)} isWide={isWide} />
       </At>
       {error !== undefined && (
         <At spot={[width / 2, HEIGHT - 4]} opacity={eased(judged, 0.4, 0.9)}>
@@ -71,7 +74,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
-function Reserved(props: { facts: Facts; landed: number; isWide: boolean }): ComponentChildren {
+function NodeReservation(props: { facts: Facts; landed: number; isWide: boolean }): ComponentChildren {
   const {
     facts: { node, requests, qosClass },
     landed,
@@ -114,7 +117,10 @@ function Reserved(props: { facts: Facts; landed: number; isWide: boolean }): Com
   );
 }
 
-/** What the API server says if it rejects the Pod here. Of several mistakes, the first. */
+/**
+ * Returns the API server's error if it couldn't decode or validate the Pod. Only the first mistake is
+ * included.
+ */
 function errorOf({ unreadable, mistakes: [first] = [] }: Facts): string | undefined {
   if (unreadable !== undefined) return `400: ${unreadable}`;
   return first && `422: ${first.field}: ${first.message}`;

@@ -11,9 +11,9 @@ export const RESOURCES = ['cpu', 'memory'] as const;
 export type Resource = (typeof RESOURCES)[number];
 
 export interface Amount {
-  /** As the Pod has it, such as `500m`. */
+  /** The quantity as written in the Pod, such as `500m`. */
   readonly text: string;
-  /** In CPUs or bytes. */
+  /** The quantity as a number of CPUs or bytes. */
   readonly value: number;
   readonly origin: 'sent' | 'copied' | 'admission';
 }
@@ -29,12 +29,12 @@ export interface Facts {
   readonly pod: string;
   /** The Pod's spec, right after defaulting. */
   readonly lines: readonly SpecLine[];
-  /** Of the first container, when mutating admission ended. */
+  /** The first container's limits and requests after mutating admission. */
   readonly limits: Amounts;
   readonly requests: Amounts;
   /** The API server's message, if it couldn't decode the Pod. */
   readonly unreadable?: string;
-  /** These two are undefined if the Pod was rejected before validation. */
+  /** `qosClass` and `mistakes` are undefined if the Pod was rejected before validation. */
   readonly qosClass?: string;
   readonly mistakes?: readonly Mistake[];
   /** The node that the Pod went to, and its size in CPUs and bytes. */
@@ -43,12 +43,14 @@ export interface Facts {
 
 export const isAboutResources = ({ field }: Mistake): boolean => field.includes('containers[0].resources');
 
-export const subjects = (run: Run): string[] => [...new Set([...podsOf(run), ...unreadablePods(run).keys()])];
+export const subjects = (run: Run): string[] => [
+  ...new Set([...podsOf(run), ...readUndecodablePods(run).keys()]),
+];
 
 export function read(run: Run, pod: string): Facts | undefined {
   const request = createRequestOf(run, pod);
   const [defaulted] = ofKind(request, 'object.defaulted');
-  if (!defaulted) return unreadablePods(run).get(pod);
+  if (!defaulted) return readUndecodablePods(run).get(pod);
   const [validated] = ofKind(request, 'object.validated');
   const end = (validated ?? request.at(-1) ?? defaulted).id;
   const versions = podVersions(run, pod).filter(({ event }) => event <= end);
@@ -69,8 +71,8 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
-/** The Pods that got a 400 instead of being decoded, as they were sent. */
-function unreadablePods(run: Run): Map<string, Facts> {
+/** Returns facts for the Pods that the API server couldn't decode (status 400), keyed by `namespace/name`. */
+function readUndecodablePods(run: Run): Map<string, Facts> {
   const pods = new Map<string, Facts>();
   for (const { received, events } of requestsOf(run)) {
     const namespace = /namespaces\/([^/]+)\/pods(?:\?|$)/.exec(received.data.path)?.[1];
@@ -118,9 +120,9 @@ function nodeOf(run: Run, pod: string, after: number): Facts['node'] {
   const writes = writesOf(run, pod).filter(({ id }) => id > after);
   const name = (writes.at(-1)?.data.value as Pod | undefined)?.spec.nodeName;
   const isCreated = writes.some(({ data }) => data.version === 1);
-  const room = objectsOf<Node>(run, 'Node').find(({ metadata }) => metadata.name === name)?.status
+  const allocatable = objectsOf<Node>(run, 'Node').find(({ metadata }) => metadata.name === name)?.status
     ?.allocatable;
-  return name && isCreated && room
-    ? { name, cpu: numberOf(room['cpu']), memory: numberOf(room['memory']) }
+  return name && isCreated && allocatable
+    ? { name, cpu: numberOf(allocatable['cpu']), memory: numberOf(allocatable['memory']) }
     : undefined;
 }

@@ -10,7 +10,7 @@ import type { Resource } from './facts.ts';
 
 const PINS = repeated(4, (pin) => `M${pin * 6 - 9}-17v34M-17 ${pin * 6 - 9}h34`);
 
-/** A chip that's filled up to a share. */
+/** Draws a CPU chip. `share` is the fraction that's filled, from 0 to 1. */
 const Chip = ({ share }: { share: number }): ComponentChildren => (
   <>
     <Line d={PINS} color="var(--mid)" width={2.4} />
@@ -31,8 +31,8 @@ const Chip = ({ share }: { share: number }): ComponentChildren => (
 
 const SIDE = 92;
 const NODE_HEIGHT = 26;
-/** On a larger node, a socket stands for several CPUs. */
-const MOST_SOCKETS = 16;
+/** The maximum number of sockets to draw. On a node with more CPUs, each socket stands for several. */
+const MAX_SOCKETS = 16;
 
 interface NodeProps {
   readonly cpus: number;
@@ -45,7 +45,7 @@ interface NodeProps {
 
 /** A node with a socket for each CPU, and a gauge for its memory. The middle of its lid is the origin. */
 export const NodeWithSockets = memo<NodeProps>(({ cpus, reserved, tones, landed }) => {
-  const sockets = clamp(Math.round(cpus), 1, MOST_SOCKETS);
+  const sockets = clamp(Math.round(cpus), 1, MAX_SOCKETS);
   const columns = Math.max(2, Math.ceil(Math.sqrt(sockets)));
   const spareRows = columns - Math.ceil(sockets / columns);
   const pitch = (SIDE - 8) / columns;

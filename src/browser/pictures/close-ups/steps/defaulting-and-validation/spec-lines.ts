@@ -3,10 +3,10 @@ import { linesOf } from '../../../../../explain/questions/lines.ts';
 import type { PodVersion } from '../../../../../explain/questions/versions.ts';
 
 export interface SpecLine {
-  /** With its indentation. */
+  /** The line of YAML, including its indentation. */
   readonly text: string;
   readonly origin: 'sent' | 'default' | 'copied';
-  /** As validation's messages write it, such as `spec.containers[0].image`. */
+  /** The field's path in the format of validation errors, such as `spec.containers[0].image`. */
   readonly field: string;
 }
 

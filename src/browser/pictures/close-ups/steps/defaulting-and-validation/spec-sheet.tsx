@@ -1,4 +1,7 @@
-/** The Pod's spec, close up. A missing line is a blank until the API server writes it. */
+/**
+ * Draws the Pod's spec as a sheet of YAML. A defaulted line is a dashed blank until the API server fills it
+ * in.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
@@ -13,10 +16,13 @@ export const SHEET_PADDING = 6;
 const isWrong = ({ field }: SpecLine, { mistakes = [] }: Facts): boolean =>
   mistakes.some((mistake) => `${field}.`.startsWith(`${mistake.field}.`));
 
-/** The lines that fit. Mistakes, resources and the lines above them stay longest, and then the defaults. */
-export function shownLines(facts: Facts, most: number): readonly SpecLine[] {
+/**
+ * Picks at most `maxLines` lines to show. Invalid lines have priority, then resources, container names and
+ * images, and then defaults. A parent line ranks as high as its highest child.
+ */
+export function shownLines(facts: Facts, maxLines: number): readonly SpecLine[] {
   const { lines } = facts;
-  if (lines.length <= most) return lines;
+  if (lines.length <= maxLines) return lines;
   const ownRank = (line: SpecLine): number => {
     if (isWrong(line, facts)) return 3;
     return /\.resources|ontainers\[\d+\]\.(?:name|image)$/.test(line.field)
@@ -27,13 +33,13 @@ export function shownLines(facts: Facts, most: number): readonly SpecLine[] {
     line.text.endsWith(':')
       ? Math.max(...lines.filter(({ field }) => field.startsWith(line.field)).map(ownRank))
       : ownRank(line);
-  const kept = lines
+  const selected = lines
     .map((line, row) => ({ line, row, rank: rankOf(line) }))
     .sort((a, b) => b.rank - a.rank)
-    .slice(0, most - 1);
+    .slice(0, maxLines - 1);
   return [
-    ...kept.sort((a, b) => a.row - b.row).map(({ line }) => line),
-    { text: `# ${lines.length - kept.length} more lines`, origin: 'sent', field: '' },
+    ...selected.sort((a, b) => a.row - b.row).map(({ line }) => line),
+    { text: `# ${lines.length - selected.length} more lines`, origin: 'sent', field: '' },
   ];
 }
 
@@ -42,7 +48,7 @@ interface Props extends Omit<DrawingProps<Facts>, 'time' | 'height'> {
   readonly pitch: number;
 }
 
-/** Its top left corner is the origin. */
+/** Draws the sheet, with its top left corner at the origin. */
 export function SpecSheet({ facts, lines, progress, width, pitch }: Props): ComponentChildren {
   const defaults = lines.filter(({ origin }) => origin === 'default');
   const yOf = (row: number): number => SHEET_PADDING + (row + 0.5) * pitch;

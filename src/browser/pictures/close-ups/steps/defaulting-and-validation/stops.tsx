@@ -69,14 +69,14 @@ export function stops(facts: Facts): Stop[] {
     (isAdmitted || !mistakes) && admission,
     {
       name: 'Check',
-      caption: checkCaption(mistakes?.length ?? 0),
+      caption: describeValidation(mistakes?.length ?? 0),
       shows: mistakes,
       isMissed: !mistakes,
       seconds: 2,
     },
     (requests.cpu ?? requests.memory) && {
       name: 'Node',
-      caption: nodeCaption(facts),
+      caption: describeReservation(facts),
       shows: node,
       isMissed: mistakes?.length !== 0,
       seconds: 2,
@@ -85,7 +85,7 @@ export function stops(facts: Facts): Stop[] {
   return all.filter((stop) => !!stop);
 }
 
-const checkCaption = (mistakes: number): ComponentChildren =>
+const describeValidation = (mistakes: number): ComponentChildren =>
   mistakes === 0 ? (
     'The missing fields are filled in, and validation finds no mistakes.'
   ) : (
@@ -94,20 +94,20 @@ const checkCaption = (mistakes: number): ComponentChildren =>
     </>
   );
 
-function nodeCaption({ requests, node }: Facts): ComponentChildren {
+function describeReservation({ requests, node }: Facts): ComponentChildren {
   if (!node) return 'The Pod has no node, so nothing is reserved.';
   const { cpu, memory } = requests;
   const reserved = [cpu && counted(cpu.value, 'CPU'), memory?.text].filter(Boolean).join(' and ');
   return (
     <>
       The <Name tone="scheduler">scheduler</Name> reserves {reserved}
-      {reasonFor(requests)}.
+      {describeRequestOrigin(requests)}.
     </>
   );
 }
 
-/** Who asked for what's reserved. */
-function reasonFor(requests: Amounts): string {
+/** Returns the end of the caption, which says who set the requests: defaulting, admission or the reader. */
+function describeRequestOrigin(requests: Amounts): string {
   const [copied, other] = withOrigin(requests, 'copied');
   if (copied) return `, because the API server copied your ${other ? 'limits' : `${names[copied]} limit`}`;
   if (withOrigin(requests, 'admission').length > 0) return ', as admission requested';

@@ -16,27 +16,29 @@ export interface Facts {
   readonly graceSeconds: number;
   readonly finalizers: readonly string[];
   readonly hasPreStop: boolean;
-  /** Of several containers, the picture shows the one that ended last. */
+  /**
+   * The stop signal, usually SIGTERM. With several containers, it's the signal to the one that ended last.
+   */
   readonly stop: Signal | undefined;
   readonly killedAt: number | undefined;
-  /** How far a shell's handler had got by then. */
+  /** The state of the shell's `trap` handler when SIGKILL arrived. */
   readonly trap: Signaled['trap'];
   readonly exit: { readonly at: number; readonly code: number } | undefined;
-  /** The kubelet has asked the API server to remove the Pod. */
+  /** Whether the kubelet has asked the API server to remove the Pod. */
   readonly isConfirmed: boolean;
   readonly goneAt: number | undefined;
   /** When the run ends. */
   readonly endAt: number;
 }
 
-export const deletedPods = (run: Run): string[] => podsOf(run).filter((pod) => markOf(run, pod));
+export const deletedPods = (run: Run): string[] => podsOf(run).filter((pod) => findDeletionWrite(run, pod));
 
 /** The write that gave the Pod its `deletionTimestamp`. */
-const markOf = (run: Run, key: string): TraceEvent<'etcd.put'> | undefined =>
+const findDeletionWrite = (run: Run, key: string): TraceEvent<'etcd.put'> | undefined =>
   writesOf(run, key).find(({ data }) => (data.value as Pod).metadata.deletionTimestamp);
 
 export function read(run: Run, key: string): Facts | undefined {
-  const mark = markOf(run, key);
+  const mark = findDeletionWrite(run, key);
   if (!mark) return undefined;
   const { metadata, spec } = mark.data.value as Pod;
   if (!spec.nodeName) return undefined;

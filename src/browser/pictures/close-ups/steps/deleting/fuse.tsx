@@ -1,4 +1,7 @@
-/** The grace period, as a fuse that ends at the weight. What has burned shows what the time was used for. */
+/**
+ * Draws the grace period as a fuse that leads to the SIGKILL weight. The burned part is labeled with what the
+ * time was spent on.
+ */
 import type { ComponentChildren } from 'preact';
 import { eased, mix, pop } from '../../../clock/motion.ts';
 import { Line, repeated } from '../../../shapes/block.tsx';
@@ -11,12 +14,15 @@ import { UpcomingBox } from '../../kit/things.tsx';
 import { type Facts, secondsOf } from './facts.ts';
 
 export const FUSE_Y = 42;
-/** The longest grace period that the controls offer. Up to it, the scale stays the same. */
+/**
+ * The longest grace period that the controls offer. All periods up to this length are drawn at the same
+ * scale.
+ */
 const SCALE_MS = 50_000;
 const MARGIN = 22;
 
-/** Where on the fuse a time is. The fuse ends at `end`. */
-function placeOnFuse({ graceSeconds }: Facts, end: number, at: number): number {
+/** Returns the x coordinate for the time `at`, in milliseconds. `end` is the x of the fuse's end. */
+function xOnFuse({ graceSeconds }: Facts, end: number, at: number): number {
   const grace = graceSeconds * 1000;
   return end + (Math.min(at - grace, 2000) * (end - MARGIN)) / Math.max(SCALE_MS, grace);
 }
@@ -27,7 +33,7 @@ export function Fuse({
   end,
 }: Pick<DrawingProps<Facts>, 'facts' | 'progress'> & { end: number }): ComponentChildren {
   const { graceSeconds, stop, killedAt, exit, goneAt, endAt, hasPreStop } = facts;
-  const xOf = (at: number): number => placeOnFuse(facts, end, at);
+  const xOf = (at: number): number => xOnFuse(facts, end, at);
   const laid = eased(progress('Delete'), 0.4, 1);
   const signaled = stop?.at ?? 0;
   const hooked = signaled * eased(progress('Hook'), 0.4, 1);
@@ -41,17 +47,17 @@ export function Fuse({
         <Line d={rope} color="var(--solid)" width={7} />
         <Line d={rope} color="var(--tint)" width={3} dashes="1 7" />
       </g>
-      <Burned
+      <BurnedSegment
         from={xOf(0)}
         to={xOf(hooked)}
         tone="kubelet"
-        words={hasPreStop ? ['preStop', secondsOf(hooked)] : []}
+        labelParts={hasPreStop ? ['preStop', secondsOf(hooked)] : []}
       />
-      <Burned
+      <BurnedSegment
         from={xOf(hooked)}
         to={xOf(now)}
         tone={isUsed ? 'good' : 'quiet'}
-        words={[isUsed ? 'handler' : 'idle', secondsOf(now - hooked)]}
+        labelParts={[isUsed ? 'handler' : 'idle', secondsOf(now - hooked)]}
       />
       <Text x={end + 24} y={FUSE_Y - 17} anchor="start" tone="server">
         grace period
@@ -71,7 +77,7 @@ export function Fuse({
 
 /** Outlines the fuse before the Pod is deleted. */
 export function UpcomingFuse({ facts, end }: { facts: Facts; end: number }): ComponentChildren {
-  const start = placeOnFuse(facts, end, 0);
+  const start = xOnFuse(facts, end, 0);
   return (
     <At spot={[(start + end) / 2, FUSE_Y]}>
       <UpcomingBox tone="server" width={end - start + 8} height={8} radius={4} />
@@ -85,17 +91,21 @@ const SPARK = `M${repeated(16, (point) => {
   return `${rounded(radius * Math.cos(angle))} ${rounded(radius * Math.sin(angle))} `;
 })}Z`;
 
-interface BurnedProps {
+interface BurnedSegmentProps {
   readonly from: number;
   readonly to: number;
   readonly tone: Tone;
-  /** Words are left out from the start until the rest fits. */
-  readonly words: readonly string[];
+  /**
+   * The parts of the label, such as `['preStop', '5 s']`. If they don't all fit, only the last one is shown.
+   */
+  readonly labelParts: readonly string[];
 }
 
-function Burned({ from, to, tone, words }: BurnedProps): ComponentChildren {
+function BurnedSegment({ from, to, tone, labelParts }: BurnedSegmentProps): ComponentChildren {
   if (to - from < 4) return null;
-  const label = [words.join(' '), words.at(-1) ?? ''].find((text) => widthOf(text) <= to - from + 6);
+  const label = [labelParts.join(' '), labelParts.at(-1) ?? ''].find(
+    (text) => widthOf(text) <= to - from + 6,
+  );
   return (
     <>
       <Wire

@@ -15,10 +15,10 @@ const BASE = FLOOR - TRAY_FLOOR;
 const RADIUS = 46;
 const SHIELD = RADIUS + 13;
 const MIDDLE = BASE - RADIUS;
-/** What's left of the ball's height under the weight. */
+/** The fraction of its height that the process's ball keeps when the SIGKILL weight crushes it. */
 const FLAT = 0.3;
 const WEIGHT_HEIGHT = 50;
-/** The part of the signal's move after which it has reached the process. */
+/** The point in the signal's animation, from 0 to 1, at which it reaches the process. */
 const HIT = 0.4;
 
 /** `x` is the middle of the first process. */
@@ -62,7 +62,7 @@ export function Processes({ facts: { stop, exit }, progress, x }: Props): Compon
   );
 }
 
-/** SIGKILL hangs from the end of the fuse. */
+/** Draws SIGKILL as a weight that hangs from the end of the fuse, and falls when the grace period is over. */
 export function Weight({ progress, x }: Props): ComponentChildren {
   const hung = eased(progress('Delete'), 0.3, 0.7);
   const fallen = between(progress('Kill'), 0.1, 0.7) ** 2;
@@ -102,7 +102,7 @@ export function Weight({ progress, x }: Props): ComponentChildren {
 
 const TRAIL_POINTS = 48;
 
-/** It comes from `start`, where containerd is. */
+/** Draws the stop signal flying from containerd, at `start`, to the first process. */
 export function StopSignal({
   facts,
   progress,

@@ -19,7 +19,7 @@ export function stops(facts: Facts): Stop[] {
       seconds: 1.4,
     },
   ];
-  const removal: Stop = { name: 'Remove', caption: removalOf(facts), shows: goneAt, seconds: 1.4 };
+  const removal: Stop = { name: 'Remove', caption: describeRemoval(facts), shows: goneAt, seconds: 1.4 };
   if (!stop) return [...start, { name: 'Wait', caption: 'No container gets a signal in this run.' }, removal];
   const all: Stop[] = [
     ...start,
@@ -31,8 +31,8 @@ export function stops(facts: Facts): Stop[] {
       shows: secondsOf(stop.at),
       seconds: hasPreStop ? 1.8 : 1.4,
     },
-    { name: 'Signal', caption: signalOf(stop), shows: stop.effect, seconds: 2 },
-    ...waitAfter(stop, facts),
+    { name: 'Signal', caption: describeSignal(stop), shows: stop.effect, seconds: 2 },
+    ...buildWaitStops(stop, facts),
     {
       name: killedAt === undefined ? 'Exit' : 'Kill',
       caption:
@@ -52,12 +52,12 @@ export function stops(facts: Facts): Stop[] {
   return goneAt === undefined ? all : all.filter(({ isMissed }) => !isMissed);
 }
 
-function waitAfter({ at, effect }: Signal, facts: Facts): Stop[] {
+function buildWaitStops({ at, effect }: Signal, facts: Facts): Stop[] {
   const { killedAt, exit, endAt, trap } = facts;
   const waited = (killedAt ?? exit?.at ?? endAt) - at;
   const time = secondsOf(waited);
   const wait = { name: 'Wait', shows: time, seconds: 1.8 };
-  if (!exit && endsTooSoon(facts)) return [{ ...wait, caption: removalOf(facts) }];
+  if (!exit && endsTooSoon(facts)) return [{ ...wait, caption: describeRemoval(facts) }];
   if (waited < 1000) return [];
   const goesOn = trap === 'waiting' ? 'The handler waits' : 'The process keeps running';
   return [
@@ -65,7 +65,7 @@ function waitAfter({ at, effect }: Signal, facts: Facts): Stop[] {
   ];
 }
 
-function signalOf({ signal, effect }: Signal): ComponentChildren {
+function describeSignal({ signal, effect }: Signal): ComponentChildren {
   const name = <Name tone="runtime">{signal}</Name>;
   if (effect === 'dropped') return <>containerd sends {name}. Without a handler, Linux drops it.</>;
   return <>containerd sends {name} to the first process.</>;
@@ -77,11 +77,11 @@ const endings: Readonly<Record<Signal['effect'], string>> = {
   fatal: 'The signal ended it',
 };
 
-/** The run ends within the grace period, as it does after `--wait=false`. */
+/** Whether the run ends while the Pod is still in its grace period, as it does after `--wait=false`. */
 const endsTooSoon = ({ goneAt, isConfirmed, endAt, graceSeconds }: Facts): boolean =>
   goneAt === undefined && !isConfirmed && endAt < 1000 * (graceSeconds - 1);
 
-function removalOf(facts: Facts): string {
+function describeRemoval(facts: Facts): string {
   const { goneAt, isConfirmed, finalizers, hasPreStop, killedAt, trap, stop, exit } = facts;
   if (endsTooSoon(facts))
     return `The run ends while the Pod is still Terminating, with ${secondsOf(1000 * facts.graceSeconds - facts.endAt)} of its grace period left.`;

@@ -15,7 +15,7 @@ import { Tally, WAITED } from './tally.tsx';
 
 const GROUND = 216;
 const SERVER: Spot = [44, 72];
-/** A copy that no member takes gets this far. */
+/** The fraction of the distance that a copy flies before it falls, if the member doesn't save it. */
 const DEAD_END = 0.8;
 
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
@@ -34,9 +34,9 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const door: Spot = [SERVER[0] + 58, SERVER[1] + 14];
   const sent = leader ? eased(progress('Leader'), 0, 0.85) : 0.5 * eased(progress('Stuck'), 0, 0.85);
   const answered = eased(progress('Answer'), WAITED, 1);
-  const words = answer?.error ?? 'stored';
-  const noteWidth = Math.min(widthOf(words) + 20, width - 94);
-  const noteY = answer?.error ? 38 + LINE_HEIGHT * wrapped(words, noteWidth - 16, 9).length : 42;
+  const message = answer?.error ?? 'stored';
+  const noteWidth = Math.min(widthOf(message) + 20, width - 94);
+  const noteY = answer?.error ? 38 + LINE_HEIGHT * wrapped(message, noteWidth - 16, 9).length : 42;
 
   return (
     <>
@@ -56,7 +56,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         members.map(
           (member, index) =>
             index !== first && (
-              <Crossing key={member.name} member={member} from={from} to={roofOf(index)} {...props} />
+              <FlyingCopy key={member.name} member={member} from={from} to={roofOf(index)} {...props} />
             ),
         )}
       <At spot={along([door, from], sent)} opacity={1 - 0.7 * progress('Lost')}>
@@ -67,7 +67,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
           spot={thrown([from[0], from[1] - 60], [SERVER[0] + 42 + noteWidth / 2, noteY], answered)}
           opacity={4 * answered}
         >
-          {answer.error ? <Reason width={noteWidth}>{words}</Reason> : <Tag tone="good">{words}</Tag>}
+          {answer.error ? <Reason width={noteWidth}>{message}</Reason> : <Tag tone="good">{message}</Tag>}
         </At>
       )}
       <At spot={[width / 2, HEIGHT - 36]}>
@@ -104,7 +104,7 @@ function Machine({ member, size, facts, progress }: MemberProps & { size: number
   );
 }
 
-/** The Pod in a member's log. It only gets its tick once a majority has it. */
+/** Draws the Pod as an entry in a member's log, with a check mark once a majority has saved it. */
 const Entry = ({
   progress,
   isCopy,
@@ -118,7 +118,7 @@ const Entry = ({
 );
 
 /** A copy flies from the leader to another member, and leaves a dotted arc. If it isn't saved, it falls. */
-function Crossing({
+function FlyingCopy({
   member,
   from,
   to,

@@ -11,17 +11,17 @@ import { nameOf, ofKind, ofRequest, type Run } from '../../../../../explain/ques
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { followed, isLimitRangeCheck, type MemberState, type OwnCall } from './own-call.ts';
 
-/** Times are microseconds since the API server turned to etcd. */
+/** An etcd member's part in the write. Times are in microseconds since the API server first called etcd. */
 export interface Member {
   readonly name: string;
-  /** As the write began. */
+  /** Whether the member was stopped when the write began. */
   readonly isStopped: boolean;
   readonly isLearner: boolean;
-  /** The leader's messages don't reach it. */
+  /** Whether a network fault blocks the leader's messages to this member. */
   readonly isCutOff: boolean;
   readonly backAt?: number;
   readonly savedAt?: number;
-  /** It saved the Pod, and a new leader overwrote it. */
+  /** Whether the member saved the Pod, but a new leader then overwrote the entry. */
   readonly hasLostIt: boolean;
 }
 
@@ -31,10 +31,12 @@ export interface Facts {
   readonly majority: number;
   /** The member that put the Pod into the log. */
   readonly leader?: string;
-  /** The request never got past its read of the LimitRanges. */
+  /** Whether the request got stuck reading the LimitRanges, before it could write the Pod. */
   readonly isStuckInRead: boolean;
   readonly storedAt?: number;
-  /** How many voters still run at the end, if that's no majority. */
+  /**
+   * The number of voters that still run at the end, and their total. Only set if etcd has lost its majority.
+   */
   readonly minority?: { readonly running: number; readonly voters: number };
   /** The members that went down after the Pod was stored, and who leads at the end. Undefined if neither changed. */
   readonly afterward?: { readonly stopped: readonly string[]; readonly leader: string | undefined };
@@ -47,7 +49,7 @@ export const read = (run: Run, pod: string): Facts | undefined =>
     .map(({ request }) => readRequest(run, pod, request))
     .findLast(Boolean);
 
-/** The members whose copies count, in the order in which they saved the Pod. */
+/** Returns the voting members that saved the Pod, in the order in which they saved it. */
 export const copiesOf = ({ members }: Facts): Member[] =>
   members
     .filter(({ savedAt, isLearner }) => savedAt !== undefined && !isLearner)
@@ -55,11 +57,12 @@ export const copiesOf = ({ members }: Facts): Member[] =>
 
 function readRequest(run: Run, pod: string, request: number): Facts | undefined {
   const events = ofRequest(run, request);
-  const isOwn = (event: TraceEvent): boolean => requestBehind(run, event) === request;
+  const belongsToRequest = (event: TraceEvent): boolean => requestBehind(run, event) === request;
   const [response] = ofKind(events, 'response.sent');
-  const put = writesOf(run, pod).find(isOwn);
+  const put = writesOf(run, pod).find(belongsToRequest);
   const calls = ofKind(run.events, 'etcd.requested').filter(
-    (call) => (isLimitRangeCheck(call.data) || call.data.path === `/registry/pods/${pod}`) && isOwn(call),
+    (call) =>
+      (isLimitRangeCheck(call.data) || call.data.path === `/registry/pods/${pod}`) && belongsToRequest(call),
   );
   const write = calls.find(({ data }) => data.type === 'txn');
   // A dry run and a rejected Pod don't write anything.

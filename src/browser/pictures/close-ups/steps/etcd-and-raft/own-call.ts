@@ -5,17 +5,20 @@ export type MemberState = EventData['raft.state'];
 
 /** A request to etcd that kubectl or the program has caused. */
 export interface OwnCall extends Readonly<EventData['etcd.requested']> {
-  /** Its place in the log, once a leader has given it one. */
+  /** The request's position in the Raft log, once a leader has appended it. */
   readonly entry?: { readonly index: number; readonly term: number };
-  /** The members that have that entry on their disks. */
+  /** The members that have synced `entry` to disk. */
   readonly disks: readonly string[];
 }
 
-/** Before it stores a Pod, the API server may read the namespace's LimitRanges. */
+/**
+ * Whether a request is the API server's read of a namespace's LimitRanges, which can come before storing a
+ * Pod.
+ */
 export const isLimitRangeCheck = ({ type, path }: EventData['etcd.requested']): boolean =>
   type === 'range' && /^\/registry\/limitranges\/[^/]+\/$/.test(path ?? '');
 
-/** The call, with what a member's log says about it. */
+/** Returns a copy of `call`, with `entry` and `disks` updated from one member's log. */
 export function followed(call: OwnCall, { name, tail, synced }: MemberState): OwnCall {
   const entry = call.entry ?? tail.find((each) => each.call === call.call);
   if (!entry) return call;

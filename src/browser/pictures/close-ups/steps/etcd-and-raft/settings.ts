@@ -19,14 +19,14 @@ const backAfter: Place = {
         ...scope,
         before: scope.above,
       });
-    const found = restart(seconds).find(text);
+    const match = restart(seconds).find(text);
     return (
-      found && {
+      match && {
         value: Number(seconds),
-        range: found.range,
+        range: match.range,
         write: (value) =>
           restart(value)
-            .find(found.write(false))
+            .find(match.write(false))
             ?.write(Number(value) > 0) ?? text,
       }
     );

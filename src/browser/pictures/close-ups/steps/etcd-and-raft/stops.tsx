@@ -1,4 +1,7 @@
-/** Step 10's stops. An error can come before the majority or instead of it, so they're sorted by time. */
+/**
+ * Step 10's stops. The later ones are sorted by time, because the request can fail before a majority has the
+ * Pod.
+ */
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Stop } from '../../close-up.ts';
@@ -6,11 +9,11 @@ import { Name, unbrokenTime } from '../../kit/text.tsx';
 import { copiesOf, type Facts, type Member } from './facts.ts';
 
 export interface TimedStop extends Stop {
-  /** In microseconds since the API server turned to etcd. */
+  /** The stop's time, in microseconds since the API server first called etcd. */
   readonly at: number;
 }
 
-/** A wait that a person would notice. */
+/** The shortest wait that counts as hanging, because a person would notice it. */
 export const HANG_MICROS = 1_000_000;
 
 /** The stop at which a member saves the Pod, if it ever does. */
@@ -18,7 +21,7 @@ export function stopOf({ name, isStopped, isCutOff }: Member, { leader }: Facts)
   return name === leader ? 'Leader' : isStopped || isCutOff ? 'Back' : 'Copy';
 }
 
-function shareOf(facts: Facts): string {
+function formatMajority(facts: Facts): string {
   const { majority, members } = facts;
   const disks = counted(members.filter(({ isLearner }) => !isLearner).length, 'disk');
   return `${copiesOf(facts).length > majority ? 'at least ' : ''}${majority} of ${disks}`;
@@ -46,7 +49,7 @@ export function stops(facts: Facts): TimedStop[] {
       at: storedAt,
       caption: (
         <>
-          {pod} is on {shareOf(facts)}, so <Name tone="good">it’s stored</Name>
+          {pod} is on {formatMajority(facts)}, so <Name tone="good">it’s stored</Name>
           {answer?.error && ' after all, despite the error'}.
         </>
       ),
@@ -55,7 +58,7 @@ export function stops(facts: Facts): TimedStop[] {
     answer && {
       name: 'Answer',
       at: answer.at,
-      caption: answerCaption(facts, answer),
+      caption: describeAnswer(facts, answer),
       shows: answer,
       seconds: answer.at < HANG_MICROS ? 1.8 : 3.4,
     },
@@ -76,18 +79,26 @@ export function stops(facts: Facts): TimedStop[] {
       seconds: 1.2,
     },
     ...(leader && members.length > 1
-      ? [{ name: 'Copy', at: copied, caption: copyCaption(facts), shows: savedAt('Copy'), seconds: 1.8 }]
+      ? [
+          {
+            name: 'Copy',
+            at: copied,
+            caption: describeReplication(facts),
+            shows: savedAt('Copy'),
+            seconds: 1.8,
+          },
+        ]
       : []),
     ...ending,
     ...(afterward
-      ? [{ name: 'Later', at: last, caption: laterCaption(facts, afterward), shows: afterward }]
+      ? [{ name: 'Later', at: last, caption: describeLaterChanges(facts, afterward), shows: afterward }]
       : []),
     ...(isLost ? [{ name: 'Lost', at: last, caption: `A new leader overwrites ${pod}.` }] : []),
     ...(storedAt === undefined ? [{ name: 'Majority', at: last, caption: '', isMissed: true }] : []),
   ];
 }
 
-function laterCaption(facts: Facts, { stopped, leader }: NonNullable<Facts['afterward']>): string {
+function describeLaterChanges(facts: Facts, { stopped, leader }: NonNullable<Facts['afterward']>): string {
   const start = `${facts.pod} is stored. Then`;
   if (facts.minority) {
     const { running, voters } = facts.minority;
@@ -100,11 +111,11 @@ function laterCaption(facts: Facts, { stopped, leader }: NonNullable<Facts['afte
   return `${start} ${stopped.length > 1 ? `${stopped.length} members stop` : `${stopped} stops`}, and ${leads}.`;
 }
 
-function answerCaption(facts: Facts, { at, error }: NonNullable<Facts['answer']>): ComponentChildren {
+function describeAnswer(facts: Facts, { at, error }: NonNullable<Facts['answer']>): ComponentChildren {
   const time = unbrokenTime(at);
   if (!error)
     return at < HANG_MICROS
-      ? `${facts.pod} is on a majority, ${shareOf(facts)}, so etcd answers after ${time}.`
+      ? `${facts.pod} is on a majority, ${formatMajority(facts)}, so etcd answers after ${time}.`
       : `The request waited ${time} for a majority, and now it succeeds.`;
   const givesUp = <Name tone="bad">gives up</Name>;
   const disks = copiesOf(facts).filter(({ savedAt = 0 }) => savedAt <= at).length;
@@ -122,7 +133,7 @@ function answerCaption(facts: Facts, { at, error }: NonNullable<Facts['answer']>
   );
 }
 
-function copyCaption(facts: Facts): ComponentChildren {
+function describeReplication(facts: Facts): ComponentChildren {
   const [first, ...others] = copiesOf(facts).filter((member) => stopOf(member, facts) === 'Copy');
   if (!first) return 'The leader sends copies, but none arrives.';
   return `The leader sends copies, and ${others.length > 0 ? `${others.length + 1} members save them` : `${first.name} saves one`}.`;

@@ -1,4 +1,6 @@
-/** Two things race: the count of disks that have the Pod, and the time that the request has waited. */
+/**
+ * Draws a count of the disks that have the Pod, next to a timer that shows how long the request has waited.
+ */
 import type { ComponentChildren } from 'preact';
 import { timeWords } from '../../../../../runtime/time-words.ts';
 import { counted } from '../../../../base/words/count-words.ts';
@@ -12,13 +14,15 @@ import { Box, PassOrFail, UpcomingBox } from '../../kit/things.tsx';
 import { copiesOf, type Facts } from './facts.ts';
 import { stopOf, stops } from './stops.tsx';
 
-/** The time passes during this share of a stop's move. Then the stop's event happens. */
+/**
+ * The fraction of each stop's animation during which the timer advances. The stop's event plays afterward.
+ */
 export const WAITED = 0.45;
 const RADIUS = 24;
-/** One turn of the timer is the first of these that fits the run. */
+/** Possible durations of one turn of the timer. The shortest one that covers the whole run is used. */
 const DIAL_MICROS = [15e6, 60e6];
 
-/** It's centered on the origin. */
+/** Draws the disk count and the timer, centered on the origin. */
 export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { majority, answer } = facts;
   const times = stops(facts).flatMap(({ at, isMissed }) => (isMissed ? [] : at));

@@ -12,11 +12,11 @@ import { lacksCpu } from './stops.tsx';
 interface Props extends Column {
   readonly facts: Facts;
   readonly plugin: Plugin;
-  /** How far the plugin has come with its answer, from 0 to 1. */
+  /** The progress of the animation that reveals the plugin's answer, from 0 to 1. */
   readonly shown: number;
 }
 
-/** In a narrower box, the tick goes above the words. */
+/** The minimum box width for putting the check mark beside the text. In a narrower box, it goes above. */
 const ONE_LINE_FROM = 84;
 
 export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): ComponentChildren {
@@ -26,12 +26,12 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
   const size = { width, height: rowHeightOf(facts) - 3, radius: 6 };
   const isOneLine = width >= ONE_LINE_FROM;
   const room = isOneLine ? width - 24 : width - 2;
-  const seen = fitting(seenBy(plugin, lane, room), room);
+  const seen = pickFitting(describeFinding(plugin, lane, room), room);
   const markAt: Spot = isOneLine ? [13 - width / 2, 0] : [0, seen ? -8 : 0];
-  const words: Partial<TextProps> = isOneLine
+  const textProps: Partial<TextProps> = isOneLine
     ? { x: 25 - width / 2, anchor: 'start', width: room }
     : { y: 7, width: width + 2 };
-  const trait = fitting(traitOf(plugin, lane, room), room);
+  const trait = pickFitting(describeTrait(plugin, lane, room), room);
   return (
     <g data-answer={answer}>
       <At opacity={1 - shown}>
@@ -39,7 +39,7 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
         <At spot={markAt}>
           <circle class="upcoming" r={isOneLine ? 8 : 6} />
         </At>
-        {trait && <Text {...words}>{trait}</Text>}
+        {trait && <Text {...textProps}>{trait}</Text>}
       </At>
       <At opacity={answer === 'unasked' ? 0 : 0.5 * shown}>
         <Box {...size} fill="var(--card)" />
@@ -47,7 +47,7 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
       <At opacity={shown}>
         {answer === 'unasked' || plugin.isSkipped ? (
           <Text width={width} lines={2}>
-            {answer === 'unasked' ? unaskedIn(width) : fitting(['skipped', 'skip'], width)}
+            {answer === 'unasked' ? uncheckedLabel(width) : pickFitting(['skipped', 'skip'], width)}
           </Text>
         ) : (
           <>
@@ -56,7 +56,7 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
               <PassOrFail isGood={answer === 'yes'} shown={shown} />
             </At>
             {seen && (
-              <Text {...words} tone={answer === 'no' ? 'bad' : undefined}>
+              <Text {...textProps} tone={answer === 'no' ? 'bad' : undefined}>
                 {seen}
               </Text>
             )}
@@ -70,22 +70,28 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
 /** Ways to say the same thing, from the longest to the shortest. */
 type Wordings = readonly string[];
 
-const fitting = (wordings: Wordings, width: number): string =>
-  wordings.find((words) => widthOf(words) <= width) ?? wordings.at(-1) ?? '';
+const pickFitting = (wordings: Wordings, width: number): string =>
+  wordings.find((text) => widthOf(text) <= width) ?? wordings.at(-1) ?? '';
 
-const unaskedIn = (width: number): string => (widthOf('checked') <= width ? 'not checked' : '–');
+const uncheckedLabel = (width: number): string => (widthOf('checked') <= width ? 'not checked' : '–');
 
 const taints = { none: ['no taint', 'none'], soft: ['soft taint', 'soft'], hard: ['tainted', 'taint'] };
 
-/** What the plugin has found. The free CPU would mislead if the node is short of something else. */
-function seenBy(plugin: Plugin, lane: Lane, room: number): Wordings {
+/**
+ * Describes what the plugin found on a node. If the node lacks a resource other than CPU, names that
+ * resource, because showing its free CPU would mislead.
+ */
+function describeFinding(plugin: Plugin, lane: Lane, room: number): Wordings {
   if (plugin.name === 'NodeResourcesFit' && lane.stoppedBy === plugin.name && !lacksCpu(lane))
     return [...insufficientResources(lane.reasons.map(({ text }) => text)).slice(0, 1), 'full'];
-  return traitOf(plugin, lane, room);
+  return describeTrait(plugin, lane, room);
 }
 
-/** Empty if the trace doesn't say what the plugin looks at, or if the lane's nodes differ in that. */
-function traitOf({ name }: Plugin, lane: Lane, room: number): Wordings {
+/**
+ * Describes the node property that the plugin checks, such as "cordoned". Returns `[]` if the property is
+ * unknown, or differs between the column's nodes.
+ */
+function describeTrait({ name }: Plugin, lane: Lane, room: number): Wordings {
   const { isCordoned, taint, labels, cpuMillis, takenMillis } = lane.traits;
   if (name === 'NodeUnschedulable' && isCordoned !== undefined)
     return isCordoned ? ['cordoned', 'shut'] : ['open'];
@@ -93,6 +99,7 @@ function traitOf({ name }: Plugin, lane: Lane, room: number): Wordings {
   if (name === 'NodeAffinity' && labels !== undefined) return labels ? [labels] : ['no label', 'none'];
   if (name !== 'NodeResourcesFit' || cpuMillis === undefined || takenMillis === undefined) return [];
   const free = Math.max(0, cpuMillis - takenMillis);
-  // The row's label has the unit too. In a narrow row, no box repeats it.
+  // Leave out the unit in all boxes if a typical value wouldn't fit with it. The row's label has the unit,
+  // too.
   return [...(widthOf(inCpus(1_500)) <= room ? [inCpus(free)] : []), `${free / 1000}`];
 }

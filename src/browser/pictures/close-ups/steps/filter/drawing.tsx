@@ -16,7 +16,7 @@ import { countNodes, depthOf, type Facts, type Lane, type Plugin } from './facts
 import { type Column, columnsOf, levelOf, ROWS_END, rowHeightOf } from './layout.ts';
 import { askedIn, shortNameOf, toneOf } from './stops.tsx';
 
-const WAY_OUT: readonly Spot[] = [
+const EXIT_ARROW: readonly Spot[] = [
   [0, ROWS_END + 5],
   [0, ROWS_END + 36],
 ];
@@ -31,14 +31,18 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
     columns.find((column) => column.lane === lane)?.x ?? left,
     levelOf(lane ? depthOf(lane, facts) : Math.max(0, broken), facts),
   ];
-  /** A plugin answers for the nodes that are still in, one after the other. */
-  const answered = (row: number, lane: Lane): number => {
+  /**
+   * Returns the animation progress of one checklist box, from 0 to 1. A plugin answers for the remaining
+   * nodes one by one.
+   */
+  const answerProgress = (row: number, lane: Lane): number => {
     if (row >= askedIn(facts)) return failure ? 0 : progress('Result');
     const asked = lanes.filter((each) => depthOf(each, facts) >= row);
     const place = Math.max(0, asked.indexOf(lane));
     return between(arrival(time, row + 1) * asked.length, place, place + 1);
   };
-  const ruledOut = (lane: Lane): number => (lane.result === 'out' ? answered(depthOf(lane, facts), lane) : 0);
+  const ruledOut = (lane: Lane): number =>
+    lane.result === 'out' ? answerProgress(depthOf(lane, facts), lane) : 0;
   return (
     <>
       {plugins.map((plugin, row) => (
@@ -57,7 +61,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             <Candidate {...column} ruledOut={ruledOut(column.lane)} />
             <At opacity={1 - Math.max(ruledOut(column.lane), 2 * progress('Result'), progress('Error'))}>
               <g class="upcoming">
-                <Wire way={WAY_OUT} hasArrow />
+                <Wire way={EXIT_ARROW} hasArrow />
               </g>
               <At spot={[0, HEIGHT - 30]}>
                 <UpcomingBox width={column.width - 3} height={MACHINE_HEIGHT} radius={7} />
@@ -68,7 +72,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             </At>
             {plugins.map((plugin, row) => (
               <At key={plugin.name} spot={[0, levelOf(row, facts)]}>
-                <ChecklistBox {...column} {...{ facts, plugin }} shown={answered(row, column.lane)} />
+                <ChecklistBox {...column} {...{ facts, plugin }} shown={answerProgress(row, column.lane)} />
               </At>
             ))}
             {column.lane.result === 'passes' && <Survivor {...column} shown={progress('Result')} />}
@@ -123,12 +127,14 @@ function Candidate({ ruledOut, ...column }: Column & { ruledOut: number }): Comp
   );
 }
 
-/** A node that has passed comes out below its column, where step 14's drawing has it. */
+/**
+ * Draws a node that passed all filters sliding out below its column, to its position in step 14's drawing.
+ */
 function Survivor({ shown, ...column }: Column & { shown: number }): ComponentChildren {
   const moved = eased(shown, 0, 0.8);
   return (
     <>
-      <Wire way={WAY_OUT} tone="good" drawn={moved} hasArrow />
+      <Wire way={EXIT_ARROW} tone="good" drawn={moved} hasArrow />
       <At spot={[0, mix(ROWS_END + 30, HEIGHT - 30, moved)]} opacity={moved}>
         <Machine name={nameIn(column)} width={column.width - 3} tone="good">
           {widthOf('passed') <= column.width - 3 ? 'passed' : 'OK'}
@@ -150,15 +156,15 @@ interface QuestionProps {
 function Question({ plugin, facts, width, isBusy, failed }: QuestionProps): ComponentChildren {
   const height = rowHeightOf(facts) - 3;
   const question = height > 30 && questionsOf(plugin, facts)[width > 100 ? 0 : 1];
-  const words = { color: isBusy ? 'var(--paper)' : 'var(--accent)', width: width - 2 };
+  const textProps = { color: isBusy ? 'var(--paper)' : 'var(--accent)', width: width - 2 };
   return (
     <g data-plugin={plugin.name} data-tone={failed > 0.3 ? 'bad' : toneOf(plugin)}>
       <Box width={width} height={height} radius={6} fill={isBusy ? 'var(--accent)' : undefined} />
-      <Text {...words} y={question ? -8 : 0} lines={question ? 1 : 2} isBold>
+      <Text {...textProps} y={question ? -8 : 0} lines={question ? 1 : 2} isBold>
         {shortNameOf(plugin)}
       </Text>
       {question && (
-        <Text {...words} y={7}>
+        <Text {...textProps} y={7}>
           {question}
         </Text>
       )}

@@ -1,4 +1,4 @@
-/** The FailedScheduling event. Each reason flies in from the node that it's about, and loses the node's name. */
+/** Draws the FailedScheduling event. Each reason flies in from the column of a node that it applies to. */
 import type { ComponentChildren } from 'preact';
 import { eased } from '../../../clock/motion.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
@@ -6,12 +6,12 @@ import { LINE_HEIGHT, Text, widthOf, wrapped } from '../../kit/text.tsx';
 import { Box, Sheet } from '../../kit/things.tsx';
 import { countNodes, type Facts, type Lane } from './facts.ts';
 
-const FEWEST_LINES = 4;
-/** For one reason or error. The sheet grows upward. */
-const MOST_LINES = 18;
+const MIN_LINES = 4;
+/** The maximum number of wrapped lines per reason or error. The sheet grows upward to fit them. */
+const MAX_LINES = 18;
 
-/** The words that tell the longest reasons apart, by plugin. */
-const gists: ReadonlyMap<string, string> = new Map([
+/** Short replacements for the longest rejection reasons, by plugin. */
+const shortReasons: ReadonlyMap<string, string> = new Map([
   ['NodeUnschedulable', 'unschedulable'],
   ['TaintToleration', 'untolerated taint(s)'],
   ['NodeAffinity', 'wrong affinity/selector'],
@@ -22,7 +22,7 @@ interface Line {
   readonly from: readonly Lane[];
 }
 
-/** In the event's order, which is sorted as text. */
+/** Returns one line per reason, with its node count. They're sorted as strings, like in the real event. */
 function linesOf({ lanes }: Facts): Line[] {
   const reasons = lanes.flatMap((lane) => lane.reasons.map((reason) => ({ ...reason, lane })));
   return [...new Set(reasons.map(({ text }) => text))]
@@ -32,7 +32,7 @@ function linesOf({ lanes }: Facts): Line[] {
       const from = same.map(({ lane }) => lane);
       return {
         order: `${count} ${text}`,
-        text: `${count} ${gists.get(from[0]?.stoppedBy ?? '') ?? text}`,
+        text: `${count} ${shortReasons.get(from[0]?.stoppedBy ?? '') ?? text}`,
         from,
       };
     })
@@ -45,17 +45,17 @@ interface EventProps {
   readonly spot: Spot;
   readonly width: number;
   readonly written: number;
-  /** Where a lane's reason starts. Without a lane, where a plugin's error starts. */
+  /** Returns the position that a lane's reason flies in from. Pass undefined for a plugin's error. */
   sourceOf(lane: Lane | undefined): Spot;
 }
 
 export function FailedEvent({ facts, spot, width, written, sourceOf }: EventProps): ComponentChildren {
   const { failure } = facts;
-  // The card says what the plugin should have returned.
+  // Cut the part of the error that says what the plugin should have returned, because the card shows it.
   const lines = (
     failure ? [{ text: failure.error.replace(/, but it has to .*/s, ''), from: [] }] : linesOf(facts)
-  ).flatMap(({ text, from }) => wrapped(text, width - 16, MOST_LINES).map((part) => ({ text: part, from })));
-  const height = (Math.max(FEWEST_LINES, lines.length) + 1) * LINE_HEIGHT + 8;
+  ).flatMap(({ text, from }) => wrapped(text, width - 16, MAX_LINES).map((part) => ({ text: part, from })));
+  const height = (Math.max(MIN_LINES, lines.length) + 1) * LINE_HEIGHT + 8;
   const [left, top] = [spot[0] - width / 2, spot[1] - height];
   return (
     <>
@@ -68,12 +68,16 @@ export function FailedEvent({ facts, spot, width, written, sourceOf }: EventProp
       {lines.map(({ text, from }, row) => {
         const flown = eased(written - (0.4 * row) / lines.length, 0.2, 0.6);
         const [x, y] = sourceOf(from[0]);
-        const home: Spot = [left + 10, top + 12 + (row + 1) * LINE_HEIGHT];
+        const destination: Spot = [left + 10, top + 12 + (row + 1) * LINE_HEIGHT];
         const length = Math.min(widthOf(text), width - 16);
         return (
           <At
             key={row}
-            spot={thrown([Math.max(left, Math.min(x - length / 2, left + width - length)), y], home, flown)}
+            spot={thrown(
+              [Math.max(left, Math.min(x - length / 2, left + width - length)), y],
+              destination,
+              flown,
+            )}
             opacity={Math.min(1, 6 * flown)}
           >
             <At spot={[length / 2, 0]} opacity={Math.min(1, 8 * (1 - flown))}>

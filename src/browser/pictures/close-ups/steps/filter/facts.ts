@@ -10,13 +10,13 @@ import { labelKeysOf, pluginsWithTraits, type Traits, traitsOf } from './traits.
 
 export interface Plugin {
   readonly name: string;
-  /** It had nothing to check for this Pod. */
+  /** Whether the plugin was skipped, because it had nothing to check for this Pod. */
   readonly isSkipped: boolean;
   readonly isReaders: boolean;
 }
 
-interface Fate {
-  /** A node has no result if the search ended before the scheduler had one. */
+interface FilterOutcome {
+  /** The outcome of filtering the node. It's `none` if the search ended before the node had a result. */
   readonly result: 'passes' | 'out' | 'none';
   readonly stoppedBy?: string;
   readonly reasons: readonly string[];
@@ -24,16 +24,16 @@ interface Fate {
 
 export interface Reason {
   readonly text: string;
-  /** How many of the lane's nodes have it. */
+  /** How many of the lane's nodes were rejected for this reason. */
   readonly count: number;
 }
 
-/** A node. In a big cluster, all the nodes that got equally far. */
-export interface Lane extends Omit<Fate, 'reasons'> {
+/** One column of the checklist: a single node or, in a large cluster, all nodes with the same outcome. */
+export interface Lane extends Omit<FilterOutcome, 'reasons'> {
   readonly name: string;
   readonly count: number;
   readonly reasons: readonly Reason[];
-  /** Only those that all of its nodes share. */
+  /** The traits that all of the lane's nodes share. */
   readonly traits: Partial<Traits>;
 }
 
@@ -42,15 +42,15 @@ export interface Facts {
   /** The values in the Pod's nodeSelector. */
   readonly selects: string;
   readonly requestMillis: number;
-  /** The best-known plugins, the reader's own, and any other that stopped a node. */
+  /** The plugins to draw: the best-known ones, the reader's, and any other that rejected a node. */
   readonly plugins: readonly Plugin[];
   readonly lanes: readonly Lane[];
-  /** The nodes that the reader's plugin ruled out. Left out while it's still the book's, and rules out none. */
+  /** The nodes that the reader's plugin ruled out. Undefined if there are none and the plugin is unedited. */
   readonly ruledOut?: readonly string[];
   /** How many nodes the reader's filter was called for. Only set with `ruledOut`. */
   readonly seen?: number;
   readonly day?: Day;
-  /** The event with the nodes' results. The scheduler may have tried more than once. */
+  /** The ID of the trace event with the filter results, which identifies one of the scheduler's attempts. */
   readonly event?: number;
   /** The plugin whose error ended the scheduling cycle. */
   readonly failure?: { readonly plugin: string; readonly error: string };
@@ -68,17 +68,17 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
   if (!pod || nodes.length === 0) return undefined;
 
   const [labelKeys, requested] = [labelKeysOf(pod, nodes), requestedBefore(run, started.id)];
-  const fateOf = fatesIn(cycle);
-  const each = nodes
+  const outcomeOf = createOutcomeLookup(cycle);
+  const nodeResults = nodes
     .map((node) => {
       const { name = '' } = node.metadata;
-      return { name, ...fateOf(name), traits: traitsOf(node, labelKeys, requested.get(name) ?? 0) };
+      return { name, ...outcomeOf(name), traits: traitsOf(node, labelKeys, requested.get(name) ?? 0) };
     })
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-  const groups = groupBy(each, ({ name, result, stoppedBy }) =>
-    each.length > MAX_LANES ? `${result} ${stoppedBy}` : name,
+  const groups = groupBy(nodeResults, ({ name, result, stoppedBy }) =>
+    nodeResults.length > MAX_LANES ? `${result} ${stoppedBy}` : name,
   );
-  const lanes = groups.map(laneOf);
+  const lanes = groups.map(buildLane);
   const error = cycle.failed?.data.error;
   const inPreFilter = error?.point === 'PreFilter';
   const failed = inPreFilter || error?.point === 'Filter' ? error : undefined;
@@ -94,7 +94,7 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
     pod: nameOf(key),
     selects: Object.values(pod.spec.nodeSelector ?? {}).join(', '),
     requestMillis: requestOf(pod),
-    plugins: worthDrawing([...all], stoppers, custom).map((name) => ({
+    plugins: selectPluginsToDraw([...all], stoppers, custom).map((name) => ({
       name,
       isSkipped: skipped.includes(name),
       isReaders: custom.includes(name),
@@ -106,14 +106,21 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
   };
 }
 
-/** Every plugin that stopped a node, then the reader's and the best-known ones while there's room. */
-function worthDrawing(all: string[], stoppers: readonly string[], custom: readonly string[]): string[] {
+/**
+ * Picks the plugins to draw: all that rejected a node, then the reader's and the best-known ones, up to
+ * `MAX_PLUGINS`.
+ */
+function selectPluginsToDraw(
+  all: string[],
+  stoppers: readonly string[],
+  custom: readonly string[],
+): string[] {
   const ranked = [...new Set([...stoppers, ...custom, ...pluginsWithTraits.toReversed()])];
   const drawn = ranked.filter((name) => all.includes(name)).slice(0, MAX_PLUGINS);
   return all.filter((name) => drawn.includes(name) || stoppers.includes(name));
 }
 
-function fatesIn({ events, ...cycle }: Cycle): (node: string) => Fate {
+function createOutcomeLookup({ events, ...cycle }: Cycle): (node: string) => FilterOutcome {
   const filtered = cycle.filtered?.data;
   const refused = new Map(filtered?.refused.map((refusal) => [refusal.node, refusal]));
   // A nominated node is tried first, and if it passes, there's no search.
@@ -133,7 +140,7 @@ function fatesIn({ events, ...cycle }: Cycle): (node: string) => Fate {
   };
 }
 
-function laneOf(nodes: Group<Fate & { name: string; traits: Traits }>): Lane {
+function buildLane(nodes: Group<FilterOutcome & { name: string; traits: Traits }>): Lane {
   const [first] = nodes;
   const reasons = groupBy(
     nodes.flatMap((node) => node.reasons),

@@ -8,7 +8,7 @@ export const ROWS_END = 244;
 
 export const rowHeightOf = ({ plugins }: Facts): number => (ROWS_END - FIRST_ROW) / plugins.length;
 
-/** The middle of a plugin's row. */
+/** Returns the y coordinate of the middle of a plugin's row. */
 export const levelOf = (row: number, { plugins }: Facts): number =>
   slot(row, plugins.length, FIRST_ROW, ROWS_END);
 
@@ -18,7 +18,7 @@ export interface Column {
   readonly width: number;
 }
 
-/** A node with a longer name gets a wider column. */
+/** Lays out the columns between `left` and `right`. A node with a longer name gets a wider column. */
 export function columnsOf({ lanes }: Facts, left: number, right: number): Column[] {
   const needs = lanes.map(({ name }) => Math.min(108, Math.max(64, widthOf(name) + 10)));
   const total = needs.reduce((sum, need) => sum + need, 0);

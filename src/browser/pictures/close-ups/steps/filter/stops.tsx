@@ -10,8 +10,8 @@ import { inCpus } from '../scheduling/cpu.ts';
 import { namedOrCounted } from '../scheduling/day/words.tsx';
 import { countNodes, depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
 
-/** A short name for some built-in plugins, and what each one finds if it stops no node. */
-const known: Readonly<Record<string, readonly [name: string, passed?: string]>> = {
+/** Short names for some built-in plugins, and the caption to show if the plugin rejects no node. */
+const builtInLabels: Readonly<Record<string, readonly [name: string, passed?: string]>> = {
   NodeUnschedulable: ['Cordon', 'No node is closed (cordoned) to this Pod.'],
   TaintToleration: ['Taint', 'No taint keeps this Pod away.'],
   NodeAffinity: ['Labels', 'These nodes have the labels that the Pod wants.'],
@@ -23,9 +23,9 @@ const known: Readonly<Record<string, readonly [name: string, passed?: string]>> 
 };
 
 export const toneOf = ({ isReaders }: Plugin): Tone => (isReaders ? 'reader' : 'scheduler');
-export const shortNameOf = ({ name }: Plugin): string => known[name]?.[0] ?? name;
+export const shortNameOf = ({ name }: Plugin): string => builtInLabels[name]?.[0] ?? name;
 
-/** How many plugins are asked about a node, from the top. */
+/** Counts the plugins that at least one node reached. Returns 0 if a plugin failed with an error. */
 export const askedIn = (facts: Facts): number =>
   facts.failure
     ? 0
@@ -54,30 +54,30 @@ export function stops(facts: Facts): Stop[] {
       const request = plugin.name === 'NodeResourcesFit' && facts.requestMillis;
       return {
         name: shortNameOf(plugin),
-        caption: answerOf(plugin, stopped, facts),
+        caption: describePluginResult(plugin, stopped, facts),
         shows: [plugin.isSkipped, stopped.map(({ name }) => name), request],
         plays: ({ callee, event }) => callee === plugin.name && event === facts.event,
         seconds: plugin.isReaders ? 2.6 : 1.3,
       };
     }),
-    { name: 'Result', caption: resultOf(facts), seconds: 1.4 },
+    { name: 'Result', caption: describeResult(facts), seconds: 1.4 },
   ];
 }
 
-/** A longer reason is left to the event and the program's card, so that the caption stays short. */
-const REASON_LENGTH = 50;
+/** The longest reason that a caption quotes. Longer ones only appear in the event and on the card. */
+const MAX_REASON_LENGTH = 50;
 
-function answerOf(plugin: Plugin, stopped: readonly Lane[], facts: Facts): ComponentChildren {
+function describePluginResult(plugin: Plugin, stopped: readonly Lane[], facts: Facts): ComponentChildren {
   const name = <Name tone={toneOf(plugin)}>{plugin.name === 'Yours' ? 'Your plugin' : plugin.name}</Name>;
   const [first] = stopped;
   if (plugin.isSkipped && plugin.name === 'NodeAffinity') return 'This Pod doesn’t ask for any node labels.';
   if (plugin.isSkipped) return <>{name} has nothing to check for this Pod.</>;
-  if (!first) return known[plugin.name]?.[1] ?? <>{name} lets these nodes through.</>;
+  if (!first) return builtInLabels[plugin.name]?.[1] ?? <>{name} lets these nodes through.</>;
   const count = stopped.reduce((sum, lane) => sum + lane.count, 0);
   const nodes = <Name tone="bad">{count === 1 ? first.name : `${count} nodes`}</Name>;
   const [is, has] = count === 1 ? ['is', 'has'] : ['are', 'have'];
   const [reason = '', ...others] = new Set(stopped.flatMap(({ reasons }) => reasons.map(({ text }) => text)));
-  // A reader can change what a built-in plugin does.
+  // Check that the nodes really are tainted, because a reader can change what a built-in plugin does.
   const isTainted = stopped.every(({ traits }) => traits.taint === 'hard');
   if (plugin.name === 'NodeUnschedulable')
     return (
@@ -112,7 +112,7 @@ function answerOf(plugin: Plugin, stopped: readonly Lane[], facts: Facts): Compo
   return (
     <>
       {name} stops {nodes}
-      {reason.length > REASON_LENGTH ? '.' : `: “${reason}”`}
+      {reason.length > MAX_REASON_LENGTH ? '.' : `: “${reason}”`}
     </>
   );
 }
@@ -120,14 +120,14 @@ function answerOf(plugin: Plugin, stopped: readonly Lane[], facts: Facts): Compo
 export const lacksCpu = ({ reasons }: Lane): boolean =>
   insufficientResources(reasons.map(({ text }) => text)).includes('cpu');
 
-function resultOf(facts: Facts): ComponentChildren {
+function describeResult(facts: Facts): ComponentChildren {
   const left = countNodes(facts, 'passes');
   const { ruledOut, pod } = facts;
   if (ruledOut) {
     const rest = left === 0 ? 'No node is left' : `That leaves ${counted(left, 'node')}`;
     return (
       <>
-        <Name tone="reader">Your plugin</Name> {effectOf(ruledOut, facts)}. {rest} for {pod}.
+        <Name tone="reader">Your plugin</Name> {describeReaderEffect(ruledOut, facts)}. {rest} for {pod}.
       </>
     );
   }
@@ -146,7 +146,7 @@ function resultOf(facts: Facts): ComponentChildren {
   );
 }
 
-function effectOf(ruledOut: readonly string[], facts: Facts): string {
+function describeReaderEffect(ruledOut: readonly string[], facts: Facts): string {
   if (ruledOut.length > 0) return `ruled out ${namedOrCounted(ruledOut, 'node')}`;
   if (facts.seen) return `let every node through${facts.seen < countNodes(facts) ? ' that it saw' : ''}`;
   const hasSkipped = facts.plugins.some(({ isReaders, isSkipped }) => isReaders && isSkipped);

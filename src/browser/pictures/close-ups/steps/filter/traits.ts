@@ -6,10 +6,10 @@ export interface Traits {
   readonly isCordoned: boolean;
   /** A soft taint has the effect PreferNoSchedule. */
   readonly taint: 'none' | 'soft' | 'hard';
-  /** The values of the labels that matter. Empty if the node has none of them. */
+  /** The node's values for the labels from `labelKeysOf`, joined by commas. Empty if it has none of them. */
   readonly labels: string;
   readonly cpuMillis: number;
-  /** What the Pods on the node request. */
+  /** The total CPU requests of the Pods on the node, in millicores. */
   readonly takenMillis: number;
 }
 
@@ -21,7 +21,7 @@ export const pluginsWithTraits: readonly string[] = [
 ];
 
 export function traitsOf(node: Node, labelKeys: readonly string[], takenMillis: number): Traits {
-  // A cordoned node also gets a taint, which says the same.
+  // Ignore the taint that every cordoned node gets, because `isCordoned` covers it.
   const taints = node.spec.taints?.filter(({ key }) => key !== 'node.kubernetes.io/unschedulable') ?? [];
   const isHard = taints.some(({ effect }) => effect !== 'PreferNoSchedule');
   return {
@@ -33,7 +33,7 @@ export function traitsOf(node: Node, labelKeys: readonly string[], takenMillis: 
   };
 }
 
-/** The labels that the Pod selects nodes by. If it has none, a label that was added to the nodes. */
+/** Returns the label keys that the Pod selects nodes by, or else the nodes' first key without a prefix. */
 export function labelKeysOf({ spec }: Pod, nodes: readonly Node[]): string[] {
   const terms =
     spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;

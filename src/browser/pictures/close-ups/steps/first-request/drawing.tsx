@@ -50,7 +50,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         </Text>
       </At>
       <At opacity={arrived}>
-        <Lookup {...parts} />
+        <DnsLookup {...parts} />
       </At>
       <Upcoming {...parts} />
       <Rules {...parts} />
@@ -70,7 +70,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
-/** Outlines the EndpointSlice, and the ways from the client to the Pods. What picks a way is the step's question. */
+/**
+ * Draws placeholders for the EndpointSlice and the routes to the Pods, with a "?" where a route is picked.
+ */
 function Upcoming({ progress, layout: { slice, client, desk, lanes } }: PartProps): ComponentChildren {
   return (
     <>
@@ -102,7 +104,7 @@ const besideClient = ({ client, desk }: Layout): Spot => [
   desk[1],
 ];
 
-function Lookup({ facts, progress, layout }: PartProps): ComponentChildren {
+function DnsLookup({ facts, progress, layout }: PartProps): ComponentChildren {
   const { askedFor, unknownName, clusterIP } = facts;
   if (!askedFor && !unknownName) return null;
   const asked = progress('DNS');
@@ -138,7 +140,7 @@ function Lookup({ facts, progress, layout }: PartProps): ComponentChildren {
   );
 }
 
-/** The EndpointSlice, with each Pod's address on its way up to it. */
+/** Draws the EndpointSlice, with each Pod's address flying up into it. */
 function Slice({ progress, layout: { slice, lanes } }: PartProps): ComponentChildren {
   const listed = progress('List');
   return (
@@ -169,7 +171,7 @@ function Slice({ progress, layout: { slice, lanes } }: PartProps): ComponentChil
   );
 }
 
-/** kube-proxy lays a label for each usable Pod on that Pod's way out of the node. */
+/** Draws kube-proxy and its rules. Each rule is an address label on the route from the node to a Pod. */
 function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): ComponentChildren {
   const written = progress('Rules');
   const roof: Spot = [proxy[0], proxy[1] - 46];
@@ -216,7 +218,7 @@ function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): 
   );
 }
 
-/** How often the choice jumps from rule to rule before it settles. */
+/** How many times the highlight jumps between rules before it settles on the chosen one. */
 const JUMPS = 5;
 
 function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren {

@@ -11,15 +11,15 @@ type Sync = TraceEvent<'proxy.synced'>;
 export interface Backend {
   readonly name: string;
   readonly address: string;
-  /** The port that its rule leads to. Without a rule, it has none. */
+  /** The target port of the endpoint's kube-proxy rule. Undefined if it has no rule. */
   readonly port?: number | undefined;
   readonly isReady: boolean;
-  /** The rules on the client's node can pick it. */
+  /** Whether kube-proxy's rules on the client's node include this endpoint. */
   readonly isInRules: boolean;
 }
 
 export interface Request {
-  /** The address that the rules put on it. */
+  /** The Pod address that the rules rewrote the request's destination to. */
   readonly address?: string | undefined;
   readonly isAnswered: boolean;
 }
@@ -41,13 +41,13 @@ export interface Facts {
   readonly backends: readonly Backend[];
   /** The client's latest requests, in order. */
   readonly requests: readonly Request[];
-  /** All of its requests that followed these rules, of which the picture only has room for the latest. */
+  /** Totals for all of the client's requests under the current rules, even those that `requests` omits. */
   readonly total: { readonly sent: number; readonly failed: number; readonly pods: number };
-  /** The client also sent requests before kube-proxy's rules changed. */
+  /** Whether the client also sent requests before kube-proxy's rules last changed. */
   readonly hasEarlier: boolean;
-  /** Every one of them reached a rule with an endpoint, and then timed out. */
+  /** Whether all of `requests` were routed to an endpoint, and then timed out. */
   readonly areDropped: boolean;
-  /** False if the requests went to a port that the Service doesn't have. */
+  /** Whether a rule matched the requests. False if they went to a port that the Service doesn't have. */
   readonly hasRule: boolean;
 }
 
@@ -88,7 +88,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   const endpointsIn = (sync: Sync | undefined) =>
     sync?.data.rules.find((rule) => rule.service === keyOf(service) && rule.port === port)?.endpoints;
   const endpoints = endpointsIn(syncs.at(-1)) ?? [];
-  // Requests that followed older rules don't belong in a picture of these.
+  // Find when the rules last changed, to leave out the requests that followed older rules.
   const outdated = syncs.findLastIndex(
     (sync) => JSON.stringify(endpointsIn(sync)) !== JSON.stringify(endpoints),
   );
@@ -111,7 +111,7 @@ export function read(run: Run, subject: string): Facts | undefined {
     askedFor: ofKind(run.events, 'dns.answered').findLast(
       ({ data }) => data.client === last?.client && data.addresses.includes(clusterIP),
     )?.data.name,
-    backends: listedIn(run, service).map((backend) => {
+    backends: readEndpoints(run, service).map((backend) => {
       const endpoint = endpoints.find(({ address }) => address === backend.address);
       return { ...backend, port: endpoint?.port, isInRules: endpoint !== undefined };
     }),
@@ -135,8 +135,8 @@ export const podsReached = ({ total }: Facts): number => total.pods;
 
 export const failedIn = ({ total }: Facts): number => total.failed;
 
-/** The endpoints in the Service's EndpointSlices, by name. */
-function listedIn(run: Run, { metadata }: Service): Omit<Backend, 'isInRules'>[] {
+/** Returns the endpoints in the Service's EndpointSlices, sorted by name. */
+function readEndpoints(run: Run, { metadata }: Service): Omit<Backend, 'isInRules'>[] {
   return objectsOf<EndpointSlice>(run, 'EndpointSlice')
     .filter(
       (slice) =>

@@ -12,7 +12,7 @@ export interface Lane extends Backend {
   readonly row: Spot;
   readonly rule: Spot;
   readonly pod: Spot;
-  /** From where the address is rewritten to the Pod. */
+  /** A packet's route from `Layout.desk`, where its address is rewritten, to the Pod. */
   readonly way: readonly Spot[];
 }
 
@@ -21,13 +21,13 @@ export interface Layout {
   readonly slice: Spot;
   readonly client: Spot;
   readonly proxy: Spot;
-  /** Where a packet meets the rules. */
+  /** The position at which the rules rewrite a packet's address. */
   readonly desk: Spot;
   readonly lanes: readonly Lane[];
 }
 
 export function layoutOf({ backends, requests }: Facts, width: number): Layout {
-  // Of many Pods, it shows the first request's, and then those that failed.
+  // If the Pods don't all fit, prefer the one that got the first request, then those with failed requests.
   const rank = ({ address }: Backend): number =>
     2 * Number(address === requests[0]?.address) +
     Number(requests.some((request) => request.address === address && !request.isAnswered));

@@ -1,4 +1,4 @@
-/** A packet seen close up: an envelope with its destination on a label. Both are centered on the origin. */
+/** Draws a packet as an envelope, and the label with its new destination. Both are centered on the origin. */
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
@@ -27,9 +27,9 @@ interface PacketProps {
   readonly tone: Tone;
   /** How much of the destination is crossed out. */
   readonly struck?: number;
-  /** The address that has replaced it. */
+  /** The address that has replaced the original destination. */
   readonly rewritten?: string | undefined;
-  /** It shows where the packet has been. */
+  /** Whether to use a dashed outline, which marks where the packet was before it moved on. */
   readonly isTrace?: boolean;
 }
 

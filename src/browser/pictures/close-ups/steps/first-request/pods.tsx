@@ -9,20 +9,26 @@ import { PassOrFail } from '../../kit/things.tsx';
 import type { Facts, Request } from './facts.ts';
 import { type Lane, type Layout, NODE_BOTTOM } from './layout.ts';
 
-/** The part of the last move that one request is under way. */
-const TRIP = 0.3;
-/** The first marks go to the right of a Pod, and the rest to its left. */
+/** The fraction of the last stop's animation that one request takes. */
+const TRIP_FRACTION = 0.3;
+/** How many pass or fail marks fit to the right of a Pod. The rest go to its left. */
 const MARKS_ON_A_SIDE = 6;
 
-/** How far each request has come, from 0 to 1. The first one has a move of its own. */
+/**
+ * Returns each request's progress, from 0 to 1. The first follows `delivered`, and the others are staggered
+ * over `repeated`.
+ */
 export function tripsOf({ requests }: Facts, delivered: number, repeated: number): number[] {
   return requests.map((_, index) => {
-    const start = ((index - 1) / Math.max(1, requests.length - 2)) * (1 - TRIP);
-    return index === 0 ? delivered : between(repeated, start, Math.min(1, start + TRIP));
+    const start = ((index - 1) / Math.max(1, requests.length - 2)) * (1 - TRIP_FRACTION);
+    return index === 0 ? delivered : between(repeated, start, Math.min(1, start + TRIP_FRACTION));
   });
 }
 
-/** Where a request goes after the rules. Without a rule it gets lost, and without a Pod it comes back. */
+/**
+ * Returns a request's route after the rules. It leads nowhere if no rule matches, and back to the client if
+ * there's no Pod.
+ */
 export function wayOf(
   { hasRule }: Facts,
   { lanes, desk, client }: Layout,
@@ -30,7 +36,7 @@ export function wayOf(
 ): readonly Spot[] {
   const lane = lanes.find((each) => each.address === address);
   if (lane) return lane.way;
-  // On its way out, it passes between the first two rules.
+  // A request without a drawn Pod leaves the node through the gap between the first two rules.
   const gap = (desk[0] * 2) / 3 + 2;
   return hasRule && !address ? [desk, client] : [desk, [desk[0], 189], [gap, 189], [gap, NODE_BOTTOM + 12]];
 }
@@ -41,7 +47,7 @@ interface Props {
   readonly trips: readonly number[];
 }
 
-/** Small envelopes, which change their color where their address changes. */
+/** Draws the later requests as small envelopes, which change color when their address is rewritten. */
 export function Requests({ facts, layout, trips }: Props): ComponentChildren {
   return facts.requests.map((request, index) => {
     const trip = trips[index] ?? 0;
@@ -63,12 +69,12 @@ export function Requests({ facts, layout, trips }: Props): ComponentChildren {
 
 export function Pod({ facts, lane, trips }: Omit<Props, 'layout'> & { lane: Lane }): ComponentChildren {
   const { name, address, isReady, pod } = lane;
-  const own = facts.requests.flatMap((request, index) =>
+  const marks = facts.requests.flatMap((request, index) =>
     request.address === address
       ? { isGood: request.isAnswered, shown: between(trips[index] ?? 0, 0.85, 1) }
       : [],
   );
-  const isRefusing = !facts.areDropped && own.length > 0 && own.every(({ isGood }) => !isGood);
+  const isRefusing = !facts.areDropped && marks.length > 0 && marks.every(({ isGood }) => !isGood);
   return (
     <At spot={pod}>
       <At spot={[0, 22]}>
@@ -81,7 +87,7 @@ export function Pod({ facts, lane, trips }: Omit<Props, 'layout'> & { lane: Lane
       <Text y={33} tone="runtime">
         {address}
       </Text>
-      {own.map(({ isGood, shown }, index) => (
+      {marks.map(({ isGood, shown }, index) => (
         <At
           key={index}
           spot={[

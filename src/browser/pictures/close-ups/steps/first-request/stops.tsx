@@ -53,15 +53,15 @@ export function stops(facts: Facts): Stop[] {
   const later: Stop[] = [
     {
       name: 'Rewrite',
-      caption: rewriteOf(facts),
+      caption: describeRewrite(facts),
       shows: [port, first?.address],
       seconds: 2.2,
       isMissed: !first,
     },
-    { name: 'Deliver', caption: deliveryOf(facts), shows: first, seconds: 1.3, isMissed: !first },
+    { name: 'Deliver', caption: describeDelivery(facts), shows: first, seconds: 1.3, isMissed: !first },
   ];
   if (requests.length > 1)
-    later.push({ name: 'Repeat', caption: summaryOf(facts), shows: requests, seconds: 3 });
+    later.push({ name: 'Repeat', caption: describeAllRequests(facts), shows: requests, seconds: 3 });
   return [
     ...setUp,
     ...(askedFor || isLost ? [lookup] : []),
@@ -69,7 +69,7 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function rewriteOf({ hasRule, port, requests: [first] }: Facts): ComponentChildren {
+function describeRewrite({ hasRule, port, requests: [first] }: Facts): ComponentChildren {
   if (!hasRule) return `No rule matches port ${port}, so the address stays.`;
   if (!first?.address) return 'The rules have no Pod to pick.';
   return (
@@ -79,7 +79,7 @@ function rewriteOf({ hasRule, port, requests: [first] }: Facts): ComponentChildr
   );
 }
 
-function deliveryOf({ hasRule, port, areDropped, requests: [first] }: Facts): string {
+function describeDelivery({ hasRule, port, areDropped, requests: [first] }: Facts): string {
   if (!hasRule) return `No rule matches port ${port}, so nothing answers.`;
   if (!first?.address) return 'With no Pod to pick, the client’s own node refuses.';
   if (areDropped) return 'The rules pick a Pod, but the connection is dropped.';
@@ -88,10 +88,10 @@ function deliveryOf({ hasRule, port, areDropped, requests: [first] }: Facts): st
     : 'That Pod doesn’t answer, so the request fails.';
 }
 
-function summaryOf(facts: Facts): ComponentChildren {
+function describeAllRequests(facts: Facts): ComponentChildren {
   const { requests, total, hasEarlier, areDropped } = facts;
   const [failed, pods] = [failedIn(facts), podsReached(facts)];
-  if (areDropped || !requests[0]?.address) return deliveryOf(facts);
+  if (areDropped || !requests[0]?.address) return describeDelivery(facts);
   if (failed === 0)
     return (
       <>

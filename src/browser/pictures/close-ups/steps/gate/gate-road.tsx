@@ -1,4 +1,6 @@
-/** One of the API server's gates, as the story has it, with the road that leads through it to the tower. */
+/**
+ * Draws one of the API server's checks as a gate on the road to its tower, in the same style as the story.
+ */
 import type { ComponentChildren } from 'preact';
 import { type GateName, gateNames } from '../../../../../explain/questions/requests.ts';
 import { between, eased, mix } from '../../../clock/motion.ts';
@@ -25,9 +27,9 @@ export const GATE_ROAD = { above: 148, below: 86 };
 
 interface Props {
   readonly gate: GateName;
-  /** From 0 to 1, where the request has come up to the bars. */
+  /** The progress of the request's approach to the gate, from 0 to 1. */
   readonly arrived: number;
-  /** From 0 to 1, where the request is through the gate, or has been refused. */
+  /** The progress of the decision, from 0 to 1. At 1, the request has passed the gate or been refused. */
   readonly judged: number;
   readonly isRefused: boolean;
   /** The Pod or the envelope that travels. */

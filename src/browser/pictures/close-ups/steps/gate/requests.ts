@@ -4,11 +4,11 @@ import type { Run } from '../../../../../explain/questions/run.ts';
 
 const SUBJECTS_MAX = 30;
 
-/** The requests by their labels. Those with the same label look the same, so the latest stands for all of them. */
+/** Indexes a run's requests by label. Those with the same label look the same, so only the latest is kept. */
 export function byLabel(run: Run, labelOf: (request: Request) => string | undefined): Map<string, Request> {
   const requests = requestsOf(run);
   const labeled = new Map<string, Request>();
-  // The reader's own come last, so they're kept if there are too many.
+  // Add the reader's requests last, so that they survive the cut to `SUBJECTS_MAX`.
   for (const request of [...requests.filter((each) => !isOwn(each)), ...requests.filter(isOwn)]) {
     const label = labelOf(request);
     if (label === undefined) continue;

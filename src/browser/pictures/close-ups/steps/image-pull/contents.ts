@@ -1,26 +1,26 @@
-/** Names what's in an image's layers, in the way that the simulated registry fills them. */
+/** Labels the contents of an image's layers, based on how the simulated registry builds its images. */
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Facts, Layer } from './facts.ts';
 
 export interface Content {
   readonly name: string;
-  /** For a narrow drawing. */
+  /** The name to use where there's little room. */
   readonly shortName: string;
   readonly layers: readonly Layer[];
 }
 
-/** The base comes first. The largest layer above it has the image's program, and the others count as one. */
+/** Groups the layers into the base, the largest layer above it (the image's program), and all the others. */
 export function contentsOf({ layers, name, program, isMadeUp, error }: Facts): Content[] {
   const [base, ...upper] = layers;
   if (!base || isMadeUp || error) return [];
   const image = name.find(({ role }) => role === 'name')?.text ?? '';
-  const [own] = upper.toSorted((a, b) => b.bytes - a.bytes);
-  if (!own) return [{ name: image, shortName: image, layers }];
-  const others = upper.filter((layer) => layer !== own);
+  const [programLayer] = upper.toSorted((a, b) => b.bytes - a.bytes);
+  if (!programLayer) return [{ name: image, shortName: image, layers }];
+  const others = upper.filter((layer) => layer !== programLayer);
   const [long, short] = program === 'nginx' ? ['startup script', 'script'] : ['other layer', 'other'];
   return [
     { name: 'basic Linux files', shortName: 'Linux', layers: [base] },
-    { name: image, shortName: image, layers: [own] },
+    { name: image, shortName: image, layers: [programLayer] },
     { name: counted(others.length, long), shortName: counted(others.length, short), layers: others },
   ].filter((content) => content.layers.length > 0);
 }

@@ -70,7 +70,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
           />
         </Filling>
       </At>
-      <Question
+      <DigestRequest
         facts={facts}
         from={seen(camera, GEAR, 6, -26)}
         to={[registry[0], layers.length > 0 ? ANSWER_Y + 18 : registry[1] - 40]}
@@ -170,17 +170,17 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
   );
 }
 
-interface QuestionProps {
+interface DigestRequestProps {
   readonly facts: Facts;
   readonly from: Spot;
   readonly to: Spot;
   readonly asking: number;
-  /** The error takes the answer's place. */
+  /** Whether the pull has failed. If so, the answer's label is hidden to make room for the error. */
   readonly isFailed: boolean;
 }
 
 /** containerd's request for the digest, and the registry's answer. */
-const Question = memo<QuestionProps>(
+const DigestRequest = memo<DigestRequestProps>(
   ({ facts: { version, digest, error }, from: [x, y], to: [registryX, registryY], asking, isFailed }) => {
     const arch = (top: number, inset: number): Spot[] => [
       [x + inset, y],

@@ -29,15 +29,15 @@ export interface Facts {
   readonly requests: number;
   /** The start of the digest that the tag points to, if the node had to download the image. */
   readonly digest?: string | undefined;
-  /** The base first. */
+  /** The image's layers, starting with the base. */
   readonly layers: readonly Layer[];
   /** The program in the image's `CMD`, once there's a container. */
   readonly program?: string | undefined;
-  /** The simulated registry doesn't know this image, and serves a placeholder under its name. */
+  /** Whether the simulated registry doesn't know this image, and serves a placeholder under its name. */
   readonly isMadeUp: boolean;
-  /** The end of containerd's message, or the kubelet's if it may not pull. */
+  /** The end of containerd's error message, or the kubelet's message if the pull policy is Never. */
   readonly error?: string | undefined;
-  /** If no pull worked: the seconds between each two tries. */
+  /** The seconds between consecutive pull attempts. Empty unless all of them failed. */
   readonly waits: readonly number[];
 }
 
@@ -59,13 +59,13 @@ export function read(run: Run, pod: string): Facts | undefined {
   return {
     backdrop: backdropOf(run, pod),
     node: stored?.spec.nodeName ?? '',
-    name: partsOf(image),
+    name: expandImageName(image),
     server: registry,
     version: image.split('@')[1]?.slice(0, 13) ?? tag,
     policy: imagePullPolicy,
     requests: requests.length,
     digest: /sha256:\w{6}/.exec(requests.find(({ data }) => data.method === 'GET')?.data.uri ?? '')?.[0],
-    layers: layersOf(pull, pull?.answer?.error ? undefined : created?.data.image?.layerBytes),
+    layers: readLayers(pull, pull?.answer?.error ? undefined : created?.data.image?.layerBytes),
     program: created?.data.image?.cmd[0],
     isMadeUp: created?.data.image?.entrypoint[0] === '/stand-in',
     waits: pull?.answer?.error ? waitsOf(pulls.slice(0, MAX_TRIES)) : [],
@@ -82,8 +82,8 @@ export function read(run: Run, pod: string): Facts | undefined {
 const waitsOf = (pulls: readonly CriCall[]): number[] =>
   pulls.slice(1).map(({ called }, index) => Math.round((called.at - (pulls[index]?.called.at ?? 0)) / 1e6));
 
-/** The full name, and who filled in each part. */
-function partsOf(image: string): NamePart[] {
+/** Expands an image name to its full form, split into parts that record who filled them in. */
+function expandImageName(image: string): NamePart[] {
   const [typed = '', digest] = image.split('@');
   const { registry, repository, tag } = parseReference(typed);
   const folder = repository.slice(0, repository.lastIndexOf('/') + 1);
@@ -98,8 +98,11 @@ function partsOf(image: string): NamePart[] {
   return parts.filter(({ text }) => text);
 }
 
-/** @param all the sizes of all the image's layers, which the trace has once there's a container */
-function layersOf(pull: CriCall | undefined, all: readonly number[] | undefined): Layer[] {
+/**
+ * Returns the image's layers, and what happened to each one.
+ * @param allSizes the size of every layer, which the trace only has once there's a container
+ */
+function readLayers(pull: CriCall | undefined, allSizes: readonly number[] | undefined): Layer[] {
   const events = pull?.events ?? [];
   const answers = ofKind(events, 'registry.answered').filter(({ data }) => data.mediaType?.includes('layer'));
   // Layers are requested in order, but small ones arrive first.
@@ -107,7 +110,7 @@ function layersOf(pull: CriCall | undefined, all: readonly number[] | undefined)
     (request) => answers.find(({ data }) => data.uri === request.data.uri)?.data.bytes ?? [],
   );
   const fate = pull?.answer?.error ? 'not unpacked' : 'downloaded';
-  return (all ?? downloaded).map((bytes) => ({
+  return (allSizes ?? downloaded).map((bytes) => ({
     bytes,
     fate: downloaded.includes(bytes) ? fate : 'already there',
   }));

@@ -18,13 +18,13 @@ const tones: Readonly<Record<NamePart['author'], Tone>> = {
 interface FullNameProps {
   readonly name: readonly NamePart[];
   readonly width: number;
-  /** From 0 to 1. The kubelet adds its part first. */
+  /** The progress of completing the name, from 0 to 1. The kubelet's part appears before containerd's. */
   readonly completed: number;
 }
 
 /** Draws the image's full name, centered on the origin. */
 export function FullName({ name, width, completed }: FullNameProps): ComponentChildren {
-  const parts = byAuthor(name);
+  const parts = mergeByAuthor(name);
   const whole = parts.map(({ text }) => text).join('');
   const size = clamp(width / widthOf(whole, { size: 1, isCode: true }), TEXT_SIZE, LARGEST_SIZE);
   const face = { size: rounded(size), isCode: true };
@@ -72,7 +72,7 @@ export function FullName({ name, width, completed }: FullNameProps): ComponentCh
 }
 
 /** Joins neighbors that have the same author. */
-function byAuthor(name: readonly NamePart[]): NamePart[] {
+function mergeByAuthor(name: readonly NamePart[]): NamePart[] {
   const parts: NamePart[] = [];
   for (const part of name) {
     const before = parts.at(-1)?.author === part.author ? parts.pop() : undefined;

@@ -12,8 +12,8 @@ import type { Facts, Layer } from './facts.ts';
 
 const MAX_LAYERS = 12;
 
-/** A larger layer is thicker, but one of 200 bytes can still be seen. */
-function slabsOf(layers: readonly Layer[], height: number): { z: number; thickness: number }[] {
+/** Returns each slab's position and thickness. The scale is logarithmic, so tiny layers stay visible. */
+function layOutSlabs(layers: readonly Layer[], height: number): { z: number; thickness: number }[] {
   const weights = layers.slice(0, MAX_LAYERS).map(({ bytes }) => Math.log2(2 + bytes / 1e5));
   const sumOf = (count: number): number => weights.slice(0, count).reduce((sum, weight) => sum + weight, 0);
   const scale = height / Math.max(12, sumOf(weights.length));
@@ -24,21 +24,24 @@ function slabsOf(layers: readonly Layer[], height: number): { z: number; thickne
 }
 
 interface Scale {
-  /** Of the tallest stack, before the zoom. */
+  /** The maximum height of a stack, before zooming. */
   readonly height: number;
   readonly zoom: number;
 }
 
 interface StackProps extends Scale {
   readonly layers: readonly Layer[];
-  /** One for each layer. */
+  /** The color of each layer. */
   readonly tones: readonly Tone[];
-  /** For each layer, the bottom of the stack that it would be part of. Undefined hides the layer. */
+  /**
+   * Each layer's position, given as the base of its stack, so that layers can move separately. Undefined
+   * hides the layer.
+   */
   readonly spots: readonly (Spot | undefined)[];
 }
 
 export const Stack = memo<StackProps>(({ layers, tones, height, zoom, spots }) =>
-  slabsOf(layers, height).map(
+  layOutSlabs(layers, height).map(
     ({ z, thickness }, index) =>
       spots[index] && (
         <At key={index} spot={spots[index]} scale={zoom}>
@@ -57,7 +60,7 @@ interface LayerNamesProps extends Scale {
   /** The middle of the lowest label. */
   readonly at: Spot;
   readonly width: number;
-  /** There's room for two lines in each label. */
+  /** Whether each label has room for a second line. */
   readonly hasNotes: boolean;
 }
 
@@ -70,7 +73,7 @@ export function LayerNames({
   width,
   hasNotes,
 }: LayerNamesProps): ComponentChildren {
-  const slabs = slabsOf(facts.layers, height);
+  const slabs = layOutSlabs(facts.layers, height);
   return contentsOf(facts).map(({ name, shortName, layers }, row) => {
     const slab = slabs[facts.layers.indexOf(layers[Math.floor(layers.length / 2)] as Layer)];
     const [x, y] = project([IMAGE_SIDE / 3, IMAGE_SIDE / 2, slab ? slab.z + slab.thickness / 2 : height]);

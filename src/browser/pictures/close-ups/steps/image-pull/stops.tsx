@@ -20,7 +20,7 @@ export function stops(facts: Facts): Stop[] {
   const source = isDefault ? 'Docker Hub, since the name has no server' : `${server}, as the name says`;
   const decided: Stop = {
     name: 'Policy',
-    caption: policyCaption(facts),
+    caption: describePolicy(facts),
     shows: [policy, requests > 0, downloads.length === layers.length],
   };
   if (requests === 0 && (!error || policy === 'Never')) return [typed, named, decided];
@@ -43,10 +43,10 @@ export function stops(facts: Facts): Stop[] {
   const unpacked = facts.isMadeUp
     ? `The image is from ${source}. We made up its contents.`
     : `containerd unpacks the image. It’s from ${source}.`;
-  const kept = layers.length - downloads.length;
+  const cachedCount = layers.length - downloads.length;
   const downloaded =
-    kept > 0
-      ? `${facts.node} has ${kept} of the ${layers.length} layers from another image, so containerd downloads only ${downloads.length}.`
+    cachedCount > 0
+      ? `${facts.node} has ${cachedCount} of the ${layers.length} layers from another image, so containerd downloads only ${downloads.length}.`
       : `containerd downloads ${counted(downloads.length, 'layer')} from ${server}.`;
   return [
     typed,
@@ -62,7 +62,7 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function policyCaption({ node, version, policy, requests, error }: Facts): string {
+function describePolicy({ node, version, policy, requests, error }: Facts): string {
   if (policy === 'Always' && version === 'latest')
     return 'The tag “latest” makes Always the default: the node must ask.';
   if (policy === 'Always') return 'With the pull policy Always, the node has to ask.';

@@ -6,7 +6,7 @@ import { Plate } from '../node/labels.tsx';
 
 const SHORTEST_GAP = 24;
 
-/** A card with a cross for each try, and the waits between them. Its top left corner is the origin. */
+/** Draws a timeline of failed pulls and the waits between them. Its top left corner is the origin. */
 export function Tries({ waits, width }: { waits: readonly number[]; width: number }): ComponentChildren {
   const sumOf = (count: number): number => waits.slice(0, count).reduce((sum, wait) => sum + wait, 0);
   const room = width - 80 - SHORTEST_GAP * waits.length;

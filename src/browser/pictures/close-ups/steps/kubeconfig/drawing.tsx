@@ -14,8 +14,8 @@ import { type Entry, type Facts, type File, serverNameOf } from './facts.ts';
 
 const SHEET = { top: 50, height: 208 };
 const ROWS = { title: 65, current: 98, context: 158, cluster: 226, server: 306 };
-/** The wire leaves the terminal here, and runs between the files. */
-const START = 36;
+/** The y coordinate at which the wire leaves the terminal. */
+const WIRE_START_Y = 36;
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { files, line, host, isMisled, hasConnected, hasFailed } = facts;
@@ -37,7 +37,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           [to, y],
         ];
   const toContext: Spot[] = [
-    [gap, START],
+    [gap, WIRE_START_Y],
     ...(current
       ? [
           [gap, ROWS.current] as const,
@@ -56,14 +56,18 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     [clusterX, ROWS.cluster],
     [clusterX, ROWS.server + (target ? 0 : -12)],
   ];
-  const [picked, found, called] = [
+  const [picked, resolved, called] = [
     eased(progress('Context'), 0, 0.85),
     eased(progress('Cluster'), 0, 0.7),
     eased(progress('Call'), 0, 0.8),
   ];
   const tone = isMisled ? 'bad' : 'kubectl';
   const [headX, headY] =
-    called > 0 ? along(toServer, called) : found > 0 ? along(toCluster, found) : along(toContext, picked);
+    called > 0
+      ? along(toServer, called)
+      : resolved > 0
+        ? along(toCluster, resolved)
+        : along(toContext, picked);
   const entryWidth = sheetWidth - 12;
 
   return (
@@ -108,7 +112,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         </At>
       ))}
       <Wire way={toContext} drawn={picked} tone="kubectl" width={5} />
-      <Wire way={toCluster} drawn={found} tone={tone} width={5} />
+      <Wire way={toCluster} drawn={resolved} tone={tone} width={5} />
       <Wire way={toServer} drawn={called} tone={tone} width={5} />
       <At spot={[headX - 42 * eased(called, 0.6, 1), headY + 12 + 14 * called]} opacity={8 * picked}>
         <Envelope tone="kubectl" />
@@ -200,11 +204,11 @@ interface RowProps {
   readonly entry: Entry | undefined;
   readonly lines: readonly string[];
   readonly tone: Tone;
-  /** From 0 to 1, where kubectl has looked up entries of this kind. */
+  /** The progress of kubectl's lookup of this kind of entry, from 0 to 1. */
   readonly reached: number;
 }
 
-/** An entry lights up when kubectl uses it, and is crossed out if an earlier file has the same one. */
+/** Draws a kubeconfig entry. It lights up when used, and is crossed out if an earlier file overrides it. */
 function Row({ y, width, entry, lines, tone, reached }: RowProps): ComponentChildren {
   if (!entry) return null;
   const isLit = entry.use === 'used' && reached > 0.5;

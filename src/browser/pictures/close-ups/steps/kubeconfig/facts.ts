@@ -3,10 +3,10 @@ import type { TraceEvent } from '#engine';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { type Command, commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
 
-type Loaded = Omit<TraceEvent<'kubeconfig.loaded'>['data'], 'namespace' | 'isCached'>;
-type LoadedFile = NonNullable<Loaded['files']>[number];
+type LoadedConfig = Omit<TraceEvent<'kubeconfig.loaded'>['data'], 'namespace' | 'isCached'>;
+type LoadedFile = NonNullable<LoadedConfig['files']>[number];
 
-/** `ignored` means that an earlier file has an entry with the same name. */
+/** Whether kubectl used an entry. `ignored` means that an earlier file has one with the same name. */
 export type Use = 'used' | 'ignored' | 'unused';
 
 export interface Entry {
@@ -17,7 +17,7 @@ export interface Entry {
 /** A file, with the context and the cluster in it that matter most to the command. */
 export interface File {
   readonly path: string;
-  /** When kubectl read it, counted from 1. */
+  /** The file's position in kubectl's loading order, starting at 1. */
   readonly position: number;
   readonly current: Entry | undefined;
   readonly context: (Entry & { readonly cluster: string; readonly user: string }) | undefined;
@@ -26,17 +26,17 @@ export interface File {
 
 export interface Facts {
   readonly line: string;
-  /** Sorted by path, so that a file keeps its place when the order changes. */
+  /** The files to draw, sorted by path so that they stay in place when the loading order changes. */
   readonly files: readonly File[];
   readonly fileCount: number;
   readonly context: string;
   readonly hasContextFlag: boolean;
   readonly cluster: string;
-  /** Empty if no file has the context. */
+  /** The host of the API server that kubectl calls. Empty if no file has the context. */
   readonly host: string;
-  /** The command sent something other than a GET, and succeeded. */
+  /** Whether the command sent something other than a GET, and succeeded. */
   readonly hasWritten: boolean;
-  /** The context's own file has another address for its cluster than the one that kubectl uses. */
+  /** Whether an earlier file overrides the cluster in the context's file with a different address. */
   readonly isMisled: boolean;
   readonly lacksCredentials: boolean;
   readonly hasConnected: boolean;
@@ -45,7 +45,10 @@ export interface Facts {
 
 const FILES_MAX = 3;
 
-/** What the picture calls the server in a file. Clusters often share a name, so it prefers the context's, unless that's `user@cluster`. */
+/**
+ * Returns the label for a file's server. Clusters often share a name, so it prefers the context's name,
+ * unless that has the form `user@cluster`.
+ */
 export const serverNameOf = ({ context, cluster }: File): string | undefined =>
   context && context.cluster === cluster?.name && !context.name.includes('@') ? context.name : cluster?.name;
 
@@ -55,20 +58,20 @@ const commandsOf = (run: Run): Command[] => commandsWith(run, ...KINDS);
 
 export const subjects = (run: Run): string[] => subjectsOf(commandsOf(run));
 
-/** A context that doesn't exist leads to no cluster and no user. */
-function loadedBy({ events }: Command): Loaded | undefined {
+/** Returns the config that a command loaded. If the context doesn't exist, the cluster and user are empty. */
+function readLoadedConfig({ events }: Command): LoadedConfig | undefined {
   const [event] = ofKind(events, ...KINDS);
   return event && { path: '', server: '', cluster: '', user: '', ...event.data };
 }
 
 export function read(run: Run, subject: string): Facts | undefined {
   const command = commandsOf(run).find((each) => each.subject === subject);
-  const loaded = command && loadedBy(command);
+  const loaded = command && readLoadedConfig(command);
   if (!command || !loaded) return undefined;
   const hasContextFlag = /\s--context[ =]/.test(command.line.split(' -- ')[0] ?? '');
   const all = loaded.files ?? [onlyFile(loaded)];
-  const files = all.map((file, index) => fileOf(file, all.slice(0, index), loaded, hasContextFlag));
-  const own = files.find(({ context }) => context?.use === 'used')?.cluster;
+  const files = all.map((file, index) => summarizeFile(file, all.slice(0, index), loaded, hasContextFlag));
+  const intendedCluster = files.find(({ context }) => context?.use === 'used')?.cluster;
   const host = hostOf(loaded.server);
   return {
     line: command.line,
@@ -83,7 +86,10 @@ export function read(run: Run, subject: string): Facts | undefined {
     hasWritten:
       ofKind(command.events, 'request.sent').some(({ data }) => data.method !== 'GET') &&
       ofKind(command.events, 'command.finished')[0]?.data.exitCode === 0,
-    isMisled: own?.use === 'ignored' && own.name === loaded.cluster && own.host !== host,
+    isMisled:
+      intendedCluster?.use === 'ignored' &&
+      intendedCluster.name === loaded.cluster &&
+      intendedCluster.host !== host,
     lacksCredentials: ofKind(command.events, 'credentials.missing').length > 0,
     hasConnected: ofKind(command.events, 'connection.opened').length > 0,
     hasFailed: ofKind(command.events, 'command.finished').some(({ data }) => data.exitCode !== 0),
@@ -93,28 +99,31 @@ export function read(run: Run, subject: string): Facts | undefined {
 const isUsed = ({ current, context, cluster }: File): boolean =>
   [current, context, cluster].some((entry) => entry?.use === 'used');
 
-const onlyFile = ({ path, context, cluster, user, server }: Loaded): LoadedFile => ({
+const onlyFile = ({ path, context, cluster, user, server }: LoadedConfig): LoadedFile => ({
   path,
   currentContext: context,
   contexts: [{ name: context, cluster, user }],
   clusters: [{ name: cluster, server }],
 });
 
-const named = <T extends { name: string }>(list: readonly T[], name: string | undefined): T | undefined =>
-  list.find((each) => each.name === name);
+const findByName = <T extends { name: string }>(
+  list: readonly T[],
+  name: string | undefined,
+): T | undefined => list.find((each) => each.name === name);
 
 const usage = (isIgnored: boolean, isWanted: boolean): Use =>
   isIgnored ? 'ignored' : isWanted ? 'used' : 'unused';
 
-function fileOf(
+function summarizeFile(
   file: LoadedFile,
   earlier: readonly LoadedFile[],
-  loaded: Loaded,
+  loaded: LoadedConfig,
   hasContextFlag: boolean,
 ): File {
   const { path, currentContext, contexts, clusters } = file;
-  const context = named(contexts, loaded.context) ?? named(contexts, currentContext) ?? contexts[0];
-  const cluster = named(clusters, loaded.cluster) ?? named(clusters, context?.cluster) ?? clusters[0];
+  const context = findByName(contexts, loaded.context) ?? findByName(contexts, currentContext) ?? contexts[0];
+  const cluster =
+    findByName(clusters, loaded.cluster) ?? findByName(clusters, context?.cluster) ?? clusters[0];
   const isTaken = (list: 'contexts' | 'clusters', name: string): boolean =>
     earlier.some((other) => other[list].some((entry) => entry.name === name));
   const hasEarlierCurrent = earlier.some((other) => other.currentContext !== '');

@@ -11,14 +11,14 @@ const reference = field('prod.yaml', 'contexts.0.context.cluster');
 const uniqueNames: Place = {
   file: 'prod.yaml',
   find(text) {
-    const found = entry.find(text);
+    const match = entry.find(text);
     return (
-      found && {
-        value: found.value !== 'kubernetes',
-        range: found.range,
+      match && {
+        value: match.value !== 'kubernetes',
+        range: match.range,
         write(isOn) {
           const name = isOn ? 'prod' : 'kubernetes';
-          const renamed = found.write(name);
+          const renamed = match.write(name);
           return reference.find(renamed)?.write(name) ?? renamed;
         },
       }

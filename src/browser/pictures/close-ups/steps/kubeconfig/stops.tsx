@@ -48,7 +48,7 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'Call',
-      caption: callCaption(facts),
+      caption: describeCall(facts),
       shows: host,
       isMissed: isMissing || facts.lacksCredentials,
       seconds: 1.2,
@@ -56,7 +56,7 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function callCaption(facts: Facts): ComponentChildren {
+function describeCall(facts: Facts): ComponentChildren {
   const { files, context, host, isMisled, hasWritten, hasConnected, hasFailed } = facts;
   const source = files.find(({ cluster }) => cluster?.use === 'used' && cluster.host === host);
   const server = <Name tone={isMisled ? 'bad' : 'server'}>{(source && serverNameOf(source)) ?? host}</Name>;

@@ -1,4 +1,6 @@
-/** Splits the commands into the picture's moves. The stops and the drawing both follow this list. */
+/**
+ * Splits the kubectl commands into beats. Each beat is one phase of the animation, with a stop of its own.
+ */
 import type { Facts, Log, Trip } from './facts.ts';
 import type { Situation } from './situation.ts';
 
@@ -25,7 +27,7 @@ export function beatsOf({ trips }: Facts): Beat[] {
     const hasWrite = !failure && log !== undefined && logAfter !== undefined;
     const beats: Beat[] = [{ name: names[verb], trip, situation: hasWrite ? before : after, log }];
     if (trip === firstCall) {
-      // A followed log includes lines from after the call.
+      // Don't show the output of `logs -f` yet, because it includes lines written after the call.
       const earlier = { trip, situation: before, log: verb === 'logs' && trip.isStream ? undefined : log };
       beats.unshift({ name: 'Call', ...earlier });
       if (earlier.log?.lines) beats.unshift({ name: 'File', ...earlier });

@@ -37,7 +37,7 @@ export function commandsOf({ events }: Run): Command[] {
   return commands;
 }
 
-/** Only flags and their values can come before the verb. */
+/** Finds the command's verb, which is the first word that's neither a flag nor a flag's value. */
 function verbOf(words: readonly string[]): Command['verb'] | undefined {
   const first = words.find(
     (word, at) => !word.startsWith('-') && !/^-(?:\w|-[^=]+)$/.test(words[at - 1] ?? ''),
@@ -55,7 +55,7 @@ export function isAbout(command: Command, key: string): boolean {
   const { verb, words, events, finished } = command;
   const paths = ofKind(events, 'request.sent').map(({ data }) => data.path);
   const named = podsNamedBy(command);
-  // `get --raw` can ask for a log.
+  // Ignore a `get` of a subresource, such as `get --raw` for a log.
   if (verb === 'get' && paths.some((path) => /\/pods\/[^/]+\//.test(path))) return false;
   if (named.length > 0) return named.includes(key);
   const lists = ['/api/v1/pods', `/api/v1/namespaces/${key.split('/')[0]}/pods`];

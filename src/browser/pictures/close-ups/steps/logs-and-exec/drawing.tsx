@@ -26,12 +26,12 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const now = later ? undefined : moves.at(-1);
   const situation = (later ?? now)?.situation ?? facts.start;
   const parts = { layout, situation };
-  // What happened in another container leaves no traces in this one.
-  const here = moves.filter(
+  // Leave out the moves that involved a different container instance than the one that's drawn.
+  const visibleMoves = moves.filter(
     (move) => now && (move.name === 'Get' || move.trip === now.trip || move.situation.id === situation.id),
   );
-  const [exec, write] = ['Exec', 'Write'].map((wanted) => here.find(({ name }) => name === wanted));
-  const arrived = here.findLast((move) => move.out === 1 && move.situation.id === situation.id);
+  const [exec, write] = ['Exec', 'Write'].map((wanted) => visibleMoves.find(({ name }) => name === wanted));
+  const arrived = visibleMoves.findLast((move) => move.out === 1 && move.situation.id === situation.id);
   const log = arrived?.log;
   const callsForLogs = now?.name === 'Call' && facts.trips.some(({ files }) => files > 0);
   const isNew = write !== undefined && growthOf(write.trip) > 0 && log?.lines === write.log?.lines;
@@ -55,7 +55,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           <Port {...parts} />
         </>
       )}
-      {here.map((move) => (
+      {visibleMoves.map((move) => (
         <Trail
           key={move.name}
           layout={layout}
@@ -185,7 +185,7 @@ function Traveler({ layout, move }: MoveProps): ComponentChildren {
     trip: { error },
   } = move;
   const wayOf = (list: readonly Leg[]): Spot[] => list.flatMap((leg) => layout.legs[leg]);
-  // The request takes the same time for each leg, as its wires do.
+  // The request spends the same time on each wire, to stay in sync with the wires that `Trail` draws.
   const done = ease(out) * legs.length;
   const index = Math.min(Math.floor(done), legs.length - 1);
   const lead = wayOf(legs.slice(0, index)).slice(-1);
@@ -222,7 +222,7 @@ function Traveler({ layout, move }: MoveProps): ComponentChildren {
   );
 }
 
-const verdicts: Readonly<Partial<Record<Failure, string>>> = {
+const failureLabels: Readonly<Partial<Record<Failure, string>>> = {
   'no etcd': 'no etcd',
   'not found': 'not found',
   'no node': 'no node',
@@ -255,24 +255,24 @@ function Terminal({
       </Text>
       {trips.map((trip, row) => {
         const { verb, failure, printed, exitCode } = trip;
-        const own = moves.filter((move) => move.trip === trip && !isLeadIn(move));
+        const tripMoves = moves.filter((move) => move.trip === trip && !isLeadIn(move));
         const x = 24 + widthOf(verb.padEnd(4), { isCode: true });
-        const words = failure ? (verdicts[failure] ?? 'failed') : gistOf(printed) || 'no output';
+        const resultText = failure ? (failureLabels[failure] ?? 'failed') : gistOf(printed) || 'no output';
         return (
           <At key={verb} spot={[0, 39 + 22 * row]}>
-            <At spot={[terminal / 2 + 2, 0]} opacity={now?.trip === trip && own.length > 0 ? 1 : 0}>
+            <At spot={[terminal / 2 + 2, 0]} opacity={now?.trip === trip && tripMoves.length > 0 ? 1 : 0}>
               <Box width={terminal - 12} height={21} radius={6} fill="var(--card)" />
             </At>
             <Text
               x={14}
               anchor="start"
-              tone={own.length > 0 ? 'kubectl' : undefined}
-              isBold={own.length > 0}
+              tone={tripMoves.length > 0 ? 'kubectl' : undefined}
+              isBold={tripMoves.length > 0}
               isCode
             >
               {verb}
             </Text>
-            {own.some(({ back }) => back === 1) && (
+            {tripMoves.some(({ back }) => back === 1) && (
               <Text
                 x={x}
                 anchor="start"
@@ -282,7 +282,7 @@ function Terminal({
                 isCode={!failure && printed !== ''}
                 isBold={failure !== undefined}
               >
-                {words}
+                {resultText}
               </Text>
             )}
           </At>

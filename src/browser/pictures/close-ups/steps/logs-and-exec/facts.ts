@@ -8,7 +8,7 @@ import { lastPart, type Situation, situationAt } from './situation.ts';
 
 export type Log = NonNullable<TraceEvent<'log.read'>['data']['log']>;
 
-/** In the order of the places where a command can fail. */
+/** The ways in which a command can fail, ordered along its path from kubectl to the container. */
 export type Failure =
   | 'in kubectl'
   | 'no server'
@@ -24,6 +24,7 @@ export type Failure =
   | 'no file'
   | 'broken';
 
+/** One kubectl command's round trip: how far it got, and what it returned. */
 export interface Trip {
   readonly verb: Command['verb'];
   readonly failure: Failure | undefined;
@@ -34,13 +35,15 @@ export interface Trip {
   /** How long the API server waited for the node, in all of kubectl's tries. */
   readonly waitedSeconds: number;
   readonly isStream: boolean;
-  /** When the kubelet was called, and when the command ended. */
+  /** The state when the kubelet was called (`before`), and when the command ended (`after`). */
   readonly before: Situation;
   readonly after: Situation;
   /** The program that an exec has started. */
   readonly program: string | undefined;
   readonly exitCode: number | undefined;
-  /** The log file at the time of the command, and when an exec's program ended, if the trace shows it. */
+  /**
+   * The log file at the time of the command (`log`) and when an exec's program ended (`logAfter`), if known.
+   */
   readonly log: Log | undefined;
   readonly logAfter: Log | undefined;
   /** How many log files the kubelet read, and how many lines it sent in all. */
@@ -56,7 +59,7 @@ export interface Facts {
   readonly end: Situation;
 }
 
-/** As many as the drawing has rows for. */
+/** The maximum number of commands to show. The drawing has one row for each. */
 const TRIPS_MAX = 3;
 
 export function askedPods(run: Run): string[] {
@@ -71,7 +74,7 @@ export function read(run: Run, key: string): Facts | undefined {
   const commands = [...new Map(all.map((command) => [command.verb, command])).values()]
     .sort((a, b) => endOf(a) - endOf(b))
     .slice(-TRIPS_MAX);
-  const trips = commands.map((command) => tripOf(run, key, command));
+  const trips = commands.map((command) => readTrip(run, key, command));
   const [first, last] = [trips[0], trips.at(-1)];
   if (!first || !last) return undefined;
   const later = laterOf(run, key, Math.max(...commands.map(endOf)), last.after);
@@ -84,20 +87,20 @@ export function read(run: Run, key: string): Facts | undefined {
   };
 }
 
-function tripOf(run: Run, key: string, command: Command): Trip {
+function readTrip(run: Run, key: string, command: Command): Trip {
   const { verb, events, started, finished } = command;
   const { stdout = '', stderr = '' } = finished?.data ?? {};
   const call = ofKind(events, 'kubelet.called').findLast(({ data }) => data.pod === key);
-  const own = call ? effectsOf(call, events) : [];
-  const [exec] = ofKind(own, 'exec.started');
-  const ended = ofKind(own, 'exec.finished')[0]?.data;
-  const reading = ofKind(own, 'log.read')[0]?.data;
+  const callEvents = call ? effectsOf(call, events) : [];
+  const [exec] = ofKind(callEvents, 'exec.started');
+  const ended = ofKind(callEvents, 'exec.finished')[0]?.data;
+  const reading = ofKind(callEvents, 'log.read')[0]?.data;
   const readings = ofKind(events, 'log.read').filter(({ data }) => data.pod === key && data.log);
   const sent = readings.reduce((sum, { data }) => sum + data.sent, 0);
   const target = { container: call?.data.container, id: (reading ?? exec?.data)?.id };
   const at = (id = started.id): Situation => {
     const situation = situationAt(run, key, id, target);
-    // A kubelet can also be down because of its own settings.
+    // A refused call means that the kubelet is down, even without a fault: its config can stop it, too.
     return call?.data.outcome === 'refused' ? { ...situation, hasKubelet: false } : situation;
   };
   const [before, after] = [at(call?.id), at(finished?.id)];
@@ -107,26 +110,26 @@ function tripOf(run: Run, key: string, command: Command): Trip {
   const failure = closed?.lost
     ? 'broken'
     : call
-      ? failureOnNode(verb, call, own, before)
-      : earlyFailure(command, after);
+      ? findFailureOnNode(verb, call, callEvents, before)
+      : findFailureBeforeNode(command, after);
   const isInLog = verb === 'logs' && (failure === 'no runtime' || failure === 'no file');
-  const isStream = ofKind(own, 'stream.opened').length > 0;
+  const isStream = ofKind(callEvents, 'stream.opened').length > 0;
   const lines = linesOf(stdout);
   const log = (exec?.data ?? reading)?.log;
-  const complaint =
+  const stderrLine =
     closed?.exitCode === undefined
       ? undefined
       : linesOf(stderr).find((line) => !/^command terminated|^Unable to use a TTY/.test(line));
   return {
     verb,
     failure,
-    error: failure && errorIn(isInLog ? stdout : stderr),
+    error: failure && extractError(isInLog ? stdout : stderr),
     printed:
       (verb === 'get'
-        ? statusIn(lines, nameOf(key))
+        ? extractPodStatus(lines, nameOf(key))
         : verb === 'logs'
           ? lines.at(-1)
-          : (lines[0] ?? complaint)
+          : (lines[0] ?? stderrLine)
       )?.slice(0, 200) ?? '',
     isConnected: call?.data.outcome === 'connected',
     waitedSeconds: ofKind(events, 'kubelet.called').reduce((sum, { data }) => sum + data.micros / 1e6, 0),
@@ -135,15 +138,22 @@ function tripOf(run: Run, key: string, command: Command): Trip {
     after,
     program: exec && lastPart(exec.data.command[0] ?? ''),
     exitCode: closed?.exitCode,
-    log: isStream && reading ? followedLog(reading, lines.slice(sent), readings.length) : log,
+    log: isStream && reading ? appendFollowedLines(reading, lines.slice(sent), readings.length) : log,
     logAfter: ended?.log,
     files: readings.length,
     sent,
   };
 }
 
-/** Adds the lines that `logs -f` got after its first read. With several files, their origin is unknown. */
-function followedLog({ log }: { log?: Log }, added: readonly string[], files: number): Log | undefined {
+/**
+ * Adds the lines that `logs -f` got after its first read. Returns undefined if they could be from several
+ * files.
+ */
+function appendFollowedLines(
+  { log }: { log?: Log },
+  added: readonly string[],
+  files: number,
+): Log | undefined {
   if (!log || added.length === 0) return log;
   return files > 1 ? undefined : { lines: log.lines + added.length, lastLines: added.slice(-1) };
 }
@@ -156,7 +166,7 @@ function effectsOf(call: TraceEvent, events: readonly TraceEvent[]): TraceEvent[
   );
 }
 
-function earlyFailure(
+function findFailureBeforeNode(
   { verb, events, finished }: Command,
   { hasServer, hasEtcd, nodeName, pod }: Situation,
 ): Failure | undefined {
@@ -171,7 +181,7 @@ function earlyFailure(
   return (status ?? 0) >= 400 ? 'rejected' : 'in kubectl';
 }
 
-function failureOnNode(
+function findFailureOnNode(
   verb: Trip['verb'],
   { data }: TraceEvent<'kubelet.called'>,
   events: readonly TraceEvent[],
@@ -195,14 +205,14 @@ const linesOf = (text: string): string[] =>
     .map((line) => line.trim())
     .filter((line) => line && !/^Defaulted container |^[EWI]\d{4} .*\.go:/.test(line));
 
-function statusIn(lines: readonly string[], name: string): string | undefined {
+function extractPodStatus(lines: readonly string[], name: string): string | undefined {
   const rows = lines.map((line) => line.split(/ {2,}/));
   const header = rows.find((row) => row.includes('STATUS')) ?? [];
   return rows.findLast((row) => row[header.indexOf('NAME')] === name)?.[header.indexOf('STATUS')] ?? lines[0];
 }
 
-/** The error's cause, without what each program on the way has put in front of it. */
-function errorIn(text: string): string | undefined {
+/** Extracts an error's root cause from kubectl's output, without the prefixes that wrap it. */
+function extractError(text: string): string | undefined {
   const lines = linesOf(text);
   return (lines.findLast((line) => /^error/i.test(line)) ?? lines.at(-1))
     ?.replace(/^(?:error(?: from server(?: \(\w+\))?)?: )+/i, '')

@@ -4,11 +4,14 @@ import { type Situation, situationAt } from './situation.ts';
 
 export interface Later {
   readonly situation: Situation;
-  /** Clauses, such as "the kubelet stops". */
+  /** One clause for each change, such as "the kubelet stops". */
   readonly changes: readonly string[];
 }
 
-/** `drawn` is the situation that the picture shows for the command that ends at `eventId`. */
+/**
+ * Returns what changed between the event `eventId` and the end of the run, or undefined if nothing did.
+ * `drawn` is the state that the picture shows at that event.
+ */
 export function laterOf(run: Run, key: string, eventId: number, drawn: Situation): Later | undefined {
   const from = situationAt(run, key, eventId, drawn);
   const to = situationAt(run, key, run.events.length, drawn);
@@ -16,16 +19,17 @@ export function laterOf(run: Run, key: string, eventId: number, drawn: Situation
     ({ data }) => data.key === PODS + key,
   );
   const ofPod =
-    wasDeleted && to.pod !== 'gone' ? [`a new Pod replaces ${nameOf(key)}`] : podChanges(from, to);
-  const changes = [...componentChanges(from, to), ...ofPod].filter((change) => change !== false);
-  // Only a refused call reveals a kubelet that's down because of its own settings.
+    wasDeleted && to.pod !== 'gone' ? [`a new Pod replaces ${nameOf(key)}`] : describePodChanges(from, to);
+  const changes = [...describeComponentChanges(from, to), ...ofPod].filter((change) => change !== false);
+  // Unless a fault changed it, keep the drawn value: `situationAt` can't see that a kubelet's config stopped
+  // it.
   const { hasKubelet } = from.hasKubelet === to.hasKubelet ? drawn : to;
   return changes.length > 0 ? { situation: { ...to, hasKubelet }, changes } : undefined;
 }
 
-const nodeWords = { up: 'comes back', off: 'loses its power', 'cut off': 'loses its network' } as const;
+const nodeChangeText = { up: 'comes back', off: 'loses its power', 'cut off': 'loses its network' } as const;
 
-function componentChanges(from: Situation, to: Situation): (string | false)[] {
+function describeComponentChanges(from: Situation, to: Situation): (string | false)[] {
   const change = (
     name: string,
     runs: 'hasServer' | 'hasEtcd' | 'hasKubelet' | 'hasRuntime',
@@ -35,23 +39,23 @@ function componentChanges(from: Situation, to: Situation): (string | false)[] {
   return [
     change('the API server', 'hasServer'),
     change('etcd', 'hasEtcd'),
-    isSameNode && from.node !== to.node && `${to.nodeName} ${nodeWords[to.node]}`,
+    isSameNode && from.node !== to.node && `${to.nodeName} ${nodeChangeText[to.node]}`,
     staysOn && change('the kubelet', 'hasKubelet'),
     staysOn && change('containerd', 'hasRuntime'),
   ];
 }
 
-const processWords = {
+const processChangeText = {
   none: 'is created',
   running: 'starts',
   exited: 'stops',
   replaced: 'restarts',
 } as const;
 
-function podChanges(from: Situation, to: Situation): (string | false)[] {
+function describePodChanges(from: Situation, to: Situation): (string | false)[] {
   const removal = from.file === 'there' && to.file === 'gone' && `${to.fileName} is removed`;
   if (from.pod === to.pod)
-    return [from.process !== to.process && `the container ${processWords[to.process]}`, removal];
+    return [from.process !== to.process && `the container ${processChangeText[to.process]}`, removal];
   if (to.pod === 'stored') return ['the Pod is created'];
   return [
     to.pod === 'gone' ? 'the Pod is deleted' : 'the Pod is marked for deletion',

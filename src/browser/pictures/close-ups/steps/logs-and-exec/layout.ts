@@ -11,7 +11,7 @@ export const RADIUS = 25;
 
 export type Leg = 'request' | 'store' | 'call' | 'port' | 'runtime' | 'exec' | 'output' | 'write' | 'read';
 
-/** Each number is an x. */
+/** The x coordinate of each component, and the path of each wire. */
 export interface Layout {
   readonly width: number;
   /** The right edge of kubectl's box. */

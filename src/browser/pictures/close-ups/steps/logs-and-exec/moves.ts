@@ -1,4 +1,4 @@
-/** The way that each beat's request takes, and when it gets where. */
+/** Computes the route and the progress of the request in each beat (one phase of the animation). */
 import { between } from '../../../clock/motion.ts';
 import { type Beat, growthOf, isLeadIn } from './beats.ts';
 import type { Failure } from './facts.ts';
@@ -6,9 +6,9 @@ import type { Leg } from './layout.ts';
 
 export interface Move extends Beat {
   readonly legs: readonly Leg[];
-  /** The legs that the answer takes backward. */
+  /** The wires that the response travels along, listed in the request's direction. */
   readonly legsBack: readonly Leg[];
-  /** How far the request has come, and then the answer, from 0 to 1. */
+  /** The progress of the request (`out`) and of the response (`back`), from 0 to 1. */
   readonly out: number;
   readonly back: number;
   readonly hasFailed: boolean;
@@ -17,7 +17,7 @@ export interface Move extends Beat {
 const TO_KUBELET: readonly Leg[] = ['request', 'call', 'port'];
 const TO_RUNTIME: readonly Leg[] = [...TO_KUBELET, 'runtime'];
 
-const ways: Readonly<Record<Beat['name'], readonly Leg[]>> = {
+const routes: Readonly<Record<Beat['name'], readonly Leg[]>> = {
   Get: ['request', 'store'],
   File: ['output', 'write'],
   Call: TO_KUBELET,
@@ -28,26 +28,26 @@ const ways: Readonly<Record<Beat['name'], readonly Leg[]>> = {
   Forward: TO_RUNTIME,
 };
 
-const failedWays: Readonly<Record<Failure, readonly Leg[]>> = {
+const failedRoutes: Readonly<Record<Failure, readonly Leg[]>> = {
   'in kubectl': [],
   'no server': ['request'],
-  'no etcd': ways.Get,
+  'no etcd': routes.Get,
   rejected: ['request'],
-  'not found': ways.Get,
+  'not found': routes.Get,
   'no node': ['request'],
   'timed out': ['request', 'call'],
   refused: ['request', 'call'],
   'in kubelet': TO_KUBELET,
   'no runtime': TO_RUNTIME,
-  'not started': ways.Exec,
-  'no file': ways.Logs,
+  'not started': routes.Exec,
+  'no file': routes.Logs,
   broken: ['request', 'call'],
 };
 
 export function moveOf(beat: Beat, previous: Beat | undefined, share: number): Move {
   const { name, trip } = beat;
   const failure = isLeadIn(beat) ? undefined : trip.failure;
-  const way = failure ? failedWays[failure] : name === 'Write' && growthOf(trip) === 0 ? [] : ways[name];
+  const way = failure ? failedRoutes[failure] : name === 'Write' && growthOf(trip) === 0 ? [] : routes[name];
   const isOneWay = failure !== undefined || isLeadIn(beat) || name === 'Write';
   return {
     ...beat,

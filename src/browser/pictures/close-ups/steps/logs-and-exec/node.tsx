@@ -129,7 +129,7 @@ export function Container({
 
 const SHEET_HEIGHT = 44;
 
-/** Many lines begin with an address and a time, which would leave no room for the rest. */
+/** Replaces a log line's leading address and timestamp with "…", to leave room for the message. */
 export const gistOf = (line: string): string =>
   line.replace(/^.*?\d\d:\d\d:\d\d[^\]]{0,12}\] (?:\d+#\d+: )?/, '…');
 

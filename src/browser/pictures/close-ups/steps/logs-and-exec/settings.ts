@@ -1,4 +1,4 @@
-/** Step 29's controls add lines after the Pod has started: first the stop, and then the deletion. */
+/** Step 29's controls add lines that stop a component and then delete the Pod, after it has started. */
 import { codeOf } from '../../places/code.ts';
 import { formatLiteral } from '../../places/constants.ts';
 import { lines } from '../../places/lines.ts';
@@ -39,7 +39,7 @@ export const settings: Places = {
     },
   },
   isDeleted: {
-    // Without a kubelet, kubectl would wait forever.
+    // The command needs `--timeout`, because kubectl would wait forever if the kubelet is stopped.
     find: (text) =>
       lines("await cluster.kubectl('delete pod nginx --timeout 5s');", {
         after: hasStop(text) ? STOP : UNTIL,

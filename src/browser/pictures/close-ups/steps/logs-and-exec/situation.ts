@@ -14,17 +14,17 @@ export interface Situation {
   readonly hasRuntime: boolean;
   readonly container: string;
   readonly hasOtherContainers: boolean;
-  /** Changes with each restart. */
+  /** The start of the container's ID, which changes with each restart. */
   readonly id: string | undefined;
   /** The name of the container's main program. */
   readonly program: string;
   readonly process: 'none' | 'running' | 'exited' | 'replaced';
-  /** Such as `0.log`. */
+  /** The log file's name, such as `0.log`. */
   readonly fileName: string;
   readonly file: 'none' | 'there' | 'gone';
 }
 
-/** By default, it's the newest instance of the Pod's first container. */
+/** Selects a container instance. The default is the newest instance of the Pod's first container. */
 export interface Target {
   readonly container?: string | undefined;
   /** The instance's ID, or the start of it. */
@@ -67,7 +67,7 @@ export function situationAt(run: Run, key: string, eventId: number, target: Targ
     program: lastPart(instance?.args?.find((word) => !/entrypoint|stand-in|^-/.test(word)) ?? container),
     process: instance !== instances.at(-1) ? 'replaced' : state === 'created' ? 'none' : state,
     fileName: `${instance ? instances.indexOf(instance) : 0}.log`,
-    file: instance && state !== 'created' ? fileOf(life, instance.id) : 'none',
+    file: instance && state !== 'created' ? readLogFileState(life, instance.id) : 'none',
   };
 }
 
@@ -80,7 +80,7 @@ function hasEtcdQuorum(events: readonly TraceEvent[], runs: (member: string) => 
 
 export const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
-function fileOf(events: readonly TraceEvent[], id: string): Situation['file'] {
+function readLogFileState(events: readonly TraceEvent[], id: string): Situation['file'] {
   let isThere = true;
   for (const { kind, data } of ofKind(
     events,

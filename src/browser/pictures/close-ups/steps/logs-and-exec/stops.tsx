@@ -10,10 +10,10 @@ export function stops(facts: Facts): Stop[] {
   const { later } = facts;
   const beats = beatsOf(facts);
   return [
-    { name: 'Pod', caption: openingOf(facts), shows: facts.start },
+    { name: 'Pod', caption: describeStart(facts), shows: facts.start },
     ...beats.map((beat, index) => ({
       name: beat.name,
-      caption: captionOf(beat, beats[index - 1], facts),
+      caption: describeBeat(beat, beats[index - 1], facts),
       shows: isLeadIn(beat) ? beat.situation : beat.trip,
       seconds: beat.name === 'Logs' || beat.name === 'Exec' ? 2.8 : 1.8,
     })),
@@ -29,7 +29,7 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function openingOf({ pod, start }: Facts): string {
+function describeStart({ pod, start }: Facts): string {
   const { nodeName, node, process } = start;
   if (!start.hasServer) return 'The API server has stopped.';
   if (!start.hasEtcd) return 'etcd is down, so the API server can’t read the Pod.';
@@ -44,11 +44,13 @@ function openingOf({ pod, start }: Facts): string {
     : `The container ${start.container} isn’t running on ${nodeName}.`;
 }
 
-/** Every container starts with a `0.log`, so the name needs its folder if the Pod has several containers. */
-const fileOf = ({ container, hasOtherContainers, fileName }: Situation): string =>
+/**
+ * Returns the log file's name, with its folder if the Pod has several containers, since each has a `0.log`.
+ */
+const formatLogFileName = ({ container, hasOtherContainers, fileName }: Situation): string =>
   hasOtherContainers ? `${container}/${fileName}` : fileName;
 
-function callOf({ verb }: Trip, { trips }: Facts): ComponentChildren {
+function describeKubeletCall({ verb }: Trip, { trips }: Facts): ComponentChildren {
   const isAlsoForLogs = verb !== 'logs' && trips.some((trip) => trip.verb === 'logs' && trip.isConnected);
   return (
     <>
@@ -63,17 +65,17 @@ function callOf({ verb }: Trip, { trips }: Facts): ComponentChildren {
   );
 }
 
-function captionOf({ name, trip }: Beat, previous: Beat | undefined, facts: Facts): ComponentChildren {
+function describeBeat({ name, trip }: Beat, previous: Beat | undefined, facts: Facts): ComponentChildren {
   const { failure, program, before, after } = trip;
   if (name === 'File')
     return (
       <>
-        containerd has saved what {before.program} printed in <Name tone="runtime">{fileOf(before)}</Name>, a
-        file on {before.nodeName}.
+        containerd has saved what {before.program} printed in{' '}
+        <Name tone="runtime">{formatLogFileName(before)}</Name>, a file on {before.nodeName}.
       </>
     );
-  if (name === 'Call') return callOf(trip, facts);
-  if (failure) return failureOf(failure, trip);
+  if (name === 'Call') return describeKubeletCall(trip, facts);
+  if (failure) return describeFailure(failure, trip);
   switch (name) {
     case 'Get':
       return (
@@ -85,32 +87,32 @@ function captionOf({ name, trip }: Beat, previous: Beat | undefined, facts: Fact
     case 'Exec':
       return (
         <>
-          runc starts <Name tone="kubectl">{program}</Name> in the container{endingOf(trip)}.
+          runc starts <Name tone="kubectl">{program}</Name> in the container{describeExecResult(trip)}.
         </>
       );
     case 'Write':
       return growthOf(trip) > 0
-        ? `Meanwhile, containerd adds ${inLines(growthOf(trip))} of the container’s output to ${fileOf(after)}.`
-        : `${fileOf(after)} doesn’t grow while ${program} runs.`;
+        ? `Meanwhile, containerd adds ${inLines(growthOf(trip))} of the container’s output to ${formatLogFileName(after)}.`
+        : `${formatLogFileName(after)} doesn’t grow while ${program} runs.`;
     case 'Attach':
       return 'containerd connects kubectl to the container’s main process.';
     case 'Forward':
       return 'The kubelet asks containerd for a tunnel into the Pod’s network.';
     case 'Logs':
-      return readingOf(trip, previous);
+      return describeLogRead(trip, previous);
   }
 }
 
-function endingOf({ exitCode, printed }: Trip): string {
+function describeExecResult({ exitCode, printed }: Trip): string {
   if (exitCode) return `, and it exits with code ${exitCode}`;
   return printed && ', and its output goes back to kubectl';
 }
 
-function readingOf(
+function describeLogRead(
   { after, log, files, sent, isStream }: Trip,
   previous: Beat | undefined,
 ): ComponentChildren {
-  const file = <Name tone="runtime">{fileOf(after)}</Name>;
+  const file = <Name tone="runtime">{formatLogFileName(after)}</Name>;
   if (files > 1)
     return (
       <>
@@ -149,7 +151,7 @@ function readingOf(
   );
 }
 
-function failureOf(
+function describeFailure(
   failure: Failure,
   { verb, after: { file, nodeName }, waitedSeconds }: Trip,
 ): ComponentChildren {

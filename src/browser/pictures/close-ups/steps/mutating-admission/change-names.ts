@@ -4,20 +4,20 @@ import { fitted } from '../../kit/text.tsx';
 import { changeWords, type PodChange } from '../admission/changes.ts';
 import type { Mutator } from './facts.ts';
 
-/** What the book's webhook does. */
+/** The change that the unedited webhook makes. It's listed after the reader's own changes. */
 const BOOK_CHANGE = 'added the label team=web';
 
-const ownFirst = (changes: readonly PodChange[]): PodChange[] =>
+const sortReaderChangesFirst = (changes: readonly PodChange[]): PodChange[] =>
   changes.toSorted((a, b) => Number(changeWords(a) === BOOK_CHANGE) - Number(changeWords(b) === BOOK_CHANGE));
 
-/** Such as "set image to redis, and added the label team=web". */
+/** Summarizes changes in a clause, such as "set image to redis, and added the label team=web". */
 export function clauseFor(changes: readonly PodChange[]): string | undefined {
-  const [change, ...others] = ownFirst(changes).map(changeWords);
+  const [change, ...others] = sortReaderChangesFirst(changes).map(changeWords);
   if (!change) return undefined;
-  const words = fitted(change, 400);
-  if (others.includes(change)) return `${words} twice`;
+  const shortened = fitted(change, 400);
+  if (others.includes(change)) return `${shortened} twice`;
   if (others.length === 1 && `${change}${others}`.length < 64) return `${change}, and ${others}`;
-  return others.length > 0 ? `${words}, and made ${counted(others.length, 'more change')}` : words;
+  return others.length > 0 ? `${shortened}, and made ${counted(others.length, 'more change')}` : shortened;
 }
 
 interface ChangeName {
@@ -25,16 +25,16 @@ interface ChangeName {
   readonly clause: string;
 }
 
-/** The changes of the built-in plugins that the step's text explains. */
+/** Fixed descriptions for the changes of the built-in plugins that the step's text explains. */
 const builtIn = new Map<string, ChangeName>([
   ['ServiceAccount', { word: 'account', clause: 'chose the Pod’s account' }],
   ['Priority', { word: 'priority', clause: 'set the Pod’s priority' }],
   ['DefaultTolerationSeconds', { word: 'tolerations', clause: 'added tolerations, in case the node fails' }],
 ]);
 
-/** Undefined if the mutator changed nothing in that round. */
+/** Describes what a mutator changed in one round of admission. Returns undefined if it changed nothing. */
 export function changeNameOf({ name, kind, changes }: Mutator, round: 0 | 1): ChangeName | undefined {
-  const [first] = ownFirst(changes[round]);
+  const [first] = sortReaderChangesFirst(changes[round]);
   const clause = clauseFor(changes[round]);
   if (!first || !clause) return undefined;
   const usual = kind === 'plugin' ? builtIn.get(name) : undefined;

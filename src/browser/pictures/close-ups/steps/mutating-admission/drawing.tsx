@@ -55,23 +55,23 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         isPale
         hasArrow
       />
-      {stationStops.map((own) => {
-        const mutator = mutators[own - FIRST_MUTATOR_STOP];
-        const isRefusing = mutator && hasStopped(mutator) && arrival(time, own) > ARRIVED;
+      {stationStops.map((stop) => {
+        const mutator = mutators[stop - FIRST_MUTATOR_STOP];
+        const isRefusing = mutator && hasStopped(mutator) && arrival(time, stop) > ARRIVED;
         const tone = isRefusing ? 'bad' : mutator ? toneOf(mutator) : 'quiet';
         return (
-          <g key={own}>
-            <At spot={[xOf(own), STATIONS]}>
+          <g key={stop}>
+            <At spot={[xOf(stop), STATIONS]}>
               <Station
                 title={mutator ? titleOf(mutator) : 'defaults'}
                 tone={tone}
                 width={(right - left) / count - (width === WIDE ? 6 : 2)}
                 height={52}
-                isBusy={Math.abs(x - xOf(own)) < 1 && progress('Done') === 0}
+                isBusy={Math.abs(x - xOf(stop)) < 1 && progress('Done') === 0}
                 isOff={mutator?.outcome === 'off'}
               />
             </At>
-            <At spot={[xOf(own), CHANGES]} opacity={eased(arrival(time, own), 0.6, 0.9)}>
+            <At spot={[xOf(stop), CHANGES]} opacity={eased(arrival(time, stop), 0.6, 0.9)}>
               <Text tone={tone} width={(right - left) / count} isBold>
                 {mutator ? (changeNameOf(mutator, 0)?.word ?? 'nothing') : 'blanks'}
               </Text>

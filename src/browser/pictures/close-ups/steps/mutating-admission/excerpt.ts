@@ -1,15 +1,18 @@
-/** The few lines of the Pod that a stop is about, below the lines that they belong to. */
+/** Picks the lines of the Pod's YAML to show at a stop, along with their parent lines for context. */
 import { type GrowingLine, linesAt } from './growing-lines.ts';
 
 export interface Row {
   readonly line: GrowingLine;
-  /** The stop is about this line. The others only say where it is. */
+  /** Whether the stop is about this line. Other rows are parents that give context. */
   readonly isFocus: boolean;
-  /** The lines after it are left out. */
+  /** Whether the line after this one is left out. */
   readonly skips: boolean;
 }
 
-/** A list's items are as deep as their fields, so their dash counts as half a level less. */
+/**
+ * Returns a line's indentation. A leading dash subtracts half a level, so that a list item's first line is
+ * the parent of its other fields.
+ */
 const depthOf = ({ text }: GrowingLine): number => text.search(/[^ -]/) - (/^ *- /.test(text) ? 1 : 0);
 
 const wordsIn = (text: string): string[] => text.match(/\w+/g) ?? [];
@@ -25,7 +28,7 @@ function withParents(lines: readonly GrowingLine[], index: number): number[] {
  * The positions of the `ranked` lines that fit, and of their parents.
  * @param skipped how many outer parents to leave out. The nearest one always stays.
  */
-function fitting(
+function selectFittingLines(
   lines: readonly GrowingLine[],
   ranked: readonly number[],
   room: number,
@@ -36,20 +39,20 @@ function fitting(
     const path = withParents(lines, index);
     const more = new Set([...shown, ...path.slice(Math.max(0, Math.min(skipped, path.length - 2)))]);
     if (more.size <= room) shown = more;
-    // The most important line gives up its outer parents.
+    // If even the top-ranked line doesn't fit with all its parents, drop the outer ones.
     else if (shown.size === 0) shown = new Set([...more].slice(more.size - room));
   }
   return shown;
 }
 
 /**
- * A stop that changes nothing shows what the reader wrote, and the containers' images.
+ * Returns the lines that change at a stop or, if none do, the containers' images and the reader's lines.
  * @param room how many rows fit
- * @param reason why the Pod is rejected. The reader's lines that it mentions come first.
+ * @param reason why the Pod is rejected. The reader's lines that it mentions have priority.
  */
 export function excerptAt(all: readonly GrowingLine[], stop: number, room: number, reason: string): Row[] {
-  const kept = new Set(linesAt(all, stop));
-  const lines = all.filter((line) => kept.has(line) || line.removed === stop);
+  const present = new Set(linesAt(all, stop));
+  const lines = all.filter((line) => present.has(line) || line.removed === stop);
   const changed = lines.filter(({ added, removed }) => added === stop || removed === stop);
   const evidence = lines.filter(({ text }) => /^[ -]*(?:image|automount\w+):/.test(text));
   const wanted =
@@ -60,16 +63,17 @@ export function excerptAt(all: readonly GrowingLine[], stop: number, room: numbe
     const { tokenOf, text, tone } = line;
     if (text.endsWith(':')) return 3;
     if (tone !== 'reader') return tokenOf ? 1 : 2;
-    // A change to what the Pod runs matters more than a label.
+    // Prefer lines in `spec` to those in `metadata`, because what the Pod runs matters more than a label.
     return (
       (lines.indexOf(line) < spec ? 0.5 : 0) - wordsIn(text).filter((word) => mentioned.has(word)).length
     );
   };
   const ranked = wanted.toSorted((a, b) => rank(a) - rank(b)).map((line) => lines.indexOf(line));
-  const own = wanted.filter(({ tone, text }) => tone === 'reader' && !text.endsWith(':'));
-  // Outer parents make room, if all the reader's lines then fit.
-  const choices = [0, 1, 2].map((skipped) => fitting(lines, ranked, room, skipped));
-  const shown = choices.find((each) => own.every((line) => each.has(lines.indexOf(line)))) ?? choices[0];
+  const readerLines = wanted.filter(({ tone, text }) => tone === 'reader' && !text.endsWith(':'));
+  // Drop up to two outer parents, if that makes all the reader's lines fit.
+  const choices = [0, 1, 2].map((skipped) => selectFittingLines(lines, ranked, room, skipped));
+  const shown =
+    choices.find((each) => readerLines.every((line) => each.has(lines.indexOf(line)))) ?? choices[0];
   const isFocus = (line: GrowingLine): boolean =>
     wanted.includes(line) ||
     (changed.length === 0 && line.added > 0 && wanted.some(({ added }) => added === line.added));

@@ -26,29 +26,32 @@ export interface Mutator {
   readonly written: readonly [number, number];
   /** What it changed in each round. */
   readonly changes: readonly [PodChange[], PodChange[]];
-  /** The versions of the Pod that it made. */
+  /** The indexes of the Pod versions that this mutator produced. */
   readonly versions: readonly number[];
 }
 
 export interface Facts {
   readonly pod: string;
   readonly mutators: readonly Mutator[];
-  /** A second round in which nothing happens isn't drawn. */
+  /** Whether to draw a second round of admission (reinvocation). False if nothing happened in it. */
   readonly hasSecondRound: boolean;
   readonly lines: readonly GrowingLine[];
   readonly sender: 'kubectl' | 'a controller';
   readonly containers: readonly { readonly name: string; readonly hasToken: boolean }[];
-  /** Why the request ended in this step. */
+  /** The error message, if mutating admission rejected the Pod. */
   readonly rejection?: string;
   /** Why validation rejected the Pod after this step, such as for two containers with one name. */
   readonly invalid?: string;
-  /** The Pod got through this step, and failed later. */
+  /** Set if the Pod was admitted, but failed later. */
   readonly failsLater?: true;
   /** The images of the containers that run when the program ends. */
   readonly running?: { readonly node: string; readonly images: readonly string[] } | undefined;
 }
 
-/** The Pod is sent, and gets its defaults. Each mutator has a stop from here on, and the second round follows them. */
+/**
+ * The index of the first mutator's stop, after "Sent" and "Defaults". Each mutator has one stop, and the
+ * second round follows them.
+ */
 export const FIRST_MUTATOR_STOP = 2;
 
 const kinds = [
@@ -81,24 +84,26 @@ export function read(run: Run, pod: string): Facts | undefined {
   const mutators = [...plugins]
     .sort(([, a], [, b]) => rankOf(a) - rankOf(b))
     .map(([name, plugin]): Mutator => {
-      const own = calls.filter((call) => callerOf(call) === name);
-      const made = versions.flatMap(({ event }, version) =>
-        own.some(({ id }) => id === event) ? [version] : [],
+      const mutatorCalls = calls.filter((call) => callerOf(call) === name);
+      const producedVersions = versions.flatMap(({ event }, version) =>
+        mutatorCalls.some(({ id }) => id === event) ? [version] : [],
       );
       const inRound = (isSecond: boolean): number =>
-        made
+        producedVersions
           .filter((version) => (versions[version]?.event ?? 0) > secondRound === isSecond)
           .reduce((sum, version) => sum + linesWritten(version), 0);
       const changesInRound = (isSecond: boolean): PodChange[] =>
-        changesIn(own.filter(({ id }) => id > secondRound === isSecond));
+        changesIn(mutatorCalls.filter(({ id }) => id > secondRound === isSecond));
       return {
         name,
         kind: kindOf(name, plugin),
         outcome:
-          rankOf(plugin) > stoppedAt ? 'not reached' : outcomeOf(own, isRejected && own.at(-1) === last),
+          rankOf(plugin) > stoppedAt
+            ? 'not reached'
+            : outcomeOf(mutatorCalls, isRejected && mutatorCalls.at(-1) === last),
         written: [inRound(false), inRound(true)],
         changes: [changesInRound(false), changesInRound(true)],
-        versions: made,
+        versions: producedVersions,
       };
     });
 
@@ -126,14 +131,14 @@ export function read(run: Run, pod: string): Facts | undefined {
           : projected?.sources?.some((source) => source?.serviceAccountToken);
       }),
     })),
-    running: isRejected ? undefined : runningOf(run, pod),
+    running: isRejected ? undefined : readRunningImages(run, pod),
     ...(isRejected && { rejection: message }),
     ...(ofKind(request, 'object.validated')[0]?.data.causes[0] && { invalid: message }),
     ...(failure && failure.kind !== 'rejected' && failure.pod === pod && { failsLater: true }),
   };
 }
 
-function runningOf(run: Run, pod: string): Facts['running'] {
+function readRunningImages(run: Run, pod: string): Facts['running'] {
   const last = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
   const { nodeName, containers = [], initContainers = [] } = last?.spec ?? {};
   const names = containerStatusesOf(last).flatMap(({ name, state }) => (state?.running ? name : []));
@@ -146,14 +151,14 @@ function runningOf(run: Run, pod: string): Facts['running'] {
 export const hasNoToken = ({ containers, rejection, invalid }: Facts): boolean =>
   (rejection ?? invalid) === undefined && containers.every(({ hasToken }) => !hasToken);
 
-/** ServiceAccount's mount is still there, but its volume holds something else. */
+/** Whether the ServiceAccount plugin's mount is still there, but its volume no longer holds a token. */
 export const hasEmptyMount = (facts: Facts): boolean =>
   hasNoToken(facts) &&
   facts.lines.some(({ tokenOf, removed, tone }) => tokenOf && !removed && tone !== 'reader');
 
 const callerOf = ({ data }: Call): string => ('hook' in data ? data.hook : undefined) ?? data.plugin;
 
-/** A reader's own plugins run after the built-in ones. */
+/** Returns a plugin's position in the call order. A reader's plugins run after the built-in ones. */
 function rankOf(plugin: string): number {
   const rank = pluginOrder.findIndex(({ name }) => name === plugin);
   return rank < 0 ? pluginOrder.length : rank;

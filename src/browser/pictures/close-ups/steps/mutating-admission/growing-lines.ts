@@ -1,4 +1,6 @@
-/** Every line that a Pod ever had during admission, in one list, with the stop at which it came and went. */
+/**
+ * Lists every YAML line that a Pod had during admission, with the stops at which it was added and removed.
+ */
 
 import { everyLineOf } from '../../../../../explain/questions/lines.ts';
 import type { PodVersion } from '../../../../../explain/questions/versions.ts';
@@ -15,24 +17,24 @@ export interface GrowingLine {
   readonly author: string;
   readonly added: number;
   readonly removed?: number;
-  /** On the line that mounts the token, the name of that container. */
+  /** The container's name, if this line mounts the service account token in a container. */
   readonly tokenOf?: string;
 }
 
-/** A patch reorders the keys. With every version in one order, a line keeps its place. */
-function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted);
+/** Sorts keys recursively, with `name` first, so that lines stay in place when a patch reorders the keys. */
+function sortKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeys);
   if (typeof value !== 'object' || value === null) return value;
   const rank = (key: string): string => (key === 'name' ? '' : key);
   const fields = Object.entries(value).sort(([a], [b]) => (rank(a) < rank(b) ? -1 : 1));
-  return Object.fromEntries(fields.map(([key, field]) => [key, sorted(field)]));
+  return Object.fromEntries(fields.map(([key, field]) => [key, sortKeys(field)]));
 }
 
 export function growingLines(
   unsorted: readonly PodVersion[],
   stopOf: (version: number) => number,
 ): GrowingLine[] {
-  const versions = unsorted.map((version) => ({ ...version, object: sorted(version.object) }));
+  const versions = unsorted.map((version) => ({ ...version, object: sortKeys(version.object) }));
   return everyLineOf(versions, LINES_MAX).map(({ path, text, author, from, until }) => ({
     text,
     tone: toneOfRole(author.role),

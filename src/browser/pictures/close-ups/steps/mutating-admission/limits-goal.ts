@@ -23,12 +23,12 @@ const limitsOf = (pod: unknown, name: string) =>
 
 export function judgeLimits(requests: Requests): Judgment {
   const isTrying = limitsOf(requests.get('Pod plain')?.object, 'web')?.['memory'] !== undefined;
-  return judged(requests, day, isTrying, mistakeIn);
+  return judged(requests, day, isTrying, findMistake);
 }
 
-function mistakeIn({ sent, object, isAccepted, namespace }: Admission, title: string): string | undefined {
+function findMistake({ sent, object, isAccepted, namespace }: Admission, title: string): string | undefined {
   if (!isAccepted) return `${title} is rejected. Select it to see why.`;
-  // A careful webhook leaves kube-system alone, so either way counts.
+  // Accept Pods in kube-system with or without the limit, because a careful webhook skips that namespace.
   if (namespace === 'kube-system') return undefined;
   const wrong = containersOf(sent).find(
     ({ name, resources }) => !deepEqual(limitsOf(object, name), { memory: LIMIT, ...resources?.limits }),

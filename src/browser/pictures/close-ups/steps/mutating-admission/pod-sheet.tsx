@@ -1,4 +1,6 @@
-/** Step 7's Pod: all its lines as small bars, and next to them the ones that a stop is about, as text. */
+/**
+ * Draws the Pod's YAML in step 7: a minimap of all lines, next to the lines that the current stop is about.
+ */
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import { arrival, eased } from '../../../clock/motion.ts';
@@ -10,13 +12,15 @@ import { Box, Sheet } from '../../kit/things.tsx';
 import { excerptAt, type Row } from './excerpt.ts';
 import { type GrowingLine, linesAt } from './growing-lines.ts';
 
-/** The Pod moves to a station in this share of a stop's time. The rest is for the writing. */
+/**
+ * The fraction of a stop's animation in which the Pod moves to the next plugin. New lines appear afterward.
+ */
 export const ARRIVED = 0.4;
 
 const HEADER = 28;
 const PITCH = 19;
 const BARS_WIDTH = 58;
-/** The bars only get closer for a Pod with more lines than this. */
+/** How many lines fit in the minimap at normal spacing. A longer Pod is squeezed to fit. */
 const LINES_THAT_FIT = 64;
 
 interface Props {
@@ -25,14 +29,14 @@ interface Props {
   readonly time: number;
   readonly width: number;
   readonly height: number;
-  /** Why the Pod is rejected, and how much of the sheet's bottom those words cover. */
+  /** The rejection message (`reason`), and the height that it covers at the sheet's bottom (`covered`). */
   readonly reason: string;
   readonly covered: number;
   readonly hasBars: boolean;
   authorOf(line: GrowingLine): string;
 }
 
-/** Its top left corner is the origin. */
+/** Draws the sheet, with its top left corner at the origin. */
 export function PodSheet(props: Props): ComponentChildren {
   const { name, lines, time, width, height, reason, covered, hasBars, authorOf } = props;
   const stop = Math.floor(time + 1 - ARRIVED);
@@ -51,7 +55,7 @@ export function PodSheet(props: Props): ComponentChildren {
       </Text>
       {hasBars && (
         <At spot={[10, HEADER + 2]}>
-          <Bars lines={linesAt(lines, stop)} height={Math.max(0, height - covered - HEADER - 10)} />
+          <Minimap lines={linesAt(lines, stop)} height={Math.max(0, height - covered - HEADER - 10)} />
         </At>
       )}
       {rows.map((row, index) => {
@@ -81,7 +85,7 @@ interface RowProps {
   readonly row: Row;
   readonly label: string | undefined;
   readonly width: number;
-  /** How far a new line has appeared. */
+  /** The progress of a new line's fade-in, from 0 to 1. */
   readonly written: number;
   readonly isDeleted: boolean;
 }
@@ -108,14 +112,14 @@ function ExcerptRow({ row, label, width, written, isDeleted }: RowProps): Compon
   );
 }
 
-function Bars({ lines, height }: { lines: readonly GrowingLine[]; height: number }): ComponentChildren {
+function Minimap({ lines, height }: { lines: readonly GrowingLine[]; height: number }): ComponentChildren {
   const pitch = height / Math.max(LINES_THAT_FIT, lines.length);
   const letter = BARS_WIDTH / 40;
   return [...new Set(lines.map(({ tone }) => tone))].map((tone) => {
-    const bars = lines.map(({ text, tone: own }, row) => {
+    const bars = lines.map(({ text, tone: lineTone }, row) => {
       const indent = text.length - text.trimStart().length;
       const length = Math.min(text.length, 40) - indent;
-      return own === tone
+      return lineTone === tone
         ? `M${rounded(indent * letter)} ${rounded((row + 0.5) * pitch)}h${rounded(length * letter)}`
         : '';
     });

@@ -17,14 +17,16 @@ interface Props {
   readonly shown: number;
 }
 
-/** The middle of the row's left edge is the origin. */
+/** Draws the row of processes. The middle of its left edge is the origin. */
 export function Running({ running, width, shown }: Props): ComponentChildren {
   const lead = running ? `Later, ${running.node} runs` : 'Later, nothing runs.';
   const left = Math.min(widthOf(lead), width / 2) + 14;
   const { images = [] } = running ?? {};
-  const most = Math.floor((width - left) / PROCESS_WIDTH_MIN);
+  const maxProcesses = Math.floor((width - left) / PROCESS_WIDTH_MIN);
   const names =
-    images.length > most ? [...images.slice(0, most - 1), `${images.length - most + 1} more`] : images;
+    images.length > maxProcesses
+      ? [...images.slice(0, maxProcesses - 1), `${images.length - maxProcesses + 1} more`]
+      : images;
   const longest = Math.max(0, ...names.map((name) => widthOf(name, { size: 17 })));
   const pitch = Math.min(longest + 2 * RADIUS + 28, (width - left) / names.length);
   return (

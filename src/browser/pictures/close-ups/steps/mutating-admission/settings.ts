@@ -13,7 +13,7 @@ const command = mapped(
   (isOn) => (isOn ? 'on' : 'off'),
 );
 
-/** For a command that has other flags, too. */
+/** Turns automount off with `--overrides`. It's the fallback for a `kubectl run` with additional flags. */
 const overrides = mapped(
   flagSwitch('run nginx', `--overrides '{"spec":{"automountServiceAccountToken":false}}'`),
   (isThere) => !isThere,
@@ -26,7 +26,7 @@ const reinvokes = mapped(
   (isOn) => (isOn ? 'IfNeeded' : 'Never'),
 );
 
-/** The workbench has these, too. */
+/** The settings that this step shares with the workbench. */
 export const webhookSettings: Places = {
   disabled: literal('disabled: '),
   reinvokes: { ...reinvokes, file: 'webhook.ts', older: reinvokes },
@@ -39,11 +39,13 @@ const inWebhook = (code: string): Place => ({
   isSample: true,
 });
 
-/** Released embeds set this value, but the step has no control for it. So the card doesn't highlight it. */
+/**
+ * `reinvokes` without a highlight on the card. The step has no control for it, but released embeds set it.
+ */
 const unmarkedReinvokes: Place = {
   find(text) {
-    const found = reinvokes.find(text);
-    return found && { ...found, range: undefined };
+    const match = reinvokes.find(text);
+    return match && { ...match, range: undefined };
   },
 };
 

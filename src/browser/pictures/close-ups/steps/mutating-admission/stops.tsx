@@ -16,14 +16,14 @@ const shortNames: Readonly<Record<string, string>> = {
 export const hasStopped = ({ outcome }: Mutator): boolean => outcome === 'rejected' || outcome === 'failed';
 export const toneOf = ({ kind }: Mutator): Tone => (kind === 'plugin' ? 'server' : 'reader');
 
-/** A run's only webhook needs no other name. */
+/** Whether a mutator is the run's only webhook, in which case it's called "your webhook". */
 export const isOnlyWebhook = (mutator: Mutator, { mutators }: Facts): boolean =>
   mutators.every((other) => (other.kind === 'webhook') === (other === mutator));
 
 const titleOf = (mutator: Mutator, facts: Facts): string =>
   isOnlyWebhook(mutator, facts) ? 'Your webhook' : mutator.name;
 
-/** The mutator that the second round is drawn at: the first one that writes anything. */
+/** Returns the index of the first mutator that writes in round 2, or else 0. That round is drawn there. */
 export const againOf = ({ mutators }: Facts): number =>
   Math.max(
     0,
@@ -40,7 +40,7 @@ export function stops(facts: Facts): Stop[] {
   const secondRound: Stop = {
     name: 'Round 2',
     caption: stopper ? (
-      <>The plugins run again. {captionOf(stopper, facts)}</>
+      <>The plugins run again. {describeMutator(stopper, facts)}</>
     ) : again?.written[1] ? (
       <>
         The plugins run again. <Name tone={toneOf(again)}>{titleOf(again, facts)}</Name>{' '}
@@ -62,11 +62,11 @@ export function stops(facts: Facts): Stop[] {
       ),
       shows: changesAt(0),
     },
-    { name: 'Defaults', caption: defaultsCaption(changesAt(1)), shows: changesAt(1), seconds: 1.4 },
+    { name: 'Defaults', caption: describeDefaults(changesAt(1)), shows: changesAt(1), seconds: 1.4 },
     ...mutators.map(
       (mutator, index): Stop => ({
         name: isOnlyWebhook(mutator, facts) ? 'Webhook' : (shortNames[mutator.name] ?? mutator.name),
-        caption: captionOf(
+        caption: describeMutator(
           hasSecondRound && mutator === stopper ? { ...mutator, outcome: 'changed' } : mutator,
           facts,
         ),
@@ -79,34 +79,36 @@ export function stops(facts: Facts): Stop[] {
     ...(hasSecondRound ? [secondRound] : []),
     {
       name: 'Done',
-      caption: answerOf(facts, last),
+      caption: describeResult(facts, last),
       isMissed: rejection !== undefined,
     },
   ];
 }
 
-/** Step 8 counts the same defaults, and the namespace isn't one of them. */
-function defaultsCaption(lines: readonly string[]): string {
+/**
+ * Says how many defaults were filled in. The namespace is named separately, so the count matches step 8's.
+ */
+function describeDefaults(lines: readonly string[]): string {
   const values = lines.filter((line) => !line.endsWith(':'));
   const defaults = values.filter((line) => !line.startsWith('  namespace:'));
   const namespace = defaults.length < values.length ? 'the namespace and ' : '';
   return `The API server fills in ${namespace}${counted(defaults.length, 'default')}.`;
 }
 
-/** With a longer sentence about the reader's webhook, there's no room for one about the token. */
+/** The longest description of the webhook's effect that leaves room for a sentence about the token. */
 const SHORT_EFFECT = 32;
 
-/** Who added the token, and what the reader's webhook did. */
-function answerOf(facts: Facts, last: number): ComponentChildren {
-  const own = facts.mutators.filter((each) => toneOf(each) === 'reader');
-  const mutator = own.find(({ outcome }) => outcome === 'changed') ?? own[0];
-  if (!mutator) return tokenWords(facts, last);
+/** Returns the last caption, which says who added the token, and what the reader's webhook did. */
+function describeResult(facts: Facts, last: number): ComponentChildren {
+  const readerMutators = facts.mutators.filter((each) => toneOf(each) === 'reader');
+  const mutator = readerMutators.find(({ outcome }) => outcome === 'changed') ?? readerMutators[0];
+  if (!mutator) return describeToken(facts, last);
   const who = <Name tone="reader">{titleOf(mutator, facts)}</Name>;
-  const did = effectOf(mutator);
+  const effect = describeEffect(mutator);
   if (facts.invalid)
     return (
       <>
-        {who} {did}. The Pod is invalid.
+        {who} {effect}. The Pod is invalid.
       </>
     );
   const isBack =
@@ -117,16 +119,16 @@ function answerOf(facts: Facts, last: number): ComponentChildren {
   if (hasEmptyMount(facts)) return <>{who} replaced the token’s volume, so the mount has no token.</>;
   return (
     <>
-      {did.length <= SHORT_EFFECT && <>{tokenWords(facts, last)} </>}
-      {who} {did}.
+      {effect.length <= SHORT_EFFECT && <>{describeToken(facts, last)} </>}
+      {who} {effect}.
     </>
   );
 }
 
-const effectOf = ({ outcome, changes }: Mutator): string =>
+const describeEffect = ({ outcome, changes }: Mutator): string =>
   clauseFor(changes.flat()) ?? (outcome === 'ignored' ? 'failed, and was ignored' : 'returned no changes');
 
-function tokenWords({ lines, mutators }: Facts, last: number): ComponentChildren {
+function describeToken({ lines, mutators }: Facts, last: number): ComponentChildren {
   const mount = linesAt(lines, last).find(({ tokenOf }) => tokenOf);
   if (mount)
     return (
@@ -139,8 +141,8 @@ function tokenWords({ lines, mutators }: Facts, last: number): ComponentChildren
   return isOff ? 'Without ServiceAccount, there’s no token.' : 'ServiceAccount added no token.';
 }
 
-function captionOf(mutator: Mutator, facts: Facts): ComponentChildren {
-  const did = {
+function describeMutator(mutator: Mutator, facts: Facts): ComponentChildren {
+  const effect = {
     changed: changeNameOf(mutator, 0)?.clause ?? 'changes nothing',
     unchanged: 'changes nothing',
     off: 'is switched off',
@@ -151,7 +153,7 @@ function captionOf(mutator: Mutator, facts: Facts): ComponentChildren {
   }[mutator.outcome];
   return (
     <>
-      <Name tone={toneOf(mutator)}>{titleOf(mutator, facts)}</Name> {did}.
+      <Name tone={toneOf(mutator)}>{titleOf(mutator, facts)}</Name> {effect}.
     </>
   );
 }

@@ -11,20 +11,27 @@ import type { Facts, Snapshot } from './facts.ts';
 import { Machine, NodeRecord, RECORD_TOP } from './node.tsx';
 import { Stopwatch } from './stopwatch.tsx';
 
-type Part = readonly [from: number, to: number];
+type ProgressRange = readonly [from: number, to: number];
 
-/** The parts of each move in which time passes, a controller writes, the records change, and the machines change. */
-const timing: Readonly<Record<Snapshot['name'], { time: Part; write?: Part; record: Part; machine: Part }>> =
-  {
-    Before: { time: [0, 1], record: [0, 1], machine: [0, 1] },
-    Failure: { time: [0.4, 1], record: [0.8, 1], machine: [0.15, 0.45] },
-    Taint: { time: [0, 0.5], write: [0.5, 0.8], record: [0.75, 1], machine: [0, 0.2] },
-    Wait: { time: [0, 1], record: [0.8, 1], machine: [0.8, 1] },
-    Evict: { time: [0, 0.55], write: [0.55, 0.85], record: [0.8, 1], machine: [0.8, 1] },
-    Replace: { time: [0, 1], write: [0, 0.4], record: [0.35, 0.6], machine: [0.6, 1] },
-    Return: { time: [0, 0.5], record: [0.7, 1], machine: [0.3, 0.7] },
-  };
-const BEATS_IN_A_MOVE = 2;
+/**
+ * The ranges of each stop's animation, from 0 to 1, in which the stopwatch runs, a controller writes, the API
+ * server's records change, and the machines change.
+ */
+const timing: Readonly<
+  Record<
+    Snapshot['name'],
+    { time: ProgressRange; write?: ProgressRange; record: ProgressRange; machine: ProgressRange }
+  >
+> = {
+  Before: { time: [0, 1], record: [0, 1], machine: [0, 1] },
+  Failure: { time: [0.4, 1], record: [0.8, 1], machine: [0.15, 0.45] },
+  Taint: { time: [0, 0.5], write: [0.5, 0.8], record: [0.75, 1], machine: [0, 0.2] },
+  Wait: { time: [0, 1], record: [0.8, 1], machine: [0.8, 1] },
+  Evict: { time: [0, 0.55], write: [0.55, 0.85], record: [0.8, 1], machine: [0.8, 1] },
+  Replace: { time: [0, 1], write: [0, 0.4], record: [0.35, 0.6], machine: [0.6, 1] },
+  Return: { time: [0, 0.5], record: [0.7, 1], machine: [0.3, 0.7] },
+};
+const HEARTBEATS_PER_STOP = 2;
 /** Where the upper half ends. */
 const BORDER = 178;
 const TITLE_HEIGHT = 20;
@@ -80,7 +87,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
             <Machine
               {...props}
               share={eased(move, ...parts.machine)}
-              beat={(BEATS_IN_A_MOVE * time + 0.5) % 1}
+              beat={(HEARTBEATS_PER_STOP * time + 0.5) % 1}
             />
           </At>
         );
@@ -95,7 +102,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
 interface HalfProps {
   readonly tone: Tone;
   readonly width: number;
-  /** The edge that has the title bar, and the opposite edge. */
+  /** The y coordinates of the edge with the title bar (`from`) and of the opposite edge (`to`). */
   readonly from: number;
   readonly to: number;
   readonly children: string;

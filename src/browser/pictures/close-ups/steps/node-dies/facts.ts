@@ -10,7 +10,7 @@ import { msOf } from '../pod-status/spans.ts';
 export type Failure = 'power' | 'network' | 'kubelet';
 
 export interface StoredPod {
-  /** The failed node's Pods have the lowest numbers, and new Pods the highest. */
+  /** The Pod's number in the drawing. The failed node's Pods have the lowest, and new Pods the highest. */
   readonly number: number;
   /** kubectl's STATUS column. */
   readonly status: string;
@@ -33,7 +33,7 @@ export interface Snapshot {
   readonly nodes: readonly [NodeState, ...NodeState[]];
   /** The numbers of the Pods that were created since the failure, and have no node. */
   readonly pending: readonly number[];
-  /** The Pods that really run, on all nodes. */
+  /** The number of Pods with a running container, across all nodes. */
   readonly running: number;
   readonly isApiServerOff: boolean;
 }
@@ -41,12 +41,12 @@ export interface Snapshot {
 export interface Facts {
   /** The replicas that all ReplicaSets asked for at the time of the failure. */
   readonly wanted: number;
-  /** Of the first Pod on the node. Undefined if it tolerates the taint forever. */
+  /** How long the failed node's first Pod tolerates the `unreachable` taint. Undefined means forever. */
   readonly tolerationSeconds: number | undefined;
   readonly taintedAt: number | undefined;
   readonly evictedAt: number | undefined;
   readonly backAt: number | undefined;
-  /** The parts of the story that happen in this run, in order. */
+  /** One snapshot for each phase that this run reaches, in order. */
   readonly snapshots: readonly [Snapshot, ...Snapshot[]];
 }
 
@@ -55,7 +55,7 @@ const UNREACHABLE = 'node.kubernetes.io/unreachable';
 const SILENCE_MS = 20_000;
 const REPLACEMENT_MS = 5_000;
 const RETURN_MS = 40_000;
-/** A replacement needs about this long to start. */
+/** Roughly how long a replacement Pod takes to start. */
 const START_MS = 2_000;
 
 type Fault = TraceEvent<'fault.began' | 'fault.ended'>;
@@ -104,13 +104,13 @@ export function read(run: Run, node: string): Facts | undefined {
     ),
   );
   const backAt = since(ofKind(later, 'fault.ended').find((each) => failureOf(each, node)));
-  const looks = ofKind(later, 'command.started').filter(({ data }) => / get /.test(data.line));
+  const getCommands = ofKind(later, 'command.started').filter(({ data }) => / get /.test(data.line));
 
   const times: [Snapshot['name'], number][] = [['Failure', Math.min(SILENCE_MS, (backAt ?? Infinity) / 2)]];
   if (taintedAt !== undefined) {
     const until = Math.min(evictedAt ?? Infinity, backAt ?? Infinity);
     // The wait is shown at the time when the program ran `kubectl get`, if that was during it.
-    const lookedAt = looks.map(since).findLast((at = 0) => at > taintedAt && at < until);
+    const lookedAt = getCommands.map(since).findLast((at = 0) => at > taintedAt && at < until);
     times.push(
       ['Taint', taintedAt],
       ['Wait', lookedAt ?? (until === Infinity ? end : (taintedAt + until) / 2)],
@@ -123,7 +123,7 @@ export function read(run: Run, node: string): Facts | undefined {
   }
   if (backAt !== undefined) times.push(['Return', backAt + RETURN_MS]);
 
-  const take = snapshotsOf(run, node, fault);
+  const snapshotAt = createSnapshotReader(run, node, fault);
   return {
     wanted: objectsOf<ReplicaSet>(run, 'ReplicaSet', fault.id).reduce(
       (sum, { spec }) => sum + (spec?.replicas ?? 1),
@@ -135,14 +135,14 @@ export function read(run: Run, node: string): Facts | undefined {
     evictedAt,
     backAt,
     snapshots: [
-      take('Before', -1),
-      ...times.toSorted(([, a], [, b]) => a - b).map(([name, at]) => take(name, Math.min(at, end))),
+      snapshotAt('Before', -1),
+      ...times.toSorted(([, a], [, b]) => a - b).map(([name, at]) => snapshotAt(name, Math.min(at, end))),
     ],
   };
 }
 
-/** Returns a function that describes the failed node and its neighbor at a time. */
-function snapshotsOf(
+/** Returns a function that takes a snapshot of the failed node and one neighbor at a given time. */
+function createSnapshotReader(
   whole: Run,
   failed: string,
   fault: Fault,
@@ -200,7 +200,7 @@ function snapshotsOf(
 
 export const lastIn = ({ snapshots }: Facts): Snapshot => snapshots.at(-1) ?? snapshots[0];
 
-/** `5:55` */
+/** Formats a duration as minutes and seconds, such as `5:55`. */
 export function clock(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

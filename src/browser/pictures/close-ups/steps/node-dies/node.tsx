@@ -16,17 +16,17 @@ const RECORD_BOTTOM = 148;
 const MACHINE_TOP = 288;
 const POD = ['scheduler', 'scheduler', 'server', 'kubelet', 'kubelet'] as const;
 
-/** A node on its way from one snapshot to the next. Both parts are centered on x = 0. */
+/** A node in transition between two snapshots. `NodeRecord` and `Machine` both draw it centered on x = 0. */
 export interface NodeProps {
   readonly from: NodeState;
   readonly to: NodeState;
-  /** How far this part has changed, from 0 to 1. */
+  /** The progress of the transition, from 0 to 1. */
   readonly share: number;
   readonly width: number;
 }
 
-/** Each number that's in either list, with how much of it is there. Of many, the newest. */
-function fading(
+/** Cross-fades two lists of Pod numbers. Returns the newest `PODS_MAX` numbers, each with its opacity. */
+function crossFade(
   from: readonly number[],
   to: readonly number[],
   share: number,
@@ -37,14 +37,17 @@ function fading(
     .map((number) => [number, !from.includes(number) ? share : to.includes(number) ? 1 : 1 - share]);
 }
 
-/** The place of one of several things in a row, which make room as the last one appears. */
-function placeOf(row: readonly [number, number][], index: number, from: number, to: number): number {
+/** Returns the x coordinate of a Pod in a row. The Pods move aside as a new one fades in. */
+function xInRow(row: readonly [number, number][], index: number, from: number, to: number): number {
   const count = row.reduce((sum, [, shown], each) => sum + (each === 0 ? 1 : shown), 0);
   return slot(index, count, from, to);
 }
 
 interface RecordProps extends NodeProps {
-  /** A new Pod's status is left out until then, because its kubelet reports it last. */
+  /**
+   * Whether the transition is nearly over. Only then is a new Pod's status shown, as its kubelet reports it
+   * last.
+   */
   readonly hasSettled: boolean;
   /** The share of the first Pod's toleration that's left. */
   readonly tolerance: number | undefined;
@@ -61,7 +64,7 @@ export function NodeRecord({
   const tainted = mix(Number(from.isTainted), Number(to.isTainted), share);
   const { name, isReady, isTainted, pods } = share < 0.5 ? from : to;
   const numbersOf = (state: NodeState): number[] => state.pods.map(({ number }) => number);
-  const row = fading(numbersOf(from), numbersOf(to), share);
+  const row = crossFade(numbersOf(from), numbersOf(to), share);
   const statusOf = (state: NodeState, wanted: number): string | undefined =>
     state.pods.find(({ number }) => number === wanted)?.status;
   return (
@@ -90,7 +93,7 @@ export function NodeRecord({
         const status = (old && share >= 0.5 ? (now ?? old) : (old ?? (hasSettled ? now : undefined))) ?? '';
         const isEvicted = status === 'Terminating';
         return (
-          <At key={number} spot={[placeOf(row, index, -width / 2, width / 2), 114]} opacity={shown}>
+          <At key={number} spot={[xInRow(row, index, -width / 2, width / 2), 114]} opacity={shown}>
             {tolerance !== undefined && number === 1 && (
               <At spot={[0, -27]} opacity={tainted}>
                 <Toleration left={tolerance} />
@@ -119,7 +122,7 @@ export function NodeRecord({
 
 const RING_RADIUS = 35;
 
-/** A ring that protects a Pod from the taint, and runs out. It has the color of that wait on the stopwatch. */
+/** Draws the remaining toleration as a countdown ring around a Pod, in the same color as on the stopwatch. */
 const Toleration = ({ left }: { left: number }): ComponentChildren => (
   <g data-tone="scheduler" fill="none" stroke="var(--solid)" transform="rotate(-90) scale(1 -1)">
     <circle r={RING_RADIUS} stroke-width="1.5" stroke-dasharray="2 5" />
@@ -134,14 +137,14 @@ const Toleration = ({ left }: { left: number }): ComponentChildren => (
 const HEART = 'M0 9C-17-2-8-15 0-6 8-15 17-2 0 9Z';
 const CUT_Y = 186;
 
-/** `beat` is how far the current heartbeat has come, from 0 to 1. */
+/** Draws the real machine with its kubelet and processes. `beat` is the heartbeat's progress, from 0 to 1. */
 export function Machine({ from, to, share, width, beat }: NodeProps & { beat: number }): ComponentChildren {
   const { failure, running } = share < 0.5 ? from : to;
   const x = 30 - width / 2;
   const roof = MACHINE_TOP - 52;
   const isAsleep = failure === 'power' || failure === 'kubelet';
   const isCut = failure === 'network';
-  const row = fading(from.running, to.running, share);
+  const row = crossFade(from.running, to.running, share);
   return (
     <>
       <Wire
@@ -207,7 +210,7 @@ export function Machine({ from, to, share, width, beat }: NodeProps & { beat: nu
         kubelet
       </Text>
       {row.map(([number, shown], index) => (
-        <At key={number} spot={[placeOf(row, index, x + 24, width / 2), MACHINE_TOP]} scale={pop(shown)}>
+        <At key={number} spot={[xInRow(row, index, x + 24, width / 2), MACHINE_TOP]} scale={pop(shown)}>
           <Process tone="good" radius={Math.min(26, (width - 54) / 4)} letter={`${number}`} />
         </At>
       ))}

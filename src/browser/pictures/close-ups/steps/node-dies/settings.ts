@@ -3,12 +3,12 @@ import { lines, oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
 import { mapped, type Places, type Setting } from '../../places/place.ts';
 
-function secondsIn(duration: Setting): number | undefined {
+function parseSeconds(duration: Setting): number | undefined {
   const [whole, minutes = 0, seconds = 0] = /^(?:([\d.]+)m)?(?:([\d.]+)s)?$/.exec(`${duration}`) ?? [];
   return whole ? 60 * Number(minutes) + Number(seconds) : undefined;
 }
 
-const durationOf = (seconds: Setting): string =>
+const formatDuration = (seconds: Setting): string =>
   Number(seconds) % 60 ? `${seconds}s` : `${Number(seconds) / 60}m`;
 
 const FAULT = 'setFaults([{';
@@ -21,8 +21,8 @@ export const settings: Places = {
   }),
   downSeconds: mapped(
     literal('cluster.sleep(', { below: FAULT, above: 'setFaults([])' }),
-    secondsIn,
-    durationOf,
+    parseSeconds,
+    formatDuration,
   ),
   isRepaired: lines("await cluster.setFaults([]);\nawait cluster.sleep('40s');", {
     after: 'cluster.sleep(',

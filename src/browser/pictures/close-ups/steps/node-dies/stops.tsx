@@ -7,17 +7,17 @@ import { clock, type Facts, type Snapshot } from './facts.ts';
 export const stops = (facts: Facts): Stop[] =>
   facts.snapshots.map((snapshot) => ({
     name: snapshot.name,
-    caption: captionOf(facts, snapshot),
+    caption: describeSnapshot(facts, snapshot),
     shows: snapshot,
     seconds: snapshot.name === 'Replace' ? 1.6 : 2,
   }));
 
-const pendingCaption = (count: number, at: number): string =>
+const describePending = (count: number, at: number): string =>
   count === 1
     ? `A replacement is created after ${clock(at)}, but it stays Pending.`
     : `${count} replacements are created after ${clock(at)}, but they stay Pending.`;
 
-function captionOf(
+function describeSnapshot(
   { tolerationSeconds, taintedAt, evictedAt, snapshots }: Facts,
   snapshot: Snapshot,
 ): ComponentChildren {
@@ -51,7 +51,7 @@ function captionOf(
     case 'Evict':
       return 'Time’s up, so a controller deletes the Pod.';
     case 'Replace':
-      if (snapshot.pending.length > 0) return pendingCaption(snapshot.pending.length, evictedAt ?? 0);
+      if (snapshot.pending.length > 0) return describePending(snapshot.pending.length, evictedAt ?? 0);
       if (snapshot.nodes.every((node) => node.pods.every(({ number }) => known.includes(number))))
         return 'No new Pod takes the old one’s place.';
       if (!failure) return `A replacement starts after ${clock(evictedAt ?? 0)}.`;

@@ -1,4 +1,7 @@
-/** A stopwatch that starts at the failure. Its face fills with the two waits, and a pale band shows the toleration. */
+/**
+ * Draws a stopwatch that starts when the node fails. One arc shows the time until the taint, and another the
+ * time until the eviction. A pale band shows the whole toleration.
+ */
 import type { ComponentChildren } from 'preact';
 import { clamp } from '../../../clock/motion.ts';
 import { Line, repeated } from '../../../shapes/block.tsx';

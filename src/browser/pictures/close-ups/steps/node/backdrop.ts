@@ -7,9 +7,12 @@ import { objectsOf, writesOf } from '../../../../../explain/questions/versions.t
 
 export interface Backdrop {
   readonly node: string;
-  /** How many of the namespaces for the network, the hostname, shared memory and process IDs belong to the Pod. */
+  /**
+   * The number of Linux namespaces (network, UTS, IPC and PID) that belong to the Pod. Each is drawn as a
+   * tray.
+   */
   readonly trays: number;
-  /** The node had the Pod's images from the start. */
+  /** Whether the node had the Pod's images from the start. */
   readonly isCached: boolean;
   /** The names of the Pod's containers, with the init containers last. */
   readonly containers: readonly string[];

@@ -2,7 +2,9 @@ import type { Pod } from '#engine';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 
-/** The run up to the moment when the last Pod with this name is deleted. It's the same run if that never happens. */
+/**
+ * Cuts the run off just before the last Pod with this name is deleted. Returns `run` itself if it never is.
+ */
 export function untilDeleted(run: Run, pod: string): Run {
   const writes = writesOf(run, pod);
   const deleted =
