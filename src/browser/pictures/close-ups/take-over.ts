@@ -1,8 +1,11 @@
-/** Draws a live view into the elements that the build made, so the focus stays, and so does a press that's under way. */
+/**
+ * Renders a live view over prerendered HTML. Reusing the elements preserves the focus and any click in
+ * progress.
+ */
 import { render, type VNode } from 'preact';
 
 export function takeOver(view: VNode, element: HTMLElement): void {
-  // A translator has replaced these texts (base/dom/translation.ts), so they have to start over.
+  // Browser translation replaces text with <font> elements (see base/dom/translation.ts). Clear them first.
   for (const font of element.querySelectorAll('font')) font.parentElement?.replaceChildren();
   render(view, element);
 }

@@ -1,4 +1,4 @@
-/** Why a close-up has nothing to draw: the last thing that happened to the Pod. */
+/** Explains why a close-up has nothing to draw, by describing the last thing that happened to the Pod. */
 
 import type { Pod } from '#engine';
 import { waitingOf } from '../../../explain/questions/pod-state.ts';

@@ -1,4 +1,4 @@
-/** Where the nodes and Pods of a fleet's picture are. A Pod keeps its place until it's gone. */
+/** Positions the nodes and Pods in `FleetPicture`. A Pod keeps its position on a node until it's deleted. */
 import type { Fleet, FleetPod } from '../../../explain/questions/fleet.ts';
 import { clamp } from '../clock/motion.ts';
 import { project } from '../shapes/projection.ts';
@@ -15,26 +15,29 @@ export interface Area {
 export interface FleetLayout {
   /** The box around each node. Its name goes below, and a reason goes above. */
   readonly floors: ReadonlyMap<string, Area>;
-  /** The three places below the nodes. */
+  /** `budget`, `service` and `waiting` are the areas below the nodes, from left to right. */
   readonly budget: Area;
   readonly service: Area;
   readonly waiting: Area;
   readonly radius: number;
-  /** Whether the nodes have room for words. */
+  /** Whether the nodes are large enough for labels. */
   readonly hasWords: boolean;
-  /** A node's floor is a grid with this side, and this many squares along it. The kubelet has the first one. */
+  /**
+   * The side length of a node's floor, a grid of `across` × `across` squares. The kubelet takes the first
+   * square.
+   */
   readonly side: number;
   readonly across: number;
-  /** The left corner of that grid. */
+  /** Returns the screen position of the floor grid's left corner. */
   cornerOf(floor: Area): Spot;
-  /** The room below a node's name, down to the next thing. */
+  /** Returns the free area below a node's name. */
   below(floor: Area, hasWaiting: boolean): Area;
-  /** Undefined for a Pod without a node, if there's no more room for those. */
+  /** Returns a Pod's position, or undefined if it has no node and the waiting area is full. */
   spotOf(pod: FleetPod): Spot | undefined;
 }
 
 export const EDGE = 22;
-const REASON = 40;
+const REASON_HEIGHT = 40;
 /** A node's size on the screen, as multiples of its side. */
 const NODE = { width: 1.4, height: 1.18, aboveCorner: 0.56 };
 const WAITING_MAX = 4;
@@ -47,7 +50,7 @@ export function fleetLayout(fleets: readonly Fleet[], width: number, height: num
   const columns = Math.max(1, Math.ceil(names.length / rows));
   const [cell, pitch] = [Math.min(width / columns, 300), above / rows];
   const hasWords = cell >= 80 && pitch >= 95;
-  const [gap, reason, edge] = hasWords ? [Math.min(10, cell / 28), REASON, EDGE] : [2, 3, 4];
+  const [gap, reason, edge] = hasWords ? [Math.min(10, cell / 28), REASON_HEIGHT, EDGE] : [2, 3, 4];
   const side = Math.min((cell - 2 * gap) / NODE.width, (pitch - reason - edge) / NODE.height);
   const depth = side * NODE.height;
   const floors = new Map(
@@ -57,7 +60,7 @@ export function fleetLayout(fleets: readonly Fleet[], width: number, height: num
       return [name, { x, y, width: cell - 2 * gap, height: depth }];
     }),
   );
-  const places = placesOf(fleets);
+  const places = assignSlots(fleets);
   const room = Math.max(1, ...[...places].map(([key, place]) => (key.endsWith(' ') ? 0 : place + 1)));
   const across = Math.ceil(Math.sqrt(room + 1));
   const square = (side * 0.95) / across;
@@ -108,7 +111,7 @@ export function fleetLayout(fleets: readonly Fleet[], width: number, height: num
 
 const placeKey = ({ uid, node = '' }: FleetPod): string => `${uid} ${node}`;
 
-function placesOf(fleets: readonly Fleet[]): Map<string, number> {
+function assignSlots(fleets: readonly Fleet[]): Map<string, number> {
   const places = new Map<string, number>();
   for (const { pods } of fleets) {
     const taken = new Set(pods.map((pod) => `${pod.node} ${places.get(placeKey(pod))}`));

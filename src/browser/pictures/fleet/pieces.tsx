@@ -1,4 +1,4 @@
-/** The things in a fleet's picture. */
+/** The shapes that make up `FleetPicture`, such as nodes, Pods and notes. */
 import type { ComponentChildren } from 'preact';
 import type { FleetNode, FleetPod } from '../../../explain/questions/fleet.ts';
 import { nameOf } from '../../../explain/questions/run.ts';
@@ -18,7 +18,7 @@ import { shortPodName } from './pod-name.ts';
 export const noteHeight = (text: string, width: number): number =>
   wrapped(text, width - 10, 3).length * LINE_HEIGHT + 6;
 
-/** Words on a card, whose bottom edge is centered on the origin. */
+/** Draws text in a box whose bottom edge is centered on the origin. */
 export function Note({
   tone,
   width,
@@ -47,7 +47,7 @@ export function Note({
   );
 }
 
-/** A node is drawn with this side, and then scaled. */
+/** The side length at which a node is drawn, before it's scaled to fit. */
 const SIDE = 200;
 const KUBELET_SQUARE = 100;
 
@@ -88,7 +88,7 @@ const marks: Readonly<Record<FleetPod['state'], Mark>> = {
   finished: 'asleep',
 };
 
-/** A smaller ball has no room for a name. */
+/** The smallest radius at which a Pod's ball has room for a name. */
 const NAMED_RADIUS_MIN = 16;
 
 /** A Pod is a ball in a tray. From one version to the next, the ball's hue and the tray's shape change. */
@@ -98,7 +98,7 @@ export const PodInTray = memo<{
   isLost: boolean;
   isStuck: boolean;
   radius: number;
-  /** Takes the version's place. */
+  /** A name to show instead of the version. */
   name?: string | undefined;
 }>(({ version, state, isLost, isStuck, radius, name }) => {
   const isOdd = version % 2 === 1;
@@ -172,7 +172,9 @@ export const Barrier = memo<{ isOpen: boolean }>(({ isOpen }) => (
   </g>
 ));
 
-/** Failed requests. It grows with the time in which they failed, because their number is chance. */
+/**
+ * Draws a heap of failed requests. Its size reflects how long they failed, because their number is random.
+ */
 export const Heap = memo<{ micros: number }>(({ micros }) => {
   const rows = Math.min(5, 2 + Math.floor(Math.log10(1 + micros / 1e5)));
   const balls = Array.from({ length: rows }, (_, row) =>

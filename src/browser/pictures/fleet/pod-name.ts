@@ -1,4 +1,4 @@
-/** Shortens a Pod's name. If a controller chose it, its end stays, because that tells the Pods apart. */
+/** Shortens a Pod's name. A generated name keeps its suffix, which is what tells replicas apart. */
 import { fitted, widthOf } from '../close-ups/kit/text.tsx';
 
 /** A workload's name, maybe a template's hash, and then five random characters or a StatefulSet's number. */

@@ -1,10 +1,13 @@
-/** A few words for each "no" in a fleet's picture. */
+/** The short notes in `FleetPicture` that explain a node's state, or why a Pod is blocked. */
 import type { Fleet, FleetNode, Refusal } from '../../../explain/questions/fleet.ts';
 import type { Cause } from '../../../explain/why/causes/cause.ts';
 import { FULL_QUOTA, refusalOf } from '../../../explain/why/messages/refusals.ts';
 import type { Tone } from '../shapes/tone.ts';
 
-/** A cause's title is about the whole cluster. These say the same about one node. */
+/**
+ * Labels for why one node can't take a Pod. A `Cause`'s own title won't do, as it describes the whole
+ * cluster.
+ */
 const labels: Partial<Record<Cause['kind'], string>> = {
   ports: 'Host port is taken',
   spread: 'Would be uneven',
@@ -21,39 +24,40 @@ const labels: Partial<Record<Cause['kind'], string>> = {
   avoided: 'Anti-affinity forbids another',
 };
 
-const wordsOf = ({ reason }: Refusal): string => labels[refusalOf(reason)] ?? reason;
+const describeRefusal = ({ reason }: Refusal): string => labels[refusalOf(reason)] ?? reason;
 
-const troubleWords: Readonly<Record<string, string>> = {
+const errorLabels: Readonly<Record<string, string>> = {
   FailedAttachVolume: 'Its disk is on another node',
   FailedMount: 'Can’t mount a volume',
 };
 
-/** What to write above a node. */
+/** Returns the color and text of the note above a node, if it needs one. */
 export function nodeReason(
   node: FleetNode,
   fleet: Fleet,
   wasDrained: boolean,
 ): readonly [Tone, string] | undefined {
   const { pods } = fleet;
-  const own = pods.filter((pod) => pod.node === node.name);
-  const trouble = own.find((pod) => pod.trouble)?.trouble;
+  const nodePods = pods.filter((pod) => pod.node === node.name);
+  const error = nodePods.find((pod) => pod.trouble)?.trouble;
   const refusal = pods.find(({ refusals }) => refusals)?.refusals?.[node.name];
   if (node.isDown || node.lacksKubelet) {
-    const isEvicted = own.some(({ state }) => state === 'stopping');
+    const isEvicted = nodePods.some(({ state }) => state === 'stopping');
     const effect = node.isReady ? 'not noticed yet' : isEvicted ? 'Pods stay Terminating' : 'NotReady';
     return ['bad', `${node.isDown ? 'Dead' : 'No kubelet'}: ${effect}`];
   }
   if (!node.isReady) return ['bad', 'NotReady'];
-  if (trouble) return ['bad', troubleWords[trouble] ?? trouble];
-  if (own.some(({ isHeld }) => isHeld)) return ['bad', 'Can’t be drained'];
-  if (node.isCordoned) return ['kubectl', own.length > 0 ? 'Cordoned for a drain' : 'Drained and cordoned'];
-  if (refusal) return ['bad', wordsOf(refusal)];
-  const empty = emptyReason(node, fleet);
+  if (error) return ['bad', errorLabels[error] ?? error];
+  if (nodePods.some(({ isHeld }) => isHeld)) return ['bad', 'Can’t be drained'];
+  if (node.isCordoned)
+    return ['kubectl', nodePods.length > 0 ? 'Cordoned for a drain' : 'Drained and cordoned'];
+  if (refusal) return ['bad', describeRefusal(refusal)];
+  const empty = describeEmptyNode(node, fleet);
   if (empty) return ['quiet', empty];
   return wasDrained ? ['good', 'Drained, then reopened'] : undefined;
 }
 
-const emptyWords = {
+const emptyLabels = {
   outscored: 'Empty: others scored higher',
   tied: 'Empty: it tied, and lost the draw',
   fitted: 'Empty: it fits, but wasn’t picked',
@@ -62,12 +66,12 @@ const emptyWords = {
   unseen: 'Empty: no Pod asked for it',
 } as const;
 
-/** Why a node has no Pod, while others do. Only a fleet of the whole cluster knows. */
-function emptyReason({ name, lastTime }: FleetNode, { pods }: Fleet): string | undefined {
+/** Explains why a node is empty while others have Pods. Only a fleet of the whole cluster has `lastTime`. */
+function describeEmptyNode({ name, lastTime }: FleetNode, { pods }: Fleet): string | undefined {
   if (!lastTime || !pods.some(({ node }) => node) || pods.some(({ node }) => node === name)) return undefined;
-  // The Pod that it was picked for is still on its way.
+  // The scheduler has picked this node for a Pod that hasn't arrived yet.
   if (lastTime === 'picked' && pods.some(({ state }) => state === 'pending')) return undefined;
-  return typeof lastTime === 'string' ? emptyWords[lastTime] : `Was ruled out. ${wordsOf(lastTime)}`;
+  return typeof lastTime === 'string' ? emptyLabels[lastTime] : `Was ruled out. ${describeRefusal(lastTime)}`;
 }
 
 export const rejectionWords = (rejection: string): string =>

@@ -14,7 +14,7 @@ type Operation = NonNullable<ChainLink['patch']>[number];
 /** Built-in plugins are named like `ServiceAccount`; webhooks and policies have names such as `team.example.com`. */
 const isBuiltIn = ({ name }: ChainLink): boolean => /^[A-Z][A-Za-z]*$/.test(name);
 
-/** A longer value is folded away. */
+/** The longest patch value that's shown inline. Longer ones are collapsed. */
 const INLINE_CHARS_MAX = 60;
 
 const outcomes: Readonly<Record<ChainLink['outcome'], string>> = {
@@ -26,13 +26,13 @@ const outcomes: Readonly<Record<ChainLink['outcome'], string>> = {
 };
 
 export function AdmissionChain({ chain }: { readonly chain: Extract<View, { kind: 'chain' }> }): VNode {
-  const own = chain.links.filter((link) => !isBuiltIn(link));
+  const readerLinks = chain.links.filter((link) => !isBuiltIn(link));
   const builtIn = chain.links.filter(isBuiltIn);
   const changes = builtIn.reduce((count, { patch = [] }) => count + patch.length, 0);
   return (
     <>
-      {own.length > 0 && <Links links={own} />}
-      <details class="aside" open={own.length === 0}>
+      {readerLinks.length > 0 && <Links links={readerLinks} />}
+      <details class="aside" open={readerLinks.length === 0}>
         <summary>
           {changes === 0 ? 'Built-in plugins' : `${counted(changes, 'change')} by built-in plugins`}
         </summary>
@@ -77,7 +77,7 @@ function Links({ links }: { readonly links: readonly ChainLink[] }): VNode {
           {patch.length > 0 && (
             <ul class="patch">
               {patch.map((operation, at) => (
-                <li key={at}>{operationLine(operation)}</li>
+                <li key={at}>{renderOperation(operation)}</li>
               ))}
             </ul>
           )}
@@ -88,7 +88,7 @@ function Links({ links }: { readonly links: readonly ChainLink[] }): VNode {
 }
 
 /** Writes an operation that sets `/metadata/labels/team` to `web` as "+ metadata.labels.team: web". */
-function operationLine({ op, path, value: written }: Operation): VNode {
+function renderOperation({ op, path, value: written }: Operation): VNode {
   const keys = path
     .split('/')
     .slice(1)

@@ -7,7 +7,7 @@ import { type Line, Lines } from '../../base/code/lines.tsx';
 
 /** Lines or rows that are always shown. */
 export const LINES_SHOWN = 20;
-/** Hiding fewer lines than this would save no room. */
+/** The fewest lines that are worth folding away. */
 const HIDDEN_MIN = 4;
 
 /** Whether a list of this length gets folded. */

@@ -1,6 +1,7 @@
 /**
- * A table with too many rows for a page. It draws the rows that are in view, between two spacers. All rows have the
- * same height. A hidden row holds the longest text of each column, so that the widths don't change while you scroll.
+ * A virtualized table, which only renders the rows in view, between two spacers. All rows have the same
+ * height. A hidden row holds the longest text of each column, so that the widths don't change while you
+ * scroll.
  */
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
@@ -32,7 +33,7 @@ export function LongTable({ columns, rows }: TableData): VNode {
           <tbody>
             {spacer(first)}
             {rows.slice(first, end).map((row, index) => (
-              // The head is row 1.
+              // `aria-rowindex` starts at 1, which is the header row.
               <tr key={first + index} class="row" aria-rowindex={first + index + 2}>
                 <RowCells columns={columns} row={row} />
               </tr>

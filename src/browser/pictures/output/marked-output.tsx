@@ -1,4 +1,4 @@
-/** An edited program's output. New lines have a plus, and the book's lines that are gone have a minus. */
+/** Shows an edited program's output as a diff against the original program's, with + and − marks. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { CodeText } from '../../base/code/code-text.tsx';
@@ -14,14 +14,14 @@ interface Props {
   readonly isBrief: boolean;
 }
 
-/** A longer cell may wrap, so that its end is in view. */
+/** Table cells longer than this may wrap, so that their ends stay in view. */
 const UNWRAPPED_CHARS_MAX = 30;
-/** With fewer lines, the button would take most of the room that it saves. */
+/** The fewest lines that are worth hiding behind the "Show more" button. */
 const FOLDED_MIN = 3;
 
 export function MarkedOutput({ lines, isBrief }: Props): VNode {
   const [showsAll, setShowsAll] = useState(false);
-  const blocks = blocksOf(lines);
+  const blocks = groupIntoBlocks(lines);
   const isCut = isBrief || lines.findLastIndex(({ change }) => change) >= LINES_SHOWN;
   const wanted = blocks.flatMap((block) =>
     block.filter((line) => !isCut || line.change || (line.isHead && block.some(({ change }) => change))),
@@ -32,11 +32,11 @@ export function MarkedOutput({ lines, isBrief }: Props): VNode {
     lines.flatMap(({ change, cells }) => (change === 'gone' ? cells.join(' ').split(/\s+/) : [])),
   );
 
-  const textOf = ({ change, cells, key }: MarkedLine, text = ''): ComponentChildren => {
+  const renderText = ({ change, cells, key }: MarkedLine, text = ''): ComponentChildren => {
     // A table scrolls sideways, and other text wraps.
     const wrap = (part: string): ComponentChildren => (cells.length > 1 ? part : <CodeText line={part} />);
     if (change !== 'added') return change ? <del>{wrap(text)}</del> : wrap(text);
-    // In a line that's mostly as it was, the new words stand out.
+    // If at least a third of an added line's words are also in removed lines, make the new words bold.
     const words = cells.join(' ').trim().split(/\s+/);
     const isSimilar = 3 * words.filter((word) => oldWords.has(word)).length >= words.length;
     const isNew = (word: string): boolean => isSimilar && !oldWords.has(word) && key.includes(word);
@@ -49,13 +49,13 @@ export function MarkedOutput({ lines, isBrief }: Props): VNode {
     );
   };
 
-  const rowOf = (line: MarkedLine, at: number): VNode => {
+  const renderRow = (line: MarkedLine, at: number): VNode => {
     const Cell = line.isHead ? 'th' : 'td';
     return (
       <tr key={at} data-change={line.change} hidden={!shown.has(line)}>
         {line.cells.map((text, column) => (
           <Cell key={column} class={text.length > UNWRAPPED_CHARS_MAX ? 'long' : undefined}>
-            {textOf(line, text)}
+            {renderText(line, text)}
           </Cell>
         ))}
       </tr>
@@ -68,7 +68,7 @@ export function MarkedOutput({ lines, isBrief }: Props): VNode {
       return (
         <Sideways>
           <table class="kubectl">
-            <tbody>{block.map(rowOf)}</tbody>
+            <tbody>{block.map(renderRow)}</tbody>
           </table>
         </Sideways>
       );
@@ -78,7 +78,7 @@ export function MarkedOutput({ lines, isBrief }: Props): VNode {
           <Output outputs={[first.figure]} />
         ) : (
           <pre>
-            {textOf(first, first.cells[0])}
+            {renderText(first, first.cells[0])}
             {'\n'}
           </pre>
         )}
@@ -105,12 +105,12 @@ export function MarkedOutput({ lines, isBrief }: Props): VNode {
 /** A table, a figure, or one line of text. */
 type Block = [MarkedLine, ...MarkedLine[]];
 
-function blocksOf(lines: readonly MarkedLine[]): Block[] {
+function groupIntoBlocks(lines: readonly MarkedLine[]): Block[] {
   const blocks: Block[] = [];
   for (const line of lines) {
     const { cells, isHead, figure } = line;
     const isRow = cells.length > 1 && !isHead;
-    // New text may come between a table and its rows that are gone.
+    // Search all earlier blocks, because added text can separate a table from its removed rows.
     const block = isRow
       ? blocks.findLast(([head]) => head.cells.length === cells.length)
       : figure && blocks.findLast(([first]) => first.figure === figure);

@@ -20,12 +20,14 @@ export function ObjectDiff({ before, after, isWhole = false }: ObjectDiffProps):
   const lines = diff.flatMap((line, index): Line[] => {
     if (!shown[index]) return [];
     const followsGap = index > 0 && !shown[index - 1];
-    return followsGap ? [{ text: '', drawn: <span class="gap">⋯</span> }, marked(line)] : [marked(line)];
+    return followsGap
+      ? [{ text: '', drawn: <span class="gap">⋯</span> }, toMarkedLine(line)]
+      : [toMarkedLine(line)];
   });
   return <FoldedLines class="yaml diff" lines={lines} />;
 }
 
-function marked({ change, text }: DiffLine): Line {
+function toMarkedLine({ change, text }: DiffLine): Line {
   if (change === 'same') return { text: `  ${text}` };
   return { text: `  ${text}`, drawn: change === 'added' ? <ins>+ {text}</ins> : <del>- {text}</del> };
 }
@@ -46,7 +48,7 @@ function changesAndTheirKeys(lines: readonly DiffLine[]): boolean[] {
   return shown;
 }
 
-/** A list's items count as deeper than its key, although YAML indents both the same. */
+/** Returns a YAML line's nesting depth. List items rank deeper than their key, despite equal indentation. */
 function depthOf(line: string): number {
   const text = line.trimStart();
   return 2 * (line.length - text.length) + (text.startsWith('- ') ? 1 : 0);

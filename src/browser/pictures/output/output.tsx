@@ -14,13 +14,13 @@ const INTRO_LINES = 3;
 
 export interface OutputProps extends ErrorActions {
   readonly outputs: readonly ProgramOutput[];
-  /** No output is folded away. */
+  /** Shows all output, without folding. */
   readonly isWhole?: boolean;
-  /** Draws a kind of view that only a few pages have, so that the others needn't load it. */
+  /** A custom renderer for views that only a few pages use, so that other pages needn't load it. */
   readonly drawOwn?: ((output: ProgramOutput) => VNode | undefined) | undefined;
 }
 
-/** Outputs after the first 20 lines are folded away, except for errors. */
+/** Renders a list of outputs. Those after the first 20 lines are folded away, except for errors. */
 export function Output({ outputs, isWhole, ...actions }: OutputProps): VNode {
   const draw = (some: readonly ProgramOutput[]): VNode[] =>
     some.map((output, index) => <OneOutput key={index} output={output} {...actions} />);
@@ -61,19 +61,23 @@ function OneOutput({
     case 'log':
       return <PrintedText text={output.text} class={`log ${output.level}`} />;
     case 'view':
-      return <OrText output={output}>{drawOwn?.(output) ?? <ViewFigure view={output.view} />}</OrText>;
+      return (
+        <TextFallback output={output}>{drawOwn?.(output) ?? <ViewFigure view={output.view} />}</TextFallback>
+      );
     case 'error':
       return <ProgramError error={output.error} {...actions} />;
   }
 }
 
-interface OrTextProps {
+interface TextFallbackProps {
   readonly output: Extract<ProgramOutput, { kind: 'view' }>;
   readonly children: ComponentChildren;
 }
 
-/** Shows a view's text if the view can't be drawn. A reader's `view()` can return anything. */
-class OrText extends Component<OrTextProps, { readonly malformed?: ProgramOutput }> {
+/**
+ * An error boundary that shows a view's text if rendering fails, as a reader's `view()` can return anything.
+ */
+class TextFallback extends Component<TextFallbackProps, { readonly malformed?: ProgramOutput }> {
   override componentDidCatch(): void {
     this.setState({ malformed: this.props.output });
   }

@@ -1,4 +1,6 @@
-/** A plugin has the same color in every chart. The reader's own stand out, and most built-in ones are gray. */
+/**
+ * Assigns each Score plugin a color for all charts. The reader's stand out, and most built-in ones are gray.
+ */
 const colors: ReadonlyMap<string, string> = new Map([
   ['TaintToleration', 'strong'],
   ['NodeResourcesFit', 'light'],

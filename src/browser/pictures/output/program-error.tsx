@@ -1,4 +1,4 @@
-/** An error in a program's output: whose it is, its line, what's wrong, and what to try. */
+/** Shows an error in a program's output, with its source, line, message and hint. */
 
 import type { VNode } from 'preact';
 import { isYaml } from '../../../runtime/card-text.ts';
@@ -7,7 +7,7 @@ import type { CellError } from '../../../runtime/protocol.ts';
 import { TraceList } from './trace-list.tsx';
 
 export interface ErrorActions {
-  /** Shows the name of a TypeScript file next to its line. A YAML file always has it. */
+  /** Whether to show a TypeScript file's name before the line number. A YAML file's name is always shown. */
   readonly namesFiles?: boolean | undefined;
   /** Called when the reader clicks the error's line number. */
   readonly onLine?: ((line: number, column: number, file?: string) => void) | undefined;

@@ -4,7 +4,7 @@ import type { TableData } from './table-rows.tsx';
 
 export interface ScorePlugin {
   readonly name: string;
-  /** Such as `weight 5`. */
+  /** The note on the plugin's column, such as `weight 5`. */
   readonly note: string;
   readonly isReaders: boolean;
 }
@@ -13,12 +13,12 @@ export interface ScoredNode {
   readonly label: string;
   readonly won: boolean;
   readonly total: number;
-  /** By plugin, with its weight applied. */
+  /** The node's weighted score from each plugin, by the plugin's name. */
   readonly points: ReadonlyMap<string, number>;
 }
 
 export interface Scores {
-  /** The best node comes first. */
+  /** The nodes that passed the filters, best first. */
   readonly nodes: readonly ScoredNode[];
   /** The plugins that gave any points, with the reader's first. */
   readonly plugins: readonly ScorePlugin[];
@@ -28,7 +28,9 @@ export interface Scores {
   readonly ruledOut: readonly string[];
 }
 
-/** Returns undefined for any other table, and for one that compares two decisions. */
+/**
+ * Parses a table of scores. Returns undefined for other tables, including one that compares two decisions.
+ */
 export function scoresIn({ columns, rows }: TableData): Scores | undefined {
   // Only a plugin's column has `isCustom`. The node and its filter result come first, and the total comes last.
   const plugins = columns.flatMap(({ title, note = '', isCustom }, column) =>

@@ -1,4 +1,7 @@
-/** A run of the small control plane: the store's log, with a column for each writer, and the nodes below. */
+/**
+ * Draws a run of the "Build your own" control plane: the store's log, with a column for each writer, and the
+ * nodes below.
+ */
 import { createContext, type VNode } from 'preact';
 import { useContext, useState } from 'preact/hooks';
 import { storeLogIn } from '../../../../content/cells/small/driver/check.ts';
@@ -15,7 +18,7 @@ import { counted } from '../../base/words/count-words.ts';
 import type { ErrorActions } from './program-error.tsx';
 import { Trays } from './trays.tsx';
 
-/** False on the page with the whole book, where nothing is folded, and each row's object would be too much. */
+/** Whether rows expand to show their object. False on the whole-book page, where all would be expanded. */
 export const RowsCanOpen = createContext(true);
 
 export function drawStoreLog(output: Output): VNode | undefined {
@@ -38,13 +41,13 @@ function StoreLogFigure({ log }: { readonly log: StoreLog }): VNode {
 
 interface SheetProps extends Pick<ErrorActions, 'onLine'> {
   readonly log: StoreLog;
-  /** The same commands before an edit. The rows that it doesn't have are marked. */
+  /** The log from before the reader's edit. Rows that it lacks are marked as new. */
   readonly before?: StoreLog | undefined;
   readonly onRemove?: ((index: number) => void) | undefined;
   readonly drawNote?: (note: Note) => VNode;
 }
 
-/** Put it in an element with the class `store-log`. */
+/** Draws the commands and their writes. Must be inside an element with the class `store-log`. */
 export function LogSheet(props: SheetProps): VNode {
   const { columns, commands, folded, problem, bug } = props.log;
   const drawn = commands.map((command, at) => <CommandRows key={at} {...props} command={command} at={at} />);
@@ -70,7 +73,7 @@ export function LogSheet(props: SheetProps): VNode {
         </details>
       )}
       {drawn.slice(folded)}
-      {/* A bug is already the verdict above the log. */}
+      {/* If there's a bug, the verdict above the log already reports it. */}
       {problem && !bug && <p class="problem">{problem}</p>}
     </div>
   );
@@ -85,7 +88,7 @@ function CommandRows({ log, before, command, at, onRemove, onLine, drawNote }: C
   const { line, by, printed, failed, note, rows, more } = command;
   const isNew = ({ words, admission }: Row): boolean =>
     before?.commands[at]?.rows.every((old) => old.words !== words || old.admission !== admission) ?? false;
-  // kubectl has printed the reason for its own refused request.
+  // Drop a row's detail if kubectl has already printed it, as for a refused request.
   const brief = (row: Row): Row => (printed.includes(row.detail ?? '') ? { ...row, detail: undefined } : row);
   return (
     <div class="command">
@@ -133,7 +136,7 @@ const signs = { refusal: '✗', log: '›', error: '!' } as const;
 
 function LogRow({ row, writer, isNew, isWrong, onLine }: RowProps): VNode {
   const { kind, revision, column, words, object, detail, admission, file, line, tone = writer?.tone } = row;
-  // In the browser, the objects of a long log would slow down every key.
+  // In the browser, only render an object once its row opens. Rendering all would slow down typing.
   const [hasObject, setHasObject] = useState(typeof document === 'undefined');
   const place = `${file}, line ${line}`;
   const cells = (

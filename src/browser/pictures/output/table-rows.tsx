@@ -42,8 +42,8 @@ export function RowCells({
             scope={isHeader ? 'row' : undefined}
             class={`${columns[column]?.align ?? 'start'} ${tone}`}
           >
-            {wrapped(text)}
-            {detail && <small>{wrapped(detail)}</small>}
+            {allowWrapping(text)}
+            {detail && <small>{allowWrapping(detail)}</small>}
           </Cell>
         );
       })}
@@ -55,7 +55,7 @@ export function RowCells({
 const UNWRAPPED_CHARS_MAX = 24;
 
 /** Lets a sentence wrap between its words. */
-const wrapped = (text: string): VNode | string =>
+const allowWrapping = (text: string): VNode | string =>
   text.length > UNWRAPPED_CHARS_MAX && text.includes(' ') ? (
     <span class="wraps">
       <WholeWords text={text} />

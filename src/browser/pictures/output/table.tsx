@@ -5,7 +5,7 @@ import { LongTable } from './long-table.tsx';
 import { Sideways } from './sideways.tsx';
 import { RowCells, type TableData, TableHead } from './table-rows.tsx';
 
-/** A longer table only draws the rows that are in view. */
+/** Tables with more rows than this are virtualized with `LongTable`. */
 export const TABLE_ROWS_MAX = 200;
 
 export function Table({ columns, rows }: TableData): VNode {

@@ -4,16 +4,19 @@ import { useContext, useEffect, useState } from 'preact/hooks';
 import type { TraceEvent } from '#engine';
 import { Folded, restClass } from './folded.tsx';
 
-/** Events after these are only counted. */
+/** The most events to list. The rest are only counted. */
 const EVENTS_MAX = 400;
 
 type Describe = (event: TraceEvent) => string;
 
-/** The sentences are large and few programs need them, so a page loads them on demand. The build passes them in. */
+/**
+ * Provides the function that describes events, at build time. Browsers load it on demand instead, because
+ * it's large and rarely needed.
+ */
 export const EventWords = createContext<Describe | undefined>(undefined);
 
 export function TraceList({ events }: { readonly events: readonly TraceEvent[] }): VNode {
-  const describe = useEventWords();
+  const describe = useEventDescriber();
   const listed = events.slice(0, EVENTS_MAX);
   return (
     <Folded count={listed.length} of="events">
@@ -30,11 +33,11 @@ export function TraceList({ events }: { readonly events: readonly TraceEvent[] }
   );
 }
 
-/** Until the sentences have loaded, an event is shown by its kind. */
-function useEventWords(): Describe {
-  const [words, setWords] = useState({ describe: useContext(EventWords) });
+/** Returns a function that describes an event. Until its module has loaded, it returns the event's kind. */
+function useEventDescriber(): Describe {
+  const [describer, setDescriber] = useState({ describe: useContext(EventWords) });
   useEffect(() => {
-    if (!words.describe) import('../../base/words/event-words.ts').then(setWords, console.warn);
+    if (!describer.describe) import('../../base/words/event-words.ts').then(setDescriber, console.warn);
   }, []);
-  return words.describe ?? (({ kind }) => kind);
+  return describer.describe ?? (({ kind }) => kind);
 }

@@ -1,8 +1,8 @@
-/** The nodes of the small control plane, each with its Pods. */
+/** Draws the nodes of the "Build your own" control plane, each as a tray with its Pods. */
 import type { VNode } from 'preact';
 import type { ShownPod, StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 
-/** A node with more Pods or free places than this only gives their number. */
+/** The most Pods or free slots to draw for a node. Beyond that, a count is shown. */
 const PLACES_SHOWN = 8;
 
 export const podsIn = ({ nodes, waiting }: StoreLog): ShownPod[] => [
@@ -10,8 +10,8 @@ export const podsIn = ({ nodes, waiting }: StoreLog): ShownPod[] => [
   ...waiting,
 ];
 
-/** Where a Pod was before an edit. Undefined if it's in the same place. */
-function formerPlace({ name, node }: ShownPod, before: StoreLog): string | undefined {
+/** Describes how the reader's edit moved a Pod, such as "was on node-1". Undefined if it didn't move. */
+function describeMove({ name, node }: ShownPod, before: StoreLog): string | undefined {
   const old = podsIn(before).find((pod) => pod.name === name);
   if (!old) return 'new';
   if (old.node === node) return undefined;
@@ -20,7 +20,7 @@ function formerPlace({ name, node }: ShownPod, before: StoreLog): string | undef
 
 interface Props {
   readonly log: StoreLog;
-  /** The same commands before an edit. */
+  /** The log from before the reader's edit, used to mark the Pods that moved. */
   readonly before?: StoreLog | undefined;
   /** Names a Pod's image if that isn't nginx, and its phase only if that isn't Running. */
   readonly isBrief?: boolean;
@@ -29,7 +29,7 @@ interface Props {
 export function Trays({ log: { nodes, waiting }, before, isBrief }: Props): VNode {
   const draw = (pod: ShownPod): VNode => {
     const { name, phase, image } = pod;
-    const moved = before && formerPlace(pod, before);
+    const moved = before && describeMove(pod, before);
     const isUsual = isBrief && phase === 'Running' && !waiting.includes(pod);
     const notes = [isBrief && image !== 'nginx' && image !== name && image, !isUsual && phase, moved];
     return (
@@ -38,7 +38,7 @@ export function Trays({ log: { nodes, waiting }, before, isBrief }: Props): VNod
       </span>
     );
   };
-  const lost = [...new Set(waiting.map(({ node }) => node))];
+  const missingNodes = [...new Set(waiting.map(({ node }) => node))];
   return (
     <div class="nodes">
       {nodes.map(({ name, pods, places, isCordoned }) => (
@@ -51,7 +51,7 @@ export function Trays({ log: { nodes, waiting }, before, isBrief }: Props): VNod
           free={places - pods.length}
         />
       ))}
-      {lost.map((node) => (
+      {missingNodes.map((node) => (
         <Tray
           key={node ?? ''}
           name={node || 'no node'}

@@ -22,7 +22,7 @@ export function ViewFigure({ view }: { readonly view: View }): VNode {
           <CodeText line={title} />
         </figcaption>
       )}
-      {bodyOf(view)}
+      {renderBody(view)}
       {caption && <p class="caption">{caption}</p>}
     </figure>
   );
@@ -34,7 +34,7 @@ const byteColumns: readonly TableColumn[] = [
   { title: 'Field and value' },
 ];
 
-function bodyOf(view: Exclude<View, { kind: 'text' }>): VNode {
+function renderBody(view: Exclude<View, { kind: 'text' }>): VNode {
   switch (view.kind) {
     case 'table': {
       const scores = scoresIn(view);

@@ -1,7 +1,7 @@
 /** Keeps names and flags on one line. A browser would otherwise break them after any hyphen. */
 import type { VNode } from 'preact';
 
-/** A longer word wouldn't fit on a phone, and a hyphen is the best place to break it. */
+/** The longest word that's kept whole. Longer ones wouldn't fit on a phone, so they may break at a hyphen. */
 const WORD_CHARS_MAX = 40;
 
 export function WholeWords({ text }: { readonly text: string }): VNode {

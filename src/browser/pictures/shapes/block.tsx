@@ -1,10 +1,12 @@
-/** The solids that everything is built from. They take the tone of the nearest `data-tone` around them. */
+/** The basic 3D shapes of all pictures. They get their color from the nearest ancestor with `data-tone`. */
 import type { ComponentChildren } from 'preact';
 import { memo } from './memo.tsx';
 import { type Footprint, lidOf, RIGHT, silhouetteOf, wallOf } from './outline.ts';
 import { type Point, rounded, shifted } from './projection.ts';
 
-/** A body is a machine or a program, a base is what it stands on, and land is the ground. */
+/**
+ * A block's palette: `body` for a machine or program, `base` for what that stands on, `land` for the ground.
+ */
 export type Material = 'body' | 'base' | 'land';
 
 interface BlockProps {
@@ -15,11 +17,14 @@ interface BlockProps {
   readonly material?: Material;
 }
 
-/** Its place is part of its paths, because each transform costs the browser time in every frame. Wrap one that moves. */
+/**
+ * Draws a box with rounded corners. Its position is baked into its paths, because transforms cost time in
+ * every frame. To animate a block, wrap it in a transformed group.
+ */
 export const Block = memo<BlockProps>(
   ({ at, size: [width, depth, height], radius = 5, material = 'body' }) => {
     const footprint: Footprint = [width, depth, radius, at];
-    // The nearest corner turns from shade to light in bands. Each band is a coat of paint over the ones before it.
+    // Approximate a gradient around the nearest corner with overlapping translucent bands.
     const bands = radius > 25 ? 6 : radius > 6 ? 3 : 1;
     return (
       <g>
@@ -72,7 +77,7 @@ interface LineProps {
 }
 
 export function Line({ d, color, width, dashes, transform }: LineProps): ComponentChildren {
-  // An empty attribute is written without a value, and an SVG file can't have that.
+  // An empty `d` would be serialized without a value, which is invalid in an SVG file.
   if (!d) return null;
   return (
     <path

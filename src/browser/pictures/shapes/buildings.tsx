@@ -1,4 +1,4 @@
-/** The API server's tower and a member of etcd, as every picture draws them. Each stands on the origin. */
+/** The shapes for the API server (a tower) and an etcd member (disks). Each has its base at the origin. */
 import { Drum, repeated, Shadow } from './block.tsx';
 import { memo } from './memo.tsx';
 import { onGround, type Point, pathThrough } from './projection.ts';
@@ -20,7 +20,7 @@ function arch(middle: number, half: number, z: number, height: number): string {
   return `${pathThrough([onWall(middle - half, 0), ...top, onWall(middle + half, 0), onWall(middle, 0)])}Z`;
 }
 
-/** Its door is on the left, and starts at the height `sill`. */
+/** Draws the API server's tower. Its door is on the left, and starts at the height `sill`. */
 export const ServerTower = memo<{ sill?: number; tone?: Tone }>(({ sill = 0, tone = 'server' }) => (
   <g data-tone={tone}>
     <Drum at={[0, 0, 0]} radius={SERVER_RADIUS} height={104} />

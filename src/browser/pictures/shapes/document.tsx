@@ -1,4 +1,7 @@
-/** What travels between programs. Each shape faces the reader, and stands on the origin. */
+/**
+ * Flat shapes for the objects and messages that programs exchange. The origin is the middle of the bottom
+ * edge.
+ */
 import { Line } from './block.tsx';
 import { memo } from './memo.tsx';
 import { rounded } from './projection.ts';
@@ -8,7 +11,10 @@ export const DOCUMENT_HEIGHT = 52;
 export const SHEET = 'M-19-52H9L19-42V0H-19Z';
 const BAR_LENGTHS = [12, 19, 15, 22, 16, 20, 13, 21, 17, 22, 15];
 
-/** An object. Each bar is a few lines, in the tone of their author. A copy has a dashed edge. */
+/**
+ * Draws an API object as a sheet. Each bar stands for a few lines, in their author's color. A copy has a
+ * dashed edge.
+ */
 export const Document = memo<{ bars: readonly Tone[]; isCopy?: boolean }>(({ bars, isCopy }) => {
   const pitch = Math.min(5.6, 39 / bars.length);
   return (
@@ -42,7 +48,7 @@ export const Document = memo<{ bars: readonly Tone[]; isCopy?: boolean }>(({ bar
   );
 });
 
-/** A write that changes only part of a document, or a short answer. */
+/** Draws a slip of paper, which stands for a partial write, such as a patch, or for a short response. */
 export const Slip = memo<{ tone: Tone }>(({ tone }) => (
   <g data-tone={tone}>
     <rect x="-23" y="-20" width="42" height="21" rx="3" fill="var(--shadow)" />
@@ -51,7 +57,7 @@ export const Slip = memo<{ tone: Tone }>(({ tone }) => (
   </g>
 ));
 
-/** A request to an app. */
+/** Draws an envelope, which stands for a request to an app. */
 export const Envelope = memo<{ tone: Tone }>(({ tone }) => (
   <g data-tone={tone}>
     <rect x="-17" y="-24" width="34" height="23" rx="3" fill="var(--pen)" stroke="#fff" stroke-width="1.5" />

@@ -1,4 +1,4 @@
-/** An image is a stack of layers. */
+/** Draws a container image as a stack of layers. */
 import { Block } from './block.tsx';
 import { memo } from './memo.tsx';
 import { type Point, shifted } from './projection.ts';

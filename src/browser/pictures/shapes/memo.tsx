@@ -1,7 +1,7 @@
 /** Keeps a drawing from being rebuilt in every frame. */
 import { Component, type ComponentChildren, type ComponentType, isValidElement } from 'preact';
 
-/** Only draws again if the props' content has changed. They can be plain data or elements. */
+/** Memoizes a component, comparing its props deeply. Props can be plain data or JSX elements. */
 export function memo<Props extends object>(draw: (props: Props) => ComponentChildren): ComponentType<Props> {
   return class extends Component<Props> {
     override shouldComponentUpdate(next: Props): boolean {

@@ -8,7 +8,9 @@ export const KEY_SIGN =
   'M-3.8-4a4 4 0 1 0 3.9 5H2.5V3.5h2V1h1.5V4.5h2V-1H.1A4 4 0 0 0-3.8-4m0 2a2 2 0 1 1-.1 0';
 const FOLDER_SIGN = 'M-6-5h5l2 2h5v8H-6Z';
 
-/** containerd, whose gear turns while it works. It has no eye, because the kubelet calls it. */
+/**
+ * Draws containerd as a box with a turning gear. Unlike a `Watcher`, it has no eye, since it watches nothing.
+ */
 export const RuntimeBox = memo<{ at: Point; turns: number }>(({ at, turns }) => (
   <>
     <Shadow at={at} of={[56, 50, 8]} length={12} />
@@ -31,7 +33,7 @@ export const RuntimeBox = memo<{ at: Point; turns: number }>(({ at, turns }) => 
   </>
 ));
 
-/** A volume that stands on the origin. */
+/** Draws a volume as a drum at the origin, with a key icon for a token, or else a folder icon. */
 export const VolumeDrum = ({ isToken }: { isToken: boolean | undefined }): ComponentChildren => (
   <>
     <Drum at={[0, 0, 0]} radius={11} height={9} />

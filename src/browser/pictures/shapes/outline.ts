@@ -4,21 +4,23 @@
  */
 import { coordinates, type Point, rounded, shifted, TILT, TURN } from './projection.ts';
 
-/** Without a `corner`, it starts at the origin. */
+/** A rounded rectangle on the ground. `corner` is its position, and defaults to the origin. */
 export type Footprint = readonly [width: number, depth: number, radius: number, corner?: Point];
 
-/** The places that are farthest to the right and to the left on the screen. The reader sees the walls between them. */
+/**
+ * The rightmost and leftmost points of the edge on screen, in quarter turns. The walls between are visible.
+ */
 export const RIGHT = TURN / (Math.PI / 2);
 export const LEFT = RIGHT + 2;
 
-/** The edge between two places, at a height, without the path's first command. */
-function edge(
-  [width, depth, wanted, origin = [0, 0, 0]]: Footprint,
+/** Returns the path data for the edge between `from` and `to` at height `z`, without the leading M or L. */
+function edgePath(
+  [width, depth, maxRadius, origin = [0, 0, 0]]: Footprint,
   z: number,
   from: number,
   to: number,
 ): string {
-  const radius = Math.min(wanted, width / 2, depth / 2);
+  const radius = Math.min(maxRadius, width / 2, depth / 2);
   const [low, high] = [Math.min(from, to), Math.max(from, to)];
   const arcs: string[] = [];
   for (let corner = Math.floor(low); corner < high; corner++) {
@@ -42,13 +44,13 @@ function edge(
 }
 
 export const rimOf = (footprint: Footprint, z: number, from = RIGHT, to = LEFT): string =>
-  `M${edge(footprint, z, from, to)}`;
+  `M${edgePath(footprint, z, from, to)}`;
 
 export const lidOf = (footprint: Footprint, z: number): string => `${rimOf(footprint, z, 0, 4)}Z`;
 
 export const wallOf = (footprint: Footprint, height: number, from = RIGHT, to = LEFT): string =>
-  `${rimOf(footprint, height, from, to)}L${edge(footprint, 0, to, from)}Z`;
+  `${rimOf(footprint, height, from, to)}L${edgePath(footprint, 0, to, from)}Z`;
 
 /** The outline of a whole block, as the reader sees it. */
 export const silhouetteOf = (footprint: Footprint, height: number): string =>
-  `${rimOf(footprint, 0)}L${edge(footprint, height, LEFT, RIGHT + 4)}Z`;
+  `${rimOf(footprint, 0)}L${edgePath(footprint, height, LEFT, RIGHT + 4)}Z`;

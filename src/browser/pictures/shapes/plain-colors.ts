@@ -3,9 +3,9 @@
 /** The custom properties of each selector. */
 type Rules = ReadonlyMap<string, Readonly<Record<string, string>>>;
 
-/** @param css the text of tokens.css and tones.css */
+/** Resolves the CSS variables in SVG markup. `css` is the text of tokens.css and tones.css. */
 export function withPlainColors(svg: string, css: string): string {
-  const rules = rulesOf(css);
+  const rules = parseRules(css);
   const tones: (string | undefined)[] = [];
   return svg.replace(/<[^>]+>/g, (tag) => {
     if (tag.startsWith('</')) {
@@ -19,11 +19,11 @@ export function withPlainColors(svg: string, css: string): string {
       ...rules.get('[data-tone]'),
       ...rules.get(`[data-tone='${tone}']`),
     };
-    return tag.replace(/var\(--[\w-]+\)/g, (reference) => resolved(reference, values));
+    return tag.replace(/var\(--[\w-]+\)/g, (reference) => resolveValue(reference, values));
   });
 }
 
-function rulesOf(css: string): Rules {
+function parseRules(css: string): Rules {
   const rules = new Map<string, Record<string, string>>();
   for (const [, selectors = '', body = ''] of css
     .replace(/\/\*.*?\*\//gs, '')
@@ -37,9 +37,9 @@ function rulesOf(css: string): Rules {
   return rules;
 }
 
-function resolved(value: string, values: Readonly<Record<string, string>>): string {
+function resolveValue(value: string, values: Readonly<Record<string, string>>): string {
   return value
-    .replace(/var\((--[\w-]+)\)/g, (_, name: string) => resolved(values[name] ?? '', values))
+    .replace(/var\((--[\w-]+)\)/g, (_, name: string) => resolveValue(values[name] ?? '', values))
     .replace(/calc\(([\d.]+) \* ([\d.]+)\)/g, (_, a, b) => (a * b).toFixed(4))
     .replace(/^\s*light-dark\(\s*([^,]+),.*$/s, '$1')
     .trim();

@@ -1,4 +1,4 @@
-/** A process is a ball, and its cgroup is a glass around it. */
+/** Draws a process as a ball, and its cgroup as a glass around it. */
 import type { ComponentChildren } from 'preact';
 import { ease } from '../clock/motion.ts';
 import { Fade, Line } from './block.tsx';
@@ -7,7 +7,7 @@ import { type Footprint, LEFT, lidOf, RIGHT, rimOf, wallOf } from './outline.ts'
 import { facing, type Point, rounded, shifted } from './projection.ts';
 import type { Tone } from './tone.ts';
 
-/** Signs for a state, so that it doesn't depend on color. */
+/** Icon paths for states, so that color isn't the only cue. */
 const marks = {
   tick: 'M-5.5.5-1.5 4.5 5.5-4',
   cross: 'M-4.5-4.5 4.5 4.5M4.5-4.5-4.5 4.5',
@@ -32,7 +32,7 @@ interface ProcessProps {
   readonly isPale?: boolean | undefined;
 }
 
-/** It faces the reader, and stands on the origin. */
+/** Draws a process as a ball that rests on the origin. */
 export const Process = memo<ProcessProps>(({ tone, radius, mark, letter, isPale }) => (
   <g data-tone={tone} transform={`translate(0 ${-rounded(radius)}) scale(${rounded(radius / 14, 2)})`}>
     <circle r="14" fill={isPale ? 'var(--body-top)' : 'var(--pen)'} />
@@ -55,7 +55,7 @@ export const Process = memo<ProcessProps>(({ tone, radius, mark, letter, isPale 
   </g>
 ));
 
-/** A verdict on something else, centered on the origin. */
+/** Draws a round status icon, such as a tick or a cross, centered on the origin. */
 export const Badge = memo<{ tone: Tone; mark: Mark }>(({ tone, mark }) => (
   <g data-tone={tone}>
     <circle r="11" fill="var(--pen)" stroke="#fff" stroke-width="1.5" />

@@ -1,7 +1,9 @@
-/** How the world is seen: from above and at an angle, without perspective. */
+/** Projects the pictures' 3D coordinates onto the screen: from above and at an angle, without perspective. */
 import { mix } from '../clock/motion.ts';
 
-/** `u` runs from the laptop toward etcd, `v` from the scheduler toward the nodes, and `z` is up. */
+/**
+ * A 3D point. `u` runs from the laptop toward etcd, `v` from the scheduler toward the nodes, and `z` is up.
+ */
 export type Point = readonly [u: number, v: number, z: number];
 
 export type ScreenPoint = readonly [x: number, y: number];
@@ -31,7 +33,7 @@ export const mixPoints = (a: Point, b: Point, share: number): Point => [
   mix(a[2], b[2], share),
 ];
 
-/** Rounds a number for an attribute. */
+/** Rounds a number to `digits` decimals, to keep SVG attributes short. */
 export const rounded = (value: number, digits = 1): number => Math.round(value * 10 ** digits) / 10 ** digits;
 
 export function coordinates(point: Point): string {

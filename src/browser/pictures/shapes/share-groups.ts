@@ -1,9 +1,12 @@
-/** Makes a page with many similar drawings small: the content of a `<g>` that comes up again is only written once. */
+/**
+ * Shrinks a page with many similar SVG drawings, by replacing repeated `<g>` contents with `<use>`
+ * references.
+ */
 
-/** Shorter content isn't worth a reference. */
+/** The minimum length, in characters, of content that's worth replacing with a reference. */
 const SHORTEST_SHARED = 70;
 
-/** The `definitions` belong in a `<defs>` on the same page as the `pictures`. */
+/** Deduplicates groups across drawings. Put `definitions` in a `<defs>` on the same page as `pictures`. */
 export function shareGroups(markup: readonly string[]): { definitions: string; pictures: string[] } {
   const compact = markup.map((each) => each.replace(/><\/(?:path|rect|circle)>/g, '/>'));
   const contents: string[] = [];

@@ -4,7 +4,9 @@ import { onFront } from './projection.ts';
 
 export const MACHINE_HEIGHT = 14;
 
-/** A node as the scheduler sees it. It's 38 wide and deep, and its far corner is the origin. */
+/**
+ * Draws a node as a small closed box, 38 wide and deep. The origin is its corner with the lowest `u` and `v`.
+ */
 export const SmallNode = (): ComponentChildren => (
   <>
     <Shadow at={[0, 0, 0]} of={[38, 38, 6]} length={7} />

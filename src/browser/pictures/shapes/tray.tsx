@@ -1,4 +1,4 @@
-/** A Pod's sandbox is a tray. */
+/** Draws a Pod's sandbox as a tray. */
 import { ease } from '../clock/motion.ts';
 import { Fade, Line } from './block.tsx';
 import { memo } from './memo.tsx';
@@ -19,7 +19,7 @@ export const footprintOf = ({ width, depth, isRound }: TrayArea): Footprint => [
   isRound ? width / 2 : Math.min(12, width / 5),
 ];
 
-/** What stands in a tray is drawn between its back and its front. */
+/** Draws the back or front half of a tray. Draw the tray's contents between the two halves. */
 export const TrayHalf = memo<{ area: TrayArea; grown: number; isFront?: boolean; tone?: Tone }>(
   ({ area, grown, isFront, tone = 'runtime' }) => {
     const footprint = footprintOf(area);

@@ -1,4 +1,7 @@
-/** Every program that watches is the same tower with one eye. The eye looks up when a copy arrives. */
+/**
+ * Draws a component that watches the API server as a tower with one eye, which looks up when an object
+ * arrives.
+ */
 import { mix } from '../clock/motion.ts';
 import { Block, Line, Shadow } from './block.tsx';
 import { memo } from './memo.tsx';
@@ -10,9 +13,9 @@ export const WATCHER_SIZE = [60, 56, 84] as const;
 interface WatcherProps {
   readonly at: Point;
   readonly tone: Tone;
-  /** From 0, where it looks at its pipe, to 1, where it looks at the copy on its roof. */
+  /** Where the eye looks: from 0, down at the watch's pipe, to 1, up at the object on the roof. */
   readonly awake: number;
-  /** A program that has stopped has its eye closed. */
+  /** Draws the tower gray, with its eye closed. */
   readonly isStopped?: boolean | undefined;
   /** Only draws the part above this height. */
   readonly above?: number;

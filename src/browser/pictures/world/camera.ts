@@ -1,9 +1,12 @@
-/** The camera fits some points of the world into a box on the screen. */
+/**
+ * Computes the pan and zoom that fit a "shot", a list of 3D points that must be visible, into a box on
+ * screen.
+ */
 import { mix } from '../clock/motion.ts';
 import { type Point, project, type ScreenPoint, shifted } from '../shapes/projection.ts';
 import type { Layout } from './layout.ts';
 
-/** A point of the world is at `zoom` times its projection, plus `x` and `y`. */
+/** A pan and zoom. A point appears at `project(point) * zoom + [x, y]`. */
 export interface Camera {
   readonly x: number;
   readonly y: number;
@@ -26,7 +29,7 @@ export function cameraOn(shot: readonly Point[], { left, top, right, bottom }: B
   return { x: (left + right - (x0 + x1) * zoom) / 2, y: (top + bottom - (y0 + y1) * zoom) / 2, zoom };
 }
 
-/** A camera on its way to another. The part of the world that it sees moves and grows evenly. */
+/** Interpolates between two cameras, so that the visible area moves and resizes linearly. */
 export function mixCameras(from: Camera, to: Camera, share: number): Camera {
   const zoom = 1 / mix(1 / from.zoom, 1 / to.zoom, share);
   const along = (axis: 'x' | 'y'): number => zoom * mix(from[axis] / from.zoom, to[axis] / to.zoom, share);
@@ -38,11 +41,11 @@ export function onScreen({ x, y, zoom }: Camera, point: Point): ScreenPoint {
   return [px * zoom + x, py * zoom + y];
 }
 
-/** The corners of a block, as a shot. */
+/** Returns the eight corners of a block, for use as a shot. */
 export const around = (at: Point, width: number, depth: number, height = 0): Point[] =>
   [0, width].flatMap((u) => [0, depth].flatMap((v) => [shifted(at, u, v), shifted(at, u, v, height)]));
 
-/** The cluster, without the two islands. */
+/** Returns the shot of the cluster alone, without the laptop and the registry. */
 export const clusterShot = ({ plots }: Layout): Point[] => [
   [-30, -400, 0],
   [660, -320, 175],

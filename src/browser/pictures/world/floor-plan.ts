@@ -4,7 +4,7 @@ import { type Point, shifted } from '../shapes/projection.ts';
 import { NODE_SIZE, type Plot } from './layout.ts';
 import type { NodeState } from './state.ts';
 
-/** Part of a floor. */
+/** A rectangle on a node's floor. */
 export interface Area {
   readonly at: Point;
   readonly width: number;
@@ -13,7 +13,7 @@ export interface Area {
 
 export const CONTAINERD: Point = [108, 22, 0];
 
-/** The image that the story is about has the large place by the wall. */
+/** Returns an image's position. Index 0 is the story's main image, which gets the large spot by the wall. */
 export const imageAt = (index: number): Point => (index === 0 ? [208, 44, 0] : [122 + index * 27, 87, 0]);
 
 export const volumeAt = (index: number): Point => [118 - index * 27, 88, 0];
@@ -38,17 +38,20 @@ export interface Spot {
   readonly radius: number;
 }
 
-/** `pause` comes first in a sandbox, then the other containers, and the main one last. They shrink to fit. */
+/**
+ * Lays out a sandbox's processes in a row: `pause`, the other containers, and the main one. They shrink to
+ * fit.
+ */
 export function spotsIn(
   area: Area,
   containers: readonly { isMain: boolean }[],
 ): { pause: Spot; containers: Spot[] } {
   const others = containers.filter(({ isMain }) => !isMain);
   const needed = 38 + 44 * others.length + 70;
-  const stretch = (area.width - 14) / needed;
+  const scale = (area.width - 14) / needed;
   const spot = (along: number, radius: number): Spot => ({
-    at: shifted(area.at, 7 + along * stretch, area.depth / 2, 3),
-    radius: radius * Math.min(1, stretch),
+    at: shifted(area.at, 7 + along * scale, area.depth / 2, 3),
+    radius: radius * Math.min(1, scale),
   });
   return {
     pause: spot(17, 14),
@@ -58,7 +61,9 @@ export function spotsIn(
   };
 }
 
-/** The part of a node's floor for small Pods. */
+/**
+ * Returns the area for the Pods that are drawn small, which shrinks if the node shows a full-size sandbox.
+ */
 const podsArea = ({ sandbox }: NodeState): Area =>
   sandbox ? { at: [182, 102, 0], width: 58, depth: 108 } : { at: [10, 88, 0], width: 228, depth: 122 };
 
@@ -100,7 +105,7 @@ export const inPlot = (plot: Plot, [u, v, z]: Point): Point => shifted(plot.at, 
 
 export const middleOf = ({ at, width, depth }: Area): Point => shifted(at, width / 2, depth / 2);
 
-/** From the front of one node along the cluster's network to a point on another, or on the same one. */
+/** Returns the network path from the front of one node to `target`, on the same node or another. */
 export function networkBetween(from: Plot, to: Plot, target: Point): Point[] {
   const street = to.at[1] + Math.max(NODE_SIZE[1], from.depth, to.depth) + 24;
   const start = from.at[0] + from.width - 30;

@@ -1,4 +1,4 @@
-/** The key to the two kinds of lanes. */
+/** The cluster picture's legend, which explains that pipes are watches and roads are writes. */
 import type { ComponentChildren } from 'preact';
 import { Line } from '../shapes/block.tsx';
 import { Document, Slip } from '../shapes/document.tsx';
@@ -7,9 +7,9 @@ import type { ScreenPoint } from '../shapes/projection.ts';
 
 export const keySizeOf = (isSmall: boolean): ScreenPoint => (isSmall ? [330, 26] : [296, 64]);
 
-/** A small key has its two entries side by side. */
+/** Draws the legend. Its two entries are stacked, or side by side if `isSmall`. */
 export const Key = memo<{ x: number; y: number; isSmall: boolean }>(({ x, y, isSmall }) => {
-  const words = (name: string, more: string): ComponentChildren => (
+  const renderLabel = (name: string, more: string): ComponentChildren => (
     <text x={isSmall ? 54 : 80} y="4.5" font-size={isSmall ? 13 : 14} fill="var(--ink-soft)">
       <tspan font-weight="600" fill="var(--ink)">
         {name}
@@ -28,7 +28,7 @@ export const Key = memo<{ x: number; y: number; isSmall: boolean }>(({ x, y, isS
           <Document bars={['kubectl', 'kubectl', 'server', 'server', 'server']} isCopy />
         </g>
       </g>
-      {words('Pipes are watches', 'Copies go out')}
+      {renderLabel('Pipes are watches', 'Copies go out')}
       <g transform={isSmall ? 'translate(172)' : 'translate(0 32)'}>
         <g data-tone="scheduler" transform={scale}>
           <rect y="-6" width="70" height="12" rx="2" fill="var(--solid)" />
@@ -37,7 +37,7 @@ export const Key = memo<{ x: number; y: number; isSmall: boolean }>(({ x, y, isS
             <Slip tone="scheduler" />
           </g>
         </g>
-        {words('Roads are writes', 'Changes come in')}
+        {renderLabel('Roads are writes', 'Changes come in')}
       </g>
     </g>
   );

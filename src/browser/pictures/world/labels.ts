@@ -1,4 +1,7 @@
-/** Labels aren't part of the world, so they keep their size. Each takes the nearest free place to the one that it asks for. */
+/**
+ * Places labels in screen space, so that they keep their size at any zoom. Each takes the free position
+ * nearest to the one that it asks for.
+ */
 import { clamp } from '../clock/motion.ts';
 import type { Point, ScreenPoint } from '../shapes/projection.ts';
 import type { Tone } from '../shapes/tone.ts';
@@ -10,12 +13,12 @@ export interface Label {
   /** A second line. A small picture only shows it in a `loud` label that isn't code. */
   readonly note?: string | undefined;
   readonly at: Point;
-  /** Where its middle is, in px from `at` in a large picture. */
+  /** The offset of the label's center from `at`, in px. It scales with the picture's size. */
   readonly offset?: ScreenPoint;
-  /** `loud` is what the scene is about, `plain` has no background, and `number` is a disc. */
+  /** The style: `loud` highlights the scene's subject, `plain` has no background, and `number` is a disc. */
   readonly look?: 'loud' | 'plain' | 'number' | undefined;
   readonly isCode?: boolean;
-  /** A small picture leaves it out. */
+  /** Whether to omit the label in a small picture. */
   readonly isMinor?: boolean;
 }
 
@@ -27,19 +30,21 @@ export interface PlacedLabel extends Label {
 
 export interface Room {
   readonly bounds: Box;
-  /** The parts that something else covers. */
+  /** Areas that are already covered, which labels must avoid. */
   readonly taken: readonly Box[];
   readonly isSmall: boolean;
 }
 
-const MOST_LABELS = 12;
+const MAX_LABELS = 12;
 const LONGEST_TEXT = 34;
 const LONGEST_NOTE = 44;
-/** The height of a large picture, in px. */
-const LARGE = 790;
+/** The picture size, in px, at which label offsets apply unscaled. */
+const REFERENCE_SIZE = 790;
 export const noteSizeOf = (fontSize: number): number => Math.max(13, fontSize - 2);
 
-/** The moves that a label tries, the smallest first. It starts with the one away from its point. */
+/**
+ * The displacements to try when a label overlaps something, smallest first, and away from its anchor first.
+ */
 const nudges: readonly ScreenPoint[] = Array.from({ length: 30 }, (_, step) => step * 5).flatMap(
   (far): ScreenPoint[] => [
     [0, -far],
@@ -56,10 +61,10 @@ export function placeLabels(
 ): PlacedLabel[] {
   const covered = [...taken];
   const size = Math.min(bounds.bottom - bounds.top, (bounds.right - bounds.left) * 0.85);
-  const reach = clamp(size / LARGE, 0.5, 1.2);
+  const reach = clamp(size / REFERENCE_SIZE, 0.5, 1.2);
   const fontSize = isSmall ? 13 : reach < 0.9 ? 15 : 16;
   const numbers = labels.filter(({ look }) => look === 'number').length;
-  const shown = labels.filter(({ isMinor }) => !(isSmall && isMinor)).slice(0, MOST_LABELS + numbers);
+  const shown = labels.filter(({ isMinor }) => !(isSmall && isMinor)).slice(0, MAX_LABELS + numbers);
   return shown.map((wanted) => {
     const note =
       wanted.note && (!isSmall || (wanted.look === 'loud' && !wanted.isCode))
@@ -104,7 +109,9 @@ function sizeOf({ text, note, look, isCode }: Label, fontSize: number): ScreenPo
   return [Math.round(width), Math.round(fontSize * 1.55 + (note ? noteSize * 1.15 : 0))];
 }
 
-/** About how wide a text is in Source Sans, in em. It can't be measured, because the build draws labels too. */
+/**
+ * Estimates a text's width in Source Sans, in em. It can't be measured, because the build draws labels too.
+ */
 export function widthOf(text: string): number {
   let width = 0;
   for (const letter of text)

@@ -1,6 +1,7 @@
 /**
- * Where everything stands. The API server is between the programs that decide and the nodes. Every road and every pipe
- * ends at it, and the lanes from the two sides never touch.
+ * Lays out the 3D picture of the cluster. The API server stands between the scheduler and controllers on one
+ * side, and the nodes on the other. All roads (writes) and pipes (watches) end at it, and the two sides'
+ * never touch.
  */
 import { type Point, shifted, sideways } from '../shapes/projection.ts';
 import type { Tone } from '../shapes/tone.ts';
@@ -19,25 +20,28 @@ export const ETCD = 722;
 export const DISK: Point = [ETCD, 0, 78];
 export const LAPTOP: Point = [-300, -46, 0];
 
-/** The scheduler's stacks of points stand level on the screen, so that their heights can be compared. */
+/**
+ * Returns the position of a node's score stack. The stacks line up on screen, so their heights can be
+ * compared.
+ */
 export const scoreAt = (index: number): Point => sideways([30, -407, FLOOR], index * 56);
 
 /** A program that writes to the API server. */
 export interface Writer {
   readonly id: string;
   readonly tone: Tone;
-  /** From the program to the API server's door. */
+  /** The path from the program to the API server's door. */
   readonly road: Way;
-  /** The road, and then on through the gates to etcd. */
+  /** The full path of a write: along `road`, and on through the gates to etcd. */
   readonly write: Way;
 }
 
-/** A program that also watches. */
+/** A program that both writes to the API server and watches it. */
 export interface Station extends Writer {
   readonly at: Point;
   readonly roof: Point;
   readonly pipe: Way;
-  /** From etcd through the pipe to the roof. */
+  /** The path of a watch event: from etcd through the pipe to the program's roof. */
   readonly copy: Way;
 }
 
@@ -49,7 +53,7 @@ export interface Plot {
   readonly depth: number;
   readonly isSmall: boolean;
   readonly kubelet: Station;
-  /** From the registry to the node's images. */
+  /** The path of an image pull, from the registry to the node. */
   readonly pull: Way;
 }
 
@@ -65,13 +69,13 @@ export interface Layout {
 
 export interface NodeToPlace {
   readonly name: string;
-  /** An idle control-plane node is drawn small. */
+  /** Whether to draw the node small, as for an idle control-plane node. */
   readonly isSmall?: boolean;
-  /** The node that the story follows is never part of a group. */
+  /** Whether the story follows this node, in which case it's never grouped with others. */
   readonly isFollowed?: boolean;
 }
 
-const MOST_PLOTS = 5;
+const MAX_PLOTS = 5;
 export const NODES_V = 292;
 export const NODE_SIZE = [250, 215] as const;
 const SMALL_SIZE = [100, 120] as const;
@@ -79,7 +83,7 @@ const GROUP_SIZE = [250, 340] as const;
 const PLOT_GAP = 22;
 
 export function layoutOf(nodes: readonly NodeToPlace[]): Layout {
-  const groups = groupsOf(nodes);
+  const groups = groupNodes(nodes);
   const sizes = groups.map((group) =>
     group.length > 1 ? GROUP_SIZE : group[0]?.isSmall ? SMALL_SIZE : NODE_SIZE,
   );
@@ -103,19 +107,19 @@ export function layoutOf(nodes: readonly NodeToPlace[]): Layout {
       width,
       depth,
       isSmall: sizes[index] === SMALL_SIZE,
-      kubelet: station(`plot-${index}`, 'kubelet', shifted(at, 20, 18), outlet, lane),
+      kubelet: buildStation(`plot-${index}`, 'kubelet', shifted(at, 20, 18), outlet, lane),
       pull: arcBetween(shifted(registry, 44, 50, 56), shifted(at, width - 42, 44, 20), 70),
     };
   });
   return {
-    kubectl: writer('kubectl', 'kubectl', [
+    kubectl: buildWriter('kubectl', 'kubectl', [
       [-160, 0, 0],
       [10, 0, 0],
     ]),
-    scheduler: station('scheduler', 'scheduler', [282, -336, FLOOR], 470, -226),
+    scheduler: buildStation('scheduler', 'scheduler', [282, -336, FLOOR], 470, -226),
     controllers: [
-      station('controller-0', 'scheduler', [500, -346, FLOOR], 492, -250),
-      station('controller-1', 'scheduler', [630, -346, FLOOR], 514, -222),
+      buildStation('controller-0', 'scheduler', [500, -346, FLOOR], 492, -250),
+      buildStation('controller-1', 'scheduler', [630, -346, FLOOR], 514, -222),
     ],
     plots,
     registry,
@@ -126,13 +130,15 @@ export function layoutOf(nodes: readonly NodeToPlace[]): Layout {
 export const plotOf = ({ plots }: Layout, node: string | undefined): Plot | undefined =>
   plots.find(({ nodes }) => node !== undefined && nodes.includes(node));
 
-/** Small nodes come last. With too many nodes for a plot each, neighbors share one. */
-function groupsOf(nodes: readonly NodeToPlace[]): NodeToPlace[][] {
+/**
+ * Splits the nodes into one group per plot, small nodes last. They only share plots above `MAX_PLOTS` nodes.
+ */
+function groupNodes(nodes: readonly NodeToPlace[]): NodeToPlace[][] {
   const ordered = nodes.toSorted((a, b) => Number(a.isSmall ?? false) - Number(b.isSmall ?? false));
-  if (ordered.length <= MOST_PLOTS) return ordered.map((node) => [node]);
+  if (ordered.length <= MAX_PLOTS) return ordered.map((node) => [node]);
   const followed = ordered.filter(({ isFollowed }) => isFollowed).map((node) => [node]);
   const rest = ordered.filter(({ isFollowed }) => !isFollowed);
-  const count = Math.min(MOST_PLOTS - 1 - followed.length, Math.floor(rest.length / 2));
+  const count = Math.min(MAX_PLOTS - 1 - followed.length, Math.floor(rest.length / 2));
   const cut = (group: number): number => Math.ceil((group * rest.length) / count);
   return [
     ...followed,
@@ -140,14 +146,17 @@ function groupsOf(nodes: readonly NodeToPlace[]): NodeToPlace[][] {
   ];
 }
 
-function writer(id: string, tone: Tone, corners: readonly Point[]): Writer {
+function buildWriter(id: string, tone: Tone, corners: readonly Point[]): Writer {
   const lane = corners.at(-1)?.[1] ?? 0;
   const inside: Point[] = [[36, lane, DECK], [GATES[0], 0, DECK], [ETCD - 60, 0, DECK], DISK];
   return { id, tone, road: wayThrough(corners, 28), write: wayThrough([...corners, ...inside], 28) };
 }
 
-/** The pipe leaves the API server's tower at `u = outlet`, and runs along `v = lane`. */
-function station(id: string, tone: Tone, at: Point, outlet: number, lane: number): Station {
+/**
+ * Builds a watching program's paths. Its pipe leaves the API server at `u = outlet`, and runs along `v =
+ * lane`.
+ */
+function buildStation(id: string, tone: Tone, at: Point, outlet: number, lane: number): Station {
   const [u, v] = at;
   const isBehind = v < 0;
   const [door, street, entrance] = isBehind ? [v + 76, -178, -27] : [NODES_V, 142, 27];
@@ -167,7 +176,7 @@ function station(id: string, tone: Tone, at: Point, outlet: number, lane: number
     [10, entrance, 0],
   ];
   return {
-    ...writer(id, tone, road),
+    ...buildWriter(id, tone, road),
     at,
     roof,
     pipe: wayThrough(pipe, 20),

@@ -1,4 +1,4 @@
-/** A tiny map of the world, with one part in color. It shows where a step takes place. */
+/** A tiny map of the cluster, with one part in color. It shows where a step takes place. */
 
 import type { ComponentChildren } from 'preact';
 import type { StepPlace } from '../../../explain/step-titles.ts';
@@ -16,10 +16,12 @@ const places: Readonly<Record<StepPlace, { name: string; tone: Tone }>> = {
   node: { name: 'the Pod’s node', tone: 'kubelet' },
 };
 
-/** `your laptop`, `the API server`, … */
+/** Returns a place's name for use in a sentence, such as "the API server". */
 export const nameOfPlace = (place: StepPlace): string => places[place].name;
 
-/** It's as wide as its box, and two thirds as high. It works from about 48 px, and needs world.css. */
+/**
+ * Draws the map at its container's width, in a 3:2 ratio. It's legible from about 48 px, and needs world.css.
+ */
 export function Locator({ place }: { readonly place: StepPlace }): ComponentChildren {
   const toneOf = (part: StepPlace): Tone => (part === place ? places[part].tone : 'quiet');
   const pipes = [

@@ -1,4 +1,4 @@
-/** One frame of the world as SVG: the land, the pieces, and the labels. The camera only changes one transform. */
+/** Renders one frame of the 3D cluster picture as SVG. Moving the camera only changes one transform. */
 import { type ComponentChildren, Fragment } from 'preact';
 import { clamp } from '../clock/motion.ts';
 import { memo } from '../shapes/memo.tsx';
@@ -29,8 +29,8 @@ export const transformOf = ({ x, y, zoom }: Camera): string =>
   `translate(${rounded(x)} ${rounded(y)}) scale(${rounded(zoom, 4)})`;
 
 /**
- * The scenery from back to front, in sheets that change at different times: first the land with what has faded,
- * and then those of the pieces.
+ * Renders the scenery as layers ("sheets") that can be repainted separately, from back to front. The first
+ * has the land and all faded pieces.
  */
 export function sheetsOf({ layout, state, camera, focus }: SceneryProps): ComponentChildren[] {
   const pieces = piecesOf(layout, state, camera.zoom);
@@ -61,7 +61,7 @@ export const Labels = memo<{ labels: readonly PlacedLabel[] }>(({ labels }) => {
   ));
 });
 
-/** A label that's closer than this to its point, in px, needs no line. */
+/** The minimum distance from a label to its anchor, in px, at which a leader line is drawn. */
 const SHORTEST_LEADER = 9;
 
 const Leader = memo<PlacedLabel>(({ tone, box, anchor: [x, y], look }) => {

@@ -15,8 +15,8 @@ const favorites = ['none', 'node-1', 'node-2', 'node-3'].map((name): Option => [
 const taintedWins = ({ nodes, winner }: Facts): boolean =>
   nodes.some(({ name, isTainted }) => isTainted && name === winner);
 
-/** How far the tainted node is behind, once the reader's plugin gives it points. */
-function gapOf({ plugins, nodes }: Facts): number | undefined {
+/** Returns how many points the tainted node trails by, or undefined if the reader's plugin gave it none. */
+function taintedNodeDeficit({ plugins, nodes }: Facts): number | undefined {
   const tainted = nodes.find(({ isTainted }) => isTainted);
   if (!tainted?.points.some((points, at) => points > 0 && plugins[at]?.isReaders)) return undefined;
   return Math.max(...nodes.map(({ total }) => total)) - tainted.total;
@@ -45,7 +45,9 @@ const onePod: CloseUp<Facts> = {
       isMet: (facts) => facts.winner === 'node-3' && taintedWins(facts),
       finding: ({ winner }) => `${winner} wins despite its soft taint.`,
       hint: (facts) =>
-        gapOf(facts) ? `It’s ${counted(gapOf(facts) ?? 0, 'point')} behind. Try another weight.` : undefined,
+        taintedNodeDeficit(facts)
+          ? `It’s ${counted(taintedNodeDeficit(facts) ?? 0, 'point')} behind. Try another weight.`
+          : undefined,
     },
   ],
 };

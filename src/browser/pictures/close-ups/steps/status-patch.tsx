@@ -12,13 +12,13 @@ const probes = [0, 10, 5, 2, 1].map((seconds): Option => [seconds, seconds ? `ev
 
 const SOON_MS = 6000;
 
-/** nginx was slow, and Ready still waited for it. */
+/** Whether nginx started slowly, and the Pod only became Ready once nginx could answer. */
 const isReadyWhenItWorks = (facts: Facts): boolean =>
   facts.answers[0]?.works === false &&
   facts.visits.some(({ works, wasReady }) => works && wasReady) &&
   lostOf(facts).length === 0;
 
-const tooQuick = ({ answers, hasProbe }: Facts): string | undefined =>
+const hintIfTooQuick = ({ answers, hasProbe }: Facts): string | undefined =>
   hasProbe && answers[0]?.works ? 'nginx is so quick that no request would fail. Slow it down.' : undefined;
 
 export const closeUp: CloseUp<Facts> = {
@@ -47,7 +47,7 @@ export const closeUp: CloseUp<Facts> = {
       finding: ({ hasProbe }) =>
         hasProbe ? 'Ready waited for the probe.' : 'Ready waited, even without a readiness probe.',
       hint: (facts) =>
-        lostOf(facts).length > 0 ? 'Ready came too early. What could check on nginx?' : tooQuick(facts),
+        lostOf(facts).length > 0 ? 'Ready came too early. What could check on nginx?' : hintIfTooQuick(facts),
     },
     {
       text: 'Make a slow nginx Ready within 6 seconds, but not before it can answer.',
@@ -55,7 +55,7 @@ export const closeUp: CloseUp<Facts> = {
       isMet: (facts) => isReadyWhenItWorks(facts) && (facts.readyAt ?? 0) < SOON_MS,
       finding: 'Ready came soon after nginx could answer.',
       hint: (facts) =>
-        isReadyWhenItWorks(facts) ? 'Ready came late. What did it wait for?' : tooQuick(facts),
+        isReadyWhenItWorks(facts) ? 'Ready came late. What did it wait for?' : hintIfTooQuick(facts),
     },
   ],
 };

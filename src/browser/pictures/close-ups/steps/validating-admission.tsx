@@ -14,7 +14,7 @@ export const levels: readonly Option[] = [
   ['restricted', 'restricted'],
 ];
 
-/** The picture without the table of requests. */
+/** The part of the close-up that draws a single Pod. `withTable` adds the table of requests. */
 export const onePod = {
   program: 'steps/validating-admission.ts',
   subject: 'risky',

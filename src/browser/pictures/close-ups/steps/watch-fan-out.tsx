@@ -37,10 +37,10 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make your watch get DELETED for a Pod that still exists.',
-      isMet: (facts) => departureIn(facts) !== undefined,
+      isMet: (facts) => findSelectorExit(facts) !== undefined,
       finding: 'DELETED can mean “no longer matches”.',
       hint(facts) {
-        if (deletionIn(facts)) return 'That Pod is really gone. Could it leave your filter instead?';
+        if (findLastDeletion(facts)) return 'That Pod is really gone. Could it leave your filter instead?';
         return readerOf(facts)?.deliveries.every(({ type }) => !type)
           ? `${facts.pod} has to match at first.`
           : undefined;
@@ -48,18 +48,18 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Disconnect your watch, then resume it to get a DELETED event that it missed.',
-      isMet: (facts) => deletionIn(facts)?.wasAway ?? false,
+      isMet: (facts) => findLastDeletion(facts)?.wasAway ?? false,
       finding: 'A resumed watch catches up.',
       hint,
     },
   ],
 };
 
-const deletionIn = (facts: Facts): Delivery | undefined =>
+const findLastDeletion = (facts: Facts): Delivery | undefined =>
   readerOf(facts)?.deliveries.findLast(({ type }) => type === 'DELETED');
 
-/** A DELETED for a Pod that has only left the filter. */
-const departureIn = (facts: Facts): Delivery | undefined =>
+/** Finds a DELETED event for a Pod that still exists, but no longer matches the reader's selector. */
+const findSelectorExit = (facts: Facts): Delivery | undefined =>
   readerOf(facts)?.deliveries.find(
     ({ type }, row) => type === 'DELETED' && facts.writes[row]?.phase !== 'Gone',
   );
@@ -67,8 +67,8 @@ const departureIn = (facts: Facts): Delivery | undefined =>
 function hint(facts: Facts): string | undefined {
   const { deliveries = [], endsOpen } = readerOf(facts) ?? {};
   const away = deliveries.filter(({ wasAway }) => wasAway);
-  if (away.length === 0) return deletionIn(facts) && 'That one came on time. Disconnect your watch.';
-  if (deletionIn(facts)) return `${facts.pod} left that filter before the break.`;
+  if (away.length === 0) return findLastDeletion(facts) && 'That one came on time. Disconnect your watch.';
+  if (findLastDeletion(facts)) return `${facts.pod} left that filter before the break.`;
   if (!endsOpen) return 'Your watch is still closed.';
   const isRestarted = away.some(({ type }) => !type);
   return isRestarted ? 'A new watch skips what you missed.' : `Which filter will ${facts.pod} stop matching?`;

@@ -1,4 +1,4 @@
-/** Step 15 in version 1 embeds. */
+/** Step 15's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { type Option, Slider, Switch } from '../kit/controls.tsx';
 import { type Facts, rivalOf } from '../steps/bind/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 1 in version 1 embeds. */
+/** Step 1's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import type { Facts } from '../steps/command-line/facts.ts';

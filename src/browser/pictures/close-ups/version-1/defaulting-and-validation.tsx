@@ -1,4 +1,4 @@
-/** Step 8 in version 1 embeds. */
+/** Step 8's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Switch } from '../kit/controls.tsx';
 import { type Facts, isAboutResources } from '../steps/defaulting-and-validation/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 25 in version 1 embeds. */
+/** Step 25's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider } from '../kit/controls.tsx';
 import { deletedPods, type Facts, secondsOf } from '../steps/deleting/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 10 in version 1 embeds. */
+/** Step 10's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { copiesOf, type Facts } from '../steps/etcd-and-raft/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 13 in version 1 embeds. */
+/** Step 13's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
 import { countNodes, type Facts } from '../steps/filter/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 24 in version 1 embeds. */
+/** Step 24's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { type Facts, failedIn } from '../steps/first-request/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 2 in version 1 embeds. */
+/** Step 2's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice } from '../kit/controls.tsx';
 import type { Facts } from '../steps/kubeconfig/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 7 in version 1 embeds. */
+/** Step 7's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Group, Switch } from '../kit/controls.tsx';
 import type { Facts } from '../steps/mutating-admission/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 28 in version 1 embeds. */
+/** Step 28's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider } from '../kit/controls.tsx';
 import { clock, type Facts, failedNodes, lastIn } from '../steps/node-dies/facts.ts';

@@ -1,10 +1,10 @@
-/** Step 22 in version 1 embeds. */
+/** Step 22's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, useSettings } from '../kit/controls.tsx';
 import type { Facts } from '../steps/pleg/facts.ts';
 import { closeUp as current } from '../steps/pleg.tsx';
 
-const troubles: readonly Option[] = [
+const failureModes: readonly Option[] = [
   ['crash', 'crashes'],
   ['hang', 'hangs'],
   ['slow', 'loads 10 s'],
@@ -24,7 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   settings: undefined,
   Controls: () => (
     <>
-      <Choice setting="trouble" label="nginx" options={troubles} />
+      <Choice setting="trouble" label="nginx" options={failureModes} />
       <Choice
         setting="probe"
         label={`probe every ${useSettings()['periodSeconds'] ?? 5} s`}

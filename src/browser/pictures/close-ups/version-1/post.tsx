@@ -1,4 +1,4 @@
-/** Step 4 in version 1 embeds. */
+/** Step 4's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Switch } from '../kit/controls.tsx';
 import { type Facts, hasDiscovery } from '../steps/post/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 27 in version 1 embeds. */
+/** Step 27's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { type Option, Slider, Switch } from '../kit/controls.tsx';
 import { type Facts, lostIn, stopsTooSoon } from '../steps/rollout/facts.ts';

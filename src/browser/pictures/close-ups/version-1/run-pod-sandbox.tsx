@@ -1,4 +1,4 @@
-/** Step 17 in version 1 embeds. */
+/** Step 17's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { type Facts, hasExited } from '../steps/run-pod-sandbox/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 14 in version 1 embeds. */
+/** Step 14's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { type Option, Slider } from '../kit/controls.tsx';
 import type { Facts } from '../steps/score/facts.ts';

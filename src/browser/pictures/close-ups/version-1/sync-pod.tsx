@@ -1,4 +1,4 @@
-/** Step 16 in version 1 embeds. */
+/** Step 16's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';
 import { type Facts, gapOf } from '../steps/sync-pod/facts.ts';

@@ -1,4 +1,4 @@
-/** Step 9 in version 1 embeds. */
+/** Step 9's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
 import { type Facts, isClosed } from '../steps/validating-admission/facts.ts';

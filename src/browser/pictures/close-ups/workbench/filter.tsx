@@ -1,4 +1,4 @@
-/** The Filter workbench: step 13's picture, with a goal for 30 days. */
+/** The Filter workbench: step 13's picture, with a goal that's checked over 30 busy days. */
 import { isSafeDay } from '../../../../explain/questions/comparison.ts';
 import { closeUp as lesson } from '../steps/filter.tsx';
 import { dayGoal } from '../steps/scheduling/day/goal.ts';

@@ -16,9 +16,9 @@ const hasWebhook = mapped(
 const reinvokes: Place = {
   ...webhookSettings['reinvokes'],
   find(text) {
-    const found = webhookSettings['reinvokes']?.find(text);
-    if (!found) throw new Unsure("needs reinvocationPolicy: 'IfNeeded' in your webhook");
-    return found;
+    const setting = webhookSettings['reinvokes']?.find(text);
+    if (!setting) throw new Unsure("needs reinvocationPolicy: 'IfNeeded' in your webhook");
+    return setting;
   },
 };
 
@@ -27,7 +27,7 @@ const places: Places = { ...sendLine, ...webhookSettings, reinvokes, hasWebhook 
 export const closeUp: typeof lesson = {
   ...lesson,
   program: 'workbench/mutate.ts',
-  // The program's settings only set up the trial, so the reader's rule stays in view.
+  // Settings in the main program only set up the trial, so changing one keeps the reader's current tab open.
   settings: Object.fromEntries(
     Object.entries(places).map(([name, place]) => [name, { ...place, keepsTab: !place.file }]),
   ),

@@ -1,4 +1,4 @@
-/** The Score workbench: step 14's picture, with the controls and goals for 30 days. */
+/** The Score workbench: step 14's picture, with goals that are checked over 30 busy days. */
 import { isLeanDay } from '../../../../explain/questions/comparison.ts';
 import { Slider } from '../kit/controls.tsx';
 import { dayGoal } from '../steps/scheduling/day/goal.ts';

@@ -8,7 +8,7 @@ import { sendLine } from '../steps/admission/send-line.ts';
 import { ruleSettings } from '../steps/validating-admission/settings.ts';
 import { closeUp as lesson, levels } from '../steps/validating-admission.tsx';
 
-/** A cluster that came along from the lesson has no level yet. */
+/** Adds the `podSecurity` option to a program that lacks it, such as one carried over from the lesson. */
 const newLevel: Place = {
   find(text) {
     const code = codeOf(text);
@@ -22,7 +22,10 @@ const newLevel: Place = {
   },
 };
 
-/** Saved work labels the namespace `default` instead, as the lesson does. */
+/**
+ * The PodSecurity level. It's a cluster option, but saved work may set it with a namespace label, as the
+ * lesson does.
+ */
 const level: Place = {
   find: (text) =>
     literal('podSecurity: ').find(text) ?? ruleSettings['level']?.find(text) ?? newLevel.find(text),

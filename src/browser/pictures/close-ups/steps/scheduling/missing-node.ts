@@ -1,8 +1,8 @@
-/** A Pod can name a node that doesn't exist, because the API server doesn't look the name up. */
+/** Helpers for a Pod whose `nodeName` names a nonexistent node, which the API server accepts. */
 import type { Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 
-/** The cluster has no such node at this event, or at the end of the run. */
+/** Whether the node is missing both at the given event and at the end of the run. */
 export const lacksNode = (run: Run, node: string, event: number): boolean =>
   [event, undefined].every((at) =>
     objectsOf(run, 'Node', at).every(({ metadata }) => metadata.name !== node),

@@ -1,4 +1,4 @@
-/** The node and the Pod, as steps 13 to 15 draw them. */
+/** The node and Pod shapes that the scheduling close-ups (steps 13 to 15) share. */
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
@@ -55,7 +55,7 @@ export function Machine({ name, width, tone = 'quiet', children }: MachineProps)
   );
 }
 
-/** The scheduler's copy of a Pod. It stands on the origin. */
+/** The scheduler's copy of a Pod. The origin is the middle of its bottom edge. */
 export const PodCopy = (): ComponentChildren => (
   <Document bars={['kubectl', 'kubectl', 'kubectl', 'server', 'server', 'server', 'server']} isCopy />
 );

@@ -1,4 +1,4 @@
-/** A Pod that's created with a node never gets to the scheduler. */
+/** Explains that a Pod bypassed the scheduler, if it was created with a `nodeName`. */
 import type { Pod } from '#engine';
 import { podsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
@@ -6,13 +6,13 @@ import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { FATE, lacksNode } from './missing-node.ts';
 
 export function skipped(run: Run, subject: string): string | undefined {
-  // A step's subjects may be only the Pods that the scheduler has seen.
+  // Fall back to the first Pod, because `subject` is empty if a step only lists Pods that the scheduler saw.
   const pod = subject || (podsOf(run)[0] ?? '');
   const [created] = writesOf(run, pod);
   const node = (created?.data.value as Pod | undefined)?.spec.nodeName;
   if (!created || !node) return undefined;
-  const came = `${nameOf(pod)} came with nodeName: ${node}`;
+  const sentenceStart = `${nameOf(pod)} came with nodeName: ${node}`;
   return lacksNode(run, node, created.id)
-    ? `${came}, which doesn’t exist. ${FATE}`
-    : `${came}, so it skips the scheduler and the binding.`;
+    ? `${sentenceStart}, which doesn’t exist. ${FATE}`
+    : `${sentenceStart}, so it skips the scheduler and the binding.`;
 }

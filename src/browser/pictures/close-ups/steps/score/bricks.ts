@@ -1,10 +1,10 @@
-/** A node's points as a stack of bricks. Each brick is high enough for its number, so the numbers add up to the total. */
+/** Lays out a node's score as a stack of bricks. Each brick is tall enough to be labeled with its points. */
 import { arrival, between, eased } from '../../../clock/motion.ts';
 import type { Facts, ScoredNode } from './facts.ts';
 
-/** More bricks of one plugin than this are drawn as one. */
-const MOST_BRICKS = 4;
-const LEAST_HEIGHT = 17;
+/** The most bricks per plugin and node. A plugin with a higher weight gets a single combined brick. */
+const MAX_BRICKS = 4;
+const MIN_HEIGHT = 17;
 
 interface Brick {
   readonly plugin: number;
@@ -12,14 +12,14 @@ interface Brick {
   readonly points: number;
   readonly bottom: number;
   readonly height: number;
-  /** How far it has flown from its plugin to its stack. */
+  /** The progress of the brick's flight from its plugin to its stack, from 0 to 1. */
   readonly flown: number;
 }
 
 export const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, each) => sum + each, 0);
 
 /**
- * A plugin's weight says how many bricks it throws at each node.
+ * Builds a node's stack at `time`. Each plugin normally adds one brick per unit of its weight.
  * @param scale the height of one point
  */
 export function bricksOf(node: ScoredNode, { plugins, nodes }: Facts, scale: number, time: number): Brick[] {
@@ -30,7 +30,7 @@ export function bricksOf(node: ScoredNode, { plugins, nodes }: Facts, scale: num
     const share = isReaders ? between(turn * nodes.length, place, place + 1) : turn;
     const each = node.points[plugin] ?? 0;
     if (each === 0) return [];
-    const count = weight > MOST_BRICKS || each * scale < LEAST_HEIGHT ? 1 : weight;
+    const count = weight > MAX_BRICKS || each * scale < MIN_HEIGHT ? 1 : weight;
     return Array.from({ length: count }, (_, index) => {
       const start = (0.5 * index) / count;
       return {
@@ -41,7 +41,7 @@ export function bricksOf(node: ScoredNode, { plugins, nodes }: Facts, scale: num
       };
     });
   });
-  const heights = legible(bricks.map(({ points }) => points * scale));
+  const heights = enforceMinHeight(bricks.map(({ points }) => points * scale));
   return bricks.map((brick, at) => ({
     ...brick,
     bottom: sumOf(heights.slice(0, at)),
@@ -49,7 +49,9 @@ export function bricksOf(node: ScoredNode, { plugins, nodes }: Facts, scale: num
   }));
 }
 
-/** The bricks that a node could get. They're the same for every node, so they don't give the winner away. */
+/**
+ * Builds a placeholder stack with maximum scores. It's the same for every node, to keep the winner hidden.
+ */
 export function possibleBricks(node: ScoredNode, facts: Facts, height: number): Brick[] {
   const { plugins, nodes } = facts;
   const points = plugins.map((_, plugin) => (nodes.some((each) => each.points[plugin]) ? 100 : 0));
@@ -57,9 +59,11 @@ export function possibleBricks(node: ScoredNode, facts: Facts, height: number): 
   return bricksOf({ ...node, points }, facts, height / total, 0);
 }
 
-/** Thin bricks borrow from the thick ones, so that equal totals still make equally high stacks. */
-function legible(heights: readonly number[]): number[] {
-  const extras = heights.map((height) => Math.max(0, height - LEAST_HEIGHT));
-  const spare = Math.max(0, sumOf(heights) - heights.length * LEAST_HEIGHT);
-  return extras.map((extra) => LEAST_HEIGHT + (spare * extra) / (sumOf(extras) || 1));
+/**
+ * Grows thin bricks to the minimum height at the expense of thick ones, so equal totals stay equally tall.
+ */
+function enforceMinHeight(heights: readonly number[]): number[] {
+  const extras = heights.map((height) => Math.max(0, height - MIN_HEIGHT));
+  const spare = Math.max(0, sumOf(heights) - heights.length * MIN_HEIGHT);
+  return extras.map((extra) => MIN_HEIGHT + (spare * extra) / (sumOf(extras) || 1));
 }

@@ -13,33 +13,33 @@ import { stopNameOf, toneOf } from './stops.tsx';
 
 const FLOOR = HEIGHT - 50;
 const TOP = 20;
-/** The plugins are stacked above the scheduler from here, in the order of their bricks. */
-const FIRST_PLUGIN = 164;
-/** A stack has this much room. The scale only changes if one has more points than fit. */
-const ROOM = 225;
+/** The y of the lowest plugin. The others are stacked above it, in the order of their bricks. */
+const FIRST_PLUGIN_Y = 164;
+/** The maximum height of a stack. The scale only shrinks if a total exceeds `POINTS_THAT_FIT`. */
+const MAX_STACK_HEIGHT = 225;
 const TOWER_SCALE = 0.75;
 const POINTS_THAT_FIT = 500;
 
 const OUTLINE_HEIGHT = 180;
-/** The text's color. It has a contrast of over 5:1 on the darkest brick, in both color schemes. */
-const ON_BRICK = '#020a09';
+/** The color of text on a brick. Its contrast is over 5:1 on the darkest brick, in both color schemes. */
+const BRICK_TEXT_COLOR = '#020a09';
 
 const fillOf = (plugin: number): string => (plugin % 2 ? 'var(--body-top)' : 'var(--body-front)');
 
-/** TaintToleration gives points for what a node doesn't have. */
+/** Names what a brick's points are for. TaintToleration rewards a missing or tolerated taint. */
 function reasonOf(plugin: Plugin | undefined, { isTainted }: ScoredNode): string {
   if (plugin?.name === 'TaintToleration') return isTainted ? 'Taint OK' : 'No taint';
   return plugin ? stopNameOf(plugin) : '';
 }
 
-/** A brick says what its points are for, if that fits on one line or two. */
-function named(points: string, reason: string, width: number, height: number): string {
+/** Returns a brick's label: the reason and the points if both fit, or else only the points. */
+function formatBrickLabel(points: string, reason: string, width: number, height: number): string {
   const both = `${reason} ${points}`;
   return widthOf(height > 2 * LINE_HEIGHT ? reason : both) < width - 4 ? both : points;
 }
 
-/** What sets a node apart. Once NodeResourcesFit has looked at it, that includes how much CPU would stay free. */
-function traitOf({ isTainted, cpu, free }: ScoredNode, showsFree: boolean, width: number): string {
+/** Returns the note on a node: its soft taint or its CPU count, and with `showsFree`, the CPU left free. */
+function formatNodeNote({ isTainted, cpu, free }: ScoredNode, showsFree: boolean, width: number): string {
   if (isTainted) return 'soft taint';
   const size = `${cpu} ${cpu === '1' ? 'CPU' : 'CPUs'}`;
   if (!showsFree) return size;
@@ -49,9 +49,9 @@ function traitOf({ isTainted, cpu, free }: ScoredNode, showsFree: boolean, width
 export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
   const { plugins, nodes, winner, failure, moreNodes } = facts;
   const [left, right] = [width === WIDE ? 128 : 84, width - 4];
-  const scale = ROOM / Math.max(POINTS_THAT_FIT, ...nodes.map(({ total }) => total));
-  const pitch = Math.min(32, (FIRST_PLUGIN - TOP) / plugins.length);
-  const pluginAt = (index: number): Spot => [left / 2, FIRST_PLUGIN - index * pitch];
+  const scale = MAX_STACK_HEIGHT / Math.max(POINTS_THAT_FIT, ...nodes.map(({ total }) => total));
+  const pitch = Math.min(32, (FIRST_PLUGIN_Y - TOP) / plugins.length);
+  const pluginAt = (index: number): Spot => [left / 2, FIRST_PLUGIN_Y - index * pitch];
   const nodeX = (index: number): number => slot(index, Math.max(1, nodes.length), left, right);
   const brickWidth = Math.min(122, (right - left) / nodes.length - 12);
   const won = progress('Winner');
@@ -84,7 +84,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
               fill={fillOf(index)}
               stroke={Math.ceil(time) === index + 1 ? 'var(--ink)' : undefined}
             />
-            <Text color={ON_BRICK} width={Math.min(104, left - 8)} isBold>
+            <Text color={BRICK_TEXT_COLOR} width={Math.min(104, left - 8)} isBold>
               {`${stopNameOf(plugin)} ×${plugin.weight}`}
             </Text>
           </g>
@@ -102,7 +102,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 width={brickWidth + 8}
                 tone={index === best && won > 0.9 ? 'good' : 'quiet'}
               >
-                {traitOf(node, progress('Room') > 0, brickWidth)}
+                {formatNodeNote(node, progress('Room') > 0, brickWidth)}
               </Machine>
             </At>
             <At spot={[nodeX(index), FLOOR]} opacity={1 - eased(time, 0.2, 0.6)}>
@@ -120,8 +120,8 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
                 >
                   <Box width={brickWidth} height={height - 1.5} radius={4} fill={fillOf(plugin)} />
 
-                  <Text color={ON_BRICK} width={brickWidth} lines={height > 2 * LINE_HEIGHT ? 2 : 1}>
-                    {named(label, reasonOf(plugins[plugin], node), brickWidth, height)}
+                  <Text color={BRICK_TEXT_COLOR} width={brickWidth} lines={height > 2 * LINE_HEIGHT ? 2 : 1}>
+                    {formatBrickLabel(label, reasonOf(plugins[plugin], node), brickWidth, height)}
                   </Text>
                 </g>
               </At>
@@ -153,7 +153,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         <At spot={[width / 2, TOP + 8]}>
           <Station title={failure.plugin ?? 'Filter'} tone="bad" width={220} />
           <At spot={[0, 135]} opacity={progress('Error')}>
-            {/* The card has the plugin's own error. */}
+            {/* Strip the plugin's own error message, which the card already shows. */}
             <Reason width={width - 16}>
               {failure.message.replace(/(?<=failed) with: .*|, it should .*/s, '')}
             </Reason>
@@ -170,7 +170,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   );
 }
 
-/** Outlines the stack that a node could get. It stands on the origin. */
+/** Outlines the stack that a node could get. The origin is the middle of its bottom edge. */
 function UpcomingStack({
   node,
   facts,

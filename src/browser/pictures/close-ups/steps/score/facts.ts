@@ -15,7 +15,7 @@ export interface Plugin {
 
 export interface ScoredNode {
   readonly name: string;
-  /** From 0 to 100, in the order of the plugins. */
+  /** The node's score from each plugin, from 0 to 100, in the order of `Facts.plugins`. */
   readonly points: readonly number[];
   readonly total: number;
   readonly cpu: string;
@@ -34,11 +34,16 @@ export interface Facts {
   readonly winner?: string;
   /** The other nodes that have the winner's total. */
   readonly tied?: readonly string[];
-  /** Left out while the plugin is still the book's, and prefers no node. */
+  /**
+   * How the reader's plugins affected the result. Omitted if the code is unedited and scores all nodes
+   * equally.
+   */
   readonly effect?: ScoreEffect;
   readonly areNodesEmpty?: boolean;
   readonly day?: Day;
-  /** The plugin whose error ended the scheduling cycle. There's no plugin if no node passed Filter. */
+  /**
+   * Why scheduling failed. `plugin` is the one that returned an error, and is unset if no node passed Filter.
+   */
   readonly failure?: { readonly plugin?: string; readonly message: string };
 }
 
@@ -50,12 +55,12 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
   const { started, scored, selected, failed } = cycle;
   const winner = selected?.data.node;
   if (!scored || winner === undefined) {
-    const nothing = { pod: nameOf(pod), plugins: [], nodes: [], moreNodes: 0 };
-    if (winner !== undefined) return { ...nothing, winner };
+    const emptyFacts = { pod: nameOf(pod), plugins: [], nodes: [], moreNodes: 0 };
+    if (winner !== undefined) return { ...emptyFacts, winner };
     const { message = '', error } = failed?.data ?? {};
     if (error?.point === 'Score' || error?.point === 'PreScore')
-      return { ...nothing, failure: { plugin: error.plugin, message } };
-    return failed?.data.reason === 'Unschedulable' ? { ...nothing, failure: { message } } : undefined;
+      return { ...emptyFacts, failure: { plugin: error.plugin, message } };
+    return failed?.data.reason === 'Unschedulable' ? { ...emptyFacts, failure: { message } } : undefined;
   }
   const { totals, nodes: names } = scored.data;
   const { custom = [] } = started.data;
@@ -85,7 +90,7 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
         total,
         points: plugins.map(({ normalized }) => normalized[index] ?? 0),
         cpu: node?.status.allocatable?.['cpu'] ?? '',
-        free: freeShare(
+        free: freeCpuPercent(
           node,
           pods.filter((each) => each === scoredPod || each.spec.nodeName === name),
         ),
@@ -108,11 +113,11 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
   };
 }
 
-/** For scoring, a Pod that requests no CPU counts as this many thousandths. */
-const ASSUMED_MILLIS = 100;
+/** The CPU request, in millicores, that scoring assumes for a Pod without one. */
+const DEFAULT_MILLICORES = 100;
 
-function freeShare(node: Node | undefined, pods: readonly Pod[]): number {
-  const requested = pods.reduce((sum, pod) => sum + (requestOf(pod) || ASSUMED_MILLIS), 0);
+function freeCpuPercent(node: Node | undefined, pods: readonly Pod[]): number {
+  const requested = pods.reduce((sum, pod) => sum + (requestOf(pod) || DEFAULT_MILLICORES), 0);
   return Math.max(0, Math.floor(100 - (100 * requested) / (allocatableOf(node) || 1)));
 }
 

@@ -8,7 +8,7 @@ import { namedOrCounted } from '../scheduling/day/words.tsx';
 import { type Facts, leadOf, type Plugin } from './facts.ts';
 
 /** A short name for some built-in plugins, and what they reward. */
-const known: Readonly<Record<string, readonly [stop: string, rewards: string]>> = {
+const builtInPlugins: Readonly<Record<string, readonly [stop: string, rewards: string]>> = {
   TaintToleration: ['Taint', 'nodes without a soft taint'],
   NodeResourcesFit: ['Room', 'free CPU and memory'],
   NodeResourcesBalancedAllocation: ['Balance', 'even use'],
@@ -19,7 +19,8 @@ const known: Readonly<Record<string, readonly [stop: string, rewards: string]>> 
 };
 
 export const toneOf = ({ isReaders }: Plugin): Tone => (isReaders ? 'reader' : 'scheduler');
-export const stopNameOf = ({ name, isReaders }: Plugin): string => (!isReaders && known[name]?.[0]) || name;
+export const stopNameOf = ({ name, isReaders }: Plugin): string =>
+  (!isReaders && builtInPlugins[name]?.[0]) || name;
 
 const longNameOf = (name: string): string => (name === 'Yours' ? 'Your plugin' : name);
 
@@ -37,8 +38,8 @@ export function stops(facts: Facts): Stop[] {
         name: stopNameOf(plugin),
         caption: (
           <>
-            <Name tone={toneOf(plugin)}>{longNameOf(stopNameOf(plugin))}</Name> {verdictOf(plugin, facts, at)}
-            .
+            <Name tone={toneOf(plugin)}>{longNameOf(stopNameOf(plugin))}</Name>{' '}
+            {describePluginScores(plugin, facts, at)}.
           </>
         ),
         shows: [plugin.weight, nodes.map(({ points }) => points[at])],
@@ -46,17 +47,18 @@ export function stops(facts: Facts): Stop[] {
         seconds: plugin.isReaders ? 2.4 : 1.4,
       }),
     ),
-    { name: failure ? 'Error' : 'Winner', caption: resultOf(facts), shows: winner, seconds: 1.2 },
+    { name: failure ? 'Error' : 'Winner', caption: describeResult(facts), shows: winner, seconds: 1.2 },
   ];
 }
 
-function verdictOf(
+function describePluginScores(
   { name, isReaders, weight }: Plugin,
   { nodes, moreNodes, day }: Facts,
   at: number,
 ): string {
-  // A configuration can turn a built-in plugin around, as MostAllocated does.
-  const rewards = isReaders || day?.isConfigured ? undefined : known[name]?.[1];
+  // Skip the stock description under a custom configuration, which can invert a plugin, as MostAllocated
+  // does.
+  const rewards = isReaders || day?.isConfigured ? undefined : builtInPlugins[name]?.[1];
   if (rewards) return `rewards ${rewards}`;
   const most = Math.max(...nodes.map(({ points }) => points[at] ?? 0));
   const [best, ...others] = nodes.filter(({ points }) => points[at] === most);
@@ -69,7 +71,7 @@ function verdictOf(
 const creditOf = (plugin: Plugin): string =>
   plugin.name === 'Yours' ? 'your plugin' : `its ${stopNameOf(plugin)} score`;
 
-function resultOf(facts: Facts): ComponentChildren {
+function describeResult(facts: Facts): ComponentChildren {
   const { failure, winner, pod, plugins, effect, tied = [] } = facts;
   if (failure && !failure.plugin)
     return `No node passed Filter, so there’s nothing to score. ${pod} stays Pending.`;
@@ -88,9 +90,13 @@ function resultOf(facts: Facts): ComponentChildren {
         {name} wins a tie with {namedOrCounted(tied, 'other node')}.
       </>
     );
-  const own = plugins.filter(({ isReaders }) => isReaders);
-  const yours = <Name tone="reader">{own.length > 1 ? 'Your plugins' : longNameOf(own[0]?.name ?? '')}</Name>;
-  if (effect?.kind === 'equal' && own.length === 1) {
+  const readerPlugins = plugins.filter(({ isReaders }) => isReaders);
+  const yours = (
+    <Name tone="reader">
+      {readerPlugins.length > 1 ? 'Your plugins' : longNameOf(readerPlugins[0]?.name ?? '')}
+    </Name>
+  );
+  if (effect?.kind === 'equal' && readerPlugins.length === 1) {
     const next =
       facts.areNodesEmpty && !facts.day
         ? 'If it looks at other Pods, try a busy day.'
@@ -123,7 +129,7 @@ function resultOf(facts: Facts): ComponentChildren {
     return (
       <>
         {name} beats {effect.rival} by {counted(effect.lead, 'point')}, thanks to{' '}
-        {own.length === 1 && own[0] ? creditOf(own[0]) : 'your plugins'}.
+        {readerPlugins.length === 1 && readerPlugins[0] ? creditOf(readerPlugins[0]) : 'your plugins'}.
       </>
     );
   const credited = lead.thanksTo;

@@ -1,7 +1,7 @@
-/** The stored versions of a Pod, by who wrote them. */
+/** Groups a Pod's stored versions by their author. */
 import { type Facts, lostOf, type Version } from './facts.ts';
 
-/** Versions in a row by the same author. `first` counts from 0. */
+/** Consecutive versions by one author. `first` is the index of the first among all the Pod's versions. */
 export interface Turn {
   readonly stop: (typeof STOPS)[number];
   readonly first: number;
@@ -10,9 +10,12 @@ export interface Turn {
 
 const STOPS = ['You', 'Scheduler', 'Kubelet'] as const;
 const TONES = ['kubectl', 'scheduler', 'kubelet'];
-const MOST_VERSIONS = 5;
+const MAX_VERSIONS = 5;
 
-/** Empty unless the Pod simply started. Any other run ends on its requests, which show what went wrong. */
+/**
+ * Splits the versions among the user, the scheduler and the kubelet. Returns [] unless the Pod started
+ * normally and without a probe, so that other runs end on the "Requests" stop, which shows what went wrong.
+ */
 export function turnsOf(facts: Facts): Turn[] {
   const { versions, hasProbe, isDeleted } = facts;
   const isPlain =
@@ -25,5 +28,5 @@ export function turnsOf(facts: Facts): Turn[] {
   const isInOrder = turns.every(
     ({ versions }, index) => versions.length > 0 && versions.every(({ tone }) => tone === TONES[index]),
   );
-  return isPlain && isInOrder && versions.length <= MOST_VERSIONS ? turns : [];
+  return isPlain && isInOrder && versions.length <= MAX_VERSIONS ? turns : [];
 }

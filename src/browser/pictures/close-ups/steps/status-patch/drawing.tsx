@@ -17,8 +17,8 @@ import { Versions, YourLaptop } from './versions.tsx';
 const TOP = 8;
 const GROUND = 236;
 const TABLE = 286;
-/** A patch has reached etcd after this share of its beat. */
-const STORED = 0.85;
+/** The fraction of a patch's animation after which the patch has reached etcd. */
+const STORED_AT = 0.85;
 
 const layouts = {
   wide: { laptop: 76, server: 236, etcd: 318, kubelet: 394, nginx: 484, scale: 0.9, panel: 220, margin: 24 },
@@ -54,7 +54,7 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
   const { played } = playedAt(reportStops(facts), time);
   const versions = only(played, 'version');
   const isGone = facts.isDeleted && only(played, 'end').length > 0;
-  const stored = isGone ? [] : versions.filter(({ share }) => share >= STORED);
+  const stored = isGone ? [] : versions.filter(({ share }) => share >= STORED_AT);
   const read = only(played, 'read')[0]?.share ?? 0;
   const printed = stored.findLast(({ at }) => at !== facts.readyAt || read > 0.9);
   const [patch, probe, visits] = [versions.at(-1), only(played, 'probe').at(-1), only(played, 'visit')];
@@ -152,11 +152,11 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
         />
       </At>
 
-      {patch && patch.share < STORED && (
+      {patch && patch.share < STORED_AT && (
         <At
           spot={along(
             [patch.tone === 'kubelet' ? [kubelet, GROUND] : door, door, disks],
-            eased(patch.share, 0, STORED),
+            eased(patch.share, 0, STORED_AT),
           )}
         >
           <Slip tone={patch.tone} />

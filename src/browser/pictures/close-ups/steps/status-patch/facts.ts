@@ -14,7 +14,7 @@ export interface Version {
   readonly at: number;
   readonly author: string;
   readonly tone: Tone;
-  /** The conditions that are true, and those that aren't. Any other isn't there yet. */
+  /** Whether each condition is true, by type. Conditions that haven't been set yet are absent. */
   readonly conditions: Readonly<Record<string, boolean>>;
   /** The conditions that this version added or changed. */
   readonly changed: readonly string[];
@@ -22,12 +22,12 @@ export interface Version {
   readonly news: string;
   readonly phase: string;
   readonly podIP: string | undefined;
-  /** kubectl's columns. */
+  /** `ready` and `status` are the READY and STATUS columns of `kubectl get pods`. */
   readonly ready: string;
   readonly status: string;
 }
 
-/** A Service would only have sent the requests that came while the Pod was ready. */
+/** A request to the Pod. A Service would only have forwarded it if `wasReady` is true. */
 export interface Visit extends Attempt {
   readonly wasReady: boolean;
 }
@@ -41,7 +41,7 @@ export interface Facts {
   /** When the first container started. */
   readonly startedAt: number | undefined;
   readonly readyAt: number | undefined;
-  /** When the program began or stopped to answer, as far as anything asked. */
+  /** The moments when the container began or stopped answering, as observed by requests and probes. */
   readonly answers: readonly Attempt[];
   readonly probes: readonly Attempt[];
   readonly visits: readonly Visit[];
@@ -75,7 +75,7 @@ export function read(run: Run, key: string): Facts | undefined {
       tone: toneOfRole(author?.role ?? 'kubectl'),
       conditions,
       changed,
-      news: index === 0 ? `image ${pod.spec.containers[0]?.image}` : newsOf(changed, pod, columns),
+      news: index === 0 ? `image ${pod.spec.containers[0]?.image}` : summarizeChange(changed, pod, columns),
       ...columns,
     };
   });
@@ -100,14 +100,14 @@ export function read(run: Run, key: string): Facts | undefined {
     startedAt: started && msOf(started),
     readyAt: versions.find(({ conditions }) => conditions['Ready'])?.at,
     answers: started ? changesOf(msOf(started), visits, probes).slice(0, MAX_ATTEMPTS) : [],
-    probes: thinned(probes),
-    visits: thinned(visits).map((visit) => ({ ...visit, wasReady: isReadyAt(visit.at) })),
+    probes: thinOut(probes),
+    visits: thinOut(visits).map((visit) => ({ ...visit, wasReady: isReadyAt(visit.at) })),
     isDeleted: removalOf(run, key) !== undefined,
     end: msOf(run.events.at(-1) ?? { at: 0 }),
   };
 }
 
-function newsOf(
+function summarizeChange(
   changed: readonly string[],
   pod: Pod,
   { ready, status }: Pick<Version, 'ready' | 'status'>,
@@ -122,8 +122,10 @@ const conditionsIn = (pod: unknown): Record<string, boolean> =>
     ((pod as Pod | undefined)?.status.conditions ?? []).map(({ type, status }) => [type, status === 'True']),
   );
 
-/** Of a long series, only the attempts whose result differs from the one before. */
-const thinned = (all: readonly Attempt[]): readonly Attempt[] =>
+/**
+ * Shortens a series longer than `MAX_ATTEMPTS` to the attempts whose result differs from the previous one.
+ */
+const thinOut = (all: readonly Attempt[]): readonly Attempt[] =>
   all.length <= MAX_ATTEMPTS
     ? all
     : all.filter(({ works }, index) => works !== all[index - 1]?.works).slice(0, MAX_ATTEMPTS);

@@ -1,4 +1,7 @@
-/** What step 23 shows close up: kubectl's output, the stored status, and the requests. Each has its top left corner at the origin. */
+/**
+ * Step 23's panels: kubectl's output, the stored status, and the requests. Each has its top left corner at
+ * the origin.
+ */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -10,7 +13,7 @@ import type { Version, Visit } from './facts.ts';
 export const PANEL_HEIGHT = 92;
 
 interface PanelProps {
-  /** Undefined if there's no such Pod. */
+  /** The version of the Pod to show, or undefined if the Pod doesn't exist. */
   readonly version: Version | undefined;
   readonly width: number;
 }
@@ -31,7 +34,7 @@ export function Terminal({ version, width }: PanelProps): ComponentChildren {
       <Text x={10} y={17} anchor="start" isCode>
         $ kubectl get pods
       </Text>
-      {(fitsLarge ? [line] : line.split(' ')).map((words, row) => (
+      {(fitsLarge ? [line] : line.split(' ')).map((text, row) => (
         <Text
           key={row}
           x={10}
@@ -43,7 +46,7 @@ export function Terminal({ version, width }: PanelProps): ComponentChildren {
           isCode
           isBold
         >
-          {words}
+          {text}
         </Text>
       ))}
     </>
@@ -70,7 +73,7 @@ export function StoredStatus({
       <Text x={10} y={17} anchor="start" color="var(--ink)" isBold>
         status in etcd
       </Text>
-      {rows.map((words, row) => (
+      {rows.map((text, row) => (
         <Text
           key={row}
           x={10}
@@ -80,7 +83,7 @@ export function StoredStatus({
           width={width - 14}
           isCode
         >
-          {words}
+          {text}
         </Text>
       ))}
     </>
@@ -89,18 +92,18 @@ export function StoredStatus({
 
 interface RequestsProps {
   readonly visits: readonly (Visit & { readonly share: number })[];
-  /** How many there will be. */
+  /** The total number of requests, including those that the animation hasn't reached. */
   readonly count: number;
   readonly width: number;
 }
 
-const LABELS = 80;
+const LABELS_WIDTH = 80;
 
-/** A column for each request. It has a red frame if the Pod was Ready, but didn't answer. */
+/** Draws a column for each request, framed in red if the Pod was Ready but didn't answer. */
 export function Requests({ visits, count, width }: RequestsProps): ComponentChildren {
-  const pitch = Math.min(40, (width - LABELS) / count);
+  const pitch = Math.min(40, (width - LABELS_WIDTH) / count);
   return (
-    <At spot={[(width + LABELS - count * pitch) / 2, 0]}>
+    <At spot={[(width + LABELS_WIDTH - count * pitch) / 2, 0]}>
       {['Ready?', 'Answers?'].map((label, row) => (
         <Text key={label} x={-6} y={13 + 23 * row} anchor="end" isBold>
           {label}

@@ -11,14 +11,14 @@ const period = field('pod.yaml', `${PROBE}.periodSeconds`, { absent: 10 });
 const probeSeconds: Place = {
   file: 'pod.yaml',
   find(text) {
-    const found = probe.find(text);
+    const probeBlock = probe.find(text);
     return (
-      found && {
-        value: found.value ? (period.find(text)?.value ?? CUSTOM) : 0,
-        range: found.range,
+      probeBlock && {
+        value: probeBlock.value ? (period.find(text)?.value ?? CUSTOM) : 0,
+        range: probeBlock.range,
         write(seconds) {
-          if (seconds === 0) return found.write(false);
-          return period.find(found.value ? text : found.write(true))?.write(seconds) ?? text;
+          if (seconds === 0) return probeBlock.write(false);
+          return period.find(probeBlock.value ? text : probeBlock.write(true))?.write(seconds) ?? text;
         },
       }
     );

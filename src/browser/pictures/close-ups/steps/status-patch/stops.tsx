@@ -1,4 +1,7 @@
-/** Step 23's stops: the news goes from the node to etcd and on to kubectl, and requests show whether it's true. */
+/**
+ * Step 23's stops: the status travels from the node to etcd and on to kubectl, and requests show whether it's
+ * accurate.
+ */
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Stop } from '../../close-up.ts';
@@ -16,7 +19,7 @@ export type Happening = Beat &
     | { readonly kind: 'start' | 'read' | 'end' }
   );
 
-function happenings({ versions, startedAt, readyAt, answers, probes, visits, end }: Facts): Happening[] {
+function buildBeats({ versions, startedAt, readyAt, answers, probes, visits, end }: Facts): Happening[] {
   const all: Happening[] = [
     ...versions.map((version): Happening => {
       const seconds = version.changed.includes('Ready') && version.conditions['Ready'] ? 1.8 : 1;
@@ -36,7 +39,7 @@ function happenings({ versions, startedAt, readyAt, answers, probes, visits, end
 
 const ready = <Name tone="good">Ready</Name>;
 
-/** After a plain start, the picture goes on to who wrote each version. */
+/** Returns the stops of the status report. If the Pod started normally, adds a stop for each author. */
 export const stops = (facts: Facts): Stop[] => [
   ...reportStops(facts),
   ...turnsOf(facts).map((turn) => ({
@@ -71,7 +74,7 @@ function turnCaption({ stop, versions }: Turn): ComponentChildren {
 
 export function reportStops(facts: Facts): StopWithBeats<Happening>[] {
   const { pod, hasProbe, startedAt = Number.POSITIVE_INFINITY } = facts;
-  const beats = happenings(facts);
+  const beats = buildBeats(facts);
   const versions = only(beats, 'version');
   const early = versions.filter(({ at, tone }) => tone === 'kubelet' && at < startedAt);
   const turnsReady = versions.find(({ conditions }) => conditions['Ready']);
@@ -117,11 +120,11 @@ export function reportStops(facts: Facts): StopWithBeats<Happening>[] {
       last: only(beats, 'read')[0],
       caption: 'kubectl gets the stored Pod from the API server, and prints its status.',
     },
-    { name: 'Requests', last: beats.at(-1), caption: outcome(facts) },
+    { name: 'Requests', last: beats.at(-1), caption: describeOutcome(facts) },
   ]);
 }
 
-function outcome(facts: Facts): ComponentChildren {
+function describeOutcome(facts: Facts): ComponentChildren {
   const { pod, versions, visits, readyAt, hasProbe, isDeleted } = facts;
   const [lost, unused] = [lostOf(facts).length, unusedOf(facts).length];
   if (isDeleted) return `${pod} has been deleted, so kubectl has no status to show.`;

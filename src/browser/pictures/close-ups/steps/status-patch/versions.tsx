@@ -24,7 +24,10 @@ const BAR_LENGTHS = [0.5, 0.8, 0.62, 0.9, 0.66, 0.84, 0.55, 0.88, 0.7, 0.78];
 /** The fraction of the animation in which an author reads the last version. Then it writes. */
 const READ = 0.35;
 
-/** Where each author stands, as a share of the width, the height of its road, and its request. */
+/**
+ * For each author: its x as a fraction of the width, the y of its arrow to the API server, and the arrow's
+ * label.
+ */
 const authors = {
   You: { at: 0.1, road: 212, verb: 'create' },
   Scheduler: { at: 0.29, road: 236, verb: 'bind' },
@@ -33,7 +36,7 @@ const authors = {
 
 const heightOf = (index: number): number => 48 + BAR * (POD_BARS.length + 2 * index);
 
-/** A laptop that stands on the origin. */
+/** The reader's laptop, with its base at the origin. */
 export const YourLaptop = (): ComponentChildren => (
   <g transform={`${facing([-70, -46, 0])} ${facing(mixPoints([0, 0, 0], LAPTOP, -1))}`}>
     <Laptop />
@@ -51,9 +54,9 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
     [server, ETCD_BOTTOM + 2],
   ];
 
-  const drawAuthor = ({ stop, first, versions: own }: Turn): ComponentChildren => {
+  const drawAuthor = ({ stop, first, versions: authorVersions }: Turn): ComponentChildren => {
     const { at, road, verb } = authors[stop];
-    const [x, move, tone] = [at * width, progress(stop), own[0]?.tone ?? 'quiet'];
+    const [x, move, tone] = [at * width, progress(stop), authorVersions[0]?.tone ?? 'quiet'];
     const side = x < server ? -1 : 1;
     const read = first === 0 ? 0 : eased(move, 0, READ);
     const pipe: Spot[] = [
@@ -66,7 +69,9 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
       [x, road],
       [server + 38 * side, road],
     ];
-    const shares = own.map((_, nth) => between(between(move, READ, 1) * own.length, nth, nth + 1));
+    const shares = authorVersions.map((_, nth) =>
+      between(between(move, READ, 1) * authorVersions.length, nth, nth + 1),
+    );
     const sent = shares.filter((share) => share > 0).length;
     return (
       <g key={stop}>
@@ -93,7 +98,7 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
         <At spot={along(pipe, read)} scale={read > 0 && read < 1 ? 0.6 : 0}>
           <Document bars={POD_BARS} isCopy />
         </At>
-        {own.map((version, nth) => {
+        {authorVersions.map((version, nth) => {
           const [index, share] = [first + nth, shares[nth] ?? 0];
           const moved = eased(share, 0, 0.75);
           return (
@@ -102,9 +107,13 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
                 <UpcomingSheet width={sheetWidth} height={heightOf(index)} />
               </At>
               <At spot={[xOf(index), SHEETS]} opacity={between(share, 0.7, 0.8)}>
-                <Text y={-10}>{ageOf(version, facts)}</Text>
+                <Text y={-10}>{formatAge(version, facts)}</Text>
                 <At scale={0.6 + 0.4 * pop(between(share, 0.7, 1))}>
-                  <Stored versions={versions.slice(0, index + 1)} version={version} width={sheetWidth} />
+                  <StoredVersion
+                    versions={versions.slice(0, index + 1)}
+                    version={version}
+                    width={sheetWidth}
+                  />
                 </At>
               </At>
               <At
@@ -143,15 +152,18 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
   );
 }
 
-interface StoredProps {
+interface StoredVersionProps {
   /** This version, and the ones before it. */
   readonly versions: readonly Version[];
   readonly version: Version;
   readonly width: number;
 }
 
-/** What earlier authors wrote is bars in their colors, and what's new is in words. The origin is the middle of its top. */
-function Stored({ versions, version, width }: StoredProps): ComponentChildren {
+/**
+ * Draws a stored version as a sheet, with bars in its authors' colors and a label for what changed. The
+ * origin is the middle of its top edge.
+ */
+function StoredVersion({ versions, version, width }: StoredVersionProps): ComponentChildren {
   const height = heightOf(versions.length - 1);
   const bars: Tone[] = [...POD_BARS, ...versions.slice(1).flatMap(({ tone }) => [tone, tone])];
   const left = 8 - width / 2;
@@ -182,8 +194,11 @@ function Stored({ versions, version, width }: StoredProps): ComponentChildren {
   );
 }
 
-/** The time since the Pod was created. The time since Enter would differ between `run` and `apply`. */
-function ageOf({ at }: Version, { versions }: Facts): string {
+/**
+ * Formats a version's time relative to the Pod's creation. Times relative to the command would differ between
+ * `kubectl run` and `kubectl apply`.
+ */
+function formatAge({ at }: Version, { versions }: Facts): string {
   const age = at - (versions[0]?.at ?? 0);
   return age === 0 ? 'created' : `+${timeWords(age * 1000)}`;
 }

@@ -1,4 +1,4 @@
-/** Which components were out of order at some point of a run. */
+/** Checks whether a component was down at a given point in a run. */
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 
 /** Whether one of these components or nodes was stopped or cut off when an event happened. */

@@ -11,18 +11,18 @@ import { type Facts, needsOf, waitOf } from './facts.ts';
 import type { Need } from './needs.ts';
 import { timeOf } from './stops.tsx';
 
-/** The bars keep their scale unless one takes longer than this. */
+/** The duration of a full-length bar. If a phase takes longer, all bars are scaled down. */
 const BAR_MILLIS = 350;
 
 interface ChecklistProps {
   readonly facts: Facts;
   readonly needs: readonly Need[];
-  /** The drawing's size. A low, wide one has the list at its left, and the others have it at their bottom. */
+  /** The drawing's size. The list is at the left of a wide, short drawing, and at the bottom of any other. */
   readonly width: number;
   readonly height: number;
 }
 
-/** How much of the drawing the list takes at its left, or at its bottom. */
+/** The list's width when it's at the left, and its height when it's at the bottom. */
 export const LIST_WIDTH = 186;
 export const LIST_HEIGHT = 126;
 
@@ -80,7 +80,7 @@ export function Checklist({ facts, needs, width, height }: ChecklistProps): Comp
 interface RowProps {
   readonly need: Need;
   readonly isColumn: boolean;
-  /** The time of a bar that takes all the room. */
+  /** The duration that a full-length bar represents. */
   readonly fullMillis: number;
   /** The bar is hollow after this time, because the work is done and the kubelet only waits. */
   readonly busyMillis: number;

@@ -29,7 +29,10 @@ import { stopNames, timeOf } from './stops.tsx';
 interface Layout {
   readonly camera: Camera;
   readonly bounds?: Bounds;
-  /** The middle of an error's bottom edge. Without it, the error takes the place of the list's other rows. */
+  /**
+   * Where to put the middle of an error box's bottom edge. If unset, the error replaces the checklist's other
+   * rows.
+   */
   readonly error?: Spot;
   readonly labels: Readonly<Record<Need['name'] | 'kubelet' | 'containerd' | 'total', Spot>>;
 }
@@ -84,9 +87,9 @@ const narrow: Layout = {
 export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
   const isWide = width === WIDE;
   const { camera, bounds, labels, error: errorSpot } = forSize({ width, height }, { tall, wide, narrow });
-  const foreseen = progress('Requests');
+  const previewProgress = progress('Requests');
   const arrived = facts.isHeard ? progress('Pod') : 0;
-  const needs = needsOf(facts).map((name) => needAt(facts, name, progress(stopNames[name]), foreseen));
+  const needs = needsOf(facts).map((name) => needAt(facts, name, progress(stopNames[name]), previewProgress));
   const current = needs.findLast(({ called }) => called > 0);
   const elapsed = needs.reduce((sum, { millis }) => sum + millis, 0);
   const isOver = current?.name === (gapOf(facts) ?? 'process') && current.answered > 0;
@@ -94,11 +97,13 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const error = isFailed ? (facts.mountError ?? facts.configError) : undefined;
   const report = facts.reports.findLast(({ millis }, index) => isOver || index === 0 || millis <= elapsed);
   const status = (arrived > 0.7 && report?.status) || 'Pending';
-  const calling = current?.isIdle === false && current.name !== 'volumes' ? current.called : foreseen;
+  const calling = current?.isIdle === false && current.name !== 'volumes' ? current.called : previewProgress;
   const trays = facts.backdrop.trays * (needs[1]?.made ?? 0);
-  // While the kubelet works, only the thing that it's getting has a label.
-  const othersNamed =
-    between(arrived, 0.6, 1) - between(progress(stopNames.volumes), 0, 0.2) + between(foreseen, 0.3, 0.6);
+  // While the kubelet works, only the current item has a label.
+  const otherLabelsOpacity =
+    between(arrived, 0.6, 1) -
+    between(progress(stopNames.volumes), 0, 0.2) +
+    between(previewProgress, 0.3, 0.6);
   const notes: Partial<Record<Need['name'], string | false | undefined>> = {
     volumes:
       !error && isWide && facts.volumes.length === 1 && facts.volumes.every(isToken) && 'for the token',
@@ -140,7 +145,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
       {needs.map(({ name, title, tone }) => (
         <Label
           key={name}
-          opacity={name === current?.name ? 1 : othersNamed}
+          opacity={name === current?.name ? 1 : otherLabelsOpacity}
           at={labels[name]}
           to={targets[name]}
           title={title}

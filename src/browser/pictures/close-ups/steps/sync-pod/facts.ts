@@ -1,4 +1,6 @@
-/** What the trace says about the kubelet's sync: who heard of the Pod, what it should have, and what it has. */
+/**
+ * Reads the kubelet's sync from the trace: whether it received the Pod, what the Pod needs, and what exists.
+ */
 
 import type { Container, KubeObject, Node, Pod, TraceEvent } from '#engine';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
@@ -21,10 +23,11 @@ export interface Facts {
   readonly pod: string;
   readonly node: string;
   readonly nodeExists: boolean;
+  /** Whether a kubelet received the Pod. */
   readonly isHeard: boolean;
   /** Why a container is waiting, or else the Pod's phase. */
   readonly status: string;
-  /** What kubectl shows under STATUS, by the milliseconds since the kubelet got the Pod. */
+  /** Each change of kubectl's STATUS column, timed from when the kubelet received the Pod. */
   readonly reports: readonly { readonly millis: number; readonly status: string }[];
   readonly volumes: readonly Part[];
   /** Milliseconds from getting the Pod to mounting its last volume. */
@@ -32,7 +35,7 @@ export interface Facts {
   readonly hasSandbox: boolean;
   readonly initContainers: readonly Part[];
   readonly containers: readonly Part[];
-  /** The images of `containers`, each once. */
+  /** The distinct images of `containers`. */
   readonly images: readonly string[];
   /** Why a volume can't be mounted. */
   readonly mountError?: string | undefined;
@@ -47,47 +50,50 @@ export interface Facts {
 
 const PLAIN_WAIT_MILLIS = 600;
 
-export function read(whole: Run, key: string): Facts | undefined {
-  const run = untilDeleted(whole, key);
+export function read(fullRun: Run, key: string): Facts | undefined {
+  const run = untilDeleted(fullRun, key);
   const writes = writesOf(run, key);
   const pod = writes.at(-1)?.data.value as Pod | undefined;
   const node = pod?.spec.nodeName;
   if (!pod || !node) return undefined;
   const created = writes.findLast(({ data }) => data.version === 1)?.id ?? 0;
   const events = aboutPod(run, key).filter(({ id }) => id > created);
-  const [heard] = ofKind(events, 'kubelet.pod');
+  const [received] = ofKind(events, 'kubelet.pod');
   const { phase = 'Pending' } = pod.status;
   const waiting = waitingOf(pod);
-  const failures = mountFailuresOf(run, pod);
-  const volumes = volumesOf(pod, events, failures);
+  const failures = readMountFailures(run, pod);
+  const volumes = readVolumes(pod, events, failures);
   const mounted = ofKind(events, 'volume.mounted').at(-1);
   return {
     backdrop: backdropOf(run, key),
     pod: nameOf(key),
     node,
     nodeExists: objectsOf<Node>(run, 'Node').some(({ metadata }) => metadata.name === node),
-    isHeard: heard !== undefined,
+    isHeard: received !== undefined,
     status: waiting?.reason ?? phase,
-    reports: heard ? reportsOf(writes, heard) : [],
+    reports: received ? readStatusChanges(writes, received) : [],
     volumes,
-    mountedAfter: heard && mounted && Math.round((mounted.at - heard.at) / 1000),
-    ...runtimeOf(pod, events),
+    mountedAfter: received && mounted && Math.round((mounted.at - received.at) / 1000),
+    ...readRuntimeState(pod, events),
     images: [...new Set(pod.spec.containers.map(({ image = '' }) => image))],
     mountError: failures.get(volumes.find(({ state }) => state === 'failed')?.name ?? ''),
     configError: waiting?.reason === 'CreateContainerConfigError' ? waiting.message : undefined,
     unusedClaim: pod.spec.volumes?.find(
       ({ persistentVolumeClaim }, index) => persistentVolumeClaim && volumes[index]?.state === 'unused',
     )?.name,
-    phases: heard ? phasesOf(run, pod, heard) : [],
+    phases: received ? phasesOf(run, pod, received) : [],
     hasDownloaded: hasDownloaded(run, key),
   };
 }
 
-const reportsOf = (writes: readonly TraceEvent<'etcd.put'>[], heard: TraceEvent): Facts['reports'] =>
+const readStatusChanges = (
+  writes: readonly TraceEvent<'etcd.put'>[],
+  received: TraceEvent,
+): Facts['reports'] =>
   writes
-    .filter(({ id }) => id > heard.id)
+    .filter(({ id }) => id > received.id)
     .map(({ at, data }) => ({
-      millis: Math.round((at - heard.at) / 1000),
+      millis: Math.round((at - received.at) / 1000),
       status: columnsOf(data.value as Pod, at).status,
     }))
     .filter(({ status }, index, all) => status !== all[index - 1]?.status);
@@ -110,7 +116,10 @@ export function gapOf(facts: Facts): Phase['name'] | undefined {
   return phases.some(({ name }) => name === 'process') ? 'process' : 'container';
 }
 
-/** The picture ends before the first request to containerd, unless a request fails or the run ends during one. */
+/**
+ * Whether the picture animates each request to containerd. It only does if one fails, or if the run ends
+ * during one.
+ */
 export const followsRequests = (facts: Facts): boolean =>
   facts.isHeard && (gapOf(facts) ?? 'volumes') !== 'volumes';
 
@@ -118,7 +127,9 @@ export const followsRequests = (facts: Facts): boolean =>
 export const needsOf = ({ initContainers }: Facts): Phase['name'][] =>
   phaseNames.filter((name) => name !== 'init' || initContainers.length > 0);
 
-/** The gap is a failure, and not just the end of the run. */
+/**
+ * Whether the phase from `firstIncompletePhase` failed, rather than being cut short by the end of the run.
+ */
 export const isStuck = ({ mountError, initContainers, phases }: Facts): boolean =>
   mountError !== undefined ||
   initContainers.some(({ state }) => state === 'failed') ||
@@ -143,7 +154,7 @@ interface KubeletEvent extends KubeObject {
 }
 
 /** The kubelet's FailedMount events, by the volume's name. */
-function mountFailuresOf(run: Run, pod: Pod): Map<string, string> {
+function readMountFailures(run: Run, pod: Pod): Map<string, string> {
   const failures = new Map<string, string>();
   for (const { involvedObject, message = '' } of objectsOf<KubeletEvent>(run, 'Event')) {
     const [, volume, why] = /^MountVolume\.SetUp failed for volume "(.+?)" : (.+)/.exec(message) ?? [];
@@ -154,7 +165,7 @@ function mountFailuresOf(run: Run, pod: Pod): Map<string, string> {
 
 const containersOf = ({ spec }: Pod) => [...(spec.initContainers ?? []), ...spec.containers];
 
-function volumesOf(pod: Pod, events: readonly TraceEvent[], failures: Map<string, string>): Part[] {
+function readVolumes(pod: Pod, events: readonly TraceEvent[], failures: Map<string, string>): Part[] {
   const mounted = ofKind(events, 'volume.mounted').map(({ data }) => data.volume);
   const used = containersOf(pod).flatMap(({ volumeMounts, volumeDevices }) =>
     [...(volumeMounts ?? []), ...(volumeDevices ?? [])].map(({ name }) => name),
@@ -166,12 +177,12 @@ function volumesOf(pod: Pod, events: readonly TraceEvent[], failures: Map<string
   });
 }
 
-function runtimeOf(
+function readRuntimeState(
   { spec }: Pod,
   events: readonly TraceEvent[],
 ): Pick<Facts, 'hasSandbox' | 'initContainers' | 'containers'> {
   const states = ofKind(events, 'container.state').map(({ data }) => data);
-  // A sandbox starts without being created first.
+  // Collect the containers' IDs. This excludes sandboxes, which have no `created` state.
   const ids = new Set(states.filter(({ state }) => state === 'created').map(({ id }) => id));
   const partOf = ({ name }: Container, mayEnd: boolean): Part => {
     const last = states.findLast((each) => ids.has(each.id) && each.container === name);

@@ -5,24 +5,26 @@ import type { Tone } from '../../../shapes/tone.ts';
 import { type Facts, gapOf, isLacking, isStuck, millisIn, type Part } from './facts.ts';
 import type { Phase } from './phases.ts';
 
-/** The fraction of a move that's spent on the call. Then its result appears on the node. */
-const CALL = 0.7;
+/** The fraction of a stop's animation that shows the call. In the rest, the result appears on the node. */
+const CALL_FRACTION = 0.7;
 
 export interface Need {
   readonly name: Phase['name'];
-  /** The same words are in the list and on the node. */
+  /** The label, both in the checklist and on the node. */
   readonly title: string;
-  /** How the kubelet gets it. */
+  /** The action that meets this need, such as "PullImage". */
   readonly call: string;
-  /** The kubelet mounts nothing, or makes no call. */
+  /** Whether there's nothing to do: no volume to mount, or no call to make. */
   readonly isIdle: boolean;
   /** How far the call has come, and how far its result has appeared, from 0 to 1. */
   readonly called: number;
   readonly answered: number;
-  /** The same as `answered`, but it stays 0 if the thing is still missing. */
+  /**
+   * How far the item has appeared on the node. Equals `answered`, but stays 0 if the item is never created.
+   */
   readonly made: number;
   readonly isFailed: boolean;
-  /** What the list says if it has failed. */
+  /** The checklist's text for a failure, such as "2 failed". */
   readonly failure: string;
   readonly millis: number;
   /** How long a call that hasn't been made yet will take. */
@@ -30,17 +32,21 @@ export interface Need {
   readonly tone: Tone;
 }
 
-/** @param foreseen how far the move to the stop that lists the requests has come */
-export function needAt(facts: Facts, name: Phase['name'], move: number, foreseen = 0): Need {
+/**
+ * Returns the state of one checklist row during the animation.
+ * @param move the progress toward this row's stop, from 0 to 1
+ * @param previewProgress the progress toward the "Requests" stop, which previews the remaining calls
+ */
+export function needAt(facts: Facts, name: Phase['name'], move: number, previewProgress = 0): Need {
   const isGap = name === gapOf(facts);
-  const called = between(move, 0, CALL);
-  const answered = between(move, CALL, 1);
+  const called = between(move, 0, CALL_FRACTION);
+  const answered = between(move, CALL_FRACTION, 1);
   const isFailed = isGap && isStuck(facts) && answered > 0;
   const isIdle =
     name === 'volumes'
       ? usedVolumes(facts).length === 0
-      : move + foreseen > 0 && facts.phases.every((phase) => phase.name !== name);
-  const [title, call] = wordsOf(facts, name, isIdle);
+      : move + previewProgress > 0 && facts.phases.every((phase) => phase.name !== name);
+  const [title, call] = labelsOf(facts, name, isIdle);
   const maker = name === 'volumes' ? 'kubelet' : 'runtime';
   return {
     name,
@@ -50,40 +56,40 @@ export function needAt(facts: Facts, name: Phase['name'], move: number, foreseen
     called,
     answered,
     isFailed,
-    failure: failureOf(facts, name),
+    failure: formatFailure(facts, name),
     made: isGap ? 0 : answered,
     millis: millisIn(facts, name) * called,
-    millisToCome: move > 0 ? 0 : millisIn(facts, name) * between(foreseen, 0.3, 1),
-    tone: isFailed ? 'bad' : move + foreseen > 0 ? maker : 'quiet',
+    millisToCome: move > 0 ? 0 : millisIn(facts, name) * between(previewProgress, 0.3, 1),
+    tone: isFailed ? 'bad' : move + previewProgress > 0 ? maker : 'quiet',
   };
 }
 
 const usedVolumes = ({ volumes }: Facts): Part[] => volumes.filter(({ state }) => state !== 'unused');
 
-/** Counts the failures if a row stands for several things, and the others are fine. */
-function failureOf(facts: Facts, name: Phase['name']): string {
+/** Returns "failed", or a count such as "2 failed" if only some of a row's volumes or containers failed. */
+function formatFailure(facts: Facts, name: Phase['name']): string {
   const parts = name === 'volumes' ? usedVolumes(facts) : name === 'process' ? facts.containers : [];
   const failed = parts.filter(isLacking).length;
   return failed > 0 && failed < parts.length ? `${failed} failed` : 'failed';
 }
 
-function wordsOf(facts: Facts, name: Phase['name'], isIdle: boolean): [title: string, call: string] {
-  const some = ({ length }: readonly unknown[], one: string): string =>
+function labelsOf(facts: Facts, name: Phase['name'], isIdle: boolean): [title: string, call: string] {
+  const pluralize = ({ length }: readonly unknown[], one: string): string =>
     length === 1 ? one : `${length} ${one}s`;
   switch (name) {
     case 'volumes':
       return isIdle
         ? ['no volume', 'nothing to mount']
-        : [some(usedVolumes(facts), 'volume'), 'mount, and wait'];
+        : [pluralize(usedVolumes(facts), 'volume'), 'mount, and wait'];
     case 'sandbox':
       return ['sandbox', 'RunPodSandbox'];
     case 'init':
-      return [some(facts.initContainers, 'init container'), 'pull, create, start'];
+      return [pluralize(facts.initContainers, 'init container'), 'pull, create, start'];
     case 'image':
-      return [some(facts.images, 'image'), 'PullImage'];
+      return [pluralize(facts.images, 'image'), 'PullImage'];
     case 'container':
-      return [some(facts.containers, 'description'), 'CreateContainer'];
+      return [pluralize(facts.containers, 'description'), 'CreateContainer'];
     case 'process':
-      return [some(facts.containers, 'container'), 'StartContainer'];
+      return [pluralize(facts.containers, 'container'), 'StartContainer'];
   }
 }

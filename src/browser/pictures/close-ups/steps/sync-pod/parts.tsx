@@ -1,4 +1,6 @@
-/** The node in step 16, where each thing that the kubelet gets fills its outline. */
+/**
+ * Draws the node in step 16. Each thing that the Pod needs starts as an outline, and fills in once it exists.
+ */
 import type { ComponentChildren } from 'preact';
 import { parseReference } from '../../../../../engine/api/image-reference.ts';
 import { between, eased } from '../../../clock/motion.ts';
@@ -14,7 +16,7 @@ import { Filling, Kubelet, NodeStage, Runtime, StoredImage, Trays, Volume } from
 import { type Facts, gapOf, isLacking, type Part } from './facts.ts';
 import { type Need, needAt } from './needs.ts';
 
-/** A container that hasn't started is only a description. It stands next to its process's seat. */
+/** The position of the sheet that represents a created container, next to where its process will appear. */
 export const descriptionAt = (trays: number): Point => shifted(seatAt(0, trays), 32, 34);
 
 interface PartsProps {
@@ -26,8 +28,8 @@ interface PartsProps {
   readonly arrived: number;
 }
 
-/** As many parts as there's room for. The ones that hold up the Pod come first. */
-const firstOf = (parts: readonly Part[], count: number): Part[] =>
+/** Picks up to `count` parts to draw, starting with those that hold up the Pod. */
+const pickVisibleParts = (parts: readonly Part[], count: number): Part[] =>
   parts.toSorted((a, b) => Number(isLacking(b)) - Number(isLacking(a))).slice(0, count);
 
 export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): ComponentChildren {
@@ -73,7 +75,7 @@ export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): Co
             <Document bars={Array(6).fill('runtime')} />
           </Filling>
         </g>
-        {firstOf(facts.volumes, MAX_VOLUMES).map(({ name, state }, index) => (
+        {pickVisibleParts(facts.volumes, MAX_VOLUMES).map(({ name, state }, index) => (
           <Volume
             key={name}
             name={name}
@@ -83,19 +85,24 @@ export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): Co
           />
         ))}
       </NodeStage>
-      {firstOf(facts.containers, PAUSE_SEAT).map((part, index) => seat(part, index, needOf('process')))}
-      {firstOf(facts.initContainers, 1).map((part) => seat(part, PAUSE_SEAT, needOf('init')))}
+      {pickVisibleParts(facts.containers, PAUSE_SEAT).map((part, index) =>
+        seat(part, index, needOf('process')),
+      )}
+      {pickVisibleParts(facts.initContainers, 1).map((part) => seat(part, PAUSE_SEAT, needOf('init')))}
     </>
   );
 }
 
-/** What a Pod's only container runs, if that isn't the container's name, such as `redis` for `redis:8`. */
+/**
+ * Returns the image's short name, such as `redis` for `redis:8`, if the Pod's only container has a different
+ * name.
+ */
 export function otherProgramOf({ containers, images: [image = ''] }: Facts): string | undefined {
   const program = parseReference(image).repository.split('/').at(-1);
   return containers.length === 1 && program !== containers[0]?.name ? program : undefined;
 }
 
-/** Such as "2 shown", if the node has no room for all the things of one kind. */
+/** Returns a note such as "2 shown" if the drawing has no room for all the volumes or containers. */
 export function shownOf(facts: Facts, name: Need['name']): string | undefined {
   const note = ({ length }: readonly unknown[], most: number): string | undefined =>
     length > most ? `${most} shown` : undefined;

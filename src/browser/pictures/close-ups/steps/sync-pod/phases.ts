@@ -1,9 +1,12 @@
-/** Where the time goes until a Pod's containers have started. Each phase lasts until the next one begins. */
+/** Splits a Pod's startup time into phases. Each phase lasts until the next one begins. */
 import type { Pod, TraceEvent } from '#engine';
 import { sandboxOf } from '../../../../../explain/questions/containers.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 
-/** `init` is all the work for init containers, and the wait for them. `container` creates what `process` starts. */
+/**
+ * The phases, in order. `init` covers preparing and running the init containers, `container` is
+ * CreateContainer, and `process` is StartContainer.
+ */
 export const phaseNames = ['volumes', 'sandbox', 'init', 'image', 'container', 'process'] as const;
 
 export interface Phase {
@@ -22,10 +25,12 @@ const phaseOf: Readonly<Record<string, Phase['name']>> = {
   CreateContainer: 'container',
 };
 
-/** The phases of several containers are added up. */
-export function phasesOf(run: Run, { metadata, spec }: Pod, heard: TraceEvent): Phase[] {
+/**
+ * Measures the phases from when the kubelet received the Pod. The times of several containers are added up.
+ */
+export function phasesOf(run: Run, { metadata, spec }: Pod, received: TraceEvent): Phase[] {
   const key = `${metadata.namespace}/${metadata.name}`;
-  const later = run.events.slice(heard.id);
+  const later = run.events.slice(received.id);
   const states = ofKind(later, 'container.state').filter(({ data }) => data.pod === key);
   const syncs = ofKind(later, 'sync.finished').filter(({ data }) => data.pod === key);
   const creations = spec.containers.map(({ name }) =>
@@ -33,7 +38,7 @@ export function phasesOf(run: Run, { metadata, spec }: Pod, heard: TraceEvent): 
   );
   const lastCreation = Math.max(...creations.map((event) => event?.id ?? Number.POSITIVE_INFINITY));
   const finished = syncs.find(({ id }) => id > lastCreation) ?? syncs.find(({ data }) => data.error);
-  const end = finished ?? later.at(-1) ?? heard;
+  const end = finished ?? later.at(-1) ?? received;
   const initialized = initializedAt(spec, states);
 
   const calls = ofKind(later, 'cri.called').flatMap(({ id, at, data }) => {
@@ -42,7 +47,7 @@ export function phasesOf(run: Run, { metadata, spec }: Pod, heard: TraceEvent): 
     return { id, at, name: name !== 'sandbox' && id < initialized ? ('init' as const) : name };
   });
   const starts = [
-    { id: heard.id, at: heard.at, name: 'volumes' as const },
+    { id: received.id, at: received.at, name: 'volumes' as const },
     ...calls,
     ...creations.flatMap((event) => (event ? { id: event.id, at: event.at, name: 'process' as const } : [])),
   ]

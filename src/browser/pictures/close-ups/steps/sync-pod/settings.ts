@@ -8,19 +8,21 @@ const sources = { emptyDir: '{}', configMap: '{ name: pages }' };
 const mounts = block('pod.yaml', 'spec.containers.0.volumeMounts', '[{ name: data, mountPath: /data }]');
 const volumes = (source = ''): Place => block('pod.yaml', 'spec.volumes', `[{ name: data, ${source} }]`);
 
-/** The kind of the Pod's own volume, or '' for none. A volume comes and goes with the container's mount. */
+/**
+ * The kind of the Pod's extra volume, or '' for none. Writing it also adds or removes the container's mount.
+ */
 const volume: Place = {
   file: 'pod.yaml',
   find(text) {
-    const found = volumes().find(text);
-    if (!found) return undefined;
+    const volumesBlock = volumes().find(text);
+    if (!volumesBlock) return undefined;
     const has = (path: string): boolean =>
       block('pod.yaml', `spec.volumes.${path}`, '').find(text)?.value === true;
-    // The control would overwrite a list of the reader's own.
+    // Give up if the reader has listed several volumes, because the control would overwrite them.
     if (has('1.name')) return undefined;
     return {
-      value: found.value ? (Object.keys(sources).find((kind) => has(`0.${kind}`)) ?? CUSTOM) : '',
-      range: found.range,
+      value: volumesBlock.value ? (Object.keys(sources).find((kind) => has(`0.${kind}`)) ?? CUSTOM) : '',
+      range: volumesBlock.range,
       write(kind) {
         const source = Object.entries(sources)
           .find(([each]) => each === kind)

@@ -30,7 +30,7 @@ export function stops(facts: Facts): Stop[] {
   const { pod, node, nodeExists, isHeard } = facts;
   const [gap, needs] = [gapOf(facts), needsOf(facts)];
   const kubelet = <Name tone="kubelet">kubelet</Name>;
-  const unheard = nodeExists
+  const notReceivedCaption = nodeExists
     ? `The kubelet on ${node} doesn’t know about ${pod}.`
     : `There’s no ${node}, so no kubelet gets ${pod}.`;
   const needStops = needs.map((name, index) => ({
@@ -42,7 +42,7 @@ export function stops(facts: Facts): Stop[] {
   }));
   const requests = {
     name: 'Requests',
-    caption: outcome(facts),
+    caption: describeOutcome(facts),
     shows: [facts.phases, facts.images],
     isMissed: !isHeard || gap !== undefined,
     seconds: 2,
@@ -54,7 +54,11 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'Pod',
-      caption: isHeard ? <>The {kubelet} compares what the Pod needs with what’s on the node.</> : unheard,
+      caption: isHeard ? (
+        <>The {kubelet} compares what the Pod needs with what’s on the node.</>
+      ) : (
+        notReceivedCaption
+      ),
       shows: [node, isHeard, facts.volumes.length],
       seconds: 1.8,
     },
@@ -76,7 +80,7 @@ function phaseCaption(facts: Facts, name: Phase['name']): ComponentChildren {
     : 'The node has the image, so there’s nothing to ask for.';
 }
 
-const volumeWords = ({ volumes }: Facts): string =>
+const volumesLabel = ({ volumes }: Facts): string =>
   volumes.every(isToken) ? 'the token’s volume' : 'the volumes';
 
 function volumesCaption(facts: Facts, time: string): string {
@@ -84,11 +88,11 @@ function volumesCaption(facts: Facts, time: string): string {
   if (wait)
     return `The ${facts.volumes.length > 1 ? 'volumes are' : 'volume is'} ready at ${timeOf(wait.mounted)}, but the kubelet doesn’t check again until ${time}.`;
   return facts.volumes.some(({ state }) => state === 'there')
-    ? `First, it waits ${time} for ${volumeWords(facts)}.`
+    ? `First, it waits ${time} for ${volumesLabel(facts)}.`
     : 'With no volume, there’s nothing to wait for.';
 }
 
-function outcome({ phases, containers, unusedClaim }: Facts): ComponentChildren {
+function describeOutcome({ phases, containers, unusedClaim }: Facts): ComponentChildren {
   if (unusedClaim) return `No container mounts the volume ${unusedClaim}, so nothing is saved in its claim.`;
   const who = containers.length === 1 ? containers[0]?.name : 'the Pod';
   return (
@@ -99,13 +103,13 @@ function outcome({ phases, containers, unusedClaim }: Facts): ComponentChildren 
   );
 }
 
-/** Names the longest part of a start that works. */
+/** Returns a sentence about the slowest phase, or undefined if the Pod didn't start cleanly. */
 export function longestPart(facts: Facts): string[] | undefined {
   const { phases, isHeard, unusedClaim } = facts;
   if (!isHeard || unusedClaim || gapOf(facts)) return undefined;
   const [longest] = phases.toSorted((a, b) => b.millis - a.millis);
   const part = {
-    volumes: `the wait for ${volumeWords(facts)}`,
+    volumes: `the wait for ${volumesLabel(facts)}`,
     sandbox: 'the sandbox',
     init: 'the wait for init containers',
     image: 'the image',

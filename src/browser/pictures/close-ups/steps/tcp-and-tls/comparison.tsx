@@ -17,7 +17,7 @@ const ROWS = { title: -47, dates: -24, address: 0, signature: 35 };
 type Values = Readonly<Record<Check, ComponentChildren>>;
 
 interface Props extends Pick<DrawingProps<Facts>, 'facts' | 'progress'> {
-  /** Where the certificate comes from. */
+  /** The position that the certificate flies in from. */
   readonly sender: Spot;
 }
 

@@ -29,7 +29,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const relayed = eased(progress('Relay'), 0, 0.7);
   const unlocked = peer === 'server' ? 0 : eased(progress('Send'), 0.8, 1);
   const door = server - 50;
-  // The real server gets the Pod in step 4. Here, only the connection gets ready.
+  // For the real server, only draw the encrypted connection. Step 4 shows the Pod being sent.
   const isPrivate = peer === 'server' && !isPlain;
   const tube = isPrivate ? (server - laptop) * sent : 0;
   const cargoEnd = peer === 'server' ? door : other - 46;
@@ -120,7 +120,7 @@ const Lock = (): ComponentChildren => (
   </g>
 );
 
-/** A masked figure with a hat. It stands on the origin. */
+/** A masked figure with a hat. The origin is the middle of its bottom edge. */
 const Impostor = (): ComponentChildren => (
   <g data-tone="bad">
     <path d="M-28 0Q-28-40 0-40T28 0Z" fill="var(--body-left)" />

@@ -10,7 +10,7 @@ import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { builtPod, type Command, commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
 import { type DeadEnd, deadEndOf } from './dead-end.ts';
 
-/** In the order in which kubectl checks them. It stops at the first one that fails. */
+/** kubectl's checks of a certificate, in order. It stops at the first one that fails. */
 export const checks = ['dates', 'address', 'signature'] as const;
 export type Check = (typeof checks)[number];
 
@@ -18,10 +18,13 @@ export interface Facts {
   /** The address or name that the certificate has to list. */
   readonly host: string;
   readonly isListed: boolean;
-  /** The day of the call, and the certificate's last one. */
+  /** The date of the connection. `until` is the certificate's expiry date. */
   readonly today: string;
   readonly until: string;
-  /** A forger has a certificate from another CA. A thief has the API server's, and both sides' private keys. */
+  /**
+   * Who answered. A forger has a certificate from another CA. A thief has the API server's certificate, and
+   * both sides' private keys.
+   */
   readonly peer: 'server' | 'forger' | 'thief';
   readonly isUnchecked: boolean;
   readonly failed: Check | undefined;
@@ -29,7 +32,7 @@ export interface Facts {
   /** kubectl's message, if a check failed or there was no handshake. */
   readonly error: string | undefined;
   readonly hasPod: boolean;
-  /** The API server's answer to the last request. */
+  /** The HTTP status of the last response. */
   readonly status: number | undefined;
 }
 
@@ -66,7 +69,7 @@ export function read(run: Run, subject: string): Facts | undefined {
     until: dayOf((data.proxy === 'expired.crt' ? pastValidity : validity).notAfter),
     peer: data.proxy === undefined ? 'server' : data.proxy === 'impostor.crt' ? 'forger' : 'thief',
     isUnchecked: 'insecure' in data,
-    failed: reason === undefined ? undefined : checkBehind(reason),
+    failed: reason === undefined ? undefined : failedCheckOf(reason),
     deadEnd: deadEnd?.kind,
     error: reason ?? deadEnd?.error,
     hasPod: builtPod(events) !== undefined,
@@ -74,7 +77,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   };
 }
 
-function checkBehind(reason: string): Check {
+function failedCheckOf(reason: string): Check {
   if (reason.includes('expired')) return 'dates';
   return reason.includes('unknown authority') ? 'signature' : 'address';
 }

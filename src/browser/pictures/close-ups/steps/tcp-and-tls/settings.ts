@@ -16,8 +16,8 @@ await cluster.proxy({
 );
 const certificate = property('cluster.proxy({', 'certificate');
 
-/** If the reader has edited the impostor, its lines become comments instead of being deleted. */
-function commentedOut(text: string): string {
+/** Comments out the `cluster.proxy` call, which turns the impostor off without losing the reader's edits. */
+function commentOutProxy(text: string): string {
   const code = codeOf(text);
   const call = code.only(code.matches('cluster.proxy({'));
   if (!call) return text;
@@ -29,16 +29,16 @@ function commentedOut(text: string): string {
 /** The impostor's certificate. With '', the program has no impostor. */
 const impostor: Place = {
   find(text) {
-    const shown = certificate.find(text);
-    const found = shown ?? certificate.find(proxy.find(text)?.write(true) ?? '');
+    const existing = certificate.find(text);
+    const setting = existing ?? certificate.find(proxy.find(text)?.write(true) ?? '');
     return (
-      found && {
-        value: found.value,
-        range: shown?.range,
+      setting && {
+        value: setting.value,
+        range: existing?.range,
         write(value) {
-          if (value !== '') return found.write(value);
-          const unedited = proxy.find(found.write(''));
-          return unedited?.value ? unedited.write(false) : commentedOut(text);
+          if (value !== '') return setting.write(value);
+          const unedited = proxy.find(setting.write(''));
+          return unedited?.value ? unedited.write(false) : commentOutProxy(text);
         },
       }
     );

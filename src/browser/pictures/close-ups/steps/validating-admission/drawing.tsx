@@ -16,11 +16,11 @@ import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
 import { PART_HEIGHT, PodParts, SHEET, topOf } from './pod-parts.tsx';
 import { stopOf, toneOf } from './stops.tsx';
 
-/** Places along the road. */
+/** Positions along the road, as `u` coordinates. */
 const [FIRST_GATE, LAST_GATE, ROAD_END, ETCD] = [112, 230, 342, 378];
 /** A Pod waits this far in front of a gate. */
 const GAP = 34;
-const MOST_GATES = 5;
+const MAX_GATES = 5;
 const arrows = arrowsAlong(
   wayThrough([
     [-20, 0, 0],
@@ -29,15 +29,15 @@ const arrows = arrowsAlong(
   31,
 );
 
-/** In the move to a gate's stop, the Pod rides up, the gate reads it, and then it opens. */
+/** The fractions of a gate's animation at which the Pod has arrived, and at which the gate has read it. */
 const [ARRIVED, READ] = [0.4, 0.7];
 
-type Placed = Gate & { readonly u: number };
+type PlacedGate = Gate & { readonly u: number };
 
 interface Rider {
   readonly name: string;
   readonly at: Point;
-  /** How far its red cross has popped up. */
+  /** How far the red cross of a rejected Pod has appeared, from 0 to 1. */
   readonly refused: number;
 }
 
@@ -50,14 +50,14 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   ];
   const sheet: Spot = [width - SHEET.width - (isWide ? 16 : 6), HEIGHT - SHEET.height - 8];
   // A long error gets wider instead of higher, so that it doesn't cover the Pods.
-  const noteWidth = reasonIn(facts.rejection ?? '').length > 80 ? 348 : isWide ? 280 : 176;
-  const gates = placed(facts.gates);
+  const noteWidth = extractReason(facts.rejection ?? '').length > 80 ? 348 : isWide ? 280 : 176;
+  const gates = placeGates(facts.gates);
   const active = gates.filter((gate) => !isOff(gate));
-  const [first, own] = [earlierRider(facts, active, progress), ownRider(facts, active, progress)];
+  const [first, main] = [earlierRider(facts, active, progress), mainRider(facts, active, progress)];
   const isIdle = (gate: Gate): boolean => gate.outcome === 'not asked' || isOff(gate);
-  const riders = first ? [first, own] : [own];
+  const riders = first ? [first, main] : [main];
   const shareOf = (gate: Gate): number => progress(stopOf(gate));
-  const openOf = (gate: Placed): number => {
+  const openOf = (gate: PlacedGate): number => {
     if (isIdle(gate)) return 1;
     const lead =
       first && gate.name !== facts.earlier?.stoppedBy ? first.at[0] - gate.u : Number.NEGATIVE_INFINITY;
@@ -65,13 +65,13 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
     return Math.max(first?.refused ? 0 : forFirst, isClosed(gate) ? 0 : eased(shareOf(gate), READ, 1));
   };
   const reading = gates.filter((gate) => !isIdle(gate) && shareOf(gate) > ARRIVED);
-  const reader = reading.find(isClosed) ?? reading.at(-1);
-  const reach = reader ? eased(shareOf(reader), ARRIVED, READ) : 0;
+  const readingGate = reading.find(isClosed) ?? reading.at(-1);
+  const reach = readingGate ? eased(shareOf(readingGate), ARRIVED, READ) : 0;
   const checked = facts.parts.flatMap(({ name }, index) =>
-    reader?.reads?.some((part) => part.name === name) ? index : [],
+    readingGate?.reads?.some((part) => part.name === name) ? index : [],
   );
   const tone = (gate: Gate): Tone => (isIdle(gate) ? 'quiet' : toneOf(gate));
-  const lamp = ({ u }: Placed): Spot => onScreen([u + 6, HALF_WIDTH + 6, GATE_HEIGHT + 16]);
+  const lamp = ({ u }: PlacedGate): Spot => onScreen([u + 6, HALF_WIDTH + 6, GATE_HEIGHT + 16]);
 
   // Far things are drawn first. A rejected Pod stays in front, where no post hides it.
   const standing = [
@@ -108,12 +108,12 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         </g>
         {standing.toSorted((a, b) => b.u - a.u).map(({ shape }) => shape)}
       </At>
-      {reader &&
+      {readingGate &&
         checked.map((part) => (
           <Wire
             key={part}
-            way={cable(onScreen([reader.u + 6, HALF_WIDTH + 12, 0]), sheet, part)}
-            tone={toneOf(reader)}
+            way={cablePath(onScreen([readingGate.u + 6, HALF_WIDTH + 12, 0]), sheet, part)}
+            tone={toneOf(readingGate)}
             width={3}
             drawn={reach}
             hasArrow
@@ -153,41 +153,46 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         etcd
       </Text>
       <At spot={sheet}>
-        <PodParts facts={facts} gate={reach === 1 ? reader : undefined} />
+        <PodParts facts={facts} gate={reach === 1 ? readingGate : undefined} />
       </At>
       <At spot={[84, isWide ? 22 : 42]}>
         <CallPill call={call} width={160} />
       </At>
       {facts.rejection !== undefined && (
-        <At spot={[6 + noteWidth / 2, HEIGHT - 6]} opacity={Math.max(own.refused, progress('End'))}>
-          <Reason width={noteWidth}>{reasonIn(facts.rejection)}</Reason>
+        <At spot={[6 + noteWidth / 2, HEIGHT - 6]} opacity={Math.max(main.refused, progress('End'))}>
+          <Reason width={noteWidth}>{extractReason(facts.rejection)}</Reason>
         </At>
       )}
     </>
   );
 }
 
-/** If there are too many gates, the closed ones keep their place. */
-function placed(all: readonly Gate[]): Placed[] {
-  const kept = all.toSorted((a, b) => Number(isClosed(b)) - Number(isClosed(a))).slice(0, MOST_GATES);
-  const gates = all.filter((gate) => kept.includes(gate));
+/** Spreads up to `MAX_GATES` gates along the road. If there are more, the open ones are dropped first. */
+function placeGates(all: readonly Gate[]): PlacedGate[] {
+  const visible = all.toSorted((a, b) => Number(isClosed(b)) - Number(isClosed(a))).slice(0, MAX_GATES);
+  const gates = all.filter((gate) => visible.includes(gate));
   return gates.map((gate, index) => ({
     ...gate,
     u: mix(FIRST_GATE, LAST_GATE, gates.length > 1 ? index / (gates.length - 1) : 0.5),
   }));
 }
 
-/** From a place on the road to its end. `side` is -1 for the far side. Only step 10 puts the Pod on etcd's disks. */
+/**
+ * Returns a Pod's position on its way from `from` to the end of the road. `side` is -1 for the far side. The
+ * Pod stops short of etcd, because step 10 shows it being stored.
+ */
 const toEnd = (from: number, share: number, side: number): Point => [
   mix(from, side < 0 ? ROAD_END : ROAD_END - 22, eased(share, 0, 1)),
   38 * side * eased(share, 0.6, 1),
   0,
 ];
 
-/** The Pod that came first. If it's rejected, it goes back to the start when the other one sets off. */
+/**
+ * Positions the Pod that was sent before the main one. If rejected, it backs off when the main Pod sets out.
+ */
 function earlierRider(
   { earlier }: Facts,
-  gates: readonly Placed[],
+  gates: readonly PlacedGate[],
   progress: (stop: string) => number,
 ): Rider | undefined {
   if (!earlier) return undefined;
@@ -205,16 +210,20 @@ function earlierRider(
   };
 }
 
-function ownRider(
+function mainRider(
   { pod, isStored, earlier }: Facts,
-  gates: readonly Placed[],
+  gates: readonly PlacedGate[],
   progress: (stop: string) => number,
 ): Rider {
   let u = 0;
   for (const stop of new Set(gates.map(stopOf))) {
-    const own = gates.filter((gate) => stopOf(gate) === stop);
-    u = mix(u, (own[0] as Placed).u - GAP, eased(progress(stop), 0, ARRIVED));
-    u = mix(u, (own.find(isClosed) ?? (own[0] as Placed)).u - GAP, eased(progress(stop), 0.85, 1));
+    const gatesAtStop = gates.filter((gate) => stopOf(gate) === stop);
+    u = mix(u, (gatesAtStop[0] as PlacedGate).u - GAP, eased(progress(stop), 0, ARRIVED));
+    u = mix(
+      u,
+      (gatesAtStop.find(isClosed) ?? (gatesAtStop[0] as PlacedGate)).u - GAP,
+      eased(progress(stop), 0.85, 1),
+    );
   }
   const closed = gates.find(isClosed);
   return {
@@ -233,8 +242,8 @@ const RidingPod = ({ at, refused }: Rider): ComponentChildren => (
   </g>
 );
 
-/** From a gate's foot, down the side of the sheet, to one of its parts. */
-function cable([x, y]: Spot, [left, top]: Spot, part: number): Spot[] {
+/** Returns the path of the wire from a gate's foot, down the side of the Pod's sheet, to one field. */
+function cablePath([x, y]: Spot, [left, top]: Spot, part: number): Spot[] {
   const [side, row] = [Math.min(x, left - 18), top + topOf(part) + PART_HEIGHT / 2];
   const detour: Spot[] =
     side < x
@@ -246,8 +255,8 @@ function cable([x, y]: Spot, [left, top]: Spot, part: number): Spot[] {
   return [[x, y], ...detour, [side, row], [left - 3, row]];
 }
 
-/** An error without the Pod's name. PodSecurity's has each of its reasons, without the advice after it. */
-function reasonIn(message: string): string {
+/** Extracts the reason from a rejection message. For PodSecurity, also drops the advice in parentheses. */
+function extractReason(message: string): string {
   const reason = message.replace(/^.*(?:denied (?:the )?request|is forbidden): /s, '');
   return reason.startsWith('violates PodSecurity') ? reason.replace(/:latest(?=")| \([^)]*\)/g, '') : reason;
 }

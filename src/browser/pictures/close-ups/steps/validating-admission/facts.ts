@@ -16,14 +16,16 @@ import { objectsOf, podVersions, writesOf } from '../../../../../explain/questio
 /** A field of the Pod's spec or metadata, such as `containers` or `labels`. */
 export interface Part {
   readonly name: string;
-  /** What's in it, or the last thing that a policy read there. */
+  /** A summary of the field's value, or of the last subfield that a policy read. */
   readonly content: string;
 }
 
 export interface Gate {
   readonly name: string;
   readonly kind: 'plugin' | 'own plugin' | 'policy' | 'webhook';
-  /** `not asked`: the Pod came by, but the check is switched off or doesn't apply. */
+  /**
+   * The check's result. `not asked` means that the Pod reached it, but it's switched off or doesn't apply.
+   */
   readonly outcome:
     | 'allowed'
     | 'warned'
@@ -33,7 +35,7 @@ export interface Gate {
     | 'ignored'
     | 'not asked'
     | 'not reached';
-  /** What it read, with the last part first. The trace doesn't know that for a webhook. */
+  /** The fields that the check read, most recent first. Unknown for a webhook. */
   readonly reads?: readonly Part[];
   /** The names of the parts that a closed gate objects to. */
   readonly blames: readonly string[];
@@ -43,7 +45,7 @@ export interface Gate {
 
 export interface Facts {
   readonly pod: string;
-  /** The parts that the gates read, and the lists of containers, as far as there's room. */
+  /** Up to `MAX_PARTS` fields to draw: those that the deciding gate read, and then the container lists. */
   readonly parts: readonly Part[];
   /** The line of the first warning about a policy's file. */
   readonly warnedLine?: number | undefined;
@@ -56,12 +58,12 @@ export interface Facts {
 
 export const isClosed = ({ outcome }: Gate): boolean => outcome === 'rejected' || outcome === 'failed';
 
-/** A gate that's switched off stands open, and no Pod stops at it. */
+/** Whether a gate is switched off. It's then drawn open, and no Pod stops at it. */
 export const isOff = (gate: Gate): boolean =>
   gate.level === 'off' && !isClosed(gate) && gate.outcome !== 'warned';
 
 const LEVEL_LABEL = 'pod-security.kubernetes.io/enforce';
-const MOST_PARTS = 2;
+const MAX_PARTS = 2;
 
 interface Check {
   readonly plugin: string;
@@ -92,9 +94,10 @@ function readPod(run: Run, pod: string): Facts | undefined {
   );
   const { ownChecks = [] } = validated.data;
   const policies = objectsOf(run, 'ValidatingAdmissionPolicy', validated.id);
-  const stopper = results.find(stops);
+  const stopper = results.find(isRejection);
   const stoppedAt = stopper ? rankOf(stopper.data.plugin) : Number.POSITIVE_INFINITY;
-  const isOwn = (plugin: string): boolean => ownChecks.some((each) => !each.hook && each.plugin === plugin);
+  const isReaderPlugin = (plugin: string): boolean =>
+    ownChecks.some((each) => !each.hook && each.plugin === plugin);
 
   const namespace = pod.slice(0, pod.indexOf('/'));
   const labels = objectsOf(run, 'Namespace', validated.id).find(({ metadata }) => metadata.name === namespace)
@@ -124,21 +127,25 @@ function readPod(run: Run, pod: string): Facts | undefined {
     ...objectsOf<Configuration>(run, 'ValidatingWebhookConfiguration', validated.id).flatMap(
       ({ webhooks = [] }) => webhooks.map(({ name }) => ({ plugin: VALIDATING_WEBHOOKS, hook: name })),
     ),
-    ...results.filter(stops).map(({ data }) => data),
+    ...results.filter(isRejection).map(({ data }) => data),
   ];
   const gates = [...new Map(checks.map((check) => [keyOf(check), check])).values()]
     .sort((a, b) => rankOf(a.plugin) - rankOf(b.plugin))
     .map((check): Gate => {
       const name = authorOf(check);
-      const kind = kindOf(check, isOwn(check.plugin));
-      const own = results.filter(({ data }) => keyOf(data) === keyOf(check));
+      const kind = kindOf(check, isReaderPlugin(check.plugin));
+      const checkResults = results.filter(({ data }) => keyOf(data) === keyOf(check));
       const evaluation = evaluations.find(({ policy }) => kind === 'policy' && policy === name);
       const reads =
-        check.plugin === 'PodSecurity' ? (level ? lists : []) : evaluation && partsIn(evaluation.reads);
+        check.plugin === 'PodSecurity'
+          ? level
+            ? lists
+            : []
+          : evaluation && groupReadsByField(evaluation.reads);
       const isBeyond =
         kind === 'own plugin' ? rankOf(check.plugin) >= stoppedAt : rankOf(check.plugin) > stoppedAt;
       // PodSecurity's message quotes the containers' names. In a policy, the last field that was read decided.
-      const reasons = own.find(stops)?.data.message?.split('violates PodSecurity')[1];
+      const reasons = checkResults.find(isRejection)?.data.message?.split('violates PodSecurity')[1];
       const blamed = reasons
         ? lists.filter((list) => checked?.spec[list.name]?.some((each) => reasons.includes(`"${each.name}"`)))
         : (reads?.slice(0, 1) ?? []);
@@ -148,7 +155,7 @@ function readPod(run: Run, pod: string): Facts | undefined {
         blames: blamed.map((part) => part.name),
         ...(check.plugin === 'PodSecurity' && { level: level ?? 'off' }),
         outcome:
-          (evaluation ? outcomes[evaluation.result] : outcomeOf(own)) ??
+          (evaluation ? outcomes[evaluation.result] : outcomeOf(checkResults)) ??
           (isBeyond ? 'not reached' : 'not asked'),
         ...(reads && { reads }),
       };
@@ -163,7 +170,7 @@ function readPod(run: Run, pod: string): Facts | undefined {
     status < 400 && writesOf(run, pod).some(({ id, data }) => id > validated.id && data.version === 1);
   return {
     pod: nameOf(pod),
-    parts: [...new Map(parts.map((part) => [part.name, part])).values()].slice(0, MOST_PARTS),
+    parts: [...new Map(parts.map((part) => [part.name, part])).values()].slice(0, MAX_PARTS),
     warnedLine: ofKind(run.events, 'manifest.noted').find(({ data }) => data.isWarning)?.data.line,
     gates,
     isStored,
@@ -176,23 +183,23 @@ const contentOf = (containers: readonly Container[] = []): string =>
     ? 'privileged: true'
     : containers.map(({ name }) => name).join(', ');
 
-const stops = (result: Result): boolean =>
+const isRejection = (result: Result): boolean =>
   result.kind === 'admission.failed' ? !result.data.ignored : !result.data.allowed;
 
 const keyOf = (check: Check): string => `${check.plugin} ${authorOf(check)}`;
 
-/** A reader's own plugins run after the built-in ones. */
+/** Returns a plugin's position in the admission chain. The reader's plugins run after the built-in ones. */
 const rankOf = (plugin: string): number =>
   isBuiltInPlugin(plugin) ? pluginOrder.findIndex(({ name }) => name === plugin) : pluginOrder.length;
 
-function kindOf({ plugin }: Check, isOwn: boolean): Gate['kind'] {
+function kindOf({ plugin }: Check, isReaderPlugin: boolean): Gate['kind'] {
   if (plugin === VALIDATING_POLICIES) return 'policy';
   if (plugin === VALIDATING_WEBHOOKS) return 'webhook';
-  return isOwn ? 'own plugin' : 'plugin';
+  return isReaderPlugin ? 'own plugin' : 'plugin';
 }
 
 function outcomeOf(results: readonly Result[]): Gate['outcome'] | undefined {
-  const result = results.find(stops) ?? results.find(({ data }) => data.message) ?? results[0];
+  const result = results.find(isRejection) ?? results.find(({ data }) => data.message) ?? results[0];
   if (!result) return undefined;
   if (result.kind === 'admission.failed') return result.data.ignored ? 'ignored' : 'failed';
   if (!result.data.allowed) return 'rejected';
@@ -209,8 +216,11 @@ const outcomes = {
   ignored: 'ignored',
 } as const;
 
-/** An expression stops reading once it has its answer, so the last field usually decided. */
-function partsIn(reads: readonly FieldRead[] = []): Part[] {
+/**
+ * Groups a policy's reads by field, most recent first. Expressions short-circuit, so the last read usually
+ * decided the result.
+ */
+function groupReadsByField(reads: readonly FieldRead[] = []): Part[] {
   const parts = reads
     .filter(({ path }) => path[0] === 'object')
     .map(({ path, value }): Part => {

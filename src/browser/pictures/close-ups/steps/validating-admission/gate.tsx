@@ -19,7 +19,7 @@ export const FarPost = memo<Props>(({ u, tone }) => (
   </g>
 ));
 
-/** The bars, the near post and the beam on top. At `open` 1, the bars are gone. */
+/** Draws a gate's bars, near post and top beam. The bars rise as `open` goes from 0 to 1. */
 export const Arch = memo<Props & { open: number; isRefusing: boolean }>(({ u, tone, open, isRefusing }) => {
   const bottom = open * GATE_HEIGHT;
   const upright = repeated(6, (bar) =>

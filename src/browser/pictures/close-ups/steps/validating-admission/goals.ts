@@ -1,4 +1,4 @@
-/** Step 9's goals. Each names the book's objects that a policy has to stop, and the others have to get in. */
+/** Checks step 9's goals: the policy must reject the sample objects in `UNWANTED`, and admit all others. */
 import type { Admission } from '../../../../../explain/questions/admission.ts';
 import { isRefusal } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
@@ -23,12 +23,12 @@ export function judge(requests: Requests, { events }: Run): Record<'twoPods' | '
     ({ data }) => data.purpose === 'policy' && /\.\??privileged/.test(JSON.stringify(data.object)),
   );
   return {
-    twoPods: judged(requests, twoPods, isTrying, mistakeIn),
-    day: judged(requests, day, isTrying, mistakeIn),
+    twoPods: judged(requests, twoPods, isTrying, describeMistake),
+    day: judged(requests, day, isTrying, describeMistake),
   };
 }
 
-function mistakeIn(admission: Admission, title: string): string | undefined {
+function describeMistake(admission: Admission, title: string): string | undefined {
   const { verdicts, namespace } = admission.dependent ?? admission;
   const refusal = verdicts.find((each) => isRefusal(each) || each.result === 'not tested');
   if (!refusal)

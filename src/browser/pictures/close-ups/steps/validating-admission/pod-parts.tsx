@@ -1,4 +1,4 @@
-/** The Pod close up: the parts of it that the gates read, and what they found there. */
+/** Draws a sheet with the Pod's fields that the admission checks (gates) read, and their values. */
 import type { ComponentChildren } from 'preact';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
@@ -23,20 +23,20 @@ export const PodParts = ({ facts: { pod, parts }, gate }: Props): ComponentChild
       {pod}
     </Text>
     {parts.map(({ name, content }, index) => {
-      const found = gate?.reads?.find((part) => part.name === name);
+      const readPart = gate?.reads?.find((part) => part.name === name);
       const tone = gate && (isClosed(gate) && gate.blames.includes(name) ? 'bad' : toneOf(gate));
       return (
         <At key={name} spot={[0, topOf(index)]}>
-          <At spot={[SHEET.width / 2, PART_HEIGHT / 2]} opacity={found ? 1 : 0}>
+          <At spot={[SHEET.width / 2, PART_HEIGHT / 2]} opacity={readPart ? 1 : 0}>
             <Box tone={tone} width={SHEET.width - 6} height={PART_HEIGHT} radius={5} />
           </At>
           <Text x={9} y={13} anchor="start" tone="kubectl" width={SHEET.width - 14} isCode>
             {name}
           </Text>
-          <Text x={17} y={32} anchor="start" tone={found && tone} width={SHEET.width - 22}>
-            {found?.content ?? content}
+          <Text x={17} y={32} anchor="start" tone={readPart && tone} width={SHEET.width - 22}>
+            {readPart?.content ?? content}
           </Text>
-          {!found && gate?.kind === 'policy' && !isClosed(gate) && (
+          {!readPart && gate?.kind === 'policy' && !isClosed(gate) && (
             <Text x={-8} y={PART_HEIGHT / 2} anchor="end" color="var(--ink)" isBold>
               not read
             </Text>

@@ -1,4 +1,4 @@
-/** Where step 9's controls are in its files. */
+/** Where step 9's controls write their values. */
 import { between } from '../../places/command.ts';
 import { item } from '../../places/field.ts';
 import { lines } from '../../places/lines.ts';
@@ -12,7 +12,7 @@ const SECOND_RULE = `- expression: |
       c.securityContext.privileged)
   message: No privileged init containers.`;
 
-/** The workbench has these, too. */
+/** The settings that this step shares with the Validate workbench. */
 export const ruleSettings: Places = {
   readsInit: item('policy.yaml', 'spec.validations', 'message', SECOND_RULE),
   level: between('enforce='),

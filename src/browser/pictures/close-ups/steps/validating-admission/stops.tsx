@@ -45,21 +45,23 @@ export function stops(facts: Facts): Stop[] {
     },
     ...first,
     ...[...new Set(gates.filter((gate) => !isOff(gate)).map(stopOf))].map((name): Stop => {
-      const own = gates.filter((gate) => stopOf(gate) === name);
+      const gatesAtStop = gates.filter((gate) => stopOf(gate) === name);
       const gate =
-        own.find(isClosed) ?? own.find(({ outcome }) => outcome !== 'not asked') ?? (own[0] as Gate);
+        gatesAtStop.find(isClosed) ??
+        gatesAtStop.find(({ outcome }) => outcome !== 'not asked') ??
+        (gatesAtStop[0] as Gate);
       return {
         name,
         caption: captionOf(gate, facts),
-        plays: ({ callee, object }) => object === pod && own.some(({ name }) => name === callee),
-        shows: own,
+        plays: ({ callee, object }) => object === pod && gatesAtStop.some(({ name }) => name === callee),
+        shows: gatesAtStop,
         isMissed: gate.outcome === 'not reached',
         seconds: 1.8,
       };
     }),
     {
       name: 'End',
-      caption: answerOf(facts),
+      caption: describeOutcome(facts),
       shows: isStored,
       isMissed: gates.some(isClosed),
       seconds: 1.4,
@@ -67,7 +69,7 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-const quoted = (parts: readonly Part[]): string =>
+const formatFieldNames = (parts: readonly Part[]): string =>
   parts.length > 2
     ? `${parts.length} fields`
     : parts
@@ -75,7 +77,7 @@ const quoted = (parts: readonly Part[]): string =>
         .reverse()
         .join(' and ');
 
-function answerOf({ pod, gates, parts, isStored, warnedLine }: Facts): string {
+function describeOutcome({ pod, gates, parts, isStored, warnedLine }: Facts): string {
   if (!isStored) return `Every check passes, but ${pod} isn’t stored.`;
   const lenient = gates.find(({ outcome }) => outcome === 'warned' || outcome === 'audited');
   if (lenient)
@@ -87,7 +89,7 @@ function answerOf({ pod, gates, parts, isStored, warnedLine }: Facts): string {
   const read = policies.flatMap(({ reads = [] }) => reads.map(({ name }) => name));
   const unread = parts.filter(({ name }) => !read.includes(name));
   return read.includes('containers') && unread.length > 0
-    ? `The policy never read ${quoted(unread)}, and ${pod} gets in.`
+    ? `The policy never read ${formatFieldNames(unread)}, and ${pod} gets in.`
     : `Every check passes, so ${pod} can be stored.`;
 }
 
@@ -102,8 +104,8 @@ function captionOf(gate: Gate, { pod, earlier }: Facts): ComponentChildren {
       </>
     );
   }
-  const reading = kind === 'policy' && reads?.length ? `reads ${quoted(reads)}, and ` : '';
-  const did = {
+  const reading = kind === 'policy' && reads?.length ? `reads ${formatFieldNames(reads)}, and ` : '';
+  const action = {
     allowed: `${reading}allows ${pod}`,
     warned: `only warns about ${pod}`,
     audited: `only notes ${pod} in the audit log`,
@@ -115,7 +117,7 @@ function captionOf(gate: Gate, { pod, earlier }: Facts): ComponentChildren {
   }[outcome];
   return (
     <>
-      <Name tone={isClosed(gate) ? 'bad' : toneOf(gate)}>{name}</Name> {did}.
+      <Name tone={isClosed(gate) ? 'bad' : toneOf(gate)}>{name}</Name> {action}.
     </>
   );
 }

@@ -21,11 +21,11 @@ import { stopNames } from './stops.tsx';
 
 const PIPE_HEIGHT = 14;
 const SERVER_Y = 204;
-/** A message reaches the filter after this share of its way. */
+/** The fraction of a message's animation after which it reaches the filter. */
 const AT_FILTER = 0.45;
 
-/** The point of the world that's seen at a spot, if it's as high as a pipe. */
-function behind([x, y]: Spot): Point {
+/** Converts a screen position to the 3D point at pipe height that projects onto it. */
+function unproject([x, y]: Spot): Point {
   const depth = (y + PIPE_HEIGHT * RISE) / TILT;
   return [
     x * Math.cos(TURN) - depth * Math.sin(TURN),
@@ -91,7 +91,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
-/** Each write adds a bar in its author's color. */
+/** Returns the colors of the bars on the Pod's document. Each write adds a bar in its author's color. */
 const barsOf = (writes: readonly Write[], row: number): Tone[] => [
   ...POD_BARS.slice(1, 5),
   ...writes
@@ -103,7 +103,7 @@ const barsOf = (writes: readonly Write[], row: number): Tone[] => [
 interface WatchProps {
   readonly watcher: Watcher;
   readonly writes: readonly Write[];
-  /** How far each write has come, and the messages that were held up. */
+  /** The progress of each write's message, from 0 to 1. `later` is the progress of the delayed messages. */
   readonly shares: readonly number[];
   readonly later: number;
   readonly start: Spot;
@@ -122,8 +122,8 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
   const backAt = deliveries.findIndex(({ wasAway }, row) => row > firstAway && !wasAway);
   const mended = shares[backAt] ?? (endsOpen ? later : 0);
   const broken = firstAway < 0 ? 0 : eased(shares[firstAway] ?? 0, 0, 0.25) - eased(mended, 0, 0.2);
-  /** A message for a closed watch lines up in front of the filter, and goes on when the watch is back. */
-  const heldUp = (row: number): number =>
+  /** Returns a delayed message's progress. It queues at the filter until the closed watch reopens. */
+  const delayedProgress = (row: number): number =>
     mix(
       Math.min(shares[row] ?? 0, AT_FILTER - 0.03 - 0.07 * Math.min(row - firstAway, 4)),
       1,
@@ -132,7 +132,7 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
   const messages = deliveries.map(({ type, wasAway }, row) => ({
     type,
     row,
-    share: wasAway && type ? heldUp(row) : (shares[row] ?? 0),
+    share: wasAway && type ? delayedProgress(row) : (shares[row] ?? 0),
   }));
   const lit = Math.max(0, ...messages.map(({ type, share }) => (type ? between(share, AT_FILTER, 1) : 0)));
   const awake = Math.max(0, ...messages.map(({ type, share }) => (type ? pulse(between(share, 0.6, 1)) : 0)));
@@ -140,7 +140,10 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
     <g data-tone={role}>
       <Wire way={inside} tone="server" width={11} isPale />
       <Pipe
-        way={wayThrough([behind([mix(filter, gap + 20, broken), y + 4 * broken]), behind([end - 10, y])])}
+        way={wayThrough([
+          unproject([mix(filter, gap + 20, broken), y + 4 * broken]),
+          unproject([end - 10, y]),
+        ])}
         tone={role}
         lit={broken > 0 ? 0 : lit}
       />
@@ -165,10 +168,10 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
       </Text>
       <Inbox cards={cards} shares={messages.map(({ share }) => share)} />
       {messages.map(({ type, row, share }) => {
-        const home = cards.find(({ rows }) => rows.includes(row))?.spot[0] ?? filter;
+        const cardX = cards.find(({ rows }) => rows.includes(row))?.spot[0] ?? filter;
         const beyond = eased(share, AT_FILTER, 1);
         const [x, height] =
-          share < AT_FILTER ? along(inside, share / AT_FILTER) : [mix(filter, home, beyond), y];
+          share < AT_FILTER ? along(inside, share / AT_FILTER) : [mix(filter, cardX, beyond), y];
         return (
           <At
             key={row}

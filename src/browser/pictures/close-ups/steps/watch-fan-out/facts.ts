@@ -8,14 +8,14 @@ export interface Write {
   readonly author: Author;
   readonly resourceVersion: number;
   readonly node?: string;
-  /** `Terminating` once the Pod has a deadline, and `Gone` for its removal. */
+  /** The Pod's phase, or `Terminating` once it has a `deletionTimestamp`, or `Gone` for its removal. */
   readonly phase: string;
 }
 
 export interface Delivery {
   /** ADDED, MODIFIED or DELETED. Undefined if the watcher was sent nothing. */
   readonly type?: string;
-  /** It had no watch open at the time of the write. If it got a message, it got it later. */
+  /** Whether the watcher was disconnected at the time of the write, so that any message arrived late. */
   readonly wasAway: boolean;
 }
 
@@ -24,9 +24,9 @@ export interface Watcher {
   readonly node?: string;
   /** The selectors of a reader's watch. */
   readonly selector?: string;
-  /** Its watch is open when the run ends. */
+  /** Whether the watch is open when the run ends. */
   readonly endsOpen: boolean;
-  /** One for each write. */
+  /** What the watcher received for each of `Facts.writes`, in the same order. */
   readonly deliveries: readonly Delivery[];
 }
 
@@ -39,7 +39,7 @@ export interface Facts {
 export const readerOf = ({ watchers }: Facts): Watcher | undefined =>
   watchers.findLast(({ role }) => role === 'reader');
 
-/** Of a Pod with more writes, the picture shows the first and the last ones. */
+/** The most writes to show. If a Pod has more, those in the middle are dropped. */
 const MAX_WRITES = 24;
 const MAX_WATCHERS = 4;
 /** With more watches than this, the trace leaves out what the reader's watches get. */
@@ -92,7 +92,7 @@ export function read(run: Run, pod: string): Facts | undefined {
       (id) => isSchedulerDown(run, id),
     ),
   };
-  const readers = readersWatches(run)
+  const readers = findReaderWatches(run)
     .slice(-2)
     .map(
       ({ selector, ids, isOpen }): Watcher => ({
@@ -125,11 +125,11 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
-/** The Pod's own node comes first. */
-function nodesToShow(run: Run, own: string | undefined): string[] {
+/** Lists the nodes whose kubelets can be drawn, starting with the Pod's node. */
+function nodesToShow(run: Run, podNode: string | undefined): string[] {
   const names = objectsOf<Node>(run, 'Node').map(({ metadata }) => metadata.name ?? '');
-  const others = names.filter((name) => name !== own && name !== 'control-plane');
-  return own && names.includes(own) ? [own, ...others] : others;
+  const others = names.filter((name) => name !== podNode && name !== 'control-plane');
+  return podNode && names.includes(podNode) ? [podNode, ...others] : others;
 }
 
 interface ReadersWatch {
@@ -138,13 +138,13 @@ interface ReadersWatch {
   isOpen(event: number): boolean;
 }
 
-/** The program's watches on Pods. Those with the same selectors count as one that was opened again. */
-function readersWatches({ events }: Run): ReadersWatch[] {
+/** Finds the program's watches on Pods. Watches with the same selectors count as one that was reopened. */
+function findReaderWatches({ events }: Run): ReadersWatch[] {
   const opened = ofKind(events, 'watch.opened').filter(
     (event) =>
       event.data.path.endsWith('/pods') &&
       !event.data.watcher.startsWith('system:') &&
-      !isKubectls(event, events),
+      !isCausedByKubectl(event, events),
   );
   if (opened.length >= MAX_TRACED_WATCHES) return [];
   const closed = new Map(ofKind(events, 'watch.closed').map(({ id, data }) => [data.watch, id]));
@@ -163,8 +163,10 @@ function readersWatches({ events }: Run): ReadersWatch[] {
   });
 }
 
-/** Commands such as `kubectl delete` and `kubectl wait` open a watch of their own. */
-function isKubectls(event: TraceEvent | undefined, events: readonly TraceEvent[]): boolean {
+/**
+ * Whether kubectl caused an event. Commands such as `kubectl delete` open watches that aren't the reader's.
+ */
+function isCausedByKubectl(event: TraceEvent | undefined, events: readonly TraceEvent[]): boolean {
   if (event?.kind === 'request.sent') return event.actor === 'kubectl';
-  return event?.cause ? isKubectls(events[event.cause - 1], events) : false;
+  return event?.cause ? isCausedByKubectl(events[event.cause - 1], events) : false;
 }

@@ -1,4 +1,4 @@
-/** The filters of watches, in a word or two. */
+/** Short labels for the selectors of watches, such as "no node" for `spec.nodeName=`. */
 import type { Watcher } from './facts.ts';
 
 export function selectorWords(selector: string): string {

@@ -1,4 +1,6 @@
-/** What a watcher has received, in words. Messages of one type in a row share a card. */
+/**
+ * Draws the events that a watcher has received. Consecutive ones of a type share a label, as in "MODIFIED×3".
+ */
 import type { ComponentChildren } from 'preact';
 import { between, pop } from '../../../clock/motion.ts';
 import { At, type Spot } from '../../kit/place.tsx';
@@ -8,22 +10,22 @@ import type { Delivery } from './facts.ts';
 
 export interface Card {
   readonly type: string;
-  /** Its messages waited for a watch that was closed. */
+  /** Whether the messages arrived late, because the watch was closed. */
   readonly isLate: boolean;
-  /** The writes that its messages are about. */
+  /** The indexes of the writes that the messages report. */
   readonly rows: readonly number[];
   readonly spot: Spot;
   readonly width: number;
 }
 
 const CARD_HEIGHT = 19;
-/** A message turns into its card after this share of its way. */
+/** The fraction of a message's animation after which it turns into a card. */
 export const ARRIVED = 0.88;
 
-const wordsOf = (type: string, count: number, isLate: boolean): string =>
+const formatCardLabel = (type: string, count: number, isLate: boolean): string =>
   `${type}${count > 1 ? `×${count}` : ''}${isLate ? ' late' : ''}`;
 
-/** The cards line up on the pipe, from its right end. If it's full, the next ones go on top. */
+/** Groups messages into cards, and lines those up on the pipe from the right, wrapping upward. */
 export function cardsOf(deliveries: readonly Delivery[], left: number, [right, y]: Spot): Card[] {
   const groups: { type: string; isLate: boolean; rows: number[] }[] = [];
   for (const [row, { type, wasAway }] of deliveries.entries()) {
@@ -33,7 +35,7 @@ export function cardsOf(deliveries: readonly Delivery[], left: number, [right, y
   }
   let [end, level] = [right, y];
   return groups.map(({ type, isLate, rows }) => {
-    const width = widthOf(wordsOf(type, rows.length, isLate), { isCode: true }) + 8;
+    const width = widthOf(formatCardLabel(type, rows.length, isLate), { isCode: true }) + 8;
     if (end - width < left) [end, level] = [right, level - CARD_HEIGHT - 2];
     const spot: Spot = [end - width / 2, level];
     end -= width + 3;
@@ -41,7 +43,7 @@ export function cardsOf(deliveries: readonly Delivery[], left: number, [right, y
   });
 }
 
-/** @param shares how far each write's message has come */
+/** Draws the cards whose messages have arrived. `shares` is each write's progress, from 0 to 1. */
 export function Inbox({
   cards,
   shares,
@@ -54,7 +56,7 @@ export function Inbox({
       <g data-tone={type === 'DELETED' ? 'bad' : undefined}>
         <Box width={width} height={CARD_HEIGHT} radius={4} fill="var(--card)" stroke="var(--solid)" />
         <Text color="var(--accent)" isCode>
-          {wordsOf(type, rows.filter((row) => (shares[row] ?? 0) > ARRIVED).length, isLate)}
+          {formatCardLabel(type, rows.filter((row) => (shares[row] ?? 0) > ARRIVED).length, isLate)}
         </Text>
       </g>
     </At>

@@ -7,7 +7,7 @@ import { type Facts, readerOf, type Write } from './facts.ts';
 const scheduler = <Name tone="scheduler">scheduler</Name>;
 const yours = <Name tone="reader">Your watch</Name>;
 
-/** The stop of each write. Writes that change neither the node nor the phase share one. */
+/** Returns the name of each write's stop. Writes that change neither the node nor the phase share a stop. */
 export function stopNames(writes: readonly Write[]): string[] {
   const names: string[] = [];
   for (const [index, { node, phase }] of writes.entries()) {
@@ -72,16 +72,16 @@ export function stops(facts: Facts): Stop[] {
 
 function captionOf(facts: Facts, stop: string, rows: readonly number[]): ComponentChildren {
   const { pod, writes, watchers } = facts;
-  const own = readerOf(facts)?.deliveries.filter((_, row) => rows.includes(row)) ?? [];
+  const readerDeliveries = readerOf(facts)?.deliveries.filter((_, row) => rows.includes(row)) ?? [];
   const { node, phase } = writes[rows[0] ?? 0] as Write;
-  if (own.some(({ wasAway }) => wasAway))
+  if (readerDeliveries.some(({ wasAway }) => wasAway))
     return (
       <>
         {yours} is closed while {pod}{' '}
         {stop === 'Gone' ? 'is removed' : stop === phase ? `becomes ${phase}` : 'changes'}.
       </>
     );
-  const getsDeleted = own.some(({ type }) => type === 'DELETED');
+  const getsDeleted = readerDeliveries.some(({ type }) => type === 'DELETED');
   if (stop === 'Gone')
     return getsDeleted ? (
       <>
@@ -98,12 +98,12 @@ function captionOf(facts: Facts, stop: string, rows: readonly number[]): Compone
     );
   if (stop === 'Terminating')
     return `${pod} is being deleted. While it’s stored, matching watches get MODIFIED.`;
-  const isTold = watchers.some(
+  const isSchedulerNotified = watchers.some(
     ({ role, deliveries }) =>
       role === 'scheduler' && rows.some((row) => deliveries[row]?.type && !deliveries[row].wasAway),
   );
   if (stop === 'Stored' && !node)
-    return isTold ? (
+    return isSchedulerNotified ? (
       <>
         {pod} is ADDED for the {scheduler}. It has no node, so no kubelet gets it.
       </>
@@ -121,14 +121,14 @@ function captionOf(facts: Facts, stop: string, rows: readonly number[]): Compone
       </>
     );
   const all = readerOf(facts)?.deliveries ?? [];
-  const got = all.filter(({ type }) => type).length;
-  if (rows.includes(writes.length - 1) && got < all.length && all.every(({ wasAway }) => !wasAway))
+  const receivedCount = all.filter(({ type }) => type).length;
+  if (rows.includes(writes.length - 1) && receivedCount < all.length && all.every(({ wasAway }) => !wasAway))
     return (
       <>
-        {yours} gets {got || 'none'} of {pod}’s {all.length} changes, because of its filter.
+        {yours} gets {receivedCount || 'none'} of {pod}’s {all.length} changes, because of its filter.
       </>
     );
-  if (stop === phase && isTold)
+  if (stop === phase && isSchedulerNotified)
     return (
       <>
         {pod} is {phase}. Again, the API server tells the {scheduler} through its open watch.
