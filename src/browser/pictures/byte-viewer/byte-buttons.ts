@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import { idle } from '../../base/dom/first-interaction.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 
-const viewer = () => import('./byte-viewer.tsx');
+const loadViewer = () => import('./byte-viewer.tsx');
 
 export function enableByteButtons(within: ParentNode): void {
   for (const button of within.querySelectorAll<HTMLButtonElement>('button[data-bytes]:disabled'))
@@ -13,21 +13,21 @@ export function enableByteButtons(within: ParentNode): void {
 function enable(button: HTMLButtonElement): void {
   const store = storeOf(button);
   const runId = computed(() => store.run.value?.id ?? 0);
-  let warmRunId: number | undefined;
-  // The first look at a run's bytes takes longest, so it starts before the click.
-  const warm = (): void => {
-    if (warmRunId === runId.peek()) return;
-    warmRunId = runId.peek();
-    viewer()
+  let preloadedRunId: number | undefined;
+  // Generating a run's bytes is slowest the first time, so start before the click.
+  const preload = (): void => {
+    if (preloadedRunId === runId.peek()) return;
+    preloadedRunId = runId.peek();
+    loadViewer()
       .then(({ findListing }) => findListing(store))
       .catch(console.warn);
   };
   button.disabled = false;
   button.addEventListener('click', () => open(button));
-  for (const event of ['pointerenter', 'focus']) button.addEventListener(event, warm);
-  // A finger can't hover. So after a new run, it's enough that the button comes into view.
+  for (const event of ['pointerenter', 'focus']) button.addEventListener(event, preload);
+  // Touch screens have no hover. So after a new run, also preload when the button scrolls into view.
   const inView = new IntersectionObserver((entries) => {
-    if (entries.some(({ isIntersecting }) => isIntersecting)) void idle().then(warm);
+    if (entries.some(({ isIntersecting }) => isIntersecting)) void idle().then(preload);
   });
   const unsubscribe = runId.subscribe((id) => {
     inView.disconnect();
@@ -40,7 +40,7 @@ function enable(button: HTMLButtonElement): void {
 async function open(button: HTMLButtonElement): Promise<void> {
   const { bytes: message, connection } = button.dataset;
   try {
-    (await viewer()).showBytes(storeOf(button), {
+    (await loadViewer()).showBytes(storeOf(button), {
       message,
       connection: connection ? Number(connection) : undefined,
     });

@@ -26,16 +26,16 @@ interface ByteRowProps {
   readonly cursor: number;
 }
 
-/** A message can have thousands of bytes, so a row is only redrawn if its own highlight changes. */
+/** Draws one row of the dump. It's memoized, because a message can have thousands of bytes. */
 export function ByteRow({ bytes, start, end, lit, cursor }: ByteRowProps): VNode {
   const isLit = lit.start < end && lit.end > start;
   const [litStart, litEnd] = isLit ? [lit.start, lit.end] : [0, 0];
-  const ownCursor = cursor >= start && cursor < end ? cursor : undefined;
+  const cursorInRow = cursor >= start && cursor < end ? cursor : undefined;
   return useMemo(() => {
     const { digits, owners } = bytes;
     const row = digits.slice(start, end).map((hex, column) => {
       const byte = start + column;
-      const marks = [byte >= litStart && byte < litEnd && 'lit', byte === ownCursor && 'cursor'];
+      const marks = [byte >= litStart && byte < litEnd && 'lit', byte === cursorInRow && 'cursor'];
       const edges = [
         owners[byte - 1] !== owners[byte] && 'first',
         owners[byte + 1] !== owners[byte] && 'last',
@@ -61,9 +61,9 @@ export function ByteRow({ bytes, start, end, lit, cursor }: ByteRowProps): VNode
         </div>
       </div>
     );
-  }, [bytes, start, end, litStart, litEnd, ownCursor]);
+  }, [bytes, start, end, litStart, litEnd, cursorInRow]);
 }
 
-/** Printable ASCII, or else a dot. */
+/** Returns a byte's ASCII character, or a dot if it isn't printable. */
 const characterOf = (hex: string): string =>
   String.fromCharCode(Number.parseInt(hex, 16)).replace(/[^ -~]/, '·');

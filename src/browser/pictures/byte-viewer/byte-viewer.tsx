@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import type { Listing } from '../../../engine/wire/capture/listing.ts';
 import { mount } from '../../base/dom/mount.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
-// With a plain import, the build would link the styles from every page.
+// Import the CSS as a string. With a plain import, the build would link it from every page.
 import styles from './byte-viewer.css?inline';
 import { ConnectionView } from './connection-view.tsx';
 import { findListing, findListingWithBody } from './listings.ts';
@@ -12,7 +12,7 @@ import { findListing, findListingWithBody } from './listings.ts';
 export { findListing };
 
 export interface Opening {
-  /** Its number in the trace. By default, it's the run's last connection. */
+  /** The ID of the connection to show. Defaults to the run's last connection. */
   readonly connection?: number | undefined;
   /** The sender and the name of the message to start with, such as `client DATA`. */
   readonly message?: string | undefined;
@@ -24,7 +24,7 @@ export function showBytes(store: PageStore, opening: Opening): void {
   );
 }
 
-/** If the connection doesn't have the message that was asked for, it opens at the first of these that it has. */
+/** The messages to open at, in order of preference, if the connection lacks the requested one. */
 const fallbackMessages = [
   'server stdout',
   'client port data',
@@ -49,9 +49,9 @@ function ByteViewer({ store, message = '', connection: first, onClose }: ByteVie
     let isLatest = true;
     const wantsBody = connection === undefined && message === 'client DATA';
     (wantsBody ? findListingWithBody(store) : findListing(store, connection)).then(
-      (found) => {
+      (loaded) => {
         if (!isLatest) return;
-        setListing(found);
+        setListing(loaded);
         setFailed(false);
       },
       (error: unknown) => {

@@ -28,7 +28,7 @@ export function ConnectionView({ messages, first, takesFocus }: ConnectionViewPr
 
   useLayoutEffect(() => scrollToItem(list.current, index), [index]);
   useLayoutEffect(() => {
-    // A narrow window hides the list.
+    // A narrow window hides the list, so focus the first layer button there.
     if (takesFocus)
       (list.current?.offsetParent ? list.current : layers.current?.querySelector('button'))?.focus();
   }, []);
@@ -74,7 +74,7 @@ export function ConnectionView({ messages, first, takesFocus }: ConnectionViewPr
           </button>
         </div>
         <div class="summary">
-          {message && <About message={message} />}
+          {message && <MessageSummary message={message} />}
           {/* biome-ignore lint/a11y/useSemanticElements: a fieldset has styles that we'd have to undo */}
           <div ref={layers} class="layers" role="group" aria-label="Layer">
             {message?.layers.map(({ kind }) => (
@@ -119,7 +119,7 @@ function MessageOption(props: {
   );
 }
 
-function About({ message }: { readonly message: ListedMessage }): VNode {
+function MessageSummary({ message }: { readonly message: ListedMessage }): VNode {
   const facts = [
     `from ${message.from === 'server' ? 'the ' : ''}${senders[message.from]}`,
     `${(message.at / 1000).toFixed(1)} ms`,
@@ -135,7 +135,7 @@ function About({ message }: { readonly message: ListedMessage }): VNode {
   );
 }
 
-/** The same width as in byte-viewer.css. */
+/** The media query for a window with room for 16 bytes per row. */
 const WIDE = '(width >= 70rem)';
 
 function useBytesPerRow(): number {

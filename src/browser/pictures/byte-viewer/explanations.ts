@@ -1,4 +1,6 @@
-/** What the messages and fields of a connection are for, by the names that the engine gives them. */
+/**
+ * The byte viewer's explanations of a connection's messages and fields, keyed by their names in the engine.
+ */
 import type { Layer, ListedMessage } from '../../../engine/wire/capture/listing.ts';
 
 export const senders = { client: 'kubectl', server: 'API server' } as const;
@@ -212,7 +214,7 @@ const fields = new Map(
   }),
 );
 
-/** The field to point out when a message opens: the first of these that it has. */
+/** The fields to highlight when a message opens, in order of preference. */
 export const highlights = [
   'public key',
   'subject',

@@ -1,4 +1,7 @@
-/** Bytes next to their fields. Pointing at either one highlights the other, and a click or a key keeps the highlight. */
+/**
+ * Shows a hex dump next to a list of its fields. Hovering over either highlights the matching part of the
+ * other, and a click or a key selects it.
+ */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Field } from '#engine';
@@ -7,7 +10,7 @@ import { ByteRow, bytesOf } from './byte-row.tsx';
 import { explainField, highlights } from './explanations.ts';
 import { indexAfterKey, indexAt, scrollToItem } from './list-moves.ts';
 
-interface Place {
+interface Position {
   readonly field: number;
   readonly byte: number;
 }
@@ -15,24 +18,24 @@ interface Place {
 export function Inspector({ layer, columns }: { readonly layer: Layer; readonly columns: number }): VNode {
   const { fields } = layer;
   const bytes = useMemo(() => bytesOf(layer), [layer]);
-  const atField = (field: number): Place => ({ field, byte: fields[field]?.start ?? 0 });
-  const atByte = (byte: number): Place => ({ byte, field: bytes.owners[byte] ?? 0 });
+  const atField = (field: number): Position => ({ field, byte: fields[field]?.start ?? 0 });
+  const atByte = (byte: number): Position => ({ byte, field: bytes.owners[byte] ?? 0 });
   const list = useRef<HTMLDivElement>(null);
   const dump = useRef<HTMLDivElement>(null);
-  const [chosen, setChosen] = useState(() => atField(mostInteresting(fields)));
-  const [pointed, setPointed] = useState<Place>();
+  const [chosen, setChosen] = useState(() => atField(findInitialField(fields)));
+  const [pointed, setPointed] = useState<Position>();
   const place = pointed ?? chosen;
   const field = fields[place.field];
 
-  /** Scrolls both panes to a place, except for the one that's under the pointer. */
-  const scrollTo = (to: Place, except?: EventTarget | null): void => {
+  /** Scrolls both panes to a position. Skips `except`, the pane under the pointer. */
+  const scrollTo = (to: Position, except?: EventTarget | null): void => {
     if (except !== list.current) scrollToItem(list.current, to.field);
     if (except !== dump.current) scrollToItem(dump.current, to.byte);
   };
   useLayoutEffect(() => scrollTo(chosen), []);
 
-  const handlers = (
-    placeOf: (index: number) => Place,
+  const createHandlers = (
+    placeOf: (index: number) => Position,
     afterKey: (event: KeyboardEvent) => number | undefined,
   ) => {
     const choose = (index: number | undefined, pane?: EventTarget | null): void => {
@@ -44,7 +47,7 @@ export function Inspector({ layer, columns }: { readonly layer: Layer; readonly 
     return {
       onClick: (event: MouseEvent) => choose(indexAt(event), event.currentTarget),
       onKeyDown: (event: KeyboardEvent) => choose(afterKey(event)),
-      // Not pointerover, which also happens when a key scrolls the pane below a resting mouse.
+      // Uses pointermove, because pointerover also fires when a key scrolls the pane under a resting mouse.
       onPointerMove(event: PointerEvent): void {
         const index = indexAt(event);
         if (event.pointerType === 'touch' || index === undefined) return;
@@ -69,7 +72,9 @@ export function Inspector({ layer, columns }: { readonly layer: Layer; readonly 
         aria-valuenow={place.byte}
         aria-valuetext={`Byte ${place.byte} is ${bytes.digits[place.byte]}, in ${field?.name}`}
         tabIndex={0}
-        {...handlers(atByte, (event) => indexAfterKey(event, chosen.byte, bytes.digits.length, columns))}
+        {...createHandlers(atByte, (event) =>
+          indexAfterKey(event, chosen.byte, bytes.digits.length, columns),
+        )}
       >
         {Array.from({ length: Math.ceil(bytes.digits.length / columns) }, (_, row) => (
           <ByteRow
@@ -89,7 +94,7 @@ export function Inspector({ layer, columns }: { readonly layer: Layer; readonly 
         aria-label="Fields"
         aria-activedescendant={`byte-field-${place.field}`}
         tabIndex={0}
-        {...handlers(atField, (event) => indexAfterKey(event, chosen.field, fields.length))}
+        {...createHandlers(atField, (event) => indexAfterKey(event, chosen.field, fields.length))}
       >
         {fields.map(({ name, value, depth }, index) => (
           // biome-ignore lint/a11y/useFocusableInteractive: the list keeps the focus, and names this as its active descendant
@@ -112,7 +117,7 @@ export function Inspector({ layer, columns }: { readonly layer: Layer; readonly 
   );
 }
 
-const mostInteresting = (fields: readonly Field[]): number =>
+const findInitialField = (fields: readonly Field[]): number =>
   highlights.map((name) => fields.findIndex((field) => field.name === name)).find((index) => index >= 0) ?? 0;
 
 function Meaning({
@@ -126,8 +131,8 @@ function Meaning({
   if (!field) return null;
   const { start, end, name, value } = field;
   // A field without its own explanation gets that of the nearest field around it.
-  const around = fields.slice(0, index + 1).filter((each) => each.end >= end);
-  const parent = around.at(-2);
+  const enclosing = fields.slice(0, index + 1).filter((each) => each.end >= end);
+  const parent = enclosing.at(-2);
   return (
     <>
       <p>
@@ -135,7 +140,7 @@ function Meaning({
         <b>{name}</b> <code>{value}</code>{' '}
         <small>{end - start === 1 ? `byte ${start}` : `bytes ${start} to ${end - 1}`}</small>
       </p>
-      <p>{around.map((each) => explainField(each.name)).findLast(Boolean)}</p>
+      <p>{enclosing.map((each) => explainField(each.name)).findLast(Boolean)}</p>
     </>
   );
 }

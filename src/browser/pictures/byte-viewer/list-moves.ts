@@ -9,7 +9,10 @@ export function indexAt({ target }: Event): number | undefined {
   return index === undefined ? undefined : Number(index);
 }
 
-/** Where a key leads in a list with `count` items, `columns` of them in each row. Undefined for other keys. */
+/**
+ * Handles a navigation key in a grid of `count` items, and returns the new index. Returns undefined for other
+ * keys.
+ */
 export function indexAfterKey(
   event: KeyboardEvent,
   index: number,

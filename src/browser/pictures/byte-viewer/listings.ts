@@ -1,11 +1,16 @@
-/** Where the viewer gets a connection: from the page's current run, or else from the run in the text. */
+/**
+ * Loads a connection's messages for the byte viewer. Uses the page's current run, and falls back to the
+ * prebuilt headline run.
+ */
 import type { Listing } from '../../../engine/wire/capture/listing.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
-/** Beside the folder of the site's scripts; the dev server has it at its root. */
+/**
+ * The URL of the headline run's bytes. `traces` is next to the scripts' folder, or at the dev server's root.
+ */
 const HEADLINE = `${import.meta.env.DEV ? '' : '..'}/traces/headline-bytes.json`;
 
-/** Without a number, it's the run's last connection. */
+/** Loads the messages of a connection, by default the run's last one. */
 export async function findListing(store: PageStore, connection?: number): Promise<Listing> {
   const answer = await store.ask({ from: 0, to: 0, wire: { connection } });
   if (answer?.listing) return answer.listing;
@@ -18,7 +23,10 @@ export async function findListing(store: PageStore, connection?: number): Promis
   };
 }
 
-/** The last connection that sent an object, so a later `kubectl get` doesn't hide the reader's Pod. */
+/**
+ * Loads the last connection that sent a request body, so that a later `kubectl get` doesn't hide the reader's
+ * Pod.
+ */
 export async function findListingWithBody(store: PageStore): Promise<Listing> {
   const last = await findListing(store);
   const id = last.connections.findLast(({ sendsBody }) => sendsBody)?.id ?? last.connection;

@@ -9,8 +9,8 @@ import type { Clock } from './clock.ts';
 const DRAG_DISTANCE = 4;
 /** A drag that ends this close to a stop snaps to it. */
 const SNAP = 0.15;
-/** With more stops than this, only the current one is named. */
-const MOST_NAMES = 8;
+/** With more stops than this, only the current one shows its name. */
+const LABELED_STOPS_MAX = 8;
 
 export function ClockBar({
   clock,
@@ -27,7 +27,7 @@ export function ClockBar({
   );
 }
 
-/** With `isMain`, it's a main button while it says Play. */
+/** Draws the Play, Pause or Replay button. With `isMain`, Play is styled as the primary button. */
 export function PlayButton({
   clock,
   isMain,
@@ -64,7 +64,7 @@ export function StopBar({ clock }: { readonly clock: Clock }): ComponentChildren
   const press = useRef<{ x: number; isDrag: boolean } | undefined>(undefined);
   const stops = clock.stops.value;
   const last = Math.max(1, stops.length - 1);
-  // In most frames, only two styles change. As signals, they do so without a render.
+  // In most frames, only these two styles change. Signals update them without rendering the component again.
   const live = useMemo(
     () => ({
       halfStop: computed(() => Math.floor(2 * clock.time.value) / 2),
@@ -89,7 +89,7 @@ export function StopBar({ clock }: { readonly clock: Clock }): ComponentChildren
       aria-valuemax={clock.end.value}
       aria-valuenow={nearest}
       aria-valuetext={stops[nearest]?.name}
-      data-crowded={stops.length > MOST_NAMES ? '' : undefined}
+      data-crowded={stops.length > LABELED_STOPS_MAX ? '' : undefined}
       onKeyDown={(event) => onKey(clock, event)}
       onPointerDown={(event) => {
         press.current = { x: event.clientX, isDrag: false };
@@ -134,7 +134,7 @@ function toggle(clock: Clock): void {
 
 function onKey(clock: Clock, event: KeyboardEvent): void {
   if (event.altKey || event.ctrlKey || event.metaKey) return;
-  // A second key press counts from where the first one is going.
+  // If an earlier key press is still animating, count from its target.
   const from = (clock.isPlaying.peek() ? undefined : clock.target.peek()) ?? clock.time.peek();
   const [next, previous] = [Math.floor(from) + 1, Math.ceil(from) - 1];
   const stopOfKey: Record<string, number> = {

@@ -1,4 +1,7 @@
-/** A picture's clock. Time counts stops: at 2, stop 2 has just happened, and 2.5 is halfway to stop 3. */
+/**
+ * The clock that drives a picture's animation. Time is measured in stops, which are named keyframes: at 2,
+ * stop 2 has just happened, and 2.5 is halfway to stop 3.
+ */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import { clamp, mix } from './motion.ts';
 
@@ -15,15 +18,18 @@ export interface Clock {
   readonly time: ReadonlySignal<number>;
   /** The last stop that the run reached. */
   readonly end: ReadonlySignal<number>;
-  /** True from Play until the end or the next command. */
+  /** True from `play` until the clock reaches the end, or another method interrupts it. */
   readonly isPlaying: ReadonlySignal<boolean>;
   /** The stop that the clock is moving to, or undefined while it stands still. */
   readonly target: ReadonlySignal<number | undefined>;
-  /** Replaces the stops, and stands still at `time`. The default is the end. */
+  /** Replaces the stops and pauses at `time`, which defaults to the end. */
   load(stops: readonly Stop[], time?: number): void;
   /** Plays to the end. At the end, it starts over. */
   play(): void;
-  /** Plays without being asked. Until the first move is over, the button still says Play, so an early press can't pause it. */
+  /**
+   * Plays, but leaves `isPlaying` false until stop 1, so that a reader who's about to press Play doesn't hit
+   * Pause.
+   */
   autoplay(): void;
   pause(): void;
   /** Moves to a stop within two seconds. */
@@ -58,13 +64,13 @@ const REWIND_SECONDS = 0.4;
 /** With reduced motion, Play shows each stop for at least this long. */
 const CUT_SECONDS = 2;
 
-/** A move to a time, at a constant speed. */
-interface Leg {
+/** One part of an animation, which moves the clock to the time `to` at a constant speed. */
+interface Segment {
   readonly to: number;
   readonly seconds: number;
 }
 
-/** A new clock stands at its end, because that's the frame that explains itself. */
+/** Creates a clock that's paused at its end, because the last frame makes sense without the others. */
 export function createClock(firstStops: readonly Stop[], options: ClockOptions = {}): Clock {
   const { restSeconds = 0, display = browserDisplay } = options;
   const stops = signal(firstStops);
@@ -80,7 +86,7 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
   let isAutoplaying = false;
   let cancelFrame: (() => void) | undefined;
 
-  function standAt(at: number): void {
+  function pauseAt(at: number): void {
     cancelFrame?.();
     isAutoplaying = false;
     batch(() => {
@@ -90,14 +96,14 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
     });
   }
 
-  function travel(legs: readonly Leg[]): void {
+  function animate(segments: readonly Segment[]): void {
     const from = time.peek();
-    const last = legs.at(-1)?.to ?? from;
+    const last = segments.at(-1)?.to ?? from;
     let began: number | undefined;
     const draw = (now: number): void => {
       began ??= now;
-      const at = timeAlong(legs, from, (now - began) / 1000);
-      if (at === undefined) return standAt(last);
+      const at = timeAlong(segments, from, (now - began) / 1000);
+      if (at === undefined) return pauseAt(last);
       cancelFrame = display.nextFrame(draw);
       time.value = at;
       if (isAutoplaying && at >= 1) isPlaying.value = true;
@@ -106,8 +112,8 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
     cancelFrame = display.nextFrame(draw);
   }
 
-  /** One leg for each stop from now to `stop`. */
-  function legsTo(stop: number): Leg[] {
+  /** Returns one segment for each stop between the current time and `stop`. */
+  function segmentsTo(stop: number): Segment[] {
     const from = time.peek();
     return stops
       .peek()
@@ -116,17 +122,17 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
   }
 
   function play(): void {
-    standAt(time.peek() < end.peek() ? time.peek() : 0);
-    const cuts = display.prefersReducedMotion();
-    const rest = cuts ? Math.max(restSeconds, CUT_SECONDS) : restSeconds;
-    const legs = legsTo(end.peek()).flatMap(({ to, seconds }) => [
-      { to, seconds: cuts ? 0 : seconds },
+    pauseAt(time.peek() < end.peek() ? time.peek() : 0);
+    const reducesMotion = display.prefersReducedMotion();
+    const rest = reducesMotion ? Math.max(restSeconds, CUT_SECONDS) : restSeconds;
+    const segments = segmentsTo(end.peek()).flatMap(({ to, seconds }) => [
+      { to, seconds: reducesMotion ? 0 : seconds },
       { to, seconds: rest },
     ]);
     isPlaying.value = true;
-    // The first caption has no move during which it could be read.
-    const pause = cuts ? CUT_SECONDS / 2 : time.peek() === 0 ? rest : 0;
-    travel([{ to: time.peek(), seconds: pause }, ...legs.slice(0, -1)]);
+    // Wait before the first move, so that there's time to read the first caption.
+    const pause = reducesMotion ? CUT_SECONDS / 2 : time.peek() === 0 ? rest : 0;
+    animate([{ to: time.peek(), seconds: pause }, ...segments.slice(0, -1)]);
   }
 
   return {
@@ -138,7 +144,7 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
     load: (newStops, at = Number.POSITIVE_INFINITY) =>
       batch(() => {
         stops.value = newStops;
-        standAt(at);
+        pauseAt(at);
       }),
     play: () => batch(play),
     autoplay: () =>
@@ -147,27 +153,32 @@ export function createClock(firstStops: readonly Stop[], options: ClockOptions =
         isPlaying.value = false;
         isAutoplaying = true;
       }),
-    pause: () => standAt(time.peek()),
+    pause: () => pauseAt(time.peek()),
     goTo: (stop) =>
       batch(() => {
         const to = clamp(stop, 0, end.peek());
-        if (display.prefersReducedMotion()) return standAt(to);
-        standAt(time.peek());
+        if (display.prefersReducedMotion()) return pauseAt(to);
+        pauseAt(time.peek());
         if (to <= time.peek())
-          return travel([{ to, seconds: REWIND_SECONDS * Math.min(1, time.peek() - to) }]);
-        const legs = legsTo(to);
-        const pace = Math.min(1, LONGEST_TRIP_SECONDS / legs.reduce((sum, leg) => sum + leg.seconds, 0));
-        travel(legs.map((leg) => ({ to: leg.to, seconds: leg.seconds * pace })));
+          return animate([{ to, seconds: REWIND_SECONDS * Math.min(1, time.peek() - to) }]);
+        const segments = segmentsTo(to);
+        const pace = Math.min(
+          1,
+          LONGEST_TRIP_SECONDS / segments.reduce((sum, segment) => sum + segment.seconds, 0),
+        );
+        animate(segments.map((segment) => ({ to: segment.to, seconds: segment.seconds * pace })));
       }),
-    seek: (at) => standAt(display.prefersReducedMotion() ? Math.round(at) : at),
+    seek: (at) => pauseAt(display.prefersReducedMotion() ? Math.round(at) : at),
   };
 }
 
-/** The time that the legs have reached after some seconds, or undefined once they're over. */
-function timeAlong(legs: readonly Leg[], start: number, elapsed: number): number | undefined {
+/**
+ * Returns the clock's time after playing the segments for `elapsed` seconds, or undefined once they're over.
+ */
+function timeAlong(segments: readonly Segment[], start: number, elapsed: number): number | undefined {
   let from = start;
   let left = elapsed;
-  for (const { to, seconds } of legs) {
+  for (const { to, seconds } of segments) {
     if (left < seconds) return mix(from, to, left / seconds);
     from = to;
     left -= seconds;

@@ -1,29 +1,35 @@
-/** The arithmetic of moving pictures. A share runs from 0 to 1. */
+/** Interpolation and easing functions for animations. A `share` is a fraction from 0 to 1. */
 
 export const clamp = (value: number, low = 0, high = 1): number => Math.min(high, Math.max(low, value));
 
 export const mix = (from: number, to: number, share: number): number => from + (to - from) * share;
 
-/** How far `time` has come between `from` and `to`, as a share. */
+/** Returns how far `time` is between `from` and `to`, clamped to the range 0 to 1. */
 export const between = (time: number, from: number, to: number): number => clamp((time - from) / (to - from));
 
-/** Starts and ends slowly. */
+/** An easing curve that starts and ends slowly (smoothstep). */
 export const ease = (share: number): number => share * share * (3 - 2 * share);
 
-/** Overshoots a little before it settles, for something that appears. */
+/** An easing curve that overshoots a little before it settles. Used to scale things in. */
 export const pop = (share: number): number =>
   share <= 0 ? 0 : 1 + 2.7 * (share - 1) ** 3 + 1.7 * (share - 1) ** 2;
 
 /** Rises to 1 and falls back to 0. */
 export const pulse = (share: number): number => 4 * share * (1 - share);
 
-/** How far the move to a stop has come. The first stop needs no move. */
+/** Returns the progress of the move to a stop, from 0 to 1. It's always 1 for the first stop. */
 export const arrival = (time: number, stop: number): number => between(time, stop - 1, stop);
 
-/** One part of a move, eased. `eased(share, 0, 0.6)` and `eased(share, 0.6, 1)` happen one after the other. */
+/**
+ * Returns the eased progress of one part of a move. For example, `eased(share, 0, 0.6)` finishes when
+ * `eased(share, 0.6, 1)` starts.
+ */
 export const eased = (share: number, from: number, to: number): number => ease(between(share, from, to));
 
-/** The value at this time, from one value for each stop. It changes during the part of each move that's given. */
+/**
+ * Interpolates between `values`, which has one entry per stop. The value changes between the fractions `from`
+ * and `to` of each move.
+ */
 export function track(time: number, values: readonly number[], from = 0, to = 1): number {
   const stop = clamp(Math.floor(time), 0, values.length - 1);
   const here = values[stop] ?? 0;

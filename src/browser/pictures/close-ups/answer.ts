@@ -1,6 +1,6 @@
 /**
- * What a step says about the reader's edit. The picture's last caption knows the step's question, so if the edit has
- * changed it, that's the answer. A Pod that has failed is added. Neither needs a second run.
+ * Describes the effect of the reader's edit, without needing a second run. The picture's last caption answers
+ * the step's question, so we use that caption if the edit changed it, and add any Pod failure.
  */
 import { type ComponentChildren, type FunctionComponent, isValidElement, toChildArray } from 'preact';
 import type { Run } from '../../../explain/questions/run.ts';
@@ -11,24 +11,27 @@ import { clipped, type SentencePair } from '../../state/change/sentence.ts';
 import type { CloseUp } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';
 
-/** Undefined if the picture has nothing new to say, which leaves the answer to the general comparison. */
+/**
+ * Describes how the reader's scene differs from the book's. Returns undefined if the picture shows nothing
+ * new, so that the caller can fall back to a general comparison of the runs.
+ */
 export function answerOf(closeUp: CloseUp, book: Scene, scene: Scene, run: Run): SentencePair | undefined {
   const shorten = shortenerOf(run.events);
   const { facts, failure, stopped } = scene;
-  const [caption, books] = [lastCaptionOf(closeUp, scene), lastCaptionOf(closeUp, book)];
-  const isTold = facts !== undefined && failure !== undefined && closeUp.tells?.(facts, failure);
-  const failed = failure && !isTold ? failureSentence(failure, shorten) : [];
+  const [caption, bookCaption] = [lastCaptionOf(closeUp, scene), lastCaptionOf(closeUp, book)];
+  const isFailureShown = facts !== undefined && failure !== undefined && closeUp.tells?.(facts, failure);
+  const failed = failure && !isFailureShown ? failureSentence(failure, shorten) : [];
   if (facts === undefined) {
     const sentence = failed.length === 0 && stopped ? [clipped(shorten(stopped))] : failed;
-    return sentence.length > 0 ? { sentence, without: [books] } : undefined;
+    return sentence.length > 0 ? { sentence, without: [bookCaption] } : undefined;
   }
-  // If the book's picture passes through this caption, the run has only ended sooner.
-  const isOld = stopsOf(closeUp, book).some((stop) => saysTheSame(caption, textOf(stop.caption)));
-  if (isOld) return failed.length > 0 ? { sentence: failed } : undefined;
+  // If any stop of the book's scene has this caption, it's no news: the run has at most ended sooner.
+  const isInBookScene = stopsOf(closeUp, book).some((stop) => saysTheSame(caption, textOf(stop.caption)));
+  if (isInBookScene) return failed.length > 0 ? { sentence: failed } : undefined;
   const added = failed.length > 0 ? failed : closeUp.reason?.(facts);
   return {
     sentence: [shorten(caption), ...(added ? [' ', ...added] : [])],
-    without: [books],
+    without: [bookCaption],
     isOpen: !failure && !closeUp.tellsCommands,
   };
 }
@@ -41,7 +44,7 @@ const textOf = (caption: ComponentChildren): string =>
     .map((part) => {
       if (!isValidElement(part)) return part;
       const { type, props } = part;
-      // A caption's components are plain functions, without hooks.
+      // Calling a component directly is safe here, because those in captions don't use hooks.
       return textOf(typeof type === 'string' ? props.children : (type as FunctionComponent)(props));
     })
     .join('');

@@ -1,7 +1,7 @@
 /**
- * What a close-up shows of one program, derived from the page's store. The picture, its controls and its label all come
- * from the same run, so they can't disagree. The controls only get ahead while a run is pending, and the picture then
- * says so.
+ * The state of a close-up for one program, derived from the page's store. The picture, its controls and its
+ * label all come from the same run, so they can't disagree. The exception is a pending run: the controls
+ * already show its values, and the picture is marked as pending.
  */
 
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
@@ -17,26 +17,32 @@ import { hasEditedCode, type Settings, withSettings } from './settings.ts';
 
 /** The picture's program, which the controls change. */
 export interface StepProgram {
-  /** Marks its runs in the store. By default, it's the close-up's `program`. */
+  /** Identifies this program's runs in the store. Defaults to the close-up's `program`. */
   readonly key?: string;
-  /** As the book has it. */
+  /** The program's text before any edits. */
   readonly original: string;
   /** While this is false, the picture leaves out what the reader's commands did. */
   readonly showsCommands?: ReadonlySignal<boolean>;
-  /** Someone else's text, while it waits for Run. The controls edit it, but don't run it. */
+  /**
+   * Untrusted text, such as from a shared link, that must wait until the reader presses Run. The controls
+   * edit it, but don't run it.
+   */
   readonly waitingText?: ReadonlySignal<string | undefined>;
-  /** @param shown the text that the controls showed before this change */
+  /**
+   * Applies an edit to the program's text.
+   * @param shown the text that the controls showed before this change
+   */
   change(change: (text: string) => string, reason: Reason, shown: string): Promise<void>;
-  /** Runs it through the store. */
+  /** Runs the program, and puts the run in the page's store. */
   run(timeoutMs?: number): Promise<unknown>;
 }
 
-/** A sentence about the run on the screen. */
+/** A status message about the displayed run, such as "Showing the run without your change." */
 export interface Label {
   readonly words: string;
-  /** The picture shows more than the program's run, so the goal isn't judged. */
+  /** Whether the picture includes the effects of terminal commands. If so, the goal isn't checked. */
   readonly isElsewhere?: boolean;
-  /** A button next to the words. */
+  /** A button next to the message. */
   readonly action?: { readonly label: string; press(): void } | undefined;
 }
 
@@ -53,15 +59,17 @@ export class CloseUpState {
   readonly #store: PageStore;
   readonly #program: StepProgram;
   readonly #runs = new OneAtATime(async () => void (await this.#program.run()));
-  /** The text that the controls have asked for. */
-  readonly #wanted = signal('');
+  /** The program's text with the controls' latest changes, which may not have run yet. */
+  readonly #requestedText = signal('');
   readonly #picked = signal<string | undefined>(undefined);
   /** The program's last run that the picture can draw. */
   readonly #run = signal<PageRun | undefined>(undefined);
   /** The program's last run that ended without an error. */
-  #worked: PageRun | undefined;
-  /** The ID of a failed run that the store still has, but that the picture has left for `#worked`. */
-  #left: number | undefined;
+  #lastGoodRun: PageRun | undefined;
+  /**
+   * The ID of a failed run that's still in the store, but that the picture has replaced with `#lastGoodRun`.
+   */
+  #discardedRunId: number | undefined;
 
   constructor(closeUp: CloseUp, bookScene: Scene, store: PageStore, program: StepProgram) {
     this.closeUp = closeUp;
@@ -69,41 +77,49 @@ export class CloseUpState {
     this.bookScene = bookScene;
     this.#store = store;
     this.#program = program;
-    store.run.subscribe((run) => batch(() => run && this.#take(run)));
-    store.latest.subscribe((latest) => this.#isSetAside(latest, this.#run.peek()) && this.#leaveFailedRun());
+    store.run.subscribe((run) => batch(() => run && this.#handleRun(run)));
+    store.latest.subscribe(
+      (latest) => this.#isUndrawable(latest, this.#run.peek()) && this.#discardFailedRun(),
+    );
   }
 
-  #isOwn({ cell }: Partial<PageRun> = {}): boolean {
+  #isRunOfProgram({ cell }: Partial<PageRun> = {}): boolean {
     return cell?.key === (this.#program.key ?? this.closeUp.program);
   }
 
-  #take(run: PageRun): void {
-    if (!this.#isOwn(run) || run.id === this.#left) return;
-    if (run.id === this.#worked?.id || (run.status !== 'pending' && !hasErrors(run))) this.#worked = run;
+  #handleRun(run: PageRun): void {
+    if (!this.#isRunOfProgram(run) || run.id === this.#discardedRunId) return;
+    if (run.id === this.#lastGoodRun?.id || (run.status !== 'pending' && !hasErrors(run)))
+      this.#lastGoodRun = run;
     this.#run.value = run;
     if (run.status === 'pending' && this.#runs.hasNext) queueMicrotask(() => this.stop());
   }
 
   /** Whether the program's latest run has ended, and can't be drawn. */
-  #isSetAside(latest: PageRun | undefined, drawn: PageRun | undefined): boolean {
-    return latest?.id !== drawn?.id && this.#isOwn(latest) && /done|failed/.test(latest?.status ?? '');
+  #isUndrawable(latest: PageRun | undefined, drawn: PageRun | undefined): boolean {
+    return (
+      latest?.id !== drawn?.id && this.#isRunOfProgram(latest) && /done|failed/.test(latest?.status ?? '')
+    );
   }
 
-  /** A failed run is only drawn next to its own error. */
-  #leaveFailedRun(): void {
+  /** Falls back to the last good run, so that a failed run isn't drawn next to a newer run's error. */
+  #discardFailedRun(): void {
     const run = this.#run.peek();
-    if (run === this.#worked) return;
-    this.#left = run?.id;
-    this.#run.value = this.#worked;
+    if (run === this.#lastGoodRun) return;
+    this.#discardedRunId = run?.id;
+    this.#run.value = this.#lastGoodRun;
   }
 
-  readonly #without = computed(() =>
+  readonly #baselineRun = computed(() =>
     this.#store.side.value === 'without' && this.#store.run.value === this.#run.value
       ? this.#store.without.value
       : undefined,
   );
 
-  /** Changes with the run, and with each command, but not while only time passes in a cluster that nobody changed. */
+  /**
+   * A key that decides when the scene is rebuilt. It changes with each run and command. Passing time only
+   * changes it after a command has modified the cluster.
+   */
   readonly #version = computed(() => {
     const run = this.#run.value;
     const commands = run?.typed.filter(({ kind }) => kind !== 'sleep').length;
@@ -111,17 +127,17 @@ export class CloseUpState {
   });
 
   readonly #drawn = computed((): Drawn => {
-    const [without, picked] = [this.#without.value, this.#picked.value];
+    const [baselineRun, picked] = [this.#baselineRun.value, this.#picked.value];
     const run = this.#version.value === undefined ? undefined : this.#run.peek();
-    if (without) return { scene: this.#sceneOf(without, picked) };
+    if (baselineRun) return { scene: this.#buildScene(baselineRun, picked) };
     if (!run) return { scene: this.bookScene };
     const events =
       run.events.length > run.programEvents ? run.events.slice(0, run.programEvents) : run.events;
-    const scene = this.#sceneOf({ ...run, events }, picked);
+    const scene = this.#buildScene({ ...run, events }, picked);
     if (run.typed.length + run.stretches.length === 0 || this.#program.showsCommands?.value === false)
       return { scene };
     // A command that only reads leaves the picture alone, but the reader can pick it as the subject.
-    const after = this.#sceneOf(run, picked);
+    const after = this.#buildScene(run, picked);
     const isWanted =
       hasChangedCluster(run) ||
       (picked !== undefined && after.subject === picked && scene.subject !== picked);
@@ -132,21 +148,23 @@ export class CloseUpState {
 
   readonly scene: ReadonlySignal<Scene> = computed(() => this.#drawn.value.scene);
 
-  /** The picture is about to change, so it mustn't be read as the answer to the controls. */
+  /** Whether a new run is in progress, so that the picture may not match the controls yet. */
   readonly isPending: ReadonlySignal<boolean> = computed(
-    () => this.#runs.isBusy.value || (this.#store.isPending.value && this.#isOwn(this.#store.latest.value)),
+    () =>
+      this.#runs.isBusy.value ||
+      (this.#store.isPending.value && this.#isRunOfProgram(this.#store.latest.value)),
   );
 
-  /** The picture already shows the pending run, such as the first of its 30 days. */
+  /** Whether the picture shows partial results of the pending run, such as the first of 30 busy days. */
   readonly isFillingIn: ReadonlySignal<boolean> = computed(() => this.#run.value?.status === 'pending');
 
-  /** False while the scene is the one from the build. */
+  /** Whether the picture shows a run from this browser, as opposed to the prebuilt scene. */
   readonly hasRun: ReadonlySignal<boolean> = computed(() => this.#run.value !== undefined);
 
   /** The text of the run that the picture shows, or is about to show. */
   readonly program: ReadonlySignal<string> = computed(() => {
-    if (this.#runs.isBusy.value) return this.#wanted.value;
-    return this.#without.value ? this.original : (this.#run.value?.cell?.code ?? this.original);
+    if (this.#runs.isBusy.value) return this.#requestedText.value;
+    return this.#baselineRun.value ? this.original : (this.#run.value?.cell?.code ?? this.original);
   });
 
   /** The text whose settings the controls show. Unlike `program`, it may be a text that mustn't run yet. */
@@ -157,29 +175,32 @@ export class CloseUpState {
   readonly label: ReadonlySignal<Label | undefined> = computed(() => {
     const [run, latest] = [this.#run.value, this.#store.latest.value];
     const { hasCommands: isElsewhere = false } = this.#drawn.value;
-    const isSetAside = this.#isSetAside(latest, run);
+    const isUndrawable = this.#isUndrawable(latest, run);
     const error = firstError(latest);
-    if (this.#isOwn(latest) && error?.failure) return { words: error.message, isElsewhere };
-    const ms = this.#isOwn(latest) && longerMsOf(latest);
+    if (this.#isRunOfProgram(latest) && error?.failure) return { words: error.message, isElsewhere };
+    const ms = this.#isRunOfProgram(latest) && longerMsOf(latest);
     if (ms) {
-      const words = `Your program took too long. This is ${isSetAside ? 'the last run that finished' : 'how far it got'}.`;
+      const words = `Your program took too long. This is ${isUndrawable ? 'the last run that finished' : 'how far it got'}.`;
       const action = { label: `Give it ${ms / 1000} s`, press: () => void this.#program.run(ms) };
       return { words, isElsewhere, action };
     }
-    if (isSetAside)
+    if (isUndrawable)
       return { words: 'Your program has an error. This is the last run that worked.', isElsewhere };
-    if (this.#without.value) return { words: 'Showing the run without your change.', isElsewhere };
+    if (this.#baselineRun.value) return { words: 'Showing the run without your change.', isElsewhere };
     const action = { label: 'Run again', press: () => void this.run() };
     return isElsewhere
       ? { words: 'Showing the cluster after your commands.', isElsewhere, action }
       : undefined;
   });
 
-  /** The text of the run in the picture, if tasks can be judged by it. A program that fails earns no tick. */
+  /**
+   * The text of the displayed program, for checking goals. Undefined if it hasn't run, has failed or is
+   * pending, or if the picture includes terminal commands.
+   */
   readonly judgedText: ReadonlySignal<string | undefined> = computed(() => {
     const [run, latest] = [this.#run.value, this.#store.latest.value];
     const hasWorked = (each?: PageRun): boolean => each?.status === 'done' && !firstError(each);
-    if (!hasWorked(run) || (this.#isOwn(latest) && !hasWorked(latest))) return undefined;
+    if (!hasWorked(run) || (this.#isRunOfProgram(latest) && !hasWorked(latest))) return undefined;
     return this.isPending.value || this.label.value?.isElsewhere ? undefined : this.program.value;
   });
 
@@ -189,8 +210,8 @@ export class CloseUpState {
     ),
   );
 
-  #sceneOf(run: Run, picked: string | undefined): Scene {
-    const code = (!this.#without.peek() && this.#run.peek()?.cell?.code) || this.original;
+  #buildScene(run: Run, picked: string | undefined): Scene {
+    const code = (!this.#baselineRun.peek() && this.#run.peek()?.cell?.code) || this.original;
     const isEdited = hasEditedCode(code, this.original, this.closeUp.settings);
     try {
       const scene = sceneOf(this.closeUp, run, picked, undefined, isEdited);
@@ -218,14 +239,14 @@ export class CloseUpState {
     return this.#change((text) => text, 'typed');
   }
 
-  /** Stops a run that's still filling in, which may go on for seconds. What it has drawn stays. */
+  /** Stops a run that's still streaming results, which can take seconds. The partial picture stays. */
   stop(): void {
     if (this.#store.run.peek()?.status === 'pending') this.#store.stop();
   }
 
   pick(subject: string): void {
     this.#picked.value = subject;
-    // The build only drew one subject.
+    // The prebuilt scene only has one subject, so showing another needs a run.
     if (!this.#run.peek()) void this.run();
   }
 
@@ -233,12 +254,12 @@ export class CloseUpState {
     const waiting = this.#program.waitingText?.peek();
     if (waiting !== undefined) {
       await this.#program.change(change, reason, waiting);
-      // The change may have brought back a text that needn't wait, such as the book's.
+      // Check again, because the change may have restored a trusted text, such as the book's.
       if (this.#program.waitingText?.peek() !== undefined) return;
     }
     const shown = this.program.peek();
     return batch(() => {
-      this.#wanted.value = change(shown);
+      this.#requestedText.value = change(shown);
       return this.#runs.request(async () => {
         await this.#program.change(change, reason, shown);
         this.stop();

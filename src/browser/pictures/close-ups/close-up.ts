@@ -1,4 +1,4 @@
-/** What a step's close-up consists of. Each file in `steps` exports one as `closeUp`. */
+/** The `CloseUp` interface, which defines a step's picture. Each file in `steps` exports one as `closeUp`. */
 import type { ComponentChildren } from 'preact';
 import type { Call } from '../../../explain/questions/calls.ts';
 import type { PodFailure } from '../../../explain/questions/pod-failure.ts';
@@ -17,30 +17,36 @@ export const TALL = 440;
 /** The subject that stands for all of a run's Pods. If `subjects` lists it, the picture opens with it. */
 export const BUSY_DAY = 'Busy day';
 
-/** In what's picked, this comes before a scene's `view`. With nothing in front of it, the subject stays. */
+/**
+ * Separates the subject from the view in a reader's selection: `subject + VIEW + view`. An empty subject
+ * keeps the current one.
+ */
 export const VIEW = '\n#';
 
 export interface CloseUp<Facts = unknown> {
-  /** The picture's program, below content/cells. The controls change its settings. */
+  /** The path of the picture's program, relative to content/cells. The controls change its settings. */
   readonly program: string;
   /** Where each control's value is in the program's files. By default, they're its top-level constants. */
   readonly settings?: Places | undefined;
   /** What the picture is about: a Pod's name or a command, in which `*` stands for any text. */
   readonly subject: string;
-  /** The Pods or commands that it could draw. By default, the run's Pods. */
+  /** Lists the Pods or commands that the picture can draw. Defaults to the run's Pods. */
   subjects?(run: Run, view?: string): readonly string[];
-  /** The calls of the reader's functions. By default, all of the run's. */
+  /**
+   * Lists the calls to the reader's functions that the picture can animate. Defaults to all calls in the run.
+   */
   calls?(run: Run, view?: string): readonly Call[];
   /**
-   * What the trace says about the step, as plain JSON. Undefined if the subject never got there.
-   * @param isEdited the reader has changed code, so the caption should say why it had no effect
+   * Extracts the picture's data from the trace, as plain JSON. Returns undefined if the subject never reached
+   * this step.
+   * @param isEdited whether the reader has changed code. If that had no effect, the caption should say why.
    */
   read(run: Run, subject: string, isEdited?: boolean, view?: string): Facts | undefined;
-  /** The moments of this run that matter, in order. The first one is how things start. */
+  /** Returns the animation's stops (keyframes), in order. The first one is the initial state. */
   stops(facts: Facts): readonly Stop[];
   /** Whether the last stop shows this failure and its reason. If it doesn't, the card adds them. */
   tells?(facts: Facts, failure: PodFailure): boolean;
-  /** The last caption says so if a command fails. If it doesn't, the card names the command after Run. */
+  /** Whether the last caption reports a failed command. If not, the card reports it after a run. */
   readonly tellsCommands?: boolean;
   /** A second sentence for the card, with a reason that the last caption has no room for. */
   reason?(facts: Facts): readonly string[] | undefined;
@@ -50,36 +56,45 @@ export interface CloseUp<Facts = unknown> {
   readonly runName?: string;
   /** The color behind the drawing, which says where in the cluster it is. */
   readonly ground: Tone | 'land';
-  /** Its drawing has a layout for the height `TALL`, too. */
+  /** Whether the drawing also has a layout for the height `TALL`. */
   readonly canBeTall?: boolean;
   /** What the drawing looks like, for someone who can't see it. */
   readonly description: string;
-  /** Follows the description, with what this run's drawing shows and no caption says. */
+  /** Returns text to append to `description`: anything in this run's drawing that no caption mentions. */
   details?(facts: Facts): string;
   Controls(): ComponentChildren;
-  /** The content of an SVG element. It depends on nothing but its props. */
+  /** Draws the contents of the SVG element. It must be a pure function of its props. */
   Drawing(props: DrawingProps<Facts>): ComponentChildren;
-  /** HTML that takes the drawing's place for these facts, such as a table. Small pictures and images keep the drawing. */
+  /**
+   * Returns a renderer for HTML that replaces the drawing, such as a table. Thumbnails and saved images still
+   * use the drawing.
+   */
   panel?(facts: Facts): ((time: number) => ComponentChildren) | undefined;
-  /** The title's question, and then a trickier one. */
+  /** The reader's challenges. The first is about the question in the step's title, and the next is harder. */
   readonly goals: readonly Goal<Facts>[];
 }
 
-/** A `<Cue>` in the step's text refers to a stop by its name. */
+/** A keyframe of the animation, with its caption. A `<Cue>` in the step's text refers to it by name. */
 export interface Stop extends ClockStop {
   /** What happens on the way to this stop. The last one answers the step's title. */
   readonly caption: ComponentChildren;
   /** The facts that first appear at this stop. A new run replays from the first stop where they differ. */
   readonly shows?: unknown;
-  /** More facts may arrive while the program runs. They only cause a replay if a stop `shows` them. */
+  /**
+   * Whether more facts may arrive while the program runs. They only trigger a replay if they change a stop's
+   * `shows`.
+   */
   readonly fillsIn?: boolean;
-  /** Picks the calls of the reader's function that play on the way to this stop, one after the other. */
+  /**
+   * Whether to animate this call to the reader's function on the way to this stop. Matching calls play in
+   * order.
+   */
   plays?(call: Call): boolean;
 }
 
 export interface DrawingProps<Facts> {
   readonly facts: Facts;
-  /** Counts stops: at 2, stop 2 has just happened, and 2.5 is halfway to stop 3. */
+  /** The time, measured in stops: at 2, stop 2 has just happened, and 2.5 is halfway to stop 3. */
   readonly time: number;
   /** How far the move to the stop with this name has come, from 0 to 1. It's 0 if the run has no such stop. */
   progress(stop: string): number;
@@ -91,15 +106,21 @@ export interface DrawingProps<Facts> {
 
 export interface Goal<Facts> {
   readonly text: string;
-  /** Follows the text, and gives the reader a place to start. */
+  /** A suggestion for where to start, shown after `text`. */
   readonly idea?: string;
-  /** Its number among its step's goals in saved work and classes. By default, that's its position. */
+  /** Identifies the goal within its step, in saved work and in classes. Defaults to its position. */
   readonly number?: number;
-  /** The goal speaks of Pods that work, so it isn't met if one has failed. */
+  /** If true, the goal isn't met when any Pod has failed. */
   readonly needsWorkingPods?: boolean;
   isMet(facts: Facts): boolean;
-  /** Follows "Done:", and states only what the run shows. Use a function if there are several ways to meet the goal. */
+  /**
+   * The success message after "Done:". It must only state what the run shows, so use a function if there are
+   * several ways to meet the goal.
+   */
   readonly finding: string | ((facts: Facts) => string);
-  /** A nudge after a near miss. Undefined for the book's own run, and for runs that are far off. */
+  /**
+   * Returns a hint after a near miss. Returns undefined for the unedited program, and for runs that are far
+   * off.
+   */
   hint?(facts: Facts): string | undefined;
 }

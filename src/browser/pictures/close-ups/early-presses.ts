@@ -1,9 +1,12 @@
-/** Repeats the presses that came before the picture's code. components/EarlyPresses.astro collects them. */
+/**
+ * Replays the presses on controls that happened before the picture's code loaded.
+ * components/EarlyPresses.astro records them.
+ */
 import type { Clock } from '../clock/clock.ts';
 
 declare global {
   interface Document {
-    /** Each control, with a slider's value or the pointer's x. */
+    /** Maps each pressed control to its value if it's a slider, or else to the pointer's x coordinate. */
     earlyPresses?: Map<HTMLElement, number> | undefined;
   }
 }
@@ -14,7 +17,7 @@ export function repeatEarlyPresses(clock: Clock): void {
   document.querySelector('.close-up')?.removeAttribute('data-loading');
   for (const [control, value] of presses) {
     const { top, bottom } = control.getBoundingClientRect();
-    // The reader has read on, so the press would only surprise them.
+    // Skip a control that has scrolled out of view, because its effect would surprise the reader.
     if (bottom <= 0 || top >= innerHeight) continue;
     const track = control.querySelector('.clock-track')?.getBoundingClientRect();
     if (track) clock.goTo(Math.round(((value - track.left) / track.width) * (clock.stops.peek().length - 1)));

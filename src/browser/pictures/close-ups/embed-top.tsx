@@ -1,4 +1,7 @@
-/** The top row of an embedded close-up. There's no card, so it has the goals, and its menu shows the code. */
+/**
+ * The top row of an embedded close-up. An embed has no card, so this row shows the goals and can reveal the
+ * code.
+ */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { FrameProps } from './frame-props.ts';
@@ -9,11 +12,11 @@ import { settingsIn, withSettings } from './settings.ts';
 
 export function EmbedTop(props: FrameProps): ComponentChildren {
   const { closeUp, scene, original, program, label, isPending, isReplaying, actions } = props;
-  // The second goal is the busy day's, so that's where a busy day starts.
+  // Each mode remembers its current goal. The busy day starts at the second goal, which is written for it.
   const [onePodGoal, busyDayGoal] = [useState(props.firstGoal ?? 0), useState(1)];
   const isBusyDay = settingsIn(program, closeUp.settings)['busyDay'] === true;
   const [index, setIndex] = isBusyDay ? busyDayGoal : onePodGoal;
-  // Switching to the busy day only picks what the rule is tried on.
+  // Toggling the busy day only changes the test data, so it doesn't count as an attempt at the goal.
   const untouched = withSettings(original, { busyDay: isBusyDay }, closeUp.settings);
   const { isAttempt, startOver } = useAttempt(untouched, program);
   const [showsCode, setShowsCode] = useState(false);

@@ -4,19 +4,19 @@ import type { Label } from './close-up-state.ts';
 import type { Setting, Settings } from './settings.ts';
 import type { StageProps } from './stage.tsx';
 
-/** `CloseUpState` explains most of these. */
+/** The props of `Frame`. Those without a comment are documented in `CloseUpState`. */
 export interface FrameProps extends StageProps {
-  /** By default, it's an embed's. */
+  /** The top row. Defaults to `EmbedTop`. */
   readonly top?: ComponentChildren;
-  /** On a step's page, the settings that the text has used so far. */
+  /** The settings that the lesson's text has introduced so far. Only set on a step's page. */
   readonly usedSettings?: readonly Settings[] | undefined;
   readonly original: string;
   readonly program: string;
   readonly label?: Label | undefined;
-  /** The picture shows another run than the one that the controls' values make. */
+  /** Whether the picture shows something other than the result of the controls' current values. */
   readonly isElsewhere?: boolean | undefined;
   readonly isPending?: boolean;
-  /** Set while the picture is filling in with the pending run. */
+  /** Stops the pending run. Only set while the picture shows that run's partial results. */
   readonly stop?: (() => void) | undefined;
   /** The clock hasn't reached the end of a new run yet. */
   readonly isReplaying?: boolean;
@@ -24,7 +24,7 @@ export interface FrameProps extends StageProps {
   readonly hasFocus?: boolean;
   /** Which of an embed's goals is shown at first, counted from 0. */
   readonly firstGoal?: number;
-  /** Undefined in a still picture. */
+  /** The handlers for the controls. Undefined in a static, prerendered picture. */
   readonly actions?: Actions;
 }
 

@@ -1,4 +1,6 @@
-/** One of a close-up's goals, with a hint or a finding. On a step it's in the card, and in an embed above the picture. */
+/**
+ * Shows a goal, with a hint or a success message. It appears in a step's card, or above an embed's picture.
+ */
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
@@ -8,15 +10,18 @@ import { findingOf, meetsGoal, type Scene } from './scene.ts';
 interface Props {
   readonly goal: Goal<unknown> | undefined;
   readonly scene: Scene;
-  /** Takes the place of a hint. */
+  /** A message to show instead of the hint. */
   readonly note?: string | undefined;
   /** The reader has changed something since this goal appeared. */
   readonly isAttempt: boolean;
-  /** In an earlier run. */
+  /** Whether an earlier run met the goal. */
   readonly wasReached?: boolean | undefined;
-  /** False while the picture is still on its way to the result, or shows something else, and if the program has failed. */
+  /**
+   * Whether to check the goal. False if the picture is still animating or shows another run, or if the
+   * program failed.
+   */
   readonly isJudged: boolean;
-  /** A button. */
+  /** An optional button at the end of the row. */
   readonly children?: ComponentChildren;
 }
 
@@ -54,7 +59,10 @@ export function GoalRow({
   );
 }
 
-/** A goal gets no hint until the reader has changed something for it. Call `startOver` when another goal appears. */
+/**
+ * Tracks whether the reader has edited the program since the goal appeared, which enables hints. Call
+ * `startOver` when the goal changes.
+ */
 export function useAttempt(
   original: string,
   program: string,

@@ -1,4 +1,7 @@
-/** Brings a still close-up to life: it draws from its state, and its controls and clock work. */
+/**
+ * Makes a prerendered close-up interactive, by connecting its picture, controls and clock to a
+ * `CloseUpState`.
+ */
 
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
@@ -11,7 +14,7 @@ import type { Settings } from './settings.ts';
 import { takeOver } from './take-over.ts';
 
 export interface LiveCloseUp {
-  /** On a step's page, this changes as the reader scrolls. */
+  /** The state to display. On a step's page, it switches between programs as the reader scrolls. */
   readonly state: ReadonlySignal<CloseUpState>;
   set(settings: Settings): Promise<void>;
   readonly usedSettings?: ReadonlySignal<readonly Settings[]>;
@@ -55,7 +58,7 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
   });
   figure.addEventListener('focusin', () => (hasFocus.value = true));
   figure.addEventListener('focusout', () => (hasFocus.value = false));
-  // The last stop is the one that explains itself.
+  // Print the last stop, because it makes sense without the others.
   addEventListener('beforeprint', () => clock.seek(clock.end.peek()));
   return playback;
 }
@@ -71,7 +74,7 @@ export function actionsOf(live: Pick<LiveCloseUp, 'state' | 'set'>, playback: Pl
       const [named, view = scene.view] = picked.split(VIEW);
       const subject = named || (scene.subject ?? '');
       state.pick(view ? subject + VIEW + view : subject);
-      // The reader has already watched the day play.
+      // Skip the animation when returning to the busy day, because the reader has already seen it.
       if (subject === BUSY_DAY) clock.seek(clock.end.peek());
     },
   };

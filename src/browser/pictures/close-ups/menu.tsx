@@ -1,4 +1,4 @@
-/** The picture's one menu, and the button next to it. */
+/** A close-up's "…" menu, and the action button next to it. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Scene } from './scene.ts';
@@ -7,7 +7,10 @@ import { subjectWords } from './stage.tsx';
 
 export interface MenuItem {
   readonly label: string;
-  /** Undefined while the item does nothing. If it returns something to say, the menu stays open and says it. */
+  /**
+   * Handles a click. Undefined disables the item. If it returns a promise, the menu stays open and shows the
+   * result.
+   */
   readonly press: ((figure: HTMLElement) => Promise<Shared> | void) | undefined;
 }
 
@@ -119,7 +122,7 @@ export function Subjects({ scene: { subjects, subject }, pick }: SubjectsProps):
   );
 }
 
-/** It may go away when it's pressed, so it hands the focus to the picture. */
+/** Draws an action button. A click may remove the button, so it first moves the focus to the picture. */
 export const ToolButton = ({ label, press }: { readonly label: string; press(): void }): VNode => (
   <button
     type="button"

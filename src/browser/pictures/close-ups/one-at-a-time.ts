@@ -1,4 +1,7 @@
-/** Runs a task on request, but never twice at once. While a slider is dragged, the values that it passes during a run are skipped. */
+/**
+ * Runs a task on request, but never twice at once. All requests during a run are merged into one more run, so
+ * dragging a slider skips the values in between.
+ */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 
 export class OneAtATime {
@@ -18,7 +21,10 @@ export class OneAtATime {
     return this.#isWanted;
   }
 
-  /** @param prepare what has to be done before this run, such as changing the program */
+  /**
+   * Runs the task, or queues a run if one is in progress.
+   * @param prepare work to do first, such as changing the program
+   */
   async request(prepare?: () => Promise<void>): Promise<void> {
     this.#openRequests.value++;
     try {

@@ -1,21 +1,27 @@
-/** Keeps a close-up's clock in step with its scene. It opens at the start, and a new scene replays from where it differs from the one before. */
+/**
+ * Keeps a close-up's clock in sync with its scene. The clock starts at 0. When the scene changes, it replays
+ * from the first stop that differs.
+ */
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import { type Clock, createClock, type Display } from '../clock/clock.ts';
 import type { CloseUp, Stop } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';
 
-/** Long enough to read a caption, together with the move that follows. */
+/** The pause at each stop. Together with the animation, it's long enough to read a caption. */
 export const REST_SECONDS = 1.3;
 
 export interface Playback {
   readonly clock: Clock;
-  /** The scene whose stops the clock has. */
+  /** The scene that's loaded into the clock. */
   readonly scene: ReadonlySignal<Scene>;
   /** The clock has reached the end of this scene, so the goal can be judged. */
   readonly hasEnded: ReadonlySignal<boolean>;
-  /** Moves to the stop with this name, or cuts to it. If the run has no such stop, it goes to the end. */
+  /** Animates ('move') or jumps ('cut') to the stop with this name, or to the end if there's no such stop. */
   show(stop: string | undefined, how?: 'move' | 'cut'): void;
-  /** Moves to the end, unless it's on its way already. A run that changes nothing still gets its answer. */
+  /**
+   * Moves to the end, unless the clock is already moving. This shows the result even if a run didn't change
+   * the scene.
+   */
   finish(): void;
 }
 
@@ -33,9 +39,13 @@ export function createPlayback(closeUp: CloseUp, wanted: ReadonlySignal<Scene>, 
     scene.value = next;
     if (isSame(before.facts, next.facts)) return;
     const stops = stopsOf(closeUp, next);
-    if (stops.at(-1)?.fillsIn && isSame(stops.map(gist), stopsOf(closeUp, before).map(gist))) return;
+    if (
+      stops.at(-1)?.fillsIn &&
+      isSame(stops.map(comparisonKey), stopsOf(closeUp, before).map(comparisonKey))
+    )
+      return;
     hasEnded.value = false;
-    clock.load(stops, forkOf(stopsOf(closeUp, before), stops) - 1);
+    clock.load(stops, findFirstDifference(stopsOf(closeUp, before), stops) - 1);
     clock.goTo(clock.end.peek());
   };
   effect(() => {
@@ -62,11 +72,11 @@ export function createPlayback(closeUp: CloseUp, wanted: ReadonlySignal<Scene>, 
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-const gist = (stop: Stop | undefined): unknown => [stop?.name, stop?.isMissed ?? false, stop?.shows];
+const comparisonKey = (stop: Stop | undefined): unknown => [stop?.name, stop?.isMissed ?? false, stop?.shows];
 
-/** The first stop that differs between two runs. If the stops don't say, it's the very first. */
-function forkOf(before: readonly Stop[], after: readonly Stop[]): number {
-  const fork = after.findIndex((stop, index) => !isSame(gist(stop), gist(before[index])));
+/** Returns the index of the first stop that differs between two runs, or 0 if none does. */
+function findFirstDifference(before: readonly Stop[], after: readonly Stop[]): number {
+  const fork = after.findIndex((stop, index) => !isSame(comparisonKey(stop), comparisonKey(before[index])));
   return Math.max(
     0,
     Math.min(

@@ -1,4 +1,7 @@
-/** What a close-up has read from a run. It's plain JSON, so the build can put the book's run into the page. */
+/**
+ * A scene is the data that a close-up extracts from a run. It's plain JSON, so the build can embed it in the
+ * page.
+ */
 
 import { type Call, callsOf } from '../../../explain/questions/calls.ts';
 import { type PodFailure, podFailureOf } from '../../../explain/questions/pod-failure.ts';
@@ -9,13 +12,13 @@ import { whereItStopped } from './where-it-stopped.ts';
 
 export interface Scene {
   readonly subjects: readonly string[];
-  /** Undefined if there are several that it could be, so the reader has to pick. */
+  /** The Pod or command to draw. Undefined if there are several candidates, and the reader has to pick. */
   readonly subject?: string;
   /** Which part of the run the reader has picked, such as one of 30 days. Only the close-up knows what it means. */
   readonly view?: string;
-  /** Undefined if the subject never reached the step. */
+  /** The result of `CloseUp.read`. Undefined if the subject never reached the step. */
   readonly facts?: unknown;
-  /** What happened instead. */
+  /** A sentence that explains why there are no `facts`. */
   readonly stopped?: string;
   /** The first of the run's Pods that has failed, whether or not it's the subject. */
   readonly failure?: PodFailure;
@@ -23,8 +26,9 @@ export interface Scene {
 }
 
 /**
+ * Chooses a subject, and builds its scene from a run.
  * @param picked the subject that the reader picked, which this run may not have
- * @param named the subject that the step or the exercise names
+ * @param named the default subject of the step or exercise
  */
 export function sceneOf(
   closeUp: CloseUp,
@@ -35,7 +39,7 @@ export function sceneOf(
 ): Scene {
   const [wanted, view] = picked?.split(VIEW) ?? [];
   const subjects = closeUp.subjects?.(run, view) ?? podsOf(run);
-  const subject = subjects.find((each) => each === wanted) ?? onlyMatch(subjects, named);
+  const subject = subjects.find((each) => each === wanted) ?? findDefaultSubject(subjects, named);
   const calls = closeUp.calls?.(run, view) ?? callsOf(run);
   const failure = subjects.includes(BUSY_DAY) ? undefined : podFailureOf(run);
   if (subject === undefined) return { subjects, calls, ...(failure && { failure }) };
@@ -52,8 +56,11 @@ export function sceneOf(
   };
 }
 
-/** A run with one subject needs no name, and a run with none has the empty one. */
-function onlyMatch(subjects: readonly string[], named: string): string | undefined {
+/**
+ * Returns the busy day, the only subject, or the only match for the pattern `named`. Returns '' if there are
+ * no subjects, and undefined if the reader has to pick.
+ */
+function findDefaultSubject(subjects: readonly string[], named: string): string | undefined {
   if (subjects.includes(BUSY_DAY)) return BUSY_DAY;
   if (subjects.length <= 1) return subjects[0] ?? '';
   const pattern = new RegExp(`^${named.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`, 's');
@@ -73,7 +80,10 @@ export const stopsOf = (closeUp: CloseUp, { facts }: Scene): readonly Stop[] =>
 /** The stop that the picture is moving to, or rests at. */
 export const stopAt = (time: number): number => Math.ceil(time - 0.001);
 
-/** A stop's calls share the time of its move. The last one stays while the picture rests there. */
+/**
+ * Returns the call to the reader's function to show at `time`. The move to a stop is split evenly among its
+ * calls, and the last call stays visible at the stop.
+ */
 export function callAt(stops: readonly Stop[], { calls = [] }: Scene, time: number): Call | undefined {
   const index = stopAt(time);
   const played = calls.filter((call) => stops[index]?.plays?.(call));

@@ -16,7 +16,7 @@ import {
 
 export type { Places, Setting, Settings };
 
-/** The places that fit this text, each with its setting's name. */
+/** Returns each setting's name and place. Uses the legacy place if the card doesn't use the usual file. */
 const placesFor = (text: string, places: Places): [string, Place][] =>
   Object.entries(places).map(([name, place]) => [
     name,
@@ -26,38 +26,41 @@ const placesFor = (text: string, places: Places): [string, Place][] =>
 const lookUp = (text: string, place: Place): Found | Unsure | undefined =>
   orUnsure(() => place.find(fileIn(text, place.file) ?? ''));
 
-function foundIn(text: string, place: Place): Found | undefined {
-  const found = lookUp(text, place);
-  return found instanceof Unsure ? undefined : found;
+function findUnambiguous(text: string, place: Place): Found | undefined {
+  const located = lookUp(text, place);
+  return located instanceof Unsure ? undefined : located;
 }
 
-/** For each setting that `settingsIn` leaves out, the reason. It follows the control's label. */
+/**
+ * Explains each setting that `readSettings` omits. The text is shown after the control's label, such as
+ * "isn’t in your code".
+ */
 export const doubtsIn = (text: string, places: Places = {}): Readonly<Record<string, string>> =>
   Object.fromEntries(
     placesFor(text, places).flatMap(([name, place]) => {
-      const found = lookUp(text, place);
-      if (found instanceof Unsure) return [[name, found.message]];
-      return found || place.isSample ? [] : [[name, `isn’t in your ${place.file ?? 'code'}`]];
+      const located = lookUp(text, place);
+      if (located instanceof Unsure) return [[name, located.message]];
+      return located || place.isSample ? [] : [[name, `isn’t in your ${place.file ?? 'code'}`]];
     }),
   );
 
-/** The settings that a card's text has. One that the reader has edited away, or made ambiguous, is left out. */
+/** Reads the settings from a card's text. Omits those that the reader has removed or made ambiguous. */
 export const settingsIn = (text: string, places: Places = constantsIn(text)): Settings =>
   Object.fromEntries(
     placesFor(text, places).flatMap(([name, place]) => {
-      const found = foundIn(text, place);
-      return found ? [[name, found.value]] : [];
+      const located = findUnambiguous(text, place);
+      return located ? [[name, located.value]] : [];
     }),
   );
 
-/** The card's text with these values, written in the order of `places`. A setting that it doesn't have is ignored. */
+/** Writes settings into a card's text, in the order of `places`. Ignores those that the text doesn't have. */
 export const withSettings = (text: string, settings: Settings, places: Places = constantsIn(text)): string =>
   placesFor(text, places).reduce((changed, [name, place]) => {
     const value = settings[name];
     if (value === undefined) return changed;
-    const found = foundIn(changed, place);
-    if (!found || isSameSetting(found.value, value)) return changed;
-    const written = orUnsure(() => found.write(value));
+    const located = findUnambiguous(changed, place);
+    if (!located || isSameSetting(located.value, value)) return changed;
+    const written = orUnsure(() => located.write(value));
     return written instanceof Unsure ? changed : withFile(changed, place.file, written);
   }, text);
 
@@ -69,7 +72,7 @@ export function differsOnlyInSettings(
   if (text === original) return true;
   const rebuilt = withSettings(original, settingsIn(text, places), places);
   if (rebuilt === text) return true;
-  // Fields and flags are in the order in which the controls added them.
+  // Ignore the order of fields and flags, which depends on the order in which the controls were used.
   const sorted = (each: string): string =>
     each
       .split(/[\s'"`]+/)
@@ -79,26 +82,34 @@ export function differsOnlyInSettings(
   return sorted(rebuilt) === sorted(text) && undone(rebuilt) === undone(text);
 }
 
-/** Whether the reader's own function may have changed. Comments, settings, figures and lines that only use the cluster don't count. */
+/**
+ * Whether the reader may have edited the program's logic. Ignores comments, settings, figures.ts, and lines
+ * that start with `await cluster.` or `display(`.
+ */
 export function hasEditedCode(
   text: string,
   original: string,
   places: Places = constantsIn(original),
 ): boolean {
-  const bare = (each: string): string =>
+  const normalize = (each: string): string =>
     codeIn(withFile(each, 'figures.ts', ''))
       .replace(/^ *(?:await cluster\.|display\().*/gm, '')
       .replace(/\/\/.*|\s/g, '');
-  return text !== original && bare(text) !== bare(withSettings(original, settingsIn(text, places), places));
+  return (
+    text !== original &&
+    normalize(text) !== normalize(withSettings(original, settingsIn(text, places), places))
+  );
 }
 
 export const isSameSetting = (a: Setting | undefined, b: Setting | undefined): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
-/** The parts of a file's lines that hold settings. */
+/** Returns the spans of a file that hold settings, sorted by line and column. */
 export function spansIn(text: string, file: string | undefined, places: Places = constantsIn(text)): Span[] {
   const content = fileIn(text, file) ?? '';
   return placesFor(text, places)
-    .flatMap(([, place]) => spansOf(content, (place.file === file && foundIn(text, place)?.range) || [0, 0]))
+    .flatMap(([, place]) =>
+      spansOf(content, (place.file === file && findUnambiguous(text, place)?.range) || [0, 0]),
+    )
     .sort((a, b) => a.line - b.line || a.from - b.from);
 }

@@ -1,8 +1,11 @@
-/** A pure reducer from what the reader did on a step's page to the run that its picture shows, and to where controls and commands go. */
+/**
+ * A pure reducer for a step's page. From the reader's actions, it decides which run the picture shows, and
+ * which program the controls and terminal commands apply to.
+ */
 
 /**
- * A part of the page that has a run of its own. The card's is the reader's program, from “Try it” down to its output.
- * The others are copies of the book's program, and their names mark their runs in the store.
+ * A part of the page that has its own run. 'card' is the reader's program, from “Try it” down to its output.
+ * The others run copies of the book's program, and their names identify those runs in the store.
  */
 export type Part = '#opening' | `#what-if-${number}` | 'card' | '#ending';
 
@@ -11,30 +14,36 @@ export const whatIfPart = (index: number): Part => `#what-if-${index + 1}`;
 export interface ShownRun {
   /** The part in the middle of the screen. */
   readonly reading: Part;
-  /** The part that the reader has worked with. It's shown until they scroll on. */
+  /** The part that the reader last interacted with. It overrides `reading` until they scroll away. */
   readonly used?: {
     readonly part: Part;
-    /** A command is `distant` if its cluster wasn't the one in the picture. */
+    /**
+     * How the part was used. 'hand' is an edit or a click. A 'distant command' went to a cluster that the
+     * picture wasn't showing.
+     */
     readonly by: 'hand' | 'command' | 'distant command';
   };
   readonly isProjected: boolean;
 }
 
 export type Action =
-  /** `distance` is in px since the last use, and positive on the way down. `isUsedBelow`: that part begins in the screen's lower half. */
+  /**
+   * `distance` is the px scrolled down since the last interaction (negative for up). `isUsedBelow` is whether
+   * the used part begins in the lower half of the screen.
+   */
   | { readonly type: 'scrolled'; readonly to: Part; readonly distance: number; readonly isUsedBelow: boolean }
   /** The reader worked in the card, or pressed a what-if. */
   | { readonly type: 'used'; readonly part: Part }
   | { readonly type: 'moved a control' }
   /** This part's cluster has answered a command. */
   | { readonly type: 'answered'; readonly part: Part }
-  /** Without a part, the reader has left the projector. */
+  /** Projector mode now shows this part. Undefined means that the reader has left projector mode. */
   | { readonly type: 'projected'; readonly part: Part | undefined };
 
 export const AT_THE_START: ShownRun = { reading: '#opening', isProjected: false };
 
-/** A move of up to this many px is a finger or a trackpad that slipped. */
-const SLIP = 24;
+/** Scrolling by up to this many px counts as accidental. */
+const SCROLL_TOLERANCE = 24;
 
 export function reduce(shown: ShownRun, action: Action): ShownRun {
   const { reading, used, isProjected } = shown;
@@ -42,7 +51,7 @@ export function reduce(shown: ShownRun, action: Action): ShownRun {
     case 'scrolled': {
       const { to, distance, isUsedBelow } = action;
       if (isProjected) return shown;
-      const stays = Math.abs(distance) <= SLIP || (distance > 0 && isUsedBelow);
+      const stays = Math.abs(distance) <= SCROLL_TOLERANCE || (distance > 0 && isUsedBelow);
       return stays ? { ...shown, reading: to } : { reading: to, isProjected };
     }
     case 'used':
@@ -60,26 +69,34 @@ export function reduce(shown: ShownRun, action: Action): ShownRun {
 
 export const shownPart = ({ reading, used }: ShownRun): Part => used?.part ?? reading;
 
-/** A copy only shows what commands did to its cluster right after one, so that it fits its text the rest of the time. */
+/**
+ * Whether a part's picture includes the effects of commands. It only does right after a command, so that it
+ * matches the lesson's text otherwise.
+ */
 export const showsCommandsOf = ({ used }: ShownRun, part: Part): boolean =>
   used?.part === part && used.by !== 'hand';
 
-/** Whose program a control edits. It's only a copy next to that copy's own text. */
+/**
+ * Returns the part whose program the controls edit: the shown part while the reader is at its text, or else
+ * the card. At the ending and on the projector, it's always the card.
+ */
 export function controlsChange(shown: ShownRun): Part {
   const part = shownPart(shown);
   return shown.isProjected || part === '#ending' || shown.used?.by === 'distant command' ? 'card' : part;
 }
 
 export interface Cluster {
-  /** Undefined for another program's, such as an exercise's. */
+  /** The part whose run created the cluster. Undefined for any other program, such as an exercise. */
   readonly part: Part | undefined;
-  /** Commands have changed it. */
+  /** Whether commands have modified the cluster. */
   readonly isChanged: boolean;
-  /** The reader has run it, as opposed to the terminal needing one. */
+  /** Whether the reader started the run, as opposed to the terminal starting one to get a cluster. */
   readonly isReaders: boolean;
 }
 
-/** Whether the next command stays with this cluster. If not, it goes to the run in the picture. */
+/**
+ * Whether the terminal's next command goes to its current cluster. If not, it goes to the run in the picture.
+ */
 export function commandsStay(shown: ShownRun, { part, isChanged, isReaders }: Cluster): boolean {
   if (part === undefined || part === shownPart(shown) || isChanged) return true;
   return part === 'card' && isReaders && !shownPart(shown).startsWith('#what-if');

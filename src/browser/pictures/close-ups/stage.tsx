@@ -10,11 +10,14 @@ import { BUSY_DAY, type CloseUp, HEIGHT, NARROW, TALL, VIEW, WIDE } from './clos
 import { openablesIn, PickContext } from './kit/openable.tsx';
 import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
 
-/** In a narrower box, in px, the wide drawing's text would be too small. */
+/** The minimum box width for the wide drawing, in px. Below it, the text would be too small. */
 const WIDE_FROM = 500;
-/** In a box this low, such as the pinned one on a phone, the narrow drawing would be no larger. */
+/**
+ * From this aspect ratio up, even a small box gets the wide drawing, because the narrow one would be no
+ * larger. The pinned picture on a phone is an example.
+ */
 const WIDE_RATIO = 1.55;
-/** A box needs this height in px, and a ratio below this one, for the tall drawing. */
+/** The minimum box height in px, and the maximum aspect ratio, for the tall drawing. */
 const TALL_FROM = 410;
 const TALL_RATIO = 1.45;
 
@@ -40,11 +43,14 @@ export interface StageProps {
 }
 
 interface Props extends StageProps {
-  /** Undefined in a still picture. */
+  /** Selects another subject to draw. Undefined in a static picture. */
   readonly pick?: ((subject: string) => void) | undefined;
-  /** Its box is usually tall, so the build adds the tall drawing. That keeps the picture from jumping when it loads. */
+  /**
+   * Whether the stage is in a step's picture column, which is usually tall. If so, the build also prerenders
+   * the tall drawing, to avoid a jump on load.
+   */
   readonly isInColumn?: boolean;
-  /** Takes the place of the close-up's drawing and panel. */
+  /** Content to show instead of the close-up's drawing and panel. */
   readonly children?: ComponentChildren;
 }
 
@@ -56,19 +62,21 @@ export function Stage({ closeUp, scene, clock, pick, isInColumn, children }: Pro
     ? [sizeFor(size, closeUp)]
     : [...(closeUp.canBeTall && isInColumn ? [tall] : []), wide, narrow];
   const panel = scene.facts === undefined || children ? undefined : closeUp.panel?.(scene.facts);
-  // A table opens its rows in place.
+  // Whether one Pod of a busy day is open, which needs a Back button. A table expands its rows in place
+  // instead.
   const isOpened = !panel && scene.subject !== BUSY_DAY && scene.subjects.includes(BUSY_DAY);
-  // What the reader presses goes away, so the focus moves to the Back button, and from there to the Pod that was open.
-  const leftSubject = useRef<string | undefined>(undefined);
+  // Opening or closing a Pod removes the focused element. So focus the Back button after opening, and the Pod
+  // after closing.
+  const previousSubject = useRef<string | undefined>(undefined);
   const open = (subject: string): void => {
-    if (!panel && !subject.startsWith(VIEW)) leftSubject.current = scene.subject;
+    if (!panel && !subject.startsWith(VIEW)) previousSubject.current = scene.subject;
     pick?.(subject);
   };
   useLayoutEffect(() => {
-    if (leftSubject.current === undefined) return;
-    const pod = openablesIn(box.current).find(({ dataset }) => dataset['opens'] === leftSubject.current);
+    if (previousSubject.current === undefined) return;
+    const pod = openablesIn(box.current).find(({ dataset }) => dataset['opens'] === previousSubject.current);
     (pod ?? box.current?.querySelector('button'))?.focus({ preventScroll: true });
-    leftSubject.current = undefined;
+    previousSubject.current = undefined;
   }, [scene.subject]);
   return (
     <div ref={box} class="close-up-stage" data-tone={closeUp.ground}>
@@ -126,7 +134,7 @@ export function NoDrawing({ scene, pick }: Pick<Props, 'scene' | 'pick'>): Compo
 const CANNOT_DRAW = 'Couldn’t draw this run. The full map still shows it.';
 
 export function Drawing({ closeUp, scene, clock, width, height }: StageProps & Size): ComponentChildren {
-  // A reader's program can put anything into its trace.
+  // Catch errors in the drawing, because a reader's program can put anything into its trace.
   const failed = useRef<Scene | undefined>(undefined);
   useErrorBoundary(() => {
     failed.current = scene;
@@ -158,7 +166,7 @@ export function Drawing({ closeUp, scene, clock, width, height }: StageProps & S
   );
 }
 
-/** A caption appears when its move starts. */
+/** Shows the current stop's caption, from the moment that the clock starts moving to that stop. */
 export function Caption({ closeUp, scene, clock }: StageProps): ComponentChildren {
   const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
   if (scene.subject === undefined) return 'This run has several candidates. Pick the one to draw.';

@@ -5,14 +5,14 @@ import { Menu, type MenuItem, Subjects, ToolButton } from './menu.tsx';
 import type { Scene } from './scene.ts';
 
 export interface RunName extends Label {
-  /** Set for a run that the text describes, and not for one that the reader has changed. */
+  /** Which of the lesson's predefined runs this is. Undefined if the reader has changed the program. */
   readonly of?: 'book' | 'what-if' | undefined;
 }
 
 interface Props {
   readonly name: RunName;
   readonly scene: Scene;
-  /** The picture's program, which is also the id of its card. */
+  /** The path of the picture's program, which is also the element ID of its card. */
   readonly program: string;
   readonly toggleControls?: () => void;
   readonly items?: readonly MenuItem[];

@@ -1,4 +1,4 @@
-/** Kubernetes' components, each in the one shape that it has in the whole book. Each stands on the origin. */
+/** The shapes that represent Kubernetes components throughout the book. Each has its base at the origin. */
 import type { ComponentChildren } from 'preact';
 import { Line, Shadow } from '../../shapes/block.tsx';
 import { DISKS_HEIGHT, SERVER_HEIGHT, SERVER_RADIUS, ServerTower } from '../../shapes/buildings.tsx';
@@ -15,7 +15,7 @@ const SERVER_SCALE = 0.68;
 export const SERVER_ROOF = SERVER_HEIGHT * RISE * SERVER_SCALE;
 export const DISKS_ROOF = DISKS_HEIGHT * RISE;
 
-/** The world's round tower. It's 94 wide, and its door is on the left. */
+/** Draws the API server as a round tower, as on the map. It's 94 units wide, with its door on the left. */
 export const ApiServer = ({ isStopped }: { isStopped?: boolean }): ComponentChildren => (
   <At scale={SERVER_SCALE}>
     <Shadow
@@ -27,7 +27,10 @@ export const ApiServer = ({ isStopped }: { isStopped?: boolean }): ComponentChil
   </At>
 );
 
-/** kube-proxy watches, so it's a `Tower`. The signpost on its roof tells it from the kubelet. */
+/**
+ * Draws kube-proxy as a `Tower`, like all components that watch. A signpost distinguishes it from the
+ * kubelet.
+ */
 export const KubeProxy = ({ awake = 0 }: { awake?: number }): ComponentChildren => (
   <>
     <Tower tone="runtime" awake={awake} />
@@ -44,5 +47,8 @@ export const KubeProxy = ({ awake = 0 }: { awake?: number }): ComponentChildren 
   </>
 );
 
-/** The bars of a Pod that has been through admission. */
+/**
+ * The colors of the lines on a Pod's document icon after admission: fields from kubectl, then from the API
+ * server.
+ */
 export const POD_BARS: readonly Tone[] = ['kubectl', 'kubectl', 'kubectl', 'server', 'server', 'server'];

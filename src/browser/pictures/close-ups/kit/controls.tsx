@@ -7,25 +7,27 @@ import { isSameSetting, type Setting, type Settings } from '../settings.ts';
 
 export interface Controls {
   readonly settings: Settings;
-  /** Why a setting is missing (`doubtsIn`). */
+  /** The reason why each missing setting couldn't be read, from `describeMissingSettings`. */
   readonly doubts?: Readonly<Record<string, string>>;
-  /** Undefined while the controls can't be used, such as without JavaScript. */
+  /** Changes a setting. If it's undefined, the controls are disabled. */
   readonly set?: ((name: string, value: Setting) => void) | undefined;
 }
 
 export const ControlsContext = createContext<Controls>({ settings: {} });
 
-/** The settings that a step's text has used. Their controls appear before the others. */
+/**
+ * The settings that the lesson's text has introduced so far. Their controls are revealed before the others.
+ */
 export const UsedSettings = createContext<readonly Settings[] | undefined>(undefined);
 
-/** For deciding which controls to show. A drawing only uses the trace. */
+/** Returns the program's settings, to decide which controls to show. Drawings must use the trace instead. */
 export const useSettings = (): Settings => useContext(ControlsContext).settings;
 
 export function useControl(name: string, item?: string) {
   const { settings, set } = useContext(ControlsContext);
   return {
     value: settings[name],
-    // The reader may have edited the setting's line away.
+    // The reader may have deleted the setting from the code.
     isGone: settings[name] === undefined,
     isUsed: useContext(UsedSettings)?.some((used) =>
       item === undefined ? name in used : [used[name]].flat().includes(item),
@@ -35,13 +37,21 @@ export function useControl(name: string, item?: string) {
   };
 }
 
-/** Takes the place of a control that can't find its value in the reader's files. */
-function Gray({ setting, label }: { readonly setting: string; readonly label: string }): ComponentChildren {
-  const doubt = useContext(ControlsContext).doubts?.[setting];
-  if (!doubt) return null;
+/**
+ * Draws a gray placeholder for a control whose value can't be found in the reader's files, with the reason.
+ */
+function UnavailableControl({
+  setting,
+  label,
+}: {
+  readonly setting: string;
+  readonly label: string;
+}): ComponentChildren {
+  const reason = useContext(ControlsContext).doubts?.[setting];
+  if (!reason) return null;
   return (
     <span class="gray-control" data-gray={setting} title="Change it in the code, or press Reset.">
-      <b>“{label}”</b> {doubt}
+      <b>“{label}”</b> {reason}
     </span>
   );
 }
@@ -49,7 +59,7 @@ function Gray({ setting, label }: { readonly setting: string; readonly label: st
 interface SwitchProps {
   readonly setting: string;
   readonly label: string;
-  /** For a setting that's a list: the switch adds and removes this item. */
+  /** The item that the switch adds and removes, if the setting is a list. */
   readonly item?: string;
   /** The switch is on while the setting is false, or while the list lacks the item. */
   readonly inverted?: boolean;
@@ -57,7 +67,7 @@ interface SwitchProps {
 
 export function Switch({ setting, label, item, inverted = false }: SwitchProps): ComponentChildren {
   const { value, isGone, isUsed, disabled, set } = useControl(setting, item);
-  if (isGone) return <Gray setting={setting} label={label} />;
+  if (isGone) return <UnavailableControl setting={setting} label={label} />;
   const isSet = (each: Setting | undefined): boolean =>
     Array.isArray(each) ? each.includes(item) : each === true;
   const toggle = (): void => {
@@ -106,38 +116,40 @@ interface OptionsProps {
   readonly options: readonly Option[];
 }
 
-const OWN_LABEL_MAX = 12;
+const CUSTOM_LABEL_MAX = 12;
 
-/** Gives a number the unit of the last option: `7 s`, if that's `5 s`. */
-function likeLastOf(options: readonly Option[]): (value: number) => string {
-  const [last, words = ''] = options.at(-1) ?? [];
-  return (value) => (words.includes(`${last}`) ? words.replace(`${last}`, `${value}`) : `${value}`);
+/** Returns a formatter that copies the last option's unit. If that option is `5 s`, it formats 7 as `7 s`. */
+function createUnitFormatter(options: readonly Option[]): (value: number) => string {
+  const [last, text = ''] = options.at(-1) ?? [];
+  return (value) => (text.includes(`${last}`) ? text.replace(`${last}`, `${value}`) : `${value}`);
 }
 
-/** A value that the reader typed gets an option of its own, so that it doesn't look like one of the others. */
-function withOwnValue(
+/**
+ * Adds an option for the current value if it's not in the list, because the reader typed it into the code.
+ */
+function withCustomValue(
   options: readonly Option[],
   value: Setting = '',
-  format = likeLastOf(options),
+  format = createUnitFormatter(options),
 ): readonly Option[] {
   if (options.some(([option]) => isSameSetting(option, value))) return options;
-  const words = typeof value === 'number' ? format(value) : [value].flat().join(' ') || 'none';
+  const text = typeof value === 'number' ? format(value) : [value].flat().join(' ') || 'none';
   const next = options.findIndex(([option]) => typeof value === 'number' && Number(option) > value);
   const at = next < 0 ? options.length : next;
   return [
     ...options.slice(0, at),
-    [value, words.length > OWN_LABEL_MAX ? CUSTOM : words],
+    [value, text.length > CUSTOM_LABEL_MAX ? CUSTOM : text],
     ...options.slice(at),
   ];
 }
 
 export function Choice({ setting, label, options }: OptionsProps): ComponentChildren {
   const { value, isGone, isUsed, disabled, set } = useControl(setting);
-  if (isGone) return <Gray setting={setting} label={label} />;
+  if (isGone) return <UnavailableControl setting={setting} label={label} />;
   return (
     <fieldset class="choice" aria-label={label} data-setting={setting} data-used={isUsed || undefined}>
       <span aria-hidden="true">{label}</span>
-      {withOwnValue(options, value).map(([option, words]) => (
+      {withCustomValue(options, value).map(([option, text]) => (
         <button
           key={JSON.stringify(option)}
           type="button"
@@ -146,7 +158,7 @@ export function Choice({ setting, label, options }: OptionsProps): ComponentChil
           disabled={disabled}
           onClick={() => set(option)}
         >
-          {words}
+          {text}
         </button>
       ))}
     </fieldset>
@@ -154,16 +166,19 @@ export function Choice({ setting, label, options }: OptionsProps): ComponentChil
 }
 
 interface SliderProps extends OptionsProps {
-  /** The label of a number that the reader has typed, if the options' labels don't have their numbers in them. */
+  /**
+   * Formats a number that isn't among the options. Only needed if the options' labels don't contain their
+   * values.
+   */
   readonly format?: (value: number) => string;
 }
 
 export function Slider({ setting, label, options: usual, format }: SliderProps): ComponentChildren {
   const { value, isGone, isUsed, disabled, set } = useControl(setting);
-  if (isGone) return <Gray setting={setting} label={label} />;
-  const options = withOwnValue(usual, value, format);
+  if (isGone) return <UnavailableControl setting={setting} label={label} />;
+  const options = withCustomValue(usual, value, format);
   const index = options.findIndex(([option]) => isSameSetting(option, value));
-  const words = options[index]?.[1];
+  const text = options[index]?.[1];
   const widest = Math.max(...options.map(([, each]) => each.length));
   return (
     <div class="slider" data-setting={setting} data-used={isUsed || undefined}>
@@ -174,7 +189,7 @@ export function Slider({ setting, label, options: usual, format }: SliderProps):
         max={options.length - 1}
         value={index}
         aria-label={label}
-        aria-valuetext={words}
+        aria-valuetext={text}
         data-values={JSON.stringify(options.map(([option]) => option))}
         disabled={disabled}
         onInput={({ currentTarget }) => {
@@ -183,7 +198,7 @@ export function Slider({ setting, label, options: usual, format }: SliderProps):
         }}
       />
       <b aria-hidden="true" style={{ minInlineSize: `${widest}ch` }}>
-        {words}
+        {text}
       </b>
     </div>
   );

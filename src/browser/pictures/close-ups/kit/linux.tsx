@@ -1,4 +1,4 @@
-/** What a container is made of, seen from the front. Each shape stands on the origin. */
+/** Shapes for Linux processes and namespaces, seen from the front. Each has its base at the origin. */
 import type { ComponentChildren } from 'preact';
 import { Process } from '../../shapes/process.tsx';
 import { rounded } from '../../shapes/projection.ts';
@@ -9,11 +9,11 @@ interface BallProps {
   readonly tone: Tone;
   readonly radius: number;
   readonly name: string;
-  /** A second line. */
+  /** A second line of text, below the name. */
   readonly note?: string | undefined;
 }
 
-/** A process that's large enough to carry its name. */
+/** Draws a process as a large ball with its name on it. */
 export function Ball({ tone, radius, name, note }: BallProps): ComponentChildren {
   const size = radius > 36 ? 18 : 14;
   return (
@@ -36,14 +36,17 @@ export const TRAY_FLOOR = 16;
 interface TrayProps {
   readonly name?: string | undefined;
   readonly width: number;
-  /** Of its walls. */
+  /** The height of the tray's walls. */
   readonly height: number;
   readonly tone?: Tone;
-  /** For one that the process only shares. */
+  /** Draws the tray in a lighter color, for a namespace that the process shares with others. */
   readonly isPale?: boolean;
 }
 
-/** A Linux namespace. Trays nest: the next one is `TRAY_FLOOR` higher, and 14 narrower. */
+/**
+ * Draws a Linux namespace as a tray. To nest trays, make the inner one `TRAY_FLOOR` higher and 14 units
+ * narrower.
+ */
 export function Tray({ name, width, height, tone = 'runtime', isPale }: TrayProps): ComponentChildren {
   const [side, top, floor] = [rounded(width / 2), rounded(-height), 1 - TRAY_FLOOR];
   const outside = `M${-side} ${top}V-12q0 12 12 12H${side - 12}q12 0 12-12V${top}`;

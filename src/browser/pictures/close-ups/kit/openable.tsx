@@ -1,9 +1,14 @@
-/** A Pod or a request in a busy day's drawing. Pressing it makes it the picture's subject. */
+/**
+ * Makes a Pod or a request in a busy day's drawing clickable. A click selects it as the picture's subject.
+ */
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { VIEW } from '../close-up.ts';
 
-/** Undefined in a picture that can't be used, such as the small one in a card. */
+/**
+ * Provides the callback that selects a subject. Undefined in a noninteractive picture, such as a card's
+ * thumbnail.
+ */
 export const PickContext = createContext<((subject: string) => void) | undefined>(undefined);
 
 interface Props {
@@ -11,7 +16,10 @@ interface Props {
   readonly subject: string;
   /** Its tooltip, which screen readers read too. */
   readonly label: string;
-  /** Tab stops at the first one, and the arrow keys reach the others. */
+  /**
+   * Whether this is the drawing's first `Openable`. Only the first is a tab stop, and arrow keys reach the
+   * others.
+   */
   readonly isFirst: boolean;
   readonly children: ComponentChildren;
 }

@@ -1,4 +1,7 @@
-/** Where things are in a drawing, and the ways that they travel. */
+/**
+ * Helpers for positions and paths in a drawing. A `way` is a polyline, and a `share` is a fraction from 0 to
+ * 1.
+ */
 import type { ComponentChildren } from 'preact';
 import { clamp, mix } from '../../clock/motion.ts';
 import { rounded, type ScreenPoint } from '../../shapes/projection.ts';
@@ -9,13 +12,13 @@ export type Spot = ScreenPoint;
 interface AtProps {
   readonly spot?: Spot;
   readonly scale?: number;
-  /** In degrees, clockwise. */
+  /** The clockwise rotation, in degrees. */
   readonly turn?: number;
   readonly opacity?: number;
   readonly children: ComponentChildren;
 }
 
-/** Moves its children's origin to a spot. They're left out while they can't be seen. */
+/** Moves, rotates, scales and fades its children. Renders nothing if the scale or opacity is 0. */
 export function At({
   spot = [0, 0],
   scale = 1,
@@ -24,37 +27,39 @@ export function At({
   children,
 }: AtProps): ComponentChildren {
   if (scale <= 0 || opacity <= 0) return null;
-  const moves = [
+  const transforms = [
     `translate(${rounded(spot[0])} ${rounded(spot[1])})`,
     turn === 0 ? '' : ` rotate(${rounded(turn)})`,
     scale === 1 ? '' : ` scale(${rounded(scale, 3)})`,
   ];
   return (
-    <g transform={moves.join('')} opacity={opacity < 1 ? rounded(opacity, 2) : undefined}>
+    <g transform={transforms.join('')} opacity={opacity < 1 ? rounded(opacity, 2) : undefined}>
       {children}
     </g>
   );
 }
 
-/** The middle of one of `count` equal parts of a span. */
+/** Divides a range into `count` equal slots, and returns the center of the slot at `index`. */
 export const slot = (index: number, count: number, from: number, to: number): number =>
   mix(from, to, (index + 0.5) / count);
 
-/** The spot at a share of a throw from one spot to another. The throw rises by `height` on the way. */
+/**
+ * Returns the point at a fraction of an arc between two points. The arc is a parabola that rises by `height`.
+ */
 export const thrown = (from: Spot, to: Spot, share: number, height = 0): Spot => [
   mix(from[0], to[0], share),
   mix(from[1], to[1], share) - 4 * height * share * (1 - share),
 ];
 
-/** The first part of a way, up to a share of its length. */
-function partOf(way: readonly Spot[], share: number): Spot[] {
-  const legs = way.slice(1).map((to, index) => {
+/** Cuts a polyline off at a fraction of its length. */
+function truncatePath(way: readonly Spot[], share: number): Spot[] {
+  const segments = way.slice(1).map((to, index) => {
     const from = way[index] ?? to;
     return { from, to, length: Math.hypot(to[0] - from[0], to[1] - from[1]) };
   });
-  let left = clamp(share) * legs.reduce((sum, { length }) => sum + length, 0);
+  let left = clamp(share) * segments.reduce((sum, { length }) => sum + length, 0);
   const part = way.slice(0, 1);
-  for (const { from, to, length } of legs) {
+  for (const { from, to, length } of segments) {
     if (left < length) return [...part, thrown(from, to, left / length)];
     part.push(to);
     left -= length;
@@ -62,16 +67,16 @@ function partOf(way: readonly Spot[], share: number): Spot[] {
   return part;
 }
 
-/** The spot at a share of a way's length. */
-export const along = (way: readonly Spot[], share: number): Spot => partOf(way, share).at(-1) ?? [0, 0];
+/** Returns the point at a fraction of a polyline's length. */
+export const along = (way: readonly Spot[], share: number): Spot => truncatePath(way, share).at(-1) ?? [0, 0];
 
 interface WireProps {
   readonly way: readonly Spot[];
   readonly tone?: Tone | undefined;
-  /** How much of it is drawn, from its start. */
+  /** The fraction of the line to draw, from its start. */
   readonly drawn?: number;
   readonly width?: number;
-  /** For a way that nothing takes in this run. */
+  /** Dashes the line, to show a path that's unused in this run. */
   readonly isDashed?: boolean | undefined;
   readonly isPale?: boolean | undefined;
   readonly hasArrow?: boolean;
@@ -79,19 +84,19 @@ interface WireProps {
 
 const CORNER = 10;
 
-/** A line through some spots, with round corners. */
+/** Draws a polyline with rounded corners. */
 export function Wire(props: WireProps): ComponentChildren {
   const { way, tone, drawn = 1, width = 2, isDashed, isPale, hasArrow } = props;
-  const spots = partOf(way, drawn);
+  const spots = truncatePath(way, drawn);
   const [end, before] = [spots.at(-1), spots.at(-2)];
   if (drawn <= 0 || !end || !before) return null;
   const near = (spot: Spot, other: Spot): string => {
     const distance = Math.hypot(other[0] - spot[0], other[1] - spot[1]);
-    return written(thrown(spot, other, Math.min(0.5, CORNER / (distance || 1))));
+    return formatPoint(thrown(spot, other, Math.min(0.5, CORNER / (distance || 1))));
   };
   const bends = spots.map((spot, index) => {
     const [from, to] = [spots[index - 1], spots[index + 1]];
-    return from && to ? `${near(spot, from)}Q${written(spot)} ${near(spot, to)}` : written(spot);
+    return from && to ? `${near(spot, from)}Q${formatPoint(spot)} ${near(spot, to)}` : formatPoint(spot);
   });
   return (
     <g
@@ -112,4 +117,4 @@ export function Wire(props: WireProps): ComponentChildren {
   );
 }
 
-const written = ([x, y]: Spot): string => `${rounded(x)} ${rounded(y)}`;
+const formatPoint = ([x, y]: Spot): string => `${rounded(x)} ${rounded(y)}`;

@@ -1,11 +1,14 @@
-/** Words in a drawing and in a caption. Text is never measured, so that the build can draw it too. */
+/**
+ * Text in drawings and captions. Widths are estimated instead of measured, so that this also works at build
+ * time.
+ */
 
 import type { ComponentChildren } from 'preact';
 import { timeWords } from '../../../../runtime/time-words.ts';
 import { rounded } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
 
-/** No text in a drawing is smaller. */
+/** The default font size, which is also the smallest that a drawing may use. */
 export const TEXT_SIZE = 14;
 export const LINE_HEIGHT = 16;
 
@@ -14,14 +17,14 @@ interface Face {
   readonly isCode?: boolean | undefined;
 }
 
-/** About how wide a text is. */
+/** Estimates the width of a text from its characters. */
 export function widthOf(text: string, { size = TEXT_SIZE, isCode }: Face = {}): number {
   if (isCode) return text.length * 0.6 * size;
   const count = (letters: RegExp): number => text.match(letters)?.length ?? 0;
   return (0.53 * text.length - 0.25 * count(/[ijltfrI.,:;'’/ -]/g) + 0.28 * count(/[mwMW…]/g)) * size;
 }
 
-/** The text, or as much of it as fits, with "…" at the end. */
+/** Truncates a text with "…" if it's wider than `width`. */
 export function fitted(text: string, width: number, face: Face = {}): string {
   if (widthOf(text, face) <= width) return text;
   let start = text.slice(0, Math.ceil(width / 4));
@@ -29,8 +32,11 @@ export function fitted(text: string, width: number, face: Face = {}): string {
   return `${start.trimEnd()}…`;
 }
 
-/** Breaks a text into at most `most` lines: at spaces, after dots, hyphens and slashes, and between the capitals of a name that's too wide. */
-export function wrapped(text: string, width: number, most = 3, face: Face = {}): string[] {
+/**
+ * Wraps a text into at most `maxLines` lines. Breaks at spaces and after dots, hyphens and slashes. A
+ * camelCase word that's too wide also breaks before its capitals.
+ */
+export function wrapped(text: string, width: number, maxLines = 3, face: Face = {}): string[] {
   const lines = [''];
   const pieces = text
     .split(/(?<= |\w[./-])/)
@@ -38,7 +44,7 @@ export function wrapped(text: string, width: number, most = 3, face: Face = {}):
   for (const piece of pieces) {
     const line = lines.at(-1) ?? '';
     const fits = line === '' || widthOf((line + piece).trimEnd(), face) <= width;
-    if (fits || lines.length === most) lines[lines.length - 1] = line + piece;
+    if (fits || lines.length === maxLines) lines[lines.length - 1] = line + piece;
     else lines.push(piece);
   }
   return lines.map((line) => fitted(line.trimEnd(), width, face));
@@ -49,11 +55,11 @@ export interface TextProps extends Face {
   /** The middle of the text's height. */
   readonly y?: number | undefined;
   readonly anchor?: 'start' | 'middle' | 'end' | undefined;
-  /** Without a tone or a color, it's gray. */
+  /** The text's theme color. Without `tone` or `color`, the text is gray. */
   readonly tone?: Tone | undefined;
   readonly color?: string | undefined;
   readonly isBold?: boolean | undefined;
-  /** A longer text is cut, or broken into as many `lines` as that allows. */
+  /** The maximum width. Longer text wraps onto at most `lines` lines, and is then truncated. */
   readonly width?: number | undefined;
   readonly lines?: number | undefined;
   readonly children: string;
@@ -61,8 +67,8 @@ export interface TextProps extends Face {
 
 export function Text(props: TextProps): ComponentChildren {
   const { x = 0, y = 0, anchor = 'middle', size = TEXT_SIZE, tone, color, isBold, isCode } = props;
-  const { width = Number.POSITIVE_INFINITY, lines: most = 1, children } = props;
-  const lines = most > 1 ? wrapped(children, width, most, props) : [fitted(children, width, props)];
+  const { width = Number.POSITIVE_INFINITY, lines: maxLines = 1, children } = props;
+  const lines = maxLines > 1 ? wrapped(children, width, maxLines, props) : [fitted(children, width, props)];
   const pitch = (size * LINE_HEIGHT) / TEXT_SIZE;
   return lines.map((line, row) => (
     <text
@@ -86,5 +92,5 @@ export const Name = ({ tone, children }: { tone: Tone; children: ComponentChildr
   <b data-tone={tone}>{children}</b>
 );
 
-/** A time for a caption, where a line mustn't end between the number and its unit. */
+/** Formats a duration for a caption, with a nonbreaking space between the number and its unit. */
 export const unbrokenTime = (micros: number): string => timeWords(micros).replace(' ', '\u00a0');

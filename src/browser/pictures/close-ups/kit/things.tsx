@@ -1,4 +1,4 @@
-/** The flat things that drawings are made of. Each is centered on the origin, so put it into an `At`. */
+/** Basic shapes for drawings. Most are centered on the origin, so wrap them in `At` to position them. */
 import type { ComponentChildren } from 'preact';
 import type { Call } from '../../../../explain/questions/calls.ts';
 import { pop } from '../../clock/motion.ts';
@@ -13,7 +13,7 @@ interface BoxProps {
   readonly width: number;
   readonly height: number;
   readonly tone?: Tone | undefined;
-  /** By default, the tone's tint. */
+  /** The fill color. Defaults to the tone's tint. */
   readonly fill?: string | undefined;
   readonly stroke?: string | undefined;
   readonly radius?: number;
@@ -45,7 +45,7 @@ export function Box({
   );
 }
 
-/** The outline of a `Box` that a later stop brings. */
+/** Draws a placeholder outline for a `Box` that appears later in the animation. */
 export const UpcomingBox = (
   props: Pick<BoxProps, 'width' | 'height' | 'tone' | 'radius'>,
 ): ComponentChildren => (
@@ -59,13 +59,15 @@ interface StationProps {
   readonly tone: Tone;
   readonly width: number;
   readonly height?: number;
-  /** It's doing its work right now. */
+  /** Highlights the station while it's working. */
   readonly isBusy?: boolean | undefined;
-  /** It's switched off, stopped, or hasn't started. */
+  /** Grays out a station that's disabled, stopped or not yet started. */
   readonly isOff?: boolean | undefined;
 }
 
-/** A program, plugin or hook that does something. A program that watches is a `Tower`. */
+/**
+ * Draws a program, plugin or hook as a labeled box. For a program that watches the API server, use `Tower`.
+ */
 export function Station({ title, tone, width, height = 40, isBusy, isOff }: StationProps): ComponentChildren {
   return (
     <g data-tone={isOff ? 'quiet' : tone}>
@@ -90,14 +92,14 @@ export function Station({ title, tone, width, height = 40, isBusy, isOff }: Stat
 interface TagProps {
   readonly tone: Tone;
   readonly isCode?: boolean | undefined;
-  /** The most that it may take. */
+  /** The maximum width. Longer text is truncated. */
   readonly width?: number;
   readonly children: string;
 }
 
 const TAG_PADDING = 16;
 
-/** A name, an address or a short message, on a small card that can travel. */
+/** Draws a name, an address or a short message in a small outlined box. */
 export function Tag({ tone, isCode, width = 320, children }: TagProps): ComponentChildren {
   const text = fitted(children, width - TAG_PADDING, { isCode });
   return (
@@ -116,7 +118,10 @@ export function Tag({ tone, isCode, width = 320, children }: TagProps): Componen
   );
 }
 
-/** The call of the reader's function that's playing. The program's card lights the same call in the same way. */
+/**
+ * Draws the current call to the reader's function, as "input → result". The card highlights that call in the
+ * same style.
+ */
 export function CallPill({
   call,
   width = 220,
@@ -141,7 +146,9 @@ interface ReasonProps {
   readonly children: string;
 }
 
-/** An error or a refusal in full, on as many lines as it takes. Its bottom edge is centered on the origin. */
+/**
+ * Draws an error message in a red box that grows to fit it. The box's bottom edge is centered on the origin.
+ */
 export function Reason({ width, children }: ReasonProps): ComponentChildren {
   const room = width - TAG_PADDING;
   const height = reasonHeight(children, width);
@@ -155,10 +162,10 @@ export function Reason({ width, children }: ReasonProps): ComponentChildren {
   );
 }
 
-export const reasonHeight = (words: string, width: number): number =>
-  wrapped(words, width - TAG_PADDING, REASON_LINES_MAX).length * LINE_HEIGHT + 10;
+export const reasonHeight = (message: string, width: number): number =>
+  wrapped(message, width - TAG_PADDING, REASON_LINES_MAX).length * LINE_HEIGHT + 10;
 
-/** As many as a drawing has room for. */
+/** The number of lines that fit in a drawing's height. */
 const REASON_LINES_MAX = 18;
 
 /** A green tick or a red cross. It pops up while `shown` goes from 0 to 1. */
@@ -168,7 +175,7 @@ export const PassOrFail = ({ isGood, shown = 1 }: { isGood: boolean; shown?: num
   </At>
 );
 
-/** A word that lands on a document while `shown` goes from 0 to 1. */
+/** Draws a rubber stamp's imprint, which lands while `shown` goes from 0 to 1. */
 export function Stamp({
   tone,
   shown,
@@ -197,12 +204,15 @@ export function Stamp({
 
 const FOLD = 12;
 
-/** The outline of a `Sheet` that a later stop brings. */
+/** Draws a placeholder outline for a `Sheet` that appears later in the animation. */
 export const UpcomingSheet = ({ width, height }: { width: number; height: number }): ComponentChildren => (
   <path class="upcoming" d={`M${width - FOLD} 0H0V${height}H${width}V${FOLD}Zv${FOLD}h${FOLD}`} />
 );
 
-/** A document seen close up, large enough to write on. Its top left corner is the origin. A copy has a dashed edge. */
+/**
+ * Draws a sheet of paper that's large enough for text, with its top left corner at the origin. A copy has a
+ * dashed edge.
+ */
 export function Sheet({
   width,
   height,
@@ -231,12 +241,15 @@ export function Sheet({
 
 interface TowerProps {
   readonly tone: Tone;
-  /** From 0 to 1, where it looks up at a copy on its roof. */
+  /** From 0 (idle) to 1 (looking up at an object that has arrived on its roof). */
   readonly awake?: number;
   readonly isStopped?: boolean | undefined;
 }
 
-/** The world's watcher. It stands on the origin, is 82 wide, and the middle of its roof is 69 higher. */
+/**
+ * Draws a component that watches the API server as a tower, as on the map. Its base is at the origin. It's 82
+ * units wide, and 69 high at the middle of its roof.
+ */
 export function Tower({ tone, awake = 0, isStopped }: TowerProps): ComponentChildren {
   const [x, y] = project([WATCHER_SIZE[0] / 2, WATCHER_SIZE[1] / 2, 0]);
   return (

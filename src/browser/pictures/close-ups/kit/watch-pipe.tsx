@@ -1,11 +1,11 @@
-/** A watch, seen from the front. It's a pipe that carries copies from the API server to a watcher. */
+/** Draws a watch as a pipe that carries copies of objects from the API server to a watcher. */
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../shapes/block.tsx';
 import { At, along, type Spot, Wire } from './place.tsx';
 
 const ARROWS = [0.3, 0.55, 0.8];
 
-/** The way starts at the API server. */
+/** Draws the pipe along the polyline `way`, which must start at the API server. */
 export const WatchPipe = ({ way }: { way: readonly Spot[] }): ComponentChildren => (
   <g data-tone="server">
     <Wire way={way} width={12} />

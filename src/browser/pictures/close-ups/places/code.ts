@@ -16,7 +16,7 @@ export interface Match {
   /** The indexes of its first and last token. */
   readonly first: number;
   readonly last: number;
-  /** It starts with a whole token, and not in the middle of a string. */
+  /** Whether the match starts at a token boundary, as opposed to inside a string. */
   readonly isCode: boolean;
 }
 
@@ -26,15 +26,20 @@ const isCloser = (token?: Token): boolean => token?.kind === 'mark' && ')]}'.inc
 
 export class Code {
   readonly text: string;
-  /** Without the comments. */
+  /** All tokens except comments. */
   readonly tokens: readonly Token[];
   readonly comments: readonly Token[];
-  /** For each token, the index of the bracket that it's in, or -1. A bracket isn't in itself. */
+  /**
+   * For each token, the index of the enclosing opening bracket, or -1. Brackets belong to the outer level.
+   */
   readonly parents: number[] = [];
-  /** The characters that count, and for each of them its offset and the index of its token. */
-  readonly #letters: string = '';
+  /**
+   * The text that searches run on, without ignored characters. The next two arrays give each character's
+   * original offset and token index.
+   */
+  readonly #normalized: string = '';
   readonly #offsets: number[] = [];
-  readonly #owners: number[] = [];
+  readonly #tokenIndexes: number[] = [];
 
   constructor(text: string) {
     const all = tokensOf((this.text = text));
@@ -49,36 +54,36 @@ export class Code {
       if (token.text === ',' && (!next || isCloser(next))) continue;
       for (let at = token.from; at < token.to; at++) {
         if (IGNORED.test(text.charAt(at))) continue;
-        this.#letters += text.charAt(at);
+        this.#normalized += text.charAt(at);
         this.#offsets.push(at);
-        this.#owners.push(index);
+        this.#tokenIndexes.push(index);
       }
     }
   }
 
-  /** Every place that has this piece. It may be a part of a string. */
+  /** Finds all occurrences of a piece of code, including those inside strings. */
   matches(piece: string, { below, above }: Scope = {}): Match[] {
     const start = below && this.outermost(this.matches(below));
     const end = above && this.outermost(this.matches(above).reverse());
     if (below && !start) return [];
-    const wanted = codeOf(piece).#letters;
-    const found: Match[] = [];
-    for (let at = this.#letters.indexOf(wanted); at >= 0; at = this.#letters.indexOf(wanted, at + 1)) {
+    const wanted = codeOf(piece).#normalized;
+    const matches: Match[] = [];
+    for (let at = this.#normalized.indexOf(wanted); at >= 0; at = this.#normalized.indexOf(wanted, at + 1)) {
       const match = this.#matchAt(at, at + wanted.length - 1);
       if (match && (!start || match.first > start.first) && (!end || match.first < end.first))
-        found.push(match);
+        matches.push(match);
     }
-    return found;
+    return matches;
   }
 
-  /** Undefined if the letters are only a part of a word. */
+  /** Converts a range of `#normalized` into a match. Returns undefined if it starts or ends inside a word. */
   #matchAt(start: number, end: number): Match | undefined {
     const [from = 0, to = 0] = [this.#offsets[start], this.#offsets[end]];
     const isInWord = (at: number): boolean => isWordChar(this.text[at - 1]) && isWordChar(this.text[at]);
     if (isInWord(from) || isInWord(to + 1)) return undefined;
-    const [first = 0, last = 0] = [this.#owners[start], this.#owners[end]];
-    const isCode = this.#owners[start - 1] !== first;
-    const isWhole = isCode && this.#owners[end + 1] !== last;
+    const [first = 0, last = 0] = [this.#tokenIndexes[start], this.#tokenIndexes[end]];
+    const isCode = this.#tokenIndexes[start - 1] !== first;
+    const isWhole = isCode && this.#tokenIndexes[end + 1] !== last;
     return { first, last, isCode, range: isWhole ? this.rangeOf(first, last) : [from, to + 1] };
   }
 
@@ -115,7 +120,7 @@ export class Code {
     return [first, last];
   }
 
-  /** The first of the matches that are in the fewest braces. */
+  /** Returns the least deeply nested match. In a tie, the first one wins. */
   outermost(matches: readonly Match[]): Match | undefined {
     return matches.toSorted((a, b) => this.#blocksOf(a.first).length - this.#blocksOf(b.first).length)[0];
   }
@@ -126,29 +131,35 @@ export class Code {
     return parent < 0 ? [-1] : [...(this.textAt(parent) === '{' ? [parent] : []), ...this.#blocksOf(parent)];
   }
 
-  /** The only one of these. If there are several, any of them could be the reader's own. */
-  only<Each extends { readonly range: Range }>(found: readonly Each[]): Each | undefined {
-    if (found.length > 1) throw Unsure.among(this.text, ...found.map(({ range }) => range[0]));
-    return found[0];
+  /**
+   * Returns the only match, if any. Throws `AmbiguousSettingError` if there are several, because we can't
+   * tell the book's code from the reader's.
+   */
+  only<Each extends { readonly range: Range }>(matches: readonly Each[]): Each | undefined {
+    if (matches.length > 1) throw Unsure.among(this.text, ...matches.map(({ range }) => range[0]));
+    return matches[0];
   }
 
-  /** The text with other code in a range. Comments in it stay, unless `own` has them. */
-  replace(range: Range, insert: string, own = ''): string {
-    const kept = this.comments.filter(
-      ({ from, to, text }) => from >= range[0] && to <= range[1] && !own.includes(text.trim()),
+  /**
+   * Returns the text with a range replaced. Preserves the comments in that range, except those from
+   * `bookCode`.
+   */
+  replace(range: Range, insert: string, bookCode = ''): string {
+    const preserved = this.comments.filter(
+      ({ from, to, text }) => from >= range[0] && to <= range[1] && !bookCode.includes(text.trim()),
     );
-    return spliced(this.text, range, kept.map(({ text }) => `${text}\n`).join('') + insert);
+    return spliced(this.text, range, preserved.map(({ text }) => `${text}\n`).join('') + insert);
   }
 }
 
-/** Each control reads the program whenever the picture is drawn, so the last few texts and pieces stay scanned. */
-const scanned = new Map<string, Code>();
-const SCANNED_MAX = 128;
+/** Caches tokenized texts, because each control reads the program whenever the picture is drawn. */
+const scanCache = new Map<string, Code>();
+const SCAN_CACHE_MAX = 128;
 
 export function codeOf(text: string): Code {
   const key = `${hasParser()} ${text}`;
-  const code = scanned.get(key) ?? new Code(text);
-  if (scanned.size >= SCANNED_MAX) scanned.clear();
-  scanned.set(key, code);
+  const code = scanCache.get(key) ?? new Code(text);
+  if (scanCache.size >= SCAN_CACHE_MAX) scanCache.clear();
+  scanCache.set(key, code);
   return code;
 }

@@ -1,29 +1,32 @@
-/** Places inside a string of the program, which is usually a command. Only one string may have `command` in it. */
+/**
+ * Reads and writes settings inside one of the program's strings, usually a command. The `command` argument
+ * identifies the string, so only one string may contain it.
+ */
 import { codeOf } from './code.ts';
 import { type Found, type Place, type Range, spliced } from './place.ts';
 
-/** A regular expression for some words, with any spaces between them. */
+/** Escapes text for a regular expression, in which each space matches any whitespace. */
 const patternOf = (words: string): string =>
   words.replace(/[$\\^*+?.()|[\]{}]/g, '\\$&').replace(/\s+/g, String.raw`\s+`);
 
-/** Finds a part of a string, but not in the middle of a word or a name. */
-const wordsLike = (part: string): RegExp =>
+/** Builds a regular expression that matches `part`, except inside a longer word or hyphenated name. */
+const wholeWordPattern = (part: string): RegExp =>
   new RegExp(
     patternOf(part).replace(/^(?=\w)/, String.raw`(?<![\w-])`) + (/\w$/.test(part) ? '(?![\\w-])' : ''),
   );
 
-/** A flag's value: `flag('run nginx', '--image')`. The value '' leaves the flag out. */
+/** Locates a flag's value: `flag('run nginx', '--image')`. Writing '' removes the flag. */
 export const flag = (command: string, name: string): Place =>
   inString(command, (line, quote) => {
     const pattern = String.raw`\s+${patternOf(name)}[ =]((?:\\?"[^"]*"|\\?'[^']*'|\S)+)`;
-    const [whole, range] = new RegExp(pattern, 'd').exec(ownPart(line))?.indices ?? [];
+    const [whole, range] = new RegExp(pattern, 'd').exec(firstCommand(line))?.indices ?? [];
     if (!whole || !range)
       return {
         value: '',
-        write: (value) => (value === '' ? line : withWords(line, `${name} ${quote(`${value}`)}`)),
+        write: (value) => (value === '' ? line : appendArguments(line, `${name} ${quote(`${value}`)}`)),
       };
     return {
-      value: unescaped(line.slice(...range)),
+      value: removeEscapes(line.slice(...range)),
       range,
       write: (value) => spliced(line, value === '' ? whole : range, quote(`${value}`)),
     };
@@ -32,33 +35,38 @@ export const flag = (command: string, name: string): Place =>
 /** A switch that adds or removes words: `flagSwitch('run nginx', '--port 80')`. It also recognizes `--port=80`. */
 export const flagSwitch = (command: string, words: string): Place =>
   inString(command, (line, quote) => {
-    // Either kind of quote may be escaped, depending on those around the string.
+    // Allow a backslash before each quote, because escaping depends on the string's delimiters.
     const pattern = words.split(/[ =]/).map(patternOf).join('[ =]').replace(/['"]/g, String.raw`\\?$&`);
-    const range = new RegExp(String.raw`\s+${pattern}(?!\S)`, 'd').exec(ownPart(line))?.indices?.[0];
+    const range = new RegExp(String.raw`\s+${pattern}(?!\S)`, 'd').exec(firstCommand(line))?.indices?.[0];
     const without = range ? spliced(line, range, '') : line;
     return {
       value: range !== undefined,
       range,
-      write: (isOn) => (isOn ? withWords(without, quote(words)) : without),
+      write: (isOn) => (isOn ? appendArguments(without, quote(words)) : without),
     };
   });
 
-/** The text between two parts of a string: `between('pkill ')`. Without `after`, it goes to the string's end. */
+/**
+ * Locates the text between `before` and `after` in a string. `between('pkill ')` goes to the string's end.
+ */
 export const between = (before: string, after?: string): Place =>
   inString(before, (line, quote) => {
-    const match = wordsLike(before).exec(line);
+    const match = wholeWordPattern(before).exec(line);
     if (!match) return undefined;
     const from = match.index + match[0].length;
     const range: Range = [from, after ? line.indexOf(after, from) : line.length];
     if (range[1] < 0) return undefined;
     return {
-      value: unescaped(line.slice(...range)),
+      value: removeEscapes(line.slice(...range)),
       range,
       write: (value) => spliced(line, range, quote(`${value}`)),
     };
   });
 
-/** @param find gets the string's source without its quotes, and a function that escapes text for it */
+/**
+ * Locates a setting inside the string literal that contains `part`.
+ * @param find gets the string's source without its quotes, and a function that escapes text for that string
+ */
 export const inString = (
   part: string,
   find: (line: string, quote: (text: string) => string) => Found | undefined,
@@ -69,28 +77,28 @@ export const inString = (
       code.tokens
         .filter((token) => token.kind === 'string' && words.test(token.text.slice(1, -1)))
         .map(({ from, to }) => ({ range: [from + 1, to - 1] }));
-    // The reader may have given the Pod of `run nginx` another name.
+    // Fall back to any `run` command, because the reader may have renamed the Pod in `run nginx`.
     const match =
-      code.only(stringsWith(wordsLike(part))) ??
+      code.only(stringsWith(wholeWordPattern(part))) ??
       code.only(part.startsWith('run ') ? stringsWith(/^run /) : []);
     if (!match) return undefined;
     const [from, to] = match.range;
     const special = new RegExp(String.raw`[\\${text[from - 1] === '`' ? '`$' : text[from - 1]}]`, 'g');
-    const found = find(text.slice(from, to), (value) => value.replace(special, '\\$&'));
+    const setting = find(text.slice(from, to), (value) => value.replace(special, '\\$&'));
     return (
-      found && {
-        value: found.value,
-        range: found.range && [from + found.range[0], from + found.range[1]],
-        write: (value) => spliced(text, [from, to], found.write(value)),
+      setting && {
+        value: setting.value,
+        range: setting.range && [from + setting.range[0], from + setting.range[1]],
+        write: (value) => spliced(text, [from, to], setting.write(value)),
       }
     );
   },
 });
 
-/** What follows `--` or a pipe belongs to another program. */
-const ownPart = (line: string): string => line.split(/ (?:--|\|) /)[0] ?? '';
+/** Returns a command line up to the first `--` or pipe. The rest belongs to another program. */
+const firstCommand = (line: string): string => line.split(/ (?:--|\|) /)[0] ?? '';
 
-const withWords = (line: string, words: string): string =>
-  `${ownPart(line)} ${words}${line.slice(ownPart(line).length)}`;
+const appendArguments = (line: string, words: string): string =>
+  `${firstCommand(line)} ${words}${line.slice(firstCommand(line).length)}`;
 
-const unescaped = (source: string): string => source.replace(/\\(.)/g, '$1');
+const removeEscapes = (source: string): string => source.replace(/\\(.)/g, '$1');

@@ -4,7 +4,9 @@ import { type Place, type Places, type Setting, spliced } from './place.ts';
 const STRING = String.raw`'(?:[^'\\\n]|\\['"\\])*'|"(?:[^"\\\n]|\\['"\\])*"|\x60[^\x60\\\n$]*\x60`;
 export const LITERAL = String.raw`true|false|-?\d+(?:\.\d+)?|${STRING}|\[\s*(?:(?:${STRING})\s*(?:,\s*)?)*\]`;
 
-/** The constants at the top level of a program, such as `const weight = 3;`. Version 1 embeds have these settings. */
+/**
+ * Treats each top-level constant, such as `const weight = 3;`, as a setting. Version 1 embeds rely on this.
+ */
 export const constantsIn = (program: string): Places =>
   Object.fromEntries([...program.matchAll(/^const (\w+)/gm)].map(([, name]) => [name, constant(name)]));
 

@@ -1,4 +1,7 @@
-/** Places in a YAML file. A path is written as `spec.containers.0.image`, or as a list if a key has a dot. */
+/**
+ * Reads and writes settings in a YAML file. A path is written as `spec.containers.0.image`, or as an array if
+ * a key contains a dot.
+ */
 import { parse } from 'yaml';
 import { CUSTOM, type Place, type Setting } from './place.ts';
 import { type Wanted, YamlField } from './yaml-field.ts';
@@ -6,48 +9,54 @@ import { type Wanted, YamlField } from './yaml-field.ts';
 type Path = string | readonly string[];
 
 interface FieldOptions extends Wanted {
-  /** The value that stands for leaving the field out. Parents that are empty without the field are left out too. */
+  /**
+   * The setting's value when the field is missing. Writing it removes the field, and any parents that become
+   * empty.
+   */
   readonly absent?: Setting;
-  /** A parent's key, such as `preStop`, that can only hold one thing. If it holds something else, the value is `CUSTOM`. */
+  /**
+   * The key of an ancestor that allows only one child, such as `preStop`. If it has a different child, the
+   * value is `CUSTOM`.
+   */
   readonly within?: string;
 }
 
 const keysOf = (path: Path): readonly string[] => (typeof path === 'string' ? path.split('.') : path);
 
-/** A field's value: `field('pod.yaml', 'spec.containers.0.command', { absent: [] })`. */
-export function field(file: string, path: Path, { absent, within, ...wanted }: FieldOptions = {}): Place {
+/** Locates a field's value: `field('pod.yaml', 'spec.containers.0.command', { absent: [] })`. */
+export function field(file: string, path: Path, { absent, within, ...selector }: FieldOptions = {}): Place {
   const keys = keysOf(path);
   const find: Place['find'] = (text) => {
-    const found = YamlField.find(text, keys, wanted);
-    if (!found) return undefined;
-    const parent = within && YamlField.find(text, keys.slice(0, keys.lastIndexOf(within) + 1), wanted);
-    if (found.value === undefined && parent && parent.value !== undefined)
+    const target = YamlField.find(text, keys, selector);
+    if (!target) return undefined;
+    const parent = within && YamlField.find(text, keys.slice(0, keys.lastIndexOf(within) + 1), selector);
+    if (target.value === undefined && parent && parent.value !== undefined)
       return {
         value: CUSTOM,
         range: parent.lines,
         write: (value) => find(parent.remove())?.write(value) ?? text,
       };
-    const value = found.value === undefined ? absent : settingOf(found.value, absent);
+    const value = target.value === undefined ? absent : settingOf(target.value, absent);
     if (value === undefined) return undefined;
     return {
       value,
-      range: absent === undefined ? found.range : found.lines,
-      write: (next) => (JSON.stringify(next) === JSON.stringify(absent) ? found.remove() : found.set(next)),
+      range: absent === undefined ? target.range : target.lines,
+      write: (next) => (JSON.stringify(next) === JSON.stringify(absent) ? target.remove() : target.set(next)),
     };
   };
   return { file, find };
 }
 
 /** A switch that adds or removes a field. `yaml` is the field's value. The switch is on for any other value, too. */
-export const block = (file: string, path: Path, yaml: string, wanted: Wanted = {}): Place => ({
+export const block = (file: string, path: Path, yaml: string, selector: Wanted = {}): Place => ({
   file,
   find(text) {
-    const found = YamlField.find(text, keysOf(path), wanted);
+    const target = YamlField.find(text, keysOf(path), selector);
     return (
-      found && {
-        value: found.value !== undefined,
-        range: found.lines,
-        write: (isOn) => (isOn ? found.set(parse(yaml)) : found.remove()),
+      target && {
+        value: target.value !== undefined,
+        range: target.lines,
+        write: (isOn) => (isOn ? target.set(parse(yaml)) : target.remove()),
       }
     );
   },
@@ -62,14 +71,14 @@ export const item = (file: string, path: string, key: string, yaml: string): Pla
   find(text) {
     const list = YamlField.find(text, keysOf(path), {});
     if (!list) return undefined;
-    const [own] = parse(yaml);
+    const [newItem] = parse(yaml);
     const items = [list.value ?? []].flat() as (Record<string, unknown> | null)[];
-    const index = items.findIndex((each) => each?.[key] === own[key]);
-    const found = index < 0 ? undefined : YamlField.find(text, [...keysOf(path), `${index}`], {});
+    const index = items.findIndex((each) => each?.[key] === newItem[key]);
+    const target = index < 0 ? undefined : YamlField.find(text, [...keysOf(path), `${index}`], {});
     return {
-      value: found !== undefined,
-      range: found?.lines,
-      write: (isOn) => (isOn ? (found ? text : list.append(yaml, own)) : (found?.remove() ?? text)),
+      value: target !== undefined,
+      range: target?.lines,
+      write: (isOn) => (isOn ? (target ? text : list.append(yaml, newItem)) : (target?.remove() ?? text)),
     };
   },
 });

@@ -1,4 +1,4 @@
-/** Places that hold a list, so that several switches can share them. */
+/** Settings whose value is a list, so that several switches can each toggle one item. */
 import { codeOf } from './code.ts';
 import { between } from './command.ts';
 import { lines } from './lines.ts';
@@ -13,20 +13,23 @@ const flagsIn = (words: Setting): string[] => `${words}`.split(/(?<! --(?: .*)?)
 /** The flags that follow `--image` in a `kubectl run`, each with its value. */
 export const runFlags: Place = {
   find(text) {
-    const found = between('--image').find(text);
-    if (!found?.range) return undefined;
-    const [image = '', ...flags] = flagsIn(found.value);
+    const afterImageFlag = between('--image').find(text);
+    if (!afterImageFlag?.range) return undefined;
+    const [image = '', ...flags] = flagsIn(afterImageFlag.value);
     const isLast = (flag: string): number => Number(flag.startsWith('-- '));
     return {
       value: flags,
-      range: [found.range[0] + image.length, found.range[1]],
+      range: [afterImageFlag.range[0] + image.length, afterImageFlag.range[1]],
       write: (value) =>
-        found.write([image, ...itemsOf(value).sort((a, b) => isLast(a) - isLast(b))].join(' ')),
+        afterImageFlag.write([image, ...itemsOf(value).sort((a, b) => isLast(a) - isLast(b))].join(' ')),
     };
   },
 };
 
-/** The components that the program stops above the line with `before`. Each has a line of its own. */
+/**
+ * A setting that lists the components that the program stops before the code `before`. Each is one
+ * `cluster.stop` line.
+ */
 export const stoppedBefore = (before: string): Place => ({
   find(text) {
     const code = codeOf(text);

@@ -1,4 +1,4 @@
-/** Places that are a literal in the program. */
+/** Reads and writes settings that are literals in the program, such as the 3 in `weight: 3`. */
 import { type Code, codeOf, type Scope } from './code.ts';
 import { formatLiteral, LITERAL, parseLiteral } from './constants.ts';
 import type { Found, Place } from './place.ts';
@@ -8,7 +8,7 @@ interface LiteralOptions extends Scope {
   readonly followedBy?: string;
 }
 
-/** The literal that follows a piece of code: `literal('weight: ')`. */
+/** Locates the literal that follows a piece of code: `literal('weight: ')`. */
 export const literal = (before: string, { followedBy, ...scope }: LiteralOptions = {}): Place => ({
   find(text) {
     const code = codeOf(text);
@@ -22,7 +22,10 @@ export const literal = (before: string, { followedBy, ...scope }: LiteralOptions
   },
 });
 
-/** A property of the object in which a piece of code ends: `property('const yours = {', 'weight')`. */
+/**
+ * Locates a property's value in the object that `piece` opens or is part of: `property('const yours = {',
+ * 'weight')`.
+ */
 export const property = (piece: string, key: string): Place => ({
   find(text) {
     const code = codeOf(text);
@@ -38,7 +41,10 @@ export const property = (piece: string, key: string): Place => ({
 
 const WHOLE_LITERAL = new RegExp(`^(?:${LITERAL})$`);
 
-/** Undefined if this token starts a longer expression, such as `3 * 2`. */
+/**
+ * Reads the literal at a token index. Returns undefined if there's none, or if it starts a longer expression,
+ * such as `3 * 2`.
+ */
 export function literalAt(code: Code, first: number): Found | undefined {
   let last = code.textAt(first) === '-' ? first + 1 : first;
   if (code.textAt(first) === '[') last = code.tokens.findIndex(({ text }, at) => at > first && text === ']');

@@ -7,27 +7,39 @@ export type Settings = Readonly<Record<string, Setting>>;
 export type Range = readonly [from: number, to: number];
 
 export interface Place {
-  /** A file of the card. By default, the place is in the program. */
+  /** The name of the card's file that contains the setting. Defaults to the main program. */
   readonly file?: string | undefined;
-  /** Where the setting is in older work, which has no such file. */
+  /** The fallback place for older saved work that doesn't use `file`. */
   readonly older?: Place;
-  /** The setting only picks what the open file is tried on, so changing it doesn't open another tab. */
+  /**
+   * If true, changing the setting doesn't switch the editor's tab. Use it for settings that only select test
+   * data.
+   */
   readonly keepsTab?: boolean;
-  /** It's in sample code that readers are meant to replace. Its control goes away with that code. */
+  /**
+   * Whether the setting is in sample code that readers are meant to replace. Its control disappears with that
+   * code.
+   */
   readonly isSample?: boolean;
-  /** Looks for the place in that file's text. Returns undefined if the reader has edited it away, or throws `Unsure`. */
+  /**
+   * Finds the setting in the file's text. Returns undefined if the reader has removed it. May throw
+   * `AmbiguousSettingError`.
+   */
   find(text: string): Found | undefined;
 }
 
 export interface Found {
   readonly value: Setting;
-  /** What the card shows in amber. A field or a flag that's left out has no range. */
+  /** The range that the editor highlights in amber. Undefined for an absent field or flag. */
   readonly range?: Range | undefined;
-  /** Returns the file with another value. The value may come from an embed's address, so it must never become code. */
+  /**
+   * Returns the file's text with a new value. The value may come from an embed's URL, so it must never be
+   * inserted as code.
+   */
   write(value: Setting): string;
 }
 
-/** By the names of the settings. */
+/** Places, keyed by setting name. */
 export type Places = Readonly<Record<string, Place>>;
 
 /** The value of a place where the reader has written something that no control can show. */
@@ -36,7 +48,10 @@ export const CUSTOM = 'custom';
 export const spliced = (text: string, [from, to]: Range, insert: string): string =>
   text.slice(0, from) + insert + text.slice(to);
 
-/** What a place throws if it can't tell which value is its own. The control is then gray, and shows the message. */
+/**
+ * Thrown if a place can't tell which text to read or change. The control then turns gray and shows the
+ * message.
+ */
 export class Unsure extends Error {
   static among(text: string, ...offsets: readonly number[]): Unsure {
     const [first, second] = new Set(offsets.map((offset) => lineAt(text, offset)).sort((a, b) => a - b));
@@ -51,7 +66,7 @@ export class Unsure extends Error {
 
 const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 
-/** Returns what `use` returns, or the reason why a place in it was unsure. */
+/** Calls `use` and returns its result, or the `AmbiguousSettingError` that it throws. */
 export function orUnsure<Result>(use: () => Result): Result | Unsure {
   try {
     return use();
@@ -62,7 +77,7 @@ export function orUnsure<Result>(use: () => Result): Result | Unsure {
 }
 
 /**
- * A place whose control has other values than the file, such as 3 for `sleep 3; exec nginx`.
+ * Wraps a place to convert between the file's value and the control's, such as `sleep 3; exec nginx` and 3.
  * @param read returns undefined for a value that the control can't show
  */
 export const mapped = (
@@ -72,12 +87,12 @@ export const mapped = (
 ): Place => ({
   file: place.file,
   find(text) {
-    const found = place.find(text);
+    const setting = place.find(text);
     return (
-      found && {
-        value: read(found.value) ?? CUSTOM,
-        range: found.range,
-        write: (value) => (value === CUSTOM ? text : found.write(write(value, found.value))),
+      setting && {
+        value: read(setting.value) ?? CUSTOM,
+        range: setting.range,
+        write: (value) => (value === CUSTOM ? text : setting.write(write(value, setting.value))),
       }
     );
   },

@@ -1,4 +1,7 @@
-/** Asks the parser that strips a program's types where its regular expressions are. It loads on demand. */
+/**
+ * Uses a full TypeScript parser to check whether a slash starts a regular expression. This file loads on
+ * demand.
+ */
 import { parse } from 'sucrase/dist/parser/index.js';
 import { TokenType } from 'sucrase/dist/parser/tokenizer/types.js';
 

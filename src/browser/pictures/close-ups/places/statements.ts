@@ -2,7 +2,7 @@
 import { type Code, codeOf } from './code.ts';
 
 export interface Statement {
-  /** With the comments and empty lines above it, and a comment on its last line. */
+  /** The statement's source, including the comments and blank lines above it, and any trailing comment. */
   readonly text: string;
   /** The names that it declares or imports. */
   readonly names: readonly string[];
@@ -15,28 +15,31 @@ const DECLARES =
   /^(?:export )?(?:async )?(?:function|class|const|let|var|type|interface) (?:\* )?([^\s[{]+|[[{][^=]*)/;
 const WORDS = /[\p{L}_$][\p{L}\p{N}_$]*/gu;
 
-/** Together, their texts are the program. */
+/** Splits a program into its top-level statements. Concatenating their texts gives the program back. */
 export function statementsOf(program: string): Statement[] {
   const code = codeOf(program);
   const statements: Statement[] = [];
   for (let first = 0, from = 0; first < code.tokens.length; ) {
     let [, last] = code.statementAround(first);
-    while (goesOn(code, last)) [, last] = code.statementAround(last + 1);
+    while (continuesAfter(code, last)) [, last] = code.statementAround(last + 1);
     const end = code.rangeOf(first, last)[1];
     const comment = /^[ \t]*\/\/.*/.exec(program.slice(end))?.[0] ?? '';
     const to = last === code.tokens.length - 1 ? program.length : end + comment.length;
-    statements.push(statementOf(code, first, last, program.slice(from, to)));
+    statements.push(parseStatement(code, first, last, program.slice(from, to)));
     [first, from] = [last + 1, to];
   }
   return statements;
 }
 
-/** As in `new Map<string, number>()`. */
-const goesOn = (code: Code, last: number): boolean =>
+/**
+ * Whether the statement continues after this token: before `else`, `catch` or `finally`, or after a comma, as
+ * in `new Map<string, number>()`.
+ */
+const continuesAfter = (code: Code, last: number): boolean =>
   last + 1 < code.tokens.length &&
   (code.textAt(last) === ',' || /^(?:else|catch|finally)$/.test(code.textAt(last + 1) ?? ''));
 
-function statementOf(code: Code, first: number, last: number, text: string): Statement {
+function parseStatement(code: Code, first: number, last: number, text: string): Statement {
   const tokens = code.tokens.slice(first, last + 1);
   const source = tokens.map((token) => token.text).join(' ');
   const isImport = /^import [^(.]/.test(source);
@@ -51,7 +54,7 @@ function statementOf(code: Code, first: number, last: number, text: string): Sta
     if (word.startsWith('`')) for (const inner of word.match(WORDS) ?? []) uses.add(inner);
     else if (kind === 'word' && !isProperty) uses.add(word);
   }
-  // `const a = 1, b = 2` declares both.
+  // Find further declarations after commas, such as `b` in `const a = 1, b = 2`.
   const more = tokens.filter(
     (_, at) =>
       code.parents[first + at] === -1 && tokens[at - 1]?.text === ',' && tokens[at + 1]?.text === '=',

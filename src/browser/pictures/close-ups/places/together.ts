@@ -1,6 +1,6 @@
 import type { Place } from './place.ts';
 
-/** One switch for several places in the same file. It's on if any of them is. */
+/** Combines several boolean settings in the same file into one switch. It's on if any of them is. */
 export const together = (...places: readonly Place[]): Place => ({
   file: places[0]?.file,
   find(text) {

@@ -1,11 +1,14 @@
 /**
- * A program's tokens. This scanner also reads half-typed code, and a page needs no parser for the book's own text.
- * Only a parser knows whether a slash after `)` or `}` starts a regular expression, so such a program loads it.
+ * A small tokenizer that tolerates half-typed code, and saves most pages from loading a parser. The parser
+ * only loads if a slash after `)` or `}` might start a regular expression.
  */
 import { signal } from '@preact/signals';
 
 export interface Token {
-  /** A template is one string, with everything in it. A mark is one character of punctuation. */
+  /**
+   * A template literal is a single 'string', including its `${}` parts. A 'mark' is one punctuation
+   * character.
+   */
   readonly kind: 'word' | 'string' | 'regexp' | 'mark' | 'comment';
   readonly text: string;
   readonly from: number;
@@ -19,12 +22,14 @@ const BEFORE_VALUE = /^(?:[^\w$)\]}]|return|typeof|case|of|in|await|yield|else)?
 
 const parser = signal<typeof import('./regexps.ts') | undefined>(undefined);
 
-/** Anything that has read a program's tokens in a signal's callback runs again when the parser is there. */
+/** Loads the parser. It's stored in a signal, so effects and computed values that depend on it run again. */
 export async function loadParser(): Promise<void> {
   parser.value = await import('./regexps.ts');
 }
 
-/** Changes when the same text may get other tokens. */
+/**
+ * Whether the parser has loaded. Include this in cache keys, because it can change how a text is tokenized.
+ */
 export const hasParser = (): boolean => parser.value !== undefined;
 
 export const tokensOf = (text: string): Token[] => [...scan(text, 0)];
@@ -35,10 +40,10 @@ function* scan(text: string, start: number): Generator<Token> {
     TOKEN.lastIndex = at;
     const match = TOKEN.exec(text);
     if (!match) return;
-    const { 0: found, 1: comment, 2: string, 4: word, index: from } = match;
-    const regexpEnd = found === '/' ? endOfRegexp(text, from, previous) : undefined;
-    at = found === '`' ? endOfTemplate(text, from + 1) : (regexpEnd ?? from + found.length);
-    const isString = string !== undefined || found === '`';
+    const { 0: matched, 1: comment, 2: string, 4: word, index: from } = match;
+    const regexpEnd = matched === '/' ? endOfRegexp(text, from, previous) : undefined;
+    at = matched === '`' ? endOfTemplate(text, from + 1) : (regexpEnd ?? from + matched.length);
+    const isString = string !== undefined || matched === '`';
     const kind = comment ? 'comment' : isString ? 'string' : word ? 'word' : regexpEnd ? 'regexp' : 'mark';
     if (!comment) previous = text.slice(from, at);
     yield { kind, text: text.slice(from, at), from, to: at };
@@ -50,7 +55,7 @@ function endOfRegexp(text: string, from: number, previous: string): number | und
   if (!REGEXP.test(text)) return undefined;
   const end = REGEXP.lastIndex;
   if (previous !== ')' && previous !== '}') return BEFORE_VALUE.test(previous) ? end : undefined;
-  // Until the parser has loaded, this is a division, as it nearly always is.
+  // Until the parser has loaded, assume a division, which is nearly always right.
   if (!parser.value) loadParser().catch(console.warn);
   return parser.value?.startsRegexp(text, from) ? end : undefined;
 }

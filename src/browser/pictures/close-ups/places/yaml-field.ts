@@ -22,13 +22,13 @@ import {
 } from 'yaml';
 import { type Range, spliced, Unsure } from './place.ts';
 
-/** Picks one of a file's objects. By default, it's the one that the path fits. */
+/** Selects one document in a YAML file. By default, the field's path decides (see `fits`). */
 export interface Wanted {
   readonly kind?: string;
   readonly name?: string;
 }
 
-/** One key of the path: the map or list that has it, and its entry there. */
+/** One resolved key of the path: the containing map or list, the entry in it, and the entry's value. */
 interface Level {
   readonly parent: YAMLMap | YAMLSeq;
   readonly entry: Pair | Node;
@@ -39,10 +39,13 @@ export class YamlField {
   readonly #text: string;
   readonly #document: Document;
   readonly #path: readonly string[];
-  /** The part of the path that the file has. */
+  /** One level for each key of the path, up to the first key that's missing from the file. */
   readonly #levels: Level[] = [];
 
-  /** Undefined if the file neither has the field nor a parent that could take it. */
+  /**
+   * Locates a field. Returns undefined if the file has neither the field nor a parent that it can be added
+   * to.
+   */
   static find(text: string, path: readonly string[], { kind, name }: Wanted): YamlField | undefined {
     const all = documentsIn(text).filter(
       (each) =>
@@ -55,7 +58,7 @@ export class YamlField {
     if (other) throw Unsure.among(text, ...[document, other].map((each) => each?.contents?.range?.[0] ?? 0));
     const field = document && new YamlField(text, document, path);
     const deepest = field && field.#missing.length > 0 && field.#deepest;
-    // The field is somewhere else, where it also belongs to something else.
+    // Don't edit through an alias or a merge key, because the value is shared with another part of the file.
     if (isAlias(deepest) || (isMap(deepest) && deepest.items.some(({ key }) => isMerge(key))))
       throw new Unsure(
         `uses a YAML anchor, so edit line ${text.slice(0, deepest.range?.[0]).split('\n').length} yourself`,
@@ -80,7 +83,10 @@ export class YamlField {
     }
   }
 
-  /** The reader may have put a sidecar first. The book's container has the name of its Pod, or is called nginx. */
+  /**
+   * Resolves `containers.0` in a Pod with several containers, where a sidecar may come first. The main
+   * container is named after its Pod, or is called nginx.
+   */
   #mainContainer({ items }: YAMLSeq): unknown {
     if (this.#path[this.#levels.length - 1] !== 'containers' || items.length < 2) return undefined;
     const names = [this.#document.getIn(['metadata', 'name']), 'nginx'];
@@ -103,7 +109,7 @@ export class YamlField {
     return this.#levels.findLast(({ parent }, depth) => depth === 0 || parent.items.length > 1);
   }
 
-  /** Undefined if the field is missing or empty. */
+  /** The field's value, or undefined if it's missing or null. */
   get value(): unknown {
     return this.#missing.length === 0 ? (this.#valueOf(this.#deepest) ?? undefined) : undefined;
   }
@@ -116,17 +122,17 @@ export class YamlField {
     }
   }
 
-  /** Where the value is. */
+  /** The range of the value in the file's text. */
   get range(): Range {
     return this.#rangeOf(this.#deepest);
   }
 
-  /** What `remove` takes away. */
+  /** The range that `remove` deletes. */
   get lines(): Range | undefined {
     return this.#outermost && this.#rangeOf(this.#outermost.entry);
   }
 
-  /** Returns the file with this value, and with any parents that it lacks. */
+  /** Returns the file's text with the field set to `value`. Creates any missing parents. */
   set(value: unknown): string {
     const [text, node, entry] = [this.#text, this.#deepest, this.#levels.at(-1)?.entry];
     const added = this.#missing.reduceRight(
@@ -184,9 +190,12 @@ export class YamlField {
     );
   }
 
-  /** Comments in the replaced text move to lines of their own below it. `kept` is a node that keeps its anchor. */
-  #replace([from, to]: Range, insert: string, kept?: unknown): string {
-    const text = this.#withMovedAnchors([from, to], kept);
+  /**
+   * Replaces a range, and moves its comments onto separate lines below. `anchored` is a node whose anchor
+   * shouldn't be moved.
+   */
+  #replace([from, to]: Range, insert: string, anchored?: unknown): string {
+    const text = this.#withMovedAnchors([from, to], anchored);
     const old = this.#text.slice(from, to);
     const indentation = /\n */.exec(old)?.[0] ?? '\n';
     const comments = [...new Lexer().lex(old)].filter((token) => token.startsWith('#'));
@@ -195,15 +204,18 @@ export class YamlField {
     return spliced(text, [from, end], insert + text.slice(to, end) + below);
   }
 
-  /** If the range has an anchor that's used after it, the first such alias gets the anchor and its value. */
-  #withMovedAnchors([from, to]: Range, kept: unknown): string {
+  /**
+   * Rescues the anchors in a range that's about to be replaced, by moving each anchor and its value to its
+   * first alias after the range.
+   */
+  #withMovedAnchors([from, to]: Range, anchored: unknown): string {
     const heirs = new Map<Node, Alias>();
     visit(this.#document, {
       Alias: (_, alias) => {
         const node = alias.resolve(this.#document);
         const [start] = this.#rangeOf(node);
         const isOrphan = start >= from && start <= to && this.#rangeOf(alias)[0] >= to;
-        if (node && node !== kept && isOrphan && !heirs.has(node)) heirs.set(node, alias);
+        if (node && node !== anchored && isOrphan && !heirs.has(node)) heirs.set(node, alias);
       },
     });
     return [...heirs].reduceRight(
@@ -221,7 +233,10 @@ export class YamlField {
     return this.#text.slice(this.#text.lastIndexOf('\n', offset) + 1, offset).replace('\ufeff', '').length;
   }
 
-  /** Without the comments and line breaks after it, which the parser counts as part of a block. */
+  /**
+   * Returns a node's range, without the trailing comments and line breaks that the parser counts as part of a
+   * block.
+   */
   #rangeOf(node: unknown): Range {
     if (isPair(node)) {
       const [key, value] = [this.#rangeOf(node.key), this.#rangeOf(node.value ?? node.key)];
@@ -233,7 +248,10 @@ export class YamlField {
   }
 }
 
-/** A path with a list in it fits an object that has that list. Any other path fits a Pod, or an object that has the field. */
+/**
+ * Whether a path applies to a document: the document has the path up to its first list index, or it's a Pod
+ * and the path starts with `spec`.
+ */
 function fits(document: Document, path: readonly string[]): boolean {
   const list = path.findIndex((key) => /^\d+$/.test(key));
   const hasPod = document.hasIn(['spec', 'containers']) && path[0] === 'spec';
@@ -244,7 +262,10 @@ const isMerge = (key: unknown): boolean => isScalar(key) && key.source === '<<';
 
 const isEmpty = (node: unknown): boolean => node === null || (isScalar(node) && node.value === null);
 
-/** Prints a value as manifests usually have it. kubectl reads YAML 1.1, in which `yes` needs quotes. */
+/**
+ * Formats a value in the usual style of manifests. Uses YAML 1.1, like kubectl, so the string `yes` gets
+ * quotes.
+ */
 function print(value: unknown, isInFlow = false): string {
   const document = new Document(isInFlow ? [value] : value, { version: '1.1', flow: isInFlow });
   visit(document, (_, node) => void (isSeq(node) && node.items.every(isScalar) && (node.flow = true)));
@@ -261,14 +282,15 @@ function print(value: unknown, isInFlow = false): string {
   return isInFlow ? text.slice(1, -1) : text;
 }
 
-/** Each control reads its file whenever the picture is drawn, so the last few texts stay parsed. */
-const parsed = new Map<string, readonly Document[]>();
-const PARSED_MAX = 16;
+/** Caches parsed files, because each control reads its file whenever the picture is drawn. */
+const parseCache = new Map<string, readonly Document[]>();
+const PARSE_CACHE_MAX = 16;
 
 function documentsIn(text: string): readonly Document[] {
   const documents =
-    parsed.get(text) ?? parseAllDocuments(text, { version: '1.1', uniqueKeys: false, logLevel: 'silent' });
-  if (parsed.size >= PARSED_MAX) parsed.clear();
-  parsed.set(text, documents);
+    parseCache.get(text) ??
+    parseAllDocuments(text, { version: '1.1', uniqueKeys: false, logLevel: 'silent' });
+  if (parseCache.size >= PARSE_CACHE_MAX) parseCache.clear();
+  parseCache.set(text, documents);
   return documents;
 }

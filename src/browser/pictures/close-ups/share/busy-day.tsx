@@ -12,7 +12,10 @@ export interface Side {
   readonly text: string;
 }
 
-/** Its card's text needs the YAML files of both sides. */
+/**
+ * Combines a lesson's and a workbench's close-up, with a switch between them. The card's text must include
+ * the YAML files of both.
+ */
 export function withBusyDaySwitch(lesson: Side, workbench: Side): CloseUp {
   const places = { ...lesson.closeUp.settings, ...workbench.closeUp.settings };
   const busyDay: Place = {
@@ -38,7 +41,7 @@ export function withBusyDaySwitch(lesson: Side, workbench: Side): CloseUp {
   };
 }
 
-/** It shows both of its sides, and is one stop for the keyboard. */
+/** Draws a switch that shows both of its labels, but is a single tab stop. */
 function BusyDaySwitch(): ComponentChildren {
   const { value, disabled, set } = useControl('busyDay');
   const off = useControl('sendsRisky').value ? 'Two Pods' : 'One Pod';

@@ -1,7 +1,7 @@
 /**
- * The address of an embedded close-up. Its fragment has the settings that differ from the book's:
- * `embed/score/v3/#v=3&settings={"weight":3}`. Other people's pages hold these addresses, so `embed/score/` (version 1)
- * and `embed/score/v2/` have to keep working.
+ * Builds and parses the URL of an embedded close-up. Its fragment has the settings that differ from the
+ * book's: `embed/score/v3/#v=3&settings={"weight":3}`. Other people's pages contain these URLs, so
+ * `embed/score/` (version 1) and `embed/score/v2/` have to keep working.
  */
 
 import {
@@ -28,28 +28,31 @@ export function embedAddress(page: string, original: string, program: string, pl
   return `${page}#${new URLSearchParams({ v: `${VERSION}`, settings: JSON.stringify(Object.fromEntries(changed)) })}`;
 }
 
-const quoted = (text: string): string =>
+const escapeAttribute = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 
-/** Code for the reader to paste into their own page. */
+/** Returns the `<iframe>` HTML for the reader to paste into their own page. */
 export const iframeFor = (address: string, title: string): string =>
-  `<iframe src="${quoted(address)}" title="${quoted(title)}" width="720" height="740" loading="lazy" style="max-width:100%;border:0;border-radius:12px"></iframe>`;
+  `<iframe src="${escapeAttribute(address)}" title="${escapeAttribute(title)}" width="720" height="740" loading="lazy" style="max-width:100%;border:0;border-radius:12px"></iframe>`;
 
-/** Anyone can write a fragment, so a value only counts if it's short and has the type of the book's value. */
+/**
+ * Parses the settings in a URL fragment. It's untrusted, so a value must be short and have the same type as
+ * its default.
+ */
 export function settingsOfFragment(fragment: string, defaults: Settings, version: EmbedVersion): Settings {
   const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
   if (parameters.get('v') !== `${version}`) return {};
-  const given = parseObject(parameters.get('settings') ?? '');
+  const requested = parseObject(parameters.get('settings') ?? '');
   return Object.fromEntries(
-    Object.entries(defaults).flatMap(([name, usual]) => {
-      const value = given[name];
-      return canReplace(value, usual) ? [[name, value]] : [];
+    Object.entries(defaults).flatMap(([name, defaultValue]) => {
+      const value = requested[name];
+      return canReplace(value, defaultValue) ? [[name, value]] : [];
     }),
   );
 }
 
 /**
- * The card's text that an embed runs.
+ * Builds the text that an embed runs, by applying the fragment's settings to `original`.
  * @param released the step's entry in version-2.ts, for an embed of that version
  */
 export function programOfFragment(
@@ -59,12 +62,12 @@ export function programOfFragment(
   places: Places | undefined,
   released: ReleasedEmbed = { defaults: defaultsOf(original, places) },
 ): string {
-  const given = { ...released.defaults, ...settingsOfFragment(fragment, released.defaults, version) };
-  const program = withSettings(original, released.settings?.(given) ?? given, places);
-  return released.edit?.(program, given) ?? program;
+  const requested = { ...released.defaults, ...settingsOfFragment(fragment, released.defaults, version) };
+  const program = withSettings(original, released.settings?.(requested) ?? requested, places);
+  return released.edit?.(program, requested) ?? program;
 }
 
-/** Some settings only have a place on the busy day. */
+/** Returns the default settings, including those that only exist in the busy day's program. */
 const defaultsOf = (original: string, places: Places | undefined): Settings => ({
   ...settingsIn(withSettings(original, { busyDay: true }, places), places),
   ...settingsIn(original, places),
@@ -78,11 +81,11 @@ function parseObject(json: string): Readonly<Record<string, unknown>> {
   }
 }
 
-function canReplace(value: unknown, usual: Setting): value is Setting {
+function canReplace(value: unknown, defaultValue: Setting): value is Setting {
   if (value === undefined || JSON.stringify(value).length > SETTING_LENGTH_MAX) return false;
-  if (Array.isArray(usual)) return Array.isArray(value) && value.every(isOneLine);
-  if (typeof usual === 'number') return typeof value === 'number' && /^-?[\d.]+$/.test(String(value));
-  return typeof usual === 'string' ? isOneLine(value) : typeof value === 'boolean';
+  if (Array.isArray(defaultValue)) return Array.isArray(value) && value.every(isOneLine);
+  if (typeof defaultValue === 'number') return typeof value === 'number' && /^-?[\d.]+$/.test(String(value));
+  return typeof defaultValue === 'string' ? isOneLine(value) : typeof value === 'boolean';
 }
 
 const isOneLine = (value: unknown): boolean =>

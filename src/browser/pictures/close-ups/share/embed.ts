@@ -1,4 +1,7 @@
-/** A close-up alone in a frame of someone else's page. It runs the book's program in a sandbox, and stores nothing. */
+/**
+ * Starts a close-up that's embedded in another site's iframe. It runs the book's program in a sandbox, and
+ * stores nothing.
+ */
 
 import { signal } from '@preact/signals';
 import { fetchAssets } from '../../../../runtime/assets.ts';
@@ -44,7 +47,7 @@ export function startEmbed(
     set: (settings) => state.set(settings),
   });
 
-  // If this fails, the first run says why.
+  // Preload the runtime on hover. Errors can be ignored here, because the first run reports them.
   figure.addEventListener('pointerover', () => store.runtimes.warm().catch(() => {}), { once: true });
   const readFragment = (): void => {
     code = programOf(location.hash);

@@ -4,7 +4,7 @@ import type { CloseUp } from '../close-up.ts';
 import { loadCloseUp, loadCloseUpOf } from '../load-close-up.ts';
 import { withBusyDaySwitch } from './busy-day.tsx';
 
-/** @param workbenchProgram the program of the step's workbench, if it has one */
+/** Loads a step's close-up. If the step has a workbench, adds a switch to `workbenchProgram`. */
 export async function loadEmbed(
   step: string,
   text: string,

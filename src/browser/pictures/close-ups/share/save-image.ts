@@ -10,8 +10,8 @@ export async function saveImage(figure: HTMLElement, credit: string): Promise<vo
   const drawing = figure.querySelector<SVGSVGElement>('.close-up-stage > svg');
   const caption = figure.querySelector('.close-up-caption');
   if (!drawing?.parentElement || !caption) throw new Error('This run has no drawing.');
-  // The clock may be running, so everything is read before the first wait.
-  const svg = standingAlone(drawing);
+  // The animation may be playing, so read everything from the DOM before the first `await`.
+  const svg = serializeDrawing(drawing);
   const { width, height } = drawing.viewBox.baseVal;
   const lines = wrapped(caption.textContent ?? '', width, 3, { size: 17 });
 
@@ -41,8 +41,11 @@ export async function saveImage(figure: HTMLElement, credit: string): Promise<vo
   await downloadCanvas(canvas, `one-pod-${figure.dataset['closeUp']}`);
 }
 
-/** The drawing as an SVG file. It can't use the page's style sheets, so each element gets its colors and its font. */
-function standingAlone(drawing: SVGSVGElement): string {
+/**
+ * Serializes the drawing as a standalone SVG file. Inlines colors and fonts, because the page's style sheets
+ * won't apply.
+ */
+function serializeDrawing(drawing: SVGSVGElement): string {
   const copy = drawing.cloneNode(true) as SVGSVGElement;
   const copies = copy.querySelectorAll<SVGElement>('*');
   for (const [index, element] of drawing.querySelectorAll('*').entries()) {

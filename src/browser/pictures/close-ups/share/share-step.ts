@@ -1,17 +1,17 @@
-/** Takes a close-up somewhere else: into another page, or into an image file. */
+/** Shares a close-up as embed code or as an image file. */
 import { copyText } from '../../../base/dom/copy-text.ts';
 import { differsOnlyInSettings, type Places, settingsIn, withSettings } from '../settings.ts';
 import { embedAddress, iframeFor } from './embed-link.ts';
 
 export interface SharedStep {
-  /** Such as `One Pod, step 14: Score`. */
+  /** The title for the iframe and the image's credit line, such as `One Pod, step 14: Score`. */
   readonly title: string;
   /** The addresses of the step's page, and of the page with only its close-up. */
   readonly page: string;
   readonly embed: string;
 }
 
-/** What the menu says afterward. */
+/** The result that the menu shows after sharing: a message, and possibly the embed code. */
 export interface Shared {
   readonly words: string;
   readonly code?: string;
@@ -26,21 +26,24 @@ export async function copyEmbed(
   program: string,
   places?: Places,
 ): Promise<Shared> {
-  const making = embedCode(step, original, program, places);
-  const isCopied = await copyText(making.then((made) => made ?? Promise.reject()));
-  const code = await making;
+  const pendingCode = embedCode(step, original, program, places);
+  const isCopied = await copyText(pendingCode.then((html) => html ?? Promise.reject()));
+  const code = await pendingCode;
   if (!code) return { words: 'Nothing was copied.' };
-  const words = [
+  const sentences = [
     isCopied ? 'Copied.' : 'Copy this code.',
     `It has your settings, including any command that you typed there${differsOnlyInSettings(program, original, places) ? '' : ', but not your other edits'}.`,
     'It works in your own HTML pages and slides, unless they sandbox or isolate their frames.',
     'For Medium, dev.to and other sites without iframes, save an image.',
     isPublic(step) ? '' : 'It only works where this copy of the book can be opened.',
   ];
-  return { words: words.join(' '), code };
+  return { words: sentences.join(' '), code };
 }
 
-/** An embed holds the settings, and a setting can be a command that the reader typed. Undefined if they canceled. */
+/**
+ * Builds the iframe code. The reader may be asked to confirm, because a setting can contain a command that
+ * they typed. Returns undefined if they cancel.
+ */
 export async function embedCode(
   step: SharedStep,
   original: string,

@@ -10,9 +10,12 @@ import { type Settings, withSettings } from '../settings.ts';
 
 export interface ReleasedEmbed<Old = Settings> {
   readonly defaults: Old;
-  /** Today's settings for the old ones. Without it, each setting has kept its name and its meaning. */
+  /** Converts version 2 settings to current ones. Omit it if their names and meanings are the same. */
   settings?(old: Old): Settings;
-  /** Changes the card's text after that, for what no control does today. Old values must not become code. */
+  /**
+   * Edits the card's text after the settings are applied, for old settings that have no current control. Old
+   * values are untrusted, and must not be inserted as code.
+   */
   edit?(text: string, old: Old): string;
 }
 
@@ -152,7 +155,7 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
       fails: false,
       columns: 'POD:.metadata.name,NODE:.spec.nodeName',
     },
-    // The node had one CPU, and today's has two.
+    // Double the CPU request, because the node has one CPU in version 2, and two in the current program.
     settings: ({ cpu, redisAfter, fails }) => ({ cpu: doubled(cpu), redisAfter, fails }),
     edit: (text, { cpu }) =>
       text.replace(/(name: redis[\s\S]*cpu: )1200m/, (_, before) => before + doubled(cpu)),
@@ -251,7 +254,8 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
 
   'node-dies': step({
     defaults: { failure: 'power', downSeconds: 3600 },
-    // That program checked every ten seconds, and ended before a repair after seven minutes or more.
+    // Version 2's program polled every ten seconds, and ended before the repair if that took seven minutes or
+    // more.
     settings: ({ failure, downSeconds }) =>
       downSeconds < 420
         ? { failure, downSeconds: 10 * Math.max(1, Math.ceil(downSeconds / 10)), isRepaired: true }

@@ -1,4 +1,7 @@
-/** Step 15: the scheduler's choice reaches the node through the API server. Its own list is ahead while the binding travels. */
+/**
+ * Step 15: the scheduler's choice reaches the node through the API server. Until the Binding is stored, the
+ * scheduler's cache is ahead of etcd.
+ */
 
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
@@ -60,7 +63,7 @@ export const closeUp: CloseUp<Facts> = {
   ],
 };
 
-/** Another Pod gets the node, which only has room for one of the two. */
+/** Whether this attempt's Pod took the first Pod's place, on a node that only has room for one of them. */
 function takesSpot(attempt: Attempt | undefined, { attempts: [first], node, cpuMillis }: Facts): boolean {
   return (
     attempt?.storedNode === node &&

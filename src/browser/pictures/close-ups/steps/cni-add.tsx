@@ -62,6 +62,9 @@ export const closeUp: CloseUp<Facts> = {
   ],
 };
 
-/** kubectl has to agree. For up to a second after an exit, it still says Running. */
+/**
+ * Whether no container is running and kubectl shows that too. It still says Running for up to a second after
+ * an exit.
+ */
 const isWithoutContainer = ({ container, status }: Facts): boolean =>
   container === undefined && !status.endsWith(' Running');

@@ -1,4 +1,4 @@
-/** Groups the rows that got the same answer for the same reason. */
+/** Groups the rows of the admission table that got the same result for the same reason. */
 import type { Loss } from '../../../../../explain/admission/losses.ts';
 import type { Startup } from '../../../../../explain/admission/startup/check.ts';
 import {
@@ -14,33 +14,39 @@ import type { ObjectRow, RowAnswer } from './rows.ts';
 export interface AnswerGroup {
   readonly result: Result;
   readonly rows: readonly ObjectRow[];
-  /** The reasons. Changes have a list of their own, so they're only here if they rest on a guess. */
+  /**
+   * The rules' answers that explain the result. Mutations are listed separately, so they're only included if
+   * they depend on a guess.
+   */
   readonly answers: readonly RowAnswer[];
-  /** What the check found for each row, unless it found nothing. They're all of one kind. */
+  /** The problems found by starting each row's mutated Pod. All entries have the same `kind`. */
   readonly startups: readonly Startup[];
-  /** How long the check ran these Pods, if it found nothing. */
+  /** How long the startup check ran these Pods. Only set if it found no problem. */
   readonly minutes: number | undefined;
-  /** What no longer selects these Pods. */
+  /** The Services and controllers whose selectors no longer match these Pods. */
   readonly losses: readonly Loss[];
   /** The reader's rule got these objects rejected, or breaks their Pods. */
   readonly isHarm: boolean;
-  /** Other Pods have been checked, but these haven't. */
+  /** Whether the startup check has results for other Pods, but not for these. */
   readonly isUnchecked: boolean;
-  /** The messages quote different names, and `answers` has those of the first row. */
+  /** Whether `answers` only holds the first row's messages, because the others mention different names. */
   readonly isExample?: boolean;
-  /** The kinds that get in although their Pods are refused. Only the first such group has them. */
+  /**
+   * The kinds, such as Deployment, that are accepted although their Pods are rejected. Only set on the first
+   * such group.
+   */
   readonly owners?: readonly string[];
 }
 
-/** Pods that break come first. */
+/** Groups rows by their answers, and sorts the groups by severity, starting with Pods that break. */
 export function answerGroups(
   rows: readonly ObjectRow[],
   results: ReadonlyMap<string, Startup>,
 ): AnswerGroup[] {
-  const singles = rows.map((row) => groupOf(row, results));
-  const equal = groupsOf(singles, (group) => keyOf(group, [])).map(joined);
+  const singles = rows.map((row) => createSingleRowGroup(row, results));
+  const equal = groupsOf(singles, (group) => keyOf(group, [])).map(mergeGroups);
   const groups = groupsOf(equal, (group) => keyOf(group, group.rows[0]?.names ?? []))
-    .map((similar) => ({ ...joined(similar), isExample: similar.length > 1 }))
+    .map((similar) => ({ ...mergeGroups(similar), isExample: similar.length > 1 }))
     .sort((a, b) => urgencyOf(b) - urgencyOf(a));
   const isOwner = (row: ObjectRow): boolean => isRefusal(row) && row.ending === 'accepted';
   const owners = [...new Set(rows.filter(isOwner).map(({ kind }) => kind))];
@@ -48,18 +54,19 @@ export function answerGroups(
   return groups.map((group) => (group === first ? { ...group, owners } : group));
 }
 
-function groupOf(row: ObjectRow, results: ReadonlyMap<string, Startup>): AnswerGroup {
+function createSingleRowGroup(row: ObjectRow, results: ReadonlyMap<string, Startup>): AnswerGroup {
   const { losses = [] } = row;
   const { answers } = row.dependents?.[row.decidedBy] ?? row;
   const startup = results.get(row.title);
   const isChanged = answers.some(({ result }) => result === 'changed');
-  const isOwn = (answer: RowAnswer): boolean => isRules(answer) || (isChanged && answer.by === API_SERVER);
+  const isCausedByRule = (answer: RowAnswer): boolean =>
+    isRules(answer) || (isChanged && answer.by === API_SERVER);
   return {
     result: row.result,
     rows: [row],
     answers: answers.filter(isNotable).flatMap((answer) => {
       if (answer.result === 'changed') return answer.unless ? { ...answer, words: '' } : [];
-      // An open row has the details that PodSecurity puts in parentheses.
+      // Strip the details that PodSecurity puts in parentheses. They're shown when the row is expanded.
       return answer.by === 'PodSecurity'
         ? { ...answer, words: answer.words.replace(/ \(.*?\)/g, '') }
         : answer;
@@ -67,7 +74,7 @@ function groupOf(row: ObjectRow, results: ReadonlyMap<string, Startup>): AnswerG
     startups: startup && startup.kind !== 'quiet' ? [startup] : [],
     minutes: startup?.kind === 'quiet' ? startup.minutes : undefined,
     losses,
-    isHarm: startup?.kind === 'fails' || losses.length > 0 || answers.filter(isRefusal).some(isOwn),
+    isHarm: startup?.kind === 'fails' || losses.length > 0 || answers.filter(isRefusal).some(isCausedByRule),
     isUnchecked: row.result === 'changed' && row.pod !== undefined && !startup && results.size > 0,
   };
 }
@@ -75,7 +82,10 @@ function groupOf(row: ObjectRow, results: ReadonlyMap<string, Startup>): AnswerG
 /** Matches a word, a name or an image, without the punctuation after it. */
 const WORD = /[\w./:@-]*[\w-]/g;
 
-/** @param ignored the words in a message that make no difference */
+/**
+ * Returns a key that's equal for groups that should be merged. Words in `ignored` are removed from the
+ * messages.
+ */
 function keyOf(group: AnswerGroup, ignored: readonly string[]): unknown {
   const { result, answers, startups, minutes, losses, isUnchecked } = group;
   const reasons = answers.map((answer) => ({
@@ -85,7 +95,7 @@ function keyOf(group: AnswerGroup, ignored: readonly string[]): unknown {
   return [result, reasons, minutes, losses, isUnchecked, { ...startups[0], container: '', why: '' }];
 }
 
-const joined = (groups: readonly [AnswerGroup, ...AnswerGroup[]]): AnswerGroup => ({
+const mergeGroups = (groups: readonly [AnswerGroup, ...AnswerGroup[]]): AnswerGroup => ({
   ...groups[0],
   rows: groups.flatMap(({ rows }) => rows),
   startups: groups.flatMap(({ startups }) => startups),

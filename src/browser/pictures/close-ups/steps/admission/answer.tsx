@@ -1,4 +1,4 @@
-/** The parts that the table and an open row have in common. */
+/** Components for showing an admission result, shared by the table and its expanded rows. */
 import type { ComponentChildren } from 'preact';
 import type { Result } from '../../../../../explain/questions/rule-verdicts.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -18,15 +18,15 @@ export const toneOfResult: Readonly<Record<Result, Tone>> = {
   'not matched': 'quiet',
 };
 
-/** What follows a result, such as "by no-privileged". */
+/** Shows where a result came from, such as "by no-privileged", and any guesses that it depends on. */
 export const Source = (answer: RowAnswer): ComponentChildren => (
   <>
-    {sourceOf(answer)}
+    {describeSource(answer)}
     {withCode(unlessWords(answer.unless))}
   </>
 );
 
-function sourceOf({ result, by, about }: RowAnswer): string {
+function describeSource({ result, by, about }: RowAnswer): string {
   if (about) return `on ${about}, for ${by}`;
   if (result === 'not tested') return by && `because ${by} refused it first`;
   return `${result === 'failed' || result === 'ignored' ? 'in' : 'by'} ${by}`;
@@ -41,7 +41,7 @@ export const Note = ({ text, tone = 'reader' }: { text: string; tone?: Tone }): 
   </p>
 );
 
-/** A longer message is set in smaller type. */
+/** Messages with more characters than this get a smaller font. */
 const SHORT_CHARS = 90;
 
 export const Message = ({ text }: { text: string }): ComponentChildren =>

@@ -1,4 +1,7 @@
-/** Says what a rule got from the simulation, where a real cluster may differ. Code is in backquotes. */
+/**
+ * Describes the simulated values that an admission rule saw, which may differ on a real cluster. Backticks
+ * mark code.
+ */
 import type { EventData } from '#engine';
 import { dateInWords } from '../../../../../engine/display/date-words.ts';
 import type { Tally } from '../../../../../explain/admission/outcome.ts';
@@ -12,7 +15,7 @@ export function readWords(
   { ruleNoun }: Tally,
 ): string[] {
   const reader = ruleNoun === 'rules' ? rule : `Your ${ruleNoun}`;
-  const fields = series([...new Set(absent.map(fieldWords))], 'and', 3);
+  const fields = series([...new Set(absent.map(formatField))], 'and', 3);
   return [
     dateReadAt !== undefined
       ? `${reader} read the clock, and got ${dateInWords(dateReadAt)}. Every simulation starts on that date.`
@@ -21,7 +24,7 @@ export function readWords(
   ].flat();
 }
 
-function fieldWords(keys: readonly string[]): string {
+function formatField(keys: readonly string[]): string {
   const path = keys.join('.');
   const [, noun, key] = /^metadata\.(label|annotation)s\.(.+)/.exec(path) ?? [];
   return noun ? `the ${noun} ${code(key)}` : code(path);

@@ -1,4 +1,4 @@
-/** The card above the rows, which shows each change once. */
+/** The list of diffs above the admission table's rows. It shows each distinct mutation once. */
 import type { ComponentChildren } from 'preact';
 import { count, series } from '../../../../../explain/words.ts';
 import { useFold } from './fold.tsx';
@@ -7,10 +7,10 @@ import type { SharedChange } from './shared-changes.ts';
 
 const CHANGES_IN_VIEW = 3;
 const LINES_IN_VIEW = 10;
-/** More objects than this are counted instead of named. */
+/** The most objects that a heading lists by name. Beyond that, it gives a count. */
 const NAMES_MAX = 3;
 
-const places = {
+const containerPhrases = {
   all: ', in every container',
   'no init': ', in every container except init containers',
   some: ', in some containers',
@@ -47,13 +47,13 @@ function Change({ heading, lines }: Pick<SharedChange, 'lines'> & { heading: str
 }
 
 function headingOf({ titles, by, containers, isExample }: SharedChange, { rows, changes }: Table): string {
-  const own = rows.filter(({ title }) => titles.includes(title));
-  const arePods = own.every(({ subject }) => /^Pods?\b/.test(subject));
+  const changedRows = rows.filter(({ title }) => titles.includes(title));
+  const arePods = changedRows.every(({ subject }) => /^Pods?\b/.test(subject));
   const who =
-    own.length > NAMES_MAX
-      ? count(own.length, arePods ? 'Pod' : 'object')
-      : series(own.map(({ subject, name }) => `${subject} ${name}`));
-  const verb = own.length === 1 && own[0]?.subject === own[0]?.kind ? 'gets' : 'get';
+    changedRows.length > NAMES_MAX
+      ? count(changedRows.length, arePods ? 'Pod' : 'object')
+      : series(changedRows.map(({ subject, name }) => `${subject} ${name}`));
+  const verb = changedRows.length === 1 && changedRows[0]?.subject === changedRows[0]?.kind ? 'gets' : 'get';
   const source = changes.some((each) => each.by !== by) ? ` from ${by}` : '';
-  return `${who} ${verb} ${isExample ? 'a change like this' : 'this change'}${source}${containers ? places[containers] : ''}`;
+  return `${who} ${verb} ${isExample ? 'a change like this' : 'this change'}${source}${containers ? containerPhrases[containers] : ''}`;
 }

@@ -5,9 +5,11 @@ import { ofKind } from '../../../../../explain/questions/run.ts';
 
 export interface PodChange {
   readonly verb: 'added' | 'removed' | 'set' | 'changed';
-  /** Such as `container` or `label`. Empty for a field that goes by its own name. */
+  /**
+   * The kind of thing that changed, such as `container` or `label`. Empty for a plain field, such as `image`.
+   */
   readonly noun: string;
-  /** Such as `log`, `team` or `image`. */
+  /** The name of the container, label or field, such as `log`, `team` or `image`. */
   readonly name: string;
   readonly value?: string;
 }
@@ -28,14 +30,22 @@ const nouns = new Map([
   ['imagePullSecrets', 'pull secret'],
 ]);
 
-/** The fields inside these are named one by one. Others, such as `affinity`, change as a whole. */
+/**
+ * The objects whose fields are compared one by one. Others, such as `affinity`, are reported as a single
+ * change.
+ */
 const groups = ['', 'metadata', 'spec', 'template', 'resources', 'securityContext'];
 
-/** Containers come first. The same change in two containers is listed once. */
+/**
+ * Lists the mutations in these events, starting with added or removed containers. The same change in two
+ * containers is listed once.
+ */
 export function changesIn(events: readonly TraceEvent[]): PodChange[] {
   const changes = ofKind(events, 'admission.mutated').flatMap(({ data }): PodChange[] => {
-    const found = compare(data.before, data.object, '');
-    return found.length > 0 ? found : [{ verb: 'changed', noun: '', name: data.patch[0]?.path ?? '' }];
+    const differences = compare(data.before, data.object, '');
+    return differences.length > 0
+      ? differences
+      : [{ verb: 'changed', noun: '', name: data.patch[0]?.path ?? '' }];
   });
   const rank = ({ noun }: PodChange): number => (noun === nouns.get('containers') ? 0 : 1);
   return [...new Map(changes.map((each) => [changeWords(each), each])).values()].sort(
@@ -57,7 +67,10 @@ function compare(before: unknown, after: unknown, field: string): PodChange[] {
   });
 }
 
-/** A list's items go by their names. A second container called `log` gets the key `log `, with a space. */
+/**
+ * Returns an object's entries, or a list's items keyed by name. Duplicate names get trailing spaces to make
+ * them unique.
+ */
 function entriesOf(value: unknown): Map<string, unknown> {
   if (!Array.isArray(value)) return new Map(Object.entries(value ?? {}));
   const entries = new Map<string, unknown>();
@@ -69,7 +82,7 @@ function entriesOf(value: unknown): Map<string, unknown> {
   return entries;
 }
 
-/** "added the label team=web", or "set image to redis". */
+/** Describes a change, such as "added the label team=web" or "set image to redis". */
 export function changeWords({ verb, noun, name, value }: PodChange): string {
   const thing = noun ? `the ${noun} ${name}` : name;
   return `${verb} ${thing}${value === undefined ? '' : `${verb === 'set' ? ' to ' : '='}${value}`}`;

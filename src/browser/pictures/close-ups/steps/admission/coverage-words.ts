@@ -1,8 +1,11 @@
-/** Says which requests were tried, and warns about a rule that gets the cluster's own. */
+/**
+ * Describes which kinds of requests a trial sent, and warns about rules that also match requests from the
+ * cluster's components.
+ */
 import type { Coverage } from '../../../../../explain/admission/coverage.ts';
 import { series } from '../../../../../explain/words.ts';
 
-/** kubectl's names, where they differ from the API's. */
+/** The names to display for subresources, where kubectl's term differs from the API's. */
 const commands: Readonly<Record<string, string>> = {
   portforward: 'port-forward',
   ephemeralcontainers: 'debug',
@@ -27,7 +30,7 @@ const warnings = {
 };
 
 export const busyWarnings = ({ busy }: Coverage): string[] =>
-  Object.entries(warnings).flatMap(([kind, words]) => {
+  Object.entries(warnings).flatMap(([kind, warning]) => {
     const names = busy.flatMap(({ name, busyWith }) => (busyWith === kind ? name : []));
-    return names.length > 0 ? `${series(names)} ${names.length === 1 ? 'matches' : 'match'} ${words}` : [];
+    return names.length > 0 ? `${series(names)} ${names.length === 1 ? 'matches' : 'match'} ${warning}` : [];
   });

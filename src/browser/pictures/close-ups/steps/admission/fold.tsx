@@ -7,12 +7,15 @@ interface Fold<T> {
   readonly button: ComponentChildren;
 }
 
-/** @param noun what the button calls the items, in the plural */
-export function useFold<T>(items: readonly T[], most: number, noun = ''): Fold<T> {
+/**
+ * Returns the visible items, and a button that toggles the rest. `noun` is a plural, as in "Show all 12
+ * changes".
+ */
+export function useFold<T>(items: readonly T[], limit: number, noun = ''): Fold<T> {
   const [isOpen, setOpen] = useState(false);
   return {
-    shown: isOpen ? items : items.slice(0, most),
-    button: items.length > most && (
+    shown: isOpen ? items : items.slice(0, limit),
+    button: items.length > limit && (
       <button type="button" class="request-more" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {isOpen ? 'Show fewer' : `Show all ${items.length}`} {noun}
       </button>

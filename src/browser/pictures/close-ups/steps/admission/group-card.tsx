@@ -1,4 +1,4 @@
-/** One group of the table: its objects, and next to them, the reason for their answer. */
+/** Draws a group of the admission table: objects that got the same result, next to the reason for it. */
 import { type ComponentChildren, Fragment } from 'preact';
 import { useContext, useId } from 'preact/hooks';
 import { isRefusal } from '../../../../../explain/questions/rule-verdicts.ts';
@@ -87,7 +87,9 @@ function headingOf(
   return result === 'allowed' && canMutate ? 'Allowed without a change' : capitalized(result);
 }
 
-/** Red is only for what the reader's rule caused. */
+/**
+ * Returns a group's color. Red is reserved for harm done by the reader's rule, so other rejections are gray.
+ */
 function toneOf({ isHarm, startups, result }: AnswerGroup): Tone {
   if (isHarm) return 'bad';
   if (startups[0]?.kind === 'unknown' && result === 'changed') return 'quiet';

@@ -6,7 +6,10 @@ import { isNotable } from '../../../../../explain/questions/rule-verdicts.ts';
 
 export interface MarkedLine {
   readonly text: string;
-  /** A `missing` line stands for a field that a policy looked for. A `context` line says where a marked one is. */
+  /**
+   * How to highlight the line. `missing` is an absent field that a policy tried to read. `context` helps to
+   * locate a marked line, such as its parent key.
+   */
   readonly mark?: 'read' | 'missing' | 'added' | 'removed' | 'context' | undefined;
 }
 
@@ -21,7 +24,7 @@ interface Field {
   readonly reads: readonly Path[];
 }
 
-/** How a rule calls the object that the open row shows. */
+/** Returns the variable that holds the request's object in a rule's expressions. */
 export const rootOf = ({ operation }: Admission): string => (operation === 'delete' ? 'oldObject' : 'object');
 
 export function markedLines(admission: Admission): MarkedLine[] {
@@ -37,7 +40,10 @@ export function markedLines(admission: Admission): MarkedLine[] {
 const isNested = (value: unknown): value is object => typeof value === 'object' && value !== null;
 const entriesOf = (value: unknown): [string, unknown][] => (isNested(value) ? Object.entries(value) : []);
 
-/** A list's items go by their names, so that inserting one doesn't change the others. */
+/**
+ * Returns an object's entries, or a list's items keyed by name, so that an insertion doesn't make later items
+ * look changed.
+ */
 export function partsOf(value: unknown): Map<string, unknown> {
   if (!Array.isArray(value)) return new Map(entriesOf(value));
   const parts = new Map<string, unknown>();
@@ -71,10 +77,10 @@ function linesInside({ value, changes, reads }: Field): MarkedLine[] {
   );
 }
 
-/** @param key undefined for an item of a list */
+/** Formats one field as marked lines of YAML. `key` is undefined for a list item. */
 function linesOf(key: string | undefined, field: Field): MarkedLine[] {
   const { value, changes, reads } = field;
-  const printed = (shown: unknown, mark: MarkedLine['mark']): MarkedLine[] =>
+  const print = (shown: unknown, mark: MarkedLine['mark']): MarkedLine[] =>
     shown === undefined
       ? []
       : toYaml(key === undefined ? [shown] : { [key]: shown })
@@ -85,9 +91,9 @@ function linesOf(key: string | undefined, field: Field): MarkedLine[] {
   const isWhole = reads.some((path) => path.length === 0);
   const inner = isNested(value) ? linesInside(field) : [];
   if (inner.length === 0) {
-    if (change) return [...printed(change[0], 'removed'), ...printed(value, 'added')];
+    if (change) return [...print(change[0], 'removed'), ...print(value, 'added')];
     if (value === undefined && reads.length > 0) return [{ text: `${key}:`, mark: 'missing' }];
-    return printed(value, isWhole ? 'read' : undefined);
+    return print(value, isWhole ? 'read' : undefined);
   }
   const shown = isWhole
     ? inner.map((line): MarkedLine => ({ ...line, mark: line.mark ?? 'context' }))

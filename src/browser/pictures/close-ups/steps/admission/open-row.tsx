@@ -1,4 +1,7 @@
-/** An open row: each rule's answer, the fields that it read or changed, and what we assumed. */
+/**
+ * An expanded row of the admission table: each rule's answer, the fields that it read or changed, and what we
+ * assumed.
+ */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { Note, Source, toneOfResult } from './answer.tsx';
@@ -6,7 +9,7 @@ import type { MarkedLine } from './marked-lines.ts';
 import { wordsOf } from './outcome-words.ts';
 import type { Detail, RowAnswer } from './rows.ts';
 
-/** If the details are too long for the screen, their row stays in view. */
+/** Scrolls the details into view, and then their row, so that the row stays visible if both don't fit. */
 function bringIntoView(details: HTMLElement | null): void {
   details?.scrollIntoView({ block: 'nearest' });
   details?.previousElementSibling?.scrollIntoView({ block: 'nearest' });
@@ -21,7 +24,7 @@ export const OpenRow = ({ details }: { details: readonly Detail[] }): ComponentC
           {ending && `: ${ending} by the API server`}
         </p>
         {answers.map((answer, index) => (
-          <AnswerWords key={index} {...answer} />
+          <AnswerLine key={index} {...answer} />
         ))}
         <ObjectLines lines={lines} />
         {answers.map((answer, index) => (
@@ -41,7 +44,7 @@ export const OpenRow = ({ details }: { details: readonly Detail[] }): ComponentC
   </div>
 );
 
-const AnswerWords = (answer: RowAnswer): ComponentChildren => (
+const AnswerLine = (answer: RowAnswer): ComponentChildren => (
   <p class="request-answer">
     <b data-tone={toneOfResult[answer.result]}>{wordsOf(answer.result)}</b> <Source {...answer} />
     {answer.by && answer.words && ':'} {answer.words}
@@ -62,7 +65,7 @@ const Quoted = ({ label, text }: { label: string; text: string }): ComponentChil
   </>
 );
 
-const markWords = { read: 'read', missing: 'read, not set', added: 'added', removed: 'removed' };
+const markLabels = { read: 'read', missing: 'read, not set', added: 'added', removed: 'removed' };
 
 function ObjectLines({ lines }: { lines: readonly MarkedLine[] }): ComponentChildren {
   const [isWhole, setWhole] = useState(false);
@@ -77,7 +80,7 @@ function ObjectLines({ lines }: { lines: readonly MarkedLine[] }): ComponentChil
             ) : (
               <div key={index} data-tone={mark === 'removed' ? 'bad' : 'reader'}>
                 <span>{text}</span>
-                <b>{markWords[mark]}</b>
+                <b>{markLabels[mark]}</b>
               </div>
             ),
           )}

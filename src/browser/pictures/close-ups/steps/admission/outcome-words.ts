@@ -1,10 +1,10 @@
-/** The outcome of the reader's requests in words: a workbench's headline, and the table's counts. */
+/** Summarizes the results of an admission trial, for the workbench's headline and the table's captions. */
 import type { Tally } from '../../../../../explain/admission/outcome.ts';
 import type { Result } from '../../../../../explain/questions/rule-verdicts.ts';
 import { count, series } from '../../../../../explain/words.ts';
 
-/** What a rule does to a request. */
-const deeds: Partial<Record<Result, string>> = {
+/** The verbs for results in which the rule acted on a request. */
+const actionVerbs: Partial<Record<Result, string>> = {
   denied: 'denies',
   failed: 'fails on',
   ignored: 'fails but is ignored on',
@@ -13,16 +13,18 @@ const deeds: Partial<Record<Result, string>> = {
   changed: 'changes',
 };
 
-/** A headline only names these if the rule did nothing else. */
-const passes: Partial<Record<Result, string>> = { allowed: 'allows', 'not matched': 'skips' };
+/**
+ * The verbs for results in which the rule did nothing. A headline only uses them if no `actionVerbs` apply.
+ */
+const passVerbs: Partial<Record<Result, string>> = { allowed: 'allows', 'not matched': 'skips' };
 
 export const wordsOf = (result: Result): string => (result === 'ignored' ? 'failed (ignored)' : result);
 
-/** What follows a result that rests on guesses. Code is in backquotes. */
+/** Formats the ", unless …" clause for a result that depends on guesses. Backticks mark code. */
 export const unlessWords = (unless: readonly string[] = []): string =>
   unless.length > 0 ? `, unless ${unless.join(', or ')}` : '';
 
-/** Such as `2 denied, 8 allowed`. */
+/** Formats the number of requests with each result, such as `2 denied, 8 allowed`. */
 export const countsOf = ({ groups }: Tally): string =>
   groups.map(({ titles, result }) => `${titles.length} ${wordsOf(result)}`).join(', ');
 
@@ -33,7 +35,7 @@ export function headlineFor({ groups, titles, isOneRule, canMutate, ruleNoun, no
   const yours = `Your ${ruleNoun === 'rules' ? 'rule' : ruleNoun}`;
   const countOf = (wanted: Result): number =>
     groups.find(({ result }) => result === wanted)?.titles.length ?? 0;
-  const phrases = (verbs: typeof deeds): string[] =>
+  const phrases = (verbs: typeof actionVerbs): string[] =>
     groups
       .filter(({ result }) => verbs[result])
       .map(
@@ -48,17 +50,17 @@ export function headlineFor({ groups, titles, isOneRule, canMutate, ruleNoun, no
   const sentence = (parts: readonly string[], unless = ''): string =>
     `${isOneRule ? yours : 'Admission'} ${series(parts, 'and', groups.length)}${unless}.`;
 
-  const [only, ...more] = groups.flatMap(({ result, cases }) => (deeds[result] ? cases : []));
-  // There's room for one guess. The table has the others.
+  const [only, ...more] = groups.flatMap(({ result, cases }) => (actionVerbs[result] ? cases : []));
+  // The headline only has room for a single guess. If there are more, only the table shows them.
   const unless = only?.length === 1 && more.length === 0 ? unlessWords(only).replace(/`(.*?)`/g, '“$1”') : '';
-  if (only) return sentence(phrases(deeds), unless) + another(depend, unseen);
+  if (only) return sentence(phrases(actionVerbs), unless) + another(depend, unseen);
   if (depend) return `The answer for ${guessed} of ${requests} depends on a guess.${another(unseen)}`;
   const allowed = countOf('allowed');
   if (allowed > 0) {
     const got = `${allowed === 1 ? `the ${noun}` : `any of the ${count(allowed, noun)}`} that it got`;
-    return sentence(canMutate ? [`doesn’t change ${got}`] : phrases(passes)) + another(unseen);
+    return sentence(canMutate ? [`doesn’t change ${got}`] : phrases(passVerbs)) + another(unseen);
   }
   if (untested === total)
     return `${yours} wasn’t tested on ${total === 1 ? `the ${noun}` : `any of ${requests}`}.`;
-  return unseen ? sentence(phrases(passes)) + another(unseen) : `${yours} ran on none of the ${noun}s.`;
+  return unseen ? sentence(phrases(passVerbs)) + another(unseen) : `${yours} ran on none of the ${noun}s.`;
 }

@@ -1,4 +1,6 @@
-/** The table of steps 7 and 9: one row for each of the reader's requests. */
+/**
+ * Builds the data for the admission table in steps 7 and 9, with one row for each of the reader's requests.
+ */
 import type { EventData } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
 import { type Coverage, coverageOf } from '../../../../../explain/admission/coverage.ts';
@@ -29,70 +31,79 @@ import { type SharedChange, sharedChanges } from './shared-changes.ts';
 export interface RowAnswer {
   readonly result: Result;
   readonly by: string;
-  /** The message, what was changed, or how to settle a guess. */
+  /**
+   * The text to show: the rule's message, a description of its changes, or advice on supplying a guessed
+   * value.
+   */
   readonly words: string;
-  /** What a result of `depends` depends on. */
+  /** The value that we had to guess, if the result is `depends`. */
   readonly about?: string | undefined;
-  /** The guesses that any other result rests on. */
+  /** The conditions under which the result would be different, because it's based on guessed values. */
   readonly unless?: readonly string[];
 }
 
 export interface Row {
-  /** Such as `Deployment shop (update)`. It's also the subject that opens the row. */
+  /**
+   * The row's unique title, such as `Deployment shop (update)`. Picking it as the picture's subject expands
+   * the row.
+   */
   readonly title: string;
-  /** What the row counts as. For a workload, that may be its Pods' result. */
+  /** The row's overall result. For a workload, it may be the result of its Pods. */
   readonly result: Result;
-  /** A request has none if it wasn't tested, or if it depends on a guess. */
+  /**
+   * The API server's final decision. Undefined if the request wasn't tested, or if its result depends on a
+   * guess.
+   */
   readonly ending?: 'accepted' | 'rejected' | undefined;
   readonly answers: readonly RowAnswer[];
-  /** Such as a Deployment's Pods. */
+  /** The requests that controllers sent as a consequence, such as for a Deployment's Pods. */
   readonly dependents?: readonly Row[] | undefined;
 }
 
-/** One of the reader's own requests. */
+/** A top-level row, for a request that the reader sent. */
 export interface ObjectRow extends Row {
   readonly kind: string;
   /** The index of the dependent that got the row's result, such as a Deployment's Pods. It's -1 for the object itself. */
   readonly decidedBy: number;
   /** What got the result, such as `Pod` or `Pods of Deployment`. */
   readonly subject: string;
-  /** The rest of the title, such as `shop (update)`. */
+  /** The title without the kind, such as `shop (update)`. */
   readonly name: string;
   /** The object's name, and its containers' names and images, which a message may quote. */
   readonly names: readonly string[];
-  /** Missing unless a rule changed the `spec` of its Pod. */
+  /** The mutated Pod, for the startup check. Only set if a rule changed its `spec`. */
   readonly pod?: ChangedPod | undefined;
-  /** What no longer selects its Pod. Missing unless a rule changed the Pod's labels. */
+  /** The Services and controllers that no longer select the Pod. Only set if a rule changed its labels. */
   readonly losses?: readonly Loss[] | undefined;
 }
 
-/** A request in an open row. */
+/** The details of one request, shown when its row is expanded. */
 export interface Detail extends Omit<Row, 'result'> {
   readonly answers: readonly (RowAnswer & {
     readonly expression?: string | undefined;
     readonly otherReads: readonly string[];
   })[];
   readonly advice: readonly string[];
-  /** Names the values that we filled in. */
+  /** A sentence that lists the values that the simulation filled in. */
   readonly assumed: string | undefined;
   readonly lines: readonly MarkedLine[];
 }
 
 export interface Table {
-  /** Those that need attention come first. */
+  /** The rows, starting with those that need attention. */
   readonly rows: readonly ObjectRow[];
   readonly changes: readonly SharedChange[];
   /** The objects that a changed Pod may refer to. */
   readonly provided: readonly Provided[];
-  /** What the rules read that may explain the outcome. */
+  /** Notes about inputs that may explain the outcome, such as a rule reading the clock or an absent field. */
   readonly reads: readonly string[];
   /** All objects are the book's samples. */
   readonly hasOnlySamples: boolean;
-  /** What the headline and the captions say. */
+  /** The results' totals, for the headline and the captions. */
   readonly outcome: Tally;
   /** Warnings about the rules, and the assumptions that may decide a result. */
   readonly notes: readonly string[];
-  /** The other notes. */
+  /** Minor notes, shown under "How your cluster may differ". */
   readonly asides: readonly string[];
   /** The values that a hook got, and that the reader didn't supply. */
   readonly filled: readonly string[];
@@ -100,7 +111,7 @@ export interface Table {
   readonly rules: EventData['trial.started']['rules'];
   /** Which of the requests that the rules match were tried, if the program sent a file of objects. */
   readonly coverage?: Coverage | undefined;
-  /** For each unmatched rule, the requests that it would match. */
+  /** A sentence for each rule that matched nothing, saying which requests it would match. */
   readonly waiting: readonly string[];
   /** The file to check on a real cluster. Only creations and updates can be checked with `kubectl apply`. */
   readonly fileToCheck?: string | undefined;
@@ -108,7 +119,10 @@ export interface Table {
   readonly failure?: { readonly file: string; readonly words: string } | undefined;
   /** The title of the open row. */
   readonly open?: string | undefined;
-  /** The open row's request and its dependents. The one that decided comes first. */
+  /**
+   * The expanded row's request and its dependents. The dependents come first if one of them decided the
+   * result.
+   */
   readonly details?: readonly Detail[] | undefined;
 }
 
@@ -138,8 +152,9 @@ export function tableOf(
     .filter(({ isAside }) => !isAside)
     .sort((a, b) => Number(b.isWarning) - Number(a.isWarning))
     .map(({ file, line, message, isWarning }) => (isWarning ? `${file}, line ${line}: ${message}` : message));
-  const own = open ? [detailOf(subject, open)] : [];
-  const others = open?.dependents.map((each) => detailOf(dependentTitle(each, open), each)) ?? [];
+  const requestDetails = open ? [buildDetail(subject, open)] : [];
+  const dependentDetails =
+    open?.dependents.map((each) => buildDetail(dependentTitle(each, open), each)) ?? [];
   const started = ofKind(events, 'trial.started').at(-1)?.data;
   const all = [...requests.values()].flatMap((admission) => [admission, ...admission.dependents]);
   const verdicts = all.flatMap(({ verdicts }) => verdicts);
@@ -147,13 +162,14 @@ export function tableOf(
     data.isUser ? data.rule : [],
   );
   const matched = new Set(verdicts.flatMap(({ by, result }) => (result === 'not matched' ? [] : by)));
-  // A rule may match a request that a plugin such as PodSecurity has denied first.
+  // If a plugin such as PodSecurity denied a request first, we can't tell whether a rule would have matched
+  // it.
   const wasOvertaken = verdicts.some(({ by, result }) => result === 'denied' && !isRules({ by }));
   const outcome = outcomeOf(requests, started?.rules ?? []);
   const services = servicesIn([...requests.values()]);
   const rows = outcome.titles.map((title): ObjectRow => {
     const admission = requests.get(title) as Admission;
-    return { ...objectRowOf(title, admission), losses: lossesOf(admission, services) };
+    return { ...buildObjectRow(title, admission), losses: lossesOf(admission, services) };
   });
   return {
     rows,
@@ -186,7 +202,11 @@ export function tableOf(
         : undefined,
     failure: failureIn({ events }),
     open: open && subject,
-    details: open && (deciding(open) === open ? [...own, ...others] : [...others, ...own]),
+    details:
+      open &&
+      (deciding(open) === open
+        ? [...requestDetails, ...dependentDetails]
+        : [...dependentDetails, ...requestDetails]),
   };
 }
 
@@ -199,7 +219,7 @@ export function failureIn({ events }: Pick<Run, 'events'>): Table['failure'] {
       hasWritten ||= actor === 'kubectl' && data.method !== 'GET';
       continue;
     }
-    // kubectl gave up before it sent any of the file's objects.
+    // Detect a kubectl command that failed before it sent any of its file's objects.
     const file = /\b(?:apply|create|replace) .*?-f (\S+\.yaml)/.exec(data.line)?.[1];
     if (file && data.exitCode !== 0 && data.stdout === '' && !hasWritten) return { file, words: data.stderr };
     hasWritten = false;
@@ -226,11 +246,11 @@ const endingOf = ({ result, isAccepted }: Admission): Row['ending'] =>
 
 const pluralOf = (kind: string): string => (kind.endsWith('s') ? kind : `${kind}s`);
 
-function objectRowOf(title: string, admission: Admission): ObjectRow {
+function buildObjectRow(title: string, admission: Admission): ObjectRow {
   const { kind, dependents } = admission;
   const decided = deciding(admission);
   return {
-    ...rowOf(title, admission),
+    ...buildRow(title, admission),
     kind,
     decidedBy: dependents.indexOf(decided),
     subject: decided.kind === kind ? kind : `${pluralOf(decided.kind)} of ${kind}`,
@@ -248,7 +268,7 @@ function namesIn({ name, object }: Admission): string[] {
   );
 }
 
-function rowOf(title: string, admission: Admission): Row {
+function buildRow(title: string, admission: Admission): Row {
   const { verdicts, result, dependents } = admission;
   const decided = deciding(admission);
   const notable = verdicts.filter(isNotable).map((verdict) => answerOf(verdict, admission));
@@ -259,7 +279,7 @@ function rowOf(title: string, admission: Admission): Row {
     result: decided.result,
     ending: endingOf(admission),
     answers: isNotable(admission) ? notable : [{ result, by, words: '' }, ...notable],
-    dependents: dependents.map((each) => rowOf(dependentTitle(each, admission), each)),
+    dependents: dependents.map((each) => buildRow(dependentTitle(each, admission), each)),
   };
 }
 
@@ -293,7 +313,7 @@ function plainAnswerOf(
 
 const EXEMPT = 'With `one-pod webhook`, `kube-system` is exempt, so your webhook wouldn’t get this request.';
 
-function detailOf(title: string, admission: Admission): Detail {
+function buildDetail(title: string, admission: Admission): Detail {
   const { verdicts, isAccepted, namespace, events } = admission;
   const guesses = verdicts.flatMap(({ guesses = [] }) => guesses);
   const isExempt = isAccepted && namespace === 'kube-system' && ofKind(events, 'hook.called').length > 0;

@@ -1,4 +1,4 @@
-/** Offers the requests that the reader's rules name, and another user if they read it. */
+/** Controls for how a trial sends its objects: the kind of request, and the user if a rule reads the user. */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { Choice, ControlsContext, type Option } from '../../kit/controls.tsx';
@@ -22,7 +22,7 @@ export function SendControls({ rules }: Pick<Table, 'rules'>): ComponentChildren
   );
 }
 
-/** A list is typed with commas. */
+/** A text input for a setting. Lists are entered as comma-separated values. */
 function Field({
   setting,
   label,
@@ -37,7 +37,8 @@ function Field({
     <label>
       {label}
       <input
-        // Setting `value` would undo what's being typed whenever the picture moves.
+        // Update the input only while it isn't focused. A `value` prop would overwrite the reader's typing on
+        // every frame.
         ref={(input) => void (input && input !== document.activeElement && (input.value = shown))}
         placeholder={placeholder}
         autoCapitalize="off"

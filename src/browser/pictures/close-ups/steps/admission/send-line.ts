@@ -1,4 +1,6 @@
-/** The options in the line of a workbench's program that sends objects.yaml. */
+/**
+ * Reads and writes the options of the `cluster.sendEach('objects.yaml', …)` call in a workbench's program.
+ */
 import { codeOf } from '../../places/code.ts';
 import { formatLiteral, LITERAL, parseLiteral } from '../../places/constants.ts';
 import { literal } from '../../places/literal.ts';
@@ -8,7 +10,7 @@ const START = "display(await cluster.sendEach('objects.yaml'";
 
 const defaults: Settings = { request: 'create', user: '', groups: [], extra: [] };
 
-/** As a setting, `extra` is a list such as `['key=a', 'key=b']`. In the program, it's `{ 'key': ['a', 'b'] }`. */
+/** Formats the `extra` setting as code: `['key=a', 'key=b']` becomes `{ 'key': ['a', 'b'] }`. */
 function formatExtra(pairs: Setting): string {
   const lists = new Map<string, string[]>();
   for (const pair of [pairs].flat()) {
@@ -21,14 +23,14 @@ function formatExtra(pairs: Setting): string {
 const ENTRY = `(${LITERAL}|\\w+) : (${LITERAL})`;
 const EXTRA = new RegExp(`extra : \\{ (?:${ENTRY} (?:, )?)*\\}`);
 
-/** @param source the statement's tokens, with a space between them */
-const extraIn = (source: string): [key: string, values: Setting][] =>
+/** Parses the entries of the `extra` option. `source` is the statement's tokens, joined with spaces. */
+const parseExtra = (source: string): [key: string, values: Setting][] =>
   [...(EXTRA.exec(source)?.[0] ?? '').matchAll(new RegExp(ENTRY, 'g'))].map(([, key = '', values = '']) => [
     /^\w/.test(key) ? key : `${parseLiteral(key)}`,
     parseLiteral(values),
   ]);
 
-function lineWith(options: Settings): string {
+function formatStatement(options: Settings): string {
   const fields = Object.entries(options)
     .filter(([name, value]) => `${value}` !== `${defaults[name]}`)
     .map(([name, value]) => `  ${name}: ${(name === 'extra' ? formatExtra : formatLiteral)(value)},\n`);
@@ -44,23 +46,26 @@ const placeOf = (name: string): Place => ({
     const tokens = code.tokens.slice(first, last + 1).map((token) => token.text);
     const source = tokens.join(' ');
     const range = code.rangeOf(first, last);
-    const extra = extraIn(source);
+    const extra = parseExtra(source);
     const pairs = extra.flatMap(([key, values]) => [values].flat().map((value) => `${key}=${value}`));
-    const given = Object.keys(defaults).flatMap((key) => {
+    const explicit = Object.keys(defaults).flatMap((key) => {
       const value =
         key === 'extra' && EXTRA.test(source)
           ? pairs
           : literal(`${key}: `).find(source.replace(EXTRA, ''))?.value;
       return value === undefined ? [] : [[key, value]];
     });
-    // Writing the options again would lose any others.
-    if (first < start.first || tokens.filter((token) => token === ':').length > given.length + extra.length)
+    // Give up if the statement has other code or unknown options, because rewriting it would lose them.
+    if (
+      first < start.first ||
+      tokens.filter((token) => token === ':').length > explicit.length + extra.length
+    )
       throw Unsure.edited(text, start.range[0]);
-    const options: Settings = { ...defaults, ...Object.fromEntries(given) };
+    const options: Settings = { ...defaults, ...Object.fromEntries(explicit) };
     return {
       value: options[name] ?? '',
-      range: given.some(([key]) => key === name) ? range : undefined,
-      write: (value) => code.replace(range, lineWith({ ...options, [name]: value })),
+      range: explicit.some(([key]) => key === name) ? range : undefined,
+      write: (value) => code.replace(range, formatStatement({ ...options, [name]: value })),
     };
   },
 });

@@ -1,4 +1,7 @@
-/** Lists each change of the reader's rules once, as a diff, with the objects that got it. */
+/**
+ * Lists each distinct mutation by the reader's rules once, as a diff, with the objects that it was applied
+ * to.
+ */
 import { toYaml } from '../../../../../engine/api/encoding/yaml.ts';
 import { deepEqual, isJsonObject } from '../../../../../engine/api/object.ts';
 import { templateOf } from '../../../../../explain/manifest/workloads.ts';
@@ -10,7 +13,7 @@ import { type MarkedLine, partsOf } from './marked-lines.ts';
 export interface SharedChange {
   readonly titles: readonly string[];
   readonly by: string;
-  /** For a change inside containers, which ones got it. */
+  /** Which containers were changed, if the change is inside containers. */
   readonly containers?: 'all' | 'no init' | 'some' | undefined;
   /** The value differs between the objects, and `lines` has the first one. */
   readonly isExample: boolean;
@@ -19,12 +22,12 @@ export interface SharedChange {
 
 /** A change to one value, or to one item of a list. */
 interface Edit {
-  /** From the container, if there is one. Otherwise, from the object. */
+  /** The field's path, relative to `container` if that's set, or else to the object. */
   readonly path: readonly string[];
   /** For each key in `path`, whether the key itself was added or removed. */
   readonly marks: readonly MarkedLine['mark'][];
   readonly container?: string | undefined;
-  /** The name of the list's item. */
+  /** The name of the changed item, if the field is a list. */
   readonly item?: string;
   readonly before: unknown;
   readonly after: unknown;
@@ -36,17 +39,17 @@ interface ObjectEdit extends Edit {
   readonly object: unknown;
 }
 
-/** If a field gets more different values than this, one example stands for all. */
+/** If a field is set to more distinct values than this, only one example is shown. */
 const VALUES_MAX = 2;
 
-/** The changes that most objects got come first. Rejected objects are left out. */
+/** Groups the mutations of all accepted objects, and puts the most common ones first. */
 export function sharedChanges(requests: ReadonlyMap<string, Admission>): SharedChange[] {
   const edits = [...requests].flatMap(([title, admission]) =>
     [admission, ...admission.dependents]
       .filter(({ isAccepted }) => isAccepted)
       .flatMap(mutationsOf)
       .flatMap((mutation) =>
-        editsIn({ path: [], marks: [], before: mutation.before, after: mutation.object }).map(
+        splitEdit({ path: [], marks: [], before: mutation.before, after: mutation.object }).map(
           (edit): ObjectEdit => ({ ...edit, title, by: authorOf(mutation), object: mutation.before }),
         ),
       ),
@@ -73,16 +76,16 @@ export function sharedChanges(requests: ReadonlyMap<string, Admission>): SharedC
           isExample,
           containers: first.container ? containersWith(same) : undefined,
         },
-        edit: { ...first, marks: usualMarks(same), before: showsOld ? first.before : undefined },
+        edit: { ...first, marks: majorityMarks(same), before: showsOld ? first.before : undefined },
       };
     });
   });
   return groupsOf(changes, ({ about }) => about)
-    .map((same) => ({ ...same[0].about, lines: linesOf(same.map(({ edit }) => edit)) }))
+    .map((same) => ({ ...same[0].about, lines: formatDiff(same.map(({ edit }) => edit)) }))
     .sort((a, b) => b.titles.length - a.titles.length);
 }
 
-function editsIn(edit: Edit): Edit[] {
+function splitEdit(edit: Edit): Edit[] {
   const { path, marks, container, before, after } = edit;
   if (path.at(-1) === 'managedFields' || deepEqual(before, after)) return [];
   const versions = [before, after].filter((value) => value !== undefined);
@@ -93,17 +96,17 @@ function editsIn(edit: Edit): Edit[] {
   const inner = [...new Set([...old.keys(), ...now.keys()])].flatMap((key): Edit[] => {
     const values = { before: old.get(key), after: now.get(key) };
     const mark = old.has(key) ? (now.has(key) ? undefined : 'removed') : 'added';
-    if (!isList) return editsIn({ ...values, container, path: [...path, key], marks: [...marks, mark] });
+    if (!isList) return splitEdit({ ...values, container, path: [...path, key], marks: [...marks, mark] });
     if (old.has(key) && now.has(key) && /^(?:initC|c)ontainers$/.test(`${path.at(-1)}`))
-      return editsIn({ ...values, container: key, path: [], marks: [] });
+      return splitEdit({ ...values, container: key, path: [], marks: [] });
     return deepEqual(values.before, values.after) ? [] : [{ ...values, container, path, marks, item: key }];
   });
-  // A list may only have changed its order.
+  // If no item differs, the list was only reordered, so report it as a whole.
   return isList && inner.length === 0 ? [edit] : inner;
 }
 
-/** A key that's new in most of the objects is shown as new. */
-const usualMarks = (edits: readonly [Edit, ...Edit[]]): Edit['marks'] =>
+/** Marks each key of the path as added or removed, if that's true for most of the edits. */
+const majorityMarks = (edits: readonly [Edit, ...Edit[]]): Edit['marks'] =>
   edits[0].path.map((_, depth) =>
     (['added', 'removed'] as const).find(
       (mark) => edits.filter(({ marks }) => marks[depth] === mark).length > edits.length / 2,
@@ -112,9 +115,9 @@ const usualMarks = (edits: readonly [Edit, ...Edit[]]): Edit['marks'] =>
 
 function containersWith(edits: readonly ObjectEdit[]): SharedChange['containers'] {
   const covers = (list: 'containers' | 'initContainers'): boolean[] =>
-    groupsOf(edits, ({ title }) => title).flatMap((own) =>
-      [...partsOf(templateOf(Object(own[0].object))?.spec?.[list]).keys()].map((name) =>
-        own.some(({ container }) => container === name),
+    groupsOf(edits, ({ title }) => title).flatMap((objectEdits) =>
+      [...partsOf(templateOf(Object(objectEdits[0].object))?.spec?.[list]).keys()].map((name) =>
+        objectEdits.some(({ container }) => container === name),
       ),
     );
   const main = covers('containers');
@@ -124,17 +127,17 @@ function containersWith(edits: readonly ObjectEdit[]): SharedChange['containers'
   return init.includes(true) ? 'some' : 'no init';
 }
 
-/** The API server gives a new container empty `resources`. */
-function asWritten(item: unknown): unknown {
+/** Removes the empty `resources` that the API server adds to a new container. */
+function withoutEmptyResources(item: unknown): unknown {
   if (!isJsonObject(item)) return item;
   const fields = Object.entries(item).filter(([key, value]) => key !== 'resources' || !deepEqual(value, {}));
   return Object.fromEntries(fields);
 }
 
-/** Edits share the lines of their common parents. */
-function linesOf(edits: readonly Edit[], depth = 0): MarkedLine[] {
+/** Formats edits as one YAML diff, in which common parent keys appear once. */
+function formatDiff(edits: readonly Edit[], depth = 0): MarkedLine[] {
   const indent = '  '.repeat(depth);
-  const printed = (value: unknown, mark: MarkedLine['mark']): MarkedLine[] =>
+  const print = (value: unknown, mark: MarkedLine['mark']): MarkedLine[] =>
     toYaml(value)
       .trimEnd()
       .split('\n')
@@ -148,7 +151,7 @@ function linesOf(edits: readonly Edit[], depth = 0): MarkedLine[] {
         const version = (value: unknown, mark: MarkedLine['mark']): MarkedLine[] =>
           value === undefined
             ? []
-            : printed(item === undefined ? { [key]: value } : [asWritten(value)], mark);
+            : print(item === undefined ? { [key]: value } : [withoutEmptyResources(value)], mark);
         return [...version(before, 'removed'), ...version(after, 'added')];
       });
     const isParent = deeper.length > 0 || same[0].item !== undefined;
@@ -158,7 +161,7 @@ function linesOf(edits: readonly Edit[], depth = 0): MarkedLine[] {
     return [
       ...(isParent ? [{ text: `${indent}${key}:`, mark }] : []),
       ...lines,
-      ...linesOf(deeper, depth + 1),
+      ...formatDiff(deeper, depth + 1),
     ];
   });
 }

@@ -1,4 +1,7 @@
-/** Says how a group's Pods break, what they now need, or why we can't tell. */
+/**
+ * Explains the result of starting a group of mutated Pods: how they break, what they now need, or why we
+ * can't tell.
+ */
 import type { ComponentChildren } from 'preact';
 import type { Loss } from '../../../../../explain/admission/losses.ts';
 import type { Doubt, Startup } from '../../../../../explain/admission/startup/check.ts';
@@ -7,7 +10,7 @@ import { capitalized, code, named, series } from '../../../../../explain/words.t
 import { Message, withCode } from './answer.tsx';
 import { symptomWords } from './startups.ts';
 
-/** Each follows "depends on". */
+/** The reasons why a Pod can't be checked. Each completes "Whether it runs depends on …". */
 const unknowns: Readonly<Record<Doubt, string>> = {
   image: 'an image that we don’t know',
   command: 'a command that may need your servers or files',
@@ -23,7 +26,7 @@ export function StartupReason({ startups }: { startups: readonly Startup[] }): C
   const isOne = startups.length === 1;
   if (first?.kind === 'fails') {
     const isSame = startups.every((each) => each.kind === 'fails' && each.container === first.container);
-    const what = failureWords(first, isSame ? `the container ${code(first.container)}` : 'a container');
+    const what = describeFailure(first, isSame ? `the container ${code(first.container)}` : 'a container');
     return (
       <div>
         <p>
@@ -62,7 +65,10 @@ export function StartupReason({ startups }: { startups: readonly Startup[] }): C
   );
 }
 
-function failureWords({ symptom, exitCode, reason, probe, limit }: StartFailure, container: string): string {
+function describeFailure(
+  { symptom, exitCode, reason, probe, limit }: StartFailure,
+  container: string,
+): string {
   const subject = capitalized(container);
   if (limit) return `No container can start with a memory limit of ${code(limit)}`;
   if (probe) return `${subject} fails its ${probe} probe`;

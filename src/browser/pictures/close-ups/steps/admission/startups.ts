@@ -1,4 +1,7 @@
-/** What the table knows about whether the changed Pods still run, and the words for that. */
+/**
+ * The state and labels of the startup check, which tests whether Pods still run after a rule has mutated
+ * them.
+ */
 import { createContext } from 'preact';
 import type { Startup } from '../../../../../explain/admission/startup/check.ts';
 import type { Symptom } from '../../../../../explain/admission/startup/failures.ts';
@@ -11,7 +14,7 @@ export interface Startups {
   readonly checkAll?: () => void;
 }
 
-/** Only a workbench checks the Pods. */
+/** Provides the startup check's results. It's empty outside a workbench. */
 export const StartupsContext = createContext<Startups>({ results: new Map(), status: 'idle' });
 
 export const uncheckedIn = ({ rows }: Table, { results }: Startups): number =>
@@ -25,7 +28,7 @@ const symptoms: Readonly<Record<Symptom, readonly [one: string, several: string]
   stopped: ['gets stopped', 'get stopped'],
 };
 
-/** What this many Pods do. */
+/** Formats a symptom as a verb phrase that agrees with the number of Pods, such as "keep restarting". */
 export const symptomWords = (symptom: Symptom | undefined, pods = 1): string =>
   symptom ? symptoms[symptom][pods === 1 ? 0 : 1] : 'won’t run';
 

@@ -1,4 +1,7 @@
-/** The table in short: its captions, and a drawing for the card's small picture and for Save as image. */
+/**
+ * The admission table's captions, and a compact SVG version of it for the card's thumbnail and for "Save as
+ * image".
+ */
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../../base/words/count-words.ts';
 import { HEIGHT, type Stop } from '../../close-up.ts';
@@ -21,13 +24,13 @@ export function tableStops({ rows, outcome, open, failure, waiting }: Table): St
     { name: 'Result', caption: `${counts}. ${ending}`, seconds: 0.4 },
   ];
   const row = rows.find(({ title }) => title === open);
-  let caption = row && storyOf(row);
+  let caption = row && describeRow(row);
   if (failure) caption ??= `Couldn’t use ${failure.file}, so its objects weren’t tested.`;
   if (rows.length === 0) caption ??= 'There are no objects to try your rule on.';
   return stops.map((stop) => ({ ...stop, caption: caption ?? stop.caption }));
 }
 
-function storyOf({ title, result, ending, answers, dependents = [] }: Row): string {
+function describeRow({ title, result, ending, answers, dependents = [] }: Row): string {
   const about = [...answers, ...dependents.flatMap((each) => each.answers)].find((each) => each.about)?.about;
   if (result === 'depends') return `The answer for ${title} depends on ${about}.`;
   if (!ending && !about) return `${title} never got to your rule, so it wasn’t tested.`;

@@ -1,4 +1,7 @@
-/** The table of requests: warnings, changes, the objects by their answers, and caveats. It's HTML, so that it can scroll. */
+/**
+ * Draws the admission table: warnings, mutations, objects grouped by result, and caveats. It's HTML instead
+ * of SVG, so that it can scroll.
+ */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { BUSY_DAY } from '../../close-up.ts';
@@ -34,7 +37,8 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
   const kindOf = ({ result, startups, losses }: AnswerGroup): string =>
     losses.length > 0 ? 'fails' : (startups[0]?.kind ?? result);
   return (
-    // Opening a row makes a new scene, which mustn't hide the answers again.
+    // Hide the answers until the clock starts, unless a row is expanded. Expanding one creates a new scene,
+    // which rewinds the clock.
     <div class="close-up-panel requests" data-waits={(time === 0 && !open) || undefined}>
       {failure && <Note text={failure.words} tone="bad" />}
       <SendControls rules={rules} />
@@ -50,7 +54,7 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
           <Groups key={kindOf(groups[0])} groups={groups} table={table} />
         ))}
       </div>
-      <Assumed table={table} />
+      <Assumptions table={table} />
     </div>
   );
 }
@@ -83,8 +87,13 @@ function moveFocus(event: KeyboardEvent, close: () => void): void {
   event.stopPropagation();
 }
 
-/** What we filled in only stays in view for the reader's own objects. */
-function Assumed({ table: { rows, filled, asides, fileToCheck, hasOnlySamples } }: Props): ComponentChildren {
+/**
+ * Shows the simulation's assumptions in a collapsed section. The note about filled-in values stays visible if
+ * the reader has added objects.
+ */
+function Assumptions({
+  table: { rows, filled, asides, fileToCheck, hasOnlySamples },
+}: Props): ComponentChildren {
   const caveat = filled.length > 0 && (
     <Note tone="quiet" text={`${filledWords(filled)} With other values, your hook may answer differently.`} />
   );

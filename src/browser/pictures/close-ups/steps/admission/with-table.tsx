@@ -10,7 +10,7 @@ import { Summary, tableStops } from './summary.tsx';
 import { TablePanel } from './table.tsx';
 
 export type WithTable<Facts> = ((Facts & { readonly table?: undefined }) | { readonly table: Table }) & {
-  /** The goals that are judged on the book's objects, by their names. */
+  /** The results of the goals that are checked against the sample objects, keyed by goal name. */
   readonly judgments: Readonly<Record<string, Judgment>>;
 };
 
@@ -21,11 +21,17 @@ const hasSentFile = (run: Run): boolean =>
 const isBooksPod = ({ kind, namespace, name, operation, isFromFile }: Admission): boolean =>
   !isFromFile && `${operation} ${kind} ${namespace}/${name}` === 'create Pod default/nginx';
 
-/** Among the reader's objects, the book's nginx could pass for one of theirs. */
+/**
+ * Returns the requests to list. If the run sent a file, omits the book's nginx Pod, which would look like
+ * part of that file.
+ */
 const rowsOf = (run: Run, admissions = admissionsOf(run, isBooksObject)): Requests =>
   byTitle(hasSentFile(run) ? admissions.filter((each) => !isBooksPod(each)) : admissions);
 
-/** The drawing of one Pod can't show other kinds, updates, or what a mutating policy in policy.yaml did. */
+/**
+ * Whether to show the table. The single-Pod drawing can't show a file of objects, other kinds, updates or
+ * mutating policies.
+ */
 function needsTable(run: Run, requests: Requests): boolean {
   if (hasSentFile(run)) return true;
   const others = [...requests.values()].filter(

@@ -1,4 +1,4 @@
-/** The credentials of a request, close up. The top left corner of each is the origin. */
+/** Draws a request's certificate and token. Each has its top left corner at the origin. */
 import type { ComponentChildren } from 'preact';
 import { eased, pulse } from '../../../clock/motion.ts';
 import { At } from '../../kit/place.tsx';
@@ -15,7 +15,7 @@ const verdicts = { valid: 'cluster’s CA', 'unknown authority': 'other signer',
 interface Props {
   readonly facts: Facts;
   readonly width: number;
-  /** From 0 to 1, where the API server has its verdict. */
+  /** The progress of the API server's check, from 0 to 1. */
   readonly checked: number;
 }
 
@@ -70,7 +70,7 @@ export function CertificateCard({ facts: { certificate }, width, checked }: Prop
   );
 }
 
-/** The trace doesn't say what's in a token, so this only shows the verdict. */
+/** Draws a token. It only shows the verdict, because the trace doesn't record a token's contents. */
 export const TokenCard = ({ facts: { token }, width, checked }: Props): ComponentChildren => (
   <At spot={[width / 2, TOKEN_HEIGHT / 2]}>
     <Box

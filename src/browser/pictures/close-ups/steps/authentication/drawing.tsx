@@ -77,7 +77,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
-/** The username and the groups. Those from the certificate slide down from its lines. */
+/** Draws the username and groups. Values that come from the certificate slide down from it. */
 function Identity(props: Omit<DrawingProps<Facts>, 'time' | 'height'> & { top: number }): ComponentChildren {
   const {
     facts: { certificate, user },

@@ -1,4 +1,4 @@
-/** What the trace says about authentication: the credentials of a request, and who they made the client. */
+/** Extracts step 5's data from the trace: a request's credentials, and the user that they authenticated. */
 import { certificateError } from '../../../../../engine/apiserver/authenticators/x509.ts';
 import { isOwn, type Request } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
@@ -17,7 +17,7 @@ export interface Facts {
   readonly hasPod: boolean;
   readonly certificate?: Certificate;
   readonly token: 'none' | 'not checked' | 'valid' | 'invalid';
-  /** Undefined after a 401. */
+  /** The authenticated user. Undefined after a 401. */
   readonly user?: { readonly name: string; readonly groups: readonly string[] };
 }
 
@@ -29,25 +29,25 @@ export function read(run: Run, subject: string): Facts | undefined {
 }
 
 function factsOf({ received: { data, at }, events }: Request): Facts | undefined {
-  const known = ofKind(events, 'request.authenticated')[0]?.data;
-  if (!known && ofKind(events, 'response.sent')[0]?.data.status !== 401) return undefined;
+  const authenticated = ofKind(events, 'request.authenticated')[0]?.data;
+  if (!authenticated && ofKind(events, 'response.sent')[0]?.data.status !== 401) return undefined;
   const certificate: Certificate | undefined = data.certificate && {
     ...data.certificate,
     verdict: certificateError(data.certificate, at) ?? 'valid',
   };
-  const checked = known ? 'valid' : 'invalid';
+  const checked = authenticated ? 'valid' : 'invalid';
   const token = certificate?.verdict === 'valid' ? 'not checked' : checked;
   return {
     hasPod: data.verb === 'create' && data.resource === 'pods',
     ...(certificate && { certificate }),
     token: data.hasToken ? token : 'none',
-    ...(known && { user: { name: known.user, groups: known.groups } }),
+    ...(authenticated && { user: { name: authenticated.user, groups: authenticated.groups } }),
   };
 }
 
 function labelOf(request: Request): string | undefined {
   const facts = factsOf(request);
-  // Getting a token only prepares the request that uses it.
+  // Skip requests that create a token, because they're only setup for a later request.
   if (!facts || (facts.user && request.received.data.resource === 'serviceaccounts/token')) return undefined;
   const { certificate, token, user } = facts;
   const sent = [

@@ -1,4 +1,7 @@
-/** The binding and the rule that come closest to allowing a request, as they were stored at the time. */
+/**
+ * Finds the RBAC binding and rule that came closest to allowing a request, among the objects stored at that
+ * time.
+ */
 import type { AuthorizerAttributes, KubeObject, ObjectLister, RoleBinding } from '#engine';
 import {
   findRole,
@@ -9,7 +12,7 @@ import {
 import type { Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 
-/** A list in a binding or a rule, and its word that covers the request. */
+/** A list of subjects, verbs or resources, and the entry that matches the request, if any. */
 export interface WordList {
   readonly words: readonly string[];
   readonly match: string | undefined;
@@ -18,7 +21,7 @@ export interface WordList {
 export interface BoundRole {
   readonly flaw: 'other rules';
   readonly role: string;
-  /** How many the role has. The verbs and the resources are those of the closest one. */
+  /** The number of rules in the role. `verbs` and `resources` come from the closest rule. */
   readonly rules: number;
   readonly subjects: WordList;
   readonly verbs: WordList;
@@ -34,13 +37,15 @@ export type ClosestRole =
 const isCustom = ({ metadata }: RoleBinding): boolean => !/^(?:system|kubeadm):/.test(metadata.name ?? '');
 
 export function closestRole(run: Run, before: number, request: AuthorizerAttributes): ClosestRole {
-  const objects = listerOf(run, before);
+  const objects = createLister(run, before);
   const granted = [...rulesGranted(request.user, request.namespace, objects)].flatMap((each) =>
     'rule' in each && isCustom(each.binding) ? each : [],
   );
   const [closest] = granted
-    .map((each) => compared(each, request, granted.filter(({ binding }) => binding === each.binding).length))
-    .toSorted((a, b) => matchesIn(b) - matchesIn(a));
+    .map((each) =>
+      compareRule(each, request, granted.filter(({ binding }) => binding === each.binding).length),
+    )
+    .toSorted((a, b) => matchScore(b) - matchScore(a));
   if (closest) return closest;
   const binding = objects.list<RoleBinding>('', 'rolebindings', request.namespace).findLast(isCustom);
   if (!binding) return { flaw: 'no binding' };
@@ -51,17 +56,18 @@ export function closestRole(run: Run, before: number, request: AuthorizerAttribu
   return { flaw: 'other subject', subject: subject ? subject.name + where : 'no one' };
 }
 
-/** The right resource counts for more than the right verb. */
-const matchesIn = ({ verbs, resources }: BoundRole): number =>
+/** Scores how close a rule is. A matching resource counts for more than a matching verb. */
+const matchScore = ({ verbs, resources }: BoundRole): number =>
   (verbs.match === undefined ? 0 : 1) + (resources.match === undefined ? 0 : 2);
 
-function compared(
+function compareRule(
   { rule, binding, subject }: Extract<GrantedRule, { rule: unknown }>,
   request: AuthorizerAttributes,
   rules: number,
 ): BoundRole {
   const { verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule;
-  // A resource can have the right word, and still be in another API group, or be limited to other objects.
+  // Add the API group and resource names to the label, because they can rule out a resource whose name
+  // matches.
   const isOtherGroup = !apiGroups.some((group) => group === '*' || group === request.group);
   const limits =
     (isOtherGroup ? ` (${apiGroups.map((group) => group || 'core').join(', ')})` : '') +
@@ -90,7 +96,7 @@ const kinds: Readonly<Record<string, string>> = {
   clusterrolebindings: 'ClusterRoleBinding',
 };
 
-function listerOf(run: Run, before: number): ObjectLister {
+function createLister(run: Run, before: number): ObjectLister {
   const stored = new Map(
     Object.entries(kinds).map(([plural, kind]) => [plural, objectsOf(run, kind, before)]),
   );

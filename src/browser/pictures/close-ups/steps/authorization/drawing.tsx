@@ -1,4 +1,7 @@
-/** Step 6's drawing: the API server at the back, a wall of doors, and the senders in front. */
+/**
+ * Step 6's drawing: the API server at the back, a wall with one door per authorizer, and the senders in
+ * front.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, pop } from '../../../clock/motion.ts';
 import { Line, repeated } from '../../../shapes/block.tsx';
@@ -54,7 +57,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       <Wall width={width} />
       {asked.answers.map(({ authorizer }, index) => (
         <At key={authorizer} spot={[doors[index] ?? 0, WALL.bottom]}>
-          <Door authorizer={authorizer} width={pitch} open={opening(current, index)} />
+          <Door authorizer={authorizer} width={pitch} open={openFraction(current, index)} />
           {current && <Reply trip={current} door={index} width={pitch} />}
         </At>
       ))}
@@ -112,7 +115,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   );
 }
 
-/** From 0 to 1, while a request comes up to the last door that it tries. */
+/** Returns the progress of a request's approach to the last door that it tries, from 0 to 1. */
 const arrivalAtLastDoor = ({ question, shares, passed }: Trip): number =>
   Math.min(shares[0], between(passed + 1, askedIn(question).length - 0.5, askedIn(question).length));
 
@@ -128,17 +131,20 @@ const Wall = ({ width }: { width: number }): ComponentChildren => (
   </g>
 );
 
-/** The door that says yes opens once it has judged the request, and closes for the next one. */
-const opening = (trip: Trip | undefined, door: number): number =>
+/**
+ * Returns how far a door is open, from 0 to 1. It opens when it allows a request, and closes when the next
+ * request starts.
+ */
+const openFraction = (trip: Trip | undefined, door: number): number =>
   trip?.question.answers[door]?.decision === 'Allow' ? eased(trip.judged, 0.85, 1) * (1 - trip.faded) : 0;
 
-/** Why a door has no opinion, as far as the trace says. */
-function shrugOf(authorizer: string, { node }: Question): string {
+/** Says why an authorizer had no opinion, as far as the trace shows. */
+function describeNoOpinion(authorizer: string, { node }: Question): string {
   if (authorizer === 'SystemMasters') return 'not in group';
   return authorizer === 'Node' && node === undefined ? 'not a kubelet' : 'no opinion';
 }
 
-/** The authorizers answer one after another. A gray dash means “no opinion.” */
+/** Draws an authorizer's decision on its door: a tick, a cross, or a gray dash for “no opinion.” */
 function Reply({ trip, door, width }: { trip: Trip; door: number; width: number }): ComponentChildren {
   const { question, passed, judged, faded } = trip;
   const asked = askedIn(question);
@@ -160,7 +166,7 @@ function Reply({ trip, door, width }: { trip: Trip; door: number; width: number 
       </At>
       <At opacity={answer.decision === 'NoOpinion' ? shown : 0}>
         <Text y={12} width={width + 4}>
-          {shrugOf(answer.authorizer, question)}
+          {describeNoOpinion(answer.authorizer, question)}
         </Text>
       </At>
       {isLast && !question.isAllowed && (

@@ -15,26 +15,26 @@ export interface AuthorizerDecision {
 export interface Question {
   readonly user: string;
   readonly groups: readonly string[];
-  /** If the user is a kubelet, its node. */
+  /** The node's name, if the user is a kubelet. */
   readonly node: string | undefined;
   readonly verb: string;
-  /** Such as `pods/log`, or a path such as `/version`. */
+  /** The requested resource, such as `pods/log`, or a path such as `/version`. */
   readonly resource: string;
   readonly answers: readonly AuthorizerDecision[];
   readonly isAllowed: boolean;
-  /** The role that allowed it. */
+  /** The RBAC role that allowed the request. */
   readonly role: string | undefined;
-  /** Only for a request that no authorizer had an opinion on. */
+  /** The nearest miss among the roles. Only set if no authorizer had an opinion. */
   readonly closest: ClosestRole | undefined;
-  /** The user's own role, if RBAC was asked and no other role allowed the request. */
+  /** The user's role to draw. Only set if RBAC was asked, and no other role allowed the request. */
   readonly bound: BoundRole | undefined;
 }
 
 export interface Facts {
   readonly asked: Question;
-  /** The reader's earlier try to create a Pod. */
+  /** The reader's request to create a Pod, sent before `asked`. */
   readonly create: Question | undefined;
-  /** Between those two: a kubelet's own request for a Secret that the Pod uses. */
+  /** A kubelet's request for a Secret that the Pod uses, sent between `create` and `asked`. */
   readonly kubelet: Question | undefined;
 }
 
@@ -49,17 +49,24 @@ export const subjects = (run: Run): string[] => [...subjectsByLabel(run).keys()]
 
 export function read(run: Run, label: string): Facts | undefined {
   const subject = subjectsByLabel(run).get(label);
-  const asked = questionOf(run, subject?.asked);
+  const asked = readAccessCheck(run, subject?.asked);
   return (
-    asked && { asked, create: questionOf(run, subject?.create), kubelet: questionOf(run, subject?.kubelet) }
+    asked && {
+      asked,
+      create: readAccessCheck(run, subject?.create),
+      kubelet: readAccessCheck(run, subject?.kubelet),
+    }
   );
 }
 
-/** The reader's own requests, and any that were refused. A Pod's creation and the request that follows it are one subject. */
+/**
+ * Returns the requests that can be drawn: the reader's, and any refused ones. A Pod's creation and its
+ * follow-up request form one subject.
+ */
 function subjectsByLabel(run: Run): Map<string, Requests> {
   const requests = requestsOf(run);
   const labeled = byLabel(run, labelOf);
-  const followUp = followUpIn(run, [...labeled.values()].filter(isOwn));
+  const followUp = findFollowUp(run, [...labeled.values()].filter(isOwn));
   const all = [...labeled].map(([label, asked]): [string, Requests] => {
     const subject = subjectOf(run, requests, asked, asked === followUp);
     return [subject.create ? `${label}, after create pods` : label, subject];
@@ -68,9 +75,12 @@ function subjectsByLabel(run: Run): Map<string, Requests> {
   return new Map(all.filter(([, { asked }]) => !shown.has(asked.received.id)));
 }
 
-/** The request that matters most after the last Pod's creation. One command can send several, such as a delete and a watch. */
-function followUpIn(run: Run, own: readonly Request[]): Request | undefined {
-  const later = own.slice(own.findLastIndex((each) => podIn(run, each) !== '') + 1);
+/**
+ * Finds the most relevant request after the last Pod was created. One command can send several, such as a
+ * delete and a watch.
+ */
+function findFollowUp(run: Run, readerRequests: readonly Request[]): Request | undefined {
+  const later = readerRequests.slice(readerRequests.findLastIndex((each) => podJsonOf(run, each) !== '') + 1);
   return (
     later.findLast(({ received }) => received.data.resource === 'secrets') ??
     later.findLast(({ received }) => received.data.method !== 'GET') ??
@@ -81,12 +91,13 @@ function followUpIn(run: Run, own: readonly Request[]): Request | undefined {
 function subjectOf(run: Run, requests: readonly Request[], asked: Request, isFollowUp: boolean): Requests {
   const { id, data } = asked.received;
   const earlier = requests.filter(({ received }) => received.id < id);
-  const creates = earlier.filter((each) => isOwn(each) && podIn(run, each) !== '');
+  const creates = earlier.filter((each) => isOwn(each) && podJsonOf(run, each) !== '');
   const usesSecret = (pod: Request, { received }: Request): boolean =>
-    received.data.resource === 'secrets' && podIn(run, pod).includes(`"${received.data.name}"`);
+    received.data.resource === 'secrets' && podJsonOf(run, pod).includes(`"${received.data.name}"`);
   const create =
     creates.findLast((each) => usesSecret(each, asked)) ?? (isFollowUp ? creates.at(-1) : undefined);
-  // The picture has room for the Pod and one other object.
+  // The picture only fits the Pod and one other object, so omit the kubelet's Secret if `asked` is about a
+  // third.
   const hasRoom = create && (isAboutPods(data) || usesSecret(create, asked));
   const kubelet = hasRoom
     ? earlier
@@ -99,7 +110,7 @@ function subjectOf(run: Run, requests: readonly Request[], asked: Request, isFol
 const isAboutPods = ({ resource }: { resource: string }): boolean => /^pods(?:\/|$)/.test(resource);
 
 /** The JSON of the Pod that a request tries to create. For any other request, it's empty. */
-function podIn({ events }: Run, { received: { data, cause = 0 } }: Request): string {
+function podJsonOf({ events }: Run, { received: { data, cause = 0 } }: Request): string {
   const sent = events[cause - 1];
   const isCreate = data.verb === 'create' && data.resource === 'pods' && sent?.kind === 'request.sent';
   return isCreate ? JSON.stringify(sent.data.body ?? '') : '';
@@ -128,7 +139,7 @@ function labelOf(request: Request): string | undefined {
   return `${decision.event.data.allowed ? '✓' : '✕'} ${decision.user.name}: ${verb} ${resource} ${name}`.trim();
 }
 
-function questionOf(run: Run, request: Request | undefined): Question | undefined {
+function readAccessCheck(run: Run, request: Request | undefined): Question | undefined {
   const decision = request && decisionOf(request);
   if (!decision) return undefined;
   const { event, user } = decision;

@@ -1,4 +1,4 @@
-/** The shapes of step 6. Each one stands on the origin. */
+/** The shapes in step 6's drawing. Each has its base at the origin. */
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
@@ -8,7 +8,7 @@ import { Tower } from '../../kit/things.tsx';
 import type { Question } from './facts.ts';
 import { shortName, toneOf } from './stops.tsx';
 
-/** A crown, an eye and a checklist. Any other authorizer is the reader's. */
+/** The SVG paths of the built-in authorizers' icons: a crown, an eye and a checklist. */
 const emblems: Readonly<Record<string, string>> = {
   SystemMasters: 'M-11 7-13-7-5 0 0-10 5 0 13-7 11 7Z',
   Node: 'M-14 0Q0-15 14 0 0 15-14 0M0-3a3 3 0 1 0 .1 0',
@@ -24,7 +24,7 @@ const signs: Readonly<Record<string, string>> = {
 
 const ARCH = 'M-26 0V-40a26 26 0 0 1 52 0V0Z';
 
-/** The door swings on its left edge while `open` goes from 0 to 1. */
+/** Draws an authorizer as a door, which swings on its left edge as `open` goes from 0 to 1. */
 export function Door(props: { authorizer: string; open: number; width: number }): ComponentChildren {
   const { authorizer, open, width } = props;
   const emblem = emblems[authorizer];
@@ -47,7 +47,7 @@ export function Door(props: { authorizer: string; open: number; width: number })
   );
 }
 
-/** A Secret is a key on a card. A copy has a dashed edge. */
+/** Draws a Secret as a key on a card. A copy has a dashed edge. */
 export const Secret = ({ isCopy }: { isCopy?: boolean }): ComponentChildren => (
   <g data-tone="server">
     <rect
@@ -65,7 +65,7 @@ export const Secret = ({ isCopy }: { isCopy?: boolean }): ComponentChildren => (
   </g>
 );
 
-/** The sender of a request: a person, or one of the cluster's watchers. */
+/** Draws a request's sender: a person for a user, or a tower for a cluster component. */
 export function Asker({ question, width }: { question: Question; width: number }): ComponentChildren {
   const tone = toneOf(question);
   return (

@@ -1,4 +1,7 @@
-/** What the deciding door reads: the sender's groups, or a binding and its role. Each row is compared with a word of the request. */
+/**
+ * Draws the data that the deciding authorizer checks: the sender's groups, or a binding and its role. Each
+ * row is compared with the request's user, verb or resource.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { At, type Spot, thrown } from '../../kit/place.tsx';
@@ -16,7 +19,7 @@ const GAP = 10;
 interface Props {
   readonly trip: Trip;
   readonly left: number;
-  /** The drawing's. */
+  /** The width of the whole drawing. */
   readonly width: number;
 }
 
@@ -78,7 +81,10 @@ export function Match({ trip, left, width }: Props): ComponentChildren {
 interface RowProps {
   readonly label: string;
   readonly list: WordList;
-  /** The request's word. A copy of it moves to the word that it matches, or else to the end of the row. */
+  /**
+   * The request's user, verb or resource. A copy of it flies to the matching entry, or else to the end of the
+   * row.
+   */
   readonly asked?: PlacedWord | undefined;
   readonly span: readonly [left: number, right: number];
   readonly y: number;
@@ -89,7 +95,7 @@ function Row({ label, list, asked, span: [left, right], y, share }: RowProps): C
   const start = left + 8 + (right - left > 300 ? 74 : widthOf(label) + GAP);
   const missed = list.match === undefined && asked ? `no “${asked.word}”` : '';
   const end = right - 34 - (missed ? widthOf(missed) + GAP : 0);
-  const words = thatFit(list, end - start);
+  const words = truncateList(list, end - start);
   const xOf = (index: number): number =>
     words.slice(0, index).reduce((x, word) => x + widthOf(word) + GAP, start) +
     widthOf(words[index] ?? '') / 2;
@@ -137,15 +143,15 @@ function Row({ label, list, asked, span: [left, right], y, share }: RowProps): C
   );
 }
 
-/** Leaves out words from the end, but never the one that matches. */
-function thatFit({ words, match }: WordList, room: number): string[] {
+/** Shortens a list to fit a width. Drops entries from the end, but never the matching one. */
+function truncateList({ words, match }: WordList, room: number): string[] {
   const lengthOf = (list: readonly string[]): number =>
     list.reduce((sum, word) => sum + widthOf(word) + GAP, -GAP);
   if (lengthOf(words) <= room) return [...words];
   for (let count = words.length - 1; count > 0; count--) {
-    const kept = words.slice(0, count);
-    if (match !== undefined && !kept.includes(match)) kept[count - 1] = match;
-    if (lengthOf([...kept, '…']) <= room) return [...kept, '…'];
+    const visible = words.slice(0, count);
+    if (match !== undefined && !visible.includes(match)) visible[count - 1] = match;
+    if (lengthOf([...visible, '…']) <= room) return [...visible, '…'];
   }
   return [fitted(match ?? words[0] ?? '', room)];
 }

@@ -1,36 +1,41 @@
-/** Where things are in step 6's drawing, and how far each request has come. */
+/**
+ * Computes the layout of step 6's drawing, and each request's progress. Each authorizer is a door in a wall.
+ */
 import { between, ease, eased } from '../../../clock/motion.ts';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { type Spot, slot } from '../../kit/place.tsx';
 import { askedIn, type Facts, type Question } from './facts.ts';
 
-/** The API server stands on this line, behind the wall. */
+/** The y coordinate of the API server's base, behind the wall. */
 export const YARD = 58;
 export const WALL = { top: 74, bottom: 180 };
 export const FLOOR = 320;
-/** A request goes to the first door on the outer lane, and past the doors on the inner one. */
+/**
+ * The y coordinates of the lanes. A request takes the outer one to the first door, and the inner one from
+ * door to door.
+ */
 export const LANES = { inner: 218, outer: 246 };
 
-/** A request's way: from its sender to the wall, along it, and through the door that opens. */
+/** A request's path: from its sender to the wall, along the wall, and through the door that opens. */
 export interface Trip {
   readonly question: Question;
   readonly home: number;
   readonly toDoors: readonly Spot[];
   readonly alongDoors: readonly Spot[];
   readonly inside: readonly Spot[];
-  /** How far it has come on each of the three. */
+  /** The progress along `toDoors`, `alongDoors` and `inside`, each from 0 to 1. */
   readonly shares: readonly [number, number, number];
-  /** How many doors it has left behind. It waits a little at each. */
+  /** How many doors the request has passed. It's fractional while the request moves between two. */
   readonly passed: number;
-  /** From 0 to 1, while the last door compares the request with what it knows. */
+  /** The progress of the last authorizer's check, from 0 to 1. */
   readonly judged: number;
-  /** From 0 to 1, where the next request has taken over. */
+  /** How far the request has faded out to make room for the next one, from 0 to 1. */
   readonly faded: number;
 }
 
 export interface Plan {
   readonly doors: readonly number[];
-  /** The left edge of the sheets that a door reads. The senders stand next to them. */
+  /** The left edge of the sheets that show the binding and the role. The senders stand next to them. */
   readonly sheets: number;
   readonly trips: readonly Trip[];
 }
@@ -39,12 +44,12 @@ export function planOf({ facts: { asked, create, kubelet }, progress, width }: D
   const doors = asked.answers.map((_, index, all) => slot(index, all.length, 8, width - 8));
   const [first = 0] = doors;
   const [left, middle, sheets] = width === WIDE ? [first, 150, 204] : [26, 76, 106];
-  const homeOf = ({ user, node }: Question): number => {
+  const senderXOf = ({ user, node }: Question): number => {
     if (user === (create ?? asked).user) return create ? left : first;
     return node !== undefined && user === (kubelet ?? asked).user ? width - 126 : middle;
   };
   const tripOf = (question: Question, [sent, tried, answered]: Trip['shares'], faded: number): Trip => {
-    const home = homeOf(question);
+    const home = senderXOf(question);
     const last = Math.max(0, askedIn(question).length - 1);
     const end = doors[last] ?? first;
     const passed = Math.floor(tried * last) + eased((tried * last) % 1, 0.5, 1);

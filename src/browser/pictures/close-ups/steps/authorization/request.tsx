@@ -1,4 +1,4 @@
-/** A request in step 6: three words that go from door to door, and the Pod or the envelope that they stand for. */
+/** Draws a moving request in step 6: labels for its user, verb and resource, next to a Pod or an envelope. */
 import type { ComponentChildren } from 'preact';
 import { between, clamp, mix } from '../../../clock/motion.ts';
 import { Document, Envelope } from '../../../shapes/document.tsx';
@@ -17,7 +17,7 @@ export interface PlacedWord {
   readonly width: number;
 }
 
-/** Who asks, the verb and the resource, where they are at the moment. They stay inside the drawing. */
+/** Returns the current positions of the user, verb and resource labels, clamped to the drawing's width. */
 export function wordsOf({ question, toDoors, alongDoors, shares }: Trip, room: number): PlacedWord[] {
   const [x, y] = shares[1] > 0 ? along(alongDoors, shares[1]) : along(toDoors.slice(1), shares[0]);
   const who = question.user.startsWith('system:') ? shortName(question) : question.user;
@@ -45,7 +45,7 @@ export function Word({ word, spot, width }: PlacedWord): ComponentChildren {
 interface Props {
   readonly trip: Trip;
   readonly isPod: boolean;
-  /** The first request is there from the start. */
+  /** Whether this is the first request, which is visible from the start. Later ones fade in. */
   readonly isFirst: boolean;
   readonly width: number;
 }

@@ -29,13 +29,13 @@ export function stops(facts: Facts): Stop[] {
       caption: (
         <>
           {!create.isAllowed && 'The Pod is refused. '}
-          {verdictOn(create)}
+          {describeDecision(create)}
         </>
       ),
       shows: create,
       seconds: 3,
     },
-    kubelet && { name: 'Kubelet', caption: verdictOn(kubelet), shows: kubelet, seconds: 2.6 },
+    kubelet && { name: 'Kubelet', caption: describeDecision(kubelet), shows: kubelet, seconds: 2.6 },
     kubelet?.isAllowed && {
       name: 'Secret',
       caption: 'The kubelet hands the Secret to the Pod.',
@@ -56,13 +56,13 @@ export function stops(facts: Facts): Stop[] {
       shows: [shut.length, last],
       seconds: 0.9 * shut.length,
     },
-    { name: 'Answer', caption: answerTo(facts), shows: asked, seconds: asked.bound ? 3.6 : 2 },
+    { name: 'Answer', caption: describeAnswer(facts), shows: asked, seconds: asked.bound ? 3.6 : 2 },
   ];
   return all.filter((stop) => !!stop);
 }
 
-/** If a kubelet has read the Secret, the last caption says so. */
-function answerTo({ asked, create, kubelet }: Facts): ComponentChildren {
+/** Returns the last caption: the decision on the main request, and whether a kubelet has read the Secret. */
+function describeAnswer({ asked, create, kubelet }: Facts): ComponentChildren {
   if (kubelet?.isAllowed && !asked.isAllowed && asked.resource === 'secrets')
     return (
       <>
@@ -84,7 +84,7 @@ function answerTo({ asked, create, kubelet }: Facts): ComponentChildren {
         </>
       )}
       {asked.isAllowed && asked.bound && !kubelet && create?.isAllowed !== false && 'All three words match. '}
-      {verdictOn(asked)}
+      {describeDecision(asked)}
       {asked.isAllowed &&
         asked.resource === 'secrets' &&
         create?.isAllowed === false &&
@@ -93,12 +93,12 @@ function answerTo({ asked, create, kubelet }: Facts): ComponentChildren {
   );
 }
 
-function verdictOn(question: Question): ComponentChildren {
+function describeDecision(question: Question): ComponentChildren {
   const { node, verb, resource, role, closest } = question;
   const { authorizer, decision } = deciderOf(question) ?? {};
   const who = <Who of={question} />;
   const isKubeletsSecret = node !== undefined && resource === 'secrets';
-  if (closest) return isKubeletsSecret ? <>No Pod on {who} uses this Secret.</> : flawOf(closest);
+  if (closest) return isKubeletsSecret ? <>No Pod on {who} uses this Secret.</> : describeMismatch(closest);
   if (decision === 'Error') return `${authorizer} fails, so the request ends with an error.`;
   if (decision === 'Deny') return `${authorizer} says no, so no other authorizer is asked.`;
   if (authorizer === 'SystemMasters') return 'Members of system:masters may do anything.';
@@ -110,7 +110,7 @@ function verdictOn(question: Question): ComponentChildren {
   );
 }
 
-function flawOf(closest: ClosestRole): string {
+function describeMismatch(closest: ClosestRole): string {
   if (closest.flaw === 'no binding') return 'No binding gives this user a role here.';
   if (closest.flaw === 'no role') return `The role ${closest.role} doesn’t exist.`;
   if (closest.flaw === 'other subject') return `The binding is for someone else: ${closest.subject}.`;

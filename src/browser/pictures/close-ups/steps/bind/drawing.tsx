@@ -1,4 +1,7 @@
-/** Step 15's drawing: the scheduler below its list, the API server below etcd, a road for bindings, and the node. */
+/**
+ * Step 15's drawing: the scheduler below its cache, the API server below etcd, a road for Bindings, and the
+ * node.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop, track } from '../../../clock/motion.ts';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
@@ -90,7 +93,10 @@ interface BindingProps {
   readonly road: readonly [from: number, to: number];
 }
 
-/** A binding is as far along the road as its time is. */
+/**
+ * Draws a Binding on the road to the API server. Its position shows how much of the request's duration has
+ * passed.
+ */
 function Binding({ layout, attempt, road }: BindingProps): ComponentChildren {
   const { facts, moments, time } = layout;
   const { pod, node, storedNode = node, decided, sent, stored, forgotten } = attempt;
@@ -98,9 +104,9 @@ function Binding({ layout, attempt, road }: BindingProps): ComponentChildren {
   const shares = moments.map(({ at }) =>
     sent === undefined || answered === undefined ? 0 : between(at, Math.max(decided, sent), answered),
   );
-  const words = `${labelOf(pod)} to ${storedNode}`;
-  const width = Math.min(road[1] - road[0] - 8, widthOf(words) + 18);
-  const height = 24 + LINE_HEIGHT * wrapped(words, width - 6, 2).length;
+  const label = `${labelOf(pod)} to ${storedNode}`;
+  const width = Math.min(road[1] - road[0] - 8, widthOf(label) + 18);
+  const height = 24 + LINE_HEIGHT * wrapped(label, width - 6, 2).length;
   const x = mix(road[0] + width / 2, road[1] - width / 2, track(time, [0, ...shares], 0, 0.5));
   const failed = eased(shareOf(layout, attempt, 'Undo'), 0.4, 0.6);
   // A later binding takes this one's place on the road.
@@ -119,7 +125,7 @@ function Binding({ layout, attempt, road }: BindingProps): ComponentChildren {
         Binding
       </Text>
       <Text y={8} tone={tone} width={width - 6} lines={2}>
-        {words}
+        {label}
       </Text>
       <At spot={[width / 2 - 2, -height / 2]}>
         <PassOrFail isGood={false} shown={failed} />

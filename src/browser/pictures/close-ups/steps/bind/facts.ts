@@ -16,9 +16,9 @@ export interface Attempt {
   readonly created: number;
   readonly started: number;
   readonly decided: number;
-  /** Where the Pod was assumed. Undefined if the scheduler found no node. */
+  /** The node that the scheduler reserved ("assumed") for the Pod. Undefined if it found none. */
   readonly node?: string | undefined;
-  /** Why the drawn node was ruled out. */
+  /** Why the scheduler ruled out `Facts.node` for this Pod. */
   readonly refusal?: string | undefined;
   /** When the Binding was sent. */
   readonly sent?: number | undefined;
@@ -26,7 +26,7 @@ export interface Attempt {
   /** The node in the stored Pod. A reader's own binder can write any node. */
   readonly storedNode?: string | undefined;
   readonly isNodeMissing?: boolean;
-  /** A watch took the stored Pod to that node's kubelet. */
+  /** Whether a watch delivered the Pod to the kubelet on `storedNode`. */
   readonly isDelivered?: boolean;
   /** When the scheduler gave the space back, because something failed. */
   readonly forgotten?: number | undefined;
@@ -35,7 +35,7 @@ export interface Attempt {
 export interface ListedNode {
   readonly name: string;
   readonly cpuMillis: number;
-  /** What earlier Pods on the node request. */
+  /** The CPU requested by Pods that were already on the node, in millicores. */
   readonly takenMillis: number;
 }
 
@@ -43,10 +43,10 @@ export interface Facts {
   /** The node that the scheduler picked for the first Pod. */
   readonly node: string;
   readonly cpuMillis: number;
-  /** What earlier Pods on the node request. */
+  /** The CPU requested by Pods that were already on the node, in millicores. */
   readonly takenMillis: number;
   readonly attempts: readonly [Attempt, ...Attempt[]];
-  /** The nodes that the scheduler picked, and some others to fill the list. */
+  /** The nodes to draw: those that the scheduler picked, plus others up to `MAX_NODES`. */
   readonly listed: readonly ListedNode[];
 }
 
@@ -54,8 +54,11 @@ const BURST_MICROS = 50_000;
 const MAX_ATTEMPTS = 3;
 const MAX_NODES = 3;
 
-/** Attempts in quick succession are drawn together. Each burst starts with one that found a node. */
-function burstsOf(run: Run): [Cycle, ...Cycle[]][] {
+/**
+ * Groups scheduling cycles that are close in time, so they can be drawn together. Each group starts with a
+ * cycle that found a node.
+ */
+function groupIntoBursts(run: Run): [Cycle, ...Cycle[]][] {
   const bursts: [Cycle, ...Cycle[]][] = [];
   for (const cycle of cyclesOf(run)) {
     const last = bursts.at(-1);
@@ -66,10 +69,10 @@ function burstsOf(run: Run): [Cycle, ...Cycle[]][] {
   return bursts;
 }
 
-export const subjects = (run: Run): string[] => [...new Set(burstsOf(run).map(([{ pod }]) => pod))];
+export const subjects = (run: Run): string[] => [...new Set(groupIntoBursts(run).map(([{ pod }]) => pod))];
 
 export function read(run: Run, pod: string): Facts | undefined {
-  const burst = burstsOf(run).findLast(([first]) => first.pod === pod);
+  const burst = groupIntoBursts(run).findLast(([first]) => first.pod === pod);
   if (!burst) return undefined;
   const [first, ...others] = burst;
   const node = ofKind(first.events, 'pod.assumed')[0]?.data.node ?? '';
@@ -146,7 +149,7 @@ function reachesKubelet(run: Run, { data: { value, revision } }: TraceEvent<'etc
   );
 }
 
-/** The first attempt of another Pod. */
+/** Returns the first attempt for a Pod other than the first Pod. */
 export const rivalOf = ({ attempts }: Facts): Attempt | undefined =>
   attempts.find(({ pod }) => pod !== attempts[0].pod);
 
@@ -156,7 +159,7 @@ export const isRetry = (attempt: Attempt, { attempts }: Facts): boolean =>
 export const lacksCpu = ({ refusal }: Attempt): boolean =>
   insufficientResources(refusal?.split(', ') ?? []).includes('cpu');
 
-/** Something that happened to an attempt. Each one is a stop. */
+/** An event in an attempt. Each becomes a stop in the animation. */
 export interface Milestone {
   readonly kind: 'Assume' | 'Refuse' | 'Store' | 'Undo';
   readonly at: number;

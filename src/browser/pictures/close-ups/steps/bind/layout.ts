@@ -1,23 +1,26 @@
-/** What the parts of step 15's drawing share. */
+/** Layout constants and helpers shared by the parts of step 15's drawing. */
 import { arrival } from '../../../clock/motion.ts';
 import type { Spot } from '../../kit/place.tsx';
 import type { Attempt, Facts, Milestone } from './facts.ts';
 
-/** The edges of the scheduler's list, and of the stored Pods. */
+/** The top and bottom of the two panels, which show the scheduler's cache and the Pods in etcd. */
 export const [TOP, BOTTOM] = [28, 166];
 
 export interface Layout {
   readonly facts: Facts;
   readonly time: number;
   readonly moments: readonly Milestone[];
-  /** The left edge of the part, and its width. */
+  /** The panel's left edge. */
   readonly left: number;
   readonly width: number;
-  /** The roof of the program that writes to it. */
+  /** The top of the component that writes to this panel. New entries fly in from there. */
   readonly roof: Spot;
 }
 
-/** How far the move has come in which this happens to the attempt. */
+/**
+ * Returns the animation's progress for one of an attempt's milestones, from 0 to 1. It's 0 if that never
+ * happens.
+ */
 export function shareOf(
   { moments, time }: Pick<Layout, 'moments' | 'time'>,
   attempt: Attempt,
@@ -29,5 +32,5 @@ export function shareOf(
 
 const LONGEST_NAME = 9;
 
-/** The Pods of a Deployment only differ at the end of their names. */
+/** Shortens a long Pod name to its end, because that's where a Deployment's Pods differ. */
 export const labelOf = (pod: string): string => (pod.length > LONGEST_NAME ? `…${pod.slice(-6)}` : pod);

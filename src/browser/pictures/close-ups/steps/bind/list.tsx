@@ -1,4 +1,7 @@
-/** The scheduler's list. Each node has a bar for its CPU, and each Pod's request is a block on that bar. */
+/**
+ * Draws the scheduler's cache, which the picture calls its list. Each node has a bar for its CPU, and each
+ * Pod's request is a block on that bar.
+ */
 import type { ComponentChildren } from 'preact';
 import { clamp, eased, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -17,12 +20,12 @@ const SLIVER = 2;
 const holdsName = (width: number, { pod }: Attempt): boolean => width >= Math.min(40, widthOf(labelOf(pod)));
 
 /** Names each Pod with its request. The unit is left out if it doesn't fit. */
-function requestsIn(attempts: readonly Attempt[], width: number): string {
-  const words = attempts.map(({ pod, cpuMillis }) => `${labelOf(pod)}: ${inCpus(cpuMillis)}`).join(', ');
-  return widthOf(words) <= width ? words : words.replace(/\sCPUs?/g, '');
+function formatRequests(attempts: readonly Attempt[], width: number): string {
+  const text = attempts.map(({ pod, cpuMillis }) => `${labelOf(pod)}: ${inCpus(cpuMillis)}`).join(', ');
+  return widthOf(text) <= width ? text : text.replace(/\sCPUs?/g, '');
 }
 
-/** The attempts that were on a node when the scheduler looked at it for this one. */
+/** Returns the earlier attempts that still held a reservation on `node` when this attempt started. */
 const listedBefore = (attempt: Attempt, node: string, { attempts }: Facts): Attempt[] =>
   attempts
     .slice(0, attempts.indexOf(attempt))
@@ -47,7 +50,7 @@ export function List(layout: Layout): ComponentChildren {
 function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: number }): ComponentChildren {
   const { facts, roof } = layout;
   const [left, room] = [layout.left + PADDING, layout.width - 2 * PADDING];
-  // The rest is for a Pod that sticks out.
+  // The largest node's bar takes 76% of the width, which leaves room for a Pod that overflows.
   const largest = Math.max(1, ...facts.listed.map(({ cpuMillis }) => cpuMillis));
   const lengthOf = (millis: number): number => (0.76 * room * millis) / largest;
   const length = lengthOf(node.cpuMillis);
@@ -64,7 +67,7 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
         room - 30,
         before.reduce((sum, each) => sum + blockOf(each), taken),
       );
-      // A Pod that didn't fit leaves with the one that was in its way.
+      // A Pod that didn't fit fades out together with the Pod that blocked it.
       const undone = (attempt.node ? [attempt] : before).map((each) => shareOf(layout, each, 'Undo'));
       return {
         attempt,
@@ -77,7 +80,7 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
   const free = blocks
     .filter(({ attempt, landed, gone }) => attempt.node && landed === 1 && gone < 0.5)
     .reduce((rest, { attempt }) => rest - attempt.cpuMillis, node.cpuMillis - node.takenMillis);
-  // The names of thin blocks follow the last block.
+  // If a block is too thin for its name, the name goes after the last block.
   const present = blocks.filter(({ landed, gone }) => landed === 1 && gone < 0.5);
   const thin = present.filter(({ width, attempt }) => !holdsName(width, attempt));
   const namesAt = Math.max(0, ...present.map(({ start, width }) => start + width)) + 6;
@@ -95,14 +98,14 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
         <Box tone="quiet" width={taken} height={BAR} radius={5} fill="var(--mid)" />
       </At>
       {blocks.map(({ attempt, start, width, landed, gone }, index) => {
-        const home: Spot = [left + start + width / 2, y];
+        const destination: Spot = [left + start + width / 2, y];
         const isOut = !attempt.node && landed === 1;
         // The part that sticks out over the node's end.
         const excess = clamp(start + width - length, 0, width);
         return (
           <At
             key={index}
-            spot={thrown(roof, home, landed)}
+            spot={thrown(roof, destination, landed)}
             scale={landed && mix(0.4, 1, landed)}
             opacity={1 - gone}
           >
@@ -144,7 +147,7 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
           width={room + PADDING - namesAt}
           isBold
         >
-          {requestsIn(
+          {formatRequests(
             thin.map(({ attempt }) => attempt),
             length - namesAt,
           )}

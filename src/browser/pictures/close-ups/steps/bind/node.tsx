@@ -13,7 +13,7 @@ import { endsOnNode } from './stops.tsx';
 
 interface Props {
   readonly layout: Pick<Layout, 'facts' | 'time' | 'moments'>;
-  /** Where each of the three stands. */
+  /** The positions of the scheduler, the API server and the node (`spot`). */
   readonly scheduler: Spot;
   readonly server: Spot;
   readonly spot: Spot;
@@ -79,7 +79,7 @@ export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props):
   );
 }
 
-/** The direct way, which doesn't exist. */
+/** Draws a crossed-out arrow, to show that the scheduler never contacts the node. */
 function NoRoad({ from, to, y }: { from: number; to: number; y: number }): ComponentChildren {
   const middle = (from + to) / 2;
   return (

@@ -1,4 +1,7 @@
-/** The same settings in the released program, which links and saved work still hold. */
+/**
+ * Locates step 15's settings in an older version of its program, which links and saved work may still
+ * contain.
+ */
 import { between } from '../../places/command.ts';
 import { lines } from '../../places/lines.ts';
 import { mapped, type Place } from '../../places/place.ts';

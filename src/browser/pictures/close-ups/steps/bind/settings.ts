@@ -22,12 +22,12 @@ const commands = (...delays: readonly Setting[]): Place =>
 const redisAfter: Place = {
   find(text) {
     const written = literal(`${NGINX}, cluster.sleep(`).find(text)?.value ?? '0ms';
-    const found = commands('', written).find(text);
+    const current = commands('', written).find(text);
     return (
-      found && {
-        value: found.value,
-        range: found.value === '' ? undefined : found.range,
-        write: (delay) => commands(found.value, delay).find(text)?.write(delay) ?? text,
+      current && {
+        value: current.value,
+        range: current.value === '' ? undefined : current.range,
+        write: (delay) => commands(current.value, delay).find(text)?.write(delay) ?? text,
       }
     );
   },

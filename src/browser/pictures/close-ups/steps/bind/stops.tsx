@@ -15,7 +15,7 @@ import {
 
 export const inMs = (millis: number): string => unbrokenTime(Math.round(millis) * 1000);
 
-/** A time on the picture's clock, which starts when the scheduler picks the first node. */
+/** Converts a time to the one shown in the picture, which counts from the scheduler's first decision. */
 export const onClock = (at: number, { attempts }: Facts): number => at - attempts[0].decided;
 
 export function stops(facts: Facts): Stop[] {
@@ -40,15 +40,18 @@ export function stops(facts: Facts): Stop[] {
         seconds: 1.7,
       };
     }),
-    ...(endsOnNode(facts) ? [{ name: 'Node', caption: arrivalOf(first), seconds: 2 }] : []),
+    ...(endsOnNode(facts) ? [{ name: 'Node', caption: describeArrival(first), seconds: 2 }] : []),
   ];
 }
 
-/** With several attempts, the last caption is about how they went, and a Pod reaches its node right after it's stored. */
+/**
+ * Whether the Pod's delivery to its node gets a final stop. With several attempts, delivery is part of each
+ * Store stop instead.
+ */
 export const endsOnNode = ({ attempts }: Facts): boolean =>
   attempts.length === 1 && attempts[0].isDelivered === true;
 
-const arrivalOf = ({ pod, node, storedNode }: Attempt): ComponentChildren => (
+const describeArrival = ({ pod, node, storedNode }: Attempt): ComponentChildren => (
   <>
     <Name tone="kubelet">{storedNode}</Name> gets {pod} from the <Name tone="server">API server</Name>
     {storedNode === node ? '. The scheduler never contacts it.' : `, although the scheduler chose ${node}.`}

@@ -9,7 +9,10 @@ import { BOTTOM, type Layout, labelOf, shareOf, TOP } from './layout.ts';
 const GAP = 6;
 const FIELD = ' nodeName:';
 
-/** A sheet has more of the Pod's lines if there's room. The last one is the field. */
+/**
+ * Returns the lines of YAML to show for a Pod, with fewer on a short sheet. The last line is always
+ * `nodeName`.
+ */
 function linesOf(pod: string, height: number): string[] {
   const name = ` name: ${labelOf(pod)}`;
   return height < 80 ? [name, FIELD] : ['kind: Pod', 'metadata:', name, 'spec:', ' containers: …', FIELD];
@@ -25,7 +28,7 @@ export function StoredPods(layout: Layout): ComponentChildren {
     const top = TOP + index * (height + GAP);
     const yOf = (row: number): number =>
       top + height / 2 - 1 + (row - (lines.length - 1) / 2) * Math.min(23, (height - 6) / lines.length);
-    const home: Spot = [left + widthOf(FIELD, { isCode: true }) + 11 + blank / 2, yOf(lines.length - 1)];
+    const blankSpot: Spot = [left + widthOf(FIELD, { isCode: true }) + 11 + blank / 2, yOf(lines.length - 1)];
     const bound = facts.attempts.find((attempt) => attempt.pod === pod && attempt.storedNode);
     const written = bound ? eased(shareOf(layout, bound, 'Store'), 0.5, 0.8) : 0;
     const tone = bound?.isNodeMissing ? 'bad' : 'scheduler';
@@ -48,10 +51,10 @@ export function StoredPods(layout: Layout): ComponentChildren {
             {line}
           </Text>
         ))}
-        <At spot={home}>
+        <At spot={blankSpot}>
           <UpcomingBox tone="scheduler" width={blank} height={22} radius={5} />
         </At>
-        <At spot={thrown(roof, home, written)} scale={pop(Math.min(1, 3 * written))}>
+        <At spot={thrown(roof, blankSpot, written)} scale={pop(Math.min(1, 3 * written))}>
           <g data-tone="server" data-pod={pod}>
             <Box tone={tone} width={blank} height={22} radius={5} stroke="var(--solid)" />
             <Text tone={tone} width={blank} isCode isBold>

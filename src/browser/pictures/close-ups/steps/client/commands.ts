@@ -3,10 +3,10 @@ import type { EventKind, KubeObject, TraceEvent } from '#engine';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 
 export interface Command {
-  /** The line without `kubectl`, and with a number if it was typed before. */
+  /** The command line without `kubectl`. A repeated command gets a number, as in `get pods (2)`. */
   readonly subject: string;
   readonly line: string;
-  /** What kubectl itself did. */
+  /** The command's events whose actor is kubectl. */
   readonly events: TraceEvent[];
 }
 
@@ -26,7 +26,8 @@ export function commandsWith(run: Run, ...kinds: readonly EventKind[]): Command[
       commands.push(owner);
       running.add(owner);
     } else if (event.actor === 'kubectl') {
-      // A command that watches can be woken by something that an earlier command caused.
+      // Fall back to the latest running command, because a watch can be woken by an event that a finished
+      // command caused.
       if (!owner || !running.has(owner)) owner = [...running].at(-1);
       owner?.events.push(event);
     }
@@ -37,7 +38,7 @@ export function commandsWith(run: Run, ...kinds: readonly EventKind[]): Command[
   return commands.filter(({ events }) => events.some(({ kind }) => kinds.includes(kind)));
 }
 
-/** The Pod that `kubectl run` built. `kubectl create` builds other kinds. */
+/** Returns the Pod that `kubectl run` built. Ignores other kinds, which come from `kubectl create`. */
 export const builtPod = (events: readonly TraceEvent[]): KubeObject | undefined =>
   ofKind(events, 'object.built')
     .map(({ data }) => data.object as KubeObject)
@@ -45,5 +46,5 @@ export const builtPod = (events: readonly TraceEvent[]): KubeObject | undefined 
 
 export const subjectsOf = (commands: readonly Command[]): string[] => commands.map(({ subject }) => subject);
 
-/** `172.18.0.2` for `https://172.18.0.2:6443`. */
+/** Returns a URL's host, such as `172.18.0.2` for `https://172.18.0.2:6443`. */
 export const hostOf = (server: string): string => server.replace(/^\w+:\/\/([^/]*@)?|(:\d+)?(\/.*)?$/g, '');

@@ -1,4 +1,4 @@
-/** What proves who someone is, in steps 3, 5 and 6. Each shape is centered on the origin. */
+/** Shapes for drawing certificates. Each is centered on the origin. */
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
@@ -6,18 +6,21 @@ import type { Tone } from '../../../shapes/tone.ts';
 import { At } from '../../kit/place.tsx';
 import { Box } from '../../kit/things.tsx';
 
-const around = (count: number, radiusOf: (index: number) => number): string[] =>
+const pointsOnCircle = (count: number, radiusOf: (index: number) => number): string[] =>
   Array.from({ length: count }, (_, index) => {
     const angle = (2 * Math.PI * index) / count;
     return [Math.sin(angle), -Math.cos(angle)].map((part) => rounded(part * radiusOf(index))).join(' ');
   });
 
-const RIM = `M${around(36, (index) => (index % 2 ? 20 : 23)).join('L')}Z`;
-const SPOKES = around(7, () => 15).map((end) => `M0 0L${end}`);
+const RIM = `M${pointsOnCircle(36, (index) => (index % 2 ? 20 : 23)).join('L')}Z`;
+const SPOKES = pointsOnCircle(7, () => 15).map((end) => `M0 0L${end}`);
 const WHEEL = `M0-10A10 10 0 1 1-.1-10${SPOKES.join('')}`;
 const SCRAWL = 'M-12 6C-6-18 0-10-4 2S6-10 5 0S10 4 13-3';
 
-/** A signature, 46 across. The CA's is a wheel, and any other is a scrawl. */
+/**
+ * Draws a signature as a seal, 46 units wide. The cluster CA's seal shows a wheel, and any other shows a
+ * scrawl.
+ */
 export const Seal = ({ isGenuine }: { isGenuine: boolean }): ComponentChildren => (
   <g data-tone={isGenuine ? 'server' : 'bad'}>
     <path d={RIM} fill="var(--pen)" />

@@ -1,4 +1,4 @@
-/** The machines of steps 1 to 4. Each one stands on the origin. */
+/** Shapes for the client's side in steps 1 to 4: a laptop, a road for requests, and a terminal. */
 import type { ComponentChildren } from 'preact';
 import { Line, repeated } from '../../../shapes/block.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -8,10 +8,10 @@ import { Box } from '../../kit/things.tsx';
 const SCREEN = '#121a2a';
 export const ON_SCREEN = '#e8ecf5';
 
-/** The bars of a `Document` that only kubectl has written. */
+/** The line colors for the `Document` icon of a new Pod, whose fields all come from kubectl. */
 export const NEW_POD = ['kubectl', 'kubectl', 'kubectl', 'kubectl', 'kubectl'] as const;
 
-/** The reader's laptop, 96 wide and 66 high. */
+/** Draws the reader's laptop, 96 units wide and 66 high, with its base at the origin. */
 export const Laptop = (): ComponentChildren => (
   <g data-tone="kubectl">
     <ellipse rx="50" ry="5" fill="var(--shadow)" />
